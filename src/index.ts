@@ -24,7 +24,7 @@ export type { ChaosReport, ChaosViolation, TimelineEntry } from "./lab/chaos/rep
 export type { ChaosLevel, ChaosOptions } from "./lab/chaos/run-chaos.ts";
 export type { ClusterClient } from "./lab/cluster/clients/cluster-client.ts";
 export type { Cluster } from "./lab/cluster/cluster.ts";
-export type { ClockFaultOptions, ClusterNode, DiskFaultKind } from "./lab/cluster/cluster-node.ts";
+export type { ClockFaultOptions, ClusterNode, DiskFaultKind, NodeLog } from "./lab/cluster/cluster-node.ts";
 export type { ClusterEvent } from "./lab/cluster/events.ts";
 export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./lab/cluster/faults/fault-api.ts";
 export type { ClusterOptions, RestartOptions } from "./lab/cluster/options.ts";

@@ -66,6 +66,7 @@ function reportHandlerError(handler: string, thrown: unknown): void {
 const environment: NodeEnvironment = {
   ...realEnvironment,
   onHandlerError: reportHandlerError,
+  onSnapshotInstalled: (index) => emit({ type: "snapshotInstalled", index }),
   announcedByAll: () => announcedByAll,
   onState({ preferences }) {
     announcement = preferences.commands ?? "";

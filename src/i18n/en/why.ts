@@ -33,6 +33,8 @@ export const WHY_EN = {
   "line.brokerDied": "the NATS server has died and is being restarted: {reason}",
   "timeline.omitted": "({count} earlier {count|entry is|entries are} left out)",
   "timeline.handlerThrew": "{node}: the state machine's handler {handler} threw",
+  "timeline.electionsFailed": "{count} {count|election|elections} failed: {nodes} did not get enough votes",
+  "timeline.snapshotInstalled": "{node} installed the leader's snapshot up to index {index}",
   "timeline.claimLost": "client {client} lost {name}: {cause}",
   "timeline.claimsLost": "client {client} lost {count} claims ({names}): {cause}",
   "timeline.loss.notRenewed": "its lease was not renewed in time",

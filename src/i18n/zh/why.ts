@@ -35,6 +35,8 @@ export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "line.brokerDied": "NATS 服务器意外退出，正在重新启动：{reason}",
   "timeline.omitted": "（省略了更早的 {count} 条记录）",
   "timeline.handlerThrew": "{node}：状态机的处理函数 {handler} 抛出了异常",
+  "timeline.electionsFailed": "{count} 次选举失败：{nodes} 没有得到足够的选票",
+  "timeline.snapshotInstalled": "{node} 安装了领导者的快照，截至索引 {index}",
   "timeline.claimLost": "客户端 {client} 失去了 {name}：{cause}",
   "timeline.claimsLost": "客户端 {client} 失去了 {count} 个占位（{names}）：{cause}",
   "timeline.loss.notRenewed": "它的租约未能及时续约",

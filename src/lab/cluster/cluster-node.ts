@@ -5,6 +5,9 @@
  * milliseconds, or strings such as "500ms", "3s" and "2m".
  */
 
+import type { Value } from "../../lib/client/kv/kv-arguments.ts";
+import type { KvClient } from "../../lib/client/kv/kv-client.ts";
+import type { StoredEntry } from "../../lib/client/kv/kv-entry.ts";
 import { GraftError, invalidOption, isGraftError, isRecord } from "../../lib/errors.ts";
 import { NodeHandle, type NodeHooks } from "../../lib/node/worker/node-handle.ts";
 import type { NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
@@ -12,8 +15,9 @@ import type { NodeTrace, TraceRequest } from "../../lib/operations/diagnostics/t
 import type { NodeInspection } from "../../lib/operations/diagnostics/trace/tracing.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import type { Index, NodeId } from "../../lib/raft/core/types.ts";
-import type { ClientResponse } from "../../lib/raft/ports/client-listener.ts";
+import type { ClientResponse, Consistency } from "../../lib/raft/ports/client-listener.ts";
 import type { StateDigest } from "../../lib/raft/ports/divergence.ts";
+import type { EntryView } from "../../lib/raft/ports/trace.ts";
 import { byteStringOf } from "../../lib/store/keys/bytes.ts";
 import { encodeQuery } from "../../lib/store/keys/format.ts";
 import type { InjectOptions } from "../faults/active-fault.ts";
@@ -33,6 +37,7 @@ import {
 import type { FaultyNode } from "./faults/faulty-cluster.ts";
 import type { HandlerError } from "./lab-protocol.ts";
 import { LabWorker, type LabWorkerHooks } from "./lab-worker.ts";
+import { storeClientAt } from "./node-store.ts";
 
 export type Inject = (fault: Fault<NodeId>, options?: InjectOptions) => Promise<void>;
 
@@ -47,8 +52,17 @@ export interface ClockFaultOptions extends FaultOptions {
   readonly jumpMs?: Duration;
 }
 
+/** The end of a node's log at one moment. */
+export interface NodeLog {
+  /** The last 16 entries, oldest first. Those that a snapshot has replaced are missing. */
+  readonly entries: readonly EntryView[];
+  /** The entries up to this index are committed, as far as the node knows. */
+  readonly commitIndex: Index;
+  readonly appliedIndex: Index;
+}
+
 const SLOW_DISK_MS = 50;
-/** A healthy worker acknowledges new faults within this time, even when it is busy. */
+/** A healthy worker answers a call within this time, even when it is busy. */
 const ACKNOWLEDGE_MS = 2_000;
 
 export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
@@ -58,6 +72,7 @@ export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
   readonly onCrashed: (id: NodeId) => void;
   /** Called when the node's worker is about to exit in the middle of a write. */
   readonly onTorn: (id: NodeId) => void;
+  readonly onSnapshotInstalled: (id: NodeId, index: Index) => void;
   readonly onHandlerError: (id: NodeId, error: HandlerError) => void;
 }
 
@@ -69,6 +84,7 @@ export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
  */
 export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   readonly #hooks: ClusterNodeHooks;
+  readonly #store: KvClient;
   #faults: NodeFaults = NO_FAULTS;
   #announcedByAll = "";
 
@@ -76,6 +92,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   constructor(options: NodeWorkerOptions, natsServers: () => Promise<readonly string[]>, hooks: ClusterNodeHooks) {
     const workerHooks: LabWorkerHooks = {
       onTorn: () => hooks.onTorn(options.nodeId),
+      onSnapshotInstalled: (index) => hooks.onSnapshotInstalled(options.nodeId, index),
       onHandlerError: (error) => hooks.onHandlerError(options.nodeId, error),
     };
     super(options, natsServers, {
@@ -83,9 +100,59 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
       spawn: (settings, onEvent) => new LabWorker(settings, onEvent, workerHooks),
     });
     this.#hooks = hooks;
+    this.#store = storeClientAt({
+      id: options.nodeId,
+      hasOwnMachine: options.stateMachine !== null,
+      isRunning: () => this.running,
+      request: (request) => this.worker.call<ClientResponse>(async (api) => api.request(request)),
+    });
   }
 
-  /** See `NodeHandle.transferLeadership`. If the successor's disk is full, the TIMED_OUT error says so. */
+  /**
+   * Writes a key through this node alone, and resolves to its revision. The write is sent once and is not forwarded.
+   * @throws GraftError NOT_LEADER or NODE_STOPPED if the write was not made; UNCERTAIN if it may still be made
+   * @example await cluster.node(await cluster.waitForLeader()).put("color", "red");
+   */
+  put(key: string, value: Value): Promise<number> {
+    return this.#store.put(key, value);
+  }
+
+  /**
+   * Reads a key from this node alone, and resolves to null if the key is absent. A linearizable read, which is the
+   * default, needs a leader that a majority confirms. A stale read returns whatever the node has applied.
+   * @throws GraftError NOT_LEADER, NODE_STOPPED
+   * @example const color = (await cluster.node("n2").get("color", "stale"))?.string();
+   */
+  get(key: string, consistency: Consistency = "linearizable"): Promise<StoredEntry | null> {
+    return this.#store.get(key, consistency);
+  }
+
+  /**
+   * Returns the latest entries of the node's log and its commit index, as the prompt's `log` shows them.
+   * @throws GraftError NODE_STOPPED; TIMED_OUT after 2 s if the node is paused
+   * @example const { entries, commitIndex } = await cluster.node("n1").log();
+   */
+  async log(): Promise<NodeLog> {
+    const { id: node, worker } = this;
+    const answer = this.inspect();
+    if ((await within(answer, ACKNOWLEDGE_MS)) === "late" && worker.isFrozen)
+      throw new GraftError("TIMED_OUT", `${node} is paused, so its log cannot be read`, {
+        node,
+        timeoutMs: ACKNOWLEDGE_MS,
+      });
+    const inspection = await answer;
+    if (inspection === null) throw new GraftError("NODE_STOPPED", `${node} has not started yet`, { node });
+    const { entries, view } = inspection;
+    return { entries, commitIndex: view.commit, appliedIndex: view.applied };
+  }
+
+  /**
+   * See `NodeHandle.transferLeadership`. If the successor's disk is full, the TIMED_OUT error says so. `Cluster.leader`
+   * may still be null when the call resolves, so wait for the successor with `waitForLeader`.
+   * @example
+   * await cluster.node(leader).transferLeadership();
+   * const successor = await cluster.waitForLeader({ not: leader });
+   */
   override async transferLeadership(to: NodeId | null = null): Promise<void> {
     try {
       await super.transferLeadership(to);

@@ -23,7 +23,7 @@ import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { closedForCaller } from "../../lib/platform/running-jobs.ts";
 import { checkOptionNames, warnOfIgnored } from "../../lib/platform/unknown-options.ts";
 import type { Cause } from "../../lib/raft/core/effect.ts";
-import type { NodeId, Timing } from "../../lib/raft/core/types.ts";
+import type { Index, NodeId, Timing } from "../../lib/raft/core/types.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
 import type { ActiveFault, InjectOptions } from "../faults/active-fault.ts";
 import type { Fault } from "../faults/fault.ts";
@@ -52,6 +52,7 @@ import type { HandlerError } from "./lab-protocol.ts";
 import { LeaderWatch } from "./leader-watch.ts";
 import { MembershipManager } from "./membership.ts";
 import { type CheckedOptions, type ClusterOptions, checkOptions, SIZE_DEFAULT } from "./options.ts";
+import { ReturnedNodes } from "./returned-nodes.ts";
 import { startNodes } from "./start-up.ts";
 import { RunTimeline } from "./text/run-timeline.ts";
 import { ClusterWaits } from "./waits.ts";
@@ -97,6 +98,7 @@ export class Cluster {
   readonly #faults: FaultInjector;
   readonly #membership: MembershipManager;
   readonly #waits: ClusterWaits;
+  readonly #returned = new ReturnedNodes();
   readonly #timeline = new RunTimeline();
   readonly #handlerStacks = new HandlerStacks();
   #closing: Promise<void> | null = null;
@@ -124,6 +126,7 @@ export class Cluster {
       timeline: this.#timeline,
       nodes,
       leaders: this.#leaders,
+      returned: this.#returned,
       faults: () => faults.faults,
       ending: this.#ending.signal,
     });
@@ -175,7 +178,10 @@ export class Cluster {
     });
   }
 
-  /** The node that leads in the highest term that any node has announced, or null. */
+  /**
+   * The node that leads in the highest term that any node has announced, or null. It is null for a moment during each
+   * leader change, even after `transferLeadership` has resolved. `waitForLeader` waits for that moment to pass.
+   */
   get leader(): NodeId | null {
     return this.#leaders.leader;
   }
@@ -189,8 +195,14 @@ export class Cluster {
   }
 
   /**
-   * Returns the newest of `whys`, or null if no node has led yet.
-   * @example console.log(cluster.why()?.cause);
+   * Returns the newest of `whys`, or null if there is none yet. An explanation follows its election a moment later, so
+   * right after `waitForLeader` this may still explain the election before. Wait for the event `why` instead.
+   * @example
+   * const explained = new Promise((resolve) =>
+   *   cluster.observe((event) => event.type === "why" && event.why.previous === leader && resolve(event.why)),
+   * );
+   * await cluster.node(leader).crash();
+   * console.log(await explained);
    */
   why(): Why | null {
     return this.#monitor.whys[0] ?? null;
@@ -203,7 +215,8 @@ export class Cluster {
 
   /**
    * Resolves to the leader's id, at once if there is a leader. An isolated or paused leader still counts until it steps down or is
-   * replaced, so name it in `not` to wait for its successor. `timeoutMs` defaults to 10,000.
+   * replaced, so name it in `not` to wait for its successor. `timeoutMs` defaults to 10,000. The explanation of the
+   * election follows a moment later: wait for the event `why` before you call `why()`.
    * @throws GraftError TIMED_OUT, CLUSTER_STOPPED, UNKNOWN_NODE
    * @example const successor = await cluster.waitForLeader({ not: "n1", timeoutMs: 5_000 });
    */
@@ -217,7 +230,8 @@ export class Cluster {
    * Resolves once all running nodes have applied what was committed at the call. It needs a leader, and also waits for nodes that are
    * isolated or paused. It then compares the states of the nodes that are at the same index, if the time allows: the store, and a state
    * machine with canonical snapshots. `timeoutMs` defaults to 10,000.
-   * @throws GraftError TIMED_OUT, STATE_DIVERGED, CLUSTER_STOPPED
+   * @throws GraftError TIMED_OUT, STATE_DIVERGED, CLUSTER_STOPPED; APPLY_FAILED, SNAPSHOT_UNREADABLE or
+   * MACHINE_UNUSABLE if a node that was brought back has since stopped with that error
    * @example await cluster.heal(); await cluster.waitForSync();
    */
   waitForSync(options: { readonly timeoutMs?: Duration } = {}): Promise<void> {
@@ -225,9 +239,10 @@ export class Cluster {
   }
 
   /**
-   * Returns what has happened, as lines of text: faults and their ends, leader changes with their causes, nodes that started and stopped,
-   * errors of the state machine, the claims that the clients of `connect` lost, and the waits that are pending. It keeps the last 1000
-   * entries, and also works after `close`. `language` defaults to "en".
+   * Returns what has happened, as lines of text: faults and their ends, leader changes with their causes, failed
+   * elections, installed snapshots, nodes that started and stopped, errors of the state machine, the claims that the
+   * clients of `connect` lost, and the waits that are pending. It keeps the last 1000 entries, and also works after
+   * `close`. `language` defaults to "en".
    * @throws GraftError INVALID_OPTION
    * @example console.log(cluster.timeline());
    */
@@ -507,6 +522,7 @@ export class Cluster {
       isDiskFull: (id: NodeId) => this.#isDiskFull(id),
       onCrashed: (id: NodeId) => this.#faults.nodeCrashed(id),
       onTorn: (id: NodeId) => this.#faults.writeTorn(id),
+      onSnapshotInstalled: (id: NodeId, index: Index) => this.#timeline.snapshotInstalled(id, index),
       onHandlerError: (id: NodeId, error: HandlerError) => {
         this.#handlerStacks.remember(error);
         this.#timeline.handlerThrew(id, error);
@@ -553,6 +569,7 @@ export class Cluster {
 
   readonly #emit = (event: ClusterEvent): void => {
     this.#timeline.observe(event);
+    this.#returned.observe(event);
     callIsolated(() => this.#options.onEvent?.(event));
     for (const listener of this.#listeners) callIsolated(() => listener(event));
   };

@@ -3,6 +3,7 @@
 import type { NodeEvent, NodeWorkerData } from "../../lib/node/worker/protocol.ts";
 import type { NodeTrace, TraceRequest } from "../../lib/operations/diagnostics/trace/node-tracer.ts";
 import type { NodeInspection } from "../../lib/operations/diagnostics/trace/tracing.ts";
+import type { Index } from "../../lib/raft/core/types.ts";
 import type { StateDigest } from "../../lib/raft/ports/divergence.ts";
 import type { NodeFaults } from "../faults/node-faults.ts";
 
@@ -50,6 +51,8 @@ export interface HandlerError {
 export type LabEvent =
   | NodeEvent
   | { readonly type: "handlerError"; readonly error: HandlerError }
+  /** A snapshot from the leader, which ends at `index`, has replaced the log. */
+  | { readonly type: "snapshotInstalled"; readonly index: Index }
   /** The thread is now frozen. It handles no further message until it thaws. */
   | { readonly type: "freezing" }
   /** The worker exits in the middle of a write, as a fault requested. */

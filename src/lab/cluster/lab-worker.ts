@@ -1,6 +1,7 @@
 /** The parent thread's side of `workers/lab-node.ts`: a node worker that accepts faults and can be frozen. */
 import { NodeWorker, type NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
 import type { NodeApi, NodeEvent } from "../../lib/node/worker/protocol.ts";
+import type { Index } from "../../lib/raft/core/types.ts";
 import { type BusyPattern, newBusyLimit, setBusyLimit } from "../faults/busy-loop.ts";
 import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
 import type { FaultApi, HandlerError, LabEvent, ReplicaApi, TraceApi } from "./lab-protocol.ts";
@@ -9,6 +10,7 @@ import { threadStarts } from "./memory.ts";
 export interface LabWorkerHooks {
   /** Called when the worker is about to exit in the middle of a write. */
   readonly onTorn?: () => void;
+  readonly onSnapshotInstalled?: (index: Index) => void;
   readonly onHandlerError?: (error: HandlerError) => void;
 }
 
@@ -45,6 +47,10 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi & Replic
     return this.#freezing;
   }
 
+  get isFrozen(): boolean {
+    return this.#freezeCell.isFrozen;
+  }
+
   thaw(): void {
     this.#freezeCell.thaw();
   }
@@ -58,6 +64,7 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi & Replic
     if (event.type === "started") this.#onStarted();
     if (event.type === "freezing") this.#onFreezing();
     else if (event.type === "torn") this.#hooks.onTorn?.();
+    else if (event.type === "snapshotInstalled") this.#hooks.onSnapshotInstalled?.(event.index);
     else if (event.type === "handlerError") this.#hooks.onHandlerError?.(event.error);
     else super.handle(event);
   }

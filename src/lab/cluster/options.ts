@@ -59,6 +59,11 @@ export interface ClusterOptions {
   readonly stateMachine?: string | URL;
   /** The number of entries between two snapshots, at least 100. Large entries cause earlier snapshots. Default 100,000. */
   readonly snapshotEvery?: number;
+  /**
+   * How many entries stay in the log behind a snapshot, as a whole number from 0. A follower that is further behind
+   * receives the snapshot. Default 4,096.
+   */
+  readonly keepEntries?: number;
   /** Makes each node record its recent events. See `RaftNodeOptions.record`. Default: false. */
   readonly record?: boolean | RecordOptions;
   /**
@@ -124,6 +129,7 @@ const OPTION_NAMES: Record<keyof ClusterOptions, true> = {
   drainMs: true,
   stateMachine: true,
   snapshotEvery: true,
+  keepEntries: true,
   record: true,
   restart: true,
   hungAfterMs: true,
@@ -138,7 +144,7 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
   must(isRecord(given), "options", options, "an object such as { size: 3 }");
   warnOfUnknown("", options, OPTION_NAMES);
   if (isRecord(options.nats)) warnOfUnknownNats(options.nats);
-  const { record: _record, stateMachine: _stateMachine, restart = true, ...rest } = options;
+  const { record: _record, stateMachine: _stateMachine, restart = true, keepEntries, ...rest } = options;
   const { size = null, name = "graft", broker = "embedded", priorities = {}, hungAfterMs = HUNG_AFTER_MS } = options;
   const { dataDir, port = 0, onEvent = null } = options;
   must(size === null || isWhole(size, 1, CLUSTER_SIZE_MAX), "size", size, `1 to ${CLUSTER_SIZE_MAX}`);
@@ -149,6 +155,7 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
   must(dataDir === undefined || isFolder(dataDir), "dataDir", dataDir, "a folder");
   const hungAllowed = `whole ms from ${HUNG_AFTER_MS_MIN} to ${DURATION_MS_MAX}`;
   must(isWhole(hungAfterMs, HUNG_AFTER_MS_MIN, DURATION_MS_MAX), "hungAfterMs", hungAfterMs, hungAllowed);
+  if (keepEntries !== undefined) checkWhole("keepEntries", keepEntries, 0);
   checkObjectOption("priorities", priorities);
   for (const [node, priority] of Object.entries(priorities)) checkWhole(`priorities.${node}`, priority, 0);
   if (onEvent !== null) checkFunction("onEvent", onEvent);
@@ -160,7 +167,7 @@ export function checkOptions(options: ClusterOptions): CheckedOptions {
     broker,
     port,
     priorities,
-    sizes: {},
+    sizes: keepEntries === undefined ? {} : { trailingEntries: keepEntries },
     restart: checkRestart(restart),
     hungAfterMs,
   };

@@ -15,6 +15,7 @@ import type { ClusterNode } from "./cluster-node.ts";
 import type { ClusterNodes } from "./cluster-nodes.ts";
 import type { LeaderWatch } from "./leader-watch.ts";
 import { divergenceIn, type NodeDigest } from "./replica-digests.ts";
+import type { ReturnedNodes } from "./returned-nodes.ts";
 import type { RunTimeline, WaitText } from "./text/run-timeline.ts";
 
 const TIMEOUT_DEFAULT_MS = 10_000;
@@ -28,6 +29,7 @@ export interface ClusterWaitsDeps {
   readonly timeline: RunTimeline;
   readonly nodes: ClusterNodes;
   readonly leaders: LeaderWatch;
+  readonly returned: ReturnedNodes;
   readonly faults: () => readonly ActiveFault[];
   readonly ending: AbortSignal;
 }
@@ -60,14 +62,21 @@ export class ClusterWaits {
     await this.#untilAllApplied(timeoutMs);
     const text: WaitText = (translate, time) => translate("timeline.waitsDigests", { time });
     const digests = await this.#deps.timeline.waiting(text, this.#digests(deadlineMs - performance.now()));
-    const divergence = divergenceIn(digests);
-    if (divergence !== null) throw this.#withTimeline(divergence);
+    const failure = this.#death() ?? divergenceIn(digests);
+    if (failure !== null) throw this.#withTimeline(failure);
+  }
+
+  /** A node that the test has stopped after its death is down on purpose, so it does not count. */
+  #death(): GraftError | null {
+    const { nodes, returned } = this.#deps;
+    const down = nodes.all.filter((node) => !node.running && !node.isDismissed);
+    return down.map(({ id }) => returned.deathOf(id)).find((death) => death !== null) ?? null;
   }
 
   async #untilAllApplied(timeoutMs: number): Promise<void> {
     const { nodes, timeline, ending } = this.#deps;
     let isOver = false;
-    const keepsWaiting = (): boolean => !isOver && !ending.aborted;
+    const keepsWaiting = (): boolean => !isOver && !ending.aborted && this.#death() === null;
     /** Both stay as they were when the wait ended. */
     let index: Index | null = null;
     let behind: readonly NodeId[] = [];
@@ -90,6 +99,8 @@ export class ClusterWaits {
       isOver = true;
     });
     ending.throwIfAborted();
+    const death = this.#death();
+    if (death !== null) throw this.#withTimeline(death);
     if (outcome !== "late") return;
     const problem =
       index === null ? "no leader confirmed the commit index" : `not all running nodes applied index ${index}`;

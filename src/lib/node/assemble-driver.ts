@@ -140,6 +140,7 @@ export function assembleDriver(
     leaderChanges:
       recorderDeps && ((conditions) => new LeaderChangeRecorder(recorderDeps, state, environment.clock, conditions)),
     onBlock: appliedPublisher(node, clusterId),
+    onSnapshotInstalled: environment.onSnapshotInstalled,
     applyObserver: divergenceMonitor(node, clusterId, state, bus),
   });
   node.inspector.running = { state, report: () => driver.report(), memory: () => driver.memory };

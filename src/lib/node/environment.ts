@@ -72,6 +72,8 @@ export interface NodeEnvironment {
   onTracing?(tracing: Tracing): void;
   /** Receives the node's replicated state, so that it can be compared with that of other nodes. */
   onReplica?(replica: ComparedReplica): void;
+  /** Called when a snapshot from the leader, which ends at `index`, replaces the node's log. */
+  readonly onSnapshotInstalled?: (index: number) => void;
   /** Receives what the application's state machine throws. A client gets only the message. */
   readonly onHandlerError?: HandlerErrorListener;
   /** Returns the announcement of typed commands that every member is known to have made, or "" if there is none. */

@@ -134,6 +134,8 @@ describe("an invalid option is refused with its name, its value and what is allo
     [{ logLevel: "loud" }, "logLevel"],
     [{ nats: "nats://127.0.0.1:4222" }, "nats.servers"],
     [{ hungAfterMs: 1e10 }, "hungAfterMs"],
+    [{ keepEntries: -1 }, "keepEntries"],
+    [{ keepEntries: 1.5 }, "keepEntries"],
     [{ dataDir: "" }, "dataDir"],
   ])("%j, which has a wrong type or is out of range", (options, option) => {
     expect(refusal(JSON.parse(JSON.stringify(options)))).toMatchObject({ code: "INVALID_OPTION", values: { option } });

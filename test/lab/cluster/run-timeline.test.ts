@@ -25,6 +25,29 @@ test("it shows a leader that steps down, but no campaign", () => {
   expect(linesOf(timeline)).toEqual([expect.stringContaining("n1 leader → follower, term 1")]);
 });
 
+const timesOut = (node: string, term: number) =>
+  ({ type: "stateChange", node, term, from: "candidate", to: "preCandidate", cause: "electionTimeout" }) as const;
+
+test("the elections that fail between two leaders share a line", () => {
+  const timeline = new RunTimeline();
+  for (const event of [timesOut("n2", 2), timesOut("n3", 2), timesOut("n2", 3)]) timeline.observe(event);
+  timeline.observe({ type: "leaderChange", node: "n1", term: 4 });
+  timeline.observe(timesOut("n3", 5));
+  expect(linesOf(timeline)).toEqual([
+    "2 elections failed: n2, n3 did not get enough votes",
+    "n1 leads term 4",
+    "1 election failed: n3 did not get enough votes",
+  ]);
+});
+
+test("an election that some node has won is not shown as failed", () => {
+  const timeline = new RunTimeline();
+  timeline.observe(timesOut("n2", 2));
+  timeline.observe({ type: "leaderChange", node: "n1", term: 2 });
+  timeline.observe(timesOut("n3", 2));
+  expect(linesOf(timeline)).toEqual(["n1 leads term 2"]);
+});
+
 test("the claims that a client loses together share a line, and a name cannot add a line", () => {
   const timeline = new RunTimeline();
   const lose = (client: string, name: string) =>

@@ -52,6 +52,39 @@ test("pause starts a successor at once, and the cluster refuses the unaware hold
   expect(await other.kv.get("fenced")).toBeNull();
 });
 
+test("each pause takes the claims that the client holds at that moment", async () => {
+  const { worker, faults } = await start(LONG_TTL_MS);
+  for (const name of ["first", "second", "third"]) {
+    const job = worker.locks.request(name, async ({ kv }) => {
+      await faults.pause();
+      await kv.put(name, "paid");
+    });
+    await expect(job, name).rejects.toMatchObject({ code: "LOCK_LOST" });
+  }
+});
+
+test("a pause never strikes a client that connects later, even when other faults change", async () => {
+  const { cluster, faults } = await start(LONG_TTL_MS);
+  await faults.pause();
+  const { kv } = await hold(await cluster.connect({ name: "worker", ttlMs: LONG_TTL_MS }));
+  await cluster.client("other").delay(1);
+  await cluster.endFault(cluster.faults[1]);
+  await kv.put("fenced", "1");
+});
+
+test("a client learns of its loss when the pauses that struck it have ended, whatever others last", async () => {
+  const { cluster, faults } = await start(LONG_TTL_MS);
+  await faults.pause();
+  const { lost } = await hold(await cluster.connect({ name: "worker", ttlMs: LONG_TTL_MS }));
+  await faults.pause();
+  await faults.pause();
+  const [, second, third] = cluster.faults;
+  await cluster.endFault(third);
+  expect(lost.aborted).toBe(false);
+  await cluster.endFault(second);
+  await expect.poll(() => lost.aborted).toBe(true);
+});
+
 test("a paused client stays unaware beyond its TTL, and learns of the loss when it is healed", async () => {
   const { cluster, worker, other, faults } = await start(3000);
   const { lost } = await hold(worker);

@@ -14,14 +14,44 @@ test.each(UNTIMED)("%s", async (_, lines) => {
   expect(failure).toBeNull();
 });
 
-test("a replaced fault leaves the list with an event, and faults of other kinds and nodes stay", async () => {
+test("a hidden fault leaves the list with an event, and faults of other kinds and nodes stay", async () => {
   const { cluster, events } = await faultBench({ timing: STEADY });
   await cluster.inject({ type: "disk", nodes: ["n1", "n2"], how: { type: "slow", ms: 1 } });
   await cluster.node("n1").disk("full");
   await cluster.node("n1").disk("slow", { ms: 2 });
   const listed = cluster.faults.map(({ fault }) => faultText(fault));
   expect(listed).toEqual(["disk n2 slow 1ms", "disk n1 full", "disk n1 slow 2ms"]);
-  expect(events.filter(ended("disk"))).toMatchObject([{ statement: "disk n1 slow 1ms" }]);
+  expect(events.filter(ended("disk"))).toMatchObject([{ statement: "disk n1 slow 1ms", isHidden: true }]);
+});
+
+test("a lasting slow disk is listed and acts again after a spike", async () => {
+  const { cluster, event, putMs } = await faultBench({ size: 1, timing: STEADY });
+  await cluster.node("n1").disk("slow", { ms: 200, forMs: null });
+  const [lasting] = cluster.faults;
+  await cluster.node("n1").disk("slow", { ms: 1, forMs: 50 });
+  await event((one) => one.type === "faultBegan" && one.returnedAtMs !== undefined);
+  expect(cluster.faults).toEqual([lasting]);
+  // The worker answers in order, so it has the new plan once it has answered this call.
+  await cluster.node("n1").report();
+  expect(await putMs()).toBeGreaterThan(190);
+  expect(cluster.timeline()).toMatch(
+    /hidden by a later fault: disk n1 slow 200ms.*in effect again: disk n1 slow 200ms/s,
+  );
+});
+
+test.each([
+  ["heal", (cluster) => cluster.heal()],
+  ["node.heal", (cluster) => cluster.node("n1").heal()],
+  ['disk("well")', (cluster) => cluster.node("n1").disk("well")],
+  ["endFault", (cluster, entries) => Promise.all(entries.map((entry) => cluster.endFault(entry)))],
+])("%s ends a hidden fault too", async (_, end) => {
+  const { cluster, putMs } = await faultBench({ size: 1, timing: STEADY });
+  await cluster.node("n1").disk("slow", { ms: "1h" });
+  const [hidden] = cluster.faults;
+  await cluster.node("n1").disk("slow", { ms: 1 });
+  await end(cluster, [hidden, ...cluster.faults]);
+  expect(cluster.faults).toEqual([]);
+  await putMs();
 });
 
 test("a crash without options is listed, outlasts a shorter one, and leaves the list when the node restarts", async () => {

@@ -7,6 +7,7 @@ import { shortageOf } from "../../../src/lab/cluster/faults/quorum.ts";
 import { FreezeCell, newFreezeBuffer } from "../../../src/lab/cluster/freeze-cell.ts";
 import { LabWorker } from "../../../src/lab/cluster/lab-worker.ts";
 import type { Fault } from "../../../src/lab/faults/fault.ts";
+import { MESSAGE_KINDS } from "../../../src/lab/faults/message-kinds.ts";
 import type { NodeFaults } from "../../../src/lab/faults/node-faults.ts";
 import { NO_FAULTS } from "../../../src/lab/faults/node-plan.ts";
 import { faultText } from "../../../src/lab/faults/write-fault.ts";
@@ -256,7 +257,7 @@ test("a worker can be frozen again right after a thaw, before its thread has wok
 
 describe("the quorum guard", () => {
   const nodes = ["n1", "n2", "n3", "n4", "n5"];
-  const after = (...faults: Fault<string>[]) =>
+  const leftBy = (...faults: Fault<string>[]) =>
     shortageOf({ nodes, running: nodes, faults })?.together.length ?? "kept";
 
   test.each<[string, Fault<string>, number | "kept"]>([
@@ -301,7 +302,19 @@ describe("the quorum guard", () => {
     ["a kind of message is blocked", { type: "block", filter: { kind: "Heartbeat", from: null, to: null } }, 1],
     ["the broker stands still", { type: "brokerPause", forMs: null }, 0],
   ])("counts the nodes that stay connected when %s", (_, fault, left) => {
-    expect(after(fault)).toBe(left);
+    expect(leftBy(fault)).toBe(left);
+  });
+
+  test("counts a blocked kind of message only if a quorum needs that kind", () => {
+    const isHarmless = (kind: string) => leftBy({ type: "block", filter: { kind, from: null, to: null } }) === "kept";
+    expect(Object.keys(MESSAGE_KINDS).filter(isHarmless)).toEqual([
+      "InstallSnapshot",
+      "InstallSnapshotAnswer",
+      "ReadIndex",
+      "ReadIndexAnswer",
+      "TimeoutNow",
+    ]);
+    expect(leftBy({ type: "block", filter: { kind: null, from: null, to: null } })).toBe(1);
   });
 
   test("adds up nodes that are down, paused and isolated", () => {

@@ -256,7 +256,9 @@ export class FaultInjector {
   #begin(requested: Fault<NodeId>, lifetimeMs: number | null): ActiveFault {
     this.#list.remove(this.faults.filter((earlier) => this.#replaces(requested, earlier)));
     const fault = "forMs" in requested ? { ...requested, forMs: lifetimeMs } : requested;
-    return this.#list.add(fault, lifetimeMs, (active) => (lifetimeMs === null ? null : this.#endAfter(active, lifetimeMs)));
+    return this.#list.add(fault, lifetimeMs, (active) =>
+      lifetimeMs === null ? null : this.#endAfter(active, lifetimeMs),
+    );
   }
 
   /**
@@ -290,7 +292,10 @@ export class FaultInjector {
     if (!this.#list.has(active)) await each(nodesOf(fault), (id) => this.#restarts.bringBack(id));
   }
 
-  async #strikeClients(active: ActiveFault, { client, how }: Extract<Fault<NodeId>, { type: "ofClient" }>): Promise<void> {
+  async #strikeClients(
+    active: ActiveFault,
+    { client, how }: Extract<Fault<NodeId>, { type: "ofClient" }>,
+  ): Promise<void> {
     if (how.type !== "pause") return this.#settleClients();
     if (this.#list.has(active) && !this.#ending.signal.aborted) await this.#cluster.clients.pause(client, active);
   }

@@ -8,7 +8,7 @@
  */
 import type { NodeId } from "../../../lib/raft/core/types.ts";
 import type { Fault } from "../../faults/fault.ts";
-import { isOfBroker } from "../../faults/kinds-of-fault.ts";
+import { isOfBroker, nodesOf } from "../../faults/kinds-of-fault.ts";
 import { covers, isBroken, linkFaults } from "../../faults/links.ts";
 import type { MessageType } from "../../faults/message-kinds.ts";
 import type { LinkFault } from "../../faults/node-faults.ts";
@@ -43,7 +43,8 @@ const IS_NEEDED: Readonly<Record<MessageType, boolean>> = {
   timeoutNow: false,
 };
 
-const breaksLink = (rule: LinkFault): boolean => isBroken(rule) && (rule.types?.some((type) => IS_NEEDED[type]) ?? true);
+const breaksLink = (rule: LinkFault): boolean =>
+  isBroken(rule) && (rule.types?.some((type) => IS_NEEDED[type]) ?? true);
 
 export function shortageOf({ nodes, running, faults }: ClusterHealth): QuorumShortage | null {
   const needed = Math.floor(nodes.length / 2) + 1;
@@ -56,6 +57,10 @@ export function shortageOf({ nodes, running, faults }: ClusterHealth): QuorumSho
   const together = groups.reduce((best, group) => (group.length > best.length ? group : best), []);
   return together.length >= needed ? null : { together, needed };
 }
+
+/** Returns the nodes that the fault names, if it keeps them from working together with the others. */
+export const nodesCutOffBy = (fault: Fault<NodeId>): readonly NodeId[] =>
+  nodesOf(fault).filter((node) => stops(fault, node) || linkFaults(fault).some(breaksLink));
 
 function stops(fault: Fault<NodeId>, node: NodeId): boolean {
   switch (fault.type) {

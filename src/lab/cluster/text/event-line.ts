@@ -79,7 +79,13 @@ function sentence(language: Language, event: Exclude<ClusterEvent, { type: "clus
 
 function faultSentence(
   translate: Translate,
-  { type, statement: fault, active, isHidden, returnedAtMs }: Extract<ClusterEvent, { type: "faultBegan" | "faultEnded" }>,
+  {
+    type,
+    statement: fault,
+    active,
+    isHidden,
+    returnedAtMs,
+  }: Extract<ClusterEvent, { type: "faultBegan" | "faultEnded" }>,
 ): string {
   if (type === "faultEnded") return translate(isHidden ? "line.faultHidden" : "line.faultEnded", { fault });
   if (returnedAtMs !== undefined) return translate("line.faultReturned", { fault });

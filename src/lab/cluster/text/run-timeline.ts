@@ -9,10 +9,11 @@ import type { Language } from "../../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../../i18n/messages.ts";
 import { printable } from "../../../i18n/text-width.ts";
 import type { GraftEvents } from "../../../lib/client/monitor/monitor.ts";
-import type { NodeId } from "../../../lib/raft/core/types.ts";
+import type { Index, NodeId, Term } from "../../../lib/raft/core/types.ts";
 import type { ClusterEvent } from "../events.ts";
 import type { HandlerError } from "../lab-protocol.ts";
 import { eventLine, noteLine } from "./event-line.ts";
+import { FailedElections, isFailedCandidacy } from "./failed-elections.ts";
 import { spansText } from "./span.ts";
 
 const ENTRIES_MAX = 1000;
@@ -42,11 +43,16 @@ export class RunTimeline {
   readonly #beganMs = performance.now();
   readonly #entries: Entry[] = [];
   readonly #waits = new Set<{ readonly sinceMs: number; readonly text: WaitText }>();
+  /** The line of the elections that have failed since the last leader was elected. */
+  #failed: { readonly elections: FailedElections; readonly entry: Entry } | null = null;
+  #electedTerm: Term = 0;
   #dropped = 0;
   #isClosing = false;
 
   observe(event: ClusterEvent): void {
     if (event.type === "clusterStopped") return;
+    if (event.type === "stateChange" && isFailedCandidacy(event)) return this.#electionFailed(event.node, event.term);
+    if (event.type === "leaderChange") this.#electionWon(event.term);
     if (event.type === "stateChange" && (event.from !== "leader" || event.to === "stopped")) return;
     const isFailure = event.type === "nodeStopped" && event.error !== null;
     if (this.#isClosing && !isFailure) return;
@@ -59,6 +65,32 @@ export class RunTimeline {
     if (earlier === undefined) this.#add({ atMs: this.#nowMs, type: "event", event: line });
     else if (event.type === "why" && !(event.refined && event.why.cause === "unknown"))
       this.#entries[at] = { atMs: earlier.atMs, type: "event", event: line };
+  }
+
+  #electionFailed(candidate: NodeId, term: Term): void {
+    if (term <= this.#electedTerm || this.#isClosing) return;
+    if (this.#failed === null) {
+      const elections = new FailedElections();
+      const entry: Entry = { atMs: this.#nowMs, type: "note", text: (translate) => elections.text(translate) };
+      this.#failed = { elections, entry };
+      this.#add(entry);
+    }
+    this.#failed.elections.add(candidate, term);
+  }
+
+  #electionWon(term: Term): void {
+    this.#electedTerm = Math.max(this.#electedTerm, term);
+    if (this.#failed === null) return;
+    const { elections, entry } = this.#failed;
+    this.#failed = null;
+    elections.won(term);
+    const at = this.#entries.indexOf(entry);
+    if (elections.isEmpty && at >= 0) this.#entries.splice(at, 1);
+  }
+
+  /** Records that the node has replaced its log with a snapshot from the leader, which ends at `index`. */
+  snapshotInstalled(node: NodeId, index: Index): void {
+    this.#note((translate) => translate("timeline.snapshotInstalled", { node, index }));
   }
 
   /** Records a fault that is done at once, and therefore causes no event. */

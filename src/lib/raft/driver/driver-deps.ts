@@ -70,6 +70,8 @@ export interface DriverDeps {
   readonly observer: DriverObserver;
   /** Called with the digest of each block of entries that this node has applied completely. */
   readonly onBlock?: ((block: AppliedBlock) => void) | undefined;
+  /** Called when a snapshot from the leader, which ends at `index`, replaces the log. */
+  readonly onSnapshotInstalled?: ((index: number) => void) | undefined;
   /** Sees the result of each applied entry. If absent, the node does not compare its replica with the others. */
   readonly applyObserver?: ApplyObserver | undefined;
   /** If absent, the node neither measures its memory nor raises the memory alarm. */

@@ -207,6 +207,7 @@ export class Driver {
       case "saveSnapshotChunk":
         return snapshots.saveChunk(effect.chunk);
       case "restoreSnapshot":
+        this.#deps.onSnapshotInstalled?.(effect.snapshot.last.index);
         return snapshots.restore();
       case "compactLog":
         return diskSpace.forget(effect.base);

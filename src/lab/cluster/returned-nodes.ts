@@ -1,0 +1,36 @@
+/**
+ * Finds the nodes that have come back from a fault or a stop, and have then died of the application's state machine.
+ *
+ * A snapshot that forgets part of the state shows only in this way. `waitForSync` skips the nodes that are down, so it
+ * would otherwise pass without the very node that the test is about.
+ */
+import { type ErrorCode, GraftError } from "../../lib/errors.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
+import type { ClusterEvent, EventError } from "./events.ts";
+import { nodesCutOffBy } from "./faults/quorum.ts";
+
+/** The state machine has failed to apply a command, to restore a snapshot, or to load. */
+const MACHINE_ERRORS: readonly ErrorCode[] = ["APPLY_FAILED", "SNAPSHOT_UNREADABLE", "MACHINE_UNUSABLE"];
+
+export class ReturnedNodes {
+  /** The nodes that were stopped on request, or cut off by a fault that has ended. */
+  readonly #wereAway = new Set<NodeId>();
+  readonly #errors = new Map<NodeId, EventError>();
+
+  observe(event: ClusterEvent): void {
+    if (event.type === "faultEnded") for (const node of nodesCutOffBy(event.active.fault)) this.#wereAway.add(node);
+    if (event.type === "nodeStarted") this.#errors.delete(event.node);
+    if (event.type !== "nodeStopped" && event.type !== "nodeGivenUp") return;
+    const { node, error } = event;
+    if (error === null) this.#wereAway.add(node);
+    else if (this.#wereAway.has(node) && MACHINE_ERRORS.includes(error.code)) this.#errors.set(node, error);
+  }
+
+  /** Returns an error that names the node and has the code of its own error, or null if the node has not died. */
+  deathOf(node: NodeId): GraftError | null {
+    const error = this.#errors.get(node);
+    if (error === undefined) return null;
+    const message = `${node} was brought back, and has then stopped with an error of the state machine: ${error.message}`;
+    return new GraftError(error.code, message, { ...error.values, node });
+  }
+}

@@ -1,0 +1,115 @@
+/** `waitForSync` fails if a node that was brought back has died of the application's state machine. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
+import { connectClient } from "../../../src/lib/client/session/connect.ts";
+import { STEADY, settledLeader, testFolder } from "../../support/live-cluster.ts";
+
+const PATIENT = { timeoutMs: "1m" };
+
+/** The snapshot forgets that "open" was applied, so "use" throws after a restore. A node's id kills that node. */
+const forgetful = (restore: string) => `
+  import { workerData } from "node:worker_threads";
+  export function createStateMachine() {
+    let isOpen = false;
+    return {
+      apply(bytes) {
+        const command = Buffer.from(bytes).toString();
+        if (command === workerData.nodeId) throw new Error("killed on purpose");
+        if (command === "use" && !isOpen) throw new Error("the account is not open");
+        isOpen = true;
+        return bytes;
+      },
+      query: (bytes) => bytes,
+      snapshot: () => [],
+      async restore(chunks) {
+        for await (const _ of chunks);
+        isOpen = false;
+        ${restore}
+      },
+    };
+  }`;
+
+async function started(options: ClusterOptions = {}, restore = "") {
+  const stateMachine = join(await testFolder(), "machine.mjs");
+  await writeFile(stateMachine, forgetful(restore));
+  const cluster = await startCluster({ size: 3, timing: STEADY, logLevel: "silent", stateMachine, ...options });
+  onTestFinished(() => cluster.close());
+  const { client, close } = await connectClient({ ...(await cluster.access()).nats, cluster: "graft", name: "test" });
+  onTestFinished(close);
+  const execute = (command: string) => client.execute(Buffer.from(command));
+  const takeSnapshot = async (id: string) => {
+    const { appliedIndex } = await cluster.node(id).report();
+    await cluster.node(id).takeSnapshot();
+    await expect.poll(async () => (await cluster.node(id).report()).snapshotIndex).toBeGreaterThanOrEqual(appliedIndex);
+  };
+  await execute("open");
+  await cluster.waitForSync(PATIENT);
+  const leader = await settledLeader(cluster);
+  const [node, other] = cluster.nodeIds.filter((id) => id !== leader).map((id) => cluster.node(id));
+  return { cluster, leader, node, other, execute, takeSnapshot };
+}
+
+const diedOf = (code: string, node: string, reason: string) => ({
+  code,
+  values: { node },
+  message: expect.stringMatching(new RegExp(`^${node} .*${reason}`)),
+});
+
+test.each([
+  ["heal", (cluster) => cluster.heal()],
+  ["node.heal", (_, node) => node.heal()],
+  ["endFault", (cluster) => cluster.endFault(cluster.faults[0])],
+  ["restart", (_, node) => node.restart()],
+])("a node that dies after %s fails waitForSync, until the test stops it", async (_, bringBack) => {
+  const { cluster, node, execute, takeSnapshot } = await started();
+  await takeSnapshot(node.id);
+  await node.crash();
+  await execute("use");
+  await bringBack(cluster, node);
+  await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject(diedOf("APPLY_FAILED", node.id, "is not open"));
+  await node.stop();
+  await cluster.waitForSync(PATIENT);
+});
+
+test("a node that dies of the snapshot that it receives after an isolation fails waitForSync", async () => {
+  const { cluster, leader, node, execute, takeSnapshot } = await started({ keepEntries: 0 });
+  await node.isolate();
+  for (let count = 0; count < 3; count += 1) await execute("open");
+  await takeSnapshot(leader);
+  await execute("use");
+  await cluster.heal();
+  await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject({ values: { node: node.id } });
+});
+
+test("a node that cannot restore its snapshot when its crash ends fails waitForSync", async () => {
+  const { cluster, node, takeSnapshot } = await started({}, 'throw new Error("cannot restore");');
+  await takeSnapshot(node.id);
+  await node.crash(1);
+  await expect.poll(() => cluster.timeline()).toContain("cannot restore");
+  const failure = diedOf("SNAPSHOT_UNREADABLE", node.id, "cannot restore");
+  await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject(failure);
+});
+
+test("waitForSync fails at once if the dead nodes leave no leader", async () => {
+  const { cluster, node, other, execute } = await started();
+  for (const follower of [node, other]) {
+    await follower.crash();
+    await follower.heal();
+  }
+  await execute(node.id);
+  execute(other.id).catch(() => undefined);
+  await expect.poll(() => node.running || other.running).toBe(false);
+  await expect(cluster.waitForSync({ timeoutMs: "1h" })).rejects.toMatchObject({ code: "APPLY_FAILED" });
+});
+
+test("a node that the test kills on purpose, without having brought it back, is not waited for", async () => {
+  const { cluster, node, other, execute } = await started();
+  await other.crash();
+  await node.disk("slow", { ms: 1 });
+  await cluster.heal();
+  await execute(node.id);
+  await expect.poll(() => node.running).toBe(false);
+  await cluster.waitForSync(PATIENT);
+});
