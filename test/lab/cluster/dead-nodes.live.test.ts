@@ -86,7 +86,8 @@ test("a node that dies of the snapshot that it receives after an isolation fails
 test("a node that cannot restore its snapshot when its crash ends fails waitForSync", async () => {
   const { cluster, node, takeSnapshot } = await started({}, 'throw new Error("cannot restore");');
   await takeSnapshot(node.id);
-  await node.crash(1);
+  // The call itself restarts the node if the fault ends before the worker has exited.
+  await node.crash(1).catch(() => undefined);
   await expect.poll(() => cluster.timeline()).toContain("cannot restore");
   const failure = diedOf("SNAPSHOT_UNREADABLE", node.id, "cannot restore");
   await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject(failure);
