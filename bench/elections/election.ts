@@ -11,7 +11,7 @@ import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { withDeadline } from "../clusters/trial.ts";
 import { WorkerCluster } from "../clusters/worker-cluster.ts";
-import { type BenchBroker, sizeOf } from "../harness/arguments.ts";
+import { type BenchBroker, isGiven, sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import { rowsUnder } from "../harness/label.ts";
 import { type LatencyChart, latencyPicture } from "../harness/latency-picture.ts";
@@ -30,6 +30,7 @@ export const electionBench: Bench = {
   sync: "fdatasync before each vote",
   hasTable: true,
   run: (run) => (run.options.setting === undefined ? benchElection(run) : benchRestart(run, run.options.setting)),
+  caveats: (options) => (isGiven(options, "election-timeout") ? [benchText("caveat.start")] : []),
   waitsFor: "leader",
   picture: latencyPicture(CHART),
   sweep: { chart: CHART, estimateMs: (options) => (options.trials + 1) * stepDurationsOf(options).clusterMs },

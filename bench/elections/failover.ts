@@ -12,7 +12,7 @@ import { ProcessCluster } from "../clusters/process-cluster.ts";
 import { pause, runTrial, type TrialCluster, type TrialFault } from "../clusters/trial.ts";
 import { WorkerCluster, type WorkerClusterOptions } from "../clusters/worker-cluster.ts";
 import { WritingClient } from "../clusters/writing-client.ts";
-import { type BenchBroker, type BenchOptions, sizeOf } from "../harness/arguments.ts";
+import { type BenchBroker, type BenchOptions, isGiven, sizeOf } from "../harness/arguments.ts";
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import type { CaseTitle } from "../harness/label.ts";
 import { type LatencyChart, latencyPicture } from "../harness/latency-picture.ts";
@@ -64,7 +64,9 @@ const settling = (fault: TrialFault): TrialFault => ({
   },
 });
 
-const crashIdle: FaultOf = (trialCluster) => ({ ...crash(trialCluster), isIdle: true });
+const whileIdle =
+  (faultOf: FaultOf): FaultOf =>
+  (trialCluster) => ({ ...faultOf(trialCluster), isIdle: true });
 
 const healed =
   (fault: (trialCluster: WorkerCluster, leader: string) => Promise<void>): FaultOf =>
@@ -118,12 +120,16 @@ const CASES: Readonly<Record<string, FailoverCase>> = {
   "nats-lost": workers(benchText("failover.nats-lost"), disconnected),
   "nats-restart": workers(benchText("failover.nats-restart", { ms: BROKER_DOWN_MS }), brokerRestarted),
   "crash-503": workers(benchText("failover.crash-503"), crash, { broker: "plain" }),
-  "crash-503-idle": workers(benchText("failover.crash-503-idle"), crashIdle, { broker: "plain" }),
+  "crash-503-idle": workers(benchText("failover.crash-503-idle"), whileIdle(crash), { broker: "plain" }),
   "timeout-500": byTimeout(500, 1000, 100),
   "timeout-150": byTimeout(150, 300, 30),
   "timeout-50": byTimeout(50, 100, 10),
   "timeout-12": byTimeout(12, 24, 3),
+  "pause-idle": workers(benchText("failover.pause-idle"), whileIdle(paused)),
 };
+
+/** The cases in which NATS reports the leader's closed connection. */
+const REPORTED_CASES = ["crash", "nats-lost"];
 
 export const FAILOVER_CHART: LatencyChart = {
   title: benchText("chart.failover"),
@@ -143,10 +149,22 @@ export const failover: Bench = {
   hasHistogram: FAILOVER_CHART.shows,
   waitsFor: "lease",
   run: benchFailover,
+  caveats: failoverCaveats,
   picture: latencyPicture(FAILOVER_CHART),
   sweep: { chart: FAILOVER_CHART, estimateMs: estimateFailoverMs },
   simulation: simulatedFailover,
 };
+
+export function failoverCaveats(options: BenchOptions): CaseTitle[] {
+  const caveats: CaseTitle[] = [];
+  const busy = options.cases.filter((name) => !name.endsWith("-idle"));
+  const reported = options.cases.filter((name) => REPORTED_CASES.includes(name));
+  if (isGiven(options, "heartbeat") && busy.length > 0)
+    caveats.push(benchText("caveat.writes", { cases: busy.join(",") }));
+  if (isGiven(options, "election-timeout") && reported.length > 0)
+    caveats.push(benchText("caveat.reported", { cases: reported.join(",") }));
+  return caveats;
+}
 
 export function estimateFailoverMs(options: BenchOptions): number {
   const { clusterMs, timeoutMs, leaseMs, recoveryMs } = stepDurationsOf(options);

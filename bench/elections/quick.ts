@@ -1,6 +1,6 @@
 /** A first result in about half a minute: a few failovers after a crash and after a freeze, and a few seconds of heartbeats. */
 import type { Bench } from "../harness/bench.ts";
-import { estimateFailoverMs, FAILOVER_CHART, failover } from "./failover.ts";
+import { estimateFailoverMs, FAILOVER_CHART, failover, failoverCaveats } from "./failover.ts";
 import { estimateHeartbeatMs, heartbeat } from "./heartbeat.ts";
 
 const FAILOVER_CASES = ["crash", "pause"];
@@ -11,6 +11,7 @@ export const quickBench: Bench = {
   trials: 5,
   cases: [],
   casesWithSetting: [],
+  caveats: (options) => failoverCaveats({ ...options, cases: FAILOVER_CASES }),
   sweep: {
     chart: FAILOVER_CHART,
     estimateMs: (options) =>

@@ -5,7 +5,6 @@
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
 import { formatSpan } from "../../src/i18n/format.ts";
-import type { SimulatedFailure } from "../../src/lab/timing/simulated.ts";
 import type { FailoverMoments, FailoversTask } from "../../src/lab/timing/simulated-failovers.ts";
 import { sizeOf } from "../harness/arguments.ts";
 import type { BenchPart, BenchRun, BenchSimulation } from "../harness/bench.ts";
@@ -14,19 +13,29 @@ import { settingValuesOf, withDefaults } from "../harness/setting.ts";
 import { recordFailover, recordPhases } from "./failover-record.ts";
 
 /** The other cases measure processes, a real nats-server or how the NATS client reconnects, which the simulator only imitates. */
-const FAILURES: readonly SimulatedFailure[] = ["crash", "pause", "cut-out", "cut-in", "nats-lost"];
+const CASES = {
+  crash: { failure: "crash" },
+  pause: { failure: "pause" },
+  "cut-out": { failure: "cut-out" },
+  "cut-in": { failure: "cut-in" },
+  "nats-lost": { failure: "nats-lost" },
+  "pause-idle": { failure: "pause", isIdle: true },
+} satisfies Record<string, Pick<FailoversTask, "failure" | "isIdle">>;
+type CaseName = keyof typeof CASES;
+const CASE_NAMES = Object.keys(CASES) as CaseName[];
 const BATCH_TRIALS = 25;
 /** The rough CPU time that a thread needs to start and warm up, and that one trial takes for each node. */
 const COST_MS = { thread: 3000, trialPerNode: 5 };
 
 interface Batch<Part> {
   readonly part: Part;
+  readonly name: CaseName;
   readonly task: FailoversTask;
 }
 
 export const simulatedFailover: BenchSimulation = {
   trials: 200,
-  cases: FAILURES,
+  cases: CASE_NAMES,
   sync: "a simulated sync takes 0.1 to 2 ms",
   run: simulate,
 };
@@ -52,13 +61,13 @@ async function simulate<Part extends BenchPart>(
   const recordOldest = async (): Promise<void> => {
     const oldest = running.shift();
     if (oldest === undefined || failed.has(oldest.part)) return;
-    const { part, task } = oldest;
+    const { part, name } = oldest;
     const trials = await Promise.race([oldest.trials, stopped]).catch((error: unknown) => {
       failed.add(part);
       onFailure(part, error);
       return [];
     });
-    const title = benchText(`failover.${task.failure}`);
+    const title = benchText(`failover.${name}`);
     for (const trial of trials) {
       recordFailover(part, title, trial);
       recordPhases(part, title, trial);
@@ -90,7 +99,7 @@ function* batchesOf<Part extends BenchPart>(parts: readonly Part[], trialsEach: 
       const values = withDefaults(settingValuesOf(sizeOf(options), options.setting));
       const cluster = { nodes: values.nodes, setting: values, conditions: values };
       const batch = { trials: Math.min(BATCH_TRIALS, trialsEach - begun), seed: 1 + begun / BATCH_TRIALS };
-      for (const failure of FAILURES)
-        if (options.cases.includes(failure)) yield { part, task: { ...cluster, ...batch, failure } };
+      for (const name of CASE_NAMES)
+        if (options.cases.includes(name)) yield { part, name, task: { ...cluster, ...batch, ...CASES[name] } };
     }
 }

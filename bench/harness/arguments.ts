@@ -16,8 +16,9 @@ import {
   PEERS,
 } from "./flags.ts";
 import { benchText } from "./messages.ts";
-import { type BenchSetting, type SettingValues, settingValuesOf } from "./setting.ts";
-import { refuseImpossible, type SweepPlan, sweepPlanOf, valuesOfCombination } from "./sweep-plan.ts";
+import type { TrialGoal } from "./obstacles.ts";
+import { type BenchSetting, type SettingValues, type SweptFlag, settingValuesOf } from "./setting.ts";
+import { type SweepPlan, sweepPlanOf, valuesOfCombination } from "./sweep-plan.ts";
 
 export type NeighbourSystem = (typeof NEIGHBOUR_SYSTEMS)[number];
 export type LineName = (typeof LINES)[number];
@@ -73,8 +74,8 @@ export interface BenchDefaults {
   readonly casesWithSetting?: readonly string[];
   /** The default of `--seconds`, if it is not 3. */
   readonly seconds?: number;
-  /** What each trial waits for. A setting with which that cannot happen is refused. */
-  readonly waitsFor?: "leader" | "lease";
+  /** What each trial waits for. A setting with which that cannot happen is not measured. */
+  readonly waitsFor?: TrialGoal;
   /** Present if the benchmark takes lists of settings. */
   readonly sweep?: object;
   /** Present if the benchmark can be simulated. */
@@ -98,6 +99,10 @@ export const sizeOf = ({ nodes }: BenchOptions): number => nodes[0] ?? 3;
 /** Returns every size and setting that the run measures. */
 export const valuesOfRun = ({ nodes, setting, sweep }: BenchOptions): SettingValues[] =>
   sweep?.combinations.map(valuesOfCombination) ?? nodes.map((size) => settingValuesOf(size, setting));
+
+/** Returns true if the command line has given a flag of the timing or the network. */
+export const isGiven = (options: BenchOptions, flag: Exclude<SweptFlag, "nodes">): boolean =>
+  firstSettingOf(options)?.flags.includes(`--${flag} `) === true;
 
 /**
  * Checks the flags that were typed for one benchmark. The other flags have their defaults.
@@ -189,9 +194,7 @@ type Settings = Pick<BenchOptions, "setting" | "sweep">;
 
 function settingsOf(given: GivenValues, bench: BenchDefaults, sizes: readonly number[]): Settings {
   if (bench.sweep === undefined) return {};
-  const sweep = sweepPlanOf(given.typed, sizes);
-  if (bench.waitsFor !== undefined)
-    for (const combination of sweep.combinations) refuseImpossible(combination, bench.waitsFor === "lease");
+  const sweep = sweepPlanOf(given.typed, sizes, bench.waitsFor);
   if (sweep.combinations.length > 1) return { sweep };
   const setting = sweep.combinations[0]?.setting;
   return setting === undefined ? {} : { setting };

@@ -50,6 +50,8 @@ export interface Bench extends BenchDefaults {
   /** Selects the cases whose distribution is drawn above the table. */
   readonly hasHistogram?: (one: Recorded) => boolean;
   run(run: BenchRun): Promise<void>;
+  /** Returns a sentence for each given flag that hardly affects what is measured, so that a flat result misleads nobody. */
+  caveats?(options: BenchOptions): CaseTitle[];
   /** Returns a chart of the results, or null if there is nothing to draw. */
   picture(recorded: readonly Recorded[], translate: BenchTranslate): Picture | null;
 }

@@ -17,7 +17,15 @@ import { OWNERS } from "./flags.ts";
 import { benchText, benchTranslatorFor } from "./messages.ts";
 import { ProgressLine } from "./progress.ts";
 import { BenchRecorder } from "./record.ts";
-import { type BenchOutput, benchSummaryOf, createOutFolder, print, readEarlier, writeFiles } from "./report.ts";
+import {
+  type BenchOutput,
+  benchSummaryOf,
+  caveatLines,
+  createOutFolder,
+  print,
+  readEarlier,
+  writeFiles,
+} from "./report.ts";
 import { FORMAT, type ResultFile } from "./result-file.ts";
 import { type BenchSummary, machineInfo } from "./summary.ts";
 import { BenchSweep } from "./sweep.ts";
@@ -73,12 +81,13 @@ export async function measureAndReport(
   const earlier = against === null ? null : readEarlier(output, against, name);
   if (against !== null && earlier === null) return 2;
   if (out !== null && !createOutFolder(output, out)) return 1;
+  // With `--json`, stdout holds only the JSON line, so the caveats and the comparison go to stderr.
+  if (run.json) for (const line of caveatLines(output.translate, options, bench)) run.stderr.write(`${line}\n`);
   clearClusterVariables();
   tuneGarbageCollection(Math.max(...options.nodes));
   const { result, error } = await measure(run, task, signal);
   if (run.json) emit(benchSummaryOf(result));
   else print(output, result, bench);
-  // With `--json`, stdout holds only the JSON line, so the comparison goes to stderr.
   if (against !== null && earlier !== null)
     (run.json ? run.stderr : run.stdout).write(
       `${comparisonText(output.translate, against, result, earlier, bench)}\n`,
@@ -121,6 +130,7 @@ async function measure(
   } finally {
     progress.clear();
   }
+  const skipped = (options.sweep?.skipped ?? []).map(({ setting, reason }) => ({ setting, reason: reason("en") }));
   const result: ResultFile = {
     format: FORMAT,
     bench: name,
@@ -133,6 +143,7 @@ async function measure(
     interrupted: signal.aborted || error !== null,
     ...(simulation && { simulated: true }),
     ...(sweep !== undefined && sweep.failed.length > 0 && { failed: sweep.failed }),
+    ...(skipped.length > 0 && { skipped }),
     cases: (sweep ?? record).recorded,
   };
   return { result, error };

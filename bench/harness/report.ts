@@ -9,7 +9,7 @@ import { timingTranslator } from "../../src/cli/commands/timing/text.ts";
 import { wrapReport } from "../../src/lab/console/wrap.ts";
 import { reasonOf } from "../../src/lib/errors.ts";
 import { RESULT_FILE_BYTES_MAX, readTextFile, unreadableReason } from "../../src/lib/platform/text-file.ts";
-import { valuesOfRun } from "./arguments.ts";
+import { type BenchOptions, valuesOfRun } from "./arguments.ts";
 import type { Bench } from "./bench.ts";
 import { drawPng, drawSvg } from "./chart.ts";
 import { resultCsv } from "./csv.ts";
@@ -38,11 +38,12 @@ export const benchSummaryOf = ({
   cases: result.cases.map(plainCase),
 });
 
-export function print({ out, translate }: BenchOutput, result: ResultFile, { hasTable, hasHistogram }: Bench): void {
+export function print({ out, translate }: BenchOutput, result: ResultFile, bench: Bench): void {
+  const { hasTable, hasHistogram } = bench;
   if (result.interrupted) out.write(`${translate("interrupted")}\n`);
   if (result.cases.length === 0) out.write(`${translate("nothing")}\n`);
   const { cases, options } = result;
-  const conditions = conditionLines(translate, result);
+  const conditions = [...conditionLines(translate, result), ...caveatLines(translate, options, bench)];
   if (!hasTable || cases.length === 0) {
     out.write(`${[...cases.map(lineOf), ...conditions].join("\n")}\n`);
     return;
@@ -72,6 +73,17 @@ function conditionLines(translate: BenchTranslate, result: ResultFile): string[]
   const failed = (result.failed ?? []).map((failure) => failedSettingText(failure)(translate.language));
   const capped = cappedHeartbeatNote(timingTranslator(translate.language), settings.map(withDefaults));
   return [where, ...used, ...capped, ...failed];
+}
+
+/** Says which given flags hardly affect the figures, and why combinations were skipped. Each reason stands once. */
+export function caveatLines(translate: BenchTranslate, options: BenchOptions, bench: Bench): string[] {
+  const { language } = translate;
+  const caveats = (bench.caveats?.(options) ?? []).map((caveat) => caveat(language));
+  const reasons = (options.sweep?.skipped ?? []).map(({ reason }) => reason(language));
+  const skipped = [...new Set(reasons)].map((reason) =>
+    translate("sweep.skipped", { count: reasons.filter((one) => one === reason).length, reason }),
+  );
+  return [...caveats, ...skipped];
 }
 
 const histogramOf = (translate: BenchTranslate, { name, label, samples = [], unit }: Recorded): string[] => [
@@ -152,6 +164,7 @@ function chartOf(translate: BenchTranslate, result: ResultFile, bench: Bench): s
     ...trials,
     ...(result.interrupted ? [translate("interrupted")] : []),
     ...conditionLines(translate, result),
+    ...caveatLines(translate, options, bench),
   ];
   return drawSvg(picture, translate, notes);
 }

@@ -1,14 +1,22 @@
 /** The flags with which `failover`, `election` and `heartbeat` try a timing on a network, and the values that they stand for. */
-import { optionalFlag, required, timingOf } from "../../src/cli/args/arguments.ts";
-import { parseTimeoutRange, parseWaitMs } from "../../src/cli/args/duration.ts";
+import { optionalFlag, required } from "../../src/cli/args/arguments.ts";
 import { type Flag, sharedFlags } from "../../src/cli/args/flags.ts";
 import { GivenValues } from "../../src/cli/args/given-values.ts";
-import { conditionFlags, timingConditionsOf, timingFlag } from "../../src/cli/commands/timing/arguments.ts";
+import { UsageError } from "../../src/cli/args/usage.ts";
+import {
+  conditionFlags,
+  parseTime,
+  parseTimeouts,
+  timingConditionsOf,
+  timingFlag,
+} from "../../src/cli/commands/timing/arguments.ts";
 import { heartbeatCell, lossPercentOf } from "../../src/cli/commands/timing/report.ts";
 import { DEFAULT_SETTING, heartbeatsToTry } from "../../src/lab/timing/choice.ts";
 import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "../../src/lab/timing/conditions.ts";
 import { defaultLeaseMs } from "../../src/lib/node/options.ts";
-import type { Timing } from "../../src/lib/raft/core/types.ts";
+import type { DurationRange } from "../../src/lib/platform/duration.ts";
+import { DEFAULT_TIMING, type Timing } from "../../src/lib/raft/core/types.ts";
+import { benchText } from "./messages.ts";
 
 export interface BenchSetting {
   /** The flags as they were typed, which become part of the name of each case. */
@@ -31,22 +39,26 @@ export type FlagTexts = Readonly<Record<SweptFlag | "lease" | "jitter" | "pause"
 export const isSweptFlag = (name: string): name is SweptFlag => SWEPT_FLAGS.some((flag) => flag === name);
 
 export const SETTING_FLAGS: readonly Flag[] = [
-  ...sharedFlags("election-timeout", "heartbeat"),
+  ...sharedFlags("election-timeout").map((flag) => ({ ...flag, allowed: benchText("allowed.timeouts") })),
+  ...sharedFlags("heartbeat"),
   timingFlag("lease", "TIME", null, "lease"),
   ...conditionFlags(),
 ];
 
 const NO_CONDITIONS = timingConditionsOf(new GivenValues(new Map(), SETTING_FLAGS, {}));
 
-/** Takes one value for each flag. Returns null if none of the flags is given. @throws UsageError */
+/**
+ * Takes one value for each flag. Returns null if none of the flags is given. `obstaclesOf` checks whether the result
+ * can be measured.
+ * @throws UsageError
+ */
 export function benchSettingOf(values: ReadonlyMap<string, string>): BenchSetting | null {
   const typed = [...values].filter(([option]) => SETTING_FLAGS.some(({ name }) => name === option));
   if (typed.length === 0) return null;
-  const heartbeat = String(defaultHeartbeatMs(new GivenValues(values, SETTING_FLAGS, {})));
-  const given = new GivenValues(new Map([["heartbeat", heartbeat], ...typed]), SETTING_FLAGS, {});
-  const timing = timingOf(given);
+  const given = new GivenValues(new Map(typed), SETTING_FLAGS, {});
+  const timing = benchTimingOf(given);
   const parseLease = (text: string): number | null => {
-    const ms = parseWaitMs(text);
+    const ms = parseTime(text);
     return ms !== null && ms < timing.electionTimeoutMinMs ? ms : null;
   };
   const leaseMs = optionalFlag(given, "lease", parseLease) ?? defaultLeaseMs(timing.electionTimeoutMinMs);
@@ -57,9 +69,16 @@ export function benchSettingOf(values: ReadonlyMap<string, string>): BenchSettin
   return { flags, cluster: { timing, leaseMs, conditions: timingConditionsOf(given) } };
 }
 
+function benchTimingOf(given: GivenValues): Timing {
+  const timeout = required(given, "election-timeout", parseTimeouts);
+  const { minMs, maxMs } = timeout;
+  if (minMs >= maxMs) throw new UsageError({ type: "timeoutsReversed", value: `${minMs}-${maxMs}` });
+  const heartbeatMs = optionalFlag(given, "heartbeat", parseTime) ?? defaultHeartbeatMs(timeout);
+  return { ...DEFAULT_TIMING, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs };
+}
+
 /** A timeout must cover three heartbeats. One that is too short for the usual heartbeat takes a fifth of its minimum. */
-function defaultHeartbeatMs(given: GivenValues): number {
-  const timeout = required(given, "election-timeout", parseTimeoutRange);
+function defaultHeartbeatMs(timeout: DurationRange): number {
   const { heartbeatMs } = DEFAULT_SETTING;
   const [fifthMs = heartbeatMs] = heartbeatsToTry(timeout);
   return 3 * heartbeatMs <= timeout.minMs ? heartbeatMs : fifthMs;

@@ -55,6 +55,8 @@ export interface BenchSummary {
   readonly simulated?: true;
   /** Present if settings of a sweep have failed. */
   readonly failed?: readonly FailedSetting[];
+  /** Present if a sweep has left out combinations that cannot be measured. */
+  readonly skipped?: readonly FailedSetting[];
 }
 
 const rounded = (value: number): number => Math.round(value * 1000) / 1000;

@@ -1,8 +1,9 @@
-/** Expands the lists of a command line into the settings that a sweep measures, and refuses those that cannot work. */
-import { UsageError, usageError } from "../../src/cli/args/usage.ts";
+/** Expands the lists of a command line into the settings that a sweep measures, and sets aside those that cannot work. */
+import { UsageError, type UsageProblem, usageError } from "../../src/cli/args/usage.ts";
 import { toHalfWidth } from "../../src/lib/platform/full-width.ts";
-import { leaseMarginMs } from "../../src/lib/raft/core/types.ts";
+import type { CaseTitle } from "./label.ts";
 import { benchText } from "./messages.ts";
+import { obstaclesOf, obstacleText, type TrialGoal } from "./obstacles.ts";
 import {
   type BenchSetting,
   benchSettingOf,
@@ -27,12 +28,24 @@ export interface SweepPlan {
   readonly varied: readonly SweptFlag[];
   /** The last flag of `varied` changes fastest. */
   readonly combinations: readonly Combination[];
+  /** The combinations that cannot be measured. */
+  readonly skipped: readonly { readonly setting: SettingValues; readonly reason: CaseTitle }[];
+}
+
+/** A combination with the texts that it was made from, and the reasons why it cannot be measured. */
+interface CheckedChoice {
+  readonly texts: ReadonlyMap<string, string>;
+  readonly combination: Combination;
+  readonly obstacles: readonly UsageProblem[];
 }
 
 export const valuesOfCombination = ({ nodes, setting }: Combination): SettingValues => settingValuesOf(nodes, setting);
 
-/** Returns every combination of the typed values and `sizes`. Without a list, there is one. @throws UsageError */
-export function sweepPlanOf(typed: ReadonlyMap<string, string>, sizes: readonly number[]): SweepPlan {
+/**
+ * Returns every combination of the typed values and `sizes`. Without a list, there is one.
+ * @throws UsageError if a value is malformed, or is part of no combination that can be measured
+ */
+export function sweepPlanOf(typed: ReadonlyMap<string, string>, sizes: readonly number[], goal?: TrialGoal): SweepPlan {
   const lists = new Map<SweptFlag, readonly string[]>();
   for (const flag of SWEPT_FLAGS) {
     const text = flag === "nodes" ? sizes.join(",") : typed.get(flag);
@@ -45,15 +58,19 @@ export function sweepPlanOf(typed: ReadonlyMap<string, string>, sizes: readonly 
   let choices = [typed];
   for (const [flag, items] of lists)
     choices = choices.flatMap((choice) => items.map((item) => new Map(choice).set(flag, item)));
-  // Values that are only spelled differently, such as 1s and 1000, are measured once.
-  const distinct = new Map<string, Combination>();
-  for (const combination of choices.map(combinationOf)) {
-    const key = JSON.stringify(valuesOfCombination(combination));
-    if (!distinct.has(key)) distinct.set(key, combination);
+  const checked = choices.map((texts) => checkChoice(texts, goal));
+  for (const [flag, items] of lists)
+    for (const item of items) refuseUnusable(checked.filter(({ texts }) => texts.get(flag) === item));
+
+  const combinations: Combination[] = [];
+  const skipped: SweepPlan["skipped"][number][] = [];
+  for (const { combination, obstacles } of distinct(checked)) {
+    const [obstacle] = obstacles;
+    if (obstacle === undefined) combinations.push(combination);
+    else skipped.push({ setting: valuesOfCombination(combination), reason: obstacleText(obstacle) });
   }
-  const combinations = [...distinct.values()];
   const differing = differingFlagsOf(combinations.map(valuesOfCombination));
-  return { varied: differing.filter((flag) => (lists.get(flag)?.length ?? 0) > 1), combinations };
+  return { varied: differing.filter((flag) => (lists.get(flag)?.length ?? 0) > 1), combinations, skipped };
 }
 
 function itemsOf(option: SweptFlag, text: string): readonly string[] {
@@ -64,22 +81,29 @@ function itemsOf(option: SweptFlag, text: string): readonly string[] {
   return items.length === 1 ? [text] : items;
 }
 
-function combinationOf(choice: ReadonlyMap<string, string>): Combination {
-  const nodes = Number(choice.get("nodes"));
-  const setting = benchSettingOf(choice);
-  return setting === null ? { nodes } : { nodes, setting };
+function checkChoice(texts: ReadonlyMap<string, string>, goal: TrialGoal | undefined): CheckedChoice {
+  const nodes = Number(texts.get("nodes"));
+  const setting = benchSettingOf(texts);
+  const combination: Combination = setting === null ? { nodes } : { nodes, setting };
+  return { texts, combination, obstacles: obstaclesOf(nodes, combination.setting, goal) };
 }
 
 /**
- * Refuses a setting with which a trial would wait in vain: for a leader, or with `needsLease` also for its lease.
- * @throws UsageError
+ * Takes the choices that have one value in common, and refuses that value if all of them have an obstacle. The choice
+ * with the fewest obstacles gives the reason, because the others also have obstacles that this value does not cause.
  */
-export function refuseImpossible({ nodes, setting }: Combination, needsLease: boolean): void {
-  if (setting === undefined || nodes === 1) return;
-  const { flags } = setting;
-  const { leaseMs, conditions } = setting.cluster;
-  if (conditions.loss === 1) throw usageError(benchText("usage.allLost", { flags }));
-  // A lease runs from the sending of a heartbeat, and begins only when the responses have arrived.
-  if (needsLease && conditions.rttMs >= leaseMs - leaseMarginMs(leaseMs))
-    throw usageError(benchText("usage.noLease", { flags, leaseMs }));
+function refuseUnusable(choices: readonly CheckedChoice[]): void {
+  const [best] = choices.toSorted((a, b) => a.obstacles.length - b.obstacles.length);
+  const obstacle = best?.obstacles[0];
+  if (obstacle !== undefined) throw new UsageError(obstacle);
+}
+
+/** Values that are only spelled differently, such as 1s and 1000, are measured once. */
+function distinct(choices: readonly CheckedChoice[]): CheckedChoice[] {
+  const byValues = new Map<string, CheckedChoice>();
+  for (const choice of choices) {
+    const key = JSON.stringify(valuesOfCombination(choice.combination));
+    if (!byValues.has(key)) byValues.set(key, choice);
+  }
+  return [...byValues.values()];
 }

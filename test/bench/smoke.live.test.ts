@@ -112,6 +112,17 @@ describe("graft bench", { timeout: 100_000 }, () => {
     expect(long.p50).toBeGreaterThan(1000);
   });
 
+  test.each(["", " --simulated"])("in the case pause-idle%s, a leader is elected and nobody writes", async (flag) => {
+    const { cases } = JSON.parse(await graftBench(`failover --case pause-idle --rtt 0.4 --trials 1 --json${flag}`));
+    expect(cases.map(({ name }) => name.split(": ")[1])).toEqual([
+      "to a new leader",
+      "to its lease",
+      "terms without a leader",
+      "noticing",
+      "voting",
+    ]);
+  });
+
   test("a child process does not inherit the settings of the user's cluster", async () => {
     const data = await mkdtemp(join(tmpdir(), "graft-bench-"));
     onTestFinished(() => rm(data, { recursive: true }));

@@ -41,6 +41,7 @@ export const BENCH_EN = {
   "failover.crash": "crash of the leader's worker",
   "failover.kill": "kill -9 of the leader's process",
   "failover.pause": "pause of the leader's thread",
+  "failover.pause-idle": "pause of the leader's thread while nobody writes",
   "failover.cut-out": "one-way cut: the leader is not heard",
   "failover.cut-in": "one-way cut: the leader does not hear",
   "failover.nats-lost": "the leader loses its connection to NATS",
@@ -91,6 +92,13 @@ export const BENCH_EN = {
   "sweep.plan":
     "Measuring {count} settings in {rounds} {rounds|round|rounds}, which takes about {span} on an idle host.",
   "sweep.failed": "The setting {flags} has failed, so its results are incomplete: {reason}",
+  "sweep.skipped": "Skipped {count} {count|setting|settings}: {reason}",
+  "caveat.writes":
+    "In --case {cases}, a client writes all the time, and each write resets the followers' election timers. That hides the effect of the heartbeat interval, which failover --case pause-idle shows.",
+  "caveat.reported":
+    "In --case {cases}, NATS reports that the leader is gone, so nobody waits for the election timeout. To see its effect on an election, run failover --case pause.",
+  "caveat.start":
+    "Nodes that start campaign at once, and do not wait for the election timeout. To see its effect on an election, run failover --case pause.",
   "sweep.heading": "{title}: {row}, {unit}",
   simulated: "simulated",
   "simulated.title": "{title} (simulated)",
@@ -141,7 +149,7 @@ export const BENCH_EN = {
   "help.out": "write NAME.json, NAME.csv and the chart NAME.svg to this folder",
   "help.simulated": "run the trials of failover in the simulator, 200 by default",
   "help.against": "compare with the JSON file of an earlier run",
-  "help.election-timeout": "the range of election timeouts",
+  "help.election-timeout": "the range of election timeouts; 1000 means 1000-2000",
   "help.heartbeat": "the interval; a fifth of a timeout below 300 ms",
   "help.lang": "the language of the messages (default: from the environment)",
   "help.lease": "the leader's lease (default: 60% of the shortest timeout)",
@@ -165,6 +173,7 @@ export const BENCH_EN = {
   "allowed.numbers": "whole numbers from {min} to {max}, separated by commas",
   "allowed.names": "one or more of {names}",
   "allowed.simulatedCases": "one or more of {names}, because only these can be simulated",
+  "allowed.timeouts": "a range from 3ms to 1h, such as 500ms-1s or 500-1000, or one time: 1000 means 1000-2000",
   "allowed.folder": "the path of a folder",
   "allowed.case": "names of cases, such as crash,pause",
   "allowed.broker": "embedded or nats-server",

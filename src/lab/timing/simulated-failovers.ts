@@ -1,6 +1,7 @@
 /**
  * Runs the trials of the benchmark `failover` in virtual time. As in a live trial, the cluster is healthy, the fault comes at a
- * random moment of the heartbeat interval, and a client writes one value after another across the fault.
+ * random moment of the heartbeat interval, and a client writes one value after another across the fault, unless the
+ * task is idle.
  */
 import type { Graft } from "../../lib/client/graft.ts";
 import type { SimulatedNode } from "../simulator/environment/node.ts";
@@ -9,6 +10,8 @@ import { openSimulatedTiming, type SimulatedFailure, type SimulatedTiming, type 
 
 export interface FailoversTask extends TimedCluster {
   readonly failure: SimulatedFailure;
+  /** True if nobody writes, so that the leader's last message before the fault is a heartbeat. */
+  readonly isIdle?: boolean;
   readonly trials: number;
   readonly seed: number;
 }
@@ -76,39 +79,47 @@ class FailoverTrials {
       if (firstResponseMs() !== undefined) this.#shouldWrite = false;
       return successor();
     });
-    await this.#timeOf("a write under the new leader", () => firstResponseMs() !== undefined);
-    const wroteMs = firstResponseMs() ?? cluster.nowMs;
+    if (this.#shouldWrite) await this.#timeOf("a write under the new leader", () => firstResponseMs() !== undefined);
+    const wroteMs = firstResponseMs();
     this.#shouldWrite = false;
     repair();
     return {
       noticedMs: noticedMs - faultMs,
       ledMs: ledMs - faultMs,
       leasedMs: leasedMs - faultMs,
-      wroteMs: wroteMs - faultMs,
+      wroteMs: wroteMs === undefined ? null : wroteMs - faultMs,
       lostTerms,
     };
   }
 
-  /** Returns at a random moment of a write. If the leader changes by itself meanwhile, the wait starts again. */
+  /**
+   * Returns at a random moment of a write, or of the heartbeat interval if the task is idle. If the leader changes by
+   * itself meanwhile, the wait starts again.
+   */
   async #healthyLeader(): Promise<SimulatedNode> {
     const cluster = this.#cluster;
-    const { setting, conditions } = this.#task;
+    const { setting, conditions, isIdle = false } = this.#task;
     const leader = (): SimulatedNode | null => cluster.environment.cluster.leader;
     for (const untilMs = cluster.nowMs + this.#patienceMs; cluster.nowMs < untilMs; ) {
       if (!(await cluster.settle(this.#patienceMs))) break;
       await this.#timeOfLease(leader);
       const { term } = cluster;
       await cluster.pass(conditions.rttMs + (1 + cluster.random()) * usedHeartbeatMs(setting));
-      this.#responsesMs = [];
-      this.#shouldWrite = true;
-      this.#write();
-      const respondedMs = await this.#timeOf("a write", () => this.#responsesMs.length >= WRITES_BEFORE_FAULT);
-      await cluster.pass(cluster.random() * (respondedMs - (this.#responsesMs.at(-2) ?? respondedMs)));
+      if (!isIdle) await this.#startWriting();
       const current = leader();
       if (current !== null && cluster.term === term) return current;
       this.#shouldWrite = false;
     }
     throw this.#timedOut("a healthy cluster");
+  }
+
+  /** Returns at a random moment of a write, after the first few have been answered. */
+  async #startWriting(): Promise<void> {
+    this.#responsesMs = [];
+    this.#shouldWrite = true;
+    this.#write();
+    const respondedMs = await this.#timeOf("a write", () => this.#responsesMs.length >= WRITES_BEFORE_FAULT);
+    await this.#cluster.pass(this.#cluster.random() * (respondedMs - (this.#responsesMs.at(-2) ?? respondedMs)));
   }
 
   /** Writes one value after another while `#shouldWrite` is set. Only acknowledged writes count. */

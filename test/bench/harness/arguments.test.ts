@@ -44,6 +44,26 @@ describe("the command line of the benchmarks", () => {
     expect(requestOf("failover", "--nodes", "３，５　--rtt", "1、2").options.sweep?.combinations).toHaveLength(4);
   });
 
+  test("takes a fraction without a unit as milliseconds, and one election timeout as the range up to twice as much", () => {
+    const line = "failover --rtt 0.4 --jitter ０.１ --sync 1.5 --heartbeat 33.3 --lease 250.2 --election-timeout 1000";
+    expect(requestOf(...line.split(" ")).options.setting?.cluster).toMatchObject({
+      conditions: { rttMs: 0.4, jitterMs: 0.1, syncMs: 1.5 },
+      timing: { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 2000, heartbeatMs: 33 },
+      leaseMs: 250,
+    });
+  });
+
+  test.each([
+    ["heartbeat --election-timeout 150,1000 --heartbeat 30,100", { heartbeatMs: 100 }, "100 is too slow"],
+    ["failover --election-timeout 150,1000 --rtt 0,100", { rttMs: 100 }, "a lease of 90 ms ends before"],
+    ["election --nodes 1,3 --loss 0,100%", { nodes: 3, loss: 1 }, "every message is lost"],
+  ])("%s skips the one combination that cannot work", (line, setting, reason) => {
+    const { combinations, skipped } = requestOf(...line.split(" ")).options.sweep;
+    expect(combinations).toHaveLength(3);
+    expect(skipped).toMatchObject([{ setting }]);
+    expect(skipped[0].reason("en")).toContain(reason);
+  });
+
   test.each([
     [[], "the commands are election"],
     [["failver"], 'there is no command "failver"; did you mean failover?'],
@@ -76,6 +96,12 @@ describe("the command line of the benchmarks", () => {
     [["failover", "--election-timeout", "150-300,1s-2s", "--lease", "200"], "below the shortest election timeout"],
     [["failover", "--election-timeout", "150-300", "--rtt", "0,100"], "--rtt 100, a lease of 90 ms ends before"],
     [["election", "--loss", "1%,100%"], "with --loss 100%, every message is lost"],
+    [["failover", "--election-timeout", "150,1000", "--heartbeat", "30,400"], "--heartbeat 400 is too slow"],
+    [["failover", "--election-timeout", "150,1000", "--heartbeat", "100,30", "--loss", "0,100%"], "is lost"],
+    [["failover", "--election-timeout", "150,1000", "--heartbeat", "100,30", "--sync", "1,x"], '--sync cannot be "x"'],
+    [["failover", "--election-timeout", "300-150"], "the minimum must be below the maximum"],
+    [["failover", "--election-timeout", "soon"], "or one time: 1000 means 1000-2000"],
+    [["failover", "--pause-every", "60"], "with its unit"],
     [["failover", "--rtt", "1,,2"], '--rtt cannot be "1,,2"'],
     [["failover", "--sync", "1,x"], '--sync cannot be "x"'],
     [["failover", "--rtt", "1,2,3,4,5,6", "--sync", "1,2,3,4,5,6", "--nodes", "3,4,5,6,7,8"], "216 settings"],

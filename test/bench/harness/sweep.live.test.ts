@@ -6,6 +6,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { electionBench } from "../../../bench/elections/election.ts";
 import { failover } from "../../../bench/elections/failover.ts";
 import { recordFailover } from "../../../bench/elections/failover-record.ts";
+import { quickBench } from "../../../bench/elections/quick.ts";
 import type { BenchRun } from "../../../bench/harness/bench.ts";
 import { benchText } from "../../../bench/harness/messages.ts";
 import { settingSuffix } from "../../../bench/harness/setting.ts";
@@ -90,6 +91,15 @@ describe("a sweep", () => {
     expect(JSON.parse(written("json")).failed).toEqual([{ setting: { nodes: 3 }, reason: "no leader" }]);
   });
 
+  test("measures the combinations that can work, and says once why the others are skipped", async () => {
+    const { code, out } = await bench("--election-timeout 150,1000 --heartbeat 30,100 --nodes 3,5 --out DIR");
+    expect([code, turns.length]).toEqual([0, 2 * 6]);
+    expect(out.match(/^Skipped.*/gm)).toEqual([expect.stringContaining("2 settings: --heartbeat 100 is too slow")]);
+    expect(JSON.parse(written("json")).skipped).toMatchObject(
+      [3, 5].map((nodes) => ({ setting: { nodes, heartbeatMs: 100 }, reason: expect.stringContaining("too slow") })),
+    );
+  });
+
   test("writes a CSV with a row for each setting and measurement", async () => {
     await bench(`${SIX} --trials 10 --out DIR`);
     const [head, first, ...others] = written("csv").trimEnd().split("\r\n");
@@ -114,6 +124,42 @@ test("a heartbeat that the lease caps is printed with its real interval", async 
   expect(JSON.parse(written("json")).cases[0].name).toContain("embedded, --heartbeat 150ms: to a new leader");
   await bench("--heartbeat 50,150 --out DIR");
   expect(written("csv")).toMatch(/,heartbeat,heartbeat-asked,.*,50,50,.*,100,150,/s);
+});
+
+test("a default heartbeat that the lease caps is not said to have been asked for", async () => {
+  const { out } = await bench("--election-timeout 300-600");
+  expect(out).toMatch(/--heartbeat 60 \(100\).*capped/s);
+  expect(out).not.toContain("asked");
+});
+
+describe("a flag that hardly affects what is measured", () => {
+  const run = async ({ record }: BenchRun): Promise<void> => record.spread("wait", "ms").add(1);
+  const benches = {
+    failover: { ...failover, run },
+    election: { ...electionBench, run },
+    quick: { ...quickBench, run },
+  };
+  const command = (line: string) => runBenches(line.split(" "), benches);
+
+  test.each([
+    ["failover --case pause,pause-idle --heartbeat 50,100", /In --case pause, a client writes.*--case pause-idle/],
+    ["quick --heartbeat 50", /In --case crash,pause, a client writes/],
+    ["failover --case crash,pause --election-timeout 150,500", /In --case crash, NATS reports/],
+    ["election --election-timeout 2000-4000", /campaign at once/],
+  ])("is pointed out by %s, and with --json on stderr", async (line, caveat) => {
+    expect((await command(line)).out.replace(/\s+/g, " ")).toMatch(caveat);
+    const { out, err } = await command(`${line} --json`);
+    expect(JSON.parse(out)).toHaveProperty("cases");
+    expect(err).toMatch(caveat);
+  });
+
+  test.each([
+    "failover --case pause-idle --heartbeat 50,100",
+    "failover --case pause --election-timeout 150,500",
+    "election --rtt 5",
+  ])("is not claimed by %s", async (line) => {
+    expect((await command(line)).out).not.toContain("effect");
+  });
 });
 
 describe("a comparison", () => {

@@ -27,6 +27,20 @@ test.each([
   }
 });
 
+test.each([
+  ["by half of its change if nobody writes", true, 120],
+  ["not at all if a client writes", false, 0],
+])("a longer heartbeat interval shortens the outage after a pause %s", async (_, isIdle, expectedMs) => {
+  const meanMs = async (heartbeatMs: number): Promise<number> => {
+    const narrow = { electionTimeoutMinMs: 900, electionTimeoutMaxMs: 910, heartbeatMs, leaseMs: 890 };
+    const trials = await simulate({ setting: narrow, isIdle, trials: 100 });
+    expect(trials.filter(({ wroteMs }) => wroteMs === null)).toHaveLength(isIdle ? 100 : 0);
+    return trials.reduce((sum, { noticedMs }) => sum + noticedMs, 0) / trials.length;
+  };
+  // The standard error of the difference is below 9 ms.
+  expect(Math.abs((await meanMs(50)) - (await meanMs(290)) - expectedMs)).toBeLessThan(50);
+});
+
 test("on a network that loses many messages, some elections have a term without a leader", async () => {
   const lossy = { nodes: 5, conditions: { ...conditions, rttMs: 100, loss: 0.4 }, trials: 5 };
   const lostTerms = new Set<number>();

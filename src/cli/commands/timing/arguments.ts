@@ -40,8 +40,14 @@ export const conditionFlags = (defaults: { readonly rtt?: string; readonly pause
   timingFlag("pause-every", "TIME", "1m", "interval"),
 ];
 
+/** A fraction without a unit is in milliseconds, as a whole number is. People copy such numbers from `ping`. */
+const withUnit = (text: string): string => toHalfWidth(text).replace(/^\d+\.\d+$/, "$&ms");
+
+/** Parses a heartbeat, a lease or a timeout to whole milliseconds. */
+export const parseTime = (text: string): number | null => parseWaitMs(withUnit(text));
+
 function parseDelay(text: string): number | null {
-  const ms = parseDurationMs(text, 1);
+  const ms = parseDurationMs(withUnit(text), 1);
   return ms !== null && ms <= CONDITION_MS_MAX ? ms : null;
 }
 
@@ -66,10 +72,14 @@ const listOf =
     return items.length <= LIST_MAX && items.every((item) => item !== null) ? items : null;
   };
 
-/** A single time stands for the range up to twice as much. */
-function parseTimeout(text: string): DurationRange | null {
-  const ms = parseWaitMs(text);
-  const range = parseTimeoutRange(ms === null ? text : `${ms}-${2 * ms}`);
+/** Parses a range of election timeouts. A single time stands for the range up to twice as much, as in etcd. */
+export function parseTimeouts(text: string): DurationRange | null {
+  const ms = parseTime(text);
+  return parseTimeoutRange(ms === null ? text : `${ms}-${2 * ms}`);
+}
+
+function parseOrderedTimeouts(text: string): DurationRange | null {
+  const range = parseTimeouts(text);
   return range !== null && range.minMs < range.maxMs ? range : null;
 }
 
@@ -78,9 +88,9 @@ function parseTimeout(text: string): DurationRange | null {
  * @throws UsageError if a given value is part of no such combination
  */
 export function settingsToTry(given: GivenValues, conditions: TimingConditions): TimingSetting[] {
-  const timeouts = optionalFlag(given, "election-timeout", listOf(parseTimeout));
-  const heartbeats = optionalFlag(given, "heartbeat", listOf(parseWaitMs));
-  const leases = optionalFlag(given, "lease", listOf(parseWaitMs));
+  const timeouts = optionalFlag(given, "election-timeout", listOf(parseOrderedTimeouts));
+  const heartbeats = optionalFlag(given, "heartbeat", listOf(parseTime));
+  const leases = optionalFlag(given, "lease", listOf(parseTime));
   const combinations = ({ minMs, maxMs }: DurationRange): TimingSetting[] =>
     (heartbeats ?? heartbeatsToTry({ minMs, maxMs }))
       .flatMap((heartbeatMs) => (leases ?? [defaultLeaseMs(minMs)]).map((leaseMs) => ({ heartbeatMs, leaseMs })))

@@ -65,7 +65,7 @@ export function usedFlagsOf(translate: TimingTranslate, setting: TimingSetting):
   return isCapped(setting) ? translate("capped.flags", { flags, ms: usedHeartbeatMs(setting) }) : flags;
 }
 
-/** Returns the interval at which heartbeats are sent. If the lease caps it, the interval that was asked for follows in brackets. */
+/** Returns the interval at which heartbeats are sent. If the lease caps it, the interval before the cap follows in brackets. */
 export const heartbeatCell = (setting: TimingSetting): string =>
   isCapped(setting) ? `${usedHeartbeatMs(setting)} (${setting.heartbeatMs})` : String(setting.heartbeatMs);
 
