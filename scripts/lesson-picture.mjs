@@ -8,7 +8,7 @@ import { LESSONS_PAGE } from "./lessons.mjs";
 import { ROOT } from "./project.mjs";
 import { savePicture } from "./save-picture.mjs";
 
-const STEP = `${pathToFileURL(join(ROOT, "dist", LESSONS_PAGE))}#figure-8/6`;
+const STEP = `${pathToFileURL(join(ROOT, "dist", LESSONS_PAGE))}#figure-8/8`;
 const PICTURES = { "en-US": "docs/images/lesson.webp", "zh-CN": "docs/images/lesson.zh-CN.webp" };
 
 const browser = await launchChromium();

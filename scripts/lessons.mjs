@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { ROOT, withScratchFolder } from "./project.mjs";
 
 /** The files of examples/lessons, in the order in which a student should take them. */
-export const LESSONS = ["election", "write", "split-vote", "partition", "figure-8"];
+export const LESSONS = ["election", "write", "split-vote", "partition", "figure-8", "figure-8e"];
 
 /** The page's path in dist/. */
 export const LESSONS_PAGE = join("dashboard", "lessons.html");

@@ -282,6 +282,34 @@ export const PAGE_EN = {
   "replay.write.unknown": "uncertain",
   "replay.noCaption": "This part of the scenario has no comment. Each comment begins a step, and is shown here.",
   "replay.cutShort": "The run has too many events for one file, so the replay ends here.",
+  "inspector.open": "Messages ({count})",
+  "inspector.title": "Messages of this step",
+  "inspector.arrivals": "What reaches {node} in this step",
+  "inspector.close": "Close",
+  "inspector.none": "The step shows no such message.",
+  "inspector.more": "{count} more {count|is|are} not listed.",
+  "inspector.reply": "reply to {name}",
+  "inspector.arrived": "arrived",
+  "inspector.lost": "lost",
+  "inspector.held": "held up",
+  "inspector.underWay": "on its way",
+  "decision.upToDate":
+    "{receiver} says yes. The log of {sender} ends with entry {index} of term {entryTerm}, so it is at least as new as that of {receiver}, which ends with entry {ownIndex} of term {ownTerm}.",
+  "decision.olderLastTerm":
+    "{receiver} refuses, because its log is newer: it ends in term {ownTerm}, and the log of {sender} in term {entryTerm}.",
+  "decision.shorterLog":
+    "{receiver} refuses, because its log is longer. Both logs end in term {ownTerm}, but its own at index {ownIndex}, and that of {sender} at index {index}.",
+  "decision.staleTerm": "{receiver} refuses, because it has already reached term {term}.",
+  "decision.votedForOther": "{receiver} refuses, because it has already voted for {votedFor} in term {term}.",
+  "decision.hasLeader": "{receiver} refuses, because as far as it knows, term {term} still has a leader.",
+  "decision.protectsLeader":
+    "{receiver} ignores the request, because as far as it knows, term {term} still has a leader.",
+  "decision.tieBreak":
+    "{receiver} refuses, because it is asking for pre-votes too, and has drawn the larger tiebreaker.",
+  "decision.lostDisk": "{receiver} refuses, because it has lost its disk, and may not vote until it has joined again.",
+  "decision.matches": "{receiver} accepts, because its log matches that of {sender} up to index {index}.",
+  "decision.missingEntry": "{receiver} refuses, because it has no entry {index}. Its log ends at index {ownIndex}.",
+  "decision.otherEntry": "{receiver} refuses, because its entry {index} is not of term {entryTerm}.",
 
   "story.label": "Guided stories",
   "story.step": "Step {step} of {count}",

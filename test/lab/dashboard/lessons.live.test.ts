@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type { Browser, Page } from "playwright-core";
+import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { CHROMIUM, launchChromium } from "../../../scripts/chromium.mjs";
 import { LESSONS_PAGE } from "../../../scripts/lessons.mjs";
@@ -14,7 +14,9 @@ import { expectAccessible } from "./accessibility.ts";
 
 const LESSONS_FILE = join(ROOT, "dist", LESSONS_PAGE);
 const DESKTOP = { viewport: { width: 1280, height: 720 }, locale: "en-US" };
-const PHONE = { viewport: { width: 390, height: 844 }, locale: "zh-CN" };
+/** What a browser's own bars leave of a screen of 390 x 844. */
+const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
+const WHOLE_SCREEN = { ...PHONE, viewport: { width: 390, height: 844 } };
 const STILL = { reducedMotion: "reduce" } as const;
 
 /**
@@ -62,13 +64,24 @@ const PICTURES = {
   "figure-8": [
     "L1:1 F1:1 F1:1 F1:1 F1:1 |",
     "L1:11? F1:11? F1:1 F1:1 F1:1 | 3 appendEntries!",
+    "D1:11? F2:11? F2:1 F2:1 C2:1 | 3 voteResponse",
     "D1:11? F2:11? F2:1 F2:1 L2:12? | 3 appendEntries!",
+    "L3:1?1?3? F3:11? F3:1 F3:1 D2:12? | 3 appendEntries!",
     "L3:1?1?3? F3:11? F3:1 F3:1 D2:12? | 3 appendEntries!",
     "L3:1?1?3? F3:11? F3:11? F3:11? D2:12? | 3 appendEntries!",
     "L3:1?1?3? F3:11? F3:11? F3:11? D2:12? | 3 appendEntries!",
+    "D3:1?1?3? F4:11? F4:11? F4:11? C4:1?2? | 3 voteResponse",
     "D3:1?1?3? F4:11? F4:11? F4:11? L4:1?2?4? | 3 appendEntries!",
     "D3:1?1?3? F4:124 F4:124 F4:124 L4:124 |",
     "D3:1?1?3? F4:124 F4:124 F4:124 L4:124 |",
+  ],
+  "figure-8e": [
+    "L3:1?1?3? F3:11? F3:11? F3:11? D2:12? | 3 appendEntries!",
+    "L3:113 F3:11?3? F3:11?3? F3:11? D2:12? | 1 appendEntries!",
+    "D3:113 F3:11?3? F3:11?3? F3:11? F3:1?2? | 3 preVoteRequest!",
+    "D3:113 F3:11?3? F3:11?3? F3:11? F3:1?2? | 3 preVoteResponse!",
+    "D3:113 L4:1134 F4:1134 F4:1134 F4:1134 |",
+    "D3:113 L4:1134 F4:1134 F4:1134 F4:1134 |",
   ],
 };
 
@@ -127,12 +140,16 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
 
     const shows = (page: Page, selector: string) => expect.poll(() => page.locator(selector).textContent());
 
+    const tapNext = (page: Page) => page.locator("#next").tap();
+
     describe.each(Object.entries(PICTURES))("the lesson %s", (name, pictures) => {
       const { captions } = narrationOf(readFileSync(join(ROOT, `examples/lessons/${name}.scenario`), "utf8"));
 
       test.each([
         ["in English on a desktop, by key", "en", DESKTOP, (page: Page) => page.keyboard.press("ArrowRight")],
-        ["in Chinese on a phone, by button", "zh", PHONE, (page: Page) => page.locator("#next").click()],
+        ["in English on a phone, by button", "en", { ...PHONE, locale: "en-US" }, tapNext],
+        ["in Chinese on a phone, by button", "zh", { ...PHONE, locale: "zh-CN" }, tapNext],
+        ["in Chinese on a phone's whole screen", "zh", { ...WHOLE_SCREEN, locale: "zh-CN" }, tapNext],
       ])("shows each caption beside its picture %s", async (_, language, device, next) => {
         const page = await open(LESSONS_FILE, `#${name}`, { ...device, ...STILL });
         const seen: string[] = [];
@@ -175,12 +192,58 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await page.getByRole("button", { name: "Next: A write" }).click();
       await page.getByRole("button", { name: "Step 4 of 7" }).click();
       await shows(page, "#client").toContain("x = 1 done");
-      await page.getByRole("link", { name: "Figure 8" }).click();
-      await page.getByRole("button", { name: "Step 6 of 9 · n1 leads term 3" }).click();
-      expect(page.url()).toMatch(/#figure-8\/6$/);
+      await page.getByRole("link", { name: "Figure 8", exact: true }).click();
+      await page.getByRole("button", { name: "Step 8 of 12 · n1 leads term 3" }).click();
+      expect(page.url()).toMatch(/#figure-8\/8$/);
       await expectAccessible(page);
       await page.locator("#language").click();
-      await shows(page, "#step-position").toBe("第 6 步，共 9 步");
+      await shows(page, "#step-position").toBe("第 8 步，共 12 步");
+    });
+
+    const listed = (page: Page) =>
+      page
+        .locator("#inspector li")
+        .allInnerTexts()
+        .then((texts) => texts.map((text) => text.replace(/\s+/g, " ")));
+
+    test.each([
+      ["a click", DESKTOP, (target: Locator) => target.click()],
+      ["a tap", { ...PHONE, locale: "en-US" }, (target: Locator) => target.tap()],
+      ["a key", DESKTOP, (target: Locator) => target.press("Enter")],
+    ])(
+      "%s on a message, or on the node that it has reached, shows its fields and the reason",
+      async (_, device, use) => {
+        const page = await open(LESSONS_FILE, "#figure-8/3", { ...device, ...STILL });
+        const reason =
+          "n2 refuses, because its log is longer. Both logs end in term 1, but its own at index 2, and that of n5 at index 1.";
+        await use(page.getByRole("button", { name: "n2 → n5 reply to RequestVote" }));
+        await expect
+          .poll(() => listed(page))
+          .toEqual([`n2 → n5 reply to RequestVote on its way term 2 voteGranted false ${reason}`]);
+        expect(await page.evaluate(fitsScreen)).toBe(true);
+        await expectAccessible(page);
+        await use(page.getByRole("button", { name: "Close" }));
+        await use(page.locator("#ring [data-node=n2] .disc").locator(".."));
+        await expect
+          .poll(() => listed(page))
+          .toEqual([`n5 → n2 RequestVote arrived term 2 candidateId n5 lastLogIndex 1 lastLogTerm 1 ${reason}`]);
+      },
+    );
+
+    test("the list of a step's messages keeps later decisions back, and closes with Escape or the step", async () => {
+      const page = await open(LESSONS_FILE, "#split-vote/2", { ...DESKTOP, ...STILL });
+      const panel = page.locator("#inspector");
+      await page.getByRole("button", { name: "Messages (8)" }).click();
+      await expect
+        .poll(() => listed(page))
+        .toContain("n2 → n3 RequestVote held up term 2 candidateId n2 lastLogIndex 1 lastLogTerm 1");
+      await page.keyboard.press("Escape");
+      expect(await panel.isHidden()).toBe(true);
+      await page.keyboard.press("Enter");
+      await page.locator("#language").click();
+      await shows(page, "#inspector").toContain("被扣留");
+      await page.keyboard.press("ArrowRight");
+      expect(await panel.isHidden()).toBe(true);
     });
 
     test("a scenario that fails is written up to its failure, and its comments, keys and name stay text", async () => {

@@ -57,6 +57,8 @@ export function messageLabel(message: TransitMessage): string {
 /** Messages keep to the right of their link, so that a request and a reply do not overlap. */
 const ASIDE = 9;
 const LABEL_HEIGHT = 11;
+/** The radius within which a click or a tap hits a message. */
+const REACH = 26;
 
 export interface DrawnMessage {
   readonly key: string;
@@ -66,6 +68,8 @@ export interface DrawnMessage {
   readonly label: string;
   readonly opacity: number;
   readonly isHeld: boolean;
+  /** A message with an accessible name is a button. */
+  readonly name?: string;
 }
 
 export function ringMessages() {
@@ -75,7 +79,7 @@ export function ringMessages() {
   function draw({ places, scale }: Layout, messages: readonly DrawnMessage[]): void {
     children.update(
       messages.map((one) => [one.key, one] as const),
-      (drawn, { message, share, label, opacity, isHeld }) => {
+      (drawn, { key, message, share, label, opacity, isHeld, name }) => {
         const start = places.get(message.from);
         const end = places.get(message.to);
         if (start === undefined || end === undefined) return;
@@ -84,12 +88,19 @@ export function ringMessages() {
         const gap = isHeld ? 23 : 16;
         const labelY = end.y > start.y ? gap + LABEL_HEIGHT : -gap;
         rebuild(drawn.element, [message.kind, message.ok, label, labelY], () => [
+          name !== undefined && svg("circle", { class: "reach", r: REACH }),
           isHeld && svg("circle", { class: "held-mark", r: 17 }),
           messageShape(message),
           label !== "" && svg("text", { y: labelY }, label),
         ]);
         set(drawn.element, {
           "data-kind": message.kind,
+          ...(name !== undefined && {
+            role: "button",
+            tabindex: 0,
+            "aria-label": `${name} ${label}`.trim(),
+            "data-message": key,
+          }),
           transform: `${translate(place)} scale(${Math.max(scale, 0.5)})`,
           opacity: opacity < 1 ? opacity.toFixed(1) : null,
         });

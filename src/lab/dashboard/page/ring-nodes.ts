@@ -45,12 +45,12 @@ function detailOf(node: NodeAt, { nodes, atMs }: Moment): string {
   return view.votedFor === null ? "" : t("ring.votedFor", { node: view.votedFor });
 }
 
-function createNode(id: string, hasMenu: boolean) {
+function createNode(id: string) {
   const shownId = id.length > ID_LENGTH_MAX ? `…${id.slice(1 - ID_LENGTH_MAX)}` : id;
   const [term, role, detail] = [svg("text", { class: "term", y: 24 }), svg("text", { class: "role" }), svg("text")];
   const element = svg(
     "g",
-    { "data-node": id, ...(hasMenu && { role: "button", tabindex: 0, "aria-haspopup": "dialog" }) },
+    { "data-node": id, role: "button", tabindex: 0, "aria-haspopup": "dialog" },
     svg("circle", { class: "halo", r: ARC_RADIUS + 9 }),
     svg("circle", { class: "track", r: ARC_RADIUS }),
     svg("circle", { class: "disc", r: NODE_RADIUS }),
@@ -69,9 +69,9 @@ interface NodeOptions {
   readonly isAttached: boolean;
 }
 
-export function ringNodes({ hasMenu }: { readonly hasMenu: boolean }) {
+export function ringNodes() {
   const element = svg("g");
-  const children = new KeyedChildren(element, (id) => createNode(id, hasMenu));
+  const children = new KeyedChildren(element, createNode);
 
   function show(moment: Moment, { places, scale }: Layout, { active, isAttached }: NodeOptions): void {
     children.update(

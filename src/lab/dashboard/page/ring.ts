@@ -47,7 +47,7 @@ function drawnFlight(flight: MessageFlight & { readonly progress: number }, isLi
 export function ringView(context: Context): View & { animate(moment: Moment, isStill: boolean): void } {
   const { model, player } = context;
   const links = ringLinks();
-  const nodes = ringNodes({ hasMenu: true });
+  const nodes = ringNodes();
   const messages = ringMessages();
   const menu = menuView(context);
   const arcs = ringArcs(() => model.about?.electionTimeoutMaxMs);

@@ -2,6 +2,7 @@
  * What a replay file holds about each scenario. The page imports this file too, so it uses neither Node's types nor
  * the DOM's. Times are virtual times, moved by a few microseconds so that no two events have the same time.
  */
+import type { LogPosition } from "../../../lib/raft/core/types.ts";
 import type { EntryView, MessageKind, MessageView, TraceRecord } from "../../../lib/raft/ports/trace.ts";
 import type { FaultMark, InBothLanguages } from "../protocol.ts";
 
@@ -41,6 +42,38 @@ export interface TransitMessage extends Omit<MessageView, "kind" | "to"> {
   readonly to: string;
   /** The key and the value of a write. */
   readonly text?: string;
+  /** The arguments or results of a Raft message, under their names in the paper. */
+  readonly fields?: MessageFields;
+}
+
+export type MessageFields = Readonly<Record<string, string | number | boolean>>;
+
+export type DecisionReason =
+  | "upToDate"
+  | "olderLastTerm"
+  | "shorterLog"
+  | "staleTerm"
+  | "votedForOther"
+  | "hasLeader"
+  | "protectsLeader"
+  | "tieBreak"
+  | "lostDisk"
+  | "matches"
+  | "missingEntry"
+  | "otherEntry";
+
+/** Why a node has granted, refused or ignored a request, and what it has compared. */
+export interface Decision {
+  readonly reason: DecisionReason;
+  /** The ids of the request's sender and receiver. */
+  readonly sender: string;
+  readonly receiver: string;
+  /** The receiver's term, its vote in that term, and the end of its log. */
+  readonly term: number;
+  readonly votedFor: string | null;
+  readonly own: LogPosition;
+  /** The end of a candidate's log, or the entry that precedes the entries of an AppendEntries. */
+  readonly offered: LogPosition;
 }
 
 /** The way of one message to one receiver. */
@@ -54,6 +87,8 @@ export interface Transit {
   readonly arrivedMs?: number;
   /** True if the receiver's state changed in more than its timer, or if the receiver answered with entries. */
   readonly hasEffect?: boolean;
+  /** A request that has arrived and its response have the same decision. */
+  readonly decision?: Decision;
 }
 
 export interface ClientWrite {

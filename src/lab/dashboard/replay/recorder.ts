@@ -5,15 +5,16 @@
  * Invariant: every event has a later time than the one before. Virtual time stands still while code runs, so the
  * recorder moves events of one instant a microsecond apart.
  */
-import { messageView } from "../../../lib/operations/diagnostics/trace/sampling.ts";
+import type { Effect } from "../../../lib/raft/core/effect.ts";
 import type { Event } from "../../../lib/raft/core/event.ts";
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { EntryView, NodeView, StepTracer, TraceRecord, Viewer } from "../../../lib/raft/ports/trace.ts";
 import type { Fault } from "../../faults/fault.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
 import type { ScenarioObserver } from "../../simulator/scenario/observer.ts";
+import { decisionOf, responseIn } from "./decisions.ts";
 import { FaultLog } from "./faults.ts";
-import { CLIENT_END, type ClientWrite } from "./format.ts";
+import { CLIENT_END, type ClientWrite, type Decision } from "./format.ts";
 import { TransitLog } from "./transits.ts";
 
 /** The limit of states, messages and writes together. */
@@ -34,6 +35,8 @@ export class ReplayRecorder implements ScenarioObserver {
   readonly #ids = new Map<string, string>();
   /** The last recorded state of each process that runs. */
   readonly #latest = new Map<string, { readonly view: NodeView; readonly atMs: number }>();
+  /** The decision behind each response. A response may wait for the disk before it is sent. */
+  readonly #decisions = new WeakMap<Message, Decision>();
   #nowMs: () => number = () => 0;
   #micros = 0;
 
@@ -58,7 +61,10 @@ export class ReplayRecorder implements ScenarioObserver {
   nodeStarted(name: string, id: string, viewer: Viewer): StepTracer {
     this.#ids.set(name, id);
     if (!this.isFull) this.faults.nodeStarted(name, this.tick());
-    return { stepped: (event) => this.#stepped(name, viewer, event), sent: (message) => this.#sent(name, message) };
+    return {
+      stepped: (event, effects) => this.#stepped(name, viewer, event, effects),
+      sent: (message) => this.#sent(name, message),
+    };
   }
 
   nodeEnded(name: string): void {
@@ -74,8 +80,8 @@ export class ReplayRecorder implements ScenarioObserver {
 
   hold(message: Message, to: string, isHeld: boolean): void {
     if (this.isFull) return;
-    if (isHeld) this.transits.held(messageView(message), to, this.tick());
-    else this.transits.released(messageView(message), to, this.tick());
+    if (isHeld) this.transits.held(message, to, this.tick());
+    else this.transits.released(message, to, this.tick());
   }
 
   request(request: ScenarioRequest): (answer: ScenarioAnswer) => void {
@@ -100,13 +106,18 @@ export class ReplayRecorder implements ScenarioObserver {
     };
   }
 
-  #stepped(name: string, viewer: Viewer, event: Event): void {
+  #stepped(name: string, viewer: Viewer, event: Event, effects: readonly Effect[]): void {
     if (this.isFull) return;
     const atMs = this.tick();
     const view = viewer.view();
     const before = this.#latest.get(name);
     const hasEffect = before === undefined || stateKeyOf(before.view) !== stateKeyOf(view);
-    if (event.type === "receive") this.transits.arrived(messageView(event.message), name, atMs, hasEffect);
+    if (event.type === "receive") {
+      const response = responseIn(effects);
+      const decision = decisionOf(event.message, response, name, view);
+      if (response !== undefined && decision !== undefined) this.#decisions.set(response, decision);
+      this.transits.arrived(event.message, name, atMs, { hasEffect, ...(decision && { decision }) });
+    }
     if (!hasEffect && !hasNewDeadline(before.view, view, atMs - before.atMs)) return;
     this.#latest.set(name, { view, atMs });
     this.records.push({ atMs, node: name, view });
@@ -118,7 +129,7 @@ export class ReplayRecorder implements ScenarioObserver {
     const atMs = this.tick();
     for (const [receiver, id] of this.#ids)
       if (receiver !== name && (message.to ?? id) === id)
-        this.transits.sent(messageView(message), name, receiver, atMs);
+        this.transits.sent(message, name, receiver, atMs, this.#decisions.get(message));
   }
 
   /** A node that is down is shown with its last state, which must not keep the log of an erased disk. */

@@ -2,13 +2,18 @@
  * Follows each message of a run from its sender to its receiver. Messages carry no number, so an arrival is matched to
  * a departure by its content. Two messages with the same content look the same on the page, so a swap does no harm.
  */
-import type { MessageView } from "../../../lib/raft/ports/trace.ts";
-import type { Transit, TransitMessage } from "./format.ts";
+import { messageView } from "../../../lib/operations/diagnostics/trace/sampling.ts";
+import type { Message } from "../../../lib/raft/core/message.ts";
+import { fieldsOf } from "./fields.ts";
+import type { Decision, Transit, TransitMessage } from "./format.ts";
 
 type OpenTransit = { -readonly [Key in keyof Transit]: Transit[Key] };
 
-const keyOf = ({ kind, from, term, index, count, ok }: MessageView, receiver: string): string =>
-  [kind, from, receiver, term, index, count, ok].join();
+const transitMessageOf = (message: Message, receiver: string): TransitMessage => ({
+  ...messageView(message),
+  to: receiver,
+  fields: fieldsOf(message),
+});
 
 const isHeld = ({ heldMs, releasedMs }: Transit): boolean => heldMs !== undefined && releasedMs === undefined;
 const wasNeverHeld = ({ heldMs }: Transit): boolean => heldMs === undefined;
@@ -25,34 +30,41 @@ export class TransitLog {
   readonly #underWay = new Map<string, OpenTransit[]>();
   #latestArrival: OpenTransit | null = null;
 
-  sent(message: MessageView, sender: string, receiver: string, atMs: number): void {
+  sent(message: Message, sender: string, receiver: string, atMs: number, decision: Decision | undefined): void {
     // A leader that learns from a heartbeat's answer that entries are missing sends them at once.
     const cause = this.#latestArrival;
-    if (message.kind === "appendEntries" && cause?.message.to === sender && atMs - (cause.arrivedMs ?? 0) < INSTANT_MS)
-      cause.hasEffect = true;
-    const transit = { message: { ...message, from: sender, to: receiver }, sentMs: atMs };
+    const isAppend = message.body.type === "appendEntries";
+    if (isAppend && cause?.message.to === sender && atMs - (cause.arrivedMs ?? 0) < INSTANT_MS) cause.hasEffect = true;
+    const shown = { ...transitMessageOf(message, receiver), from: sender };
+    const transit = { message: shown, sentMs: atMs, ...(decision && { decision }) };
     this.all.push(transit);
     this.#equalTo(message, receiver).push(transit);
   }
 
-  held(message: MessageView, receiver: string, atMs: number): void {
+  held(message: Message, receiver: string, atMs: number): void {
     const transit = this.#equalTo(message, receiver).findLast(wasNeverHeld);
     if (transit !== undefined) transit.heldMs = atMs;
   }
 
-  released(message: MessageView, receiver: string, atMs: number): void {
+  released(message: Message, receiver: string, atMs: number): void {
     const transit = this.#equalTo(message, receiver).find(isHeld);
     if (transit !== undefined) transit.releasedMs = atMs;
   }
 
   /** The latest equal message is the one that arrives, because earlier ones may have been lost. */
-  arrived(message: MessageView, receiver: string, atMs: number, hasEffect: boolean): void {
+  arrived(message: Message, receiver: string, atMs: number, outcome: Pick<Transit, "hasEffect" | "decision">): void {
     const equal = this.#equalTo(message, receiver);
     const at = equal.findLastIndex((transit) => !isHeld(transit));
     const [transit] = at === -1 ? [] : equal.splice(at, 1);
     // A duplicate has no departure of its own.
-    if (transit === undefined) this.add({ ...message, to: receiver }, atMs - DUPLICATE_MS, atMs);
-    else this.#latestArrival = Object.assign(transit, { arrivedMs: atMs, hasEffect });
+    if (transit === undefined)
+      this.all.push({
+        message: transitMessageOf(message, receiver),
+        sentMs: atMs - DUPLICATE_MS,
+        arrivedMs: atMs,
+        ...outcome,
+      });
+    else this.#latestArrival = Object.assign(transit, { arrivedMs: atMs }, outcome);
   }
 
   /** Adds a message whose whole way is known. `arrivedMs` is null if it was lost. */
@@ -60,8 +72,8 @@ export class TransitLog {
     this.all.push({ message, sentMs, ...(arrivedMs !== null && { arrivedMs }) });
   }
 
-  #equalTo(message: MessageView, receiver: string): OpenTransit[] {
-    const key = keyOf(message, receiver);
+  #equalTo(message: Message, receiver: string): OpenTransit[] {
+    const key = JSON.stringify(transitMessageOf(message, receiver));
     const equal = this.#underWay.get(key) ?? [];
     this.#underWay.set(key, equal);
     return equal;

@@ -171,7 +171,7 @@ export class Driver {
     const effects = this.#coreStep(event, nowMs);
     checkStep(before, state);
     checkState(state);
-    this.#deps.tracer?.stepped(event);
+    this.#deps.tracer?.stepped(event, effects);
     this.#parts.leaderChanges?.afterStep(event, nowMs);
     for (const effect of this.#sharedAppends.merge(effects, nowMs))
       if (effect.type === "announce") this.#announceWhenDurable(effect, event, nowMs);

@@ -1,5 +1,5 @@
 /** The port through which the dashboard looks inside a node. All views are small, bounded, plain values. */
-import type { RoleName } from "../core/effect.ts";
+import type { Effect, RoleName } from "../core/effect.ts";
 import type { Event } from "../core/event.ts";
 import type { Body, Message } from "../core/message.ts";
 import type { Index, NodeId, Term } from "../core/types.ts";
@@ -138,7 +138,7 @@ export interface TraceRecord {
 
 /** Observes a node's steps and messages. It must not change them, and must not throw. */
 export interface StepTracer {
-  /** Called after the core has handled `event`, and before the effects are performed. */
-  stepped(event: Event): void;
+  /** Called after the core has handled `event`, and before its `effects` are performed. */
+  stepped(event: Event, effects: readonly Effect[]): void;
   sent(message: Message): void;
 }

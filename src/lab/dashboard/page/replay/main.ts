@@ -8,6 +8,7 @@ import { chooseLanguage, switchesView } from "../header.ts";
 import { logsView } from "../logs.ts";
 import { language } from "../text.ts";
 import { captionView, messageChoiceView } from "./caption.ts";
+import { inspectorView } from "./inspector.ts";
 import { replayRingView } from "./ring.ts";
 import { Stepper } from "./stepper.ts";
 import { stepTimelineView } from "./timeline.ts";
@@ -15,7 +16,8 @@ import { stepTimelineView } from "./timeline.ts";
 const stepper = new Stepper(JSON.parse(document.getElementById(REPLAYS_ELEMENT)?.textContent ?? ""));
 const title = html("span");
 const list = named(html("nav", { id: "lessons", hidden: stepper.replays.length === 1 }), "lesson.label");
-const ring = replayRingView(stepper);
+const inspector = inspectorView(stepper);
+const ring = replayRingView(stepper, inspector);
 const timeline = stepTimelineView(stepper);
 const caption = captionView(stepper, timeline.element);
 const logs = logsView({
@@ -43,6 +45,9 @@ function showHeader(): void {
   rebuild(list, null, () => stepper.replays.map((one) => html("a", { href: fragmentOf(one) }, one.title[language])));
   for (const [at, link] of [...list.children].entries())
     set(link, { "aria-current": stepper.replays[at] === replay && "page" });
+  // On a phone, the list is wider than its place.
+  const current = list.querySelector<HTMLElement>("[aria-current]");
+  if (current !== null) list.scrollLeft = current.offsetLeft - (list.clientWidth - current.offsetWidth) / 2;
 }
 
 let frameRequest = 0;
@@ -51,7 +56,7 @@ let frameRequest = 0;
 function draw(): void {
   cancelAnimationFrame(frameRequest);
   const frame = stepper.frame();
-  for (const view of [caption, timeline]) view.show(frame);
+  for (const view of [caption, timeline, inspector]) view.show(frame);
   logs.show(frame.moment);
   ring.show(frame);
   if (frame.played < 1) frameRequest = requestAnimationFrame(draw);

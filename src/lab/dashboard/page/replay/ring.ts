@@ -9,6 +9,8 @@ import { type DrawnMessage, messageLabel, messageShape, ringMessages } from "../
 import { ringNodes } from "../ring-nodes.ts";
 import { t } from "../text.ts";
 import { clientBox, clientPlace } from "./client.ts";
+import type { Inspector } from "./inspector.ts";
+import { messageTitle } from "./message-card.ts";
 import type { RecordedRun } from "./run.ts";
 import type { PlacedMessage } from "./step-schedule.ts";
 import type { ReplayView, Stepper } from "./stepper.ts";
@@ -29,6 +31,7 @@ function drawnMessage(placed: PlacedMessage): DrawnMessage {
     label: hasLabel ? messageLabel(message) : "",
     opacity: state === "lost" ? Math.min(0.7, 1.4 * (1 - progress)) : 1,
     isHeld: state === "held",
+    name: messageTitle(message),
   };
 }
 
@@ -52,6 +55,19 @@ function drawnMessages(messages: readonly PlacedMessage[]): DrawnMessage[] {
   return [...[...queues.values()].map(drawnQueue), ...moving];
 }
 
+/** Returns the ids for which a drawn message stands: its own, and if it waits, those of the others on its link. */
+function idsBehind(id: number, messages: readonly PlacedMessage[]): number[] {
+  const chosen = messages.find((placed) => placed.id === id);
+  if (chosen === undefined || !isWaiting(chosen)) return [id];
+  const { from, to } = chosen.message;
+  return messages
+    .filter((placed) => isWaiting(placed) && placed.message.from === from && placed.message.to === to)
+    .map((placed) => placed.id);
+}
+
+const buttonOf = ({ target }: Event): SVGElement | null =>
+  target instanceof Element ? target.closest<SVGElement>("[role=button]") : null;
+
 /** The legend lists only what the replay shows. */
 function legendOf(run: RecordedRun): (HTMLElement | false)[] {
   const { transits, steps } = run.replay;
@@ -71,21 +87,40 @@ function legendOf(run: RecordedRun): (HTMLElement | false)[] {
   ];
 }
 
-export function replayRingView(stepper: Stepper): ReplayView {
+export function replayRingView(stepper: Stepper, inspector: Inspector): ReplayView {
   const links = ringLinks();
-  const nodes = ringNodes({ hasMenu: false });
+  const nodes = ringNodes();
   const arcs = ringArcs(() => stepper.run.replay.electionTimeoutMaxMs);
   const messages = ringMessages();
   const client = clientBox();
   const drawing = named(svg("svg", { role: "group" }, links.element, nodes.element, client.element), "ring.label");
-  const motion = svg("svg", { class: "motion", "aria-hidden": "true" }, arcs.element, messages.element);
+  const motion = named(
+    svg("svg", { class: "motion", role: "group" }, arcs.element, messages.element),
+    "inspector.title",
+  );
   const stage = html("div", { id: "ring" }, drawing, motion);
   const legend = html("ul", { class: "legend" });
+  let shown: readonly PlacedMessage[] = [];
+
+  function inspect(event: Event): void {
+    const { node, message } = buttonOf(event)?.dataset ?? {};
+    if (node !== undefined) inspector.open({ type: "arrivals", node });
+    if (message !== undefined) inspector.open({ type: "chosen", ids: idsBehind(Number(message), shown) });
+  }
+  stage.addEventListener("click", inspect);
+  stage.addEventListener("keydown", (event) => {
+    if (event.key !== "Enter" && event.key !== " ") return;
+    event.preventDefault();
+    buttonOf(event)?.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+  });
+  // A message moves on between the press and the release, so it has to keep the pointer.
+  motion.addEventListener("pointerdown", (event) => buttonOf(event)?.setPointerCapture(event.pointerId));
 
   return {
-    element: html("section", { class: "ring card" }, stage, legend),
+    element: html("section", { class: "ring card" }, stage, legend, inspector.opener, inspector.element),
     show({ moment, messages: placed }) {
       const { run } = stepper;
+      shown = placed;
       rebuild(legend, run.replay.name, () => legendOf(run));
       const ids = moment.nodes.map(({ id }) => id);
       const layout = layoutOf(ids, stage.clientWidth / (stage.clientHeight || 1));

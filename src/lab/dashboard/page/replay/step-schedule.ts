@@ -46,8 +46,13 @@ const NEVER = Number.POSITIVE_INFINITY;
 
 function legsOf({ message, sentMs, heldMs, releasedMs, arrivedMs }: Transit, id: number): Leg[] {
   const leg = (state: Leg["state"], fromMs: number, untilMs: number, fromShare: number, untilShare: number): Leg => ({
-    ...{ id, message, state },
-    ...{ fromMs, untilMs, fromShare, untilShare },
+    id,
+    message,
+    state,
+    fromMs,
+    untilMs,
+    fromShare,
+    untilShare,
   });
   const lastLeg = (fromMs: number, fromShare: number): Leg =>
     arrivedMs === undefined
@@ -74,7 +79,9 @@ function clipped(leg: Leg, step: ReplayStep): Leg {
 const flightTimeOf = ({ state, fromShare, untilShare }: Leg): number =>
   state === "held" ? 0 : Math.max(FLIGHT_MIN, FLIGHT * (state === "lost" ? 0.7 : untilShare - fromShare));
 
-const isPreVote = ({ message }: Transit): boolean => message.kind.startsWith("preVote");
+/** A pre-vote that the scenario holds is what its step is about, so it is always shown. */
+const isOptional = ({ message, heldMs }: Transit): boolean =>
+  message.kind.startsWith("preVote") && heldMs === undefined;
 
 /** A heartbeat that only resets timers is shown on request, and in a step that would otherwise show no message. */
 function shownLegs(transits: readonly Transit[], step: ReplayStep, choice: MessageChoice): Leg[] {
@@ -83,7 +90,7 @@ function shownLegs(transits: readonly Transit[], step: ReplayStep, choice: Messa
       .flatMap((transit, id) => (isShown(transit) ? legsOf(transit, id) : []))
       .filter(({ fromMs, untilMs }) => fromMs <= step.untilMs && untilMs > step.fromMs)
       .map((leg) => clipped(leg, step));
-  const isChosen = (transit: Transit): boolean => choice.withPreVotes || !isPreVote(transit);
+  const isChosen = (transit: Transit): boolean => choice.withPreVotes || !isOptional(transit);
   // The copies of one heartbeat have the same time, and are shown together.
   const effectiveTimes = new Set(transits.filter(({ hasEffect }) => hasEffect).map(({ sentMs }) => sentMs));
   const isIdleHeartbeat = ({ message, sentMs }: Transit): boolean =>
@@ -125,6 +132,11 @@ export class StepSchedule {
     this.#scale = scale;
     this.#length = this.#legs.reduce((latest, { end }) => Math.max(latest, end), scale.end);
     this.duration = Math.min(STEP_SCREEN_MS_MAX, this.#length);
+  }
+
+  /** The places in `transits` of the messages that the step shows, in the order in which they were sent. */
+  get messageIds(): number[] {
+    return [...new Set(this.#legs.map(({ id }) => id))];
   }
 
   /** Returns the moment of the run that is shown when the part `played` of the step, from 0 to 1, has been played. */

@@ -1,5 +1,5 @@
 /** Knows which replay and which step the reader is at, and how far that step has been played. */
-import type { ScenarioReplay } from "../../replay/format.ts";
+import type { ReplayStep, ScenarioReplay } from "../../replay/format.ts";
 import type { Moment } from "../model.ts";
 import { RecordedRun } from "./run.ts";
 import { type MessageChoice, type PlacedMessage, StepSchedule } from "./step-schedule.ts";
@@ -35,6 +35,15 @@ export class Stepper {
   /** The index of the current step, from 0. */
   get index(): number {
     return this.#index;
+  }
+
+  get step(): ReplayStep {
+    return this.#run.replay.steps[this.#index] ?? NO_STEP;
+  }
+
+  /** A new schedule takes the place of this one whenever a step begins to play. */
+  get schedule(): StepSchedule {
+    return this.#schedule;
   }
 
   get isAtLastStep(): boolean {
@@ -76,8 +85,7 @@ export class Stepper {
   }
 
   #play(): StepSchedule {
-    const { transits, steps } = this.#run.replay;
-    const schedule = new StepSchedule(transits, steps[this.#index] ?? NO_STEP, this.#choice);
+    const schedule = new StepSchedule(this.#run.replay.transits, this.step, this.#choice);
     this.#startedAtMs = performance.now();
     return schedule;
   }

@@ -1,0 +1,76 @@
+/** A replay holds the fields of each message, and the reason for each yes and no. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { recordReplay } from "../../../src/lab/dashboard/replay/record.ts";
+import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
+
+const lesson = (name: string): string =>
+  readFileSync(new URL(`../../../examples/lessons/${name}.scenario`, import.meta.url), "utf8");
+
+async function transitsOf(text: string) {
+  const scenario = parseScenario(text);
+  const source = { name: "story", text, scenario, describeFailure: () => "" };
+  const { verdict, replay } = await recordReplay(source, { seed: scenario.cluster.seed ?? 1 });
+  expect(verdict.failure).toBeNull();
+  return replay.transits;
+}
+
+const START = "cluster of 3, lease none\nwait leader\ntry transfer n1\nwait n1 leader\nwrite a = 1\nwait all applied\n";
+const STORIES = {
+  "a follower that is cut off from the leader": `${START}cut n1 > n3\nwait n3 candidate\nwait 20ms`,
+  "two simultaneous pre-candidates": `${START}hold PreVote\npause n1\nwait n2 candidate\nwait n3 candidate
+    wait 10ms\nrelease\nwait 20ms`,
+  "entries that arrive in a later term": `${START}hold AppendEntries from n1\nbegin write x = 1 on n1\nwait 10ms
+    crash n1\nwait leader\nwait 20ms\nrelease\nwait 20ms`,
+};
+
+test.each([
+  ["figure-8", "voteResponse", "shorterLog", { receiver: "n2", own: { index: 2, term: 1 }, offered: { index: 1 } }],
+  ["figure-8", "voteResponse", "upToDate", { term: 4, own: { index: 2, term: 1 }, offered: { index: 2, term: 2 } }],
+  ["figure-8", "appendRefusal", "missingEntry", { receiver: "n3", own: { index: 1 }, offered: { index: 2 } }],
+  ["figure-8", "appendRefusal", "otherEntry", { sender: "n5", offered: { index: 2, term: 2 } }],
+  ["figure-8", "preVoteResponse", "staleTerm", { sender: "n5", term: 3 }],
+  ["figure-8e", "preVoteResponse", "olderLastTerm", { receiver: "n3", own: { term: 3 }, offered: { term: 2 } }],
+  ["split-vote", "voteResponse", "votedForOther", { sender: "n5", receiver: "n3", votedFor: "n2", term: 2 }],
+  ["write", "appendAck", "matches", { receiver: "n2", offered: { index: 1 } }],
+])("in the lesson %s, some %s has the reason %s, and so has its request", async (name, kind, reason, facts) => {
+  const transits = await transitsOf(lesson(name));
+  const responses = transits.filter(({ message, decision }) => message.kind === kind && decision?.reason === reason);
+  const { decision } = responses.find((one) => containsAll(one.decision, facts)) ?? {};
+  expect(decision).toMatchObject(facts);
+  const ways = transits.filter((one) => one.decision === decision).map(({ message }) => [message.from, message.to]);
+  expect(ways).toEqual([
+    [decision.sender, decision.receiver],
+    [decision.receiver, decision.sender],
+  ]);
+});
+
+function containsAll(value, part): boolean {
+  if (typeof part !== "object") return value === part;
+  return Object.entries(part).every(([key, inner]) => containsAll(value[key], inner));
+}
+
+test.each([
+  ["a follower that is cut off from the leader", "preVoteResponse", "hasLeader"],
+  ["two simultaneous pre-candidates", "preVoteResponse", "tieBreak"],
+  ["entries that arrive in a later term", "appendRefusal", "staleTerm"],
+])("with %s, some %s has the reason %s, and no refusal lacks one", async (story, kind, reason) => {
+  const refusals = (await transitsOf(STORIES[story])).filter(({ message }) => message.ok === false);
+  expect(refusals.map(({ message, decision }) => [message.kind, decision.reason])).toContainEqual([kind, reason]);
+});
+
+test("a vote request that a follower ignores to protect its leader says so", async () => {
+  const transits = await transitsOf(`${START}hold RequestVote\nblock PreVote from n2\npause n1
+    wait held RequestVote from n3 to n2\nisolate n3\nresume n1\nwait 150ms\ndeliver held RequestVote to n2\nwait 5ms`);
+  const requests = transits.filter(({ message }) => message.kind === "voteRequest" && message.from === "n3");
+  expect(requests.map(({ decision }) => decision?.reason)).toContain("protectsLeader");
+});
+
+test("an AppendEntries has the fields of Figure 2, and lists only its first entries", async () => {
+  const transits = await transitsOf(`${START}isolate n3\nwrite 9 keys one by one\nheal\nwait all applied`);
+  const { fields } = transits.findLast(({ message }) => message.to === "n3" && message.count > 4).message;
+  expect(Object.keys(fields)).toEqual(["term", "leaderId", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit"]);
+  expect(fields.entries).toMatch(
+    new RegExp(`^\\[\\{index ${fields.prevLogIndex + 1}, term \\d\\}(, \\{.*?\\}){3}, … \\+\\d\\]$`),
+  );
+});
