@@ -36,6 +36,7 @@ export type {
   ReplicaContext,
   SetupContext,
   SimulatedApplication,
+  SimulatedCalls,
   SimulatedFault,
   SimulatedService,
   SimulatedWork,

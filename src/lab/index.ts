@@ -16,6 +16,7 @@ export type {
   ReplicaContext,
   SetupContext,
   SimulatedApplication,
+  SimulatedCalls,
   SimulatedFault,
   SimulatedService,
   SimulatedWork,

@@ -14,7 +14,7 @@ import {
   startNode,
 } from "graft-ts";
 import { type Graft as ClientOnly, connect } from "graft-ts/client";
-import { startCluster } from "graft-ts/lab";
+import { type SetupContext, startCluster } from "graft-ts/lab";
 
 export async function useBothEntries(connection: NatsConnection): Promise<void> {
   const cluster: Cluster = await startCluster({ size: 3 });
@@ -47,6 +47,30 @@ export async function useTypedMachine({ commands, queries }: MachineClient<typeo
   // @ts-expect-error Handlers are synchronous.
   defineMachine({ initial: () => ({}), commands: { async late() {} } });
   return [await commands.add(1), await commands.parse("1"), await queries.sum(undefined, { consistency: "stale" })];
+}
+
+interface Database {
+  query(text: string): Promise<{ rows: unknown[] }>;
+  query(text: string, callback: (error: Error) => void): void;
+  transaction<T>(work: () => Promise<T>): Promise<T>;
+}
+
+/** A service can stand in for a client whose methods return promises, and its synchronous methods return promises too. */
+export function useServices({ service }: SetupContext, fake: Database): Database {
+  const cache = service("cache", {
+    size: () => 1,
+    clear() {},
+    parse: (text: string) => JSON.parse(text),
+    echo: <T extends object>(value: T): T => value,
+    fail(): never {
+      throw new Error("refused");
+    },
+  });
+  cache.size() satisfies Promise<number>;
+  void [cache.clear().then, cache.echo({}).then, cache.fail().then];
+  // @ts-expect-error The result is a promise, and not `any`.
+  cache.parse("1") satisfies number;
+  return service("db", fake);
 }
 
 /** A node of either protocol is an `ElectedNode`. */

@@ -7,6 +7,15 @@ export const APPLICATION_EN = {
   "difference.run": "  run {run}: {event}",
   "difference.end": "no more events",
   holding: "{event}, holding {claims}",
+  repeats: "{event} ({times} times until {until} s)",
+  "outcome.returns": "{event}, with the result {text}",
+  "outcome.returnsLater": "{event}, with the result {text} after {seconds} s",
+  "outcome.throws": "{event}, with the error {text}",
+  "outcome.throwsLater": "{event}, with an error after {seconds} s: {text}",
+  "note.promises":
+    "The methods of a service return promises, even those that are synchronous in the fake. Await each call, and keep a builder or a stream outside the service (docs/reference/simulation.md).",
+  "note.raisedDefault":
+    "To fit this application, the default of {option} was raised from {fromMs} to {toMs}. If that makes the run too long for the test, pass {option} yourself.",
 
   "reason.error": "{who} threw: {error}",
   "reason.unhandled": "a listener, or a job without onError, threw in {who}: {error}",
@@ -36,9 +45,13 @@ export const APPLICATION_EN = {
   "event.calls": "{who} calls {text}",
   "event.callFails": "{who} gets an error from {text}",
   "event.arrives": "{text} arrives from {who}",
+  "event.arrivesLate": "{text} arrives from {who} after its timeout",
   "event.calledBack": "{who} is called back by {text}",
   "event.requestLost": "{text} is lost on its way from {who}",
   "event.replyLost": "the reply to {text} is lost on its way to {who}",
+  "event.requestLate": "{text} is held up for {seconds} s on its way from {who}",
+  "event.serviceDown": "the service {who} is down for {seconds} s",
+  "event.jobFails": "a job of {who} passes an error to onError: {text}",
   "event.wokenDead": "a fake wakes a dead process of {who}",
   "event.killed": "{who} is killed",
   "event.exits": "{who} calls process.exit",
@@ -75,6 +88,8 @@ export const APPLICATION_EN = {
     "{seeds} {seeds|seed|seeds} passed, with {faults} {faults|fault|faults}, {lostClaims} lost {lostClaims|claim|claims} and {uncertainWrites} uncertain {uncertainWrites|write|writes}.",
   "table.work": "work",
   "table.runs": "runs",
+  "table.service": "service",
+  "table.calls": "calls",
   "table.struck": "struck",
   "work.schedule": "schedule {name}",
   "work.election": "election {name}",
@@ -92,6 +107,8 @@ export const APPLICATION_EN = {
     "No fault struck the work of {work}. Raise seeds, or allow more kinds in faults. Work that never waits cannot be struck, so wrap its fakes with service.",
   "warning.nothingStruck":
     "No fault struck in any seed. Raise seeds, or allow more kinds in faults. The kind service strikes only the calls of a fake that is wrapped with service.",
+  "warning.unwrappedFake":
+    "A replica got an object from {source} that is no service, so no fault strikes its async method {method}. Wrap it inside the fake: {line}",
   "warning.wokenDead":
     "A fake woke {count} dead {count|replica|replicas}, whose work may have hidden a mistake. Wrap the fake with service, and give it a callback in place of a listener or a shared promise.",
   typeScript:

@@ -9,6 +9,15 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "difference.run": "  第 {run} 次运行：{event}",
   "difference.end": "没有更多事件",
   holding: "{event}，此时持有 {claims}",
+  repeats: "{event}（到 {until} 秒为止共 {times} 次）",
+  "outcome.returns": "{event}，返回 {text}",
+  "outcome.returnsLater": "{event}，{seconds} 秒后返回 {text}",
+  "outcome.throws": "{event}，抛出 {text}",
+  "outcome.throwsLater": "{event}，{seconds} 秒后抛出 {text}",
+  "note.promises":
+    "服务的方法都返回 Promise，即使它在替身里是同步的。请 await 每一次调用，并把构建器或流放在服务之外（docs/zh/reference/simulation.md）。",
+  "note.raisedDefault":
+    "为了适应这个应用，{option} 的默认值已从 {fromMs} 调高到 {toMs}。如果运行时间因此超出了测试的预期，请自己传入 {option}。",
 
   "reason.error": "{who} 抛出异常：{error}",
   "reason.unhandled": "{who} 中的监听器或未设置 onError 的任务抛出异常：{error}",
@@ -33,9 +42,13 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "event.calls": "{who} 调用 {text}",
   "event.callFails": "{who} 调用失败：{text}",
   "event.arrives": "{who} 的 {text} 到达",
+  "event.arrivesLate": "{who} 的 {text} 在超时之后到达",
   "event.calledBack": "{who} 收到回调 {text}",
   "event.requestLost": "{who} 的 {text} 在途中丢失",
   "event.replyLost": "{text} 给 {who} 的应答在途中丢失",
+  "event.requestLate": "{who} 的 {text} 在途中滞留 {seconds} 秒",
+  "event.serviceDown": "服务 {who} 中断 {seconds} 秒",
+  "event.jobFails": "{who} 的任务把错误交给 onError：{text}",
   "event.wokenDead": "替身唤醒了 {who} 已终止的进程",
   "event.killed": "{who} 被强制终止",
   "event.exits": "{who} 调用 process.exit",
@@ -71,6 +84,8 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
     "{seeds} 个种子通过，其间注入故障 {faults} 次，占位失效 {lostClaims} 次，结果不确定的写入 {uncertainWrites} 次。",
   "table.work": "工作",
   "table.runs": "运行次数",
+  "table.service": "服务",
+  "table.calls": "调用次数",
   "table.struck": "遭遇故障",
   "work.schedule": "定时任务 {name}",
   "work.election": "选举 {name}",
@@ -87,6 +102,8 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
     "“{work}”的工作从未遭遇故障。请调大 seeds，或在 faults 中允许更多类别。从不等待的工作不会遭遇故障，请用 service 包装它的替身。",
   "warning.nothingStruck":
     "所有种子都没有发生故障。请调大 seeds，或在 faults 中允许更多类别。service 类别只作用于用 service 包装过的替身的调用。",
+  "warning.unwrappedFake":
+    "实例从 {source} 得到的对象不是服务，所以它的 async 方法 {method} 不会遭遇故障。请在替身里包装它：{line}",
   "warning.wokenDead":
     "替身唤醒了 {count} 个已终止的实例，它们所做的工作可能掩盖了错误。请用 service 包装替身，并向它传入回调，不要用监听器或共享的 Promise。",
   typeScript:

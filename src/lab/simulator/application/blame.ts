@@ -1,6 +1,6 @@
 /** Sorts an application's errors into those that a fault explains and those that show a mistake. */
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
-import { isGraftError } from "../../../lib/errors.ts";
+import { isGraftError, reasonOf } from "../../../lib/errors.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
 
 /** The names with which Node and HTTP libraries reject a call that was aborted or has timed out. */
@@ -9,6 +9,9 @@ const PROGRAMMING_ERRORS = /^(Type|Reference|Range|Syntax)Error$/;
 const CAUSE_DEPTH_MAX = 8;
 
 export const errorNameOf = (error: unknown): string => (isGraftError(error) ? error.code : String(Object(error).name));
+
+export const errorTextOf = (error: unknown): string =>
+  Object(error).name === undefined ? reasonOf(error) : `${errorNameOf(error)}: ${reasonOf(error)}`;
 
 /** Whether the error, or the one that it wraps, says that a call was cut short. */
 export function isInterruption(error: unknown, depth = 0): boolean {
@@ -22,6 +25,10 @@ export function isInterruption(error: unknown, depth = 0): boolean {
 /** Jest's failed expectations have no name of their own. */
 export const isAssertion = (error: unknown): boolean =>
   Object(error).name === "AssertionError" || Object(error).matcherResult !== undefined;
+
+/** Whether the application may have made the error in order to give up, as a retry loop or a circuit breaker does. */
+export const mayBeGivingUp = (error: unknown): boolean =>
+  !(isAssertion(error) || isGraftError(error) || PROGRAMMING_ERRORS.test(String(Object(error).name)));
 
 /**
  * Whether an error that the client drops, because the work's claim is lost or the work is stopping, should fail the seed.

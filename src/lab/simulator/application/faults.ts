@@ -6,12 +6,12 @@
 import { Rng } from "../../rng.ts";
 import type { SimulatedEnvironment } from "../environment/environment.ts";
 import { cutLink, type LinkRule } from "../environment/link-conditions.ts";
-import { generalAimsOf, type OutgoingCall, stepAimsOf } from "./moments.ts";
+import { generalAimsOf, type OutgoingCall, type ServiceState, stepAimsOf } from "./moments.ts";
 import type { SimulatedFault } from "./options.ts";
 import type { RunRecord } from "./record.ts";
 import type { ReplicaProcess } from "./replica.ts";
 import type { Replicas } from "./replicas.ts";
-import { SERVICE_TIMEOUT_MS } from "./services.ts";
+import { SERVICE_TIMEOUT_MS } from "./service-network.ts";
 import { countStrike } from "./tally.ts";
 
 export interface ApplicationFault {
@@ -30,6 +30,21 @@ export interface ApplicationFault {
  * is no outage and no fault without a trigger, and the aimed faults leave one replica alone while it has not begun any work.
  */
 const SPARED_MS = 1000;
+
+/** A late request arrives within this time after its caller's timeout. */
+const LATE_MS_MAX = 3000;
+const SERVICE_OUTAGE_MS_MAX = 20_000;
+/** An outage loses a request too, so few faults do only that. */
+const SERVICE_FAULTS = [
+  "requestLost",
+  "replyLost",
+  "replyLost",
+  "replyLost",
+  "requestLate",
+  "requestLate",
+  "outage",
+  "outage",
+] as const;
 
 const isOutage = (kind: SimulatedFault): boolean => kind === "nodes" || kind === "nats";
 
@@ -146,11 +161,32 @@ const STRIKES: Record<SimulatedFault, (strike: Strike, environment: SimulatedEnv
     environment.broker.restart(forMs);
     return applyRules(environment, [cutLink(null, null)], forMs);
   },
-  service({ call, rng }, environment) {
-    if (call !== undefined) call.lostPart = rng.pick(["request", "reply", "reply"] as const);
-    return environment.sleep(SERVICE_TIMEOUT_MS);
+  async service({ record, call, rng }, environment) {
+    if (call === undefined) return;
+    call.service.tally.struck += 1;
+    const type = rng.pick(SERVICE_FAULTS);
+    // A real client runs no callback, such as the body of a transaction, for a request that has timed out.
+    if (type === "requestLate" && !call.hasCallbacks) {
+      call.fault = { type, afterTimeoutMs: rng.between(0, LATE_MS_MAX) };
+      return environment.sleep(SERVICE_TIMEOUT_MS + call.fault.afterTimeoutMs);
+    }
+    call.fault = { type: type === "replyLost" ? type : "requestLost" };
+    if (type === "outage") await takeDown(record, call.service, rng.between(SERVICE_TIMEOUT_MS, SERVICE_OUTAGE_MS_MAX));
+    // The last call that the fault strikes has yet to time out.
+    await environment.sleep(SERVICE_TIMEOUT_MS);
   },
 };
+
+/** Lets the calls of a service fail for all replicas, and resolves when the service is up again. */
+async function takeDown(record: RunRecord, service: ServiceState, forMs: number): Promise<void> {
+  const { environment, settings } = record;
+  if (settings.hasSchedules && record.nowMs < SPARED_MS) await environment.sleep(SPARED_MS - record.nowMs);
+  // To a caller that retries, an outage soon after another would be a single one that exceeds the limit.
+  if (record.nowMs >= settings.forMs || record.nowMs < service.downUntilMs + SERVICE_OUTAGE_MS_MAX) return;
+  service.downUntilMs = record.nowMs + forMs;
+  record.tell(service.tally.name, "serviceDown", { forMs });
+  await environment.sleep(forMs);
+}
 
 async function applyRules(environment: SimulatedEnvironment, rules: readonly LinkRule[], forMs: number): Promise<void> {
   for (const rule of rules) environment.conditions.begin(rule);

@@ -4,10 +4,22 @@
  * The mistakes of an application show in windows of milliseconds, and each seed has other delays. A fault therefore does not wait for
  * a time. It has an aim, such as "a call of bank.pay while the schedule billing runs", and counts the moments that match that aim.
  */
+import type { ServiceTally } from "./tally.ts";
 
-/** A call of a service that has not left its replica yet. A fault sets `lostPart`. */
+/** What the services of one name share in a run. */
+export interface ServiceState {
+  readonly tally: ServiceTally;
+  /** The end of the latest outage, in the time of the application. */
+  downUntilMs: number;
+}
+
+/** A call of a service that has not left its replica yet. A fault that strikes it sets `fault`. */
 export interface OutgoingCall {
-  lostPart?: "request" | "reply";
+  readonly service: ServiceState;
+  readonly hasCallbacks: boolean;
+  fault?:
+    | { readonly type: "requestLost" | "replyLost" }
+    | { readonly type: "requestLate"; readonly afterTimeoutMs: number };
 }
 
 export interface ReplicaMoment {

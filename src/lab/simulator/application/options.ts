@@ -26,10 +26,25 @@ export interface SimulatedApplication {
   readonly check?: (context: Pick<ReplicaContext, "graft" | "log">) => unknown;
 }
 
-/** A fake that `service` has wrapped. Each of its methods returns a promise. */
+/**
+ * Whether a method already returns promises. `Result` is that of its last overload, which in many clients takes a
+ * callback and returns nothing. The first test is for `any` and `never`, which would pass as promises.
+ */
+type ReturnsPromises<Method, Result> = [Result] extends [Promise<unknown> & string]
+  ? false
+  : [Result] extends [Promise<unknown>]
+    ? true
+    : // biome-ignore lint/suspicious/noConfusingVoidType: this is the return type of a method
+      [Result, Method] extends [void, (...args: never) => Promise<unknown>]
+      ? true
+      : false;
+
+/** A fake that `service` has wrapped. Each of its methods returns a promise, and one that already did keeps its type. */
 export type SimulatedService<Fake> = {
   [Key in keyof Fake]: Fake[Key] extends (...args: infer Args) => infer Result
-    ? (...args: Args) => Promise<Awaited<Result>>
+    ? ReturnsPromises<Fake[Key], Result> extends true
+      ? Fake[Key]
+      : (...args: Args) => Promise<Awaited<Result>>
     : Fake[Key];
 };
 
@@ -37,7 +52,7 @@ export type SimulatedService<Fake> = {
 export interface SetupContext {
   /**
    * Wraps a fake of the outside world, such as a database. A replica's call of one of its methods takes time, appears in the story, and
-   * may lose its request or its reply. A callback that is passed to it freezes and dies with its replica.
+   * may time out, whether or not it takes effect. A callback that is passed to it freezes and dies with its replica.
    */
   readonly service: <Fake extends object>(name: string, fake: Fake) => SimulatedService<Fake>;
 }
@@ -87,6 +102,15 @@ export interface SimulatedWork {
   readonly struck: number;
 }
 
+/** How far the faults have reached the services of one name. */
+export interface SimulatedCalls {
+  readonly name: string;
+  /** How often a replica called one of the methods. */
+  readonly calls: number;
+  /** The number of faults of the kind `service` that struck these calls. An outage counts once. */
+  readonly struck: number;
+}
+
 /** What `simulate` has tried, summed over all seeds. */
 export interface SimulateReport {
   readonly seeds: number;
@@ -101,7 +125,9 @@ export interface SimulateReport {
   readonly crashCauses: Readonly<Record<string, number>>;
   /** The work that the replicas have asked for, up to 10,000 names. */
   readonly work: readonly SimulatedWork[];
-  /** Names the work that never ran or was never struck, with the option that would reach it. */
+  /** The services that the application has created, up to 10,000 names. */
+  readonly services: readonly SimulatedCalls[];
+  /** Names the work that never ran or was never struck, and the fakes that lack a `service`, each with the remedy. */
   readonly warnings: readonly string[];
 }
 

@@ -7,7 +7,7 @@ import { LockKind } from "../../../lib/wire/store-messages.ts";
 import type { Rng } from "../../rng.ts";
 import type { SimulatedEnvironment } from "../environment/environment.ts";
 import type { SimulateSettings } from "./options.ts";
-import type { FailureReason, StoryEvent } from "./story.ts";
+import type { CallOutcome, FailureReason, StoryEvent } from "./story.ts";
 import { emptyTally, type Tally } from "./tally.ts";
 
 export interface RunFailure {
@@ -23,6 +23,7 @@ export interface RunFailure {
 export const APPLICATION_START_MS = 3000;
 
 const TEXT_LENGTH_MAX = 200;
+const OUTCOME_LENGTH_MAX = 100;
 const EVENTS_MAX = 200_000;
 const POLL_MS = 20;
 
@@ -74,10 +75,19 @@ export class RunRecord {
     for (let ms = 0; condition() && ms < limitMs; ms += POLL_MS) await this.environment.sleep(POLL_MS);
   }
 
-  tell(who: string, type: StoryEvent["type"], { text = "", ...details }: Partial<StoryEvent> = {}): void {
-    if (this.failure !== null) return;
-    if (this.events.length < EVENTS_MAX || type === "fails")
-      this.events.push({ atMs: this.nowMs, who, type, text: text.slice(0, TEXT_LENGTH_MAX), ...details });
+  /** Returns the event, or null if the story is over or full. */
+  tell(who: string, type: StoryEvent["type"], { text = "", ...details }: Partial<StoryEvent> = {}): StoryEvent | null {
+    if (this.failure !== null || (this.events.length >= EVENTS_MAX && type !== "fails")) return null;
+    const event = { atMs: this.nowMs, who, type, text: text.slice(0, TEXT_LENGTH_MAX), ...details };
+    this.events.push(event);
+    return event;
+  }
+
+  /** Adds to the event of a call how the call has ended. */
+  tellOutcome(event: StoryEvent | null, type: CallOutcome["type"], text: string): void {
+    if (event === null || this.failure !== null) return;
+    const shown = text.length > OUTCOME_LENGTH_MAX ? `${text.slice(0, OUTCOME_LENGTH_MAX)}…` : text;
+    event.outcome = { type, text: shown, afterMs: this.nowMs - event.atMs };
   }
 
   /** Ends the run. */

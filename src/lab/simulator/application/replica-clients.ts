@@ -8,18 +8,18 @@ import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.t
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import type { SimulatedLink } from "../environment/link.ts";
 import type { SimulatedProcess } from "../environment/process.ts";
-import { errorNameOf, isMistakeDespiteAbort } from "./blame.ts";
+import { errorNameOf, errorTextOf, isMistakeDespiteAbort } from "./blame.ts";
 import { WRITE_STEP } from "./moments.ts";
 import type { RunRecord } from "./record.ts";
 import { scopeOf } from "./sandbox.ts";
-import { claimLabel, type StoryEvent } from "./story.ts";
+import { claimLabel, resultText, type StoryEvent } from "./story.ts";
 import { ALL_LOCKS, rowOfWork, type WorkName, workIdOf, workUnder } from "./tally.ts";
 
 /** What the clients need of their process. */
 export interface ClientOwner extends SimulatedProcess {
   readonly name: string;
   readonly isReplica: boolean;
-  tell(type: StoryEvent["type"], details?: Partial<StoryEvent>): void;
+  tell(type: StoryEvent["type"], details?: Partial<StoryEvent>): StoryEvent | null;
   reach(step: string): void;
   isExplained(error: unknown): boolean;
 }
@@ -52,6 +52,7 @@ export class ReplicaClients {
   readonly runs = new Map<string, number>();
   readonly #owner: ClientOwner;
   readonly #record: RunRecord;
+  readonly #writeEvents = new WeakMap<TracedCall, StoryEvent | null>();
   #pendingWrites = 0;
 
   constructor(owner: ClientOwner, record: RunRecord) {
@@ -69,6 +70,7 @@ export class ReplicaClients {
       onClaim: (request, isValid) => this.#onClaim(request, isValid, options.releaseOnDisconnect === true),
       onWork: (claim) => this.#onWork(workUnder(claim)),
       isHalted: () => this.#record.failure !== null || !this.#owner.isAlive,
+      onHandledError: (error) => this.#owner.tell("jobFails", { text: errorTextOf(error) }),
       onDroppedError: (cause, signal) => {
         if (this.#owner.isAlive && isMistakeDespiteAbort(cause, signal)) this.#record.fail("error", name, { cause });
       },
@@ -81,7 +83,8 @@ export class ReplicaClients {
     return graft;
   }
 
-  onCall({ operation, target = "", result, error }: TracedCall, hasEnded: boolean): void {
+  onCall(call: TracedCall, hasEnded: boolean): void {
+    const { operation, target = "", result, error } = call;
     const kind = WORK_KINDS[operation];
     if (kind !== undefined && this.#owner.isReplica)
       rowOfWork(this.#record.tally, kind === "locks" ? ALL_LOCKS : { kind, name: String(target) });
@@ -89,8 +92,9 @@ export class ReplicaClients {
     const isWrite = WRITE.test(operation);
     if (!(isWrite || (hasEnded && READ.test(operation))) || String(target).startsWith(JOBS_PREFIX)) return;
     const text = `${operation} ${target}`.trim();
-    if (!hasEnded) this.#owner.tell("calls", { text });
+    if (!hasEnded) this.#writeEvents.set(call, this.#owner.tell("calls", { text }));
     else if (error !== undefined) this.#owner.tell("callFails", { text: `${text}: ${errorNameOf(error)}` });
+    else if (isWrite) this.#record.tellOutcome(this.#writeEvents.get(call) ?? null, "returns", resultText(result, 0));
     if (hasCode(error, "UNCERTAIN")) this.#record.tally.uncertainWrites += 1;
     if (isWrite) this.#pendingWrites += hasEnded ? -1 : 1;
     if (hasEnded) this.#owner.reach(`has the answer to ${operation}`);

@@ -5,9 +5,9 @@ import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 import { neverSettled } from "../../../lib/client/simulation-seam.ts";
 import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { SimulatedProcess } from "../environment/process.ts";
-import { errorNameOf, isInterruption } from "./blame.ts";
+import { errorNameOf, isInterruption, mayBeGivingUp } from "./blame.ts";
 import type { RequestChain } from "./deadlocks.ts";
-import { type OutgoingCall, type ReplicaMoment, waitStepOf } from "./moments.ts";
+import { type OutgoingCall, type ReplicaMoment, type ServiceState, waitStepOf } from "./moments.ts";
 import type { ReplicaContext, SimulatedApplication } from "./options.ts";
 import type { RunRecord } from "./record.ts";
 import { type ClientOwner, ReplicaClients } from "./replica-clients.ts";
@@ -25,6 +25,8 @@ export interface ReplicaSupervisor {
 const CLOSE_AFTER_MS = 5000;
 /** The broker notices the end of a process after this time. */
 const NOTICED_MS = 0.1;
+/** An outage explains an error of the application for this long after a call has timed out in it. */
+const GIVING_UP_MS = 30_000;
 
 export class ReplicaProcess extends SimulatedProcess implements CodeOwner, ClientOwner {
   readonly name: string;
@@ -33,6 +35,8 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
   readonly scope = scopeOf(this);
   readonly nestedRequests: RequestChain[] = [];
   readonly endListeners = new Set<() => void>();
+  /** When a call last timed out in an outage, for each service that has not answered this process since. */
+  readonly outageTimeouts = new Map<ServiceState, number>();
   isStopping = false;
   readonly #record: RunRecord;
   readonly #supervisor: ReplicaSupervisor | null;
@@ -73,8 +77,8 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
     return [...this.clients.runs.keys()];
   }
 
-  tell(type: StoryEvent["type"], details: Partial<StoryEvent> = {}): void {
-    if (this.isAlive) this.#record.tell(this.name, type, details);
+  tell(type: StoryEvent["type"], details: Partial<StoryEvent> = {}): StoryEvent | null {
+    return this.isAlive ? this.#record.tell(this.name, type, details) : null;
   }
 
   /** Marks a moment at which a fault can strike. */
@@ -149,6 +153,8 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
   }
 
   isExplained(error: unknown): boolean {
+    const isInOutage = [...this.outageTimeouts.values()].some((atMs) => this.#record.nowMs < atMs + GIVING_UP_MS);
+    if (isInOutage && mayBeGivingUp(error)) return true;
     return this.isReplica && (this.isStopping || this.#record.tally.faults > 0) && isInterruption(error);
   }
 

@@ -4,7 +4,7 @@ import { clipText, printable, tableLines } from "../../../i18n/text-width.ts";
 import { type FaultWindow, hasFaults, type SimulateReport } from "./options.ts";
 import { applicationTranslator } from "./story.ts";
 import { AFTER_STEP_MS } from "./survey.ts";
-import type { Tally, WorkName, WorkTally } from "./tally.ts";
+import type { Tally, UnwrappedFake, WorkName, WorkTally } from "./tally.ts";
 
 /** The table and the warnings each print at most this many lines. The report itself has all of them. */
 const LINES_MAX = 20;
@@ -20,6 +20,7 @@ export function reportOfTally(tally: Tally, window: FaultWindow, language: Langu
   // An application without claims has no rows that could say so.
   if (work.length === 0 && faults === 0 && hasFaults(window))
     warnings.push(applicationTranslator(language)("warning.nothingStruck"));
+  warnings.unshift(...Array.from(tally.unwrappedFakes.values(), (fake) => unwrappedWarning(fake, language)));
   if (wokenDead > 0) warnings.unshift(applicationTranslator(language)("warning.wokenDead", { count: wokenDead }));
   return {
     seeds,
@@ -29,11 +30,12 @@ export function reportOfTally(tally: Tally, window: FaultWindow, language: Langu
     crashes: [...crashes.values()].reduce((sum, count) => sum + count, 0),
     crashCauses: Object.fromEntries(crashes),
     work: work.map(({ kind, name, runs, struck }) => ({ kind, name, runs, struck })),
+    services: Array.from(tally.services.values(), (row) => ({ ...row })),
     warnings,
   };
 }
 
-/** Returns the lines that the command prints for a pass, apart from the warnings. Work that was struck least comes first. */
+/** Returns the lines that the command prints for a pass, apart from the warnings. What was struck least comes first. */
 export function passLines(report: SimulateReport, language: Language): string[] {
   const translate = applicationTranslator(language);
   const { seeds, faults, lostClaims, uncertainWrites, crashes } = report;
@@ -42,6 +44,12 @@ export function passLines(report: SimulateReport, language: Language): string[] 
     const heading = [translate("table.work"), translate("table.runs"), translate("table.struck")];
     const work = report.work.toSorted((a, b) => a.struck - b.struck);
     const rows = work.map((row) => [workLabel(row, language), String(row.runs), String(row.struck)]);
+    lines.push("", ...firstLines(tableLines([heading, ...rows]), language));
+  }
+  if (report.services.length > 0) {
+    const heading = [translate("table.service"), translate("table.calls"), translate("table.struck")];
+    const services = report.services.toSorted((a, b) => a.struck - b.struck);
+    const rows = services.map(({ name, calls, struck }) => [nameLabel(name), String(calls), String(struck)]);
     lines.push("", ...firstLines(tableLines([heading, ...rows]), language));
   }
   if (crashes > 0) {
@@ -56,8 +64,13 @@ export function firstLines(lines: readonly string[], language: Language): string
   return [...lines.slice(0, LINES_MAX), applicationTranslator(language)("more", { count: lines.length - LINES_MAX })];
 }
 
+const nameLabel = (name: string): string => clipText(printable(name), NAME_COLUMNS_MAX);
+
 const workLabel = ({ kind, name }: WorkName, language: Language): string =>
-  applicationTranslator(language)(`work.${kind}`, { name: clipText(printable(name), NAME_COLUMNS_MAX) });
+  applicationTranslator(language)(`work.${kind}`, { name: nameLabel(name) });
+
+const unwrappedWarning = ({ source, method, line }: UnwrappedFake, language: Language): string =>
+  printable(applicationTranslator(language)("warning.unwrappedFake", { source, method, line }));
 
 function warningFor(row: WorkTally, { forMs, faults }: FaultWindow, language: Language): string {
   const translate = applicationTranslator(language);

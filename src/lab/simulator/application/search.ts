@@ -6,6 +6,7 @@ import { drawApplicationFaults } from "./fault-plan.ts";
 import type { ApplicationFault } from "./faults.ts";
 import type { CreateApplication, SimulateOptions, SimulateReport, SimulateSettings } from "./options.ts";
 import { hasFaults, simulateSettings } from "./options.ts";
+import { foldPolls } from "./polls.ts";
 import type { RunFailure, RunRecord } from "./record.ts";
 import { firstLines, reportOfTally } from "./report.ts";
 import { type FailedSeed, failureStory, type StoryEvent } from "./story.ts";
@@ -44,8 +45,13 @@ export async function searchSeeds(create: CreateApplication, options?: SimulateO
   return report;
 }
 
-/** The first seed also runs without faults, because they would excuse an error such as LOCK_LOST that the application causes itself. */
 export async function trySeed(survey: Survey, seed: number): Promise<SeedOutcome> {
+  const { failed, ...outcome } = await runSeed(survey, seed);
+  return { ...outcome, failed: failed && { ...failed, raisedDefaults: survey.raisedDefaults } };
+}
+
+/** The first seed also runs without faults, because they would excuse an error such as LOCK_LOST that the application causes itself. */
+async function runSeed(survey: Survey, seed: number): Promise<SeedOutcome> {
   const { settings, failure } = survey;
   if (hasLeftSimulation(failure)) return failedOutcome(seed, { ...emptyTally(), seeds: 1 }, failure);
   const plan = drawApplicationFaults(seed, survey);
@@ -70,8 +76,15 @@ async function tryPlan(settings: SimulateSettings, seed: number, plan: Applicati
   }
   if (first.failure === null) return { tally, failed: null };
   const shown = await withFewestFaults(first, first.failure, seed, plan);
-  const { events } = shown;
-  return failedOutcome(seed, tally, withWokenDead(shown.failure ?? first.failure, events), { events });
+  const shownFailure = withWokenDead(shown.failure ?? first.failure, shown.events);
+  const story = { events: foldPolls(shown.events), mayLackAwait: mayLackAwait(shown) };
+  return failedOutcome(seed, tally, shownFailure, story);
+}
+
+/** Code such as `redis.multi().hset()` takes the promise that a method of a service returns for its result. */
+function mayLackAwait({ tally, failure }: RunRecord): boolean {
+  const { name, cause } = Object(failure?.cause);
+  return tally.services.size > 0 && tally.faults === 0 && [name, cause?.name].includes("TypeError");
 }
 
 /** Such a run is not repeated, because another one would repeat its real I/O. */

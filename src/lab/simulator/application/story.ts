@@ -1,4 +1,5 @@
 /** Tells a failed run in a few lines: the faults, and what the replicas did around them. */
+import { inspect } from "node:util";
 import { APPLICATION_EN } from "../../../i18n/en/application.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { printable } from "../../../i18n/text-width.ts";
@@ -15,6 +16,14 @@ type KeysAfter<Prefix extends string, Key = keyof typeof APPLICATION_EN> = Key e
 
 export type FailureReason = KeysAfter<"reason.">;
 
+/** How a call has ended. */
+export interface CallOutcome {
+  readonly type: "returns" | "throws";
+  /** The result or the error. */
+  readonly text: string;
+  readonly afterMs: number;
+}
+
 export interface StoryEvent {
   readonly atMs: number;
   readonly who: string;
@@ -24,6 +33,17 @@ export interface StoryEvent {
   /** The duration of a fault. */
   readonly forMs?: number;
   readonly holding?: readonly string[];
+  /** It is set on the event of a call when that call ends. */
+  outcome?: CallOutcome;
+  /** The event stands for this many equal ones, of which the last was at `untilMs`. */
+  readonly repeats?: { readonly times: number; readonly untilMs: number };
+}
+
+/** A default that the survey has raised to fit the application. */
+export interface RaisedDefault {
+  readonly option: "forMs" | "calmMs";
+  readonly fromMs: number;
+  readonly toMs: number;
 }
 
 /** A plain value, which can leave a worker thread. */
@@ -36,12 +56,24 @@ export interface FailedSeed {
   readonly events: readonly StoryEvent[];
   /** The first event in which two runs of the seed differ. It is null for a run that has ended by then. */
   readonly difference?: readonly [first: StoryEvent | null, second: StoryEvent | null] | undefined;
+  /** True if the error may come from a call of a service that was not awaited. */
+  readonly mayLackAwait?: boolean;
+  readonly raisedDefaults?: readonly RaisedDefault[];
 }
 
-/** The headline, the heading and the advice make 25 lines of these. */
+/** The headline, the heading and the advice make 25 lines of these. A note takes the place of an event. */
 const EVENTS_MAX = 22;
 /** How many events of a replica are told on each side of a turning point, if there is room. */
 const REACH = 4;
+/** This many different errors of jobs are told even if they are far from every fault. */
+const JOB_ERRORS_MAX = 3;
+/** The story says how long a call took from this time on, because the call may have waited for a lock. */
+const SLOW_CALL_MS = 1000;
+
+export const resultText = (value: unknown, depth = 1): string =>
+  inspect(value, { depth, breakLength: Infinity, maxArrayLength: 5 });
+
+export const argumentsText = (args: readonly unknown[]): string => args.map((value) => resultText(value)).join(", ");
 
 export const claimLabel = ({ name, otherNames = [] }: Pick<ClaimRequest, "name" | "otherNames">): string =>
   [name.startsWith(JOBS_PREFIX) ? name.slice(JOBS_PREFIX.length) : name, ...otherNames].join(" + ");
@@ -49,11 +81,24 @@ export const claimLabel = ({ name, otherNames = [] }: Pick<ClaimRequest, "name" 
 export const isFaultEvent = ({ type, forMs }: StoryEvent): boolean =>
   forMs !== undefined || ["killed", "deployed", "exits", "crashes"].includes(type);
 
-export function eventSentence({ who, type, text, forMs = 0, holding = [] }: StoryEvent, language: Language): string {
+const secondsOf = (ms: number): number => Number((ms / 1000).toFixed(1));
+
+export function eventSentence(told: StoryEvent, language: Language): string {
+  const { who, type, text, forMs = 0, holding = [], outcome, repeats } = told;
   const translate = applicationTranslator(language);
-  const event = translate(`event.${type}`, { who, text, seconds: Number((forMs / 1000).toFixed(1)) });
+  let event = translate(`event.${type}`, { who, text, seconds: secondsOf(forMs) });
+  if (outcome !== undefined) event = withOutcome(event, outcome, language);
+  if (repeats !== undefined)
+    event = translate("repeats", { event, times: repeats.times, until: (repeats.untilMs / 1000).toFixed(2) });
   const claims = [...holding.slice(0, 3), ...(holding.length > 3 ? ["…"] : [])].join(", ");
-  return printable((claims === "" ? event : translate("holding", { event, claims })).replace(/\s*\n\s*/g, " "));
+  if (claims !== "") event = translate("holding", { event, claims });
+  return printable(event.replace(/\s*\n\s*/g, " "));
+}
+
+function withOutcome(event: string, { type, text, afterMs }: CallOutcome, language: Language): string {
+  const translate = applicationTranslator(language);
+  if (afterMs >= SLOW_CALL_MS) return translate(`outcome.${type}Later`, { event, text, seconds: secondsOf(afterMs) });
+  return type === "returns" && text === "undefined" ? event : translate(`outcome.${type}`, { event, text });
 }
 
 export function failureHeadline({ seed, reason, who, error }: FailedSeed, language: Language): string {
@@ -76,26 +121,35 @@ function differenceLines({ difference }: FailedSeed, language: Language): string
   return lines.length === 0 ? [] : [translate("difference"), ...lines];
 }
 
+/** Returns what the simulator itself may have added to the failure. */
+function noteLines({ mayLackAwait, raisedDefaults = [] }: FailedSeed, language: Language): string[] {
+  const translate = applicationTranslator(language);
+  const raised = raisedDefaults.map((values) => translate("note.raisedDefault", { ...values }));
+  return mayLackAwait ? [translate("note.promises"), ...raised] : raised;
+}
+
 /** `repeat` is what the user passes to run the seed again. */
 export function failureStory(failed: FailedSeed, language: Language, repeat: string): string {
   const translate = applicationTranslator(language);
-  const lines = toldEvents(failed.events).map((event) => storyLine(event, language));
+  const notes = noteLines(failed, language);
+  const lines = toldEvents(failed.events, EVENTS_MAX - notes.length).map((event) => storyLine(event, language));
   const heading = lines.length === 0 ? [] : [translate("story", { told: lines.length, all: failed.events.length })];
   return [
     failureHeadline(failed, language),
     ...heading,
     ...lines,
     ...differenceLines(failed, language),
+    ...notes,
     translate("repeat", { repeat }),
   ].join("\n");
 }
 
 /** The lines of `log` and the calls of services show what the application has done to the outside world, so they say the most. */
-export const isOutward = ({ type }: StoryEvent): boolean => type === "log" || type === "arrives";
+export const isOutward = ({ type }: StoryEvent): boolean => ["log", "arrives", "arrivesLate"].includes(type);
 
 /** Chooses the turning points, one line of each process that has logged, and then the events of a replica that are nearest to its points. */
-export function toldEvents(events: readonly StoryEvent[]): StoryEvent[] {
-  if (events.length <= EVENTS_MAX) return [...events];
+export function toldEvents(events: readonly StoryEvent[], countMax = EVENTS_MAX): StoryEvent[] {
+  if (events.length <= countMax) return [...events];
   const distances = new Map<StoryEvent, number>();
   const offer = (event: StoryEvent, distance: number): void =>
     void distances.set(event, Math.min(distance, distances.get(event) ?? distance));
@@ -111,11 +165,11 @@ export function toldEvents(events: readonly StoryEvent[]): StoryEvent[] {
         offer(event, isOutward(event) ? distance / 3 : distance);
       }
     }
-    if (isFaultEvent(point) || point.type === "wokenDead") offer(point, -1);
+    if (isFaultEvent(point) || ["wokenDead", "jobFails", "arrivesLate"].includes(point.type)) offer(point, -1);
     if (point.type === "fails") offer(point, -3);
   }
   for (const outward of nearestOutward(events, points)) offer(outward, outward.type === "log" ? -2 : 0);
-  const nearest = [...distances].sort(([, a], [, b]) => a - b).slice(0, EVENTS_MAX);
+  const nearest = [...distances].sort(([, a], [, b]) => a - b).slice(0, countMax);
   return events.filter((event) => nearest.some(([chosen]) => chosen === event));
 }
 
@@ -131,7 +185,14 @@ function nearestOutward(events: readonly StoryEvent[], points: readonly StoryEve
   return [...nearest.values()];
 }
 
-/** The faults, the first sign of each kind that follows one of them, and the end. */
+/** Returns the first event of each text. */
+function firstOfEach(events: readonly StoryEvent[]): StoryEvent[] {
+  const firsts = new Map<string, StoryEvent>();
+  for (const event of events) if (!firsts.has(event.text)) firsts.set(event.text, event);
+  return [...firsts.values()];
+}
+
+/** The faults, the first sign of each kind that follows one of them, the first errors of jobs, and the end. */
 function turningPoints(events: readonly StoryEvent[]): StoryEvent[] {
   // A crash is only the effect of an earlier fault.
   const faults = events.filter((event) => isFaultEvent(event) && event.type !== "crashes").slice(-EVENTS_MAX);
@@ -142,10 +203,15 @@ function turningPoints(events: readonly StoryEvent[]): StoryEvent[] {
       later.find(({ type, who }) => (type === "wakes" || type === "starts") && who === fault.who),
       later.find(({ type }) => type === "loses"),
       later.find(({ type }) => type === "callFails" || type === "crashes"),
+      later.find(({ type }) => type === "jobFails"),
+      later.find(({ type, text }) => type === "arrivesLate" && text === fault.text),
     ];
   });
   // Without a fault, the replicas have got in each other's way.
   const beginnings = faults.length === 0 ? events.filter(({ type }) => type === "starts") : [];
   const wokenDead = events.find(({ type }) => type === "wokenDead");
-  return [...faults, ...effects, ...beginnings, wokenDead, events.at(-1)].filter((event) => event !== undefined);
+  const jobErrors = firstOfEach(events.filter(({ type }) => type === "jobFails")).slice(0, JOB_ERRORS_MAX);
+  return [...faults, ...effects, ...beginnings, ...jobErrors, wokenDead, events.at(-1)].filter(
+    (event) => event !== undefined,
+  );
 }

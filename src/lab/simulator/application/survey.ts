@@ -9,6 +9,7 @@ import type { ExecutedCommand } from "../environment/checkers.ts";
 import { generalAimsOf, type ReplicaMoment, stepAimsOf, WRITE_STEP } from "./moments.ts";
 import { calmMsFor, hasFaults, type SimulateSettings } from "./options.ts";
 import type { RunFailure } from "./record.ts";
+import type { RaisedDefault } from "./story.ts";
 import { observeApplication } from "./workload.ts";
 
 /** The moments of the survey that match one aim. */
@@ -23,6 +24,7 @@ export interface SurveyedAim {
 export interface Survey {
   /** The settings, with the defaults of `forMs` and `calmMs` fitted to the application. */
   readonly settings: SimulateSettings;
+  readonly raisedDefaults: readonly RaisedDefault[];
   /** The aims that have a moment within `forMs`. */
   readonly aims: readonly SurveyedAim[];
   /** The TTLs of the clients' leases, and the time limits of their calls. */
@@ -41,7 +43,8 @@ export const AFTER_STEP_MS = 10_000;
 const TTL_MS_MAX = 120_000;
 
 export async function surveyApplication(given: SimulateSettings): Promise<Survey> {
-  if (!hasFaults(given)) return { settings: given, aims: [], clientLimitsMs: [], longestTtlMs: 0, failure: null };
+  if (!hasFaults(given))
+    return { settings: given, raisedDefaults: [], aims: [], clientLimitsMs: [], longestTtlMs: 0, failure: null };
   const aims = new Map<string, SurveyedAim & { readonly timesMs: number[] }>();
   let forMs = given.forMs;
   let longestTtlMs = 0;
@@ -70,8 +73,11 @@ export async function surveyApplication(given: SimulateSettings): Promise<Survey
   const calmMs = given.isDefault.calmMs ? Math.max(calmMsFor(clientLimitsMs), 2 * longestTtlMs) : given.calmMs;
   const reached = Array.from(aims.values(), (aim) => ({ ...aim, timesMs: aim.timesMs.filter((ms) => ms < forMs) }));
   const hasSchedules = [...record.tally.work.values()].some(({ kind }) => kind === "schedule");
+  const settings = { ...given, forMs, calmMs, hasSchedules };
+  const raised = (["forMs", "calmMs"] as const).filter((option) => settings[option] > given[option]);
   return {
-    settings: { ...given, forMs, calmMs, hasSchedules },
+    settings,
+    raisedDefaults: raised.map((option) => ({ option, fromMs: given[option], toMs: settings[option] })),
     aims: reached.filter(({ timesMs }) => timesMs.length > 0),
     clientLimitsMs,
     longestTtlMs,

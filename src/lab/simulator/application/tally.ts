@@ -15,6 +15,22 @@ export interface WorkTally extends WorkName {
   nextTickMs: number | null;
 }
 
+export interface ServiceTally {
+  readonly name: string;
+  calls: number;
+  struck: number;
+}
+
+/** A fake that a service has handed to a replica without a wrapper. */
+export interface UnwrappedFake {
+  /** The member or the method of the service, such as "pool.connect". */
+  readonly source: string;
+  /** One of the fake's `async` methods. */
+  readonly method: string;
+  /** The code that would wrap the fake. */
+  readonly line: string;
+}
+
 export interface Tally {
   seeds: number;
   faults: number;
@@ -26,10 +42,14 @@ export interface Tally {
   readonly crashes: Map<string, number>;
   /** By the id of the work. */
   readonly work: Map<string, WorkTally>;
+  /** By name. */
+  readonly services: Map<string, ServiceTally>;
+  /** The first one of each source. */
+  readonly unwrappedFakes: Map<string, UnwrappedFake>;
 }
 
 /** Names may be random, and each seed would then add its own. */
-const WORK_NAMES_MAX = 10_000;
+const NAMES_MAX = 10_000;
 
 export const ALL_LOCKS: WorkName = { kind: "locks", name: "" };
 
@@ -41,6 +61,8 @@ export const emptyTally = (): Tally => ({
   wokenDead: 0,
   crashes: new Map(),
   work: new Map(),
+  services: new Map(),
+  unwrappedFakes: new Map(),
 });
 
 export const workIdOf = ({ kind, name }: WorkName): string => `${kind} ${name}`;
@@ -61,8 +83,20 @@ export function workUnder(claim: { readonly kind: LockKind; readonly name: strin
 export function rowOfWork(tally: Tally, { kind, name }: WorkName): WorkTally {
   const id = workIdOf({ kind, name });
   const row = tally.work.get(id) ?? { kind, name, runs: 0, struck: 0, firstRunMs: Infinity, nextTickMs: null };
-  if (tally.work.size < WORK_NAMES_MAX) tally.work.set(id, row);
+  if (tally.work.size < NAMES_MAX) tally.work.set(id, row);
   return row;
+}
+
+/** Returns the row of the service, and adds one if the tally has none. */
+export function rowOfService({ services }: Tally, name: string): ServiceTally {
+  const row = services.get(name) ?? { name, calls: 0, struck: 0 };
+  if (services.size < NAMES_MAX) services.set(name, row);
+  return row;
+}
+
+export function addUnwrappedFakes({ unwrappedFakes }: Tally, fakes: Iterable<UnwrappedFake>): void {
+  for (const fake of fakes)
+    if (!unwrappedFakes.has(fake.source) && unwrappedFakes.size < NAMES_MAX) unwrappedFakes.set(fake.source, fake);
 }
 
 /** Counts one fault for each work that any of its victims is running. */
@@ -87,4 +121,10 @@ export function addToTally(sum: Tally, added: Tally): void {
     row.firstRunMs = Math.min(row.firstRunMs, work.firstRunMs);
     row.nextTickMs ??= work.nextTickMs;
   }
+  for (const { name, calls, struck } of added.services.values()) {
+    const row = rowOfService(sum, name);
+    row.calls += calls;
+    row.struck += struck;
+  }
+  addUnwrappedFakes(sum, added.unwrappedFakes.values());
 }

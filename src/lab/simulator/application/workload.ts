@@ -11,6 +11,7 @@ import type { ExecutedCommand } from "../environment/checkers.ts";
 import { SimulatedEnvironment } from "../environment/environment.ts";
 import { runWorkloads } from "../search/run.ts";
 import { drawSetup, type Setup } from "../workloads/setup.ts";
+import { servedCall } from "./callbacks.ts";
 import { type ApplicationFault, injectFaults } from "./faults.ts";
 import { installComparedMachine } from "./machine.ts";
 import type { ReplicaMoment } from "./moments.ts";
@@ -19,8 +20,9 @@ import { RunRecord } from "./record.ts";
 import { ReplicaProcess } from "./replica.ts";
 import { Replicas } from "./replicas.ts";
 import { inSandbox } from "./sandbox.ts";
-import { SERVICE_TIMEOUT_MS, Services } from "./services.ts";
-import type { WorkTally } from "./tally.ts";
+import { SERVICE_TIMEOUT_MS } from "./service-network.ts";
+import { Services } from "./services.ts";
+import { addUnwrappedFakes, type WorkTally } from "./tally.ts";
 
 /** What the project's own tests can add to an application. */
 export interface ScriptedApplication extends SimulatedApplication {
@@ -100,6 +102,8 @@ function runOnCluster(
     const unlink = onAbort(settings.signal, end);
     await inSandbox(environment.loop, () => runWorkloads({ environment, setup, rng, progress }, [workload]));
     unlink();
+    // While it is enabled, every promise of the test's process is slower.
+    servedCall.disable();
     settings.signal?.throwIfAborted();
     if (refusal !== undefined) throw refusal;
     const [violation] = environment.violations;
@@ -136,6 +140,7 @@ async function playSeed(record: RunRecord, plan: ApplicationFault[]): Promise<vo
   await environment.sleep(settings.calmMs);
   await replicas.stopAll();
   await record.waitWhile(SERVICE_TIMEOUT_MS, () => services.pendingCalls > 0);
+  addUnwrappedFakes(record.tally, services.unwrapped.all);
   while (environment.cluster.leader === null) await environment.sleep(100);
   await inTest(record, new ReplicaProcess("check", record), async ({ graft, log }) => {
     await noteNextTicks(record, graft);

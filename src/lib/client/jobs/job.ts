@@ -163,6 +163,7 @@ export class JobRun<Given> extends JobTask {
   workFailed(error: unknown, given: Given, values: object): void {
     const { onError } = this;
     if (onError === undefined) return this.log("error", { ...values, err: error }, "the work of a job has failed");
+    this.deps.context.monitor.simulator.onHandledError?.(error);
     new Promise((resolve) => resolve(onError(error, given))).catch(this.deps.context.monitor.onListenerError);
   }
 

@@ -58,6 +58,8 @@ export interface MonitorDeps {
   readonly onClaim?: ((request: ClaimRequest, isValid: () => boolean) => (isLost: boolean) => void) | undefined;
   /** Lets the simulator see what work has thrown after it was told to stop. `hasHandler` is true for a job with `onError`. */
   readonly onDroppedError?: ((error: unknown, signal: AbortSignal, hasHandler: boolean) => void) | undefined;
+  /** Lets the simulator see each error that a job passes to its `onError`. */
+  readonly onHandledError?: ((error: unknown) => void) | undefined;
   /** While this returns true, a failed call never settles. That ends the retry loops of a simulated process that is gone. */
   readonly isHalted?: (() => boolean) | undefined;
 }
@@ -82,7 +84,7 @@ export class ClientMonitor {
   /** The application has made a call that waits through any outage. */
   hasEndlessCall = false;
   readonly listeners: ListenersOf<GraftEvents>;
-  readonly simulator: Pick<MonitorDeps, "onClaim" | "onDroppedError" | "isHalted">;
+  readonly simulator: Pick<MonitorDeps, "onClaim" | "onDroppedError" | "onHandledError" | "isHalted">;
   readonly #activity: SessionActivity;
   readonly #log: ClientLog | null;
   readonly #failures: Partial<Record<ErrorCode, number>> = {};

@@ -1,4 +1,4 @@
-/** Nine small applications. Each has one usual mistake, unless it is created with `isFixed`. */
+/** Eleven small applications. Each has one usual mistake, unless it is created with `isFixed`. */
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -201,6 +201,51 @@ const subscriptions =
     };
   };
 
+/** The mistake: after a timeout, a client asks whether its refund has arrived and repeats it if not. It may be only late. */
+const lateRequests =
+  (isFixed) =>
+  ({ service }) => {
+    const refunds = [];
+    const shop = service("shop", {
+      refund: (id) => void ((isFixed && refunds.includes(id)) || refunds.push(id)),
+      isRefunded: (id) => refunds.includes(id),
+    });
+    async function refund(id) {
+      try {
+        await shop.refund(id);
+      } catch {
+        if (!(await shop.isRefunded(id))) await refund(id);
+      }
+    }
+    return {
+      async replica() {
+        for (let count = 0; count < 3; count++) await refund(randomUUID());
+      },
+      check: () => assert(refunds.length > 0 && new Set(refunds).size === refunds.length, "a refund was made twice"),
+    };
+  };
+
+/** The mistake: a sender gives up after four tries, and goes on to the next mail. */
+const outages =
+  (isFixed) =>
+  ({ service }) => {
+    const sent = new Set();
+    const mailer = service("mailer", { send: (mail) => void sent.add(mail) });
+    async function send(mail) {
+      for (let tries = 0; tries < 4; tries++)
+        try {
+          return await mailer.send(mail);
+        } catch {}
+      if (isFixed) throw new Error("the mailer does not answer");
+    }
+    return {
+      async replica({ graft }) {
+        for (const mail of ["mail/1", "mail/2", "mail/3"]) await graft.once(mail, () => send(mail));
+      },
+      check: () => assert.equal(sent.size, 3, "a mail was dropped"),
+    };
+  };
+
 /** By name: the function that creates the application, its options, and what its mistake causes. */
 export const applications = (isFixed, { connect, defineMachine }) => ({
   locks: [locks(isFixed), {}, "a number was issued twice"],
@@ -211,5 +256,7 @@ export const applications = (isFixed, { connect, defineMachine }) => ({
   shards: [shards(isFixed), {}, "a message was lost"],
   lostReplies: [lostReplies(isFixed), {}, "an invoice was paid twice"],
   outbox: [outbox(isFixed, connect), {}, "a message was lost"],
+  lateRequests: [lateRequests(isFixed), {}, /a refund was made twice.*isRefunded.*false.*after its timeout/s],
+  outages: [outages(isFixed), {}, /a mail was dropped.*the service mailer is down/s],
   subscriptions: [subscriptions(isFixed), {}, "an order was shipped twice"],
 });

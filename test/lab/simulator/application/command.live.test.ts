@@ -49,6 +49,16 @@ test("a pass prints a table of the work, and a warning for a job that never ran"
   expect(stderr).toMatch(/^Warning: .* schedule report never ran\. Pass startAt: "2030-01-02T02:59:5\dZ"/);
 });
 
+test("a pass prints a table of the services, and a warning for a fake that lacks one", () => {
+  const file = module(`export default ({ service }) => {
+    const pool = service("pool", { connect: () => ({ async query() {} }) });
+    return { replica: () => pool.connect() };
+  };`);
+  const { status, stdout, stderr } = simulate(file, "--threads", "2", "--lang", "en");
+  expect([status, stdout]).toEqual([0, expect.stringMatching(/\n\nservice +calls +struck\npool +9 +0\n$/)]);
+  expect(stderr).toMatch(/^Warning: .* return service\("pool\.connect", …\)\n$/);
+});
+
 test("connect of the CommonJS build returns a simulated client too", () => {
   const file = module(`
     import { createRequire } from "node:module";

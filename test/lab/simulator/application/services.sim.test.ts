@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { AsyncLocalStorage } from "node:async_hooks";
 import { EventEmitter, on } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
@@ -154,6 +155,49 @@ describe("a callback that is passed to a service", () => {
           await bus.unsubscribe(subscriber);
         },
         check: () => expect([subscriber.lastId, subscribers.size]).toEqual([1, 0]),
+      };
+    }));
+
+  test("sees the AsyncLocalStorage of the call that passed it, also if concurrent calls pass the same function", () =>
+    run(({ service }) => {
+      const tenants = new AsyncLocalStorage();
+      const db = service("db", { transaction: (work) => sleep(600).then(work) });
+      const work = () => tenants.getStore();
+      let seen: unknown;
+      return {
+        async replica() {
+          seen = await Promise.all(["a", "b"].map((tenant) => tenants.run(tenant, () => db.transaction(work))));
+        },
+        check: () => expect(seen).toEqual(["a", "b"]),
+      };
+    }));
+
+  test("sees the AsyncLocalStorage of its subscription, and not that of the publisher", () =>
+    run(({ service }) => {
+      const tenants = new AsyncLocalStorage();
+      const subscribers: (() => unknown)[] = [];
+      const bus = service("bus", {
+        subscribe: (onMessage) => void subscribers.push(onMessage),
+        publish: (_onSent) => subscribers[0]?.(),
+      });
+      let seen: unknown;
+      return {
+        async replica() {
+          await tenants.run("subscriber", () => bus.subscribe(() => tenants.getStore()));
+          seen = await tenants.run("publisher", () => bus.publish(() => {}));
+        },
+        check: () => expect(seen).toBe("subscriber"),
+      };
+    }));
+
+  test("is never a method of a service, which reaches the fake as it is", () =>
+    run(({ service }) => {
+      const connection = service("connection", { query() {} });
+      const release = vi.fn();
+      const pool = service("pool", { release });
+      return {
+        replica: () => pool.release(connection),
+        check: () => expect(release.mock.calls[0]?.[0]).toBe(connection),
       };
     }));
 

@@ -1,0 +1,167 @@
+import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, test } from "vitest";
+import { type SimulateOptions, simulate } from "../../../../src/index.ts";
+import type { ApplicationFault } from "../../../../src/lab/simulator/application/faults.ts";
+import { ANY_CALL } from "../../../../src/lab/simulator/application/moments.ts";
+import { simulateSettings } from "../../../../src/lab/simulator/application/options.ts";
+import { runApplication } from "../../../../src/lab/simulator/application/workload.ts";
+
+const play = (create, plan: ApplicationFault[], options?: SimulateOptions, hasSchedules = false) =>
+  runApplication(
+    { ...simulateSettings(create, { replicas: 1, forMs: 500, calmMs: 0, ...options }), hasSchedules },
+    1,
+    plan,
+  );
+
+const oneCall = ({ service }) => {
+  const db = service("db", { get() {} });
+  return { replica: () => db.get().catch(() => {}) };
+};
+
+/** Tries the variants of a fault on the first call until one causes an event of this type, for at least `forMs`. */
+async function faultThatCauses(type: string, forMs = 0): Promise<ApplicationFault> {
+  for (let seed = 0; seed < 200; seed++) {
+    const fault = {
+      kind: "service",
+      trigger: { aim: ANY_CALL, skips: 0 },
+      delayMs: 0,
+      forMs: 0,
+      seed: `${seed}`,
+    } as const;
+    const { events } = await play(oneCall, [fault]);
+    if (events.some((event) => event.type === type && Number(event.forMs) >= forMs)) return fault;
+  }
+  throw new Error(`no fault causes ${type}`);
+}
+
+const late = await faultThatCauses("requestLate", 6000);
+const outage = await faultThatCauses("serviceDown", 16_000);
+const eventsOf = ({ events }, type) => events.filter((event) => event.type === type);
+
+test("late requests arrive within 3 s after their timeout, and outages last from 5 to 20 s", async () => {
+  const lateMs: number[] = [];
+  const downMs: number[] = [];
+  for (let seed = 0; seed < 60; seed++) {
+    const record = await play(oneCall, [{ ...late, seed: `${seed}` }]);
+    for (const { atMs } of eventsOf(record, "arrivesLate")) lateMs.push(atMs - eventsOf(record, "callFails")[0].atMs);
+    for (const { forMs } of eventsOf(record, "serviceDown")) downMs.push(forMs);
+  }
+  expect([lateMs.length > 0, lateMs.filter((ms) => ms < 0 || ms > 3000)]).toEqual([true, []]);
+  expect([downMs.length > 0, downMs.filter((ms) => ms < 5000 || ms > 20_000)]).toEqual([true, []]);
+});
+
+describe("a late request", () => {
+  test("takes effect after its timeout, and the calm time begins only then", async () => {
+    const { events } = await play(oneCall, [late]);
+    expect(events.map(({ type }) => type).join(" ")).toContain("requestLate callFails arrivesLate allStop");
+  });
+
+  test("carries the values that were sent although the caller has reused them, and unchanged objects themselves", async () => {
+    const handle = new URL("db://connection");
+    const received: unknown[] = [];
+    const create = ({ service }) => {
+      const db = service("db", { write: (...args) => received.push(...args) });
+      const batch = [Buffer.from("row")];
+      return { replica: () => db.write(batch, handle).catch(() => batch.pop()) };
+    };
+    await play(create, [late]);
+    expect(received[0]).toEqual([Buffer.from("row")]);
+    expect(received[1]).toBe(handle);
+  });
+
+  test("is lost instead if it has a callback, so no transaction begins after its timeout", async () => {
+    const create = ({ service }) => {
+      const db = service("db", { transaction: (work) => work() });
+      return { replica: () => db.transaction(() => assert.fail("it has begun")).catch(() => {}) };
+    };
+    const record = await play(create, [late], { calmMs: 5000 });
+    expect([record.failure, eventsOf(record, "requestLost").length]).toEqual([null, 1]);
+  });
+});
+
+describe("an outage", () => {
+  const polling = ({ service }) => {
+    const db = service("db", { get() {} });
+    const cache = service("cache", { get() {} });
+    async function poll(client, signal) {
+      while (!signal.aborted) await client.get().then(() => sleep(500), String);
+    }
+    return { replica: ({ signal }) => Promise.all([poll(db, signal), poll(cache, signal)]) };
+  };
+
+  test("fails the calls of all replicas to one service, and the calm time begins after the last of them", async () => {
+    const record = await play(polling, [outage], { replicas: 2 });
+    const [{ atMs, forMs }] = eventsOf(record, "serviceDown");
+    const failures = eventsOf(record, "callFails");
+    expect(new Set(failures.map(({ who, text }) => `${who} ${text}`))).toEqual(
+      new Set(["replica-1 db.get(): TimeoutError", "replica-2 db.get(): TimeoutError"]),
+    );
+    expect(failures).toHaveLength(8);
+    expect(eventsOf(record, "arrives").find(({ text }) => text === "db.get()").atMs).toBeGreaterThan(atMs + forMs);
+    expect(eventsOf(record, "allStop")[0].atMs).toBeGreaterThan(failures.at(-1).atMs);
+  });
+
+  test("does not begin within 20 s after another one of the same service", async () => {
+    const retrying = ({ service }) => {
+      const db = service("db", { get() {} });
+      return {
+        async replica({ signal }) {
+          while (!signal.aborted) await db.get().then(() => sleep(500), String);
+        },
+      };
+    };
+    const record = await play(retrying, Array(12).fill(outage), { forMs: 60_000 });
+    const [first, second] = eventsOf(record, "serviceDown");
+    expect(second.atMs - first.atMs - first.forMs).toBeGreaterThanOrEqual(20_000);
+  });
+
+  test("lets a replica that calls the service at its start store its schedule before the first tick", async () => {
+    const create = ({ service }) => {
+      const db = service("db", { connect() {} });
+      return {
+        async replica({ graft, signal }) {
+          await db.connect();
+          await graft.schedule("report", { cron: "0 3 * * *" }).run(() => {}, { signal });
+        },
+      };
+    };
+    const record = await play(create, [outage], { replicas: 2, forMs: 2000, startAt: "2030-01-01T02:59:55Z" }, true);
+    expect([eventsOf(record, "serviceDown").length, record.tally.work.get("schedule report")?.runs]).toEqual([1, 1]);
+  });
+
+  test.each([
+    ["an error without a cause at once", undefined, () => Promise.reject(new Error("gave up"))],
+    ["a failed assertion", "error", () => assert.fail("a bug")],
+    ["a TypeError", "error", () => Promise.reject(new TypeError("a bug"))],
+    ["an error 30 s later", "error", () => sleep(30_001).then(() => Promise.reject(new Error("a bug")))],
+    [
+      "an error after the service has answered again",
+      "error",
+      (db) => sleep(16_000).then(async () => Promise.reject(new Error(`a bug ${await db.get()}`))),
+    ],
+  ])("in which a replica times out and then throws %s gives the failure %s", async (_, reason, onTimeout) => {
+    const create = ({ service }) => {
+      const db = service("db", { get() {} });
+      return { replica: () => db.get().catch(() => onTimeout(db)) };
+    };
+    expect((await play(create, [outage], { calmMs: 20_000 })).failure?.reason).toBe(reason);
+  });
+});
+
+test("the report counts the calls of each service and the faults that struck them, and warns of neither", async () => {
+  const create = ({ service }) => {
+    const db = service("db", { get() {} });
+    service("idle", { get() {} });
+    return { replica: () => Promise.allSettled([db.get(), db.get()]), check: () => db.get() };
+  };
+  const report = await simulate(create, { seeds: 3, replicas: 1, forMs: 500, calmMs: 0, faults: ["service"] });
+  expect(report.faults).toBeGreaterThan(0);
+  expect(report).toMatchObject({
+    warnings: [],
+    services: [
+      { name: "db", calls: 6, struck: report.faults },
+      { name: "idle", calls: 0, struck: 0 },
+    ],
+  });
+});

@@ -1,0 +1,120 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, test } from "vitest";
+import { type SimulateOptions, simulate } from "../../../../src/index.ts";
+import { foldPolls } from "../../../../src/lab/simulator/application/polls.ts";
+import type { StoryEvent } from "../../../../src/lab/simulator/application/story.ts";
+
+/** Returns the message of an application with the service "db", whose check always fails. */
+function messageOf(fake, replica, options?: SimulateOptions): Promise<string> {
+  const create = ({ service }) => {
+    const db = fake && service("db", fake);
+    return { replica: (context) => replica({ ...context, db }), check: () => false };
+  };
+  const failing = simulate(create, { seeds: 1, replicas: 1, ...(options ?? { forMs: 0, calmMs: 8000 }) });
+  return failing.then(String, ({ message }) => message);
+}
+
+describe("a story", () => {
+  test("gives the result or the error of each call of a service, as it was when the call ended", async () => {
+    const fake = {
+      lock: (name) => ({ name }),
+      wait: () => sleep(2000),
+      ping() {},
+      dump: () => "x".repeat(500),
+      fail: () => Promise.reject(new RangeError("too much")),
+    };
+    const message = await messageOf(fake, async ({ db }) => {
+      (await db.lock("a")).name = "changed";
+      await Promise.allSettled([db.wait(), db.ping(), db.dump(), db.fail()]);
+    });
+    expect(message).toContain("db.lock('a') arrives from replica-1, with the result { name: 'a' }\n");
+    expect(message).toContain("db.wait() arrives from replica-1, with the result undefined after 2 s\n");
+    expect(message).toContain("db.ping() arrives from replica-1\n");
+    expect(message).toMatch(/with the result 'x{99}…\n/);
+    expect(message).toContain("db.fail() arrives from replica-1, with the error RangeError: too much\n");
+  });
+
+  test("shows who has won a conditional write", async () => {
+    const take = ({ graft }) => graft.kv.compareAndSet("a", { type: "absent" }, "");
+    const message = await messageOf(null, take, { replicas: 2, forMs: 0, calmMs: 1000 });
+    for (const done of [true, false]) expect(message).toContain(`kv.compareAndSet a, with the result { done: ${done}`);
+  });
+
+  test("shows an error that a job has passed to onError, however much else has happened", async () => {
+    let runs = 0;
+    const message = await messageOf(null, ({ graft, signal }) => {
+      runs = 0;
+      const work = () => ++runs === 15 && Promise.reject(new Error("no template"));
+      return graft.schedule("mail", { everyMs: 200 }).run(work, { signal, onError() {} });
+    });
+    expect(message).toContain("a job of replica-1 passes an error to onError: Error: no template\n");
+  });
+
+  test("folds a poll into one line", async () => {
+    const message = await messageOf({ next: () => null }, async ({ db }) => {
+      for (let count = 0; count < 30; count++) await db.next();
+    });
+    expect(message.match(/db\.next.*/g)).toEqual([
+      expect.stringMatching(/the result null \(30 times until [\d.]+ s\)$/),
+    ]);
+  });
+});
+
+describe("the folding of polls", () => {
+  /** "1a" is a call `a` of replica 1, "1a=x" one with the result x, and "2!" a kill of replica 2. */
+  function eventOf(word: string, atMs: number): StoryEvent {
+    const [who = "", text = "", , result = ""] = word;
+    return {
+      atMs,
+      who,
+      text,
+      type: text === "!" ? "killed" : "arrives",
+      outcome: { type: "returns", text: result, afterMs: 0 },
+    };
+  }
+
+  test.each([
+    ["the polls of two replicas alternate", "1a 2a 1a 2a 1a", "1a*3 2a*2"],
+    ["a poll has two calls", "1a 1b 1a 1b 1a 1b", "1a 1b*3 1a*2"],
+    ["the result changes and changes back", "1a=x 1a=x 1a=y 1a=x", "1a*2 1a 1a"],
+    ["something new lies between two calls", "1a 1b 1a 1c 1a", "1a 1b 1a 1c 1a"],
+    ["a fault strikes another replica", "1a 1a 2! 1a 1a", "1a*2 2! 1a*2"],
+  ])("keeps every change if %s", (_, given, expected) => {
+    const folded = foldPolls(given.split(" ").map(eventOf));
+    const words = folded.map(({ who, text, repeats }) => `${who}${text}${repeats ? `*${repeats.times}` : ""}`);
+    expect(words.join(" ")).toBe(expected);
+  });
+});
+
+describe("the message of a failure", () => {
+  const NOTE = "The methods of a service return promises";
+
+  test("says that methods return promises if an application with a service has a TypeError without a fault", async () => {
+    const replica = ({ db }) => db.multi().hset("a");
+    const fake = { multi: () => ({ hset() {} }) };
+    expect(await messageOf(fake, replica, { forMs: 500, calmMs: 0 })).toContain(NOTE);
+    expect(await messageOf(null, replica)).not.toContain(NOTE);
+    expect(await messageOf(fake, () => {})).not.toContain(NOTE);
+  });
+
+  test("does not mention promises for a TypeError that needs a fault", async () => {
+    const create = ({ service }) => {
+      const db = service("db", { get: () => ({}) });
+      return { replica: async () => (await db.get().catch(() => null)).rows };
+    };
+    const error = await simulate(create, { forMs: 500, calmMs: 0, faults: ["service"] }).catch((error) => error);
+    expect([error.cause.name, error.message.includes(NOTE)]).toEqual(["TypeError", false]);
+  });
+
+  test("names each default that the survey has raised within its 25 lines, and no option that was given", async () => {
+    async function replica({ graft, log }) {
+      for (let count = 0; count < 30; count++) log(count);
+      await sleep(25_000);
+      await graft.kv.put("session", "", { ttlMs: 20_000 });
+    }
+    const message = await messageOf(null, replica, {});
+    expect(message).toMatch(/forMs was raised from 20000 to 35\d{3}\..*\n.*calmMs was raised from 30000 to 40000\./);
+    expect(message.split("\n").length).toBeLessThanOrEqual(25);
+    expect(await messageOf(null, replica, { forMs: 30_000, calmMs: 0 })).not.toContain("was raised");
+  });
+});

@@ -1,0 +1,108 @@
+import { Readable } from "node:stream";
+import { describe, expect, test } from "vitest";
+import { simulate } from "../../../../src/index.ts";
+
+/** `fakeOf` returns the fake of the service "sdk", and `use` is what two replicas do with that service. */
+async function warningsOf(fakeOf, use) {
+  const create = ({ service }) => {
+    const sdk = service("sdk", fakeOf(service));
+    return { replica: () => use(sdk, service), check: () => void sdk.forCheck };
+  };
+  return (await simulate(create, { seeds: 2, replicas: 2, forMs: 0, calmMs: 2000 })).warnings;
+}
+
+class Connection {
+  async query() {}
+}
+const get = (sdk) => sdk.get();
+
+describe("a replica gets one warning, with the line to write, for", () => {
+  test.each([
+    ["a member", { charges: new Connection() }, (sdk) => sdk.charges, 'charges: service("sdk.charges", …)'],
+    ["a member of a member", { a: { b: { async query() {} } } }, (sdk) => sdk.a, 'b: service("sdk.a.b", …)'],
+    ["a result", { get: () => new (class extends Connection {})() }, get, 'return service("sdk.get", …)'],
+    [
+      "a member of a result",
+      { get: () => ({ client: new Connection() }) },
+      get,
+      'client: service("sdk.get.client", …)',
+    ],
+    ["the items of a result", { get: () => [new Connection(), new Connection()] }, get, '[service("sdk.get", …)]'],
+    [
+      "a subclass of a built-in class",
+      { get: () => Object.assign(new (class extends EventTarget {})(), { async query() {} }) },
+      get,
+      'return service("sdk.get", …)',
+    ],
+    [
+      "an argument of a callback",
+      { transaction: (work) => work(new Connection()) },
+      (sdk) => sdk.transaction(() => {}),
+      'callback(service("sdk.transaction", …))',
+    ],
+    [
+      "the fake itself as a result",
+      {
+        async query() {
+          return this;
+        },
+      },
+      (sdk) => sdk.query(),
+      'return service("sdk.query", …)',
+    ],
+  ])("%s with an async method", async (_, fake, use, line) => {
+    expect(await warningsOf(() => fake, use)).toEqual([
+      expect.stringContaining(`query. Wrap it inside the fake: ${line}`),
+    ]);
+  });
+});
+
+describe("a replica gets no warning for", () => {
+  const cyclic = { rows: [{ id: 1, format: () => "" }], cycle: {} };
+  cyclic.cycle = cyclic;
+  const revoked = Proxy.revocable({}, {});
+  revoked.revoke();
+
+  test.each<[string, () => unknown]>([
+    ["data with a cycle and a synchronous method", () => cyclic],
+    ["a Response", () => new Response("{}")],
+    ["a Blob", () => new Blob([])],
+    ["a stream", () => Readable.from([])],
+    ["a web stream", () => new ReadableStream()],
+    ["a generator", async function* () {}],
+    ["a Buffer, a Map and a Date", () => [Buffer.alloc(1_000_000), new Map(), new Date()]],
+    ["a private member", () => ({ _connection: new Connection() })],
+    ["a revoked proxy", () => ({ draft: revoked.proxy })],
+    ["a getter", () => Object.defineProperty({}, "broken", { get: () => expect.unreachable() })],
+  ])("a result that is or has %s", async (_, result) => {
+    expect(await warningsOf(() => ({ get: result }), get)).toEqual([]);
+  });
+
+  test.each([
+    ["a member that is a service", (service) => ({ db: service("db", new Connection()) }), (sdk) => sdk.db.query()],
+    ["a result that is a service", (service) => ({ get: () => service("db", new Connection()) }), get],
+    [
+      "a result that it wraps itself",
+      () => ({ get: () => new Connection() }),
+      async (sdk, service) => service("db", await sdk.get()),
+    ],
+    ["a member that only the check reads", () => ({ forCheck: new Connection() }), () => {}],
+    ["its own object that comes back", () => ({ save: (entity) => entity }), (sdk) => sdk.save(new Connection())],
+    [
+      "the result of its own callback",
+      () => ({ transaction: (work) => work() }),
+      (sdk) => sdk.transaction(() => new Connection()),
+    ],
+    [
+      "a row that refers to the fake",
+      () => ({
+        async get() {
+          return { owner: this };
+        },
+      }),
+      get,
+    ],
+  ])("%s", async (_, fakeOf, use) => {
+    expect(await warningsOf(fakeOf, use)).toEqual([]);
+  });
+});
