@@ -59,7 +59,7 @@ describe.each([
     const { args, lines } = transcriptOf("simulate");
     const { status, output } = await run("simulate", args);
     // Which fault comes first, and how often it makes a replica pay, depends on what the seeds draw.
-    for (const line of lines.filter((line) => !/is lost|丢失/.test(line)))
+    for (const line of lines.filter((line) => !/freezes|冻结/.test(line)))
       expect(output).toContain(line.replace(/ N !== N$/, ""));
     expect(status).toBe(1);
   });
