@@ -23,6 +23,7 @@ import { checkedShards, Shards } from "./jobs/shards/shards.ts";
 import { EphemeralKeys } from "./kv/ephemeral-keys.ts";
 import { KeyWriter } from "./kv/key-writer.ts";
 import { Kv } from "./kv/kv.ts";
+import { UpdateTurns } from "./kv/update-turns.ts";
 import { Limits } from "./limits.ts";
 import { type MachineClient, machineClient, type RejectionHook } from "./machine.ts";
 import {
@@ -80,7 +81,8 @@ export class Graft {
     this.#deps = deps;
     const client = new ClosableClient(deps.client, clock, deps.activity.timing);
     const context = new ClientContext(client, clock, random, { ...deps, monitor: new ClientMonitor(deps) });
-    const kvDeps = { context, random, client, ephemeralKeys: new EphemeralKeys(context) };
+    const ephemeralKeys = new EphemeralKeys(context);
+    const kvDeps = { context, random, client, ephemeralKeys, updateTurns: new UpdateTurns(clock) };
     this.#client = client;
     this.#context = context;
     this.#runner = new WorkRunner(clock, (claim) => new Kv(kvDeps, claim), deps.onWork);

@@ -9,7 +9,6 @@ import type { DeletePrefix } from "../../wire/store-messages.ts";
 import { checkedFlag, checkedOptions, checkedWhole, checkFunction } from "../calls/arguments.ts";
 import { hasCode, type Result } from "../calls/store-access.ts";
 import type { ClientClaim } from "../claims/claim.ts";
-import type { ClientContext } from "../context.ts";
 import { type CallOptions, signalIn } from "../session/arguments.ts";
 import type { ProposalClient } from "../session/session-client.ts";
 import { type DeletePrefixOptions, deleteInSteps } from "./delete-prefix.ts";
@@ -38,7 +37,7 @@ import {
   type PutOptions,
   type TransactOutcome,
 } from "./transactions.ts";
-import { update } from "./update.ts";
+import { type UpdateDeps, update } from "./update.ts";
 
 /** The options of `Kv.increment`. */
 export interface IncrementOptions extends CallOptions {
@@ -46,9 +45,7 @@ export interface IncrementOptions extends CallOptions {
   readonly ttlMs?: number;
 }
 
-export interface KvDeps {
-  readonly context: ClientContext;
-  readonly random: () => number;
+export interface KvDeps extends UpdateDeps {
   readonly client: ProposalClient;
   readonly ephemeralKeys: EphemeralKeys;
 }

@@ -7,6 +7,7 @@ import type { ClientContext } from "../context.ts";
 import { checkedValue, type Value } from "./kv-arguments.ts";
 import type { CasOutcome } from "./kv-client.ts";
 import { entryOf, type StoredEntry } from "./kv-entry.ts";
+import type { UpdateTurns } from "./update-turns.ts";
 
 export const UPDATE_ATTEMPTS_MAX = 100;
 const CONFLICT_PAUSE: Backoff = { firstMs: 10, maxMs: 1000 };
@@ -17,27 +18,44 @@ export interface UpdateSteps {
   readonly write: (expectation: Expectation, value: Uint8Array) => Promise<CasOutcome>;
 }
 
+export interface UpdateDeps {
+  readonly context: ClientContext;
+  readonly random: () => number;
+  readonly updateTurns: UpdateTurns;
+}
+
 /** Returns the entry that was written. An error is never followed by another attempt, because an uncertain write may have counted. */
 export async function update(
-  { context, random }: { readonly context: ClientContext; readonly random: () => number },
+  { context, random, updateTurns }: UpdateDeps,
+  key: string,
+  steps: UpdateSteps,
+  signal: AbortSignal | undefined,
+): Promise<StoredEntry> {
+  const attempt = (): Promise<StoredEntry | null> => attemptUpdate(key, steps, signal);
+  let written = await attempt();
+  for (let conflicts = 1; written === null; conflicts += 1) {
+    if (conflicts === UPDATE_ATTEMPTS_MAX) throw tooManyConflicts(key);
+    // The pause is drawn from its whole range, so that clients which have collided do not collide again.
+    const pauseMs = random() * backoffMs(CONFLICT_PAUSE, conflicts - 1);
+    const waiting = linkSignals(signal, context.closed);
+    await abortablePause(context.clock, pauseMs, waiting.signal);
+    written = await updateTurns.inTurn(key, waiting.signal, attempt).finally(waiting.unlink);
+  }
+  return written;
+}
+
+/** Returns the entry that was written, or null after a conflict. */
+async function attemptUpdate(
   key: string,
   { read, compute, write }: UpdateSteps,
   signal: AbortSignal | undefined,
-): Promise<StoredEntry> {
-  for (let attempts = 1; ; attempts += 1) {
-    const entry = await read();
-    const expectation: Expectation =
-      entry === null ? { type: "absent" } : { type: "revision", revision: entry.revision };
-    const value = new Uint8Array(checkedValue(await abortable(Promise.resolve(compute(entry)), signal)));
-    const { done, revision } = await write(expectation, value);
-    if (done) return entryOf(key, revision, value);
-    if (attempts === UPDATE_ATTEMPTS_MAX) throw tooManyConflicts(key);
-    // The pause is drawn from its whole range, so that callers who have collided do not collide again.
-    const pauseMs = random() * backoffMs(CONFLICT_PAUSE, attempts - 1);
-    const waiting = linkSignals(signal, context.closed);
-    await abortablePause(context.clock, pauseMs, waiting.signal);
-    waiting.unlink();
-  }
+): Promise<StoredEntry | null> {
+  const entry = await read();
+  const expectation: Expectation = entry === null ? { type: "absent" } : { type: "revision", revision: entry.revision };
+  const value = new Uint8Array(checkedValue(await abortable(Promise.resolve(compute(entry)), signal)));
+  const { done, revision } = await write(expectation, value);
+  if (done) return entryOf(key, revision, value);
+  return null;
 }
 
 function tooManyConflicts(key: string): GraftError {
