@@ -35,6 +35,9 @@ export interface ElectionLeader {
 /** A client is elected at most this often, so that work which returns at once does not flood the log. */
 const TERM_MS_MIN = 100;
 
+/** After this many terms in a row whose work has returned at once, `run` warns. Such work has probably left a timer or a server running. */
+const SHORT_TERMS_MAX = 10;
+
 /**
  * An election with a name. `graft.election(name)` returns it.
  * @example
@@ -73,6 +76,8 @@ export class Election {
       closing.throwIfAborted();
       this.#context.monitor.hasEndlessCall = true;
       const { signal: stop, unlink } = linkSignals(checkedSignal(given.signal), closing);
+      let shortTerms = 0;
+      let hasWarned = false;
       try {
         while (!stop.aborted) {
           const claim = await acquire(this.#context, request, stop).catch(async (error: unknown) => {
@@ -82,7 +87,12 @@ export class Election {
           });
           if (claim === null) continue;
           const nextMs = clock.nowMs() + TERM_MS_MIN;
-          await this.#lead(claim, work, { stop, drainMs });
+          const hasReturnedAtOnce = await this.#lead(claim, work, { stop, drainMs });
+          shortTerms = hasReturnedAtOnce ? shortTerms + 1 : 0;
+          if (shortTerms === SHORT_TERMS_MAX && !hasWarned) {
+            hasWarned = true;
+            this.#context.monitor.electionWorkReturnsAtOnce(this.name);
+          }
           if (clock.nowMs() < nextMs) await abortablePause(clock, nextMs - clock.nowMs(), stop);
         }
       } finally {
@@ -119,8 +129,13 @@ export class Election {
     }
   }
 
-  /** After a loss the client does not campaign before the work has returned, so it never runs the work twice at once. */
-  async #lead(claim: ClientClaim, work: GrantedWork<unknown>, options: WorkOptions): Promise<void> {
+  /**
+   * Runs one term, and returns whether its work has returned within `TERM_MS_MIN` without an abort. After a loss the client does not
+   * campaign before the work has returned, so it never runs the work twice at once.
+   */
+  async #lead(claim: ClientClaim, work: GrantedWork<unknown>, options: WorkOptions): Promise<boolean> {
+    const { clock } = this.#context;
+    const startMs = clock.nowMs();
     const running = this.#runner.start(claim, work, options);
     const drop = (error: unknown): void =>
       this.#context.monitor.simulator.onDroppedError?.(error, running.signal.signal, false);
@@ -129,11 +144,13 @@ export class Election {
     try {
       await running.drained;
       if (running.hasFailed) await running.result;
+      return !running.signal.aborted && clock.nowMs() - startMs < TERM_MS_MIN;
     } catch (error) {
       // The work may have run into the loss of its claim before the client has noticed it.
       await claim.release();
       if (claim.loss === null) throw error;
       drop(error);
+      return false;
     } finally {
       await claim.release();
     }

@@ -142,6 +142,15 @@ export class ClientMonitor {
     this.#hasWarnedOfFields = true;
   }
 
+  /** Without a logger, this causes a process warning. */
+  electionWorkReturnsAtOnce(election: string): void {
+    const message =
+      "the work of an election keeps returning at once, and each return makes the next candidate the leader; " +
+      'to stay the leader, wait for the signal of the work, as in: if (!signal.aborted) await events.once(signal, "abort")';
+    if (this.#log !== null) return this.#log.write("warn", { election }, message);
+    process.emitWarning(`${JSON.stringify(election)}: ${message}`, { type: "GraftWarning", code: "GRAFT_SHORT_TERMS" });
+  }
+
   ttlTooShort(values: ShortTtl): void {
     const message = "the client's TTL is too short to keep its claims through a failover";
     if (this.#log !== null) return this.#log.write("warn", values, message);
