@@ -5,6 +5,7 @@ import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { checkClassNames } from "./check-class-names.mjs";
 import { CLIENT_TOOLS, checkClient } from "./check-client.mjs";
 import { checkTracedFiles, FILE_TRACER } from "./check-traced.mjs";
 import { newProject, node, npm, pack, step, TIMEOUT_MS } from "./packed.mjs";
@@ -101,6 +102,7 @@ function runCronExample(project) {
 const folder = mkdtempSync(join(tmpdir(), "graft-package-"));
 try {
   const tarball = checkedTarball(folder);
+  checkClassNames();
   runTool("publint", "publint", ["run", tarball, "--strict"]);
   runTool("@arethetypeswrong/cli", "attw", [tarball, "--no-definitely-typed", "--format", "ascii"]);
   const project = join(folder, "project");

@@ -316,9 +316,12 @@ export class GraftError extends Error {
   /** One process can load both the ESM and the CommonJS build, as `graft simulate --app` does, and each has this class. @internal */
   static override [Symbol.hasInstance](value: unknown): boolean {
     // biome-ignore lint/complexity/noThisInStatic: a subclass inherits this method, and must recognize only its own instances.
-    return super[Symbol.hasInstance](value) || (this === GraftError && isGraftError(value));
+    return super[Symbol.hasInstance](value) || (isBaseClass(this) && isGraftError(value));
   }
 }
+
+/** This is outside the class, because esbuild renames a class whose body names it, and Node and pino print that name. */
+const isBaseClass = (type: unknown): boolean => type === GraftError;
 
 /**
  * Returns the INVALID_OPTION error for a value of any type. It never throws, and shows the value as `shownValue` does.
