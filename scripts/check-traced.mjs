@@ -1,4 +1,4 @@
-// Part of check-package.mjs: runs nodes from only the files that @vercel/nft finds. Next.js builds its standalone output in that way.
+// Part of check-package.mjs: runs nodes from only the files that @vercel/nft finds.
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";

@@ -90,6 +90,8 @@ function rollUp(folder) {
 /**
  * Returns the declaration files as [name in dist/, text], for ES modules and for CommonJS. All entries re-export from one shared
  * file, because two declarations of a class with private members would be incompatible types.
+ * The folder `types` is CommonJS by its package.json. The extension .d.cts would say the same, but when Turbopack collects the files
+ * of an external package, it parses every file in dist/ except .d.ts and .map, and fails on a .d.cts.
  * `valueNames` gives the names that each entry exports at run time. All other names are exported as types only.
  */
 export const declarationFiles = (valueNames) =>
@@ -110,10 +112,15 @@ export const declarationFiles = (valueNames) =>
       return [name, specifiers.join("")];
     });
     shared = `${PRELUDE}${shared}\nexport { ${[...localNames].join(", ")} };\n`;
-    const entryFiles = entries.flatMap(([name, specifiers]) =>
-      ["ts", "cts"].map((extension) => [`${name}.d.${extension}`, `export {\n${specifiers}} from "./types.cjs";\n`]),
-    );
-    return [["types.d.cts", shared], ...entryFiles];
+    const entryFiles = entries.flatMap(([name, specifiers]) => [
+      [`${name}.d.ts`, `export {\n${specifiers}} from "./types/shared.js";\n`],
+      [join("types", `${name}.d.ts`), `export {\n${specifiers}} from "./shared.js";\n`],
+    ]);
+    return [
+      [join("types", "package.json"), '{ "type": "commonjs" }\n'],
+      [join("types", "shared.d.ts"), shared],
+      ...entryFiles,
+    ];
   });
 
 /** Returns all public declarations as one text, in which a namespace lists the names of each entry, such as `indexEntry`. */

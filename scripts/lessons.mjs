@@ -16,7 +16,9 @@ export const lessonsPage = () =>
     const page = join(folder, "lessons.html");
     const scenarios = LESSONS.flatMap((name) => ["--scenario", `examples/lessons/${name}.scenario`]);
     const command = ["dist/simulate.js", ...scenarios, "--html", page, "--lang", "en"];
-    spawnSync(process.execPath, command, { cwd: ROOT, stdio: ["ignore", "ignore", "inherit"] });
-    if (!existsSync(page)) throw new Error("graft simulate did not write the page of the lessons.");
+    // The command must not get the terminal, because it would print each statement there as its progress.
+    const options = { cwd: ROOT, encoding: "utf8", stdio: ["ignore", "ignore", "pipe"] };
+    const { stderr, error } = spawnSync(process.execPath, command, options);
+    if (!existsSync(page)) throw new Error(`graft simulate did not write the page of the lessons.\n${error ?? stderr}`);
     return readFileSync(page, "utf8");
   });

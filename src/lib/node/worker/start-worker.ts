@@ -14,12 +14,15 @@ import { withThreadFlags } from "./thread-flags.ts";
 /** V8 turns this into two semi-spaces of 4 MB. Larger ones would not help, because what survives them is the log. */
 const WORKER_LIMITS: ResourceLimits = { maxYoungGenerationSizeMb: 12 };
 
+type StartOptions = Pick<WorkerOptions, "name" | "workerData" | "transferList">;
+
 /** @throws GraftError WORKER_NOT_FOUND */
-export function startWorker(
-  file: string,
-  options: Pick<WorkerOptions, "name" | "workerData" | "transferList">,
-): Worker {
-  const path = workerFile(file);
+export function startWorker(file: string, options: StartOptions): Worker {
+  return startThread(workerFile(file), options);
+}
+
+/** The path is a parameter, because Turbopack evaluates the argument of `new Worker` if it can, and bundles every file that may match. */
+function startThread(path: string, options: StartOptions): Worker {
   return withThreadFlags((flags) => new Worker(path, { ...options, ...flags, resourceLimits: WORKER_LIMITS }));
 }
 
