@@ -33,8 +33,8 @@ export function statusOf(claim: Claim | null): ClaimStatus {
 }
 
 /**
- * Executes `Acquire`, the command of feature level 2. Older nodes execute it too, so its results must not change as
- * long as the store has no claim of level 3.
+ * Executes `Acquire`, the command of feature level 2 that requests a claim. Older nodes execute it too, so its results
+ * must stay the same as theirs, unless the store holds a claim made by `AcquireLocks` (level 3).
  */
 export function applyAcquire(state: StoreState, command: Decoded<Acquire>, revision: number): StoreResult {
   const { claim: id, kind, limit, value } = command;
@@ -92,11 +92,12 @@ function addClaim(state: StoreState, request: NewClaim, ifAvailable: boolean, re
 }
 
 /**
- * Returns the number of claims that count against the limit `waiters`.
+ * Returns the number of claims that count against the limit `waiters`: the waiters, plus any holders beyond the limit
+ * `holders`.
  *
- * A waiter is granted even if that exceeds the limit `holders`. Among strict claims (`lock.ts`), a granted waiter only
- * replaces another holder. But with shared claims, one release can grant thousands. The excess holders then count as
- * waiters, so that the sum of both limits still bounds all claims.
+ * Such holders exist because `holders` is not checked when a waiter is granted, and one release can grant thousands of
+ * shared claims. Counting them keeps all claims within the sum of both limits. They are left out for a strict claim
+ * (`lock.ts`) on a lock with only strict claims, where a granted waiter merely replaces a holder.
  */
 function countedWaiters({ queues, limits }: StoreState, { kind, names, isStrict }: NewClaim): number {
   if (isStrict && queues.lock(kind, names[0])?.hasOnlyStrictClaims !== false) return queues.waiterCount;

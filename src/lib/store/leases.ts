@@ -29,15 +29,18 @@ export interface StoredLease extends Decoded<GrantLease> {
 }
 
 /**
- * Returns the key that sorts leases by client name. The name is quoted, so the key with an empty id is a prefix of
- * exactly that client's leases.
+ * Returns the key that sorts leases by client name: the quoted name, then the id. With an empty id it returns the
+ * prefix of that client's keys. The closing quote keeps that prefix from matching a longer name.
  */
 export const leaseOrderKey = ({ client, id }: Pick<StoredLease, "client" | "id">): string =>
   `${JSON.stringify(client)}${id}`;
 
 const LEASE_ID = /^[\x21-\x7e]{16,64}$/;
 
-/** A valid presence subject. The leader publishes to it, so it must have no wildcard, space or empty token. */
+/**
+ * Matches a valid presence subject, to which the leader publishes to learn whether a client is still connected. A
+ * subject for publishing must have no wildcard, space or empty token.
+ */
 const PRESENCE_SUBJECT = /^(?=.{1,256}$)[^\s.*>\p{Cc}]+(\.[^\s.*>\p{Cc}]+)*$/u;
 
 export class Leases {

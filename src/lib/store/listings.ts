@@ -30,7 +30,7 @@ export interface EntryAge {
   readonly mayBeOlder: boolean;
 }
 
-/** Returns the age of the entry at `revision`, which is 0 if the entry is not known. */
+/** Returns the age of the entry at `revision`. Pass 0 if the entry is not known. */
 export type AgeOf = (revision: number) => EntryAge;
 
 /** A namespace, with its use and its limits. */
@@ -47,7 +47,7 @@ export interface ListedNamespace {
   readonly holders: number;
   readonly waiters: number;
   readonly watchers: number;
-  /** After a restore or a rescue: about how much longer no claim is granted. Otherwise 0. */
+  /** The approximate time until claims are granted again after a restore or a rescue. Otherwise 0. */
   readonly pausedMs: number;
   readonly limits: NamespaceLimits;
 }
@@ -80,7 +80,7 @@ export interface ListedClaim extends EntryAge {
 export interface ListedLock {
   readonly name: string;
   readonly limit: number;
-  /** The first 100 holders and the first 100 waiters, in the order of the queue. */
+  /** The first holders and the first waiters, in the order of the queue. Each list has at most 100. */
   readonly holders: readonly ListedClaim[];
   readonly waiters: readonly ListedClaim[];
   readonly holderCount: number;

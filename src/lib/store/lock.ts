@@ -1,8 +1,8 @@
 /**
  * One lock: its holders, its queue of waiters, and the rule that says whether there is room for a claim.
  *
- * Each claim has a limit, which is the most holders that it tolerates, itself included. An exclusive claim has the limit 1, and a shared
- * claim has the highest limit, so one rule serves both modes and semaphores.
+ * Each claim has a limit, which is the most holders that it tolerates, itself included. An exclusive claim has the
+ * limit 1, and a shared claim has the highest limit. So one rule serves exclusive locks, shared locks and semaphores.
  */
 
 import { LinkedSet } from "../platform/linked-set.ts";
@@ -76,8 +76,8 @@ export class Lock {
   }
 
   /**
-   * Returns the claims that make others wait: the holders, and also the first waiter if the lock has room that later
-   * waiters cannot use because of it.
+   * Returns the claims that make others wait. These are the holders, plus the first waiter if the lock has room and
+   * others wait behind that waiter, because they may not overtake it.
    */
   blockers(): Claim[] {
     const { first, size } = this.waiters;

@@ -54,7 +54,10 @@ const NOTHING = new Uint8Array();
 
 export class StoreState {
   observer: StoreObserver | null = null;
-  /** The limits, or null until the store's first command of feature level 2. */
+  /**
+   * The limits that are stored for this namespace. This is null until the operator sets limits, or a client's first
+   * command of feature level 2 or higher fixes the defaults. The getter `limits` has a value in either case.
+   */
   chosenLimits: StoreLimits | null = null;
   operatorLimits: OperatorLimits = DEFAULT_OPERATOR_LIMITS;
   /** The store's clock: the sum of the elapsed times that leaders have logged. */
@@ -113,7 +116,7 @@ export class StoreState {
     return this.keys.allocatedBytes + this.#completionBytes;
   }
 
-  /** How much longer no claim is granted, on the store's clock. It is 0 except after a restore or a rescue. */
+  /** The time until claims are granted again, on the store's clock. It is 0 except after a restore or a rescue. */
   get pausedMs(): number {
     return (this.queues.pausedUntilMs ?? this.clockMs) - this.clockMs;
   }

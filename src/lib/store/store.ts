@@ -62,7 +62,7 @@ export class Store implements ReplicatedStore, GuardedStore {
       const result = this.#settled().keys.apply(command, index);
       return isFullResult(result) ? encodeResult({ type: "invalid" }) : result;
     },
-    // A query in another format is refused without reading the keys, so it need not wait for the backlog.
+    // Only a query in the key-value format reads the keys. Any other is refused, so it need not wait for the backlog.
     query: (query) => (isKvFormat(query) ? this.#settled() : this.state).keys.query(query),
     snapshot: () => this.#settled().keys.snapshot(),
     restore: async (chunks) => {

@@ -25,8 +25,9 @@ export class SimulatedCluster {
   /** The nodes that have a new disk and whose new incarnation is not a voter yet. */
   readonly #replaced = new Set<SimulatedNode>();
   /**
-   * For each node, the instance that has not answered a request to change the members. Even an old request counts,
-   * because a suspended instance may start the change when it resumes.
+   * The nodes that have not answered a request to change the members, each with the name of the instance (one start of
+   * the node) that was asked. A request stays pending for as long as that instance lives, because a suspended instance
+   * may start the change when it resumes.
    */
   readonly #pendingChanges = new Map<SimulatedNode, string>();
   /** The settings with which the nodes form the cluster themselves, or null if the operator forms it. */

@@ -23,7 +23,8 @@ import { MembersInbox } from "./members-inbox.ts";
 /** How long one attempt of `list` waits. A frozen leader never answers, and a retry can reach the next leader. */
 const LIST_WAIT_MS = 1000;
 /**
- * The wait before a retry. After a NOT_LEADER answer, the real leader also has this long to answer the same request.
+ * The wait before a retry. A NOT_LEADER answer may come from a former leader, so the client first waits this long for
+ * the current leader to answer the same request.
  */
 const RETRY_MS = 250;
 /** How often a call that gets no answer asks whether the leader is draining. */
@@ -170,9 +171,11 @@ export class MembersClient {
 }
 
 /**
- * The state of one request across all its attempts. A former leader answers NOT_LEADER at once, while the real leader
- * may take longer and therefore receive the retry too. The real leader rejects that retry with CHANGE_UNDER_WAY, which
- * then refers to this same change.
+ * The state of one request across all its attempts.
+ *
+ * An attempt may reach both a former leader, which answers NOT_LEADER at once, and the current leader, which may take
+ * longer. The client then retries a change that is already running, and gets CHANGE_UNDER_WAY. So after such a retry
+ * (`isInDoubt`), that answer causes another retry instead of a failure.
  */
 class Call {
   /** True if the request was sent again although a leader may be executing an earlier attempt. */
@@ -222,8 +225,8 @@ class Call {
   }
 
   /**
-   * Retries after a NOT_LEADER answer, when the wait for the real leader is over. That leader may still have received
-   * the first attempt.
+   * Retries after a NOT_LEADER answer, when the wait for the current leader is over. That leader may still have
+   * received the first attempt.
    */
   #retryInDoubt(): void {
     this.isInDoubt = true;

@@ -10,8 +10,8 @@
 import { type AttemptDeps, errorOf, type Outcome, type RetryOptions, repeat } from "./attempts.ts";
 
 /**
- * The credit of a stream: the bytes that may be in transit ahead of the answer to a renewal. One result of a watch can
- * be this large.
+ * The credit of a stream: how many bytes the leader may push for one request. It is limited, because the answer to a
+ * lease renewal may have to wait behind these bytes. One result of a watch can be this large.
  */
 export const CREDIT_BYTES = 256 * 1024;
 
@@ -35,8 +35,8 @@ export async function receiveStream(
     const decoded = deps.codec.decodeResponse(bytes);
     if (!decoded.ok || decoded.response.type !== "ok" || !decoded.response.more) return false;
     const { response } = decoded;
-    // Drop a repeated push. A push after a gap returns false, so it settles the attempt, and the check of `follows`
-    // below discards it.
+    // Handle a push that is out of order. For a repeat, return true to ignore it. After a gap, return false: the
+    // attempt then ends with this push as its reply, which the check of `follows` below discards.
     if (response.follows !== position) return response.index <= position;
     deps.activity?.reachability.answered(false);
     if (onPush(response)) position = response.index;

@@ -22,13 +22,13 @@ export type RequestOutcome =
 
 export interface RequestOptions {
   /**
-   * The latest time for a timeout. The request may wait past its own timeout until then, if the connection is too busy
-   * to have carried the request and its reply.
+   * The time at which the request times out, however busy the connection is. Until then the request may wait longer
+   * than `timeoutMs`, if the connection has been too busy to carry it and its reply.
    */
   readonly deadlineMs?: number;
   /**
-   * Is called when the request is about to time out. If it returns a later time, that time replaces the timeout, and
-   * also `deadlineMs` if that is earlier.
+   * Is called when the request is about to time out. If it returns a later time, the request waits until then, even
+   * past `deadlineMs`.
    */
   readonly postponedToMs?: () => number;
   /** Sends the request at once, instead of batching it with the other requests of this event-loop turn. */
@@ -44,9 +44,9 @@ export type Reply = RequestOutcome;
 
 /** Sends requests to the leader. If a method rejects, nothing was sent, and a retry would fail too. */
 export interface ClientTransport {
-  /** Sends a request to `graft.<cluster>.propose`. */
+  /** Sends a request to the `propose` subject of the transport's namespace. */
   propose(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<Reply>;
-  /** Sends a request to `graft.<cluster>.read`. */
+  /** Sends a request to the `read` subject of the transport's namespace. */
   read(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<Reply>;
   /**
    * Pings the leader, and resolves with its estimate of the time for a commit, in ms. A leader before version 0.4 gives

@@ -1,14 +1,14 @@
 /**
  * The entry that a leader logs in place of a command whose validator has returned a promise.
  *
- * Zod returns a promise when a transform throws, and also when it overflows the stack. In the second case, a node with
- * more stack would pass the validation and run the handler, which the leader has never tried. So the command must stay
- * out of the log. The placeholder uses up the command's sequence number instead, so the client's later commands need
- * not be sent again.
+ * A Zod validator does that when a transform throws or the stack overflows. After an overflow on the leader, a node
+ * with more stack could pass the validation, and run a handler that the leader has never tried. So the command must
+ * stay out of the log. The placeholder uses up the command's sequence number, so the client need not send its later
+ * commands again.
  *
- * The placeholder is deliberately malformed. Every version rejects it in the same way, so it needs no feature level.
- * The leader logs no other malformed command, so a session's stored result identifies a placeholder, even when a retry
- * reaches a later leader.
+ * The placeholder is deliberately malformed. Every version rejects it in the same way, so it needs no feature level. No
+ * other malformed command is logged. So any leader that finds `storedResult` in a session knows that it came from a
+ * placeholder, and gives the client `reportedResult` instead.
  */
 import type { Placeholder } from "../../raft/ports/command-names.ts";
 import { VALIDATOR_PROMISED } from "./calls.ts";

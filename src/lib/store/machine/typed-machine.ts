@@ -1,5 +1,6 @@
 /**
- * Adapts a definition to the `StateMachine` of bytes. This file loads Immer, so other files import it with `import()`.
+ * Runs a user's `MachineDefinition` behind the `StateMachine` interface, whose commands and results are bytes. This
+ * file loads Immer, so other files import it with `import()`.
  *
  * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not know, or which
  * fails for a reason that depends on the host. Other nodes may execute that command, so skipping it would make the states differ.
@@ -36,8 +37,8 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   readonly #hashes: ReadonlyMap<string, string>;
   #state: Json;
   /**
-   * The names of the commands that are in use. They are replicated state, and may include names that this version of
-   * the definition no longer has.
+   * The command names that are *in use*: the log has shown that all members knew them. They are replicated state, and
+   * may include names that this version of the definition no longer has.
    */
   #inUse: ReadonlySet<string> = new Set();
   #unused: readonly string[];

@@ -12,7 +12,10 @@ import { runStateOf } from "./run-state.ts";
 import type { ScheduleControl, ScheduleRun, ScheduleState, ScheduleStatus, StoredRun } from "./state.ts";
 import { pausesOf, runOf, SCHEDULES_PREFIX, scheduleStateOf, scheduleStatusOf, storedRunsOf } from "./state.ts";
 
-/** The most triggers that may be open. It also limits the ended pauses whose ticks have not been skipped yet. */
+/**
+ * The most triggers that may be open, and the most earlier pauses that the control keeps. An earlier pause is needed
+ * until a replica has skipped the ticks that fell into it.
+ */
 const REQUESTS_MAX = 16;
 
 type Decide = (control: ScheduleControl, state: ScheduleState) => Partial<ScheduleControl> | null;

@@ -1,9 +1,10 @@
 /**
  * Schedules: their options and their public calls. This comment is also the map of the folder.
  *
- * A schedule is two keys and a claim. The *state* holds the next tick and the last run, and only replicas write it. The *control* holds
- * what operators have asked for: a pause, triggers and a cancellation. The *claim* is an election that a replica holds for one run.
- * A *tick* is a due time, a *run* is one call of the work, and a *replica* is one call of `Schedule.run`.
+ * A schedule is two keys and a claim. The *state* holds the next tick and the last run. Only replicas advance it,
+ * although an operator's call may create or delete it. The *control* holds what operators have asked for: a pause,
+ * triggers and a cancellation. The *claim* is an election that a replica holds for one run. A *tick* is a due time, and
+ * a *run* is one call of the work. In this folder, each call of `Schedule.run` counts as one *replica*.
  *
  * The life of one tick:
  *
@@ -14,8 +15,9 @@
  * 3. The replica takes a place among its client's runs (`run-places.ts`) and the claim, and stores the run as *running*. The others
  *    find the claim taken or the tick done, and wait for the next tick.
  * 4. `run.ts` calls the work, watches its time limit and the control, and stores how it has ended (`run-state.ts`).
- * 5. After a success, or a failure without a retry, the run is *final*, and the same write moves the state to the next tick. Otherwise
- *    the run is *waiting*, and the tick returns to step 1 after a pause. In both cases the replica releases the claim.
+ * 5. After a success, or a failure without a retry, the run is *final*, and the same write moves the state to the next
+ *    tick. Otherwise the run is *waiting*, and the tick returns to step 1 after a delay. In both cases the replica
+ *    releases the claim.
  * 6. If the runner dies instead, the run stays stored as running, and its claim ends with the runner's lease. The replica that gets the
  *    claim next stores the run as interrupted. The tick then returns to step 1, unless it has used up `maxStarts`.
  *
@@ -54,7 +56,10 @@ export interface ScheduleOptions extends ScheduleTimes {
   readonly maxStarts?: number | undefined;
   /** After this time a run fails: its `signal` aborts, and it keeps its claim for at most `drainMs`. By default there is no limit. */
   readonly timeoutMs?: number | undefined;
-  /** Delays each tick by a part of this time that follows from the schedule's name, in ms from 0 to a day. `dueAt` stays the same. */
+  /**
+   * The longest delay that is added to each tick, in ms from 0 to a day. The actual delay is computed from the
+   * schedule's name, so it is the same for every tick and replica. `dueAt` does not include the delay.
+   */
   readonly jitterMs?: number | undefined;
 }
 
@@ -96,7 +101,8 @@ function settingsOf(name: string, options: ScheduleOptions): ScheduleSettings {
 }
 
 /**
- * A job that one of all replicas runs at each tick. `graft.schedule(name, options)` returns it.
+ * A job that is due at given times, called ticks. One replica runs each tick. `graft.schedule(name, options)` returns
+ * it.
  * @example
  * await graft.schedule("report", { cron: "0 3 * * *" }).run(({ signal }) => sendReport({ signal }));
  */
@@ -114,8 +120,9 @@ export class Schedule {
   }
 
   /**
-   * Shares the ticks with the other replicas, so that `work` is called once for each and in order. It goes on through any outage and after
-   * work that throws, and resolves when `options.signal` has aborted or the client is closed.
+   * Runs the schedule together with the other replicas. For each tick that is not skipped, one of them calls `work`, in
+   * the order of the ticks. A tick may be repeated after a failure or an interruption. This call continues through
+   * outages and after `work` throws. It resolves when `options.signal` has aborted or the client is closed.
    * @throws GraftError INVALID_OPTION, FEATURE_NOT_ENABLED, CLIENT_CLOSED; INVALID_VALUE if the schedule's key holds something else
    * @example
    * await graft.schedule("sweep", { everyMs: 60_000 }).run(({ signal }) => sweep(signal), { signal: shutdown });
@@ -166,7 +173,8 @@ export class Schedule {
   }
 
   /**
-   * Skips the ticks that fall due until `resume`, across deployments. Earlier ticks wait, and a run whose start is stored goes on.
+   * Pauses the schedule until `resume`, even across deployments. Ticks that fall due meanwhile are skipped. A tick that
+   * was due before the pause does not start, and is not retried, until `resume`. A run that has started goes on.
    * @example
    * const { ignoredBy } = await graft.schedule("report").pause();
    */
@@ -184,7 +192,8 @@ export class Schedule {
   }
 
   /**
-   * Ends the current run as its time limit would, but without a retry. It resolves when the request is stored, or with false if nothing runs.
+   * Cancels the current run: its `signal` aborts, and it fails without a retry. A run that waits to be repeated is
+   * cancelled too. Resolves with true once the request is stored, or with false if there is no such run.
    * @throws GraftError INVALID_REQUEST if the runner has version 0.4.0
    * @example
    * await graft.schedule("report").cancel();

@@ -54,8 +54,8 @@ export function decideTicks(stored: ScheduleState, rules: TickRules): { state: S
       state = skipTicks(state, times, pause.untilMs, 0);
       skippedInPauses += state.skipped - skipped;
     } else if (!hasTimesOf(state, timetable)) {
-      // The times have changed. Of the old ticks that were due before this replica started, only the latest moves to
-      // the new times. The earlier ones count as missed.
+      // The stored timetable differs from this replica's. If several stored ticks were due before this replica started,
+      // treat all but the latest as missed. Then switch timetables, and replace the next tick with a new one.
       const earlierMs = times.latest(times.latest(Math.min(endMs, startedMs)) - 1);
       if (earlierMs >= nextMs) state = skipTicks(state, times, earlierMs, Math.max(0, keep - 1));
       else state = { ...state, times: timetable.times, nextMs: replacementOf(state, timetable, startedMs) };
@@ -113,9 +113,11 @@ function nearestTick(timetable: Timetable, ms: number): number {
 }
 
 /**
- * Returns the tick of the new `timetable` that replaces the stored `nextMs`. This is the nearest new tick, or the first
- * new tick after `startedMs` if that comes sooner, as it does when the new times are more frequent. That first tick is
- * passed over if it would only repeat the last run.
+ * Returns the tick of the new `timetable` that replaces the stored `nextMs`. It is the earlier of two candidates, both
+ * after `decidedMs`:
+ * - The new tick that is nearest to `nextMs`.
+ * - The first new tick after `startedMs`, so that a more frequent timetable takes effect at once. If this is also the
+ *   new tick nearest to the last run's tick, it would repeat that run, so the following tick is the candidate.
  */
 function replacementOf({ nextMs, decidedMs, lastRun }: ScheduleState, timetable: Timetable, startedMs: number): number {
   const nearestMs = Math.max(nearestTick(timetable, nextMs), timetable.after(decidedMs));

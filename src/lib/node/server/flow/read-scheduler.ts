@@ -52,9 +52,14 @@ export const SERVED_WITHIN_MS = 500;
 const RESULT_SENT_WITHIN_MS = 4000;
 
 /**
- * The most reads that may wait. `client` applies to each client, and the namespaces share `all` and `renewals`. A
- * client with fewer than `modest` waiting reads may exceed `all` by a quarter. The sum stays below the Raft core's
- * limit of pending reads, so the core still has room for the renewals of another namespace.
+ * The most reads that may wait:
+ * - `client`: for one client. A read about a claim is accepted up to twice this number.
+ * - `all`: for all namespaces together, without renewals.
+ * - `modest`: a client with fewer waiting reads than this may exceed `all` by a quarter.
+ * - `renewals`: the renewals of all namespaces together.
+ *
+ * `all`, that quarter and `renewals` add up to less than the Raft core's limit of pending reads. So when one namespace
+ * has used them up, the core still has room for the renewals of another.
  */
 export const WAITING_READS_MAX = { client: 2048, all: 16_384, modest: 8, renewals: 10_240 };
 const MODEST_FACTOR = 1.25;
