@@ -4,7 +4,8 @@
  * its own lease.
  *
  * Invariant: the state is the same as if the work had been done at once. The entry's result does not depend on the
- * work, and a namespace is neither changed nor read while it has work left.
+ * work. While a namespace has work left, nothing else changes it, and only the ids and versions of its leases may be
+ * read.
  */
 
 /** Work that yields after each key, claim or lock. */
@@ -36,8 +37,8 @@ export class Backlog {
   }
 
   /**
-   * Runs the first slice of `steps` at once, and queues the rest. If `owner` has earlier work left, all of it is
-   * queued.
+   * Runs `steps` to the end, unless `mayDefer` is set. In that case it runs the first slice at once, and queues the
+   * rest. If `owner` has earlier work left, the first slice is queued too.
    */
   add(owner: object, steps: Steps): void {
     if (!this.mayDefer) runToEnd(steps);

@@ -1,9 +1,9 @@
 /**
  * The recent changes of the keys, from which watches are served.
  *
- * The history is a sequence of steps. A step is one transaction or one expired key, and is never split. Only the cursor
- * is replicated state. Each node keeps the latest steps in a ring of its own, which is empty after a snapshot is
- * restored.
+ * The history is a sequence of steps. A step holds the writes of one command, or the removal of one key whose TTL or
+ * lease has ended. It is never split. Only the cursor is replicated state. Each node keeps the latest steps in a ring
+ * of its own, which is empty after a snapshot is restored.
  *
  * The ring is divided into blocks, and a block gets an index by key when a watch first needs one. A watch that is far
  * behind therefore costs one search for each block, instead of a scan of every change. Writes do not update any index.

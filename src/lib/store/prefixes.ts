@@ -1,4 +1,7 @@
-/** Lists, counts and deletes the keys of a prefix. Each call does a bounded amount of work, however many keys the prefix has. */
+/**
+ * Lists, counts and deletes the keys of a prefix. A listing or a deletion handles a bounded number of keys in one call,
+ * and a count does not visit each key.
+ */
 
 import type { CountKeys, Decoded, DeletePrefix, ListKeys, StoreResult } from "../wire/store-codec.ts";
 import { type ByteString, textOf } from "./keys/bytes.ts";

@@ -29,8 +29,8 @@ export function resultOrRefusal(execute: () => StoreResult): StoreResult {
 }
 
 /**
- * Returns the refusal of an invalid value. Sessions keep results, so its wording is replicated state, and changing it
- * needs a new feature level.
+ * Returns the refusal of an invalid value. Sessions keep results, so the refusal's wording is replicated state, and a
+ * change of the wording needs a new feature level.
  */
 export const invalid = (name: string, value: string | number, allowed: string): Refused =>
   new Refused({

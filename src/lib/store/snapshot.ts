@@ -7,8 +7,8 @@
  *
  * The section of `default` also holds the memory alarm, and lists the other namespaces in the order of their sections.
  *
- * Invariant: a store that uses nothing of feature level 3 has the bytes of level 2. Whatever it uses of level 3 is a record of a new
- * kind, which an older node refuses instead of skipping it.
+ * Invariant: a store that uses nothing of feature level 3 is encoded exactly as at level 2. Each feature of level 3 is
+ * stored in a new kind of record, and an older node refuses such a record instead of skipping it.
  */
 
 import { isDeepStrictEqual } from "node:util";
@@ -32,7 +32,10 @@ interface Section {
   readonly keys: OpenSnapshot;
 }
 
-/** Captures the state now, and encodes it as the result is read. The caller must read at least one chunk, and may then stop early. */
+/**
+ * Captures the state now, and encodes it as the result is read. The caller may stop early, but must read at least one
+ * chunk, or the snapshots of the keys would never be closed.
+ */
 export function encodeStoreSnapshot(namespaces: Namespaces): Iterable<Uint8Array> {
   const others = namespaces.all().slice(1);
   const { node } = namespaces.alarm;

@@ -14,8 +14,8 @@ import type { KvMachine } from "./keys/state-machine.ts";
 import { PrefixSet } from "./prefix-set.ts";
 
 /**
- * The most bytes in a result, unless a single step is larger. Both sizes fit the smallest message limit that a node
- * accepts from its NATS server.
+ * The most bytes in a result, unless a single step of the history is larger. Both this size and the largest step fit
+ * the smallest message limit that a node accepts from its NATS server.
  */
 const RESULT_BYTES_MAX = 256 * 1024;
 const ITEM_OVERHEAD_BYTES = 40;
@@ -79,9 +79,9 @@ export interface Listing {
 }
 
 /**
- * Returns a further page of a reset. It holds the last change of each key that earlier pages have listed, and then the
- * next entries. The changes may take the whole message, but they do not count towards `RESULT_BYTES_MAX`, so the
- * listing advances even while listed keys keep being rewritten.
+ * Returns a further page of a reset. The page begins with the last change of each key that has changed since an earlier
+ * page listed it. The next entries follow. The changes may take the whole message, but they do not count towards
+ * `RESULT_BYTES_MAX`, so the listing advances even while listed keys keep being rewritten.
  */
 export function nextPage(keys: KvMachine, history: History, listing: Listing): WatchResult {
   const { changes, bytes, end } = lastChanges(history, listing);

@@ -3,9 +3,9 @@
  * reconnects.
  *
  * It behaves like the real server. Each connection's operations are processed in order, so a subscription takes effect
- * when it arrives. A message goes at most once to each current subscriber, to one member of each queue group, and never
- * back to its sender. A request without subscribers gets a "no responders" reply. Messages in transit are lost when
- * their connection ends.
+ * when it arrives. A message goes to each current subscriber and to one member of each queue group, but never back to
+ * its sender. It arrives at most once, unless a link rule duplicates it. A request without subscribers gets a "no
+ * responders" reply. Messages in transit are lost when their connection ends.
  *
  * The broker knows the source and destination host of each frame, so that links can be cut individually, as between the
  * servers of a NATS cluster.
@@ -119,7 +119,10 @@ export class SimulatedBroker implements LinkServer {
     return `${SERVER_ID}/${this.#connections}`;
   }
 
-  /** Publishes a disconnect event for `connection` after a delay, whether or not the connection has really ended. */
+  /**
+   * Publishes a disconnect event for `connection` after a delay, whether or not the connection has really ended. Does
+   * nothing if this server sends no such events.
+   */
   emitDisconnect(connection: string): void {
     const { loop, rng } = this.options;
     if (!this.disconnectEvents.areSent) return;

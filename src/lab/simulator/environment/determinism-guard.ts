@@ -1,6 +1,7 @@
 /**
- * Keeps nondeterminism out of a simulation. During a run, any use of the real clock, a real timer or real randomness
- * throws. The run fails even if the exception is swallowed, because the run could not be replayed.
+ * Keeps nondeterminism out of a simulation. During a run, the functions in `FORBIDDEN` throw: the usual ways to reach
+ * the real clock, a real timer or real randomness. The run fails even if the exception is swallowed, because the run
+ * could not be replayed.
  */
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";

@@ -19,7 +19,10 @@ export interface DiskState {
   slowMs?: number;
   /** The callbacks of the syncs that wait for `unstickDisk`. The disk is stuck for as long as this is a list. */
   stuck?: (() => void)[] | null;
-  /** The queue in which syncs wait while a scenario makes the disk slow or stuck. A live cluster has the same. */
+  /**
+   * The queue in which syncs wait while a scenario makes the disk slow or stuck. The disks of a live cluster use the
+   * same kind of queue.
+   */
   line?: SlowLine;
 }
 

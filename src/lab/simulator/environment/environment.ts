@@ -79,7 +79,7 @@ export class SimulatedEnvironment {
     }
   }
 
-  /** Advances time until `forming` has settled, and reports a violation if it fails. */
+  /** Advances time until `forming` has settled, and reports a violation if it fails or takes longer than `forMs`. */
   async awaitFormation(forming: Promise<unknown>, forMs = FORMING_MS_MAX): Promise<void> {
     const outcomes: (string | null)[] = [];
     void forming.then(() => null, String).then((outcome) => outcomes.push(outcome));

@@ -18,8 +18,8 @@ const WALL_BEGAN_MS = 1_700_000_000_000;
 
 /**
  * The time that a node's work takes. `call` is the cost of applying a command, answering a query or encoding a message,
- * and `byte` is added for each byte of it. `key` is the cost of one step of a long scan. That is as much as dozens of
- * real keys cost, so that a small simulated store keeps a node as busy as a large real one.
+ * and `byte` is added for each byte of it. `key` is the cost of one step of a long scan. Such a step costs as much as
+ * dozens of real keys, so that a small simulated store keeps a node as busy as a large real one.
  */
 export const COST_MS = { call: 0.005, byte: 0.000_002, key: 0.1 };
 /** The least work that delays the next callback. Each delay costs an event, and most work is shorter than this. */

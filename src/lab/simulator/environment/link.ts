@@ -134,7 +134,7 @@ export class SimulatedLink implements NatsLink {
 
   /**
    * Sends a frame or a reply from the broker to the client, and calls `receive` when it arrives. `wireBytes` counts
-   * against the host's bandwidth. With `extraMs`, it arrives that much later, and later frames can overtake it.
+   * against the host's bandwidth. With `extraMs`, the frame arrives that much later, and later frames can overtake it.
    */
   deliver(extraMs: number | null, receive: () => void, wireBytes = 0): void {
     if (this.#isLost) return;

@@ -1,6 +1,7 @@
 /**
  * Wrappers around a node's storage, codec and state machine that report each call to the checkers. They do not change
- * behaviour. The checkers learn of a confirmed write before the node does.
+ * behaviour, except that the store's work takes virtual time. The checkers learn of a confirmed write before the node
+ * does.
  */
 
 import type { Message } from "../../../lib/raft/core/message.ts";

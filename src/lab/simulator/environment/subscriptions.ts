@@ -18,8 +18,8 @@ export interface Matching<T> {
 }
 
 /**
- * The first token of the cluster's subjects, whose matches are cached. Any other subject is an inbox, which is used
- * only once.
+ * The first token of the cluster's subjects, whose matches are cached. Other subjects are not cached, because most of
+ * them are the inbox of a single request.
  */
 const LASTING = "graft";
 

@@ -6,9 +6,9 @@
  * - `alive/ID` is ephemeral, and holds the name of the client.
  * - `young/ID` has a TTL, and is deleted when the replica stops cleanly or has lived for a minute.
  *
- * A `young/` key without its `alive/` key shows an *early death*: a replica has died within its first minute. Each
- * early death doubles the time that a new replica needs to become proven, so that time soon exceeds the life of a
- * replica that keeps dying. No safety rule depends on the marks.
+ * A `young/` key without its `alive/` key shows an *early death*: a replica has died within its first minute. A new
+ * replica needs 1 s to become proven, or 5 s after one early death. Each further death doubles that time, up to 40 s,
+ * so it soon exceeds the life of a replica that keeps dying at its start. No safety rule depends on the marks.
  */
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { abortablePause, onAbort } from "../calls/signals.ts";

@@ -14,7 +14,7 @@ export interface ScheduleTimes {
   readonly cron?: string | undefined;
   /** The IANA time zone of `cron`. The default is "UTC". */
   readonly timeZone?: string | undefined;
-  /** The ticks are the multiples of this time since 1970, in ms from 10 to ten years. */
+  /** The interval, in ms from 10 to ten years. The ticks are its multiples since 1970. */
   readonly everyMs?: number | undefined;
 }
 

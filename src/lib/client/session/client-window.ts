@@ -4,9 +4,9 @@
  *
  * Slow answers alone do not show whether the time is spent in the network or on a disk, so the window also pings the
  * leader:
- * - A ping just before a large message measures the delay that an empty message would have. The ping's answer adds the
- *   leader's estimate of a commit. That estimate lags behind changes, so the ping is repeated while an outdated one may
- *   hold the client back.
+ * - A ping just before a large message measures the delay that an empty message would have. The ping's answer carries
+ *   the leader's estimate of the time for a commit, which is added to that delay. The estimate lags behind changes, so
+ *   the ping is repeated while an outdated estimate may hold the client back.
  * - A ping during very slow answers detects a queue in the network. The window's own probe drains only this client's
  *   data. Clients that share a link would therefore mistake each other's queue for the base delay, and lengthen that
  *   queue with every probe.
@@ -17,7 +17,8 @@ import type { AttemptDeps } from "./attempts.ts";
 const WINDOW = { ...BATCHED_PATH, targetMs: 40, bytesMin: 8 * 1024, bytesMax: 4 * 1024 * 1024 };
 
 /**
- * A ping that takes longer than this has waited in a queue. The window is then capped at the data of twice this time.
+ * A ping that takes longer than this has waited in a queue. The window is then capped at the data that the connection
+ * carries in twice this time.
  */
 const LINE_DELAY_MS_MAX = 350;
 const PING_INTERVAL_MS = 400;
@@ -54,7 +55,7 @@ export class ClientWindow extends FlowWindow {
     this.#commitMs = commitMs;
     if (path === "empty") this.#roundTripMs = tookMs;
     this.estimateChanged();
-    // A fast ping does not lift the cap, because the queue would return without it. Only slow commits lift it.
+    // A fast ping does not lift the cap, which may be all that keeps the queue short. Only slow commits lift the cap.
     if (tookMs > LINE_DELAY_MS_MAX) this.allowedMsMax = 2 * LINE_DELAY_MS_MAX;
     else if (WINDOW.gain * commitMs > this.allowedMsMax) this.allowedMsMax = Number.POSITIVE_INFINITY;
   }

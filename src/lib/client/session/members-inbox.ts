@@ -1,7 +1,8 @@
 /**
  * Chooses the inbox for the replies to requests about members. The operator's inbox is preferred, because clients of
  * the namespace `default` can read all of `_INBOX.>`. But NATS permissions that were written for version 0.1 do not
- * allow that inbox. A change of members is never sent twice, so a harmless status request tests the inbox first.
+ * allow that inbox. A change of members is never sent twice, so a harmless status request tests the inbox first. A
+ * connection that has its own inbox prefix keeps that prefix, and needs no test.
  */
 import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";

@@ -299,7 +299,8 @@ export class Pipeline {
     const { session } = round;
     call.sequence ||= ++session.lastSequence;
     this.#queue.noteSent(call);
-    const isOldForm = this.#fallback.usesOldForm(call); // The old form has no floor, so only the oldest call uses it.
+    // The old form of a command, for feature level 1, carries no floor. So only the oldest call is sent in that form.
+    const isOldForm = this.#fallback.usesOldForm(call);
     const pipelining = { floor: this.#queue.first?.sequence ?? call.sequence, target: call.target };
     const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
     if (call.announcements !== transport.leaderAnnouncements) this.#abandonFlight(call);

@@ -14,7 +14,7 @@ import type { NatsLink } from "../../raft/ports/nats-link.ts";
 
 /**
  * How long attempts must fail before the cluster counts as having no leader. It outlasts an election, which takes about
- * a second. A watch thus notices a frozen cluster at its second failed attempt, after 8 s.
+ * a second with the default timeouts. A watch thus notices a frozen cluster at its second failed attempt, after 8 s.
  */
 const GRACE_MS = 2500;
 

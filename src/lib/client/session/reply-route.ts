@@ -3,8 +3,8 @@
  * export between two NATS accounts carries only one reply by default. As a test, the leader answers the discovery
  * request of a client in another account twice.
  *
- * If a client has missed that test, it loses a reply sooner or later. That request times out, which repeats the
- * discovery.
+ * If a client has missed that test and only one reply gets through, the client loses a reply sooner or later. That
+ * request times out, and the timeout repeats the discovery.
  */
 import { importedReplyIn } from "../../wire/listener-events.ts";
 

@@ -12,8 +12,8 @@ const MESSAGE_BYTES_MAX = 64 * 1024;
 
 /**
  * The most reads in a batch. A full batch is sent at once, so the leader serves it while the client prepares the next
- * one. With a single large batch, each would wait for the other. Commands have a higher limit, because each of their
- * batches costs a sync.
+ * one. With a single large batch, the leader and the client would wait for each other. Commands have a higher limit,
+ * because each of their batches costs a sync.
  */
 const MESSAGE_READS_MAX = 64;
 

@@ -8,8 +8,8 @@
  *
  * Routing: requests go directly to the *listener*, the node that last announced that it accepts requests. The leaders'
  * queue group is less reliable, because a frozen former leader stays in it and would receive a share of the requests.
- * If the listener is unknown or in doubt, the requester *discovers* it: it asks on `graft.<cluster>.who`, and holds
- * requests briefly. Without an answer, requests go to the queue group.
+ * If the listener is unknown or in doubt, the requester *discovers* it: it asks on the namespace's `who` subject, and
+ * holds requests briefly. Without an answer, requests go to the queue group.
  *
  * Timeouts: on a slow connection, a request or its reply may still be in transit when its timeout ends, and a second
  * copy would only lengthen the queue. So if the request's deadline allows it, the requester first pings the NATS
@@ -17,7 +17,7 @@
  *
  * Cost: a NATS message, a subscription and a timer each cost more than a request. So all requests share one inbox
  * subscription and one timer, and the requests of one event-loop turn share a message. A request is sent at once only
- * if it is urgent, or if nothing is in flight.
+ * if it is urgent, or if nothing is in flight. A full batch does not wait for the end of the turn either.
  */
 
 import type { GraftError } from "../../errors.ts";

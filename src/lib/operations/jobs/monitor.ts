@@ -34,8 +34,8 @@ class RepeatedReading<Result> {
   }
 
   /**
-   * Returns the current result, and begins a new reading if that has expired. The first slice runs before this method
-   * returns.
+   * Returns the result of the latest reading, or begins a new reading if that result has expired. The first slice of a
+   * new reading runs before this method returns.
    */
   refresh(): Promise<Result> {
     if (this.#result === null || this.#clock.nowMs() >= this.#validUntilMs) this.#result = this.#run();

@@ -18,8 +18,8 @@ import { holderOf, type Reading, readText, shortText } from "./reading.ts";
 import type { ScheduleDetail, ScheduleReport } from "./report.ts";
 
 /**
- * A longer value in the history is ignored, because all values of a history are parsed in one step. No replica writes a
- * longer one.
+ * The longest stored run that is read from a history. A longer value is ignored, because all values of a history are
+ * parsed in one step. No replica writes a longer one.
  */
 const RUN_LENGTH_MAX = 8192;
 

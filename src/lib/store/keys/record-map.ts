@@ -3,9 +3,9 @@
  * collector down.
  *
  * The records lie in slabs (`slabs.ts`), in any order. Their addresses are sorted by key, and divided into blocks: a B+
- * tree of two levels. A block is split when it is full, and merged with a neighbour when both together fill half a
- * block. Each record has a *generation*, which tells a snapshot whether the record was written after the snapshot began
- * (`open-snapshot.ts`).
+ * tree of two levels. A block is split when it is full, and merged with a neighbour when both together fill at most
+ * half a block. Each record has a *generation*, which tells a snapshot whether the record was written after the
+ * snapshot began (`open-snapshot.ts`).
  *
  * No embedded database is used. `lmdb` and `classic-level` keep files of their own, which the simulated disk cannot
  * control, and the current `better-sqlite3` needs Node 22. All three would add native code to a client's install. The

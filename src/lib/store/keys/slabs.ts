@@ -83,8 +83,8 @@ export class Slabs {
   }
 
   /**
-   * Adds a page to a slab. The first page has one slot and each further page twice as many, so that a small store stays
-   * small.
+   * Adds a page to a slab. The first page has one slot and each further page twice as many, up to `PAGE_BYTES_MAX`, so
+   * that a small store stays small.
    */
   #addPage(slotBytes: number): Page {
     const slab = this.#slabs.get(slotBytes) ?? [];

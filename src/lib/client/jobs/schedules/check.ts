@@ -1,6 +1,6 @@
 /**
  * Checks a schedule: reads its records, and performs the steps that `core.ts` returns until the replica must wait or
- * has made one run. A check takes the claim only to begin a run or to end an interrupted one. `replica.ts` decides when
+ * has made one run. A check needs the claim only to begin a run or to end an interrupted one. `replica.ts` decides when
  * to check, and what to do with the result.
  *
  * Invariant: a run begins with a fenced write that expects both keys to be unchanged. So no run begins if another
@@ -57,9 +57,9 @@ export class ScheduleCheck {
   /** When the watch last reported that the records may have changed or been removed, on the wall clock. */
   #newsMs = 0;
   /**
-   * True once this replica has seen its own times in the stored state. Until then it stores them at once, so that the
-   * status shows them. Afterwards it is in no hurry to replace other times, or replicas with different times would keep
-   * overwriting each other.
+   * True once this replica has seen its own times in the stored state. Until then the replica stores its times at once,
+   * so that the status shows them. Afterwards it waits before it replaces another replica's times, so that the two do
+   * not keep overwriting each other.
    */
   #hasStoredTimes = false;
   #claim: ClientClaim | null = null;
@@ -105,8 +105,8 @@ export class ScheduleCheck {
       if (this.#isOver) return { type: "outdated" };
       throw error;
     } finally {
-      // The release is not awaited, because later commands cannot overtake it. A read can, so `#acquire` waits for
-      // `#released` before it reads the holder.
+      // The release is awaited only if the job has stopped. Later commands cannot overtake it, but a read can, so
+      // `#acquire` waits for `#released` before it reads the holder.
       this.#released = this.#claim?.release() ?? this.#released;
       this.#claim = null;
       this.#run = undefined;
@@ -159,7 +159,8 @@ export class ScheduleCheck {
       const earliestMs = this.#owner.earliestStartMs(readyMs);
       if (nowMs < earliestMs) return { type: "tooEarly", untilMs: earliestMs };
     }
-    // If no place is free, store that the tick is owed. Otherwise a replica that starts later would count it as missed.
+    // If no place is free, store that the tick is owed. Without that write, a replica that starts later would count the
+    // tick as missed.
     if (!dispatcher.runs.take(this.#owner, kind))
       return state === record.state ? { type: "noPlace", kind, overdueMs } : await this.#write({ state }, missed);
     if (this.#claim === null) return await this.#acquire(turn, { isRunning: false });
@@ -173,14 +174,15 @@ export class ScheduleCheck {
 
   /**
    * Handles a run that is stored as running. If this replica has begun the run, it calls the work. If another replica
-   * has, and this one can get the claim, the runner is gone, and the run is stored as interrupted.
+   * has begun it and the claim is free, that runner is gone. The run is then stored as interrupted, or as cancelled if
+   * an operator has asked for that.
    */
   async #handleRunning(state: ScheduleState, run: StoredRun, turn: CheckTurn): Promise<CheckResult | null> {
     const { deps, record } = this.#job;
     if (this.#claim === null) return await this.#acquire(turn, { isRunning: true });
     if (run.token === this.#claim.token) return await this.#runWork(this.#claim, state, run);
-    // Blame an outage even if it came up to `ttlMs` before this replica saw the run. A run that began just as the
-    // cluster failed may have become visible only after the outage.
+    // Blame an outage if there was one since `ttlMs` before this replica first saw the run. A run that began just as
+    // the cluster failed may have become visible only after the outage.
     const cause = deps.context.outageAtMs > record.changedAtMs - deps.context.ttlMs ? core.OUTAGE : core.RUNNER_GONE;
     return await this.#write(this.#job.ended(state, run.token === record.control.cancel ? core.CANCELLED : cause));
   }

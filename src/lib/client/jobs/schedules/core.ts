@@ -53,8 +53,8 @@ export type StartKind =
   | "first"
   | "repeated"
   /**
-   * The last start that `maxStarts` allows. One more interruption would make the tick fail, so it does not run together
-   * with other interrupted ticks.
+   * The last start that `maxStarts` allows. One more interruption would make the tick fail, so this start does not run
+   * together with other interrupted ticks.
    */
   | "last"
   /**
@@ -127,8 +127,8 @@ export function patienceMsOf(timetable: Timetable, tickMs: number): number {
 }
 
 /**
- * Returns the delay of this schedule's ticks: a fraction of `jitterMs` that follows from its name, so all replicas
- * agree on it.
+ * Returns the delay of this schedule's ticks: a fraction of `jitterMs`. The fraction is computed from the schedule's
+ * name, so all replicas agree on it.
  */
 export const jitterOf = ({ name, jitterMs = 0 }: ScheduleSettings): number =>
   Math.floor((crc32(name) / 2 ** 32) * jitterMs);
@@ -172,14 +172,14 @@ export function nextStep(records: ScheduleRecords, settings: ScheduleSettings, v
   if (start !== null) return start.type === "start" ? { ...start, missed } : start;
   if (control.paused) return { type: "paused" };
 
-  // Nothing is due. The stored tick may lie too far ahead until somebody resets the schedule, so wake at the next tick
-  // of the timetable if that comes sooner.
+  // Nothing is due. Wake at the stored tick, or at the next tick of the timetable if that comes sooner. The stored tick
+  // may wrongly lie far ahead, and somebody may reset the schedule meanwhile.
   const { timetable, nowMs } = rules;
   const jitterMs = jitterOf(settings);
   const wakeMs = Math.min(state.nextMs, timetable.after(nowMs));
   if (state === stored) return { type: "sleep", untilMs: wakeMs + jitterMs };
-  // This replica would skip or move the stored tick. Another replica may still run that tick, because it has not missed
-  // it or because it uses the stored times. So leave the state alone until `SPREAD_MS` after the tick.
+  // This replica would skip or move the stored tick. Another replica may still run that tick, if that replica has not
+  // missed it or still uses the stored times. So leave the state alone until `SPREAD_MS` after the tick.
   const mayStillRun = (missed > 0 || !hasTimesOf(stored, timetable)) && nowMs < stored.nextMs + SPREAD_MS;
   if (view.decidesAtOnce || !mayStillRun) return { type: "update", change: { state }, missed };
   return { type: "sleep", untilMs: Math.min(wakeMs, stored.nextMs + SPREAD_MS) + jitterMs };
@@ -256,7 +256,7 @@ function nextToRun(records: ScheduleRecords): "tick" | Trigger | null {
 
 /**
  * Returns when a waiting run may be repeated. `untilMs` comes from another replica's clock, which may be ahead. So the
- * wait ends no later than its full length after `seenMs`, when this replica first saw it.
+ * wait is also counted from `seenMs`, when this replica first saw the waiting run, and the earlier end applies.
  */
 function endOfWait({ untilMs, run }: WaitingRun, seenMs: number): number {
   const lengthMs = untilMs - (run.endedMs ?? 0);

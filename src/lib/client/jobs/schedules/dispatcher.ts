@@ -55,7 +55,7 @@ export class Dispatcher extends JobTask {
    */
   readonly runs = new RunPlaces(this.deps.context.clock, this.deps.maxRuns);
   readonly batcher = new WriteBatcher(this.deps);
-  /** True if the store was under half of its quota at the last `readQuota`. */
+  /** True if, at the last `readQuota`, the store had no quota or used less than half of it. */
   hasRoom = false;
   readonly #schedules = new Map<string, Dispatched[]>();
   #isWatching = false;

@@ -18,7 +18,9 @@ import { hasTimesOf, isTickOf } from "./ticks.ts";
 export interface TickGrant extends Grant {
   /** The time of the tick. It is the same in every attempt, so it can serve as an idempotency key. */
   readonly dueAt: Date;
-  /** 1, plus the number of times that the work has thrown for this tick. */
+  /**
+   * 1, plus the number of this tick's earlier runs that threw or exceeded `timeoutMs`. Interrupted runs do not count.
+   */
   readonly attempt: number;
   /** True if `trigger` asked for the run. */
   readonly triggered: boolean;
@@ -59,8 +61,8 @@ export class ScheduleJob extends JobRun<TickGrant> {
   }
 
   /**
-   * Logs a warning if a stored change shows a backlog, new times or other time zone data. Also announces new times to
-   * the peers.
+   * Logs a warning if a stored change shows that the schedule is behind, that its times have changed, or that the
+   * replicas may differ in their time zone data. Also announces new times to the peers.
    */
   #reportTicks(before: ScheduleState, { nextMs, decidedMs, times }: ScheduleState): void {
     const warn = (message: string, values: object): void => this.log("warn", values, message);

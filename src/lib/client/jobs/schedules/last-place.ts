@@ -48,7 +48,7 @@ export class LastPlace {
 
   /**
    * Whether the replica goes last now. It does so until `untilMs`, and also while the tick that it has failed is
-   * unfinished. The pauses before retries may last beyond `untilMs`, and a broken replica must not use up all attempts
+   * unfinished. The delays before retries may last beyond `untilMs`, and a broken replica must not use up all attempts
    * of that tick.
    */
   get applies(): boolean {
@@ -60,9 +60,12 @@ export class LastPlace {
   }
 
   /**
-   * Whether the replica must wait an extra `SKEW_MS_MAX`, because a clock that is ahead would make it first despite its
-   * last place. The extra wait is dropped once there have been as many runs since its failure as it has peers, and the
-   * latest has not succeeded either. So while all replicas fail, one of them always begins without that delay.
+   * Whether the replica must wait an extra `SKEW_MS_MAX`. Without that wait, a replica whose clock is ahead would be
+   * first despite its last place.
+   *
+   * The wait is dropped if the others seem to fail too: the runs since this replica's failure are at least as many as
+   * its peers, and the latest run has not succeeded. So while all replicas fail, one of them always begins without that
+   * delay.
    */
   get mustAllowForSkew(): boolean {
     const { deps, dispatcher, record, settings } = this.#job;

@@ -3,8 +3,8 @@
  * keeps an ephemeral key with a Bloom filter of the names of its schedules, followed by a byte that is 1 once the
  * client is proven (`roster.ts`).
  *
- * Errors are harmless: a false match only delays a start, and an unknown peer only costs a refused request for the
- * claim.
+ * Wrong knowledge of the peers is harmless: a false match only delays a start, and an unknown peer only costs a refused
+ * request for the claim.
  */
 import { crc32 } from "node:zlib";
 import { onAbort } from "../../calls/signals.ts";
@@ -13,7 +13,7 @@ import { JOBS_PREFIX } from "../records.ts";
 import { ReplicaRoster } from "../roster.ts";
 
 const PEERS_PREFIX = `${JOBS_PREFIX}starts/peers/`;
-/** A filter has this many bytes for every 64 names, so that at most 3% of other names match by accident. */
+/** A filter has this many bytes for every 64 names, so that only about 3% of other names match by accident. */
 const FILTER_BYTES = 256;
 
 const placeOf = (hash: number, { length }: Uint8Array): [byte: number, mask: number] => [
@@ -46,8 +46,8 @@ export class SchedulePeers extends ReplicaRoster {
 
   /**
    * Returns this replica's position in the order for `event`, as the fraction in [0, 1) of replicas that come before
-   * it. All replicas compute the same order. Proven and unproven replicas are ordered separately, so that a replica in
-   * a crash loop does not delay the proven ones.
+   * it. Replicas that know the same peers compute the same order. Proven and unproven replicas are ordered separately,
+   * so that a replica in a crash loop does not delay the proven ones.
    */
   positionFor(name: string, event: number): number {
     // A CRC is linear, so with a single CRC some replicas would always be neighbours in the order. Hashing the decimal

@@ -95,7 +95,7 @@ export class ScheduleRecord {
     await Promise.allSettled([kv.put(CHANGED_KEY, this.name), kv.delete(CHANGED_KEY)]);
   }
 
-  /** Returns the conditions for a transaction which require that these keys still have their cached revisions. */
+  /** Returns a transaction's conditions that the keys of `parts` still have their cached revisions. */
   unchanged(...parts: RecordPart[]): KvCondition[] {
     return parts.map((part) => {
       const key = this.keys[part];
@@ -105,7 +105,8 @@ export class ScheduleRecord {
   }
 
   /**
-   * Returns the JSON of `state` as `write` would store it now, padded to `bytesMin` or to the size of the stored value.
+   * Returns the JSON of `state` as `write` would store it now, padded to `bytesMin` or to the size of the stored value,
+   * whichever is larger.
    */
   textOf(state: ScheduleState, bytesMin = STATE_BYTES_MIN): string {
     const text = JSON.stringify(state);

@@ -4,7 +4,7 @@
  *
  * Whenever something falls due, all replicas compute the same random order. The first replica checks at once. The
  * others check a little later, and usually find that the run has begun. A replica checks last if it is not yet proven
- * (`roster.ts`), or has failed at this schedule (`last-place.ts`).
+ * (`roster.ts`), or has recently failed at this schedule (`last-place.ts`).
  */
 import { CallbackScope } from "../../../platform/shared-timer.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
@@ -178,8 +178,9 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
   }
 
   /**
-   * Returns how long this replica waits before it checks. The first replica does not wait. The others wait for one to
-   * two head starts, and those that are unproven or in last place for three to four.
+   * Returns how long this replica waits before it checks. A replica without peers does not wait. One that is unproven
+   * or in last place waits for three to four head starts. Of the rest, the first does not wait, and the others wait for
+   * one to two head starts.
    */
   #delayMs(event: number): number {
     const { peers } = this.job.dispatcher;
@@ -201,8 +202,11 @@ export class ScheduleReplica implements Dispatched, CheckOwner {
   }
 
   /**
-   * Waits while another replica runs a tick. That run usually ends before the next tick, so the replica wakes then. It
-   * also wakes after `ttlMs`, when the lease of a dead runner may have ended, and at `latestMs`.
+   * Waits while another replica runs a tick, or while a last start has no place. The replica wakes at the earliest of
+   * three times:
+   * - the next tick, because a run usually ends before then;
+   * - after `ttlMs`, when the lease of a dead runner may have ended;
+   * - `latestMs`.
    */
   #follow(latestMs = Number.POSITIVE_INFINITY): void {
     const nowMs = this.job.deps.wallMs();

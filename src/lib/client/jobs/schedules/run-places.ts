@@ -5,7 +5,8 @@
  * fail. A *last start* is the last run that `maxStarts` allows a tick. It gets a place only when no other interrupted
  * tick has one, and other interrupted ticks wait while it runs. One long run must not block the others for hours, so
  * these waits have limits:
- * - A repeated start waits for its owner's `patienceMs` at most.
+ * - A *repeated* start, which is any start of an interrupted tick before its last start, waits for its owner's
+ *   `patienceMs` at most.
  * - A last start waits until it is overdue, and then begins although other interrupted ticks are running. Other last
  *   starts wait for such an overdue start only for their `patienceMs`.
  */

@@ -4,12 +4,12 @@
  *
  * Invariants:
  * - Work that may have returned early because its signal aborted is never recorded as a success.
- * - The end is recorded only if the stored state is still the one that the start wrote. That write is not fenced by the
- *   claim, so it succeeds even if the lease has lapsed in an outage or while the event loop was blocked. Otherwise the
- *   tick would run again.
- * - When the work throws, its signal aborts before the claim ends, but if possible after the failure is recorded. The
- *   abort may end the process, if a promise that the work has left behind rejects unhandled. An unrecorded failure
- *   would then look like a crash, and the tick would be repeated.
+ * - The end is recorded only if the stored state is still the one that the start wrote. The write of the end is not
+ *   fenced by the claim, so it succeeds even if the lease has lapsed in an outage or while the event loop was blocked.
+ *   With a fence, the finished tick would run again.
+ * - When the work throws, its signal aborts before the claim ends. If possible, the failure is recorded before that
+ *   abort, because the abort can end the process: a promise that the work has left behind may reject unhandled. An
+ *   unrecorded failure would then look like a crash, and the tick would be repeated.
  */
 import { GraftError } from "../../../errors.ts";
 import { workFailure } from "../../../platform/running-jobs.ts";

@@ -45,9 +45,12 @@ import { type CatchUp, MISSED_TICKS_KEPT } from "./ticks.ts";
 export interface ScheduleOptions extends ScheduleTimes {
   /** What becomes of ticks that were missed in an outage, a deployment or a long run. The default is "latest". */
   readonly catchUp?: CatchUp | undefined;
-  /** How often a tick is repeated if its work throws, from 0 to 100. The default is 0. */
+  /** How often a tick is repeated if its work throws or exceeds `timeoutMs`, from 0 to 100. The default is 0. */
   readonly retries?: number | undefined;
-  /** The pause before the first retry, in ms from 0 to a day. It doubles with each retry, up to 30 times this. The default is 1000. */
+  /**
+   * The delay before the first retry, in ms from 0 to a day. It doubles with each retry, up to 30 times this value. The
+   * default is 1000.
+   */
   readonly retryDelayMs?: number | undefined;
   /**
    * A tick fails when this many of its runs were interrupted by a crash or a lost claim, from 1 to 100. The default is 10, or 3 if a

@@ -24,7 +24,7 @@ export const CHANGED_KEY = `${JOBS_PREFIX}schedules-changed`;
 export const RUNS_KEPT = 20;
 export const runsPrefixOf = (name: string): string => `${JOBS_PREFIX}runs/${escapedName(name)}/`;
 
-/** One attempt at a tick of a schedule. Its times come from the clock of its runner. */
+/** One run of a schedule, for a tick or a trigger. Its times come from the clock of its runner. */
 export interface ScheduleRun {
   readonly dueAt: Date;
   readonly startedAt: Date;
@@ -40,15 +40,21 @@ export interface ScheduleRun {
   readonly triggered: boolean;
   /** True if the run failed because its runner died, shut down or lost its claim. */
   readonly interrupted: boolean;
-  /** True if `dueAt` is more than a second ahead of this client's clock. No tick up to `dueAt` will run. */
+  /**
+   * True if `dueAt` is more than a second ahead of this client's clock. No tick up to `dueAt` will run. For a triggered
+   * run, the value is always false.
+   */
   readonly isInFuture: boolean;
 }
 
-/** The state of a schedule, with the times that count now. */
+/** The state of a schedule, with the `cron` or `everyMs` that is in effect. */
 export interface ScheduleStatus extends ScheduleTimes {
   readonly name: string;
   readonly lastRun: ScheduleRun | null;
-  /** The first tick that is neither complete nor skipped. It lies in the past while it runs, or while no replica is there. */
+  /**
+   * The first tick that is neither complete nor skipped. It may lie in the past, for example while it runs, during a
+   * pause, or while there is no replica.
+   */
   readonly nextAt: Date;
   /** The number of ticks that `catchUp` or a pause has left out since the schedule was created. */
   readonly skipped: number;
@@ -94,7 +100,7 @@ interface Outcomes {
   readonly failures: number | undefined;
   readonly failedMs: number | undefined;
   /**
-   * The failed tick because of which `lastOutcome` is "failed". A successful rerun clears the failure only if it is a
+   * The tick whose failure has set `lastOutcome` to "failed". A successful rerun clears the failure only if it is a
    * rerun of this tick.
    */
   readonly owedMs: number | undefined;

@@ -13,8 +13,10 @@ export interface Share {
 
 /**
  * Changes `shares` in place until each listed shard is assigned to exactly one replica, and no replica could give a
- * shard to one that has at least two fewer. An unassigned shard goes to the smallest share. If `afterEarlyDeath` is
- * set, it goes to the smallest share of a proven replica, if there is one.
+ * shard to one that has at least two fewer.
+ *
+ * An unassigned shard goes to the replica with the smallest share among those that list it. With `afterEarlyDeath`,
+ * proven replicas are preferred, whatever the size of their shares.
  */
 export function balance(shares: readonly Share[], afterEarlyDeath = false): void {
   const taken = new Set<string>();

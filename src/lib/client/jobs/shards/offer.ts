@@ -12,9 +12,10 @@ import { parseShardList } from "./state.ts";
 
 const REST: Backoff = { firstMs: 30_000, maxMs: 600_000 };
 /**
- * During a crash loop, a new replica takes no shard that another one offers until it is this old. All new replicas then
- * stay unproven for a long time, and unproven replicas share equally, so without this age the crashing replica would
- * take shards from healthy new ones. A higher age would pile the shards up on the old replicas during a deployment.
+ * During a crash loop, a replica below this age takes no shard that another replica offers. In a crash loop all new
+ * replicas stay unproven for a long time, and unproven replicas share equally. So without this age, the crashing
+ * replica would take shards from healthy new ones. A higher age would pile the shards up on the old replicas during a
+ * deployment.
  */
 const AGE_MS_MIN = 5000;
 
@@ -60,7 +61,7 @@ export class ShardOffer<Shard> extends ReplicaRoster {
 
   /**
    * Withholds `shards` until the end of a rest period, and begins one if none is running. Each rest is twice as long as
-   * the previous one, so a shard that fails on every replica moves less and less often.
+   * the previous one, up to ten minutes, so a shard that fails on every replica moves less and less often.
    */
   decline(shards: readonly Shard[]): void {
     this.#noteTrouble();

@@ -1,8 +1,8 @@
 /**
  * Lets the replicas of a group agree on which replica should own which shard. Each replica lists the shards that it can
  * take in an ephemeral key, its *offer*, and mirrors all keys of the group. The *plan* assigns shards to each replica,
- * as indexes into that replica's offer. The proven replica with the smallest id writes the plan. If none is proven, the
- * oldest unproven replica (a *newcomer*) does, so that a replica in a crash loop cannot hold up the plan.
+ * as indexes into that replica's offer. The proven replica with the smallest id computes the plan. If none is proven,
+ * the oldest unproven replica (a *newcomer*) does, so that a replica in a crash loop cannot hold up the plan.
  *
  * The plan only says which claims a replica requests. The claims ensure that a shard has one owner, so an outdated plan
  * does no harm.
@@ -77,9 +77,11 @@ export class ShardPlan<Shard> {
   }
 
   /**
-   * Withdraws this replica's offer of `shard`, or of all shards if every shard that it owns is failing. Returns false
-   * and withdraws nothing unless another replica offers the shard and is not failing at all of its own. While a shared
-   * database is down, for example, moving shards would only pile them up on one replica.
+   * Withdraws this replica's offer of `shard`, or of all shards if every shard that it owns is failing.
+   *
+   * Returns false and withdraws nothing if no other replica can take the shard. A replica can take it if it offers the
+   * shard and is not failing at every shard that it owns. While a shared database is down, for example, moving shards
+   * would only pile them up on one replica.
    */
   passOn(shard: Shard): boolean {
     this.#knownShares ??= this.#shares();

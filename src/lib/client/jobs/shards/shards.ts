@@ -56,8 +56,9 @@ export class Shards<Shard extends string | number = string> {
   }
 
   /**
-   * Joins the replicas, and calls `work` for each shard that this one owns. Work that returns or throws starts again after a pause. It
-   * goes on through any outage, and resolves when `options.signal` has aborted or the client is closed, and the work is drained.
+   * Joins the group, and calls `work` for each shard that this replica owns. Work that returns or throws starts again
+   * after a delay. This call continues through outages. Once `options.signal` has aborted or the client is closed, it
+   * drains the work and then resolves.
    * @throws GraftError INVALID_OPTION, FEATURE_NOT_ENABLED, CLIENT_CLOSED
    * @example
    * await graft.shards("users", 30).run(({ shard, signal }) => serve(shard, signal), { signal: shutdown });
