@@ -1,6 +1,6 @@
 // Runs `npm ci` on a terminal in a copy of the project, as the README's first command does, and fails if it prints more than npm's summary.
 // A pipe would not do, because some programs report their progress only to a terminal. This needs `script` of util-linux.
-//   node scripts/check-first-command.mjs [PATH_OF_NODE...]   with this Node.js, and then with each of these
+//   node scripts/check-first-command.mjs [PATH_OF_NODE...]   with each of these, or else with this Node.js
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs";
@@ -36,7 +36,8 @@ function installOnTerminal(folder, node) {
   assert.deepEqual(unexpected, [], "npm ci must print no warning, and the build must print nothing.");
 }
 
-for (const node of [process.execPath, ...process.argv.slice(2)]) {
+const nodes = process.argv.slice(2);
+for (const node of nodes.length > 0 ? nodes : [process.execPath]) {
   step(`npm ci on a terminal, with ${node}`);
   const folder = mkdtempSync(join(tmpdir(), "graft-first-command-"));
   try {
