@@ -12,6 +12,7 @@ import type { Rng } from "../../../rng.ts";
 import type { ActivityDeps, WorkloadProcess } from "../../../workload/activity.ts";
 import type { SimulatedBroker } from "../../environment/broker.ts";
 import type { EventLoop } from "../../environment/event-loop.ts";
+import { QUIET } from "../../environment/node.ts";
 import { SimulatedProcess } from "../../environment/process.ts";
 import type { StoreRecorder } from "./store-record.ts";
 
@@ -64,6 +65,8 @@ export class ClientProcess extends SimulatedProcess implements WorkloadProcess {
       ttlMs,
       callTimeoutMs,
       releaseOnDisconnect: this.releasesOnDisconnect,
+      // The workload's terms can be short enough for the client's warning, which would otherwise reach the terminal.
+      logger: QUIET,
     });
   }
 
