@@ -23,7 +23,8 @@ const NODE_RATES: Readonly<Record<GreedyKind, Range>> = {
   writes: [1_000_000, 2_000_000],
   watches: [1_000_000, 2_000_000],
   resumes: [250_000, 1_000_000],
-  burst: [250_000, 1_000_000],
+  // At 2 Mbit/s a burst can cost the leader its lease, as docs/reference/limits.md states. This floor is twice that.
+  burst: [500_000, 1_000_000],
   locks: [250_000, 1_000_000],
 };
 

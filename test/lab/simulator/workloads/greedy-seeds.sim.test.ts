@@ -20,3 +20,22 @@ test("one large value for the watchers of fifty connections does not cost the le
   const { violations } = await simulate({ seed: 1, nodes: 3, profile: "greedy" }, { greedy, nodeRate: 1e6 });
   expect(violations).toEqual([]);
 });
+
+/** Runs the largest burst on links of `nodeRate` bytes a second, and returns the checkers that object. */
+async function objectionsToBurst(nodeRate: number) {
+  const sizes = { ...drawGreedyLoad(1, new Rng("sizes")).sizes, burst: 3_000 };
+  const greedy = { kind: "burst", sizes, nodeRate, clientRate: 1e9 } as const;
+  const { violations } = await simulate({ seed: 1, nodes: 3, profile: "greedy" }, { greedy, nodeRate });
+  return violations.map(({ checker }) => checker);
+}
+
+test("a burst is drawn only for links of at least 4 Mbit/s, on which the leader keeps its lease", async () => {
+  const seed = GREEDY_KINDS.indexOf("burst");
+  const rates = Array.from({ length: 1_000 }, (_, at) => drawGreedyLoad(seed, new Rng(`load ${at}`)).nodeRate);
+  expect(Math.min(...rates)).toBeGreaterThanOrEqual(500_000);
+  expect(await objectionsToBurst(500_000)).toEqual([]);
+});
+
+test("a burst on a link of 1 Mbit/s costs the leader its lease, and the run reports that", async () => {
+  expect(await objectionsToBurst(125_000)).toEqual(["stable leader"]);
+});
