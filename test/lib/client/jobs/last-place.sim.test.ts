@@ -56,7 +56,9 @@ for (const count of [2, 4])
       for (let at = 0; at < count; at++) replica(sim, { everyMs: 500, catchUp: "none" }, work);
       await untilSecond(sim, 20.4);
       expect(lateMs).toHaveLength(40);
-      expect(Math.max(...lateMs)).toBeLessThan(250);
+      // A replica that goes last waits at least three tenths, so the bound cannot be a tenth lower.
+      expect(Math.max(...lateMs)).toBeGreaterThan(0.3 * 500);
+      expect(Math.max(...lateMs)).toBeLessThanOrEqual(0.4 * 500);
     }),
   );
 
