@@ -89,7 +89,7 @@ export class FaultyFileSystem implements FileSystem {
 
   async #write(file: File, { path }: OpenFile, bytes: Uint8Array, position: number): Promise<void> {
     await new Promise<void>((resolve) => this.#writes.send(resolve));
-    const error = writeError(this.#disk, path, bytes.length);
+    const error = writeError(this.#disk, path, bytes);
     if (error !== null) throw error;
     if (this.#tears && LOG_SEGMENT.test(path)) return this.#tear(file, bytes, position);
     return file.write(bytes, position);

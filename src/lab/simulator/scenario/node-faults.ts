@@ -73,8 +73,8 @@ export class SimulatedNodeFaults {
   }
 
   #setDisk(disk: DiskCondition): void {
-    this.#node.files.failOperation = ({ type, path, bytes }) => {
-      if (type === "write") return writeError(disk, path, bytes);
+    this.#node.files.failOperation = ({ type, path, data }) => {
+      if (data !== undefined) return writeError(disk, path, data);
       return type === "sync" || type === "syncFolder" ? syncError(disk) : null;
     };
     this.#syncs.setDelay(syncDelayMs(disk));

@@ -31,6 +31,8 @@ export interface FileOperation {
   readonly path: string;
   /** The number of bytes written, or 0 for other operations. */
   readonly bytes: number;
+  /** The contents of a write. Other operations have none. */
+  readonly data?: Uint8Array;
 }
 
 interface NameChange {
@@ -186,9 +188,9 @@ export class MemoryFileSystem implements FileSystem {
   }
 
   #handle(inode: Inode, generation: number): File {
-    const operate = (type: OperationType, bytes: number, perform: () => void, failed = (): void => undefined): void => {
+    const operate = (operation: Omit<FileOperation, "path">, perform: () => void, failed: () => void): void => {
       this.#check(generation);
-      this.#operate({ type, path: inode.path, bytes }, perform, failed);
+      this.#operate({ ...operation, path: inode.path }, perform, failed);
     };
     return {
       read: async (buffer, position) => {
@@ -203,11 +205,11 @@ export class MemoryFileSystem implements FileSystem {
           const landed = this.landedOfFailed?.({ type: "write", path: inode.path, bytes: source.length }) ?? 0;
           if (landed > 0) changeInode(inode, { ...change, bytes: change.bytes.subarray(0, landed) });
         };
-        operate("write", source.length, () => changeInode(inode, change), failed);
+        operate({ type: "write", bytes: source.length, data: source }, () => changeInode(inode, change), failed);
       },
       sync: async () => {
         const failed = (): void => failSyncInode(inode);
-        operate("sync", 0, () => syncInode(inode), failed);
+        operate({ type: "sync", bytes: 0 }, () => syncInode(inode), failed);
       },
       size: async () => {
         this.#check(generation);
@@ -217,8 +219,8 @@ export class MemoryFileSystem implements FileSystem {
     };
   }
 
-  #operate({ type, path, bytes }: FileOperation, perform: () => void, failed = (): void => undefined): void {
-    const operation = { type, path: portable(path), bytes };
+  #operate(requested: FileOperation, perform: () => void, failed = (): void => undefined): void {
+    const operation = { ...requested, path: portable(requested.path) };
     const generation = this.#generation;
     this.#check(generation);
     const error = this.failOperation?.(operation) ?? null;
