@@ -63,6 +63,8 @@ export class SimulatedNode {
   #preferences: Preferences = { featureLevel: FEATURE_LEVEL_MAX, leaseMs: 0 };
   #instanceCount = 0;
   #instance: NodeInstance | null = null;
+  /** The latest instance that `close` has asked to stop. */
+  #closed: NodeInstance | null = null;
   /** The incarnation in the folder that the node opened last, or null. */
   member: Member | null = null;
   /** Whether a disk failure was injected into this instance, which allows the node to stop. */
@@ -100,6 +102,11 @@ export class SimulatedNode {
 
   get isUp(): boolean {
     return this.#instance !== null;
+  }
+
+  /** Whether `close` has been called, and the node has not stopped yet. */
+  get isStopping(): boolean {
+    return this.isUp && this.#instance === this.#closed;
   }
 
   /** Whether the node's current incarnation is one of `members`. */
@@ -266,6 +273,7 @@ export class SimulatedNode {
     const instance = this.#instance;
     if (instance === null || instance.driver === null) return;
     const { driver } = instance;
+    this.#closed = instance;
     instance.forming?.close();
     instance.host.input(() => void driver.close());
   }

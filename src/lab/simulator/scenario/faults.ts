@@ -11,6 +11,9 @@ import { beginNetworkFault } from "./network.ts";
 import { SimulatedNodeFaults } from "./node-faults.ts";
 import type { ScriptRequests } from "./requests.ts";
 
+/** How long a `restart` waits for a node that is still stopping. */
+const STOP_MS_MAX = 10_000;
+const POLL_MS = 5;
 const REPLACE_AGAIN_MS = 2_000;
 const LOAD_KEYS = 5;
 const THINK_MS = 100;
@@ -83,7 +86,7 @@ export class ScriptFaults {
       case "duplicate":
         return this.#intercept(fault);
       case "restart":
-        return this.#each(fault.nodes, (node) => this.#environment.cluster.start(node));
+        return this.#restart(fault.nodes.map((name) => this.#node(name)));
       case "crash":
       case "stop":
       case "powerLoss":
@@ -104,11 +107,24 @@ export class ScriptFaults {
       });
   }
 
-  /** Ends the matching faults of a node. If they have taken the node down, it is restarted, unless another fault keeps it down. */
+  /** Starts the nodes that are down. Waits for those that are still stopping, which would otherwise stay down. */
+  async #restart(nodes: readonly SimulatedNode[]): Promise<void> {
+    const haveStopped = (): boolean => !nodes.some(({ isStopping }) => isStopping);
+    if (!haveStopped()) await this.#environment.pass(STOP_MS_MAX, haveStopped);
+    for (const node of nodes) this.#environment.cluster.start(node);
+  }
+
+  /** Ends the matching faults of a node, and brings the node back if they have taken it down. */
   #end(node: SimulatedNode, which: (fault: Fault<string>) => boolean): void {
-    const faults = this.#faultsOf(node);
-    if (!faults.end(which).some(mayTakeDown) || faults.isHeldDown) return;
-    if (faults.hasLostDisk) void this.#replace(node.name);
+    if (this.#faultsOf(node).end(which).some(mayTakeDown)) this.#bringBack(node);
+  }
+
+  /** Starts a node once it has stopped, unless another fault keeps it down. A wiped node is replaced. */
+  #bringBack(node: SimulatedNode): void {
+    const { isHeldDown, hasLostDisk } = this.#faultsOf(node);
+    if (isHeldDown) return;
+    if (node.isStopping) this.#environment.loop.after(POLL_MS, () => this.#bringBack(node));
+    else if (hasLostDisk) void this.#replace(node.name);
     else this.#environment.cluster.start(node);
   }
 
