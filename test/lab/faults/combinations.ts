@@ -4,8 +4,8 @@
  */
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 
-const BLOCKED = "begin put a 1; expect write a unacknowledged for 1s";
-const RELEASED = "wait write a acknowledged within 8s";
+export const BLOCKED = "begin put a 1; expect write a unacknowledged for 1s";
+export const RELEASED = "wait write a acknowledged within 8s";
 
 export const COMBINATIONS: Record<string, string> = {
   "a slow disk does not lift a stuck one": `disk f stuck; disk f slow 5ms; ${BLOCKED}; disk f well; ${RELEASED}`,

@@ -1,0 +1,129 @@
+/**
+ * Each kind of fault that both backends support has the same visible effect on both. docs/reference/scenarios.md lists
+ * the differences that remain.
+ *
+ * Each row starts with a leader and one running follower, `f`, so a write needs that follower.
+ */
+import { describe, expect, test } from "vitest";
+import { SIMULATED_KEYWORDS } from "../../../src/lab/faults/kinds-of-fault.ts";
+import { FAULT_KEYWORDS } from "../../../src/lab/scenario/language/parse-fault.ts";
+import { playLive } from "../../../src/lab/scenario/live/backend.ts";
+import { simulateScenario } from "../../../src/lab/simulator/scenario/backend.ts";
+import { BLOCKED, combinationScenario, RELEASED } from "./combinations.ts";
+
+interface Row {
+  /** Default: the statements up to the fault. */
+  readonly title?: string;
+  readonly before?: string;
+  readonly fault: string;
+  /** The statements that pass after the fault, and fail without it. */
+  readonly effect: string;
+}
+
+const blocksUntil = (repair: string) => `${BLOCKED}; ${repair}; ${RELEASED}`;
+const NODE_IS_BACK = "wait f running within 30s; put a 1; wait f applied";
+const ALL_RUN = "restart all; wait all applied";
+
+const ROWS: readonly Row[] = [
+  { fault: "crash f", effect: `expect f down; ${blocksUntil("restart f")}` },
+  { fault: "power loss f", effect: `expect f down; ${blocksUntil("restart f")}` },
+  { fault: "stop f", effect: `wait f down; ${blocksUntil("restart f")}` },
+  { before: "stop f", fault: "restart f", effect: "expect f running for 200ms; put a 1" },
+  { before: ALL_RUN, fault: "wipe f", effect: "restart f; wait f not voter; replace f; wait f voter within 30s" },
+  { before: "crash f", fault: "corrupt f log", effect: "restart f; expect f stopped with LOG_DAMAGED" },
+  {
+    before: "wait f applied; snapshot f; crash f",
+    fault: "corrupt f snapshot",
+    effect: "restart f; expect f stopped with LOG_DAMAGED",
+  },
+
+  { fault: "pause f", effect: `expect f running; ${blocksUntil("resume f")}` },
+  { before: `pause f; ${BLOCKED}`, fault: "resume f", effect: RELEASED },
+  { fault: "clog f for 1m", effect: BLOCKED },
+  { fault: "disconnect f for 1m", effect: BLOCKED },
+  { fault: "broker restart for 1m", effect: BLOCKED },
+
+  { fault: "cut leader > f", effect: blocksUntil("heal") },
+  { fault: "cut f > leader", effect: blocksUntil("heal") },
+  { fault: "partition f", effect: blocksUntil("heal") },
+  { fault: "isolate f", effect: blocksUntil("heal") },
+  { fault: "block AppendEntries to f", effect: blocksUntil("heal") },
+  { fault: "link all > f drop 100%", effect: blocksUntil("heal") },
+  { fault: "link all > f delay 1m", effect: blocksUntil("heal") },
+  { fault: "link all > f reorder 1m..2m", effect: blocksUntil("heal") },
+  // Raft hides duplicates, so they show only as spare copies: with 2^10 of each message, a loss of 98% does no harm.
+  {
+    title: "link f > leader duplicate 100%, ten times",
+    fault: Array(10).fill("link f > leader duplicate 100%").join("; "),
+    effect: "link f > leader drop 98%; write 10 keys one by one",
+  },
+  { before: `isolate f; ${BLOCKED}`, fault: "heal", effect: RELEASED },
+
+  // The leader steps down after 6 s without a majority, by its own clock.
+  { before: "pause f", fault: "clock leader drift +900%", effect: "wait no leader within 4s" },
+  { before: "wait one lease; pause f", fault: "clock leader jump 1m", effect: "wait no lease within 2s" },
+
+  { fault: "disk f slow 1m", effect: blocksUntil("disk f well") },
+  { fault: "disk f stuck", effect: blocksUntil("disk f well") },
+  { fault: "disk f full", effect: `${BLOCKED}; expect f running; disk f well; ${RELEASED}` },
+  { fault: "disk all full", effect: `${BLOCKED}; write b = 1 on leader fails with OVERLOADED; disk all well; put c 1` },
+  {
+    title: "disk f full, and a command that is shorter than a vote",
+    fault: "disk f full",
+    effect: "begin write b = 1 on leader; expect write b unacknowledged for 1s",
+  },
+  {
+    fault: "disk f fails fsync",
+    effect: `${BLOCKED}; wait f stopped with STORAGE_FAILED; disk f well; wait f running; ${RELEASED}`,
+  },
+  { before: `disk f stuck; ${BLOCKED}`, fault: "disk f well", effect: RELEASED },
+
+  { fault: "clients 2", effect: "wait f commit >= 20; clients stop" },
+
+  {
+    title: "a stop whose time is over while the node is still stopping",
+    before: "disk f slow 500ms; begin put b 1; wait 100ms",
+    fault: "stop f for 1ms",
+    effect: `wait f down; disk f well; ${NODE_IS_BACK}`,
+  },
+
+  {
+    title: "a slow disk that hides an earlier one",
+    before: "disk f slow 1m",
+    fault: "disk f slow 1ms",
+    effect: "put a 1",
+  },
+  {
+    title: "a slow disk that returns after a shorter one has hidden it",
+    fault: "disk f slow 1m",
+    effect: `disk f slow 1ms for 100ms; wait 1s; ${BLOCKED}`,
+  },
+  {
+    title: "a drift that returns after a shorter one has hidden it",
+    fault: "clock leader drift +900%",
+    effect: "clock leader drift +0% for 100ms; pause f; wait no leader within 4s",
+  },
+];
+
+const scenarioOf = (...parts: (string | undefined)[]) => combinationScenario(parts.filter(Boolean).join("; "));
+
+for (const { title, before, fault, effect } of ROWS)
+  describe(title ?? (before === undefined ? fault : `${before}; ${fault}`), () => {
+    const scenario = scenarioOf(before, fault, effect);
+
+    test("has its effect in the simulator, which is absent without the fault", async () => {
+      expect((await simulateScenario(scenario, { seed: 1 })).failure).toBeNull();
+      expect((await simulateScenario(scenarioOf(before, effect), { seed: 1 })).failure).not.toBeNull();
+    });
+
+    test("has the same effect on a live cluster", async () => {
+      expect((await playLive(scenario, { nats: null, broker: "embedded", seed: 1 })).failure).toBeNull();
+    });
+  });
+
+test("the table has a row for each fault statement that both backends play", () => {
+  const liveOnly = ["slow", "tear"];
+  const played = ROWS.map(({ fault }) => fault.split(" ")[0]);
+  const known = [...played, ...liveOnly, ...SIMULATED_KEYWORDS];
+  expect(FAULT_KEYWORDS.filter((keyword) => !known.includes(keyword))).toEqual([]);
+});
