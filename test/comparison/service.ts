@@ -4,7 +4,7 @@
  */
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 import { SimulatedProcess } from "../../src/lab/simulator/environment/process.ts";
-import { ScriptEnvironment } from "../../src/lab/simulator/scenario/environment.ts";
+import { ScenarioEnvironment } from "../../src/lab/simulator/scenario/environment.ts";
 import { Ledger } from "./ledger.ts";
 
 const RESTART_MS = 1000;
@@ -109,7 +109,7 @@ export class Service {
 
   constructor(graftOver, seed: number) {
     this.graftOver = graftOver;
-    this.environment = new ScriptEnvironment(parseScenario("cluster of 1").cluster, 1, seed, null);
+    this.environment = new ScenarioEnvironment(parseScenario("cluster of 1").cluster, 1, seed, null);
   }
 
   get wallMs() {

@@ -6,10 +6,10 @@ import { encodeCommand } from "../../lib/store/keys/format.ts";
 import { parseScenario } from "../scenario/language/parse.ts";
 import { cutLink } from "../simulator/environment/link-conditions.ts";
 import type { SimulatedNode } from "../simulator/environment/node.ts";
-import { scriptClientHost } from "../simulator/scenario/clients.ts";
-import { ScriptEnvironment } from "../simulator/scenario/environment.ts";
-import { ScriptFaults } from "../simulator/scenario/faults.ts";
-import { ScriptRequests } from "../simulator/scenario/requests.ts";
+import { scenarioClientHost } from "../simulator/scenario/clients.ts";
+import { ScenarioEnvironment } from "../simulator/scenario/environment.ts";
+import { ScenarioFaults } from "../simulator/scenario/faults.ts";
+import { ScenarioRequests } from "../simulator/scenario/requests.ts";
 import { faultsOfConditions, nextPauseInMs, type TimingConditions } from "./conditions.ts";
 import {
   type LeaderFailure,
@@ -51,22 +51,22 @@ export async function openSimulatedTiming(
     leaseMs,
     segmentBytes: 16_384,
   };
-  const environment = new ScriptEnvironment(options, nodes, seed, null);
+  const environment = new ScenarioEnvironment(options, nodes, seed, null);
   environment.broker.disconnectEvents = DISCONNECT_EVENTS;
   await environment.form();
-  const faults = new ScriptFaults(environment, new ScriptRequests(environment));
+  const faults = new ScenarioFaults(environment, new ScenarioRequests(environment));
   const ids = environment.nodes.map(({ id }) => id);
   for (const fault of faultsOfConditions(conditions, ids)) await faults.perform(fault);
   return new SimulatedTiming(environment, conditions);
 }
 
 export class SimulatedTiming implements MeasuredCluster {
-  readonly environment: ScriptEnvironment;
+  readonly environment: ScenarioEnvironment;
   readonly #nodes: readonly SimulatedNode[];
   /** The leader that a trial has paused. The end of an ordinary pause must not wake it. */
   #paused: SimulatedNode | null = null;
 
-  constructor(environment: ScriptEnvironment, conditions: TimingConditions) {
+  constructor(environment: ScenarioEnvironment, conditions: TimingConditions) {
     this.environment = environment;
     this.#nodes = environment.nodes;
     if (conditions.pauseMs > 0) for (const node of this.#nodes) this.#pauseLater(node, conditions);
@@ -90,7 +90,7 @@ export class SimulatedTiming implements MeasuredCluster {
   }
 
   connect(): Promise<Graft> {
-    return scriptClientHost(this.environment).start("holder").then(graftOver);
+    return scenarioClientHost(this.environment).start("holder").then(graftOver);
   }
 
   random(): number {

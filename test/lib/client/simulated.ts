@@ -5,7 +5,7 @@ import { Checkers } from "../../../src/lab/simulator/environment/checkers.ts";
 import { Host } from "../../../src/lab/simulator/environment/host.ts";
 import type { Line } from "../../../src/lab/simulator/environment/line.ts";
 import { cutLink } from "../../../src/lab/simulator/environment/link-conditions.ts";
-import { CLUSTER_NAME, ScriptEnvironment } from "../../../src/lab/simulator/scenario/environment.ts";
+import { CLUSTER_NAME, ScenarioEnvironment } from "../../../src/lab/simulator/scenario/environment.ts";
 import type { LockOptions } from "../../../src/lib/client/claims/lock-arguments.ts";
 import { type GraftOverDeps, graftOver } from "../../../src/lib/client/graft.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
@@ -22,12 +22,12 @@ interface ClientOptions extends Partial<Pick<GraftOverDeps, "cluster" | "namespa
 }
 
 export class Simulation {
-  readonly environment: ScriptEnvironment;
+  readonly environment: ScenarioEnvironment;
   #clients = 0;
 
   constructor(cluster: string, seed: number) {
     const options = parseScenario(cluster).cluster;
-    this.environment = new ScriptEnvironment(options, options.size, seed, null);
+    this.environment = new ScenarioEnvironment(options, options.size, seed, null);
   }
 
   get now() {

@@ -31,7 +31,7 @@ import { type ClusterServers, natsSourceOf } from "../cluster/arguments.ts";
 import { SIMULATE_PROGRAM, simulatorBeside } from "../simulate/program.ts";
 import type { ReplayCollector } from "./replays.ts";
 
-export type ScenarioVerdict = {
+export type BackendVerdict = {
   readonly seed: number;
   readonly failure: ScenarioFailure | null;
 } & ({ readonly simulatedMs: number; readonly traceHash: string } | { readonly elapsedMs: number });
@@ -47,7 +47,7 @@ export interface ScenarioCommandEnvironment extends CommandEnvironment {
       readonly onLine?: (line: string) => void;
       readonly onStatement?: (statement: Statement, atMs: number) => void;
     },
-  ) => Promise<ScenarioVerdict>;
+  ) => Promise<BackendVerdict>;
 }
 
 interface ScenarioSettings extends ClusterServers {
@@ -250,7 +250,7 @@ function passedText(
   translate: Translate,
   file: string,
   played: { statements: number; lease: string },
-  verdict: ScenarioVerdict,
+  verdict: BackendVerdict,
 ): string {
   if ("elapsedMs" in verdict)
     return translate("scenario.passedLive", { file, ...played, seconds: (verdict.elapsedMs / 1_000).toFixed(1) });

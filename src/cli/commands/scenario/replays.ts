@@ -9,7 +9,7 @@ import { recordReplay } from "../../../lab/dashboard/replay/record.ts";
 import { REPLAY_EVENTS_MAX } from "../../../lab/dashboard/replay/recorder.ts";
 import type { Scenario } from "../../../lab/scenario/language/syntax.ts";
 import type { ScenarioFailure } from "../../../lab/scenario/play.ts";
-import type { ScriptOptions, ScriptVerdict } from "../../../lab/simulator/scenario/backend.ts";
+import type { ScenarioOptions, ScenarioVerdict } from "../../../lab/simulator/scenario/backend.ts";
 
 export class ReplayCollector {
   readonly #language: Language;
@@ -21,7 +21,7 @@ export class ReplayCollector {
     this.#warn = warn;
   }
 
-  async play(file: string, text: string, scenario: Scenario, options: ScriptOptions): Promise<ScriptVerdict> {
+  async play(file: string, text: string, scenario: Scenario, options: ScenarioOptions): Promise<ScenarioVerdict> {
     // The page is meant to be passed on, so it names the file without its folder.
     const { name, base } = parse(file);
     const describeFailure = (language: Language, failure: ScenarioFailure): string =>

@@ -3,7 +3,7 @@ import type { Language } from "../../../i18n/language.ts";
 import type { Scenario } from "../../scenario/language/syntax.ts";
 import type { ScenarioFailure } from "../../scenario/play.ts";
 import { latencyOf } from "../../simulator/environment/link-conditions.ts";
-import { type ScriptOptions, type ScriptVerdict, simulateScenario } from "../../simulator/scenario/backend.ts";
+import { type ScenarioOptions, type ScenarioVerdict, simulateScenario } from "../../simulator/scenario/backend.ts";
 import { type Caption, narrationOf } from "./captions.ts";
 import type { ReplayStep, ScenarioReplay, Transit } from "./format.ts";
 import { ReplayRecorder } from "./recorder.ts";
@@ -57,8 +57,8 @@ function withoutBriefHold(transit: Transit, steps: readonly ReplayStep[]): Trans
 /** The run has the same trace as without a replay. If the scenario fails, the replay ends at the failure. */
 export async function recordReplay(
   { name, text, scenario, describeFailure }: ReplaySource,
-  options: Omit<ScriptOptions, "observer" | "onNext">,
-): Promise<{ readonly verdict: ScriptVerdict; readonly replay: ScenarioReplay }> {
+  options: Omit<ScenarioOptions, "observer" | "onNext">,
+): Promise<{ readonly verdict: ScenarioVerdict; readonly replay: ScenarioReplay }> {
   const { title, captions } = narrationOf(text);
   const recorder = new ReplayRecorder();
   const divider = new StepDivider(recorder, captions);

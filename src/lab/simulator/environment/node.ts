@@ -42,7 +42,12 @@ export interface Scripted {
 /** "kill" ends the process. "power" also stops the host, which may lose data that was not synced. */
 export type CrashKind = "kill" | "power";
 
-export const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
+export const QUIET: Logger = {
+  debug: () => undefined,
+  info: () => undefined,
+  warn: () => undefined,
+  error: () => undefined,
+};
 
 export class SimulatedNode {
   readonly id: string;

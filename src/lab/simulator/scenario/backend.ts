@@ -10,20 +10,20 @@ import { type PlayHandlers, play, type ScenarioFailure } from "../../scenario/pl
 import { dispatchRequest } from "../../scenario/requests.ts";
 import type { ClientHost } from "../../workload/clients/process.ts";
 import { forbidNondeterminism } from "../environment/determinism-guard.ts";
-import { scriptClientHost } from "./clients.ts";
-import { ScriptEnvironment } from "./environment.ts";
-import { ScriptFaults } from "./faults.ts";
+import { scenarioClientHost } from "./clients.ts";
+import { ScenarioEnvironment } from "./environment.ts";
+import { ScenarioFaults } from "./faults.ts";
 import type { ScenarioObserver } from "./observer.ts";
-import { ScriptRequests } from "./requests.ts";
+import { ScenarioRequests } from "./requests.ts";
 
-export interface ScriptOptions extends PlayHandlers {
+export interface ScenarioOptions extends PlayHandlers {
   readonly seed: number;
   /** Receives every line of the trace. */
   readonly onLine?: (line: string) => void;
   readonly observer?: ScenarioObserver;
 }
 
-export interface ScriptVerdict {
+export interface ScenarioVerdict {
   readonly seed: number;
   /** null if the scenario passed. */
   readonly failure: ScenarioFailure | null;
@@ -33,7 +33,7 @@ export interface ScriptVerdict {
 }
 
 /** Plays `scenario` in a new simulated environment. */
-export async function simulateScenario(scenario: Scenario, options: ScriptOptions): Promise<ScriptVerdict> {
+export async function simulateScenario(scenario: Scenario, options: ScenarioOptions): Promise<ScenarioVerdict> {
   const guard = forbidNondeterminism();
   try {
     const backend = new SimulatedBackend(scenario, options);
@@ -54,18 +54,18 @@ function reached(caught: readonly string[], { statements }: Scenario): ScenarioF
 
 class SimulatedBackend implements Backend {
   readonly kind = "simulator";
-  readonly #environment: ScriptEnvironment;
-  readonly #requests: ScriptRequests;
-  readonly #faults: ScriptFaults;
+  readonly #environment: ScenarioEnvironment;
+  readonly #requests: ScenarioRequests;
+  readonly #faults: ScenarioFaults;
   readonly #observer: ScenarioObserver | undefined;
   #clientHost: ClientHost | null = null;
   #beganMs = 0;
 
-  constructor({ cluster, nodes }: Scenario, { seed, onLine, observer }: ScriptOptions) {
-    this.#environment = new ScriptEnvironment(cluster, nodes, seed, onLine ?? null, observer);
+  constructor({ cluster, nodes }: Scenario, { seed, onLine, observer }: ScenarioOptions) {
+    this.#environment = new ScenarioEnvironment(cluster, nodes, seed, onLine ?? null, observer);
     this.#observer = observer;
-    this.#requests = new ScriptRequests(this.#environment);
-    this.#faults = new ScriptFaults(this.#environment, this.#requests);
+    this.#requests = new ScenarioRequests(this.#environment);
+    this.#faults = new ScenarioFaults(this.#environment, this.#requests);
   }
 
   get nowMs(): number {
@@ -77,7 +77,7 @@ class SimulatedBackend implements Backend {
   }
 
   get clientHost(): ClientHost {
-    this.#clientHost ??= scriptClientHost(this.#environment);
+    this.#clientHost ??= scenarioClientHost(this.#environment);
     return this.#clientHost;
   }
 
@@ -114,7 +114,7 @@ class SimulatedBackend implements Backend {
     checkers.finish(history.operations().filter(({ key }) => !uncheckedKeys.has(key)));
   }
 
-  measured(): Pick<ScriptVerdict, "simulatedMs" | "events" | "traceHash"> {
+  measured(): Pick<ScenarioVerdict, "simulatedMs" | "events" | "traceHash"> {
     const { loop, trace } = this.#environment;
     return { simulatedMs: loop.nowMs, events: loop.events, traceHash: trace.digest() };
   }

@@ -2,12 +2,12 @@
 import type { ClientHost, ScenarioProcess } from "../../workload/clients/process.ts";
 import { Host } from "../environment/host.ts";
 import { SimulatedProcess } from "../environment/process.ts";
-import type { ScriptEnvironment } from "./environment.ts";
+import type { ScenarioEnvironment } from "./environment.ts";
 
 /** The time until one end of a connection notices that the other is gone. */
 const NOTICED_MS = 1;
 
-export function scriptClientHost({ loop, broker, rng, trace }: ScriptEnvironment): ClientHost {
+export function scenarioClientHost({ loop, broker, rng, trace }: ScenarioEnvironment): ClientHost {
   const start = async (client: string): Promise<ScenarioProcess> => {
     // The prefix keeps the name apart from those of nodes and of other clients.
     const name = `client:${client}`;

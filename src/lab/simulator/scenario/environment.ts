@@ -55,7 +55,7 @@ function siteOf(options: ScenarioCluster, nodes: number): Site {
   };
 }
 
-export class ScriptEnvironment extends SimulatedEnvironment {
+export class ScenarioEnvironment extends SimulatedEnvironment {
   readonly history = new KvHistory();
   readonly interceptor = new MessageInterceptor(this.loop, this.rng.fork("mailroom"));
   readonly options: ScenarioCluster;

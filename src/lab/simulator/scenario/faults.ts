@@ -6,10 +6,10 @@ import { mayTakeDown, nodesOf, split, type TypeIn } from "../../faults/kinds-of-
 import { INTERRUPTION_MS, UnsupportedAction } from "../../scenario/backend.ts";
 import type { SimulatedNode } from "../environment/node.ts";
 import { SimulatedClient } from "../workloads/key-client.ts";
-import type { ScriptEnvironment } from "./environment.ts";
+import type { ScenarioEnvironment } from "./environment.ts";
 import { beginNetworkFault } from "./network.ts";
 import { SimulatedNodeFaults } from "./node-faults.ts";
-import type { ScriptRequests } from "./requests.ts";
+import type { ScenarioRequests } from "./requests.ts";
 
 /** How long a `restart` waits for a node that is still stopping. */
 const STOP_MS_MAX = 10_000;
@@ -19,14 +19,14 @@ const LOAD_KEYS = 5;
 const THINK_MS = 100;
 const CALL_TIMEOUT_MS = 3_000;
 
-export class ScriptFaults {
-  readonly #environment: ScriptEnvironment;
-  readonly #requests: ScriptRequests;
+export class ScenarioFaults {
+  readonly #environment: ScenarioEnvironment;
+  readonly #requests: ScenarioRequests;
   readonly #nodeFaults = new Map<SimulatedNode, SimulatedNodeFaults>();
   #clients: SimulatedClient[] = [];
   #clientCount = 0;
 
-  constructor(environment: ScriptEnvironment, requests: ScriptRequests) {
+  constructor(environment: ScenarioEnvironment, requests: ScenarioRequests) {
     this.#requests = requests;
     this.#environment = environment;
   }

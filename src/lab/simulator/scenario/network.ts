@@ -5,12 +5,12 @@ import { linkFaults } from "../../faults/links.ts";
 import type { LinkEffect } from "../../faults/node-faults.ts";
 import { UnsupportedAction } from "../../scenario/backend.ts";
 import { cutLink, type LinkRule } from "../environment/link-conditions.ts";
-import type { ScriptEnvironment } from "./environment.ts";
+import type { ScenarioEnvironment } from "./environment.ts";
 
 type EndFault = () => void;
 
 /** A fault hits each pair of nodes once, however many of its links match the pair. The clients' links are not affected. */
-export function beginNetworkFault(environment: ScriptEnvironment, fault: Fault<string>): EndFault {
+export function beginNetworkFault(environment: ScenarioEnvironment, fault: Fault<string>): EndFault {
   const { interceptor, nodes } = environment;
   if (fault.type === "block") {
     interceptor.block(fault.filter);
@@ -30,7 +30,7 @@ export function beginNetworkFault(environment: ScriptEnvironment, fault: Fault<s
 }
 
 function beginEffect(
-  { interceptor, conditions }: ScriptEnvironment,
+  { interceptor, conditions }: ScenarioEnvironment,
   from: string,
   to: string,
   effect: LinkEffect,

@@ -13,7 +13,7 @@ import type { RequestTarget } from "../../scenario/requests.ts";
 import { callKv, outcomeOfError } from "../../workload/client-call.ts";
 import type { SimulatedNode } from "../environment/node.ts";
 import { SimulatedProcess } from "../environment/process.ts";
-import type { ScriptEnvironment } from "./environment.ts";
+import type { ScenarioEnvironment } from "./environment.ts";
 
 const CALL_TIMEOUT_MS = 9_000;
 const CONNECTIONS_MAX = 8;
@@ -24,11 +24,11 @@ interface Client {
   waiting: number;
 }
 
-export class ScriptRequests implements RequestTarget {
-  readonly #environment: ScriptEnvironment;
+export class ScenarioRequests implements RequestTarget {
+  readonly #environment: ScenarioEnvironment;
   readonly #clients: Client[] = [];
 
-  constructor(environment: ScriptEnvironment) {
+  constructor(environment: ScenarioEnvironment) {
     this.#environment = environment;
   }
 

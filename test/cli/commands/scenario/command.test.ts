@@ -1,6 +1,6 @@
 /** `--scenario`: its arguments, its output and its exit code. */
 import { describe, expect, test } from "vitest";
-import type { ScenarioVerdict } from "../../../../src/cli/commands/scenario/command.ts";
+import type { BackendVerdict } from "../../../../src/cli/commands/scenario/command.ts";
 import type { Scenario } from "../../../../src/lab/scenario/language/syntax.ts";
 import { type ErrorCode, GraftError } from "../../../../src/lib/errors.ts";
 import { runScenarioCommand } from "../../commands.ts";
@@ -16,7 +16,7 @@ const FILES: Readonly<Record<string, string>> = {
 
 type Options = Parameters<Parameters<typeof runScenarioCommand>[0]["play"]>[1];
 
-function setup(args: readonly string[], failure: ScenarioVerdict["failure"] = null, isTTY = false) {
+function setup(args: readonly string[], failure: BackendVerdict["failure"] = null, isTTY = false) {
   const out: string[] = [];
   const errors: string[] = [];
   const written = new Map<string, string>();
@@ -170,7 +170,7 @@ describe("npm run simulate -- --scenario", () => {
 });
 
 describe("graft-cluster --scenario", () => {
-  const live = (args: readonly string[], failure: ScenarioVerdict["failure"] | GraftError = null) => {
+  const live = (args: readonly string[], failure: BackendVerdict["failure"] | GraftError = null) => {
     const out: string[] = [];
     const errors: string[] = [];
     const places: unknown[] = [];

@@ -8,7 +8,7 @@ import { Rng } from "../../../../src/lab/rng.ts";
 import { parseScenario } from "../../../../src/lab/scenario/language/parse.ts";
 import { Host } from "../../../../src/lab/simulator/environment/host.ts";
 import { simulateScenario } from "../../../../src/lab/simulator/scenario/backend.ts";
-import { ScriptEnvironment } from "../../../../src/lab/simulator/scenario/environment.ts";
+import { ScenarioEnvironment } from "../../../../src/lab/simulator/scenario/environment.ts";
 import { beginNetworkFault } from "../../../../src/lab/simulator/scenario/network.ts";
 
 const MESSAGES = 1000;
@@ -26,7 +26,7 @@ function liveDelays(faults: readonly Fault<string>[]): number[] {
 }
 
 async function simulatedDelays(faults: readonly Fault<string>[]): Promise<number[]> {
-  const environment = new ScriptEnvironment(scenarioOf("").cluster, 3, 1, null);
+  const environment = new ScenarioEnvironment(scenarioOf("").cluster, 3, 1, null);
   const { loop, broker } = environment;
   const connect = (id: string) => broker.connect(id, new Host({ loop, clockRate: 1, onTurn: () => {} }));
   const delays: number[] = [];

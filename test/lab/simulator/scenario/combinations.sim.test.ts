@@ -1,9 +1,9 @@
 /** The faults of a simulated scenario combine and end as those of a live cluster do. */
 import { expect, test } from "vitest";
 import { simulateScenario } from "../../../../src/lab/simulator/scenario/backend.ts";
-import { ScriptEnvironment } from "../../../../src/lab/simulator/scenario/environment.ts";
-import { ScriptFaults } from "../../../../src/lab/simulator/scenario/faults.ts";
-import { ScriptRequests } from "../../../../src/lab/simulator/scenario/requests.ts";
+import { ScenarioEnvironment } from "../../../../src/lab/simulator/scenario/environment.ts";
+import { ScenarioFaults } from "../../../../src/lab/simulator/scenario/faults.ts";
+import { ScenarioRequests } from "../../../../src/lab/simulator/scenario/requests.ts";
 import { COMBINATIONS, combinationScenario } from "../../faults/combinations.ts";
 
 test.each(Object.entries(COMBINATIONS))("%s", async (_, lines) => {
@@ -11,8 +11,8 @@ test.each(Object.entries(COMBINATIONS))("%s", async (_, lines) => {
 });
 
 test("a drift and a jump outlast a restart of the node, and the jump is undone once", async () => {
-  const environment = new ScriptEnvironment(combinationScenario("").cluster, 3, 1, null);
-  const faults = new ScriptFaults(environment, new ScriptRequests(environment));
+  const environment = new ScenarioEnvironment(combinationScenario("").cluster, 3, 1, null);
+  const faults = new ScenarioFaults(environment, new ScenarioRequests(environment));
   await environment.form();
   const clockOf = (name: string) => environment.node(name)?.host?.clock;
   const aheadMs = () => Number(clockOf("n1")?.wallMs()) - Number(clockOf("n2")?.wallMs());
