@@ -12,7 +12,7 @@ import { errorNameOf, errorTextOf, isMistakeDespiteAbort } from "./blame.ts";
 import { WRITE_STEP } from "./moments.ts";
 import type { RunRecord } from "./record.ts";
 import { scopeOf } from "./sandbox.ts";
-import { claimLabel, resultText, type StoryEvent } from "./story.ts";
+import { claimLabel, inspectedText, type StoryEvent } from "./story.ts";
 import { ALL_LOCKS, rowOfWork, type WorkName, workIdOf, workUnder } from "./tally.ts";
 
 /** What the clients need of their process. */
@@ -94,7 +94,8 @@ export class ReplicaClients {
     const text = `${operation} ${target}`.trim();
     if (!hasEnded) this.#writeEvents.set(call, this.#owner.tell("calls", { text }));
     else if (error !== undefined) this.#owner.tell("callFails", { text: `${text}: ${errorNameOf(error)}` });
-    else if (isWrite) this.#record.tellOutcome(this.#writeEvents.get(call) ?? null, "returns", resultText(result, 0));
+    else if (isWrite)
+      this.#record.tellOutcome(this.#writeEvents.get(call) ?? null, "returns", inspectedText(result, 0));
     if (hasCode(error, "UNCERTAIN")) this.#record.tally.uncertainWrites += 1;
     if (isWrite) this.#pendingWrites += hasEnded ? -1 : 1;
     if (hasEnded) this.#owner.reach(`has the answer to ${operation}`);

@@ -18,7 +18,7 @@ import type { RunRecord } from "./record.ts";
 import { ReplicaProcess } from "./replica.ts";
 import { currentOwner } from "./sandbox.ts";
 import { SERVICE_TIMEOUT_MS, ServiceNetwork, timeoutOf } from "./service-network.ts";
-import { argumentsText, resultText, type StoryEvent } from "./story.ts";
+import { argumentsText, inspectedText, type StoryEvent } from "./story.ts";
 import { rowOfService } from "./tally.ts";
 import { UnwrappedFakes } from "./unwrapped-fakes.ts";
 
@@ -172,7 +172,7 @@ export class Services {
     const end = (outcome: Outcome): void => {
       const { type, value } = outcome;
       this.pendingCalls -= 1;
-      this.#record.tellOutcome(event, type, type === "throws" ? errorTextOf(value) : resultText(value));
+      this.#record.tellOutcome(event, type, type === "throws" ? errorTextOf(value) : inspectedText(value));
       // The caller could catch a failed assertion of the fake, or be dead.
       if (type === "throws" && isAssertion(value)) this.#record.fail("error", method, { cause: value });
       reply?.(outcome);

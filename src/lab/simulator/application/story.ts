@@ -70,10 +70,10 @@ const JOB_ERRORS_MAX = 3;
 /** The story says how long a call took from this time on, because the call may have waited for a lock. */
 const SLOW_CALL_MS = 1000;
 
-export const resultText = (value: unknown, depth = 1): string =>
+export const inspectedText = (value: unknown, depth = 1): string =>
   inspect(value, { depth, breakLength: Infinity, maxArrayLength: 5 });
 
-export const argumentsText = (args: readonly unknown[]): string => args.map((value) => resultText(value)).join(", ");
+export const argumentsText = (args: readonly unknown[]): string => args.map((value) => inspectedText(value)).join(", ");
 
 export const claimLabel = ({ name, otherNames = [] }: Pick<ClaimRequest, "name" | "otherNames">): string =>
   [name.startsWith(JOBS_PREFIX) ? name.slice(JOBS_PREFIX.length) : name, ...otherNames].join(" + ");
