@@ -67,6 +67,11 @@ test("the snippets of all pages compile", () => {
     extends: join(ROOT, "tsconfig.json"),
     compilerOptions: {
       rootDir: "/",
+      paths: {
+        "graft-ts": [join(ROOT, "src/index.ts")],
+        "graft-ts/client": [join(ROOT, "src/client.ts")],
+        "graft-ts/lab": [join(ROOT, "src/lab/index.ts")],
+      },
       noImplicitAny: false,
       noUnusedLocals: false,
       noUnusedParameters: false,
