@@ -47,18 +47,21 @@ test(
   }),
 );
 
+/** To store a start takes a read and a write: eight hops of at most 1 ms on the simulated LAN, and a sync of 2 ms. */
+const STORING_MS = 10;
+
 for (const count of [2, 4])
   test(
-    `while all ${count} replicas fail, no tick of a frequent job is late by more than four tenths of its interval`,
+    `while all ${count} replicas fail, no tick of a frequent job waits for more than four tenths of its interval before its start is stored`,
     onOneNode(async (sim) => {
       const lateMs = [];
       const work = () => lateMs.push(sim.now % 500) && fail();
       for (let at = 0; at < count; at++) replica(sim, { everyMs: 500, catchUp: "none" }, work);
       await untilSecond(sim, 20.4);
       expect(lateMs).toHaveLength(40);
-      // A replica that goes last waits at least three tenths, so the bound cannot be a tenth lower.
-      expect(Math.max(...lateMs)).toBeGreaterThan(0.3 * 500);
-      expect(Math.max(...lateMs)).toBeLessThanOrEqual(0.4 * 500);
+      expect(Math.max(...lateMs)).toBeLessThanOrEqual(0.4 * 500 + STORING_MS);
+      // The longest wait really occurs, so a longer one would fail, and a tenth less could not be promised.
+      expect(Math.max(...lateMs)).toBeGreaterThan(0.3 * 500 + STORING_MS);
     }),
   );
 
