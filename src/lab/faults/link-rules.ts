@@ -56,14 +56,17 @@ export function longestDelayMs(rules: readonly LinkFault[], from: NodeId, to: No
   return longestMs;
 }
 
+/** The chance of a loss or a duplicate is drawn for each copy of the message, as in the simulator. */
 function withEffect(delivery: Delivery, effect: LinkEffect, random: Random): Delivery {
   switch (effect.type) {
     case "cut":
       return { ...delivery, copies: [] };
     case "drop":
-      return random() < effect.chance ? { ...delivery, copies: [] } : delivery;
-    case "duplicate":
-      return random() < effect.chance ? { ...delivery, copies: [...delivery.copies, ...delivery.copies] } : delivery;
+      return { ...delivery, copies: delivery.copies.filter(() => random() >= effect.chance) };
+    case "duplicate": {
+      const copies = delivery.copies.flatMap((copy) => (random() < effect.chance ? [copy, copy] : [copy]));
+      return { ...delivery, copies };
+    }
     case "corrupt":
       return random() < effect.chance ? { ...delivery, isCorrupt: true } : delivery;
     case "delay":

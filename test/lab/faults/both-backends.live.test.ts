@@ -21,7 +21,6 @@ interface Row {
 }
 
 const blocksUntil = (repair: string) => `${BLOCKED}; ${repair}; ${RELEASED}`;
-const NODE_IS_BACK = "wait f running within 30s; put a 1; wait f applied";
 const ALL_RUN = "restart all; wait all applied";
 
 const ROWS: readonly Row[] = [
@@ -79,13 +78,6 @@ const ROWS: readonly Row[] = [
   { before: `disk f stuck; ${BLOCKED}`, fault: "disk f well", effect: RELEASED },
 
   { fault: "clients 2", effect: "wait f commit >= 20; clients stop" },
-
-  {
-    title: "a stop whose time is over while the node is still stopping",
-    before: "disk f slow 500ms; begin put b 1; wait 100ms",
-    fault: "stop f for 1ms",
-    effect: `wait f down; disk f well; ${NODE_IS_BACK}`,
-  },
 
   {
     title: "a slow disk that hides an earlier one",

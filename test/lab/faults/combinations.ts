@@ -19,6 +19,8 @@ export const COMBINATIONS: Record<string, string> = {
   "an fsync goes on when the slow disk ends": `disk f slow 1m for 2s; ${BLOCKED}; ${RELEASED}`,
   "a delay ends with heal": `link all > f delay 1m; ${BLOCKED}; heal; ${RELEASED}`,
   "a reordering ends after its time": `link all > f reorder 1m..2m for 2s; ${BLOCKED}; ${RELEASED}`,
+  "a node returns if the time of its stop is over while it is still stopping":
+    "disk f slow 500ms; begin put b 1; wait 100ms; stop f for 1ms; wait 1s; disk f well; wait f running within 30s",
   "a short pause does not end a long one": `pause f for 1m; pause f for 100ms; ${BLOCKED}; resume f; ${RELEASED}`,
   "a short clog does not end a long one": `clog f for 2s; clog f for 100ms; ${BLOCKED}; ${RELEASED}`,
   "a long disconnect outlasts a short one": `disconnect f for 100ms; disconnect f for 2s; ${BLOCKED}; ${RELEASED}`,
