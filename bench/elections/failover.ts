@@ -128,6 +128,11 @@ const CASES: Readonly<Record<string, FailoverCase>> = {
   "pause-idle": workers(benchText("failover.pause-idle"), whileIdle(paused)),
 };
 
+/**
+ * The cases in which writes reach the followers until the leader falls silent. In "cut-in" they do not, because the
+ * leader goes on with heartbeats alone until it steps down.
+ */
+const BUSY_CASES = ["pause", "cut-out", "crash-503"];
 /** The cases in which NATS reports the leader's closed connection. */
 const REPORTED_CASES = ["crash", "nats-lost"];
 
@@ -156,12 +161,12 @@ export const failover: Bench = {
 };
 
 export function failoverCaveats(options: BenchOptions): CaseTitle[] {
-  const caveats: CaseTitle[] = [];
-  const busy = options.cases.filter((name) => !name.endsWith("-idle"));
+  const hasHeartbeat = isGiven(options, "heartbeat");
+  const busy = options.cases.filter((name) => BUSY_CASES.includes(name));
   const reported = options.cases.filter((name) => REPORTED_CASES.includes(name));
-  if (isGiven(options, "heartbeat") && busy.length > 0)
-    caveats.push(benchText("caveat.writes", { cases: busy.join(",") }));
-  if (isGiven(options, "election-timeout") && reported.length > 0)
+  const caveats: CaseTitle[] = [];
+  if (hasHeartbeat && busy.length > 0) caveats.push(benchText("caveat.writes", { cases: busy.join(",") }));
+  if ((hasHeartbeat || isGiven(options, "election-timeout")) && reported.length > 0)
     caveats.push(benchText("caveat.reported", { cases: reported.join(",") }));
   return caveats;
 }

@@ -12,7 +12,9 @@
  * These differ:
  *
  * - The heartbeat interval is a third of the minimum timeout, the most that we allow, instead of half.
- * - PreVote adds a round, and a refused candidate retries soon.
+ * - PreVote adds a round. It also prevents the split votes that shape the paper's curves, because a node with a short
+ *   log does not campaign, and one of two simultaneous pre-candidates yields.
+ * - A refused candidate retries soon.
  * - At 12-24 ms a broadcast takes about 4 ms, because 15 ms would be most of a timeout.
  * - `150-150` is 150 to 150.001 ms, because the range of timeouts must not be empty.
  *

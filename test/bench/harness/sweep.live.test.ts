@@ -143,7 +143,7 @@ describe("a flag that hardly affects what is measured", () => {
 
   test.each([
     ["failover --case pause,pause-idle --heartbeat 50,100", /In --case pause, a client writes.*--case pause-idle/],
-    ["quick --heartbeat 50", /In --case crash,pause, a client writes/],
+    ["quick --heartbeat 50", /In --case pause, a client writes.*In --case crash, NATS reports/s],
     ["failover --case crash,pause --election-timeout 150,500", /In --case crash, NATS reports/],
     ["election --election-timeout 2000-4000", /campaign at once/],
   ])("is pointed out by %s, and with --json on stderr", async (line, caveat) => {
@@ -154,7 +154,7 @@ describe("a flag that hardly affects what is measured", () => {
   });
 
   test.each([
-    "failover --case pause-idle --heartbeat 50,100",
+    "failover --case cut-in,pause-idle --heartbeat 50,100",
     "failover --case pause --election-timeout 150,500",
     "election --rtt 5",
   ])("is not claimed by %s", async (line) => {
