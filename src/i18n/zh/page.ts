@@ -293,7 +293,7 @@ export const PAGE_ZH = {
   "decision.upToDate":
     "{receiver} 同意。{sender} 的日志止于任期 {entryTerm} 的条目 {index}，{receiver} 的日志止于任期 {ownTerm} 的条目 {ownIndex}，前者不比后者旧。",
   "decision.olderLastTerm":
-    "{receiver} 拒绝，因为它的日志更新：它的日志止于任期 {ownTerm}，而 {sender} 的止于任期 {entryTerm}。",
+    "{receiver} 拒绝，因为它的日志比对方的新：它的止于任期 {ownTerm}，而 {sender} 的止于任期 {entryTerm}。",
   "decision.shorterLog":
     "{receiver} 拒绝，因为它的日志更长：两份日志都止于任期 {ownTerm}，但它的到索引 {ownIndex}，而 {sender} 的只到索引 {index}。",
   "decision.staleTerm": "{receiver} 拒绝，因为它已经进入任期 {term}。",
