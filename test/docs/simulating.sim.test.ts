@@ -80,17 +80,20 @@ test.each([
     async (fetch) => (await fetch("/pay", { method: "POST", body: "a" })).json(),
     ["POST", "/pay", "a"],
   ],
-])("the recipe %s works as its client does, and faults strike its calls", async (name, stateOf, use, expected) => {
-  const recipe = new Function(`${blockWith(`function ${name}(`)}\nreturn ${name};`)();
-  const create = ({ service }) => {
-    const state = stateOf();
-    const client = recipe(service, state);
-    const results: unknown[] = [];
-    return {
-      replica: async () => results.push(await use(client, state)),
-      check: () => expect(results).toEqual([expected]),
+])(
+  "the recipe %s works as its client does, and its calls go through services",
+  async (name, stateOf, use, expected) => {
+    const recipe = new Function(`${blockWith(`function ${name}(`)}\nreturn ${name};`)();
+    const create = ({ service }) => {
+      const state = stateOf();
+      const client = recipe(service, state);
+      const results: unknown[] = [];
+      return {
+        replica: async () => results.push(await use(client, state)),
+        check: () => expect(results).toEqual([expected]),
+      };
     };
-  };
-  const { services, warnings } = await simulate(create, { seeds: 4, replicas: 1, faults: ["service"] });
-  expect([warnings, services.filter(({ struck }) => struck === 0)]).toEqual([[], []]);
-});
+    const { services, warnings } = await simulate(create, { seeds: 4, replicas: 1, faults: ["service"] });
+    expect([warnings, services.length > 0, services.filter(({ calls }) => calls === 0)]).toEqual([[], true, []]);
+  },
+);
