@@ -4,7 +4,7 @@
  *
  * Each row starts with a leader and one running follower, `f`, so a write needs that follower.
  */
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { SIMULATED_KEYWORDS } from "../../../src/lab/faults/kinds-of-fault.ts";
 import { FAULT_KEYWORDS } from "../../../src/lab/scenario/language/parse-fault.ts";
 import { playLive } from "../../../src/lab/scenario/live/backend.ts";
@@ -99,18 +99,20 @@ const ROWS: readonly Row[] = [
 
 const scenarioOf = (...parts: (string | undefined)[]) => combinationScenario(parts.filter(Boolean).join("; "));
 
-for (const { title, before, fault, effect } of ROWS)
-  describe(title ?? (before === undefined ? fault : `${before}; ${fault}`), () => {
-    const scenario = scenarioOf(before, fault, effect);
+const titleOf = ({ title, before, fault }: Row) => title ?? (before === undefined ? fault : `${before}; ${fault}`);
 
-    test("has its effect in the simulator, which is absent without the fault", async () => {
-      expect((await simulateScenario(scenario, { seed: 1 })).failure).toBeNull();
-      expect((await simulateScenario(scenarioOf(before, effect), { seed: 1 })).failure).not.toBeNull();
-    });
+// The simulations must come first. They forbid real randomness, which Comlink uses when a closed cluster is collected.
+for (const row of ROWS)
+  test(`in the simulator, ${titleOf(row)} has its effect, which is absent without the fault`, async () => {
+    const { before, fault, effect } = row;
+    expect((await simulateScenario(scenarioOf(before, fault, effect), { seed: 1 })).failure).toBeNull();
+    expect((await simulateScenario(scenarioOf(before, effect), { seed: 1 })).failure).not.toBeNull();
+  });
 
-    test("has the same effect on a live cluster", async () => {
-      expect((await playLive(scenario, { nats: null, broker: "embedded", seed: 1 })).failure).toBeNull();
-    });
+for (const row of ROWS)
+  test(`on a live cluster, ${titleOf(row)} has the same effect`, async () => {
+    const scenario = scenarioOf(row.before, row.fault, row.effect);
+    expect((await playLive(scenario, { nats: null, broker: "embedded", seed: 1 })).failure).toBeNull();
   });
 
 test("the table has a row for each fault statement that both backends play", () => {
