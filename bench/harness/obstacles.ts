@@ -1,8 +1,8 @@
 /** Finds out why a setting cannot be measured: a node would refuse it, or a trial would never end. */
 import { problemSentence, type UsageProblem, usageError } from "../../src/cli/args/usage.ts";
+import type { Language } from "../../src/i18n/language.ts";
 import { translatorFor } from "../../src/i18n/messages.ts";
 import { leaseMarginMs, timingProblem } from "../../src/lib/raft/core/types.ts";
-import type { CaseTitle } from "./label.ts";
 import { benchText } from "./messages.ts";
 import type { BenchSetting } from "./setting.ts";
 
@@ -28,8 +28,10 @@ export function obstaclesOf(nodes: number, setting: BenchSetting | undefined, go
   return obstacles;
 }
 
+export type ObstacleText = (language: Language) => string;
+
 export const obstacleText =
-  (obstacle: UsageProblem): CaseTitle =>
+  (obstacle: UsageProblem): ObstacleText =>
   (language) =>
     problemSentence(translatorFor(language), obstacle);
 

@@ -1,9 +1,8 @@
 /** Expands the lists of a command line into the settings that a sweep measures, and sets aside those that cannot work. */
 import { UsageError, type UsageProblem, usageError } from "../../src/cli/args/usage.ts";
 import { toHalfWidth } from "../../src/lib/platform/full-width.ts";
-import type { CaseTitle } from "./label.ts";
 import { benchText } from "./messages.ts";
-import { obstaclesOf, obstacleText, type TrialGoal } from "./obstacles.ts";
+import { type ObstacleText, obstaclesOf, obstacleText, type TrialGoal } from "./obstacles.ts";
 import {
   type BenchSetting,
   benchSettingOf,
@@ -29,7 +28,7 @@ export interface SweepPlan {
   /** The last flag of `varied` changes fastest. */
   readonly combinations: readonly Combination[];
   /** The combinations that cannot be measured. */
-  readonly skipped: readonly { readonly setting: SettingValues; readonly reason: CaseTitle }[];
+  readonly skipped: readonly { readonly setting: SettingValues; readonly reason: ObstacleText }[];
 }
 
 /** A combination with the texts that it was made from, and the reasons why it cannot be measured. */
