@@ -520,7 +520,10 @@ export const PUBLIC_API = {
     link: [only("n1", "null"), only(null, "null")],
     links: [only("n1", "null"), only(null, "null")],
     heal: [],
-    endFault: [only({ id: 1, fault: { type: "heal" } })],
+    endFault: ({ cluster }: Environment) => {
+      void cluster.node("n1").disk("slow", { ms: 1 });
+      return [only(cluster.faults[0])];
+    },
     add: [],
     close: [],
     kill: [],
