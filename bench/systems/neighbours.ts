@@ -50,7 +50,9 @@ async function benchNeighbours(run: BenchRun): Promise<void> {
   const turns = new Turns(run, runs * (rows.flatMap(({ systems }) => systems).length + fanOutSystems.length));
   for (const { row, systems, ...load } of rows) {
     const jobOf = (system: NeighbourSystem): NeighboursJob => ({
-      ...{ ...load, seconds, system: serversOf(system) },
+      ...load,
+      seconds,
+      system: serversOf(system),
       released: system === "released" ? released : null,
     });
     const results = await turns.take<NeighboursResult>(NEIGHBOURS_TURN, systems, jobOf);

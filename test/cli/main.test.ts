@@ -87,7 +87,12 @@ test.each([
 ])("%s loads nothing of the lab", async (_name, commandFile, argumentsFile) => {
   const { metafile } = await build({
     entryPoints: ["src/cli/main.ts", `src/cli/commands/${commandFile}`],
-    ...{ bundle: true, write: false, metafile: true, outdir: "unused", format: "esm", platform: "node" },
+    bundle: true,
+    write: false,
+    metafile: true,
+    outdir: "unused",
+    format: "esm",
+    platform: "node",
     plugins: [withoutLazyImports],
     packages: "external",
   });

@@ -25,8 +25,12 @@ test("the ledger tells a tick that was given up from one that was skipped or sti
   ledger.endJob("job", [1000, 2000, 3000, 4000], 4000, 4500);
   ledger.sampleShards(10, [6, 1], 2000);
   expect(ledger.measures()).toMatchObject({
-    ...{ completed: 1, repeated: 1, givenUp: 1, maxLateMs: 1200 },
-    ...{ shardShare: 60, unserved: 6 },
+    completed: 1,
+    repeated: 1,
+    givenUp: 1,
+    maxLateMs: 1200,
+    shardShare: 60,
+    unserved: 6,
   });
 });
 

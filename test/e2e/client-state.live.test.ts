@@ -24,8 +24,13 @@ test("node.client answers a ping, and tells its listeners and the node's log whe
   const broker = await ownBroker();
   const lines: string[] = [];
   const node = await startNode({
-    ...{ id: "n1", cluster: { name: "graft", size: 1 }, nats: { servers: broker.url }, dataDir: await testFolder() },
-    ...{ thread: "same", timing: STEADY, onLog: (line: string) => lines.push(line) },
+    id: "n1",
+    cluster: { name: "graft", size: 1 },
+    nats: { servers: broker.url },
+    dataDir: await testFolder(),
+    thread: "same",
+    timing: STEADY,
+    onLog: (line: string) => lines.push(line),
   } as const);
   onTestFinished(() => node.close());
   await eventually(() => node.client.ping());

@@ -150,18 +150,29 @@ describe("the catalogues", () => {
     for (const key of named) expect(keys).toContain(key);
     const unknown = keys.filter((key) => /^(cause|role|error)\./.test(key) && !named.includes(key));
     expect(unknown).toEqual([
-      ...["error.natsPermission", "error.namespacePermission", "error.natsOperation"],
-      ...["error.namespaceDeleting", "error.notACounter", "error.memoryAlarm", "error.tooManyNamespaces"],
-      ...["error.namespaceUnserved", "error.owner", "error.threadFailed", "error.preloads", "error.nodeCrashed"],
-      ...[
-        "error.noSuccessor",
-        "error.notTakenOver",
-        "error.successorDiskFull",
-        "error.successorReplaying",
-        "error.successorSilent",
-      ],
-      ...["error.memberDataLost", "error.fullAndSupervised", "error.idTaken"],
-      ...["error.unexpected", "error.unexpectedAt", "error.output"],
+      "error.natsPermission",
+      "error.namespacePermission",
+      "error.natsOperation",
+      "error.namespaceDeleting",
+      "error.notACounter",
+      "error.memoryAlarm",
+      "error.tooManyNamespaces",
+      "error.namespaceUnserved",
+      "error.owner",
+      "error.threadFailed",
+      "error.preloads",
+      "error.nodeCrashed",
+      "error.noSuccessor",
+      "error.notTakenOver",
+      "error.successorDiskFull",
+      "error.successorReplaying",
+      "error.successorSilent",
+      "error.memberDataLost",
+      "error.fullAndSupervised",
+      "error.idTaken",
+      "error.unexpected",
+      "error.unexpectedAt",
+      "error.output",
     ]);
   });
 });

@@ -25,8 +25,15 @@ const LIMITS: NamespaceLimits = IS_FULL
   ? NEW_NAMESPACE_LIMITS
   : {
       ...NEW_NAMESPACE_LIMITS,
-      ...{ ephemeralKeys: 20, leases: 20, holders: 50, waiters: 50, watchers: 50, sessions: 30 },
-      ...{ storeBytes: 6 * MIB, resultBytes: MIB, historyBytes: MIB },
+      ephemeralKeys: 20,
+      leases: 20,
+      holders: 50,
+      waiters: 50,
+      watchers: 50,
+      sessions: 30,
+      storeBytes: 6 * MIB,
+      resultBytes: MIB,
+      historyBytes: MIB,
     };
 
 /** What the flooder meets beyond each limit. Sessions and results make room by expiring, and the history by resetting watches. */

@@ -25,7 +25,11 @@ test("the entries give the same results, and they and the snapshot give the same
   for (const replica of [replayed, restored]) {
     expect(toHex(await replica.data())).toBe(manifest.snapshot);
     const namespaces = replica.store.namespaces.all().map(({ name, isDeleting, limits, state }) => ({
-      ...{ name, isDeleting, limits, keys: state.keys.size, clockMs: state.clockMs },
+      name,
+      isDeleting,
+      limits,
+      keys: state.keys.size,
+      clockMs: state.clockMs,
       evicted: [...state.leases.all()].map(({ isEvicted }) => isEvicted),
     }));
     expect(namespaces).toMatchObject([

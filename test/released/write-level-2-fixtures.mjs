@@ -141,8 +141,18 @@ await tap.flush();
 
 const { locks, machine } = results;
 const manifest = {
-  ...{ clusterId, voters, entries, locks, machine, cursor, changes },
-  ...{ commands: { inSnapshot, inLog }, reads, operator, frames: sampleOfFrames(traffic), events: sampleOfEvents() },
+  clusterId,
+  voters,
+  entries,
+  locks,
+  machine,
+  cursor,
+  changes,
+  commands: { inSnapshot, inLog },
+  reads,
+  operator,
+  frames: sampleOfFrames(traffic),
+  events: sampleOfEvents(),
   applied: traffic.find(({ subject }) => /^graft\.fixture\..*applied/.test(subject)).hex,
 };
 writeFileSync(join(target, "manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);

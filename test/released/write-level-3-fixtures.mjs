@@ -102,10 +102,19 @@ for (const [namespace, { kv, locks }] of Object.entries(readers)) {
 }
 
 const listed = (await operator.namespaces()).map(({ name, id, isDeleting, keys, bytes, leases, limits }) => ({
-  ...{ name, id, isDeleting, keys, bytes, leases, limits },
+  name,
+  id,
+  isDeleting,
+  keys,
+  bytes,
+  leases,
+  limits,
 }));
 const clients = (await operator.clients()).map(({ namespace, client, leaseId, isEvicted }) => ({
-  ...{ namespace, client, leaseId, isEvicted },
+  namespace,
+  client,
+  leaseId,
+  isEvicted,
 }));
 const leader = nodes.find((node) => node.state === "leader");
 const asOperator = { reply: "graft-operator.fixture.fixtures", noMux: true, timeout: 10_000 };

@@ -12,8 +12,20 @@ const LAYERS = ["node", "operations", "client", "storage", "store", "nats", "wir
 const layerOf = (path: string) => LAYERS.indexOf(path.split("/")[2] ?? "");
 
 const LAB_LAYERS = [
-  ...["index.ts", "deprecated.ts", "console", "dashboard", "chaos", "timing", "simulator", "scenario", "cluster"],
-  ...["workload", "broker", "faults", "checkers", "rng.ts"],
+  "index.ts",
+  "deprecated.ts",
+  "console",
+  "dashboard",
+  "chaos",
+  "timing",
+  "simulator",
+  "scenario",
+  "cluster",
+  "workload",
+  "broker",
+  "faults",
+  "checkers",
+  "rng.ts",
 ];
 
 const labLayerOf = (path: string) => LAB_LAYERS.indexOf(path.split("/")[2] ?? "");

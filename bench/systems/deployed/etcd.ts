@@ -67,10 +67,25 @@ async function commandsOf(
   const everyone = advertised.map((port, member) => `m${member}=${urlOf(port)}`).join(",");
   const urls = ports.map(urlOf);
   const commands = urls.map((url, member) => [
-    ...[etcdProgram() ?? "etcd", "--name", `m${member}`, "--data-dir", `${folder}/m${member}`, "--log-level", "error"],
-    ...["--listen-client-urls", url, "--advertise-client-urls", url],
-    ...["--listen-peer-urls", urlOf(peerPorts[member]), "--initial-advertise-peer-urls", urlOf(advertised[member])],
-    ...["--initial-cluster", everyone, "--initial-cluster-state", "new"],
+    etcdProgram() ?? "etcd",
+    "--name",
+    `m${member}`,
+    "--data-dir",
+    `${folder}/m${member}`,
+    "--log-level",
+    "error",
+    "--listen-client-urls",
+    url,
+    "--advertise-client-urls",
+    url,
+    "--listen-peer-urls",
+    urlOf(peerPorts[member]),
+    "--initial-advertise-peer-urls",
+    urlOf(advertised[member]),
+    "--initial-cluster",
+    everyone,
+    "--initial-cluster-state",
+    "new",
   ]);
   return { commands, urls };
 }

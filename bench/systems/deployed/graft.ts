@@ -58,8 +58,20 @@ async function deployGraft(
   // `execArgv` passes `--cpu-prof` on to the nodes.
   const commands = ids.map((id, member) => [
     ...launcher(member),
-    ...[process.execPath, ...process.execArgv, program, "--json", "--size", `${size}`],
-    ...["--name", CLUSTER, "--id", id, "--data", join(folder, id), "--nats", `nats://127.0.0.1:${ports[member]}`],
+    process.execPath,
+    ...process.execArgv,
+    program,
+    "--json",
+    "--size",
+    `${size}`,
+    "--name",
+    CLUSTER,
+    "--id",
+    id,
+    "--data",
+    join(folder, id),
+    "--nats",
+    `nats://127.0.0.1:${ports[member]}`,
   ]);
   /** Maps the id of a process to the leader that it has reported last. */
   const leaders = new Map<number | undefined, string | undefined>();

@@ -12,9 +12,17 @@ import { UsageError } from "./usage.ts";
 
 const TYPED_ONLY = [
   // A confirmation must be typed each time.
-  ...["yes", "force"],
+  "yes",
+  "force",
   // These options select another command, as a subcommand does. GRAFT_VERSION often names the release in an image.
-  ...["help", "version", "sentinel", "scenario", "model", "replay", "sum", "mutants"],
+  "help",
+  "version",
+  "sentinel",
+  "scenario",
+  "model",
+  "replay",
+  "sum",
+  "mutants",
 ];
 
 const SWITCH_ON = /^(1|true|yes|on)$/i;

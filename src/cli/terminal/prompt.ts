@@ -66,7 +66,11 @@ export class Prompt {
       fail: (error) => this.#print([failureMessage(language, error)], "red"),
     });
     this.#executor = new PromptExecutor({
-      ...{ cluster, language, timers: environment.timers, chaos: this.#chaos, quit: onQuit },
+      cluster,
+      language,
+      timers: environment.timers,
+      chaos: this.#chaos,
+      quit: onQuit,
       faults: () => this.#faults.seen(nowMs()),
       columns: () => area.columns - 1,
     });

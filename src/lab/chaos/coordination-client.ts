@@ -44,7 +44,11 @@ export function startActivities(options: CoordinationClientOptions): void {
   const calm = sharedController();
   onAbort(options.over, () => client.process.input(() => calm.abort(GIVEN_UP)));
   const deps: ActivityDeps = {
-    ...{ process, prefix, report, ttlMs: CLIENT_TTL_MS, calm: calm.signal },
+    process,
+    prefix,
+    report,
+    ttlMs: CLIENT_TTL_MS,
+    calm: calm.signal,
     nowMs: () => recorder.clock.nowMs(),
     record(event) {
       recorder.record(event);
@@ -70,7 +74,15 @@ export function startActivities(options: CoordinationClientOptions): void {
   for (const create of [lock, semaphore, readWrite, mixedLimits])
     void repeatActivity(create({ ...deps, queues }), deps);
   const others = [
-    ...[severalNames, acquiring, election, expiring, burst, transfer, conditional, counting, updating],
+    severalNames,
+    acquiring,
+    election,
+    expiring,
+    burst,
+    transfer,
+    conditional,
+    counting,
+    updating,
     ...(options.isWatcher ? [watching([""])] : [watching(COUNTER_KEYS, "key"), mirroring]),
     ...(options.deletesPrefixes ? [sweeping] : []),
   ];
@@ -81,7 +93,12 @@ function processOf(client: RecordedClient, rng: Rng): WorkloadProcess {
   const { name, graft, releasesOnDisconnect } = client;
   let count = 0;
   return {
-    ...{ name, graft, releasesOnDisconnect, rng, working: 0, busyUntilMs: 0 },
+    name,
+    graft,
+    releasesOnDisconnect,
+    rng,
+    working: 0,
+    busyUntilMs: 0,
     get isClosing() {
       return client.hasEnded;
     },

@@ -129,7 +129,12 @@ export class CoordinationLoad {
       clients.push(client);
       const ended = new AbortController();
       startActivities({
-        ...{ client, recorder, prefix, over, report, peers: clients },
+        client,
+        recorder,
+        prefix,
+        over,
+        report,
+        peers: clients,
         rng: rng.fork(`${this.#rounds} ${seat} ${instance}`),
         isWatcher: seat <= WATCHERS,
         deletesPrefixes: seat === 1 && this.#namespace !== DEFAULT_NAMESPACE,

@@ -73,7 +73,9 @@ export async function openPageView(
   };
   const { port, language } = options;
   const page = await environment.openPage({
-    ...{ port, language, labels },
+    port,
+    language,
+    labels,
     onWatched: (isWatched) => view.watched(isWatched),
     onCommand: (line, answerIn = language) => void view.enter(line, answerIn),
     onTraced: (isTraced) => view.session.setWatched(isTraced),

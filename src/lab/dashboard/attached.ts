@@ -48,7 +48,11 @@ export async function attachDashboard(
   { port, language }: AttachOptions,
 ): Promise<Pick<Dashboard, "url" | "close">> {
   const server = await openDashboard({
-    ...{ port, language, labels: {}, onWatched: () => {}, onCommand: () => {} },
+    port,
+    language,
+    labels: {},
+    onWatched: () => {},
+    onCommand: () => {},
     onTraced: (isTraced) => observer.setWatched(isTraced),
     greeting: () => observer.feed.greeting(environment.nowMs()),
     onAction(action) {
@@ -205,7 +209,11 @@ class RemoteObserver {
       !this.#mayReadEvents && "events",
     ];
     this.feed.set({
-      ...{ type: "about", name: this.#channel.cluster, isAttached: true, takesCommands: false, isWriting: false },
+      type: "about",
+      name: this.#channel.cluster,
+      isAttached: true,
+      takesCommands: false,
+      isWriting: false,
       electionTimeoutMaxMs: this.#timing.electionTimeoutMaxMs,
       blindSpots: blindSpots.filter((spot) => spot !== false),
     });

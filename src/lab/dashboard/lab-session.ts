@@ -40,8 +40,13 @@ export class LabSession {
     if (this.#isClosed) return;
     const { electionTimeoutMaxMs } = timing;
     const about: About = {
-      ...{ type: "about", name: cluster.name, isAttached: false, takesCommands: this.#takesCommands },
-      ...{ electionTimeoutMaxMs, isWriting: false, blindSpots: [] },
+      type: "about",
+      name: cluster.name,
+      isAttached: false,
+      takesCommands: this.#takesCommands,
+      electionTimeoutMaxMs,
+      isWriting: false,
+      blindSpots: [],
     };
     const stories = new StoryRunner({
       cluster,

@@ -60,9 +60,22 @@ export class RemoteNodes {
       const node = this.#node(id);
       if (node === null || nowMs - node.tracedAtMs < UNLISTED_MS || behind === null || silentMs > SILENT_MS) continue;
       const view: NodeView = {
-        ...{ role: id === leader ? "leader" : "follower", term, leader, connected: true, isVoter: role !== "learner" },
-        ...{ votedFor: null, votes: [], timerMs: null, leaseMs: null, fullLeaseMs: 0 },
-        ...{ base: 0, last: 0, commit: 0, applied: 0, terms: [], isPartial: true },
+        role: id === leader ? "leader" : "follower",
+        term,
+        leader,
+        connected: true,
+        isVoter: role !== "learner",
+        votedFor: null,
+        votes: [],
+        timerMs: null,
+        leaseMs: null,
+        fullLeaseMs: 0,
+        base: 0,
+        last: 0,
+        commit: 0,
+        applied: 0,
+        terms: [],
+        isPartial: true,
       };
       this.#add(node, [{ atMs: nowMs, node: id, view }], nowMs);
     }

@@ -52,7 +52,10 @@ describe("a trial", () => {
   test("fails with the fault's error if the fault cannot be injected", async () => {
     const leader = { node: "n1", term: 1 };
     const trialCluster: TrialCluster = {
-      ...{ servers: [], heartbeatMs: 0, healthy: async () => leader, isStillLeader: () => true },
+      servers: [],
+      heartbeatMs: 0,
+      healthy: async () => leader,
+      isStillLeader: () => true,
       next: () => ({ campaignsAtMs: new Map(), led: never, leased: never, close: () => undefined }),
       close: async () => undefined,
     };
@@ -66,7 +69,10 @@ describe("a trial", () => {
     const led = Promise.resolve({ node: "n3", term: 2, atMs });
     const campaignsAtMs = new Map(Object.entries({ n1: atMs - 90, n2: atMs - 30, n3: atMs - 10 }));
     const trialCluster: TrialCluster = {
-      ...{ servers: [], heartbeatMs: 0, healthy: async () => ({ node: "n1", term: 1 }), isStillLeader: () => true },
+      servers: [],
+      heartbeatMs: 0,
+      healthy: async () => ({ node: "n1", term: 1 }),
+      isStillLeader: () => true,
       next: () => ({ campaignsAtMs, led, leased: led, close: () => undefined }),
       close: async () => undefined,
     };

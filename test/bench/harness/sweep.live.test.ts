@@ -209,8 +209,16 @@ describe("a comparison", () => {
     const conditions = { rttMs: 5, jitterMs: 0, loss: 0, syncMs: 0, pauseMs: 0, pauseEveryMs: 60_000 };
     const figures = { n: 4, p50: 41, p90: 43, p99: 43, max: 43, mean: 41.5, samples: [40, 41, 42, 43] };
     const earlier = {
-      ...{ format: 1, bench: "failover", date: "2026-12-01T00:00:00.000Z", interrupted: false },
-      ...{ loadBefore: 0, load: 0, cores: 2, cpu: "2 x a processor", node: "v20.20.2", sync: "fdatasync" },
+      format: 1,
+      bench: "failover",
+      date: "2026-12-01T00:00:00.000Z",
+      interrupted: false,
+      loadBefore: 0,
+      load: 0,
+      cores: 2,
+      cpu: "2 x a processor",
+      node: "v20.20.2",
+      sync: "fdatasync",
       options: {
         trials: 4,
         nodes: [3],

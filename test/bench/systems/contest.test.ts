@@ -7,7 +7,14 @@ const optionsOf = (...words: readonly string[]) => requestOf("commit", ...words)
 describe("the load settings of a benchmark client", () => {
   test("default to 1 to 1024 outstanding requests, from 128 up also on 8 connections", () => {
     expect(pressures(optionsOf()).map(({ outstanding, connections }) => `${outstanding}x${connections}`)).toEqual([
-      ...["1x1", "16x1", "128x1", "128x8", "256x1", "256x8", "1024x1", "1024x8"],
+      "1x1",
+      "16x1",
+      "128x1",
+      "128x8",
+      "256x1",
+      "256x8",
+      "1024x1",
+      "1024x8",
     ]);
   });
 

@@ -89,7 +89,8 @@ test("late output of a killed leader is not mistaken for a new leader's", async 
   const reason = graftTs.absent();
   skip(reason !== null, `${reason}`);
   const talkative: ElectionKind = {
-    ...{ name: "talkative", absent: () => null },
+    name: "talkative",
+    absent: () => null,
     prepare:
       async (_, folder) =>
       ({ number }) => ({

@@ -30,7 +30,12 @@ test("two connections over one line get all their bytes, and together take at le
 
 test("the figures pool the runs, count a written value once for each follower, and compare the p99 with etcd's", () => {
   const runOf = (putsMs: number[], more: Partial<NeighboursResult> = {}): NeighboursResult => ({
-    ...{ title: "", newTerms: 0, harms: [], putsMs, measuredMs: 1000, lineBytes: 900 },
+    title: "",
+    newTerms: 0,
+    harms: [],
+    putsMs,
+    measuredMs: 1000,
+    lineBytes: 900,
     greedy: { done: 4, bytes: 400, failed: 0, firstFailure: null },
     ...more,
   });

@@ -19,7 +19,12 @@ test("the load uses every kind of lock and key in a namespace of its own, and de
   onTestFinished(() => operator.close());
   const violations: string[] = [];
   const load = new CoordinationLoad({
-    ...{ run: "test", cluster: "graft", nats, clients: 4, rng: new Rng("load"), nowMs: () => performance.now() },
+    run: "test",
+    cluster: "graft",
+    nats,
+    clients: 4,
+    rng: new Rng("load"),
+    nowMs: () => performance.now(),
     report: (checker, what) => violations.push(`${checker}: ${what}`),
   });
   onTestFinished(() => load.end(0));

@@ -9,7 +9,10 @@ test("the level `greedy` injects only greedy clients, and reports a new term as 
   onTestFinished(() => cluster.close());
   const end = new AbortController();
   const report = await runChaos(cluster, {
-    ...{ level: "greedy", seed: 1, clients: 0, signal: end.signal },
+    level: "greedy",
+    seed: 1,
+    clients: 0,
+    signal: end.signal,
     onTimeline(entry) {
       if (entry.type === "faultBegan" && entry.statement.startsWith("greedy"))
         cluster

@@ -105,7 +105,17 @@ describe("a chaos plan", () => {
     const types = new Set(faultsOf(planned("rough", 5, 5, 400)).map(({ fault }) => fault.type));
     expect([...types].sort()).toEqual(
       [
-        ...["clog", "crash", "cut", "disconnect", "disk", "drift", "isolate", "jump", "link", "partition", "pause"],
+        "clog",
+        "crash",
+        "cut",
+        "disconnect",
+        "disk",
+        "drift",
+        "isolate",
+        "jump",
+        "link",
+        "partition",
+        "pause",
         "wipe",
       ].sort(),
     );

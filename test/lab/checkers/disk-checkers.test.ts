@@ -137,7 +137,9 @@ describe("the majority backing checker", () => {
   });
 
   const sent = (term: number, to: string, granted = true): Message => ({
-    ...{ from: member("n2"), to, term },
+    from: member("n2"),
+    to,
+    term,
     body: { type: "voteResponse", granted, early: false },
   });
 

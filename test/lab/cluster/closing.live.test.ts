@@ -25,14 +25,26 @@ test("a pause that is still being injected when the cluster closes leaves no nod
   const node = { running: true, dismissals: 0, isFrozen: false };
   const nothing = async (): Promise<void> => undefined;
   const injector = new FaultInjector({
-    ...{ nodeIds: ["n1"], isSigned: false, hasBroker: false },
+    nodeIds: ["n1"],
+    isSigned: false,
+    hasBroker: false,
     faultyNode: () => ({
-      ...{ ...node, crash: nothing, shutDown: nothing, restart: nothing, setFaults: nothing },
+      ...node,
+      crash: nothing,
+      shutDown: nothing,
+      restart: nothing,
+      setFaults: nothing,
       freeze: async () => void Object.assign(node, { isFrozen: true }),
       thaw: () => void Object.assign(node, { isFrozen: false }),
     }),
-    ...{ faultyBroker: () => expect.fail("it has none"), loseDisk: nothing, replace: nothing, flipBit: nothing },
-    ...{ onBegan: () => undefined, onEnded: () => undefined, onStaysDown: nothing, hasCaughtUp: async () => false },
+    faultyBroker: () => expect.fail("it has none"),
+    loseDisk: nothing,
+    replace: nothing,
+    flipBit: nothing,
+    onBegan: () => undefined,
+    onEnded: () => undefined,
+    onStaysDown: nothing,
+    hasCaughtUp: async () => false,
   });
   const pausing = injector.inject({ type: "pause", nodes: ["n1"], forMs: null }, { force: true });
   injector.close();

@@ -64,7 +64,8 @@ test("a node whose replacement is refused gets its data folder back at once", as
   writeFileSync(join(own, "log"), "all that it had");
   let isThere = false;
   const node = {
-    ...{ id: "n1", running: false },
+    id: "n1",
+    running: false,
     async join() {
       mkdirSync(own);
       node.running = true;

@@ -32,7 +32,10 @@ const givenUp = (code: ErrorCode) => ({ type: "nodeGivenUp", node: "n1", error: 
 async function dismissed(at: number): Promise<{ readonly tries: number; readonly reported: readonly ClusterEvent[] }> {
   const reported: ClusterEvent[] = [];
   const ward = {
-    ...{ id: "n1", running: false, isDismissed: at === 0, idleMs: 0 },
+    id: "n1",
+    running: false,
+    isDismissed: at === 0,
+    idleMs: 0,
     report: () => Promise.reject(new Error("not asked for")),
     tries: 0,
     async restart() {

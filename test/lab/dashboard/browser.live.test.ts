@@ -429,15 +429,13 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
     test("the page says when its secret is wrong or its server is silent, and follows a new address", async () => {
       const ignore = (): void => {};
       const server = await openDashboard({
-        ...{
-          port: 0,
-          language: "en",
-          labels: {},
-          onWatched: ignore,
-          onTraced: ignore,
-          onCommand: ignore,
-          onAction: ignore,
-        },
+        port: 0,
+        language: "en",
+        labels: {},
+        onWatched: ignore,
+        onTraced: ignore,
+        onCommand: ignore,
+        onAction: ignore,
         greeting: () => [{ type: "trace", nowMs: 1, records: [], entries: [] }],
       });
       onTestFinished(() => server.close());

@@ -54,7 +54,10 @@ function fakes() {
     stopTrace: () => calls.push("stopTrace"),
   };
   const cluster = {
-    ...{ name: "c", nodeIds: ["n1"], leader: "n1", node: () => node },
+    name: "c",
+    nodeIds: ["n1"],
+    leader: "n1",
+    node: () => node,
     access: async () => ({ timing: DEFAULT_TIMING }),
     heal: async () => calls.push("heal"),
   };

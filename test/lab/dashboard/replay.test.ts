@@ -17,8 +17,21 @@ import type { TraceReply } from "../../../src/lib/operations/operator/trace.ts";
 import type { NodeView, TraceRecord } from "../../../src/lib/raft/ports/trace.ts";
 
 const view = (given: Partial<NodeView> = {}): NodeView => ({
-  ...{ role: "follower", term: 1, votedFor: null, leader: null, votes: [], connected: true, isVoter: true },
-  ...{ timerMs: 700, leaseMs: null, fullLeaseMs: 300, base: 0, last: 1, commit: 1, applied: 1, terms: [[1, 1]] },
+  role: "follower",
+  term: 1,
+  votedFor: null,
+  leader: null,
+  votes: [],
+  connected: true,
+  isVoter: true,
+  timerMs: 700,
+  leaseMs: null,
+  fullLeaseMs: 300,
+  base: 0,
+  last: 1,
+  commit: 1,
+  applied: 1,
+  terms: [[1, 1]],
   ...given,
 });
 
@@ -149,7 +162,13 @@ describe("the history", () => {
 describe("the nodes of a running cluster", () => {
   const reply = (id: string, sentAtMs: number, nowMs: number, given: Partial<NodeView> = {}) =>
     ({
-      ...{ type: "trace", id, sentAtMs, nowMs, members: ["n1", "n2", "n3"], entries: [], store: null },
+      type: "trace",
+      id,
+      sentAtMs,
+      nowMs,
+      members: ["n1", "n2", "n3"],
+      entries: [],
+      store: null,
       records: [{ atMs: nowMs, node: id, view: view(given) }],
       measurements: noMeasurements(),
     }) as unknown as TraceReply;

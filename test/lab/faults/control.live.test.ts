@@ -114,7 +114,9 @@ test("lost disks are replaced one at a time, and a refused replacement is retrie
   let isChanging = false;
   let refusals = 3;
   const injector: FaultInjector = new FaultInjector({
-    ...{ nodeIds: [...nodes.keys()], isSigned: false, hasBroker: false },
+    nodeIds: [...nodes.keys()],
+    isSigned: false,
+    hasBroker: false,
     faultyNode: (id) => {
       const node = nodes.get(id) ?? nobody();
       return {
@@ -147,7 +149,8 @@ test("lost disks are replaced one at a time, and a refused replacement is retrie
     flipBit: nobody,
     onBegan: () => undefined,
     onEnded: () => undefined,
-    ...{ hasCaughtUp: nobody, onStaysDown: nobody },
+    hasCaughtUp: nobody,
+    onStaysDown: nobody,
   });
   await injector.inject({ type: "wipe", nodes: ["n1", "n2"] }, {});
   await expect(injector.heal()).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });
@@ -160,21 +163,33 @@ test("heal tries once to replace a lost disk, and rejects if there is no leader"
   let tries = 0;
   const nothing = async (): Promise<void> => undefined;
   const node = {
-    ...{ running: true, dismissals: 0, shutDown: nobody, restart: nobody, freeze: nobody, thaw: nobody },
+    running: true,
+    dismissals: 0,
+    shutDown: nobody,
+    restart: nobody,
+    freeze: nobody,
+    thaw: nobody,
     async terminate() {
       node.running = false;
     },
     setFaults: nothing,
   };
   const injector = new FaultInjector({
-    ...{ nodeIds: ["n1"], isSigned: false, hasBroker: false, faultyBroker: nobody, flipBit: nobody },
+    nodeIds: ["n1"],
+    isSigned: false,
+    hasBroker: false,
+    faultyBroker: nobody,
+    flipBit: nobody,
     faultyNode: () => node,
     loseDisk: nothing,
     async replace() {
       tries += 1;
       throw new GraftError("TIMED_OUT", "no leader");
     },
-    ...{ onBegan: () => undefined, onEnded: () => undefined, hasCaughtUp: nobody, onStaysDown: nobody },
+    onBegan: () => undefined,
+    onEnded: () => undefined,
+    hasCaughtUp: nobody,
+    onStaysDown: nobody,
   });
   await injector.inject({ type: "wipe", nodes: ["n1"] }, { force: true });
   await expect(injector.heal()).rejects.toMatchObject({ code: "TIMED_OUT" });

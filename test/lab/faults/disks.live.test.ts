@@ -62,7 +62,8 @@ test("a leadership transfer to a node whose disk is full fails with that reason"
   await putMs(10_000);
   await until(one, (report) => report.diskFull);
   await expect(cluster.node(leader).transferLeadership(one)).rejects.toMatchObject({
-    ...{ code: "TIMED_OUT", message: `${one} did not take over leadership, because its disk is full` },
+    code: "TIMED_OUT",
+    message: `${one} did not take over leadership, because its disk is full`,
     values: { node: one, reason: "diskFull" },
   });
 });

@@ -7,13 +7,20 @@ const CRASH = { type: "crash", nodes: ["n1"] } as const;
 function rig() {
   const nothing = async () => undefined;
   const node = {
-    ...{ running: true, isDismissed: false, dismissals: 0, setFaults: nothing, thaw: nothing },
+    running: true,
+    isDismissed: false,
+    dismissals: 0,
+    setFaults: nothing,
+    thaw: nothing,
     terminate: async () => void Object.assign(node, { running: false, isDismissed: true }),
     restart: async () => void Object.assign(node, { running: true, isDismissed: false }),
   };
   const broker = { stop: nothing, start: vi.fn(nothing), thaw: nothing };
   const injector = new FaultInjector({
-    ...{ nodeIds: ["n1"], hasBroker: true, onListed: nothing, onUnlisted: nothing },
+    nodeIds: ["n1"],
+    hasBroker: true,
+    onListed: nothing,
+    onUnlisted: nothing,
     faultyNode: () => node,
     faultyBroker: async () => broker,
   });

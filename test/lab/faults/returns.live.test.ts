@@ -70,7 +70,10 @@ function downNode(refusals: readonly GraftError[]) {
   const reported: unknown[] = [];
   const left = [...refusals];
   const node = {
-    ...{ ...UNTOUCHED, running: false, dismissals: 0, tries: 0 },
+    ...UNTOUCHED,
+    running: false,
+    dismissals: 0,
+    tries: 0,
     async restart() {
       node.tries += 1;
       const refusal = left.shift();

@@ -256,23 +256,37 @@ describe("a syntax error is reported with its line, its column and what was expe
 
   test("for any input, at a position inside the text and never as another exception", () => {
     const word = fc.constantFrom(
-      ...[
-        "cluster of 3\n",
-        "crash",
-        "leader",
-        "n1",
-        "n2",
-        "|",
-        ">",
-        "2s",
-        "30%",
-        "wait",
-        "expect",
-        "term",
-        "=",
-        "held",
-      ],
-      ...["write", "k", "keys", "1", "from", "in", "no", "vote", "let", "be", '"', "#", "..", "\n", "é", "disk", "all"],
+      "cluster of 3\n",
+      "crash",
+      "leader",
+      "n1",
+      "n2",
+      "|",
+      ">",
+      "2s",
+      "30%",
+      "wait",
+      "expect",
+      "term",
+      "=",
+      "held",
+      "write",
+      "k",
+      "keys",
+      "1",
+      "from",
+      "in",
+      "no",
+      "vote",
+      "let",
+      "be",
+      '"',
+      "#",
+      "..",
+      "\n",
+      "é",
+      "disk",
+      "all",
     );
     fc.assert(
       fc.property(fc.array(word, { maxLength: 14 }), fc.boolean(), (words, begins) => {
@@ -325,8 +339,16 @@ describe("the scenario vocabulary", () => {
 
   test("has distinct tokens for times, ranges, percentages and symbols", () => {
     expect(tokensOf('20ms..80ms 1.5s +1% 5m n1<>n2 "a b" 12 # x').map(({ type, text }) => `${type} ${text}`)).toEqual([
-      ...["range 20ms..80ms", "time 1.5s", "percent +1%", "time 5m"],
-      ...["word n1", "symbol <>", "word n2", "text a b", "number 12", "end "],
+      "range 20ms..80ms",
+      "time 1.5s",
+      "percent +1%",
+      "time 5m",
+      "word n1",
+      "symbol <>",
+      "word n2",
+      "text a b",
+      "number 12",
+      "end ",
     ]);
   });
 });

@@ -40,9 +40,22 @@ test(
     (await client.kv.mirror({ key: "m" })).close();
     await client.close();
     expect(ended.map(({ operation, target }) => `${operation} ${target ?? ""}`.trim())).toEqual([
-      ...["ping", "kv.put a", "kv.delete a", "kv.list p/", "kv.put fenced", "locks.request l", "once o"],
-      ...["limits.get", "election.observe e", "kv.watch w/", "locks.acquire x,y", "locks.release x,y"],
-      ...["kv.update n", "kv.json.put k", "kv.mirror m", "close"],
+      "ping",
+      "kv.put a",
+      "kv.delete a",
+      "kv.list p/",
+      "kv.put fenced",
+      "locks.request l",
+      "once o",
+      "limits.get",
+      "election.observe e",
+      "kv.watch w/",
+      "locks.acquire x,y",
+      "locks.release x,y",
+      "kv.update n",
+      "kv.json.put k",
+      "kv.mirror m",
+      "close",
     ]);
     expect(ended[1]).toEqual({ operation: "kv.put", cluster: "sim", target: "a", result: expect.any(Number) });
     expect(client.stats().calls).toBe(ended.length);

@@ -186,8 +186,20 @@ describe("decode", () => {
     const nonMember = [
       ...varintField(900, 2n ** 64n - 1n),
       ...textField(901, "a later field"),
-      ...[...varint(BigInt((902 << 3) | 1)), 1, 2, 3, 4, 5, 6, 7, 8],
-      ...[...varint(BigInt((903 << 3) | 5)), 1, 2, 3, 4],
+      ...varint(BigInt((902 << 3) | 1)),
+      1,
+      2,
+      3,
+      4,
+      5,
+      6,
+      7,
+      8,
+      ...varint(BigInt((903 << 3) | 5)),
+      1,
+      2,
+      3,
+      4,
     ];
     expect(
       bodyOf(frameBytes(...nonMember, ...head(), ...nonMember, ...bytesField(FIELD.timeoutNow, nonMember))),

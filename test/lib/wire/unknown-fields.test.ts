@@ -20,9 +20,11 @@ schema.resolveAll();
 /** One field of each wire type: the largest varint, 64 bits, bytes, and 32 bits. */
 const UNKNOWN = [
   ...varintField(15, 2n ** 64n - 1n),
-  ...[...varint((1000n << 3n) | 1n), ...new Array<number>(8).fill(0xff)],
+  ...varint((1000n << 3n) | 1n),
+  ...new Array<number>(8).fill(0xff),
   ...bytesField(1001, [0xff, 0xff]),
-  ...[...varint((1002n << 3n) | 5n), ...new Array<number>(4).fill(0xff)],
+  ...varint((1002n << 3n) | 5n),
+  ...new Array<number>(4).fill(0xff),
 ];
 
 /** Yields the message once for each place between its fields, and between those of the messages inside it, with UNKNOWN there. */

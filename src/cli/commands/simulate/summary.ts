@@ -125,8 +125,17 @@ export function parseSummary(text: string): Summary | null {
 }
 
 const NUMBERS = [
-  ...["seeds", "violations", "simulatedHours", "events", "operations", "longestOutageMs", "seconds", "cpuSeconds"],
-  ...["timesRealTimePerCore", "firstSeed", "nextSeed"],
+  "seeds",
+  "violations",
+  "simulatedHours",
+  "events",
+  "operations",
+  "longestOutageMs",
+  "seconds",
+  "cpuSeconds",
+  "timesRealTimePerCore",
+  "firstSeed",
+  "nextSeed",
 ];
 
 const isRecord = (value: unknown): value is Record<string, unknown> => typeof value === "object" && value !== null;

@@ -32,7 +32,15 @@ const PROMPT_ONLY = ["status", "show", "log", "why", "help", "quit", "exit", "ch
 
 /** The keywords that can begin a statement, used to suggest corrections. */
 export const STATEMENT_KEYWORDS: readonly string[] = [
-  ...["cluster", "at", "after", "wait", "expect", "let", "begin", "try", "client"],
+  "cluster",
+  "at",
+  "after",
+  "wait",
+  "expect",
+  "let",
+  "begin",
+  "try",
+  "client",
   ...OPERATION_KEYWORDS,
   ...FAULT_KEYWORDS,
 ];

@@ -104,7 +104,10 @@ class LiveBackend implements Backend {
     const sentinel = { ...own, name: "scenario-sentinel", protocol: "raft" } as const;
     this.#watch = await watchCluster(sentinel, ({ law, what }) => this.#find(law, what));
     const clients = await LiveClients.connect({
-      ...{ servers: nats.servers, security: checked.security, cluster: cluster.name, history },
+      servers: nats.servers,
+      security: checked.security,
+      cluster: cluster.name,
+      history,
       nowMs: () => this.nowMs,
       random: () => rng.unit(),
     });

@@ -162,8 +162,14 @@ export class LiveView {
     const known = this.#observedNodes.get(node);
     if (known !== undefined) return known;
     const observed: ObservedNode = {
-      ...{ isRunning: false, role: "follower", term: 0 },
-      ...{ report: null, stopCode: null, eventCount: 0, pendingReports: 0, isUnresponsive: false },
+      isRunning: false,
+      role: "follower",
+      term: 0,
+      report: null,
+      stopCode: null,
+      eventCount: 0,
+      pendingReports: 0,
+      isUnresponsive: false,
     };
     this.#observedNodes.set(node, observed);
     return observed;

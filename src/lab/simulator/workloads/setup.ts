@@ -81,8 +81,17 @@ export function drawSetup(options: SetupChoices, rng: Rng): Setup {
   if (profile !== "greedy" && profile !== "degraded") return loaded;
   const gentle: Setup = {
     ...loaded,
-    ...{ hasFaults: false, faultMs: 1000, mayFail: false, episodes: [FULL_SPEED], nodes: mixed.voters },
-    ...{ leaseMs: 300, distanceMs: 0, syncMs: [0.1, 5], driftMax: 0.001, cpuFactor: 1, snapshotEvery: 100_000 },
+    hasFaults: false,
+    faultMs: 1000,
+    mayFail: false,
+    episodes: [FULL_SPEED],
+    nodes: mixed.voters,
+    leaseMs: 300,
+    distanceMs: 0,
+    syncMs: [0.1, 5],
+    driftMax: 0.001,
+    cpuFactor: 1,
+    snapshotEvery: 100_000,
     // With different priorities, the leader would hand over its role.
     scripted: { priorityOf: () => 0, mayStopWith: new Set() },
   };
@@ -106,7 +115,13 @@ function drawMixed(options: SetupChoices, rng: Rng, profile: string, workloads: 
   const pair = hasLocks && rng.chance(1 / 3) ? ["shop", rng.pick([DEFAULT_NAMESPACE, "billing"])] : null;
   const mayBeOld = pair === null && workloads.every((name) => ADAPTABLE.includes(name));
   return {
-    ...{ profile, workloads, timing, voters, hasFaults: true, mayFail: true, distanceMs: 0 },
+    profile,
+    workloads,
+    timing,
+    voters,
+    hasFaults: true,
+    mayFail: true,
+    distanceMs: 0,
     drills: profile === options.profile ? [] : drawDrills(rng.fork("drills")),
     // The checkers of `locks` account for every key and lease of its namespace.
     namespaces: isAdaptable ? (pair ?? [DEFAULT_NAMESPACE]) : ["shop"],

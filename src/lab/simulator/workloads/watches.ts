@@ -18,8 +18,12 @@ const counterIn = (entry: Pick<StoredEntry, "string"> | undefined): number => Nu
 
 /** Loses, repeats and delays messages. A message may be so late that its stream has ended. */
 const disturbed = (rng: Rng, from: string | null, to: string | null): LinkRule => ({
-  ...{ from, to, loss: rng.scaled(0.02, 0.3), duplication: rng.scaled(0.02, 0.5) },
-  ...{ reordering: rng.scaled(0.02, 0.5), reorderMs: rng.scaled(20, 4000) },
+  from,
+  to,
+  loss: rng.scaled(0.02, 0.3),
+  duplication: rng.scaled(0.02, 0.5),
+  reordering: rng.scaled(0.02, 0.5),
+  reorderMs: rng.scaled(20, 4000),
 });
 
 export class WatchesWorkload extends Loops implements Workload {

@@ -130,7 +130,12 @@ export class LinkTransport implements Transport {
         if (this.#closed === null) emit(what);
       };
     return new FailureDetector({
-      ...{ link, clock, log, clusterName, nodeId, sources },
+      link,
+      clock,
+      log,
+      clusterName,
+      nodeId,
+      sources,
       onPeerGone: whileOpen((id: NodeId) => handlers.onPeerGone(id)),
       onConnectionEnded: whileOpen((connection: string) => handlers.onConnectionEnded(connection)),
     });

@@ -52,7 +52,14 @@ describe("the cause of a leader change", () => {
   const evidence = { silenceMs: 500, hint: null, campaign: "electionTimeout", askedMs: 1, steppedDown: null } as const;
   const rest = { syncMaxMs: null, reconnects: null, natsEchoMs: null, errorCode: null, missedBy: [] };
   const unknown: Why = {
-    ...{ leader: "n2", term: 2, atMs: 1, previous: "n1", cause: "unknown", blamed: [], forMs: null, final: true },
+    leader: "n2",
+    term: 2,
+    atMs: 1,
+    previous: "n1",
+    cause: "unknown",
+    blamed: [],
+    forMs: null,
+    final: true,
     evidence: { ...evidence, quorumSilenceMs: null, stops: [], diskOwesMs: null, ...rest },
   };
 

@@ -14,16 +14,19 @@ const campaign = (from: number, count: number) =>
   runCampaign({ from, count, nodes: null, threads: 1, onProgress: () => undefined });
 
 const summary = (more: Partial<Summary>): Summary => ({
-  ...{
-    seeds: 10,
-    violations: 0,
-    simulatedHours: 0.5,
-    faults: { kill: 2 },
-    traceHash: "ab",
-    events: 100,
-    operations: 7,
-  },
-  ...{ longestOutageMs: 900, seconds: 4, cpuSeconds: 6, timesRealTimePerCore: 300, firstSeed: 1, nextSeed: 11 },
+  seeds: 10,
+  violations: 0,
+  simulatedHours: 0.5,
+  faults: { kill: 2 },
+  traceHash: "ab",
+  events: 100,
+  operations: 7,
+  longestOutageMs: 900,
+  seconds: 4,
+  cpuSeconds: 6,
+  timesRealTimePerCore: 300,
+  firstSeed: 1,
+  nextSeed: 11,
   ...more,
 });
 

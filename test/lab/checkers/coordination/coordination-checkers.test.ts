@@ -320,7 +320,10 @@ describe("increments", () => {
   /** A watcher gets the first value in its reset, and the others as changes. */
   const watched = (watcher: string, ...sums: number[]): CoordinationEvent[] =>
     sums.map((sum, at) => ({
-      ...{ atMs: 0, watcher, prefix: "n", changes: [{ key: "n", revision: at + 1, value: `${sum}` }] },
+      atMs: 0,
+      watcher,
+      prefix: "n",
+      changes: [{ key: "n", revision: at + 1, value: `${sum}` }],
       type: at === 0 ? "reset" : "changes",
     }));
 

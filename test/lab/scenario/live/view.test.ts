@@ -8,8 +8,17 @@ const voters = ["n1", "n2"].map((id) => ({ id, incarnation: `of-${id}` }));
 /** As much of it as is looked at. */
 const reportOf = (id: string): NodeReport =>
   ({
-    ...{ id, incarnation: `of-${id}`, voters, learners: [], term: 1, votedFor: null },
-    ...{ role: "follower", commitIndex: 9, appliedIndex: 9, snapshotIndex: 0, traffic: { otherCluster: 0 } },
+    id,
+    incarnation: `of-${id}`,
+    voters,
+    learners: [],
+    term: 1,
+    votedFor: null,
+    role: "follower",
+    commitIndex: 9,
+    appliedIndex: 9,
+    snapshotIndex: 0,
+    traffic: { otherCluster: 0 },
   }) as unknown as NodeReport;
 
 test("a restarted voter that has not reported yet is still shown as a voter, with applied index 0", async () => {

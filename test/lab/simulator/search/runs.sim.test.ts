@@ -71,8 +71,19 @@ describe("the simulate command", () => {
     const summary: unknown = JSON.parse(requested.out.join(""));
     expect(summary).toMatchObject({ seeds: 2, violations: 0, traceHash: expect.stringMatching(/^[0-9a-f]{32}$/) });
     expect(Object.keys(summary ?? {})).toEqual([
-      ...["seeds", "violations", "simulatedHours", "faults", "traceHash", "events", "operations", "longestOutageMs"],
-      ...["seconds", "cpuSeconds", "timesRealTimePerCore", "firstSeed", "nextSeed"],
+      "seeds",
+      "violations",
+      "simulatedHours",
+      "faults",
+      "traceHash",
+      "events",
+      "operations",
+      "longestOutageMs",
+      "seconds",
+      "cpuSeconds",
+      "timesRealTimePerCore",
+      "firstSeed",
+      "nextSeed",
     ]);
     expect(parseSummary(requested.out.join(""))).toMatchObject({ firstSeed: 5, nextSeed: 7 });
   });

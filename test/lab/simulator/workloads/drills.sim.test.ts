@@ -28,7 +28,8 @@ const PROMISES: Readonly<Record<DrillName, string>> = {
 /** The preset has the default timeouts and equal priorities. */
 const SITE: Setup = {
   ...drawSetup({ seed: 1, nodes: 3, profile: "degraded" }, new Rng("site")),
-  ...{ network: "machine", syncMs: [0.1, 1] },
+  network: "machine",
+  syncMs: [0.1, 1],
 };
 
 /** Runs one drill. Each sync takes `slowMs` longer than the bounds assume. */

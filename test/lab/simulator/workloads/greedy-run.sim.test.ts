@@ -5,8 +5,15 @@ import { GREEDY_KINDS, type GreedySizes } from "../../../../src/lab/workload/gre
 import type { GreedyLoad } from "../../../../src/lab/workload/greedy/greedy-load.ts";
 
 const SIZES: GreedySizes = {
-  ...{ valueBytes: 1_000, reads: 11, writes: 12, watches: 14, watchConnections: 2 },
-  ...{ resumes: 15, missedWrites: 30, burst: 16, locks: 20 },
+  valueBytes: 1_000,
+  reads: 11,
+  writes: 12,
+  watches: 14,
+  watchConnections: 2,
+  resumes: 15,
+  missedWrites: 30,
+  burst: 16,
+  locks: 20,
 };
 const FAST = 1e9;
 

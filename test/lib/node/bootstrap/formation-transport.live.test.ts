@@ -90,8 +90,15 @@ test("formation fails with NATS_REFUSED when the server refuses the node's messa
     emit = resolve;
   });
   const driver = new FormationDriver({
-    ...{ clusterName: "zy", self: messageOf("n1").from, size: 3, leaseMs: 300, formation: null, clock },
-    ...{ aim: "form", participant: () => null, onRemoved: () => undefined },
+    clusterName: "zy",
+    self: messageOf("n1").from,
+    size: 3,
+    leaseMs: 300,
+    formation: null,
+    clock,
+    aim: "form",
+    participant: () => null,
+    onRemoved: () => undefined,
     store: { record: { type: "free" }, save: async () => {}, form: async () => {} },
     transport: new LinkFormationTransport({
       link,

@@ -150,7 +150,9 @@ describe("§6: the configuration in effect", () => {
 
 describe("§6: a removed server no longer campaigns once it knows that its removal is committed", () => {
   const joint: Entry = {
-    ...{ type: "configuration", index: 1, term: 1 },
+    type: "configuration",
+    index: 1,
+    term: 1,
     configuration: { voters: [b, c], outgoing: [a, b, c], learners: [], leaseMs: 0 },
   };
   const without = configurationEntry(2, 1, [b, c]);

@@ -15,16 +15,14 @@ function start(id: string, aim: FormationAim, ...clusters: readonly Partial<Form
   const from = { id: "pod-0", incarnation: "old" };
   let receiveAll = (): void => undefined;
   const driver = new FormationDriver({
-    ...{
-      aim,
-      size: 3,
-      leaseMs: 300,
-      clusterName: "shop",
-      self: { id, incarnation: "new" },
-      formation: null,
-      log,
-      onWait,
-    },
+    aim,
+    size: 3,
+    leaseMs: 300,
+    clusterName: "shop",
+    self: { id, incarnation: "new" },
+    formation: null,
+    log,
+    onWait,
     store: { record: { type: "free" }, save: async () => undefined, form: async () => undefined },
     transport: {
       async start(onMessage) {

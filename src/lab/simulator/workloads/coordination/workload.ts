@@ -172,7 +172,12 @@ export class CoordinationWorkload implements Workload {
     const calm = new AbortController();
     const firstId = evidence.store.id;
     const deps: SimulatedActivityDeps = {
-      ...{ process, store: evidence.store, prefix: "", ttlMs, calm: calm.signal, record },
+      process,
+      store: evidence.store,
+      prefix: "",
+      ttlMs,
+      calm: calm.signal,
+      record,
       beginPut({ key, value }) {
         const id = evidence.puts.begin(process.name, key, { type: "put", value }, loop.nowMs);
         return (outcome) => evidence.puts.end(id, outcome, loop.nowMs);

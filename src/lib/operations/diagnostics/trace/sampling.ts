@@ -32,7 +32,12 @@ export function messageView({ from: { id: from }, to, term, body }: Message): Me
 
 /** These kinds grow with the load. The kinds of elections and repairs are rare, and get a larger allowance. */
 const FREQUENT = new Set<string>([
-  ...["heartbeat", "heartbeatAck", "appendEntries", "appendAck", "readIndexRequest", "readIndexResponse"],
+  "heartbeat",
+  "heartbeatAck",
+  "appendEntries",
+  "appendAck",
+  "readIndexRequest",
+  "readIndexResponse",
   "step",
 ]);
 
