@@ -149,7 +149,8 @@ export function referencePages(source) {
     text.replace(/\b\w+_\d\b/g, (local) => exportedNames.get(local) ?? local.replace(/_\d$/, ""));
   const chinese = new Translations();
   const pages = PAGES.flatMap((page) => {
-    const [english, translated] = [`reference/${page.file}.md`, `zh/reference/${page.file}.md`];
+    const english = `reference/${page.file}.md`;
+    const translated = `zh/reference/${page.file}.md`;
     return [
       { file: english, otherLanguage: `[简体中文](../${translated})`, translate: (text) => text },
       { file: translated, otherLanguage: `[English](../../${english})`, translate: (text) => chinese.translate(text) },

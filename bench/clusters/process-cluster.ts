@@ -111,7 +111,8 @@ export class ProcessCluster implements TrialCluster {
   }
 
   next({ term }: KnownLeader): NextLeader {
-    const [led, leased] = [this.#next("leads", term), this.#next("leased", term)];
+    const led = this.#next("leads", term);
+    const leased = this.#next("leased", term);
     const campaignsAtMs = new Map<string, number>();
     const listener = ({ node, message }: NodeMessage): void => {
       if (message.type === "campaigns" && !campaignsAtMs.has(node)) campaignsAtMs.set(node, localMs(message.sharedMs));
@@ -131,7 +132,8 @@ export class ProcessCluster implements TrialCluster {
 
   /** Transfers leadership, and returns the time from the end of the leader's `lead()` work to the start of its successor's. */
   async handOver({ node, term }: KnownLeader): Promise<number> {
-    const [ended, started] = [this.#next("workEnded", term - 1), this.#next("leased", term)];
+    const ended = this.#next("workEnded", term - 1);
+    const started = this.#next("leased", term);
     this.#children.get(node)?.send("transfer");
     const gapMs = (await started.moment).atMs - (await ended.moment).atMs;
     ended.close();
@@ -185,7 +187,8 @@ export class ProcessCluster implements TrialCluster {
 /** Returns the leader, or null if the cluster is not healthy yet. */
 function healthyUnder(ids: readonly string[], reports: readonly (OwnNodeReport | null)[]): KnownLeader | null {
   const place = reports.findIndex((report) => report?.role === "leader");
-  const [node, leader] = [ids[place], reports[place]];
+  const node = ids[place];
+  const leader = reports[place];
   if (node === undefined || leader === undefined || leader === null || !leader.holdsLease) return null;
   const isHealthy = reports.every(
     (report) =>

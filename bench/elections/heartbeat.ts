@@ -92,7 +92,8 @@ async function cpu(
       second();
     }
     for (let left = options.trials; left > 0 && !signal.aborted; left -= 1) {
-      const [before, startedMs] = [process.cpuUsage(), performance.now()];
+      const before = process.cpuUsage();
+      const startedMs = performance.now();
       await pause(SECOND_MS);
       const { user, system } = process.cpuUsage(before);
       used.add((user + system) / 10 / (performance.now() - startedMs));

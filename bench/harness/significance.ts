@@ -45,7 +45,8 @@ function waysOfRankSums(ranks: readonly number[], count: number): Float64Array {
   ways[0]?.set([1]);
   for (const rank of ranks)
     for (let chosen = count; chosen >= 1; chosen -= 1) {
-      const [before = [], after = []] = [ways[chosen - 1], ways[chosen]];
+      const before = ways[chosen - 1] ?? [];
+      const after = ways[chosen] ?? [];
       for (let total = rank; total <= sumMax; total += 1)
         after[total] = (after[total] ?? 0) + (before[total - rank] ?? 0);
     }

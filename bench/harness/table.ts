@@ -133,7 +133,8 @@ function groupedLines(
 /** Returns a bar for each of a few equal ranges from the smallest sample to the largest. `samples` must not be empty. */
 export function histogramLines(samples: readonly number[], unit: string): string[] {
   const sorted = samples.toSorted((a, b) => a - b);
-  const [least = 0, most = 0] = [sorted[0], sorted.at(-1)];
+  const least = sorted[0] ?? 0;
+  const most = sorted.at(-1) ?? 0;
   const wanted = Math.min(BINS.max, sorted.length, Math.max(BINS.min, Math.ceil(Math.sqrt(sorted.length))));
   const bins = least === most ? 1 : wanted;
   const edge = (bin: number): number => least + ((most - least) * bin) / bins;

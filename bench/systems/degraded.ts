@@ -79,7 +79,8 @@ export function recordDegraded(
     record.spread(`${row}, ${system}: put`, "ms").addAll(timesMs);
     figures.set(system, { rate, p99: summarise("", "ms", timesMs).p99 });
   }
-  const [own, etcd] = [figures.get("graft-ts"), figures.get("etcd")];
+  const own = figures.get("graft-ts");
+  const etcd = figures.get("etcd");
   if (own === undefined || etcd === undefined) return;
   if (etcd.rate > 0) record.rate(`${row}: rate${RATIO}`, "times", own.rate / etcd.rate, { better: "more" });
   record.rate(`${row}: p99${RATIO}`, "times", own.p99 / etcd.p99, { better: "less" });

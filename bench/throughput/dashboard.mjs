@@ -52,7 +52,8 @@ async function serverHeap({ pid, events }) {
 }
 
 async function measureMemory(browser, page, cluster) {
-  const [session, system] = [await page.context().newCDPSession(page), await browser.newBrowserCDPSession()];
+  const session = await page.context().newCDPSession(page);
+  const system = await browser.newBrowserCDPSession();
   const cpuSeconds = async () =>
     (await system.send("SystemInfo.getProcessInfo")).processInfo.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
   const periodMs = PHASE_MS / MEMORY_SAMPLES;
@@ -95,7 +96,8 @@ async function measureRates(page, cluster, graft) {
     median: (all) => all.map(([commits, ms]) => (1000 * commits) / ms).sort((a, b) => a - b)[all.length >> 1],
   };
   for (const [name, of] of Object.entries(summaries)) {
-    const [open, closed] = [of(slices.with), of(slices.without)];
+    const open = of(slices.with);
+    const closed = of(slices.without);
     const ratio = `${((100 * open) / closed).toFixed(1)}%`;
     print(`commits a second, ${name}: ${Math.round(open)} with the page, ${Math.round(closed)} without (${ratio})`);
   }

@@ -41,7 +41,8 @@ const SYSTEMS = {
   },
 };
 
-const [system, count] = [process.argv[2], Number(process.argv[3])];
+const system = process.argv[2];
+const count = Number(process.argv[3]);
 if (!Object.hasOwn(SYSTEMS, system) || !Number.isInteger(count) || count < 1 || count > 20_000) {
   process.stderr.write("usage: node bench/throughput/schedules.mjs graft|bullmq COUNT, with 1 to 20000 schedules\n");
   process.exit(2);

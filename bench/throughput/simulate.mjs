@@ -3,7 +3,8 @@
 import { simulate } from "../../dist/lab.js";
 import payments from "../../examples/simulated-payments.js";
 
-const [WARM_UP_RUNS, RUNS] = [20, 100];
+const WARM_UP_RUNS = 20;
+const RUNS = 100;
 
 process.env.FIXED = "1";
 // The application is created once in each run, at the same point of it.

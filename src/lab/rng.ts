@@ -17,7 +17,9 @@ export class Rng {
   /** `name` is the seed. Different names give different sequences. */
   constructor(name: string) {
     this.#name = name;
-    [this.#a, this.#b, this.#c] = [hashOf(name, 1), hashOf(name, 2), hashOf(name, 3)];
+    this.#a = hashOf(name, 1);
+    this.#b = hashOf(name, 2);
+    this.#c = hashOf(name, 3);
     for (let round = 0; round < 15; round++) this.bits();
   }
 
@@ -33,7 +35,10 @@ export class Rng {
 
   /** Continues the sequence from a saved state. */
   restore([a, b, c, counter]: RngState): void {
-    [this.#a, this.#b, this.#c, this.#counter] = [a, b, c, counter];
+    this.#a = a;
+    this.#b = b;
+    this.#c = c;
+    this.#counter = counter;
   }
 
   /** Returns 32 random bits as an unsigned integer. */

@@ -15,7 +15,8 @@ import { FakeStream, jsonLines } from "./fake-environment.ts";
 async function graft(line: string, env: EnvVars = {}) {
   const { command, program, args } = await select(line === "" ? [] : line.split(" "));
   expect(command.parse(args, env).type).not.toBe("run");
-  const [stdout, stderr] = [new FakeStream(), new FakeStream()];
+  const stdout = new FakeStream();
+  const stderr = new FakeStream();
   const code = await runCommand(command, { args, env, stdout, stderr, nowMs: () => 0 }, program);
   return { code, out: stdout.text, errors: stderr.text };
 }

@@ -12,7 +12,8 @@ import { runMutantsCommand } from "./commands.ts";
 import { FakeStream } from "./fake-environment.ts";
 
 async function run(program: SubcommandName, ...args: string[]) {
-  const [stdout, stderr] = [new FakeStream(), new FakeStream()];
+  const stdout = new FakeStream();
+  const stderr = new FakeStream();
   const code = await runCommand(await loadCommand(program, args), { args, env: {}, stdout, stderr, nowMs: () => 0 });
   return { code, out: stdout.text, errors: stderr.text };
 }
@@ -69,7 +70,8 @@ test.each([
   [["--lang", "zh"], "源码仓库"],
   [["--lang=zh"], "源码仓库"],
 ])("--mutants %j without the runner says that it needs a checkout", async (args, message) => {
-  const [stdout, stderr] = [new FakeStream(), new FakeStream()];
+  const stdout = new FakeStream();
+  const stderr = new FakeStream();
   const runner = new URL("./no-such-runner.mjs", import.meta.url);
   expect(await runMutantsCommand({ args: ["--mutants", ...args], stdout, stderr, runner })).toBe(2);
   expect(stderr.text).toContain(message);

@@ -115,7 +115,8 @@ describe.each([
     const { link, next } = await linkOver(line.url, { inboxPrefix: "_INBOX_app" });
     const inbox = link.newInbox();
     const answer = new Promise<LinkFrame>((resolve) => link.subscribe(inbox, resolve, ignore));
-    const [down, up] = [next("onDown"), next("onUp")];
+    const down = next("onDown");
+    const up = next("onUp");
     line.hold();
     line.cut();
     await down;

@@ -6,7 +6,8 @@ import { randomOf } from "./rng.ts";
 import { SERVER_KINDS, type TestServer } from "./servers.ts";
 
 function matches(pattern: string, subject: string): boolean {
-  const [patterns, tokens] = [pattern.split("."), subject.split(".")];
+  const patterns = pattern.split(".");
+  const tokens = subject.split(".");
   return (
     patterns.every((one, i) => {
       if (tokens[i] === undefined) return false;
@@ -94,7 +95,8 @@ async function converse(
     const draw = random(10);
     const own = account.subscriptions.filter((one) => one.client === client);
     if (draw < 3) {
-      const [pattern, queue] = [pick(PATTERNS, random), pick(QUEUES, random)];
+      const pattern = pick(PATTERNS, random);
+      const queue = pick(QUEUES, random);
       const subscription = { client, sid: `s${step}`, pattern, queue, delivered: 0, max: 0 };
       account.subscriptions.push(subscription);
       await on(client, `SUB ${pattern} ${queue === null ? "" : `${queue} `}s${step}\r\n`);
@@ -153,7 +155,8 @@ for (const kind of SERVER_KINDS) {
     });
 
     test("the messages of one publisher arrive in order, on one subject and across several", async () => {
-      const [writer, reader] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
+      const writer = await RawClient.connect(server.port);
+      const reader = await RawClient.connect(server.port);
       await reader.exchange(`${CONNECT}SUB o.> 1\r\nSUB o.1 2\r\nSUB o.* g 3\r\n`);
       await writer.exchange(CONNECT);
       const count = 20_000;

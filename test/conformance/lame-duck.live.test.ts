@@ -17,7 +17,8 @@ describe.each(REAL_SERVERS)("$name", ({ missing, executable }) => {
   }
 
   test.skipIf(missing || process.platform === "win32")("is left as soon as another server is there", async () => {
-    const [first, later] = [await serve(), await nobodysAddress()];
+    const first = await serve();
+    const later = await nobodysAddress();
     const link = await connectNats({ servers: [first.url, later], name: "n1" });
     onTestFinished(() => link.close());
     const reasons: string[] = [];

@@ -35,7 +35,8 @@ for (const kind of SERVER_KINDS) {
 
     test("a message of INFO's max_payload is delivered, and one byte more closes the connection", async () => {
       const server = await start({ payloadBytesMax: 1000, pendingBytesMax: 64 * MIB });
-      const [client, greedy] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
+      const client = await RawClient.connect(server.port);
+      const greedy = await RawClient.connect(server.port);
       expect(client.info).toMatchObject({ max_payload: 1000 });
       const most = "x".repeat(1000);
       expect(await client.exchange(`${CONNECT}SUB a 1\r\nPUB a 1000\r\n${most}\r\n`)).toBe(
@@ -73,7 +74,8 @@ for (const kind of SERVER_KINDS) {
 
     test("a silent client is pinged, and disconnected as stale if it does not answer", async () => {
       const server = await start({ pingIntervalMs: 500, pingsOutMax: 2 });
-      const [silent, polite] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
+      const silent = await RawClient.connect(server.port);
+      const polite = await RawClient.connect(server.port);
       const answer = () => polite.send("PONG\r\n");
       polite.socket.on("data", answer);
       polite.send(CONNECT);
@@ -134,7 +136,8 @@ for (const kind of SERVER_KINDS) {
       const executable = kind.executable ?? "";
       const configuration = 'authorization { user: "me", password: "right" }\n';
       const server = kept(await startNatsServer({ executable, configuration }));
-      const [right, wrong] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
+      const right = await RawClient.connect(server.port);
+      const wrong = await RawClient.connect(server.port);
       expect(right.info.auth_required).toBe(true);
       expect(await right.exchange(connectLine({ user: "me", pass: "right" }))).toBe("");
       wrong.send(`${connectLine(input)}PING\r\n`);

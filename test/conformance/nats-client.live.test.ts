@@ -24,8 +24,10 @@ for (const kind of SERVER_KINDS) {
     }
 
     test("publishes and subscribes, with wildcards", async () => {
-      const [one, two] = [await client(), await client()];
-      const [star, rest] = [one.subscribe("a.*.c", { max: 1 }), one.subscribe("a.>", { max: 2 })];
+      const one = await client();
+      const two = await client();
+      const star = one.subscribe("a.*.c", { max: 1 });
+      const rest = one.subscribe("a.>", { max: 2 });
       await one.flush();
       two.publish("a.x.c", text.encode("first"));
       two.publish("a.x", text.encode("second"));
@@ -36,7 +38,8 @@ for (const kind of SERVER_KINDS) {
     });
 
     test("a queue group shares requests, each answered once", async () => {
-      const [requester, ...members] = [await client(), await client(), await client()];
+      const requester = await client();
+      const members = [await client(), await client()];
       const seen = members.map(() => 0);
       for (const [i, member] of members.entries()) {
         const count = () => {
@@ -80,7 +83,8 @@ for (const kind of SERVER_KINDS) {
     });
 
     test("a drain delivers what was sent before it", async () => {
-      const [one, two] = [await client(), await client()];
+      const one = await client();
+      const two = await client();
       const received: string[] = [];
       one.subscribe("d", { callback: (_, message) => received.push(text.decode(message.data)) });
       await one.flush();
@@ -117,7 +121,8 @@ for (const kind of SERVER_KINDS) {
     });
 
     test("closing a connection emits a disconnect event with its name and ids", async () => {
-      const [watching, ending] = [await client("watching"), await client("n7")];
+      const watching = await client("watching");
+      const ending = await client("n7");
       const events = watching.subscribe("graft.disconnect");
       await watching.flush();
       const info = ending.info;

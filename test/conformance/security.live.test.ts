@@ -84,7 +84,8 @@ for (const kind of REAL_SERVERS) {
     });
 
     test("an nkey file is read again at each connection, and a wrong seed is refused", async () => {
-      const [right, wrong] = [newNkeyUser(), newNkeyUser()];
+      const right = newNkeyUser();
+      const wrong = newNkeyUser();
       const server = await serve(`authorization { users: [ {nkey: ${right.publicKey}} ] }\n`);
       const nkeyFile = file("user.nk", `# of a test\n${right.seed}\n`);
       await admitted(server, { nkeyFile });
@@ -146,7 +147,8 @@ for (const kind of REAL_SERVERS) {
 
       test("a server that verifies clients accepts a valid client certificate, and a missing or foreign one is refused", async () => {
         const server = await serve(tlsBlock(own, `ca_file: "${authority.cert}"\n verify: true`));
-        const [mine, forged] = [authority.sign("me", "DNS:me"), other.sign("me", "DNS:me")];
+        const mine = authority.sign("me", "DNS:me");
+        const forged = other.sign("me", "DNS:me");
         const caFile = authority.cert;
         await admitted(server, { tls: { caFile, certFile: mine.cert, keyFile: mine.key } });
         const none = await refusal(server, { tls: { caFile } });
@@ -179,10 +181,8 @@ for (const kind of REAL_SERVERS) {
         await admitted(server, { tls: null });
         expect((await refusal(server, {})).values.reason).toContain("--no-tls");
         for (const protocol of ["raft", "graft"] as const) {
-          const [cluster, nats] = [
-            { name: protocol, size: 1 },
-            { servers: server.url, tls: null },
-          ];
+          const cluster = { name: protocol, size: 1 };
+          const nats = { servers: server.url, tls: null };
           const options = { cluster, nats, dataDir: mkdtempSync(join(folder, "node-")) };
           await (await (protocol === "raft" ? startNode(options) : startNode({ ...options, protocol }))).close();
         }

@@ -80,7 +80,8 @@ for (const kind of SERVER_KINDS) {
     });
 
     test("a client without header support receives the message without its headers", async () => {
-      const [reader, writer] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
+      const reader = await RawClient.connect(server.port);
+      const writer = await RawClient.connect(server.port);
       await reader.exchange('CONNECT {"verbose":false,"headers":false}\r\nSUB a 1\r\n');
       await writer.exchange(`${CONNECT}HPUB a 12 14\r\nNATS/1.0\r\n\r\nhi\r\n`);
       await reader.until((output) => output.endsWith("hi\r\n"));
@@ -89,7 +90,8 @@ for (const kind of SERVER_KINDS) {
     });
 
     test("clients get different client ids and the same server id", async () => {
-      const [one, two] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
+      const one = await RawClient.connect(server.port);
+      const two = await RawClient.connect(server.port);
       expect(one.info.server_id).toBe(two.info.server_id);
       expect(one.info.client_id).not.toBe(two.info.client_id);
       expect(one.info).toMatchObject({ proto: 1, headers: true, max_payload: 1_048_576, client_ip: "127.0.0.1" });
@@ -98,7 +100,8 @@ for (const kind of SERVER_KINDS) {
     });
 
     test("a client's subscriptions end when it disconnects", async () => {
-      const [gone, requester] = [await RawClient.connect(server.port), await RawClient.connect(server.port)];
+      const gone = await RawClient.connect(server.port);
+      const requester = await RawClient.connect(server.port);
       await requester.exchange(`${CONNECT}SUB graft.disconnect 1\r\nSUB r 2\r\n`);
       await gone.exchange(`${CONNECT}SUB x 1\r\n`);
       await gone.end();

@@ -11,7 +11,9 @@ import { missingTools, skipNoteFor } from "../support/tools.ts";
 
 const RULES = join(import.meta.dirname, "../../examples/deploy/alerts.yml");
 /** These are numbers of scrapes, which are 15 s apart. */
-const [OUTAGE_FROM, OUTAGE_UNTIL, END] = [24, 27, 31];
+const OUTAGE_FROM = 24;
+const OUTAGE_UNTIL = 27;
+const END = 31;
 const QUIET = { onError: () => undefined };
 const YEARLY = { cron: "@yearly" };
 
@@ -19,7 +21,8 @@ const fail = () => Promise.reject(new Error("no answer"));
 
 async function startJobs(sim: Simulation): Promise<void> {
   const connect = () => sim.client({ ttlMs: 5000, logger: { debug() {}, info() {}, warn() {}, error() {} } });
-  const [client, leaving] = [connect(), connect()];
+  const client = connect();
+  const leaving = connect();
   const serve = (name: string, on = connect()) => {
     void on.shards(name, 6).run(({ signal }) => aborted(signal));
     return on;

@@ -109,7 +109,8 @@ async function waitForCluster(url: string): Promise<void> {
 const withoutLastNumbers = (text: string): string => text.replace(/ \d+( \(\w+\))?$/gm, " N");
 
 async function follow(page: string, text = read(page)): Promise<{ commands: number; outputs: number }> {
-  const [folder, port] = [newProject(), await freePort()];
+  const folder = newProject();
+  const port = await freePort();
   const url = `nats://127.0.0.1:${port}`;
   const env = { NATS_URL: url, TMPDIR: folder, LC_ALL: isChinese(page) ? "zh_CN.UTF-8" : "C" };
   /** The commands that are still running, by the number of their terminal. */

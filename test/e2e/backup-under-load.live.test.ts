@@ -67,10 +67,12 @@ test("a backup under full write load restores to the state at its index", { time
   const { url: servers } = await ownCluster(3, { stateMachine, snapshotEvery: 1000 });
   const { kv, counter } = await clientsOf(servers, "zy");
   const writes: Write[] = [];
-  let [count, isWriting] = [0, true];
+  let count = 0;
+  let isWriting = true;
   async function writeOne(): Promise<void> {
     const amount = ++count;
-    const [key, value] = [`key/${(amount * 7919) % KEYS}`, String(amount).padEnd(64)];
+    const key = `key/${(amount * 7919) % KEYS}`;
+    const value = String(amount).padEnd(64);
     if (amount % 3 === 0) writes.push({ amount, index: (await counter.execute(Buffer.from(String(amount)))).index });
     else writes.push({ key, value, index: await kv.put(key, value) });
   }

@@ -56,7 +56,8 @@ test.skipIf(process.platform === "win32")("a shell passes backups through gzip, 
 });
 
 test("verify refuses a truncated backup and the folder of a running node, by name", async () => {
-  const [short, folder] = [join(cluster.folder, "short.backup"), join(cluster.folder, "n1")];
+  const short = join(cluster.folder, "short.backup");
+  const folder = join(cluster.folder, "n1");
   writeFileSync(short, readFileSync(file).subarray(0, -1));
   const [first, second] = await Promise.all([cluster.run("verify", short), cluster.run("verify", folder)]);
   expect(first).toMatchObject({ code: 1, stdout: "", stderr: expect.stringContaining(`${short} is truncated`) });

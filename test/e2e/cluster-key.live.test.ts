@@ -116,7 +116,7 @@ test("rotating the cluster key while clients write fails no write, drops no fram
     steps += 1;
     await watched.logged("the cluster's keys were read anew", 3 * steps);
   }
-  const [atLast] = [written];
+  const atLast = written;
   await expect.poll(() => written).toBeGreaterThan(atLast + 5);
   writing = false;
   await writer;
@@ -148,7 +148,8 @@ test.each(["one", "the other"])(
   "two clusters of one name on one server live side by side (%s closes first)",
   async (first) => {
     const url = await servers();
-    const [watched, others] = [new Watched(), new Watched()];
+    const watched = new Watched();
+    const others = new Watched();
     // A second one is not formed here; but it may come from elsewhere.
     const dataDir = await testFolder();
     const [one] = await Promise.all([

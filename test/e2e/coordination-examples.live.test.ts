@@ -103,7 +103,9 @@ test("live-config.js follows the configuration, and exits on SIGTERM", async (co
 test("service-discovery.js lists the instances that are alive", async (context) => {
   skipOnWindows(context, "signals");
   const start = (address: string): Program => run("service-discovery", address);
-  const [a, b, c] = [start("a:1"), start("b:2"), start("c:3")];
+  const a = start("a:1");
+  const b = start("b:2");
+  const c = start("c:3");
   await Promise.all([a, b, c].map((instance) => instance.shows("instances: a:1, b:2, c:3")));
   expect(await b.kill("SIGTERM")).toBe(0);
   await a.shows("instances: a:1, c:3");

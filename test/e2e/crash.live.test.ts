@@ -42,7 +42,8 @@ class Recorder {
   compare(before: NodeReport, reported: Term, after: NodeReport): void {
     const known = Math.max(before.term, reported);
     if (after.term < known) this.violations.push(`${after.id} knew term ${known}, and restarts in ${after.term}`);
-    const [voted, votes] = [before.votedFor?.id, after.votedFor?.id];
+    const voted = before.votedFor?.id;
+    const votes = after.votedFor?.id;
     if (after.term === before.term && voted !== votes)
       this.violations.push(`${before.id} voted for ${voted} in term ${before.term}, and now for ${votes}`);
   }

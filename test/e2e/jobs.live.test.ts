@@ -135,7 +135,8 @@ describe.concurrent("graft schedule", () => {
   ] as const)(
     "names the unusable program %s at the start, and records it as the cause",
     async ([program, reason, code]) => {
-      const [name, cause] = [`unusable${program}`, `${program} cannot be started (${reason})`];
+      const name = `unusable${program}`;
+      const cause = `${program} cannot be started (${reason})`;
       const host = cluster.spawn(["schedule", name, "--every", "3650d", "--", program]);
       await host.prints(/next ticks/);
       expect(host.stderr).toContain(cause);

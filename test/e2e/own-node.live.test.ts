@@ -363,7 +363,8 @@ describe("an unsupervised node", () => {
       const options = { thread, timing: STEADY };
       const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, options)));
       const { id: leader } = await leaseHolder(nodes);
-      const [leading, down] = [nodes.find(({ id }) => id === leader), nodes.find(({ id }) => id !== leader)];
+      const leading = nodes.find(({ id }) => id === leader);
+      const down = nodes.find(({ id }) => id !== leader);
       if (leading === undefined || down === undefined) throw new Error("three were started");
       await down.close();
       await leading.changeMembers({ type: "remove", id: down.id });
@@ -440,7 +441,8 @@ describe("an unsupervised node", () => {
     const options = { thread: "same", timing: STEADY } as const;
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, options)));
     const { id: leader } = await leaseHolder(nodes);
-    const [leading, removed] = [nodes.find(({ id }) => id === leader), nodes.find(({ id }) => id !== leader)];
+    const leading = nodes.find(({ id }) => id === leader);
+    const removed = nodes.find(({ id }) => id !== leader);
     if (leading === undefined || removed === undefined) throw new Error("three were started");
     const { id } = removed;
     const stopped = new Promise((resolve) => removed.on("error", resolve));
@@ -453,7 +455,8 @@ describe("an unsupervised node", () => {
 
   test("changes nothing in its folder if a duplicate node runs, even one that answers late", async () => {
     const { start, url } = await bench();
-    const [dataDir, same] = [join(await testFolder(), "n1"), join(await testFolder(), "n1")];
+    const dataDir = join(await testFolder(), "n1");
+    const same = join(await testFolder(), "n1");
     const options = { thread: "same", timing: QUICK, cluster: { name: "zy", size: 1 } } as const;
     const connection = await connect({ servers: url });
     onTestFinished(() => connection.close());

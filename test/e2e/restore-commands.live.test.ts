@@ -84,7 +84,9 @@ test("a restore and a rescue that are killed can be run again, and a node refuse
   const replica = new Replica();
   const value = Buffer.alloc(200_000, 1);
   for (let n = 0; n < 50; n += 1) replica.apply({ transaction: { writes: [{ key: `k${n}`, value }] } });
-  const [file, folder, nats] = [await backupOf(replica), join(await testFolder(), "a"), await nobodysAddress()];
+  const file = await backupOf(replica);
+  const folder = join(await testFolder(), "a");
+  const nats = await nobodysAddress();
   mkdirSync(folder);
   const moments = [/^unfinished/, /^snapshot\.dat\.new/, /^segment-0\.log\.new/, /^before-rescue/];
   for (const command of [
@@ -105,7 +107,8 @@ test("a restore and a rescue that are killed can be run again, and a node refuse
 });
 
 test("a truncated backup is refused by name, and no folder is created", async () => {
-  const [file, folder] = [await backupOf(new Replica()), join(await testFolder(), "a")];
+  const file = await backupOf(new Replica());
+  const folder = join(await testFolder(), "a");
   writeFileSync(file, readFileSync(file).subarray(0, -1));
   const { code, stderr } = await new GraftProcess(["restore", file, "--data", folder]).ended;
   expect([code, stderr, existsSync(folder)]).toEqual([1, expect.stringContaining(file), false]);

@@ -30,7 +30,8 @@ async function ownBroker(): Promise<string> {
 }
 
 test("a client outlives a restore: its writes stay, its watch is reset, and its next token is larger", async () => {
-  const [folder, servers] = [await testFolder(), await ownBroker()];
+  const folder = await testFolder();
+  const servers = await ownBroker();
   const start = starterOf(folder, { nats: { servers } });
   const file = join(folder, "graft.backup");
   const old = await start("old", { cluster: { name: "graft", size: 1 } });
@@ -67,7 +68,8 @@ test("a typed state machine is rescued and restored, and a copy runs beside it",
       },
     },
   });
-  const [folder, servers] = [await testFolder(), await ownBroker()];
+  const folder = await testFolder();
+  const servers = await ownBroker();
   const start = starterOf(folder, { nats: { servers }, stateMachine });
   const add = async (cluster: string, n: number): Promise<number> => {
     await using graft = await connect({ cluster, servers, callTimeoutMs: 30_000 });

@@ -57,9 +57,11 @@ interface Mode {
 }
 
 function modes(): Mode[] {
-  const [right, wrong] = [newNkeyUser(), newNkeyUser()];
+  const right = newNkeyUser();
+  const wrong = newNkeyUser();
   const operator = new Operator();
-  const [creds, foreign] = [operator.newUser("me"), new Operator().newUser("me")];
+  const creds = operator.newUser("me");
+  const foreign = new Operator().newUser("me");
   const all = [
     {
       name: "user and password",
@@ -98,12 +100,11 @@ function modes(): Mode[] {
 }
 
 function tlsMode(): Mode {
-  const [authority, other] = [new Authority(folder, "ca"), new Authority(folder, "other")];
-  const [server, mine, forged] = [
-    authority.sign("server", "IP:127.0.0.1"),
-    authority.sign("me", "DNS:me"),
-    other.sign("me", "DNS:me"),
-  ];
+  const authority = new Authority(folder, "ca");
+  const other = new Authority(folder, "other");
+  const server = authority.sign("server", "IP:127.0.0.1");
+  const mine = authority.sign("me", "DNS:me");
+  const forged = other.sign("me", "DNS:me");
   const flags = ({ cert, key }: typeof mine) => ["--tlsca", authority.cert, "--tlscert", cert, "--tlskey", key];
   return {
     name: "certificates",
@@ -222,7 +223,8 @@ for (const kind of SAMPLED_SERVERS) {
         expect(complaints).toEqual([]);
 
         const before = await cluster.node("n3").report();
-        const [n2, outsider] = [await connectedAs("n2", url), await connectedAs("client", url)];
+        const n2 = await connectedAs("n2", url);
+        const outsider = await connectedAs("client", url);
         for (const [connection, subject] of [
           [n2, "graft.graft.from.n1.all"],
           [n2, "graft.graft.from.n1.to.n3"],

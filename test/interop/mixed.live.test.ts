@@ -172,7 +172,8 @@ describe.skipIf(missing.length > 0)("state files (skipped where there is no Go o
 
   test("Go deletes its file on a graceful close, and our node keeps its own", async () => {
     const place = { cluster: "closing", size: 3, url: server.url, folder: join(folder, "closing") };
-    const [own, other] = [startOurs(place), startGo(program, place)];
+    const own = startOurs(place);
+    const other = startGo(program, place);
     await Promise.all([own.started(), other.started()]);
     await Promise.all([own.close("signal"), other.close("endOfInput")]);
     await expect(stat(`${place.folder}.go`)).rejects.toMatchObject({ code: "ENOENT" });

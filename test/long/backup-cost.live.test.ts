@@ -83,7 +83,8 @@ function residentBytes(pid: number): number {
 
 /** Samples the memory of the processes while `work` runs. */
 async function measured(pids: readonly number[], work: Promise<unknown>) {
-  const [startMs, before] = [performance.now(), pids.map(residentBytes)];
+  const startMs = performance.now();
+  const before = pids.map(residentBytes);
   let peaks = before;
   const sample = (): void => {
     peaks = pids.map((pid, at) => Math.max(peaks[at] ?? 0, residentBytes(pid)));
@@ -143,7 +144,8 @@ describe.skipIf(natsServerMissing || process.platform !== "linux")("on Linux wit
       const { leader, clusterId } = await settled();
       const linesBefore = nodes.map(({ lines }) => [...lines]);
 
-      let [writes, isWriting] = [0, true];
+      let writes = 0;
+      let isWriting = true;
       const writing = (async () => {
         while (isWriting) await write(writes++);
       })();

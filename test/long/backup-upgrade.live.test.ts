@@ -13,10 +13,8 @@ test.skipIf(releasedMissing)(
     const ids = ["n1", "n2", "n3"];
     await Promise.all(ids.map((id) => cluster.start(id, "0.1.0")));
     await (await cluster.releasedClient()).put("k", Buffer.from("v"));
-    const [file, target] = [
-      join(await testFolder(), "backup"),
-      { cluster: CLUSTER, servers: cluster.url, callTimeoutMs: 30_000 },
-    ];
+    const file = join(await testFolder(), "backup");
+    const target = { cluster: CLUSTER, servers: cluster.url, callTimeoutMs: 30_000 };
     await expect(backup(file, target)).rejects.toMatchObject({
       code: "BACKUP_FAILED",
       values: { reason: "notSupported" },

@@ -56,7 +56,8 @@ test(`${MESSAGES} messages of 128 bytes all arrive through the broker, with boun
   const [message]: BrokerMessage[] = await once(control, "message");
   if (message?.type !== "ready") throw new Error("the broker did not come up");
   const port = Number(new URL(message.url).port);
-  const [reader, writer] = [await RawClient.connect(port), await RawClient.connect(port)];
+  const reader = await RawClient.connect(port);
+  const writer = await RawClient.connect(port);
   await reader.exchange(`${CONNECT}SUB load 1\r\n`);
   await writer.exchange(CONNECT);
   const counter = new Counter();

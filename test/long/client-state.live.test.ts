@@ -24,12 +24,14 @@ test.skipIf(natsServerMissing)(
   async () => {
     const cluster = await MixedCluster.open();
     await Promise.all(IDS.map((id) => cluster.start(id, "current")));
-    const [holder, reader] = [await cluster.connect({ ttlMs: TTL_MS }), await cluster.connect()];
+    const holder = await cluster.connect({ ttlMs: TTL_MS });
+    const reader = await cluster.connect();
     await holder.kv.put("config/owner", "holder", { ephemeral: true });
     const mirror = await reader.kv.mirror({ prefix: "config/" });
     const leader = await cluster.leader();
     const followers = IDS.filter((id) => id !== leader);
-    const [ofHolder, ofReader] = [statesOf(holder), statesOf(reader)];
+    const ofHolder = statesOf(holder);
+    const ofReader = statesOf(reader);
 
     await Promise.all(followers.map((id) => cluster.node(id).kill()));
     const lostAtMs = performance.now();

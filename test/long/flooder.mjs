@@ -28,7 +28,8 @@ const outcomeOf = (error) => error.values?.limit ?? error.code ?? String(error);
 
 /** Calls that the next step ends have no outcome. */
 async function note(call) {
-  const [seen, { signal }] = [outcomes, stop];
+  const seen = outcomes;
+  const { signal } = stop;
   const outcome = await call.then(() => "ok", outcomeOf);
   if (!signal.aborted) seen.add(outcome);
 }
@@ -104,7 +105,9 @@ const excesses = {
 async function perform({ flood, forMs, limit, max }) {
   stop.abort();
   await Promise.all([flooding, ...clients.map((graft) => graft.close())]);
-  [clients, outcomes, stop] = [[], new Set(), new AbortController()];
+  clients = [];
+  outcomes = new Set();
+  stop = new AbortController();
   const graft = await open({ servers });
   if (limit !== undefined) return excesses[limit](graft, max);
   flooding = repeat(floods[flood], graft, stop.signal);

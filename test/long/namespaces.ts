@@ -76,7 +76,8 @@ export async function createHosts(names: readonly string[]): Promise<Host[]> {
   await hub.run("sh", "-ec", "ip link add name hub type bridge; ip link set dev hub up");
   return Promise.all(
     names.map(async (name, at) => {
-      const [address, namespace] = [`192.0.2.${at + 1}`, await Namespace.create()];
+      const address = `192.0.2.${at + 1}`;
+      const namespace = await Namespace.create();
       const link = `ip link add name ${name} type veth peer name eth0 netns ${namespace.pid}`;
       await hub.run("sh", "-ec", `${link}; ip link set dev ${name} master hub up`);
       await namespace.run("sh", "-ec", `ip address add ${address}/24 dev eth0; ip link set eth0 up; ip link set lo up`);

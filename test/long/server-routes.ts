@@ -23,7 +23,8 @@ class RoutedServer {
   }
 
   async start(): Promise<void> {
-    const [executable, configuration] = [this.#executable, this.#configuration];
+    const executable = this.#executable;
+    const configuration = this.#configuration;
     this.#server = await startNatsServer({ executable, port: this.#port, configuration });
   }
 

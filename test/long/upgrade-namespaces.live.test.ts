@@ -47,7 +47,8 @@ async function startUser(cluster: MixedCluster, version: Version) {
     expect(await operator.locks({ namespace: "shop", prefix: "document" })).toMatchObject([
       { holders: [{ mode: "shared" }, { mode: "shared" }], waiters: [{ mode: "exclusive" }] },
     ]);
-    const [elected, resign] = [leaders.next(), new AbortController()];
+    const elected = leaders.next();
+    const resign = new AbortController();
     await graft
       .election(version)
       .run(() => elected.then(() => resign.abort()), { value: version, signal: resign.signal });
@@ -93,7 +94,8 @@ eachRelease(`an upgrade from version %s${releasedSkipNote}`, { timeout: 360_000 
   test("costs no client of a namespace its shared lock, its place in a queue, an increment or a change of its mirror", async () => {
     const cluster = await MixedCluster.open(CONFIGURATION);
     await Promise.all(IDS.map((id) => cluster.start(id, release)));
-    const [old, current] = [await startUser(cluster, release), await startUser(cluster, "current")];
+    const old = await startUser(cluster, release);
+    const current = await startUser(cluster, "current");
     const users = [old, current];
     const writer = await cluster.connect(inShop(cluster));
     const writerToken = writer.locks.request("document", ({ fencingToken }) => fencingToken);

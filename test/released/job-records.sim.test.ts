@@ -42,7 +42,9 @@ test("a stored group of shards shows its list and its failure without a replica"
 test(
   "a stored schedule keeps the wait of its retry, the attempts of its held tick, and both its pauses",
   simulated(async (sim) => {
-    const [client, runs, minuteMs] = [recordingClient(sim), [], 1_798_623_000_000];
+    const client = recordingClient(sim);
+    const runs = [];
+    const minuteMs = 1_798_623_000_000;
     client.host.setWall(minuteMs + 109_000 - BEGAN_MS - sim.now);
     for (const [key, text] of recordsIn("job-records-with-waits")) await client.kv.put(key, text);
     void client

@@ -18,7 +18,8 @@ interface Manifest {
 const { manifest } = fixturesOf<Manifest>("namespaces");
 
 test("the entries give the same results, and they and the snapshot give the same namespaces", async () => {
-  const [replayed, restored] = [new Replica(), new Replica()];
+  const replayed = new Replica();
+  const restored = new Replica();
   const responses = manifest.entries.map((entry, at) => replayed.sessions.apply(fromHex(entry), at + 1));
   expect(responses.map((response) => response.type === "ok" && toHex(response.result))).toEqual(manifest.results);
   await restored.sessions.restore(Readable.from([fromHex(manifest.snapshot)]));

@@ -42,6 +42,7 @@ test("a long soak runs every test file, every mutant and every profile", async (
 
 test("short soaks with different seeds share only the model check", async () => {
   const jobsOf = async (seed: number) => soak(await soakParts(seed), 1).flatMap(({ passed }) => passed);
-  const [one, other] = [await jobsOf(1), await jobsOf(102)];
+  const one = await jobsOf(1);
+  const other = await jobsOf(102);
   expect(one.filter((job) => other.includes(job))).toEqual([expect.stringContaining("--model --depth 12")]);
 });

@@ -21,7 +21,8 @@ export async function measureSteadyPuts(
   afterSeconds: number,
   seconds: number,
 ): Promise<(number | null)[]> {
-  const [first, count] = [Math.round(afterSeconds * PUTS_PER_SECOND), Math.round(seconds * PUTS_PER_SECOND)];
+  const first = Math.round(afterSeconds * PUTS_PER_SECOND);
+  const count = Math.round(seconds * PUTS_PER_SECOND);
   const startedMs = performance.now();
   const putsMs: (number | null)[] = [];
   for (let number = 0; putsMs.length < count; number += 1) {

@@ -50,7 +50,8 @@ export const serveDegradedTurn = (job: DegradedJob): Promise<never> =>
       ? onSlowDisks(system, fault)
       : onLongLines(system, fault.roundTripMs));
     const leader = await deployment.leader();
-    const [writer, holder] = [await deployment.connect(leader), await deployment.connect(leader)];
+    const writer = await deployment.connect(leader);
+    const holder = await deployment.connect(leader);
     const lost = await holdLock(holder);
     const [putsMs] = await Promise.all([
       measureSteadyPuts(writer, WARM_SECONDS + settleSeconds, seconds),

@@ -48,7 +48,8 @@ export const floorSystem = (kind: BenchBroker): System => ({
 function requesterOn(connection: NatsConnection): (subject: string, bytes?: Uint8Array) => Promise<void> {
   const inbox = `${loadNats().createInbox()}.`;
   const pending = new Map<number, { resolve(): void; reject(error: Error): void }>();
-  let [lastId, overdueId] = [0, 0];
+  let lastId = 0;
+  let overdueId = 0;
   connection.subscribe(`${inbox}*`, {
     callback(_, { subject, headers }) {
       const id = Number(subject.slice(inbox.length));

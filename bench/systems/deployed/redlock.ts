@@ -44,7 +44,8 @@ export const redlockSystem: System = {
   async deploy(folder) {
     const ports = await freePorts(MEMBERS);
     const command = [redisProgram() ?? "redis-server", "--bind", "127.0.0.1", "--save", "", "--dir", folder];
-    let [version, ready] = ["", 0];
+    let version = "";
+    let ready = 0;
     const members = new Members(
       ports.map((port) => [...command, "--port", `${port}`]),
       (_, line) => {

@@ -146,7 +146,8 @@ async function measureIdle({ deployment, seconds, report }: Turn): Promise<void>
   const { pids } = deployment.members;
   const usedUs = (): number => pids.reduce((sum, pid) => sum + cpuUsOfOther(pid), 0);
   await pause(1000 * seconds * IDLE_FACTORS.wait);
-  const [beforeUs, startedMs] = [usedUs(), performance.now()];
+  const beforeUs = usedUs();
+  const startedMs = performance.now();
   await pause(1000 * seconds * IDLE_FACTORS.measure);
   report("idleCpu", (usedUs() - beforeUs) / 10 / (performance.now() - startedMs));
   report("idleMemory", Math.max(...pids.map(residentMibOf)));

@@ -86,14 +86,18 @@ async function measure(
   const termBefore = await termOf();
   await bystander.start();
   const mark = () => ({ atMs: performance.now(), carried: lines.flatMap(({ carriedBytes }) => carriedBytes) });
-  let [from, to] = [mark(), mark()];
+  let from = mark();
+  let to = mark();
   let greedy: GreedyCounts | null = null;
   if (kind === null) to = await pause(1000 * seconds).then(mark);
   else {
     const greedyJob: GreedyJob = { system, address, released, kind, seconds };
     await runJob<GreedyMessage>(GREEDY_PROCESS, greedyJob, new AbortController().signal, (message) => {
       if (message.type === "measuring") from = mark();
-      else [to, greedy] = [mark(), message];
+      else {
+        to = mark();
+        greedy = message;
+      }
     });
   }
   await pause(AFTERMATH_MS);

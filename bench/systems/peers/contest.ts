@@ -191,7 +191,8 @@ type Named = readonly [name: string, pool: Pool];
 
 /** A ratio above 1 means that graft-ts is faster. */
 function recordRatios(record: BenchRecorder, [own, ownPool]: Named, [other, pool]: Named, title: string): void {
-  const [ownTook, took] = [summarise("", "ms", ownPool.tookMs), summarise("", "ms", pool.tookMs)];
+  const ownTook = summarise("", "ms", ownPool.tookMs);
+  const took = summarise("", "ms", pool.tookMs);
   const ratio = (name: string, value: number): void => record.rate(name, "times", value, { better: "more" });
   ratio(`${own} to ${other}: rate of ${title}`, perSecond(ownPool) / perSecond(pool));
   ratio(`${other} to ${own}: p50 of ${title}`, took.p50 / ownTook.p50);

@@ -108,7 +108,8 @@ async function buildGoNode(program: string, timeouts: Timeouts, folder: string):
 function copySources(from: string, to: string): void {
   mkdirSync(to);
   for (const entry of readdirSync(from, { withFileTypes: true })) {
-    const [source, target] = [join(from, entry.name), join(to, entry.name)];
+    const source = join(from, entry.name);
+    const target = join(to, entry.name);
     if (entry.isDirectory()) copySources(source, target);
     else writeFileSync(target, readFileSync(source));
   }

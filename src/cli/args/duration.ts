@@ -18,7 +18,8 @@ export function parseWaitMs(text: string): number | null {
 export function parseTimeoutRange(text: string): DurationRange | null {
   const range = parseDurationRange(text);
   if (range === null) return null;
-  const [minMs, maxMs] = [Math.round(range.minMs), Math.round(range.maxMs)];
+  const minMs = Math.round(range.minMs);
+  const maxMs = Math.round(range.maxMs);
   return [minMs, maxMs].every((ms) => ms >= TIMEOUT_MS_MIN && ms <= WAIT_MS_MAX) ? { minMs, maxMs } : null;
 }
 

@@ -74,7 +74,8 @@ export class Screen {
 
   /** Lets `write` send whole lines to the same terminal. They appear above the block. */
   interrupt(write: () => void): void {
-    const [block, inputLine] = [this.#drawn, this.#inputLine];
+    const block = this.#drawn;
+    const inputLine = this.#inputLine;
     this.erase();
     write();
     this.draw(block, inputLine);

@@ -32,7 +32,8 @@ export class ScheduleChecker {
   }
 
   sawRun(run: StoredRun): void {
-    const [earlier, { paused, cancel }] = [this.#lastRun, this.#control];
+    const earlier = this.#lastRun;
+    const { paused, cancel } = this.#control;
     this.#lastRun = run;
     this.sawInHistory(run);
     if (earlier === null || run.token === earlier.token) return;

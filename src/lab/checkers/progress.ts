@@ -93,7 +93,8 @@ export class ProgressChecker {
   slow(bounds: WaitBounds): string | null {
     for (const [name, calls] of groupedBy(this.#calls, ({ kind, client }) => `${kind} of ${client}`)) {
       const waits = calls.flatMap(({ tookMs }) => tookMs ?? []).sort((a, b) => a - b);
-      const [medianMs, limitMs] = [waits[waits.length >> 1] ?? 0, bounds[calls[0]?.kind ?? "put"].median];
+      const medianMs = waits[waits.length >> 1] ?? 0;
+      const limitMs = bounds[calls[0]?.kind ?? "put"].median;
       if (medianMs > limitMs)
         return `the median ${name} took ${Math.round(medianMs)} ms, and the limit is ${Math.round(limitMs)} ms`;
     }

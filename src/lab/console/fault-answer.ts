@@ -89,7 +89,8 @@ const diskClause = (translate: Translate, node: string, how: DiskFault): string 
 function linkConditionClause(translate: Translate, links: string, condition: LinkCondition): string {
   if ("chance" in condition)
     return translate(`prompt.did.${condition.type}`, { links, chance: percent(condition.chance) });
-  const [min, max] = [formatSpan(condition.minMs), formatSpan(condition.maxMs)];
+  const min = formatSpan(condition.minMs);
+  const max = formatSpan(condition.maxMs);
   return translate(`prompt.did.${condition.type}`, { links, min, max });
 }
 

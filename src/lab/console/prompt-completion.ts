@@ -26,7 +26,8 @@ const NOT_OFFERED = ["!", ","];
 
 export function completionOf(line: string, known: CompletionContext): Completion {
   const start = toHalfWidth(line).search(/[^\s|<>,]*$/);
-  const [before, partial] = [line.slice(0, start), line.slice(start)];
+  const before = line.slice(0, start);
+  const partial = line.slice(start);
   const candidates = before.trim() === "" ? PROMPT_KEYWORDS : candidatesAfter(before, known);
   return {
     partial,

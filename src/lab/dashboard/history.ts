@@ -93,7 +93,8 @@ export class DashboardHistory {
     const own = this.between(startMs - MARGIN_MS, fromMs + FIRST_COMMIT_MS).filter(({ node }) => node === leader);
     const first = (role: string, inTerm: number): TraceRecord | undefined =>
       own.find(({ view }) => view?.role === role && view.term === inTerm);
-    const [candidate, won] = [first("candidate", term), first("leader", term)];
+    const candidate = first("candidate", term);
+    const won = first("leader", term);
     if (candidate === undefined || won === undefined) return null;
     const preVoteMs = (first("preCandidate", term - 1) ?? candidate).atMs;
     const committed = own.find(({ view }) => view?.term === term && view.commit >= (won.view?.last ?? 0));

@@ -261,6 +261,7 @@ function sendFile(response: ServerResponse, [file, type]: readonly [string, stri
 
 /** The time that this takes does not reveal where the strings differ. */
 function equalsInConstantTime(given: string, expected: string): boolean {
-  const [a, b] = [Buffer.from(given), Buffer.from(expected)];
+  const a = Buffer.from(given);
+  const b = Buffer.from(expected);
   return a.length === b.length && timingSafeEqual(a, b);
 }

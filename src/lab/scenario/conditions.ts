@@ -165,7 +165,8 @@ function hasVoted(
   { votes }: ClusterView,
   bindings: Bindings,
 ): boolean {
-  const [by, inTerm] = [bindings.node(voter), bindings.term(term)];
+  const by = bindings.node(voter);
+  const inTerm = bindings.term(term);
   const forWhom = candidate === null ? null : bindings.node(candidate);
   return votes.some((one) => one.voter === by && one.term === inTerm && (forWhom ?? one.candidate) === one.candidate);
 }

@@ -33,7 +33,8 @@ export function timeoutsToTry({ rttMs, jitterMs, syncMs, pauseMs }: TimingCondit
 
 /** The default lease already makes the leader send five heartbeats in one timeout. */
 export function heartbeatsToTry({ minMs }: DurationRange): number[] {
-  const [usualMs, shortMs] = [Math.max(1, Math.floor(minMs / 5)), Math.floor(minMs / 10)];
+  const usualMs = Math.max(1, Math.floor(minMs / 5));
+  const shortMs = Math.floor(minMs / 10);
   return shortMs < SHORT_HEARTBEAT_MS_MIN ? [usualMs] : [usualMs, shortMs];
 }
 

@@ -11,7 +11,8 @@ import { BANK_PREFIX, checkSum } from "./key-activities.ts";
 export const conditional: CreateActivity = ({ process, prefix, ttlMs, nowMs, record, report }) => ({
   async step() {
     const { kv } = process.graft;
-    const [key, value] = [`${prefix}conditional/${process.newId()}`, process.newId()];
+    const key = `${prefix}conditional/${process.newId()}`;
+    const value = process.newId();
     const revision = await kv.put(key, "");
     const isEphemeral = process.rng.chance(0.5);
     const options = isEphemeral ? { ephemeral: true } : { ttlMs };

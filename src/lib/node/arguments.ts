@@ -79,7 +79,8 @@ export function checkedRequest(request: ClientRequest): ClientRequest {
     case "register":
       return { type: "register" };
     case "propose": {
-      const [clientId, sequence] = [count("clientId", request.clientId), count("sequence", request.sequence)];
+      const clientId = count("clientId", request.clientId);
+      const sequence = count("sequence", request.sequence);
       return { type: "propose", clientId, sequence, command: bytes("command", request.command) };
     }
     case "read": {

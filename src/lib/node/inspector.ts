@@ -81,7 +81,8 @@ export class NodeInspector {
 
   sample(): NodeSample {
     const applyLag = this.running === null ? 0 : applyLagOf(this.running.state);
-    const [watchers, clientLoad] = [this.coordinator?.watcherCount ?? 0, this.listener?.load() ?? null];
+    const watchers = this.coordinator?.watcherCount ?? 0;
+    const clientLoad = this.listener?.load() ?? null;
     return { ...this.metrics.read(), status: this.status(), applyLag, watchers, clientLoad, jobs: this.jobs.latest() };
   }
 

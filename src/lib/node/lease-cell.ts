@@ -179,7 +179,9 @@ export class LeaseCell {
     const load = (slot: number): bigint => Atomics.load(this.#slots, slot);
     const gainedUs = wallAheadUs(this.#clocks) - load(WALL_AHEAD_US);
     const sleptNs = gainedUs > WALL_ROUNDING_US ? gainedUs * 1000n : 0n;
-    const [fromNs, untilNs, term] = [load(FROM_NS), load(UNTIL_NS) - sleptNs, Number(load(TERM))];
+    const fromNs = load(FROM_NS);
+    const untilNs = load(UNTIL_NS) - sleptNs;
+    const term = Number(load(TERM));
     const nowNs = this.#clocks.monotonicNs();
     if (untilNs <= nowNs) return null;
     return { term, beginsInMs: Math.max(0, msOf(fromNs - nowNs)), endsInMs: msOf(untilNs - nowNs) };

@@ -55,7 +55,8 @@ const oldSpaceBytes = (): number =>
  * a worker set one of the two.
  */
 export function oldSpaceLimit(bothBytes: number, youngMb: number | undefined, flags: string): number {
-  const [oldMb, semiMb] = [spaceFlagMb(flags, "old"), spaceFlagMb(flags, "semi")];
+  const oldMb = spaceFlagMb(flags, "old");
+  const semiMb = spaceFlagMb(flags, "semi");
   if (oldMb > 0) return Math.min(bothBytes, oldMb * MIB);
   // The flag overrides a worker's options. V8 rounds it up to a power of two, and counts three such spaces.
   const actualYoungMb = semiMb > 0 ? 3 * 2 ** Math.ceil(Math.log2(semiMb)) : (youngMb ?? 0);

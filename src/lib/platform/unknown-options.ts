@@ -80,12 +80,14 @@ function warnOnce(option: string, known: readonly string[]): void {
 
 /** Apart from case, `name` has a suffix more than `option`, or differs from it in at most two adjacent letters. */
 function resembles(name: string, option: string): boolean {
-  const [a, b] = [name.toLowerCase(), option.toLowerCase()];
+  const a = name.toLowerCase();
+  const b = option.toLowerCase();
   // Two letters would be most of a short name.
   if (b.length < 5) return a === b;
   if (a.startsWith(b)) return true;
   const shorter = Math.min(a.length, b.length);
-  let [head, tail] = [0, 0];
+  let head = 0;
+  let tail = 0;
   while (head < shorter && a[head] === b[head]) head += 1;
   while (head + tail < shorter && a.at(-1 - tail) === b.at(-1 - tail)) tail += 1;
   return Math.max(a.length, b.length) - head - tail <= 2;

@@ -152,9 +152,11 @@ export class DiskFileSystem implements FileSystem {
   }
 
   async rename(from: string, to: string): Promise<void> {
-    const [source, target] = [resolve(from), resolve(to)];
+    const source = resolve(from);
+    const target = resolve(to);
     const watch = await this.#refuseIfLost(target);
-    const [moved, replaced] = [watch?.forget(source), watch?.forget(target)];
+    const moved = watch?.forget(source);
+    const replaced = watch?.forget(target);
     try {
       await this.#io("rename", from, to);
       watch?.expect(target, moved);

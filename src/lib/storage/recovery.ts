@@ -217,7 +217,10 @@ function newestSegmentName(segments: readonly SegmentBytes[]): string {
   let last = -1;
   for (const segment of segments) {
     for (const { generation } of [{ generation: 0 }, ...findBatches(segment.bytes, 0)]) {
-      if (generation > last) [last, name] = [generation, segment.name];
+      if (generation > last) {
+        last = generation;
+        name = segment.name;
+      }
     }
   }
   return name;

@@ -144,7 +144,8 @@ export function lockPage(
   query: { readonly kind: LockKind; readonly prefix: string; readonly after: string },
   ageOf: AgeOf,
 ): ListingPage<ListedLock> {
-  const [prefix, after] = [byteStringOf(query.prefix), byteStringOf(query.after)];
+  const prefix = byteStringOf(query.prefix);
+  const after = byteStringOf(query.after);
   const listed = (claims: Iterable<Claim>): ListedClaim[] => {
     const first: ListedClaim[] = [];
     let bytes = 0;

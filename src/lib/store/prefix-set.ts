@@ -3,7 +3,8 @@ import type { ByteString } from "./keys/bytes.ts";
 
 /** Returns the index of the first item of `sorted` that is not below `text`, or its length if there is none. */
 export function firstNotBelow(sorted: readonly ByteString[], text: ByteString): number {
-  let [low, high] = [0, sorted.length];
+  let low = 0;
+  let high = sorted.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if ((sorted[middle] ?? text) < text) low = middle + 1;

@@ -70,7 +70,8 @@ function sectionOf(state: StoreState, shared: readonly StoreRecord[]): Section {
   const claims = [...state.queues.from(LockKind.LOCK, "")].flatMap((lock) =>
     [...lock.holders, ...lock.waiters].map((claim) => ({ lock, claim, token: claim.token })),
   );
-  const [keyExpiries, completions] = [state.keyExpiries.snapshot(), state.completions.snapshot()];
+  const keyExpiries = state.keyExpiries.snapshot();
+  const completions = state.completions.snapshot();
   function* all(): Generator<StoreRecord> {
     yield { settings: { limits: limitList(chosenLimits ?? {}), clockMs, cursor } };
     if (pausedUntilMs !== null) yield { pause: { untilMs: pausedUntilMs } };

@@ -152,7 +152,8 @@ function readFrom(wire: WireRequest["read"]): ReadRequest {
 }
 
 function storeReadFrom(wire: WireRequest["storeRead"]): ReadRequest | DecodeProblem {
-  const [waitMs, creditBytes] = [wire?.waitMs ?? 0, wire?.creditBytes ?? 0];
+  const waitMs = wire?.waitMs ?? 0;
+  const creditBytes = wire?.creditBytes ?? 0;
   if (!isCount(waitMs) || waitMs > HOLD_MS_MAX) return "outOfRange";
   if (!isCount(creditBytes) || creditBytes > CREDIT_BYTES_MAX) return "outOfRange";
   const request = readFrom(wire);

@@ -89,7 +89,8 @@ describe("a comparison", () => {
   });
 
   test("rates a clearly shorter time or higher rate as better, and the reverse as worse", () => {
-    const [slow, fast] = [around(20, 1000), around(10, 1000)];
+    const slow = around(20, 1000);
+    const fast = around(10, 1000);
     expect(compare(spreadOf(fast), spreadOf(slow))).toMatchObject([
       { p50: { verdict: "better" }, p99: { verdict: "better" } },
     ]);

@@ -9,7 +9,8 @@ const NATS = ["--nats", "nats://h:1"];
 
 /** Both commands must understand the same. */
 function securityOf(args: readonly string[], env: EnvVars = {}): object | null {
-  const [cluster, kv] = [CLUSTER_COMMAND.parse(args, env), KV_COMMAND.parse(["get", "k", ...args], env)];
+  const cluster = CLUSTER_COMMAND.parse(args, env);
+  const kv = KV_COMMAND.parse(["get", "k", ...args], env);
   if (cluster.type !== "run" || kv.type !== "run") throw new Error(JSON.stringify([cluster, kv]));
   if (cluster.settings.nats === null) return null;
   const { servers, ...security } = cluster.settings.nats;
@@ -96,10 +97,8 @@ describe("NATS credentials and TLS settings", () => {
 test.each(["nats://me:s3cret@h/x", "nats://me:s3cret@h:99999", "http://s3cret@h", "nats://a:s3cret@h,b c"])(
   "the error for the invalid address %j does not repeat its password",
   (url) => {
-    const [cluster, kv] = [
-      CLUSTER_COMMAND.parse(["--nats", url], {}),
-      KV_COMMAND.parse(["get", "k", "--nats", url], {}),
-    ];
+    const cluster = CLUSTER_COMMAND.parse(["--nats", url], {});
+    const kv = KV_COMMAND.parse(["get", "k", "--nats", url], {});
     if (cluster.type !== "misused" || kv.type !== "misused") throw new Error("it was understood");
     const reported = [JSON.stringify([cluster, kv]), usageMessage(translatorFor("en"), cluster.problem)];
     expect([...reported, usageMessage(translatorFor("en"), kv.problem)].join()).not.toContain("s3cret");

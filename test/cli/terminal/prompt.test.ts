@@ -8,16 +8,17 @@ import { FakeEnvironment, reportOf } from "../fake-environment.ts";
 import { FakeTerminal } from "../fake-terminal.ts";
 
 const TERMINAL = { columns: 100, rows: 30 };
-const [CTRL_A, CTRL_C, CTRL_D, CTRL_E, CTRL_K, CTRL_U, CTRL_Z] = [
-  "\x01",
-  "\x03",
-  "\x04",
-  "\x05",
-  "\x0b",
-  "\x15",
-  "\x1a",
-];
-const [TAB, UP, DOWN, ENTER] = ["\t", "\x1b[A", "\x1b[B", "\r"];
+const CTRL_A = "\x01";
+const CTRL_C = "\x03";
+const CTRL_D = "\x04";
+const CTRL_E = "\x05";
+const CTRL_K = "\x0b";
+const CTRL_U = "\x15";
+const CTRL_Z = "\x1a";
+const TAB = "\t";
+const UP = "\x1b[A";
+const DOWN = "\x1b[B";
+const ENTER = "\r";
 
 let fake: FakeEnvironment;
 let ended: Promise<number>;

@@ -30,7 +30,8 @@ describe("a slow consumer", () => {
   test("is disconnected at its limit of pending bytes, while other clients keep receiving", async () => {
     const broker = await start({ pendingBytesMax: 4 * MIB });
     const deaf = await deafClient(broker, "load", "deaf");
-    const [good, writer] = [await RawClient.connect(broker.port), await RawClient.connect(broker.port)];
+    const good = await RawClient.connect(broker.port);
+    const writer = await RawClient.connect(broker.port);
     await good.exchange(`${CONNECT}SUB load 1\r\nSUB graft.disconnect 2\r\n`);
     await writer.exchange(CONNECT);
     let pendingMax = 0;
@@ -53,7 +54,8 @@ describe("a slow consumer", () => {
 
   test("is disconnected first if it has the most pending bytes when the total limit is exceeded", async () => {
     const broker = await start({ pendingBytesTotalMax: 8 * MIB });
-    const [most, less] = [await deafClient(broker, "most.>", "most"), await deafClient(broker, "*.both", "less")];
+    const most = await deafClient(broker, "most.>", "most");
+    const less = await deafClient(broker, "*.both", "less");
     const watcher = await RawClient.connect(broker.port);
     await watcher.exchange(`${CONNECT}SUB graft.disconnect 1\r\n`);
     const writer = await RawClient.connect(broker.port);
@@ -72,7 +74,8 @@ describe("a slow consumer", () => {
 
 describe("a client that the broker disconnects", () => {
   test("is announced after the message that another client is receiving, not in the middle of it", async () => {
-    const [slow, received] = ["MSG slow 1 2000\r\n", "MSG x 1 5\r\n"];
+    const slow = "MSG slow 1 2000\r\n";
+    const received = "MSG x 1 5\r\n";
     const broker = await start({ pendingBytesTotalMax: slow.length + 2000 + 2 + received.length - 1 });
     const [cutOff, listener, writer] = await Promise.all([1, 2, 3].map(() => RawClient.connect(broker.port)));
     if (cutOff === undefined || listener === undefined || writer === undefined) throw new Error("unreachable");
@@ -88,7 +91,8 @@ describe("a client that the broker disconnects", () => {
   test("for never reading its own responses counts as a slow consumer, and is announced once", async () => {
     const limits = { payloadBytesMax: 500, controlLineBytesMax: 128, pendingBytesMax: 1024 };
     const broker = await start(limits);
-    const [watcher, requester] = [await RawClient.connect(broker.port), await RawClient.connect(broker.port)];
+    const watcher = await RawClient.connect(broker.port);
+    const requester = await RawClient.connect(broker.port);
     await watcher.exchange(`${CONNECT}SUB graft.disconnect 1\r\n`);
     await requester.exchange(CONNECT);
     // 170 answers fit; the words for what comes behind them do not.
@@ -156,7 +160,8 @@ describe("the broker's limits", () => {
 
   test("the maximum payload and the maximum control line are configurable and enforced", async () => {
     const broker = await start({ payloadBytesMax: 10, controlLineBytesMax: 128 });
-    const [one, two] = [await RawClient.connect(broker.port), await RawClient.connect(broker.port)];
+    const one = await RawClient.connect(broker.port);
+    const two = await RawClient.connect(broker.port);
     expect(one.info).toMatchObject({ max_payload: 10 });
     one.send(`${CONNECT}PUB a 11\r\n`);
     two.send(`${CONNECT}SUB ${"a".repeat(200)} 1\r\n`);

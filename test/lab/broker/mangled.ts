@@ -145,10 +145,12 @@ export interface Fuzzed {
 
 /** Throws at the first stream that is answered in two ways. `pause` is awaited now and then. */
 export async function parseMangled(streams: number, random: Random, pause: () => Promise<void>): Promise<Fuzzed> {
-  const [whole, cut] = [new House(), new House()];
+  const whole = new House();
+  const cut = new House();
   for (let i = 0; i < streams; i++) {
     const bytes = mangled(random);
-    const [output, again] = [whole.handle([bytes]), cut.handle(inChunks(bytes, random))];
+    const output = whole.handle([bytes]);
+    const again = cut.handle(inChunks(bytes, random));
     if (output !== again) throw new Error(`stream ${i} in chunks is answered otherwise: ${bytes.toString("hex")}`);
     if (i % 500 === 499) await pause();
   }

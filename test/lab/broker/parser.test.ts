@@ -174,7 +174,8 @@ describe("invalid bytes", () => {
 test("the control line limit is the same for CR LF and LF, wherever the line is split", () => {
   const line = (length: number, ending: string) => Buffer.from(`SUB ${"a".repeat(length - 2)} 1${ending}`);
   for (const ending of ["\n", "\r\n"]) {
-    const [longest, longer] = [line(128, ending), line(129, ending)];
+    const longest = line(128, ending);
+    const longer = line(129, ending);
     for (let at = 1; at < longest.length; at++) {
       expect(parsed(cutAt(longest, [at]))).toEqual([`SUB ${"a".repeat(126)} null 1`]);
       expect(parsed(cutAt(longer, [at]))).toEqual(["! controlLineTooLong"]);

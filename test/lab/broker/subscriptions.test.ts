@@ -5,7 +5,8 @@ import { type Pattern, SubscriptionTable } from "../../../src/lab/broker/subscri
 
 /** The naive twin: NATS' rule, said once more, for one pattern and one subject. */
 function fits(pattern: string, subject: string): boolean {
-  const [want, have] = [pattern.split("."), subject.split(".")];
+  const want = pattern.split(".");
+  const have = subject.split(".");
   if (have.includes("")) return false;
   for (const [i, token] of want.entries()) {
     if (token === ">") return have.length > i;
@@ -73,7 +74,8 @@ describe("the subscription table", () => {
 
   test("caches the match of a subject until a literal subscription to it is added or removed", () => {
     const table = new SubscriptionTable(10);
-    const [first, second] = [sub("a.b"), sub("a.b")];
+    const first = sub("a.b");
+    const second = sub("a.b");
     table.insert(first);
     expect(table.match("a.b")).toBe(table.match("a.b"));
     table.insert(second);

@@ -106,7 +106,8 @@ describe("the allowed final values of a key", () => {
   });
 
   test("are the last of sequential writes, or any of overlapping writes", () => {
-    const [a, b] = [by(put("a"), done(1), 0, 1), by(put("b"), done(2), 2, 3)];
+    const a = by(put("a"), done(1), 0, 1);
+    const b = by(put("b"), done(2), 2, 3);
     expect([...lastValues([a, b])]).toEqual(["b"]);
     expect([...lastValues([a, by(put("b"), done(2), 0.5, 3)])]).toEqual(["a", "b"]);
     expect([...lastValues([a, by({ type: "delete" }, done(2), 2, 3)])]).toEqual([null]);

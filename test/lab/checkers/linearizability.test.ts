@@ -198,7 +198,8 @@ test("a linearizable history of 10,000 operations of 50 clients on 20 keys is ac
 test("one outdated read among 10,000 operations is found", () => {
   const history = longHistory(10_000, 50, 20);
   const reads = history.filter(({ outcome, key }) => outcome.type === "read" && outcome.value !== null && key === "k3");
-  const [early, late] = [reads[2], reads.at(-2)];
+  const early = reads[2];
+  const late = reads.at(-2);
   if (early === undefined || late === undefined) throw new Error("too few reads");
   const spoilt = history.map((one) => (one === late ? { ...late, outcome: early.outcome } : one));
   expect(linearizabilityViolation(spoilt)).toMatch(/k3/);

@@ -9,7 +9,8 @@ test("a frozen worker handles no call, not even one that was sent right after th
   onTestFinished(() => worker.terminate());
   const report = (): Promise<unknown> => worker.call((api) => api.report()).catch((error: unknown) => error);
   expect(await report()).toMatchObject(STOPPED);
-  const [fromMs, forMs] = [performance.now(), 1_000];
+  const fromMs = performance.now();
+  const forMs = 1_000;
   const frozen = worker.freeze(forMs);
   const answer = report();
   await frozen;

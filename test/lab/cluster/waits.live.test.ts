@@ -84,7 +84,9 @@ test("a wait that times out describes each node and the faults, and closing ends
 test("every fault takes its duration by itself or as forMs", async () => {
   const { cluster, leader, one, other } = await started({ timing: STEADY });
   await cluster.connect({ name: "worker" });
-  const [node, link, client] = [cluster.node(one), cluster.link(one, other), cluster.client("worker")];
+  const node = cluster.node(one);
+  const link = cluster.link(one, other);
+  const client = cluster.client("worker");
   type Fault = (forMs: Duration | FaultOptions, options: FaultOptions) => Promise<void>;
   const faults: Fault[] = [
     ...[node.crash, node.pause, node.disconnect, node.clog, node.isolate, node.tearNextWrite, node.wipe].map((method) =>

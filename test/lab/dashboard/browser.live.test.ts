@@ -182,7 +182,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         await page.locator(selector).first().press("Enter");
         await page.locator("#menu").getByRole("button", { name }).press("Enter");
       };
-      const [onNode, onLink] = [`#ring [data-node=${node}]`, `#ring [data-link~=${node}]`];
+      const onNode = `#ring [data-node=${node}]`;
+      const onLink = `#ring [data-link~=${node}]`;
       const faults = [
         [onNode, "Pause for", "pause", ".node.faulty"],
         [onNode, "Isolate", "isolate", ".sides .minority"],

@@ -105,7 +105,8 @@ function describePicture(): string {
 /** Runs in the page. Returns whether the ring, the logs and the whole caption can be seen without scrolling. */
 function fitsScreen(): boolean {
   const box = (selector: string) => document.querySelector(selector).getBoundingClientRect();
-  const [logs, card] = [box("#logs"), box("#step")];
+  const logs = box("#logs");
+  const card = box("#step");
   const texts = document.querySelector("#step .texts");
   const isUncovered = logs.bottom <= card.top || logs.top >= card.bottom;
   const isInside = Math.max(logs.bottom, card.bottom) <= innerHeight + 1;

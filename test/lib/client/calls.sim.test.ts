@@ -121,7 +121,8 @@ test(
     const client = sim.client({ ttlMs: 20_000 });
     const idle = { claims: 0, claimsLost: 0, watches: 0, queuedBytes: 0 };
     const before = client.stats();
-    const [holder, watcher] = [hold(client, "a"), follow(client, "w/")];
+    const holder = hold(client, "a");
+    const watcher = follow(client, "w/");
     const mirror = await client.kv.mirror();
     await sim.sleep(100);
     const start = sim.stopAll();
@@ -144,7 +145,8 @@ test(
   "a spy that passes calls on sees each of them once, and the method works after the spy is removed",
   inCluster(async (sim) => {
     const client = sim.client();
-    const [json, election] = [client.kv.json("j/", ANY_VALUE), client.election("e")];
+    const json = client.kv.json("j/", ANY_VALUE);
+    const election = client.election("e");
     const spies = [
       vi.spyOn(client.kv, "put"),
       vi.spyOn(Object.getPrototypeOf(client.kv), "get"),
@@ -173,7 +175,8 @@ test(
   "a method works after it was taken from its object",
   inCluster(async (sim) => {
     const { kv, locks } = sim.client();
-    const [{ get }, { request }] = [kv, locks];
+    const { get } = kv;
+    const { request } = locks;
     await request("l", ({ kv: { put } }) => put("a", "1"));
     expect((await get("a"))?.string()).toBe("1");
   }),

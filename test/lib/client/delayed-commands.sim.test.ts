@@ -21,8 +21,10 @@ async function delayedPut({ link, kv }: Client): Promise<() => void> {
 test(
   "a command that leaves with the answer to a release is refused after a rollback, and the lock comes free",
   simulated(async (sim) => {
-    const [client, other] = [sim.client(OPTIONS), sim.client()];
-    const [lock, kept] = [await client.locks.acquire("job"), await client.locks.acquire("kept")];
+    const client = sim.client(OPTIONS);
+    const other = sim.client();
+    const lock = await client.locks.acquire("job");
+    const kept = await client.locks.acquire("kept");
     const restore = sim.backUp();
     await sim.leader();
     // The large write and the release fill the window, so the put is sent when the release is answered.
@@ -41,7 +43,8 @@ test(
 test(
   "a claim that a rollback brings back ends, although a delayed command has made up for the lost version",
   simulated(async (sim) => {
-    const [client, other] = [sim.client(OPTIONS), sim.client(OPTIONS)];
+    const client = sim.client(OPTIONS);
+    const other = sim.client(OPTIONS);
     const finished = deferred();
     const running = other.once("job", () => finished.promise);
     const kept = await client.locks.acquire("kept");

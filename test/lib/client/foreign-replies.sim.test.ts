@@ -5,7 +5,8 @@ import { simulated, TTL_MS } from "./simulated.ts";
 test.each(['{"stream":"audit","seq":1}', "", "+OK"])("the reply %j is not taken for the leader's answer", (text) =>
   simulated(async (sim) => {
     const client = sim.client();
-    const [stream, publish] = [sim.client().link, client.link.publish.bind(client.link)];
+    const stream = sim.client().link;
+    const publish = client.link.publish.bind(client.link);
     client.link.publish = (subject, bytes, reply = "") =>
       stream.publish(reply, Buffer.from(text)) && publish(subject, bytes, reply);
     const counts = await client.locks.request("job", async ({ kv }) => {

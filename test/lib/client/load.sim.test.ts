@@ -122,7 +122,8 @@ test(
 test(
   "watches that begin at different times share a read, and each sees exactly the changes after its first batch",
   simulated(async (sim) => {
-    const [writer, client] = [sim.client(), sim.client()];
+    const writer = sim.client();
+    const client = sim.client();
     const all = [];
     for (let value = 0; value < 60; value++) {
       all.push(follow(client, value % 2 === 0 ? "a/" : "a/k"));
@@ -139,8 +140,10 @@ test(
 test(
   "a stalled consumer does not hold up the client's other watches, gets no data meanwhile, and misses nothing",
   simulated(async (sim) => {
-    const [writer, client] = [sim.client(), sim.client()];
-    const [slow, quick] = [follow(client, "slow/"), follow(client, "quick/")];
+    const writer = sim.client();
+    const client = sim.client();
+    const slow = follow(client, "slow/");
+    const quick = follow(client, "quick/");
     await sim.sleep(200);
     slow.stalled = sim.sleep(2000);
     for (let value = 0; value < 30; value++) await writer.kv.put("slow/k", String(value).padEnd(100_000));
@@ -170,7 +173,8 @@ test(
 test(
   "a quiet watch gets its turn beside busy watches of the same client that have fallen far behind",
   simulated(async (sim) => {
-    const [writer, client] = [sim.client(), sim.client({ line: newLine(1_000_000) })];
+    const writer = sim.client();
+    const client = sim.client({ line: newLine(1_000_000) });
     const [first, second, quiet] = ["busy/0", "busy/1", "quiet/"].map((prefix) => follow(client, prefix));
     await sim.sleep(1000);
     const startMs = sim.now;

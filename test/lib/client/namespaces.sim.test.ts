@@ -48,7 +48,8 @@ test(
   simulated(async (sim) => {
     await create(sim, "shop");
     const [reader, holder, waiter] = [1, 2, 3].map(() => sim.client({ namespace: "shop" })) as [Client, Client, Client];
-    const [ofReader, ofWaiter] = [subjectsOf(reader), subjectsOf(waiter)];
+    const ofReader = subjectsOf(reader);
+    const ofWaiter = subjectsOf(waiter);
     follow(reader, "");
     await Promise.all([reader.kv.get("k"), reader.kv.list(), reader.locks.query()]);
     const first = hold(holder, "job");

@@ -5,7 +5,8 @@ import { deferred, hold, simulated, TTL_MS } from "./simulated.ts";
 test(
   "a waiter that is cut off for longer than keepMs learns that the once was completed, and does not run it",
   simulated(async (sim) => {
-    const [runner, waiter] = [sim.client(), sim.client({ ttlMs: 20_000 })];
+    const runner = sim.client();
+    const waiter = sim.client({ ttlMs: 20_000 });
     const finish = deferred();
     const first = runner.once("job", () => finish.promise, { keepMs: 500 });
     await sim.sleep(100);
@@ -23,7 +24,8 @@ test.each(["its lease has ended", "a rollback has undone its claim"])(
   "a waiter of a once that nobody completed runs it, although %s",
   (cause) =>
     simulated(async (sim) => {
-      const [runner, waiter] = [sim.client(), sim.client({ ttlMs: cause.includes("lease") ? TTL_MS : 60_000 })];
+      const runner = sim.client();
+      const waiter = sim.client({ ttlMs: cause.includes("lease") ? TTL_MS : 60_000 });
       await waiter.kv.put("has a lease", "x", { ephemeral: true });
       const restore = cause.includes("rollback") ? sim.backUp() : null;
       void runner.once("job", () => deferred().promise);
@@ -65,7 +67,8 @@ test(
 test(
   "an ephemeral key comes back although the lease under which it was written again ends before that write is answered",
   simulated(async (sim) => {
-    const [client, other] = [sim.client({ callTimeoutMs: 30_000 }), sim.client()];
+    const client = sim.client({ callTimeoutMs: 30_000 });
+    const other = sim.client();
     await client.kv.put("workers/a", "x", { ephemeral: true });
     void sim.sleep(2 * TTL_MS).then(sim.isolate(client.name));
     // The second outage begins when the key is on its way to the cluster again.

@@ -143,7 +143,8 @@ export class Simulation {
 /** Counts the payload bytes that pass through `link` from now on. */
 function countTraffic(link: NatsLink) {
   const traffic = { sent: 0, received: 0 };
-  const [publish, subscribe] = [link.publish.bind(link), link.subscribe.bind(link)];
+  const publish = link.publish.bind(link);
+  const subscribe = link.subscribe.bind(link);
   link.publish = (subject, bytes, reply) => {
     traffic.sent += bytes.length;
     return publish(subject, bytes, reply);

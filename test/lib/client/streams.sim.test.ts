@@ -26,7 +26,8 @@ async function disturbed(sim: Simulation, client: Client, work: () => unknown, r
 const lateBy = (ms: number) => ({ loss: 0, reordering: 1, reorderMinMs: ms, reorderMs: ms });
 
 async function watching(sim: Simulation) {
-  const [{ kv }, watcher] = [sim.client(), sim.client()];
+  const { kv } = sim.client();
+  const watcher = sim.client();
   await kv.put("other", "");
   const seen = follow(watcher, "a");
   await sim.sleep(200);
@@ -87,7 +88,8 @@ describe("changes", () => {
   test(
     "a late push does not make a mirror seem younger than a change that it lacks",
     simulated(async (sim) => {
-      const [{ kv }, reader] = [sim.client(), sim.client()];
+      const { kv } = sim.client();
+      const reader = sim.client();
       const mirror = await reader.kv.mirror();
       await sim.sleep(100);
       await disturbed(sim, reader, () => kv.put("a", "1"), lateBy(1000));
@@ -131,8 +133,10 @@ describe("changes", () => {
 describe("grants", () => {
   /** One client holds the locks "a" and "b", and the other has a lease. */
   async function contended(sim: Simulation) {
-    const [owner, waiter] = [sim.client({ ttlMs: 20_000 }), sim.client({ ttlMs: 20_000 })];
-    const [a, b] = [await owner.locks.acquire("a"), await owner.locks.acquire("b")];
+    const owner = sim.client({ ttlMs: 20_000 });
+    const waiter = sim.client({ ttlMs: 20_000 });
+    const a = await owner.locks.acquire("a");
+    const b = await owner.locks.acquire("b");
     await waiter.locks.acquire("own");
     return { owner, waiter, a, b };
   }
@@ -201,7 +205,8 @@ describe("grants", () => {
     "a client that misses the completion of a once learns of it from the next leader, and does not run the work",
     simulated(async (sim) => {
       const { owner, waiter } = await contended(sim);
-      const [finish, work] = [deferred(), vi.fn()];
+      const finish = deferred();
+      const work = vi.fn();
       const first = owner.once("job", () => finish.promise);
       await sim.sleep(100);
       const second = waiter.once("job", work);
@@ -226,7 +231,8 @@ describe("grants", () => {
       });
       onTestFinished(() => spy.mockRestore());
       const { waiter, a, b } = await contended(sim);
-      const [forA, forB] = [hold(waiter, "a"), hold(waiter, "b")];
+      const forA = hold(waiter, "a");
+      const forB = hold(waiter, "b");
       await sim.sleep(1000);
       await a.release();
       await sim.until(() => forA.grant, 100);
@@ -242,7 +248,8 @@ describe("grants", () => {
 
 describe("election observers", () => {
   async function observing(sim: Simulation) {
-    const [candidate, observer] = [sim.client(), sim.client()];
+    const candidate = sim.client();
+    const observer = sim.client();
     const leaders = observer.election("chair").observe();
     const next = async () => (await leaders.next()).value?.value ?? null;
     expect(await next()).toBeNull();

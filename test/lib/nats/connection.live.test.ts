@@ -117,7 +117,9 @@ const refusing = (info: object, line: string): Server =>
 
 describe("messages", () => {
   test("a broadcast reaches all others, a direct message its receiver alone, each once", async () => {
-    const [n1, n2, n3] = [await join("n1"), await join("n2"), await join("n3")];
+    const n1 = await join("n1");
+    const n2 = await join("n2");
+    const n3 = await join("n3");
     n1.transport.send(heartbeat("n1", 1));
     n1.transport.send(heartbeat("n1", 2, "n3"));
     n1.transport.send(heartbeat("n1", 3));
@@ -127,7 +129,8 @@ describe("messages", () => {
   });
 
   test("frames and bytes are counted on both sides", async () => {
-    const [n1, n2] = [await join("n1"), await join("n2")];
+    const n1 = await join("n1");
+    const n2 = await join("n2");
     const before = { ...n2.transport.counters };
     n1.transport.send(heartbeat("n1", 1, "n2"));
     await n2.reported.until(() => n2.reported.messages.length === 1);
@@ -290,7 +293,8 @@ test("a server that lowers max_payload below the frame size counts as a lost con
 describe("when the connection is lost", () => {
   test("the node is notified at once, publishes nothing meanwhile, and is notified again after the reconnect", async () => {
     const line = await weakLine();
-    const [n1, n2] = [await join("n1", { url: line.url }), await join("n2")];
+    const n1 = await join("n1", { url: line.url });
+    const n2 = await join("n2");
     line.cut();
     await n1.reported.until(() => n1.reported.count("disconnected") === 1);
     n1.transport.send(heartbeat("n1", 1));
@@ -308,7 +312,8 @@ describe("when the connection is lost", () => {
 
   test("nothing published before or during the next handshake is sent after it (SCENARIO 17)", async () => {
     const line = await weakLine();
-    const [n1, n2] = [await join("n1", { url: line.url }), await join("n2")];
+    const n1 = await join("n1", { url: line.url });
+    const n2 = await join("n2");
     line.hold();
     line.cut();
     await n1.reported.until(() => n1.reported.count("disconnected") === 1);
@@ -326,7 +331,8 @@ describe("when the connection is lost", () => {
 
   test("nothing published between the socket's close and the client's notice of it is sent later", async () => {
     const line = await weakLine();
-    const [n1, n2] = [await join("n1", { url: line.url }), await join("n2")];
+    const n1 = await join("n1", { url: line.url });
+    const n2 = await join("n2");
     const { emit } = Socket.prototype;
     let hops = 0;
     const limits = new Set<number>();
@@ -473,7 +479,8 @@ describe("duplicate node ids (SCENARIO 22)", () => {
 
 describe("closing", () => {
   test("sends what was just published, and calls no handler afterwards", async () => {
-    const [n1, n2] = [await join("n1"), await join("n2")];
+    const n1 = await join("n1");
+    const n2 = await join("n2");
     const gone = await nextDisconnect();
     n1.transport.send(heartbeat("n1", 7));
     await n1.transport.close();
@@ -610,7 +617,8 @@ test.each(["close", "drain"] as const)("an adopted connection that the applicati
 });
 
 test("large frames arrive whole, both those that the socket takes at once and those that wait for it", async () => {
-  const [sender, { reported }] = [await join("n1"), await join("n2")];
+  const sender = await join("n1");
+  const { reported } = await join("n2");
   const commands: Uint8Array[] = [];
   const drained = new Set<boolean | undefined>();
   // The broker runs in this thread, so nothing is read until the loop ends.

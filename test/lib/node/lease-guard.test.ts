@@ -182,7 +182,8 @@ describe("lead()", () => {
   test("aborts the work if the node has cleared its lease and gained another before this thread looks", async () => {
     const node = new Node();
     node.renew(300);
-    const [earlier, later] = [work(), work()];
+    const earlier = work();
+    const later = work();
     void node.guard.lead(earlier.run);
     await vi.advanceTimersByTimeAsync(0);
     node.clear();

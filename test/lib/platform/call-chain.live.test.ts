@@ -11,7 +11,8 @@ type Shape = (probe: () => Promise<void>) => unknown;
 
 /** Runs `shape` as one of two pieces of work, and returns the work that its probe finds. */
 async function found(shape: Shape): Promise<string[]> {
-  const [own, other] = [newFrameName(), newFrameName()];
+  const own = newFrameName();
+  const other = newFrameName();
   let names: string[] = ["the probe was not called"];
   const probe = async (): Promise<void> => {
     names = (await awaitersAmong([{ frame: own }, { frame: other }])).map(({ frame }) =>

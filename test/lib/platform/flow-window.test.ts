@@ -19,7 +19,11 @@ interface Conditions {
 function newPath(gain = OPTIONS.gain) {
   const window = new FlowWindow({ ...OPTIONS, gain });
   const flights = new Fifo<{ flight: Flight; madeMs: number; arrivalMs: number }>();
-  let [nowMs, freeAtMs, nextMs, syncStartMs, syncEndMs] = [0, 0, 0, 0, 0];
+  let nowMs = 0;
+  let freeAtMs = 0;
+  let nextMs = 0;
+  let syncStartMs = 0;
+  let syncEndMs = 0;
   return (
     forMs: number,
     { bytesPerMs = 12_500, roundTripMs = 1, syncMs, everyMs = 0, bytes = 2000 }: Conditions = {},
@@ -123,7 +127,8 @@ test.each([60, 1200, 5000])("8 syncs after syncs begin to take %i ms, a steady l
 });
 
 test("a steady load is carried by a disk whose syncs vary between 10 and 100 ms", () => {
-  const [pass, rng] = [newPath(BATCHED_PATH.gain), new Rng("syncs")];
+  const pass = newPath(BATCHED_PATH.gain);
+  const rng = new Rng("syncs");
   const load = { everyMs: 4, bytes: 4000 };
   pass(1000, load);
   pass(5000, { ...load, syncMs: () => rng.scaled(10, 100) });

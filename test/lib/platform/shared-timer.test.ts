@@ -58,7 +58,8 @@ test("the remaining timers still fire when one throws", () => {
 
 test("timers that are postponed repeatedly share one Node timer and do not add wake-ups", () => {
   const { at, fired, armed } = start();
-  let [probe, sample] = [at("probe", 150), at("pulse", 125)];
+  let probe = at("probe", 150);
+  let sample = at("pulse", 125);
   for (let heartbeat = 0; heartbeat < 100; heartbeat += 1) {
     vi.advanceTimersByTime(100);
     sample.cancel();

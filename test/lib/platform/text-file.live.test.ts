@@ -120,7 +120,8 @@ describe.skipIf(opensslMissing)(`TLS files${opensslMissing ? " (skipped: no open
 
   test("are read again for each attempt, and a new certificate is used only once its key is there too", () => {
     const authority = new Authority(folder, "rotating");
-    const [old, next] = [authority.sign("old", "DNS:a"), authority.sign("next", "DNS:a")];
+    const old = authority.sign("old", "DNS:a");
+    const next = authority.sign("next", "DNS:a");
     const { tlsPem } = readSecrets({ tls: { certFile: old.cert, keyFile: old.key } }, () => true);
     const before = tlsPem();
     writeFileSync(old.cert, readFileSync(next.cert));

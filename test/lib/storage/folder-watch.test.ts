@@ -15,7 +15,8 @@ beforeEach((context) => skipOnWindows(context, "symbolic links, and renames of o
 /** Opens a storage through a symbolic link. `check` makes it look at once, as it does before it lists the folder. */
 async function watched() {
   const scratch = scratchFolder();
-  const [target, folder] = [join(scratch, "volume"), join(scratch, "n1")];
+  const target = join(scratch, "volume");
+  const folder = join(scratch, "n1");
   fs.mkdirSync(target);
   fs.symlinkSync(target, folder);
   const storage = await open(realFileSystem, { folder });
@@ -126,7 +127,8 @@ test("a folder is not lost where fstat gives another device number than stat", a
     const result = await io(name, ...args);
     return name === "fstat" ? ({ ...(result as FileStatus), dev: -1n } as typeof result) : result;
   };
-  const [fileSystem, folder] = [new DiskFileSystem(otherDevice), scratchFolder()];
+  const fileSystem = new DiskFileSystem(otherDevice);
+  const folder = scratchFolder();
   const storage = await open(fileSystem, { folder });
   onTestFinished(() => storage.close());
   storage.onLost(() => undefined);

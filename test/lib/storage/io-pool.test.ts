@@ -11,7 +11,9 @@ test.each([
   ["the I/O threads", new IoThreads().call],
 ])("every call works on %s", async (_, io) => {
   const folder = join(scratchFolder(), "data");
-  const [file, renamed, link] = [join(folder, "a"), join(folder, "b"), join(folder, "link")];
+  const file = join(folder, "a");
+  const renamed = join(folder, "b");
+  const link = join(folder, "link");
   await io("mkdir", folder);
   await expect(io("mkdir", folder)).rejects.toMatchObject({ code: "EEXIST" });
   await expect(io("open", file, "r")).rejects.toMatchObject({ code: "ENOENT" });

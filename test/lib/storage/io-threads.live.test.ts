@@ -70,7 +70,8 @@ test("a write and a read of several megabytes are whole, and leave the caller's 
 
 test.runIf(process.platform === "linux")("a worker that is terminated leaves no file of its node open", async () => {
   const scratch = realpathSync(scratchFolder());
-  const [folder, outfile] = [join(scratch, "n1"), join(scratch, "holder.mjs")];
+  const folder = join(scratch, "n1");
+  const outfile = join(scratch, "holder.mjs");
   mkdirSync(folder);
   const entryPoints = [fileURLToPath(new URL("fixtures/holder.ts", import.meta.url))];
   await build({ entryPoints, outfile, bundle: true, platform: "node", format: "esm" });

@@ -20,7 +20,8 @@ const bytesOf = (store: Store) => Buffer.concat([...store.snapshot()]);
 /** A store with one lease. Claims are numbered from 1 in the order of the calls. */
 function rig() {
   const store = new Store();
-  let [index, claims] = [0, 0];
+  let index = 0;
+  let claims = 0;
   const apply = (command: ExtendedCommand) => {
     const bytes = extendedCommands.encode(command);
     const result = command.acquireLocks ? store.applyExtendedCommand(bytes, ++index) : store.apply(bytes, ++index);
@@ -192,7 +193,8 @@ test("after random claims, releases and restores from a snapshot, the holders ar
   });
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 40, size: "max" }), async (steps) => {
-      const [whole, reloaded] = [rig(), rig()];
+      const whole = rig();
+      const reloaded = rig();
       const model: ModelClaim[] = [];
       let id = 0;
       for (const { action, names, limit, pick } of steps) {

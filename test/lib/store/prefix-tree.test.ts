@@ -6,7 +6,8 @@ test("after any additions and deletions, the tree finds the same prefixes as a s
   const text = fc.string({ unit: fc.constantFrom("a", "b"), maxLength: 5 });
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.constantFrom("add", "delete"), text, text), { minLength: 60 }), (steps) => {
-      const [tree, model] = [new PrefixTree(), new Set<string>()];
+      const tree = new PrefixTree();
+      const model = new Set<string>();
       for (const [change, prefix, key] of steps) {
         for (const set of [tree, model]) set[change](prefix);
         expect(tree.prefixesOf(key)).toEqual([...model].filter((each) => key.startsWith(each)).sort());

@@ -77,7 +77,8 @@ test("a store that is restored from a snapshot goes on exactly like one that app
     fc.asyncProperty(log, log, async (before, after) => {
       const whole = new Store();
       applyAll(whole, before, 1);
-      const [snapshot, expected] = [whole.snapshot(), bytesOf(whole)];
+      const snapshot = whole.snapshot();
+      const expected = bytesOf(whole);
       const results = applyAll(whole, after, 100);
       // The snapshot is read only now, and must not show the later commands.
       expect(Buffer.concat([...snapshot])).toEqual(expected);
@@ -153,7 +154,8 @@ test("a fence holds only with the token of its own claim, and never for a waiter
 });
 
 test("a new store has a quota, and one that held keys before the upgrade has none", () => {
-  const [fresh, upgraded] = [rig(), rig()];
+  const fresh = rig();
+  const upgraded = rig();
   upgraded.store.kv.apply(encodeCommand({ type: "put", key: "a", value: new Uint8Array() }), 1);
   for (const { apply } of [fresh, upgraded]) apply({ transaction: { writes: [{ key: "b" }] } });
   expect([fresh, upgraded].map(({ store }) => store.state.limits.storeBytes)).toEqual([2 ** 30, 0]);

@@ -8,7 +8,8 @@ const MESSAGE: AppliedMessage = {
   member: { id: "n1", incarnation: "a1" },
   block: { from: 1, to: 256, digest: "0123456789abcdef" },
 };
-const [KEY, OTHER] = [Buffer.alloc(32, 1), Buffer.alloc(32, 2)];
+const KEY = Buffer.alloc(32, 1);
+const OTHER = Buffer.alloc(32, 2);
 
 describe("an applied-digest message", () => {
   test("comes back as it was, with and without a key", () => {

@@ -13,7 +13,9 @@ const FRAME: Frame = {
   from,
   message: { from, to: "n2", term: 7, body: { type: "heartbeat", round: 3, commitIndex: 9 } },
 };
-const [ONE, TWO, THREE] = [randomBytes(32), randomBytes(32), randomBytes(48)];
+const ONE = randomBytes(32);
+const TWO = randomBytes(32);
+const THREE = randomBytes(48);
 
 const codecOf = (...keys: readonly Uint8Array[]) => createCodec({ keys: () => keys });
 const signed = codecOf(ONE).encode(FRAME);

@@ -4,7 +4,8 @@ import useUnderFakeTimers from "./scenario.cjs";
 
 const isFakedFirst = process.argv[2] === "before";
 if (isFakedFirst) mock.timers.enable();
-const [graft, lab] = [await import("graft-ts"), await import("graft-ts/lab")];
+const graft = await import("graft-ts");
+const lab = await import("graft-ts/lab");
 if (!isFakedFirst) mock.timers.enable();
 await useUnderFakeTimers({ graft, lab, advance: (ms) => mock.timers.tick(ms), restore: () => mock.timers.reset() });
 process.stdout.write("done\n");

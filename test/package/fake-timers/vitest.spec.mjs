@@ -3,6 +3,7 @@ import useUnderFakeTimers from "./scenario.cjs";
 
 test("the package runs on real time when it is loaded under fake timers", async () => {
   vi.useFakeTimers();
-  const [graft, lab] = [await import("graft-ts"), await import("graft-ts/lab")];
+  const graft = await import("graft-ts");
+  const lab = await import("graft-ts/lab");
   await useUnderFakeTimers({ graft, lab, advance: vi.advanceTimersByTime, restore: vi.useRealTimers });
 });

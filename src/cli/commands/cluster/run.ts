@@ -117,7 +117,9 @@ export class ClusterRun {
   #openPrompt(cluster: RunningCluster): void {
     const { promptArea: area } = this.#view;
     if (!this.#settings.prompt || area === null || this.#environment.stdin.isTTY !== true) return;
-    const [environment, view, language] = [this.#environment, this.#view, this.#language];
+    const environment = this.#environment;
+    const view = this.#view;
+    const language = this.#language;
     this.#prompt = new Prompt({ environment, view, area, cluster, language, onQuit: () => this.#stops.interrupt() });
   }
 

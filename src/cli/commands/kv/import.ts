@@ -92,7 +92,8 @@ export class KvImport {
   /** Reads the file again, and shows how much of it the caller has handled. */
   async *#batches(input: Input, totals: Totals, label: "measuring" | "progress"): AsyncGenerator<ImportEntry[]> {
     let batch: ImportEntry[] = [];
-    let [bytes, doneBytes] = [0, 0];
+    let bytes = 0;
+    let doneBytes = 0;
     const show = (): void => this.#progress.show(kvText(label)(this.#run.language), doneBytes, totals.bytes);
     show();
     for await (const entries of readImportEntries(input, new FilePass(this.#request)))
@@ -100,7 +101,9 @@ export class KvImport {
         bytes += sizeOf(entry);
         if (batch.push(entry) < BATCH_KEYS && bytes < BATCH_BYTES) continue;
         yield batch;
-        [batch, bytes, doneBytes] = [[], 0, doneBytes + bytes];
+        batch = [];
+        doneBytes = doneBytes + bytes;
+        bytes = 0;
         show();
       }
     yield batch;

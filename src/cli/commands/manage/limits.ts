@@ -80,7 +80,8 @@ function set(run: CommandRun, target: StoreTarget, changes: Values): Promise<voi
 function described({ language }: CommandRun, { limits, used }: LimitsAndUse): string[] {
   const translate = manageTranslator(language);
   const rows = LIMIT_NAMES.flatMap((name) => {
-    const [value, use] = [limits[name], used[name]];
+    const value = limits[name];
+    const use = used[name];
     if (value === undefined) return [];
     const shownUse = use === undefined ? "" : name.endsWith("Bytes") ? formatSize(use) : String(use);
     return [[name, value === 0 ? translate("noLimit") : formatLimitValue(name, value), shownUse]];

@@ -48,10 +48,12 @@ export function limitOperands(operands: readonly string[]): Partial<NamespaceLim
       );
     }
     if (name in limits) throw usageError(manageText("repeatedLimit", { name }));
-    const [text, [min, max]] = [rest.join("="), NAMESPACE_LIMIT_RANGES[name]];
+    const text = rest.join("=");
+    const [min, max] = NAMESPACE_LIMIT_RANGES[name];
     const value = parseLimitValue(name, text);
     if (value === null || value < min || value > max) {
-      const [from, to] = [formatLimitValue(name, min), formatLimitValue(name, max)];
+      const from = formatLimitValue(name, min);
+      const to = formatLimitValue(name, max);
       const key = name.endsWith("Bytes") ? "badSize" : "badLimit";
       throw usageError(manageText(key, { name, value: shownOperand(text), from, to }));
     }

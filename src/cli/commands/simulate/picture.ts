@@ -12,7 +12,11 @@ import {
   toldEvents,
 } from "../../../lab/simulator/application/story.ts";
 
-const [MARGIN, TOP, ROW, LANE, COLUMN] = [16, 104, 26, 88, 7.9];
+const MARGIN = 16;
+const TOP = 104;
+const ROW = 26;
+const LANE = 88;
+const COLUMN = 7.9;
 const COLORS = { claim: "#2563eb", fault: "#dc2626", log: "#15803d", other: "#374151" };
 const CLAIMS_PER_LANE = 6;
 const COLUMNS_MAX = 160;
@@ -40,13 +44,15 @@ export function failurePicture(failed: FailedSeed, language: Language): string {
     ...new Set(events.filter((event) => event.type === "starts" || isFaultEvent(event)).map(({ who }) => who)),
   ];
   const xOf = (lane: number): number => MARGIN + lane * LANE;
-  const [textX, bottom] = [xOf(lanes.length), TOP + (told.length - 0.5) * ROW];
+  const textX = xOf(lanes.length);
+  const bottom = TOP + (told.length - 0.5) * ROW;
   const rows = told.map((event) => events.indexOf(event));
 
   /** The events that the story leaves out are spread evenly between two rows. */
   function yOf(at: number): number {
     const row = rows.findLastIndex((index) => index <= at);
-    const [from, to] = [rows[row], rows[row + 1]];
+    const from = rows[row];
+    const to = rows[row + 1];
     if (from === undefined) return TOP - ROW / 2;
     return at === events.length ? bottom : TOP + ROW * (row + (at - from) / ((to ?? events.length) - from));
   }
@@ -72,7 +78,9 @@ export function failurePicture(failed: FailedSeed, language: Language): string {
   }
 
   function drawRow(event: StoryEvent, row: number): string[] {
-    const [lane, y, color] = [lanes.indexOf(event.who), TOP + row * ROW, colorOf(event)];
+    const lane = lanes.indexOf(event.who);
+    const y = TOP + row * ROW;
+    const color = colorOf(event);
     const x = xOf(Math.max(0, lane)) + 9;
     return [
       `<path d="M${x} ${y}H${textX}" stroke="#9ca3af" stroke-dasharray="1 3"/>`,

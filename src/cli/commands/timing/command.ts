@@ -210,7 +210,8 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
     clients,
   };
   if (sweep.out !== null) {
-    const [json, svg] = [join(sweep.out, "timing.json"), join(sweep.out, "timing.svg")];
+    const json = join(sweep.out, "timing.json");
+    const svg = join(sweep.out, "timing.svg");
     await writeFile(json, `${JSON.stringify({ format: 1, ...report })}\n`);
     await writeFile(svg, timingChart(translate, rows, highlights));
     run.printVerbatim(`${translate("written", { json: printable(json), svg: printable(svg) })}\n`);

@@ -101,7 +101,8 @@ class Watcher {
   }
 
   #countUpTo(revision: number): number {
-    let [low, high] = [0, this.#history.length];
+    let low = 0;
+    let high = this.#history.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if ((this.#history[middle]?.revision ?? 0) <= revision) low = middle + 1;

@@ -53,7 +53,9 @@ export class GraftSentinel {
   }
 
   get sighted(): SentinelStats {
-    const [frames, term, leaders] = [this.#messages, this.#highestTerm, this.#leaders];
+    const frames = this.#messages;
+    const term = this.#highestTerm;
+    const leaders = this.#leaders;
     return { frames, term, leaders, committedIndex: 0, comparisons: 0 };
   }
 

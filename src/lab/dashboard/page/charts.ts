@@ -56,7 +56,8 @@ function optionsFor(element: HTMLElement, onCursor: () => void): uPlot.Options {
 }
 
 function chart(name: Name) {
-  const [summary, canvas] = [html("span"), html("div", { class: "plot" })];
+  const summary = html("span");
+  const canvas = html("div", { class: "plot" });
   const caption = html("figcaption", {}, html("b", {}, label(`charts.${name}`)), summary);
   let plot: uPlot | null = null;
   let drawn: readonly Sample[] = [];
@@ -72,7 +73,8 @@ function chart(name: Name) {
       const series = (at: 0 | 1) => samples.map((sample) => valuesOf(name, sample)[at]);
       plot.setData([samples.map(({ atMs }) => atMs / 1000), series(0), series(1)]);
     }
-    [drawn, colour] = [samples, color];
+    drawn = samples;
+    colour = color;
     summarize();
   }
 

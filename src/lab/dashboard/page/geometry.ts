@@ -32,7 +32,8 @@ export function layoutOf(ids: readonly string[], aspect: number): Layout {
   const halfWidth = RING_RADIUS * stretch + MARGIN.x;
   const places = ids.map((id, at): [string, Point] => {
     const angle = (2 * Math.PI * at) / length - (length === 2 ? Math.PI : Math.PI / 2);
-    const [x, y] = [stretch * radius * Math.cos(angle), radius * Math.sin(angle) + shift];
+    const x = stretch * radius * Math.cos(angle);
+    const y = radius * Math.sin(angle) + shift;
     return [id, { x: Math.round(x), y: Math.round(y) }];
   });
   const viewBox = [-halfWidth, -halfHeight, 2 * halfWidth, 2 * halfHeight].map(Math.round).join(" ");
@@ -47,7 +48,8 @@ export function layoutOf(ids: readonly string[], aspect: number): Layout {
 /** Returns the point at `share` of the way between the rims of two nodes, moved `aside` to the right of the way. */
 export function between(from: Point, to: Point, share: number, rim: number, aside = 0): Point {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-  const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
+  const dx = (to.x - from.x) / length;
+  const dy = (to.y - from.y) / length;
   const along = rim + share * (length - 2 * rim);
   return { x: from.x + dx * along - dy * aside, y: from.y + dy * along + dx * aside };
 }

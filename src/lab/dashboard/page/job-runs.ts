@@ -26,7 +26,8 @@ function runText(run: RunReport, nowMs: number, timeZone: string | undefined): s
 
 export function runsAxis({ runs, nextMs, timeZone }: ScheduleDetail, nowMs: number, isPaused: boolean): HTMLElement {
   const times = [nowMs, ...(isPaused ? [] : [nextMs]), ...runs.map(({ startedMs }) => startedMs)];
-  const [fromMs, untilMs] = [Math.min(...times), Math.max(...times)];
+  const fromMs = Math.min(...times);
+  const untilMs = Math.max(...times);
   const percentAt = (ms: number): number => ((100 - MARK_WIDTH) * (ms - fromMs)) / Math.max(1, untilMs - fromMs);
   const mark = (kind: string, startMs: number, endMs: number, title: string): SVGElement => {
     const width = Math.max(MARK_WIDTH, percentAt(endMs) - percentAt(startMs));

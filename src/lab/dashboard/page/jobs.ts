@@ -40,7 +40,9 @@ function scheduleTitle(schedule: DetailedSchedule): Child[] {
 
 /** The parts are rebuilt apart, so that an error stays selected while the axis moves. */
 function scheduleRow() {
-  const [head, axis, error] = [html("p", { class: "job-title" }), html("div"), html("p")];
+  const head = html("p", { class: "job-title" });
+  const axis = html("div");
+  const error = html("p");
   return {
     element: html("li", { class: "job" }, head, axis, error),
     show(schedule: DetailedSchedule, nowMs: number): void {
@@ -93,8 +95,11 @@ function noteOf(view: JobsView | null): string {
 export function jobsView({ model, act }: Context): View {
   const filter = named(html("input", { type: "search", maxlength: PREFIX_LENGTH_MAX }), "jobs.filter", "placeholder");
   filter.addEventListener("input", () => act({ type: "jobs", filter: filter.value }));
-  const [schedules, groups] = [html("ul", { id: "schedules" }), html("ul", { id: "shards" })];
-  const [scheduleTotals, shardTotals, note] = [html("small"), html("small"), html("p", { class: "note" })];
+  const schedules = html("ul", { id: "schedules" });
+  const groups = html("ul", { id: "shards" });
+  const scheduleTotals = html("small");
+  const shardTotals = html("small");
+  const note = html("p", { class: "note" });
   const legend = MARKS.map((kind) => html("li", {}, html("i", { class: kind }), label(`jobs.${kind}`)));
   const rows = new KeyedChildren(schedules, scheduleRow);
   const scheduleSection = html(

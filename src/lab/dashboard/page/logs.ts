@@ -26,7 +26,8 @@ const HEADING_PX = 110;
  */
 export function columnsOf(views: readonly NodeView[], count: number): (number | null)[] {
   const ends = views.map(({ last }) => last);
-  const [shortest, longest] = [Math.min(...ends), Math.max(count, ...ends)];
+  const shortest = Math.min(...ends);
+  const longest = Math.max(count, ...ends);
   const bases = views.flatMap(({ base }) => (base > shortest && base < longest ? [base, base + 1] : []));
   const indexes = new Set<number>();
   const columns = () =>

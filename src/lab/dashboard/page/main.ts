@@ -32,7 +32,8 @@ const TOAST_MS = 4000;
 const model = new Model();
 const player = new Player(model);
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-const [notices, toast] = [html("div", { id: "notices", role: "status" }), html("p", { id: "toast", role: "status" })];
+const notices = html("div", { id: "notices", role: "status" });
+const toast = html("p", { id: "toast", role: "status" });
 let connection: ConnectionState = "connecting";
 let toastTimer: ReturnType<typeof setTimeout> | undefined;
 
@@ -49,9 +50,15 @@ const context: Context = {
   },
 };
 
-const [stories, story, actions] = [storyListView(context), storyView(context), actionsView(context)];
-const [header, ring, controls] = [headerView(context, stories.element), ringView(context), playerView(context)];
-const [why, panels, timeline] = [whyView(context), panelsView(context), timelineView(context)];
+const stories = storyListView(context);
+const story = storyView(context);
+const actions = actionsView(context);
+const header = headerView(context, stories.element);
+const ring = ringView(context);
+const controls = playerView(context);
+const why = whyView(context);
+const panels = panelsView(context);
+const timeline = timelineView(context);
 const main = html(
   "main",
   {},

@@ -50,7 +50,9 @@ function factsOf(node: NodeAt, atMs: number, isAttached: boolean): [PlainPageKey
 const MARGIN_PX = 8;
 
 export function menuView({ model, player, command }: Context) {
-  const [title, facts, items] = [html("h2", { id: "menu-title" }), html("dl"), html("div", { class: "items" })];
+  const title = html("h2", { id: "menu-title" });
+  const facts = html("dl");
+  const items = html("div", { class: "items" });
   const attributes = { id: "menu", popover: "auto", role: "dialog", tabindex: -1, "aria-labelledby": "menu-title" };
   const element = html("div", attributes, title, facts, items);
   /** One id for a node, and two for a link. */

@@ -8,7 +8,8 @@ import { t } from "./text.ts";
 const MESH_NODES_MAX = 9;
 
 function stateBetween({ faults }: Moment, one: string, other: string): LinkState {
-  const [there, back] = [linkState(faults, one, other), linkState(faults, other, one)];
+  const there = linkState(faults, one, other);
+  const back = linkState(faults, other, one);
   return there === back ? there : "faulty";
 }
 
@@ -29,13 +30,15 @@ function sidesOf(moment: Moment): string[][] {
 }
 
 function createLink(key: string) {
-  const [wire, target] = [svg("path", { class: "wire" }), svg("path", { class: "target" })];
+  const wire = svg("path", { class: "wire" });
+  const target = svg("path", { class: "target" });
   const mark = svg("g", { class: "mark" }, svg("circle", { r: 10 }), svg("path", { d: "M-4-4l8 8m0-8l-8 8" }));
   return { element: svg("g", { "data-link": key }, target, wire, mark), wire, target, mark };
 }
 
 export function ringLinks() {
-  const [shades, wires] = [svg("g", { class: "sides" }), svg("g")];
+  const shades = svg("g", { class: "sides" });
+  const wires = svg("g");
   const children = new KeyedChildren(wires, createLink);
 
   function show(moment: Moment, { places, scale }: Layout, takesCommands: boolean): void {

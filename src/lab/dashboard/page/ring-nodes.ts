@@ -47,7 +47,9 @@ function detailOf(node: NodeAt, { nodes, atMs }: Moment): string {
 
 function createNode(id: string) {
   const shownId = id.length > ID_LENGTH_MAX ? `…${id.slice(1 - ID_LENGTH_MAX)}` : id;
-  const [term, role, detail] = [svg("text", { class: "term", y: 24 }), svg("text", { class: "role" }), svg("text")];
+  const term = svg("text", { class: "term", y: 24 });
+  const role = svg("text", { class: "role" });
+  const detail = svg("text");
   const element = svg(
     "g",
     { "data-node": id, role: "button", tabindex: 0, "aria-haspopup": "dialog" },

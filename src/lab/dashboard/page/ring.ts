@@ -54,7 +54,8 @@ export function ringView(context: Context): View & { animate(moment: Moment, isS
   const drawing = named(svg("svg", { role: "group" }, links.element, nodes.element), "ring.label");
   // The moving parts have a layer of their own, so that a frame does not paint the nodes and their text again.
   const motion = svg("svg", { class: "motion", "aria-hidden": "true" }, arcs.element, messages.element);
-  const [badge, caption] = [html("p", { id: "replay-badge" }), html("p", { id: "caption" })];
+  const badge = html("p", { id: "replay-badge" });
+  const caption = html("p", { id: "caption" });
   const stage = html("div", { id: "ring" }, drawing, motion, badge);
   let shown: Moment | null = null;
   let aspect = 1;

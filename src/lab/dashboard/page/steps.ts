@@ -47,6 +47,7 @@ function changeOf(node: string, before: NodeView | null, view: NodeView): string
   if (view.base > before.base) return t("step.compacted", { node, index: view.base });
   if (role === "leader" && view.commit > before.commit) return t("step.committed", { node, index: view.commit });
   const shared = Math.min(view.last, before.last);
-  const [was, is] = [shownTermAt(before, shared), shownTermAt(view, shared)];
+  const was = shownTermAt(before, shared);
+  const is = shownTermAt(view, shared);
   return was !== null && is !== null && was !== is ? t("step.replaced", { node }) : null;
 }

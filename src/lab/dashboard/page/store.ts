@@ -55,15 +55,15 @@ const useOf = ({ bytes, quotaBytes }: NamespaceView): string =>
   });
 
 export function storeView({ model, command, act }: Context): View {
-  const [locks, leases, keys] = [
-    html("div", { id: "locks" }),
-    html("div", { id: "leases" }),
-    html("div", { id: "keys" }),
-  ];
-  const [count, source] = [html("small"), note("")];
+  const locks = html("div", { id: "locks" });
+  const leases = html("div", { id: "leases" });
+  const keys = html("div", { id: "keys" });
+  const count = html("small");
+  const source = note("");
   const prefix = named(html("input", { type: "search", maxlength: PREFIX_LENGTH_MAX }), "store.prefix", "placeholder");
   prefix.addEventListener("input", () => act({ type: "prefix", prefix: prefix.value }));
-  const [choice, use] = [named(html("select"), "store.namespace", "title"), html("small")];
+  const choice = named(html("select"), "store.namespace", "title");
+  const use = html("small");
   choice.addEventListener("change", () => act({ type: "namespace", name: choice.value }));
   const namespaces = html(
     "div",

@@ -39,7 +39,8 @@ export function storyView({ model, player, choice, act }: Context): View {
     const subject = document.querySelector(scene?.panel === undefined ? ".ring" : "#panels");
     if (scene) requestAnimationFrame(() => subject?.scrollIntoView({ block: "nearest" }));
   }
-  const [title, progress] = [html("h2", { id: "story-title" }), html("span", { class: "progress" })];
+  const title = html("h2", { id: "story-title" });
+  const progress = html("span", { class: "progress" });
   const sentence = html("p", { id: "story-text", "aria-live": "polite" });
   const next = button({ id: "story-next", class: "primary" }, () => act({ type: "next" }));
   const again = button({}, stage, label("story.again"));

@@ -16,7 +16,8 @@ export const seconds = (atMs: number): string => (atMs / 1000).toFixed(6);
 /** Formats a time since the start of the process as `m:ss` or `h:mm:ss`. */
 export function clockTime(atMs: number): string {
   const total = Math.round(atMs / 1000);
-  const [hours, minutes] = [Math.floor(total / 3600), Math.floor(total / 60) % 60];
+  const hours = Math.floor(total / 3600);
+  const minutes = Math.floor(total / 60) % 60;
   const padded = (value: number): string => String(value).padStart(2, "0");
   return `${hours > 0 ? `${hours}:${padded(minutes)}` : minutes}:${padded(total % 60)}`;
 }

@@ -56,11 +56,9 @@ export function timelineView({ model, player, choice }: Context): View {
       document.getElementById("why")?.scrollIntoView({ block: "nearest" });
     }),
   );
-  const [faults, outages, ticks] = [
-    layer("faults", () => html("span")),
-    layer("outages", () => html("i")),
-    layer("ticks", () => html("span")),
-  ];
+  const faults = layer("faults", () => html("span"));
+  const outages = layer("outages", () => html("i"));
+  const ticks = layer("ticks", () => html("span"));
   const playhead = html("i", { class: "playhead" });
   const slider = named(html("input", { type: "range", min: 0, max: SLIDER_STEPS, step: 1 }), "timeline.scrub");
   slider.addEventListener("input", () => {

@@ -86,7 +86,8 @@ export function whyView({ model, player, choice }: Context): View {
     player.play(moments.startMs, moments.endMs);
     document.querySelector(".ring")?.scrollIntoView({ block: "nearest" });
   }
-  const [title, body] = [html("h2", { id: "why-title" }), html("dl")];
+  const title = html("h2", { id: "why-title" });
+  const body = html("dl");
   const earlier = named(button({}, move(-1), icon("left")), "why.earlier", "title");
   const later = named(button({}, move(1), icon("right")), "why.later", "title");
   const replay = button({ class: "primary" }, startReplay, icon("play"), label("why.replay"));

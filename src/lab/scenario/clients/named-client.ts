@@ -43,7 +43,8 @@ export class NamedClient {
 
   get view(): ClientView {
     const claims = [...this.#claims.keys()];
-    const [holds, lost] = [claims.filter((one) => this.holds(one)), claims.filter((one) => this.hasLost(one))];
+    const holds = claims.filter((one) => this.holds(one));
+    const lost = claims.filter((one) => this.hasLost(one));
     return { name: this.recorded.name, holds, lost };
   }
 

@@ -100,7 +100,8 @@ class LiveBackend implements Backend {
     this.#cluster = cluster;
     const { nats } = await cluster.access();
     const rng = new Rng(`story ${this.#options.seed}`);
-    const [own, history] = [{ ...nats, cluster: cluster.name }, this.#history];
+    const own = { ...nats, cluster: cluster.name };
+    const history = this.#history;
     const sentinel = { ...own, name: "scenario-sentinel", protocol: "raft" } as const;
     this.#watch = await watchCluster(sentinel, ({ law, what }) => this.#find(law, what));
     const clients = await LiveClients.connect({

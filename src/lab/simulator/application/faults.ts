@@ -122,7 +122,8 @@ const STRIKES: Record<SimulatedFault, (strike: Strike, environment: SimulatedEnv
     victim.tell("wakes");
   },
   cut({ victim, forMs, rng }, environment) {
-    const [deaf, mute] = [cutLink(null, victim.name), cutLink(victim.name, null)];
+    const deaf = cutLink(null, victim.name);
+    const mute = cutLink(victim.name, null);
     const type = rng.pick(["deaf", "deaf", "mute", "mute", "stalls", "disconnected"] as const);
     victim.tell(type, { forMs, holding: victim.holding });
     for (const link of victim.clients.links) {

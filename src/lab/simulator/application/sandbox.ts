@@ -68,11 +68,15 @@ export async function inSandbox(loop: EventLoop, run: () => Promise<unknown>): P
   // Node loads this class on its first use and then compiles WebAssembly, which would count as real I/O.
   Reflect.get(globalThis, "Response");
   const timers = new VirtualTimers();
-  let [event, steps] = [0, 0];
+  let event = 0;
+  let steps = 0;
   let latest: CodeOwner | undefined;
 
   function isEndless(owner: CodeOwner): boolean {
-    if (event !== loop.events) [event, steps] = [loop.events, 0];
+    if (event !== loop.events) {
+      event = loop.events;
+      steps = 0;
+    }
     if (++steps === STEPS_MAX) owner.onEscape("endlessLoop");
     return steps >= STEPS_MAX;
   }
@@ -145,12 +149,14 @@ function divertErrors(event: string, ownerOf: (detail: unknown) => CodeOwner | u
 }
 
 function followCalls(): () => void {
-  const [started, ended] = [channel("tracing:graft-ts:call:start"), channel("tracing:graft-ts:call:asyncStart")];
+  const started = channel("tracing:graft-ts:call:start");
+  const ended = channel("tracing:graft-ts:call:asyncStart");
   const requests = new AsyncLocalStorage<RequestChain>();
   const onEnded = (call: unknown): void => currentOwner()?.onCall(call as TracedCall, true);
   ended.subscribe(onEnded);
   started.bindStore(requests, (message) => {
-    const [call, outer] = [message as TracedCall, pendingPart(requests.getStore() ?? [])];
+    const call = message as TracedCall;
+    const outer = pendingPart(requests.getStore() ?? []);
     currentOwner()?.onCall(call, false);
     if (call.operation !== "locks.request") return outer;
     if (outer.length > 0) currentOwner()?.nestedRequests.push([call, ...outer]);

@@ -110,7 +110,10 @@ function runOnCluster(
     if (settings.stateMachine !== undefined) installComparedMachine(settings.stateMachine, record);
     let refusal: unknown;
     const workload = { operations: 0, isOver: false, start, stop: () => undefined, unfinished: () => null };
-    const end = (error?: unknown): unknown => ([workload.isOver, refusal] = [true, error]);
+    const end = (error?: unknown): void => {
+      workload.isOver = true;
+      refusal = error;
+    };
     async function start(): Promise<void> {
       await environment.sleep(-record.nowMs);
       play(record).then(end, end);

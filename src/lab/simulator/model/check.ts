@@ -216,7 +216,8 @@ class ModelSearch {
     }
     const renamed = this.#renamedMessages(state, permutation);
     for (let cell = SERVERS; cell < RECORD; cell++) {
-      const [mine = 0, least = 0] = [renamed[cell], this.#least[cell]];
+      const mine = renamed[cell] ?? 0;
+      const least = this.#least[cell] ?? 0;
       if (mine !== least) return mine < least;
     }
     return false;

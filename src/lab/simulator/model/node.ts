@@ -314,7 +314,8 @@ export const renamedMessage = (message: Message, permutation: Permutation): Mess
 function renamed<T>(value: T, permutation: Permutation): T {
   const names = new Map<string, string>();
   permutation.forEach((to, from) => {
-    const [before, after] = [MODEL_IDS[from] ?? "", MODEL_IDS[to] ?? ""];
+    const before = MODEL_IDS[from] ?? "";
+    const after = MODEL_IDS[to] ?? "";
     names.set(before, after).set(memberOf(before).incarnation, memberOf(after).incarnation);
   });
   const walk = (held: unknown): unknown => {

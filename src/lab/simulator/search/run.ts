@@ -116,7 +116,8 @@ async function finish(environment: SimulatedEnvironment, workloads: readonly Wor
   trace.write("the workloads stop");
   for (const workload of workloads) workload.stop();
   await environment.pass(CALM_MS_MAX, () => missing() === null);
-  const [problem, tookMs] = [missing(), loop.nowMs - stoppedAtMs];
+  const problem = missing();
+  const tookMs = loop.nowMs - stoppedAtMs;
   for (const workload of workloads) workload.check?.();
   if (problem !== null) environment.report("liveness", `${problem} after ${CALM_MS_MAX} ms of calm`);
   if (environment.violations.length === 0) await compareStates(environment);

@@ -119,7 +119,8 @@ class Shrinker {
     let plan: readonly RecordedFault[] = [];
     let voters = nodes ?? 0;
     const onPlan = (drawn: readonly RecordedFault[], of: number): void => {
-      [plan, voters] = [drawn, of];
+      plan = drawn;
+      voters = of;
     };
     const verdict = await this.#once({ seed, nodes, profile, onPlan });
     return { nodes, verdict, plan, voters };

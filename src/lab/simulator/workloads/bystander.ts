@@ -74,7 +74,8 @@ export class BystanderWorkload extends Loops implements Workload {
       else environment.report("progress", what);
     });
     while (!grant.signal.aborted) {
-      const [renewed, beforeMs] = [progress.begin(BYSTANDER, "renewal"), remainingMsOf(grant)];
+      const renewed = progress.begin(BYSTANDER, "renewal");
+      const beforeMs = remainingMsOf(grant);
       await environment.sleep(ttlMs / 10);
       if (remainingMsOf(grant) > Math.max(beforeMs, 0.7 * ttlMs)) renewed();
     }

@@ -30,7 +30,8 @@ export class GreedyWorkload extends Loops implements Workload {
   async surge(): Promise<void> {
     const { environment, setup, rng } = this.deps;
     const { kind, sizes } = setup.greedy;
-    const [ending, ttlMs] = [sharedController(), rng.pick([1_500, 5_000])];
+    const ending = sharedController();
+    const ttlMs = rng.pick([1_500, 5_000]);
     const { signal } = ending;
     const clients: LoadClient[] = [];
     const connect = async (): Promise<LoadClient> => {

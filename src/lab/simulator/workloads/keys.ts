@@ -16,7 +16,8 @@ export class KeysWorkload extends Loops implements Workload {
 
   start(): void {
     const { environment, setup, rng } = this.deps;
-    const [{ timing, callTimeoutMs, workloads }, { nodes }] = [setup, environment.cluster];
+    const { timing, callTimeoutMs, workloads } = setup;
+    const { nodes } = environment.cluster;
     const keys = times(1 + rng.below(4), (at) => `k${at}`);
     // With shorter timeouts, the calls would cost much while a client waits for its own retry timeouts.
     const paceMs = Math.max(300, timing.electionTimeoutMaxMs);
@@ -34,7 +35,8 @@ export class KeysWorkload extends Loops implements Workload {
   /** Both groups of clients register right after a start from the same log, so their entries tend to get the same indexes. */
   onBackup(rng: Rng): () => void {
     const { loop } = this.deps.environment;
-    const [backupAtMs, clients] = [loop.nowMs, rng.shuffled(this.#clients)];
+    const backupAtMs = loop.nowMs;
+    const clients = rng.shuffled(this.#clients);
     for (const client of clients.splice(0, Math.ceil(clients.length / 2))) client.restartSoon();
     return () => {
       this.#history.rollBack(backupAtMs, loop.nowMs);

@@ -79,7 +79,8 @@ export class WatchesWorkload extends Loops implements Workload {
     this.#shown.set(name, 0);
     await environment.sleep(rng.scaled(1, 4000));
     for (const mirror = await kv.mirror({ key: COUNTER }); ; await environment.sleep(MIRROR_CHECK_MS)) {
-      const [shown, { ageMs }] = [counterIn(mirror.get(COUNTER)), mirror];
+      const shown = counterIn(mirror.get(COUNTER));
+      const { ageMs } = mirror;
       const due = this.#writes.findLast(({ atMs }) => atMs < environment.loop.nowMs - ageMs)?.value ?? 0;
       if (shown < due) environment.report("watch", `${name} is ${Math.round(ageMs)} ms old with ${shown}, not ${due}`);
       this.#shown.set(name, shown);

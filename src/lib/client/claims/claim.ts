@@ -45,7 +45,8 @@ export async function acquire(
       const claim = new ClientClaim(context, request, answered);
       const giveUp = (): void => void claim.release();
       // The release leaves in the turn of the abort, so that it precedes the caller's next request.
-      const [unlinkStop, unlinkSignal] = [onAbort(stop, giveUp), onAbort(signal === stop ? undefined : signal, giveUp)];
+      const unlinkStop = onAbort(stop, giveUp);
+      const unlinkSignal = onAbort(signal === stop ? undefined : signal, giveUp);
       try {
         const outcome = await claim.outcome;
         if (outcome !== "gone" && !isAborted()) return outcome === "held" ? claim : null;
@@ -216,7 +217,8 @@ export class ClientClaim {
     // A request that followed the release would leave a claim behind.
     this.lost.throwIfAborted();
     this.#requests += 1;
-    const [{ grants }, ticket] = [this.#lease, this.#ticket];
+    const { grants } = this.#lease;
+    const ticket = this.#ticket;
     // A later release of the same lock would change the answer to `ifAvailable`, so it must not pass.
     const keys = ifAvailable ? [this.#id, ...ticket.locks] : [this.#id];
     const hooks = { order: { type: "request", keys }, onSend: () => grants.noteSent(ticket) } as const;

@@ -74,7 +74,8 @@ export class StrippedFields {
   #restore(next: unknown, inPlace?: Gaps): unknown {
     const { fields, inFields, items } = this.#byObject.get(next) ?? inPlace ?? NO_GAPS;
     if (Array.isArray(next)) {
-      const [before, after] = [new Set(items), new Set(next)];
+      const before = new Set(items);
+      const after = new Set(next);
       const hasLeft = items.some((item) => !after.has(item) && (this.#byObject.get(item) ?? NO_GAPS) !== NO_GAPS);
       // A new item may be a changed copy of one that has left.
       this.isIncomplete ||= hasLeft && next.some((item) => !before.has(item));

@@ -16,7 +16,9 @@ export async function* leadersOf(name: string, store: StoreAccess, signal: Abort
   let { leader: known } = await store.read({ observeElection: { name, knownToken: UNKNOWN_TOKEN } }, signal);
   yield known;
   for (let hadPlace = false; ; hadPlace = true) {
-    let [latest, isOpen, wake] = [known, true, (): void => {}];
+    let latest = known;
+    let isOpen = true;
+    let wake = (): void => {};
     const ended = store.stream({ observeElection: { name, knownToken: tokenOf(known) } }, signal, ({ leader }) => {
       latest = leader;
       wake();

@@ -37,6 +37,7 @@ export const hasNeverRun = (clusterId: string, term: Term): boolean =>
 
 /** Whether the cluster `newer` replaces the cluster `older`, directly or through further restores. */
 export function supersedes(newer: string, older: string): boolean {
-  const [a, b] = [descentOf(newer), descentOf(older)];
+  const a = descentOf(newer);
+  const b = descentOf(older);
   return a.lineage === b.lineage && a.firstTerm > b.firstTerm;
 }

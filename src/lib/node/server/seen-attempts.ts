@@ -24,7 +24,10 @@ export class SeenAttempts {
     const name = nameOf(reply, requests);
     if (name === null) return false;
     if (this.#newer.has(name) || this.#older.has(name)) return true;
-    if (this.#newer.size === ATTEMPTS_KEPT) [this.#older, this.#newer] = [this.#newer, new Set()];
+    if (this.#newer.size === ATTEMPTS_KEPT) {
+      this.#older = this.#newer;
+      this.#newer = new Set();
+    }
     this.#newer.add(name);
     return false;
   }

@@ -162,7 +162,8 @@ export class FailureDetector {
 /** Returns the name of the connection in a disconnect event, or null if `bytes` are not such an event. */
 function endedConnection(bytes: Uint8Array): string | null {
   const event = objectIn(bytes, EVENT_BYTES_MAX);
-  const [server, client] = [idOf(event?.server), idOf(event?.client)];
+  const server = idOf(event?.server);
+  const client = idOf(event?.client);
   return typeof server === "string" && typeof client === "number" ? connectionName(server, client) : null;
 }
 

@@ -73,7 +73,8 @@ export class Download {
     const { payloadBytesMax } = this.#options.channel.link;
     const limit = Math.min(chunkBytesMax, Math.max(1, payloadBytesMax - DATA_OVERHEAD_BYTES));
     const reads: Promise<Uint8Array>[] = [];
-    let [offset, crc] = [0, 0];
+    let offset = 0;
+    let crc = 0;
     for (;;) {
       while (reads.length < READS_IN_FLIGHT && offset < header.bytes) {
         const length = Math.min(this.#readSize.bytes, limit, header.bytes - offset);

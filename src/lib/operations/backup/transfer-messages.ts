@@ -78,7 +78,8 @@ export function decodeReply(bytes: Uint8Array): TransferReply | null {
     const tag = reader.u8();
     if (tag === TAGS.data) return { type: "data", data: reader.view(reader.left) };
     if (tag === TAGS.preparing) return { type: "preparing", bytes: reader.u64() };
-    const [dataCrc, chunkBytesMax] = [reader.u32(), reader.u32()];
+    const dataCrc = reader.u32();
+    const chunkBytesMax = reader.u32();
     const head = decodeHead(reader.view(reader.left));
     if (tag !== TAGS.ready || typeof head === "string" || chunkBytesMax === 0) return null;
     return { type: "ready", header: head.header, dataCrc, chunkBytesMax };

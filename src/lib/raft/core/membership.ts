@@ -97,7 +97,8 @@ const isSettled = (state: ServerState): boolean =>
 function isChangingSettings({ log, commitIndex }: ServerState): boolean {
   const index = configurationIndex(log);
   if (index <= commitIndex) return false;
-  const [before, after] = [configurationAt(log, index - 1), configurationAt(log, index)];
+  const before = configurationAt(log, index - 1);
+  const after = configurationAt(log, index);
   return (["voters", "outgoing", "learners"] as const).every((list) => sameMembers(before[list], after[list]));
 }
 

@@ -18,7 +18,8 @@ export class SettingsLog {
 
   /** Logs the settings that have changed since the last call. */
   logChanges(): void {
-    const [before, now] = [this.#configuration, configurationIn(this.#state)];
+    const before = this.#configuration;
+    const now = configurationIn(this.#state);
     if (now === before) return;
     this.#configuration = now;
     if (featureLevelOf(now) > featureLevelOf(before))

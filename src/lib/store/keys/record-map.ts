@@ -66,7 +66,8 @@ export class RecordMap {
    * visiting each key.
    */
   count(from: ByteString, to: ByteString): number {
-    const [first, last] = [this.#find(from), this.#find(to)];
+    const first = this.#find(from);
+    const last = this.#find(to);
     let count = last.at - first.at;
     for (let number = first.blockNumber; number < last.blockNumber; number += 1) count += this.#block(number).length;
     return count;
@@ -179,7 +180,8 @@ export class RecordMap {
 
   /** Merges a block with the next one, if either is empty or both together fill at most half a block. */
   #mergeIfSparse(number: number): void {
-    const [left, right] = [this.#blocks[number], this.#blocks[number + 1]];
+    const left = this.#blocks[number];
+    const right = this.#blocks[number + 1];
     if (left === undefined || right === undefined) return;
     if (left.length > 0 && right.length > 0 && 2 * (left.length + right.length) > this.#blockLength) return;
     moveAddresses(right, 0, left);

@@ -114,7 +114,8 @@ function firstDifference(path: string, first: unknown, second: unknown): string 
   if (first === second) return null;
   const areArrays = Array.isArray(first) && Array.isArray(second);
   if (!areArrays && !(isRecord(first) && isRecord(second))) return path;
-  const [entries, others] = [Object.entries(first as object), Object.entries(second as object)];
+  const entries = Object.entries(first as object);
+  const others = Object.entries(second as object);
   if (entries.length !== others.length || entries.some(([key], at) => key !== others[at]?.[0])) return path;
   for (const [at, [key, value]] of entries.entries()) {
     const inner = firstDifference(areArrays ? `${path}[${key}]` : `${path}.${key}`, value, others[at]?.[1]);

@@ -17,7 +17,8 @@ const FIXTURE = join(import.meta.dirname, "../../../lib/operations/backup/fixtur
 const NAMESPACES_FIXTURE = join(import.meta.dirname, "../../../released/fixtures/namespaces/fixture.backup.gz");
 
 async function run(command: CliCommand, args: string[], { isTerminal = false, isInterrupted = false } = {}) {
-  const [stdout, stderr] = [new FakeStream(), new FakeStream(isTerminal ? { columns: 80, rows: 24 } : null)];
+  const stdout = new FakeStream();
+  const stderr = new FakeStream(isTerminal ? { columns: 80, rows: 24 } : null);
   const onSignal = (_: string, listener: () => void) => {
     if (isInterrupted) queueMicrotask(listener);
     return () => undefined;
@@ -102,7 +103,8 @@ test("a terminal shows a progress bar, which is erased at the end", async () => 
 });
 
 test("the progress bar is redrawn ten times a second, and fits a narrow terminal", () => {
-  const [stream, terminal] = [new FakeStream({ columns: 26, rows: 24 }), new FakeTerminal(26)];
+  const stream = new FakeStream({ columns: 26, rows: 24 });
+  const terminal = new FakeTerminal(26);
   let nowMs = 0;
   const bar = new ProgressBar(stream, () => nowMs);
   const shown = (atMs: number, ...args: Parameters<ProgressBar["show"]>): string => {

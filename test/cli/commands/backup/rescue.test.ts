@@ -12,7 +12,8 @@ async function rescue(args: readonly string[], { typed = "", isTerminal = true, 
   const folder = join(await testFolder(), "it's a");
   mkdirSync(folder);
   for (const [name, bytes] of releasedFiles("a")) writeFileSync(join(folder, name), bytes);
-  const [stdin, stdout] = [new FakeKeyboard(isTerminal), new FakeStream({ columns: 80, rows: 24 })];
+  const stdin = new FakeKeyboard(isTerminal);
+  const stdout = new FakeStream({ columns: 80, rows: 24 });
   const stderr = new FakeStream();
   stdin.end(typed);
   const environment = { args: ["--data", folder, ...args], env, stdin, stdout, stderr, nowMs: () => 0 };

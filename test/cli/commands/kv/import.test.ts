@@ -71,7 +71,8 @@ const byteByByte = (text: string, encoding: BufferEncoding = "utf8"): Buffer[] =
 
 /** What etcd 3.4.16 and Consul 1.7.3 exported for the same keys. */
 const exported = (name: string): string => readFileSync(join(import.meta.dirname, `fixtures/${name}.export`), "utf8");
-const [ETCD, CONSUL] = [exported("etcd"), exported("consul")];
+const ETCD = exported("etcd");
+const CONSUL = exported("consul");
 const EXPORTED = new Map([
   ["binary", Buffer.of(0, 255, 10)],
   ["config/mode", Buffer.from("fast")],

@@ -14,7 +14,8 @@ const MEMBERS: readonly MemberReport[] = [
 ];
 
 async function run(args: readonly string[], changes: Partial<MembersOperations> = {}) {
-  const [stdout, stderr] = [new FakeStream(), new FakeStream()];
+  const stdout = new FakeStream();
+  const stderr = new FakeStream();
   const requested: unknown[] = [];
   const targets: MembersTarget[] = [];
   let closed = 0;

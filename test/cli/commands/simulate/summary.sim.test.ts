@@ -44,7 +44,9 @@ describe("the summary of a campaign", () => {
   });
 
   test("equals the sum of the summaries of its parts", async () => {
-    const [whole, first, second] = [await campaign(3, 2), await campaign(3, 1), await campaign(4, 1)];
+    const whole = await campaign(3, 2);
+    const first = await campaign(3, 1);
+    const second = await campaign(4, 1);
     const sum = summed([summaryOf(second, 3_000, 500), summaryOf(first, 1_000, 1_500)]);
     const { traceHash: _, simulatedHours, timesRealTimePerCore, ...rest } = summaryOf(whole, 4_000, 2_000);
     expect(sum).toMatchObject(rest);

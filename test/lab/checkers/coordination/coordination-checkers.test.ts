@@ -146,7 +146,10 @@ describe("the fencing checker", () => {
 });
 
 describe("the watch checker", () => {
-  const [a1, a2, ab2, a4] = [put("a", 1), put("a", 2), put("ab", 2), put("a", 4)];
+  const a1 = put("a", 1);
+  const a2 = put("a", 2);
+  const ab2 = put("ab", 2);
+  const a4 = put("a", 4);
   const history = written(a1, a2, ab2, put("other", 3), a4);
 
   it("accepts every change in order, progress, and a gap behind a reset", () => {
@@ -260,7 +263,8 @@ describe("a rollback from 10 to 20 ms", () => {
   const rollback: CoordinationEvent = { type: "rolled-back", fromMs: 10, atMs: 20 };
 
   it("voids the claims that overlap it, and no others", () => {
-    const [before, after] = [hold("a", 5, 1, 2), hold("c", 7, 22, 25, { atMs: 21 })];
+    const before = hold("a", 5, 1, 2);
+    const after = hold("c", 7, 22, 25, { atMs: 21 });
     const lost = hold("b", 9, 12, 30, { atMs: 11 });
     expect(broken([before, lost, after, rollback])).toEqual([]);
     expect(broken([before, lost, after])).toEqual(["one holder", "tokens grow"]);
@@ -269,7 +273,8 @@ describe("a rollback from 10 to 20 ms", () => {
 
   it("allows a watcher lost changes only if a reset follows", () => {
     const at = (atMs: number, event: CoordinationEvent): CoordinationEvent => ({ ...event, atMs });
-    const [kept, lost] = [put("a", 3), put("ab", 2)];
+    const kept = put("a", 3);
+    const lost = put("ab", 2);
     const start = [written(kept), rollback, reset(0), at(21, batch(lost))];
     const options = { areAllWritesReported: true };
     expect(broken([start, at(22, reset(3, kept))], options)).toEqual([]);

@@ -22,7 +22,9 @@ const failure = (reason: string, process = "replica-1") => ({ code: "SIMULATION_
 const never = () => new Promise(() => {});
 
 describe("time", () => {
-  const [keptSleep, keptTimeout, promisified] = [sleep, setTimeout, promisify(setTimeout)];
+  const keptSleep = sleep;
+  const keptTimeout = setTimeout;
+  const promisified = promisify(setTimeout);
 
   test.each<[string, (ms: number) => Promise<unknown>]>([
     ["setTimeout", (ms) => new Promise((resolve) => setTimeout(resolve, ms))],
@@ -54,7 +56,8 @@ describe("time", () => {
 
   test("timers can be cleared, refreshed and aborted, and keep their arguments and context", () =>
     run(async () => {
-      const [calls, storage] = [[] as unknown[], new AsyncLocalStorage()];
+      const calls = [] as unknown[];
+      const storage = new AsyncLocalStorage();
       clearTimeout(setTimeout(() => calls.push("cleared"), 1));
       clearTimeout(Number(setTimeout(() => calls.push("cleared by id"), 1)));
       clearImmediate(setImmediate(() => calls.push("cleared immediate")));
@@ -127,7 +130,9 @@ describe("time", () => {
       process.exit,
       ...process.listeners("unhandledRejection"),
     ];
-    const [before, controller, main] = [globals(), new AbortController(), vi.fn()];
+    const before = globals();
+    const controller = new AbortController();
+    const main = vi.fn();
     const search = run(main, { seeds: 1000, calmMs: 3_600_000, startAt: 0, signal: controller.signal });
     while (main.mock.calls.length === 0) await sleep(1);
     expect(new Date().getFullYear()).toBeGreaterThan(2020);

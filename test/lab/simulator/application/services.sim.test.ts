@@ -50,7 +50,8 @@ describe("a call of a service", () => {
 
   test("takes effect before the check although its caller has died, and the caller gets no reply", () =>
     run(({ service }) => {
-      const [done, onReply] = [vi.fn(), vi.fn()];
+      const done = vi.fn();
+      const onReply = vi.fn();
       const bank = service("bank", { pay: () => sleep(1000).then(done) });
       return {
         replica: ({ signal }) => signal.addEventListener("abort", () => void bank.pay().then(onReply)),

@@ -196,7 +196,8 @@ describe("the simulated NATS", () => {
 
   test("frames of one connection keep their order, and are not echoed", async () => {
     const { loop, connect } = network();
-    const [a, b] = [connect("a"), connect("b")];
+    const a = connect("a");
+    const b = connect("b");
     const seen: string[] = [];
     const handle = (frame: { bytes: Uint8Array }): void => void seen.push(Buffer.from(frame.bytes).toString());
     b.subscribe("s", handle, nothing);
@@ -209,7 +210,9 @@ describe("the simulated NATS", () => {
 
   test('a request goes to one member of a queue group, and a request without subscribers gets "no responders"', async () => {
     const { loop, connect } = network();
-    const [a, b, c] = [connect("a"), connect("b"), connect("c")];
+    const a = connect("a");
+    const b = connect("b");
+    const c = connect("c");
     let received = 0;
     for (const link of [b, c]) link.subscribe("q", () => (received += 1), nothing, "group");
     const answers: boolean[] = [];
@@ -224,7 +227,8 @@ describe("the simulated NATS", () => {
 
   test("a cut link drops messages, and a client notices a lost connection, reconnects and subscribes again", async () => {
     const { loop, connect, conditions } = network();
-    const [a, b] = [connect("a"), connect("b")];
+    const a = connect("a");
+    const b = connect("b");
     const seen: string[] = [];
     b.subscribe("s", ({ bytes: got }) => seen.push(Buffer.from(got).toString()), nothing);
     b.watch({ onDown: () => seen.push("down"), onUp: () => seen.push("up") });
@@ -244,7 +248,8 @@ describe("the simulated NATS", () => {
 
   test("a clogged connection holds its messages, and delivers all of them when the clog ends", async () => {
     const { loop, connect } = network();
-    const [a, b] = [connect("a"), connect("b")];
+    const a = connect("a");
+    const b = connect("b");
     const seen: string[] = [];
     b.subscribe("s", ({ bytes: got }) => seen.push(Buffer.from(got).toString()), nothing);
     await loop.run(10);

@@ -13,7 +13,8 @@ const machine = (clockRate = 1) => {
 describe("a suspended host", () => {
   test("stops its monotonic clock, while its wall clock continues", async () => {
     const { loop, host } = machine();
-    const [nowMs, wallMs] = [host.clock.nowMs(), host.clock.wallMs()];
+    const nowMs = host.clock.nowMs();
+    const wallMs = host.clock.wallMs();
     loop.at(10, () => host.suspend());
     loop.at(110, () => host.resume());
     await loop.run(150);

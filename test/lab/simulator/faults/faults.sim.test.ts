@@ -15,7 +15,8 @@ describe("a fault profile", () => {
   });
 
   test("gives its own kinds of fault most of the weight, and other kinds some", () => {
-    let [main, rest] = [0, 0];
+    let main = 0;
+    let rest = 0;
     for (let seed = 0; seed < 300; seed++)
       for (const [kind, weight] of drawWeights(new Rng(`w${seed}`), "network", KINDS))
         if (PROFILES.network?.kinds.includes(kind) === true) main += weight;

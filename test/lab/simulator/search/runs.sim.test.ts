@@ -165,7 +165,8 @@ describe("the simulate command", () => {
       expect(await runSimulateCommand(requested)).toBe(0);
       return requested.out.join("");
     };
-    const [english, chinese] = [await help("en"), await help("zh")];
+    const english = await help("en");
+    const chinese = await help("zh");
     const options = (text: string): string[] => text.match(/--[a-z-]+/g) ?? [];
     expect(options(chinese)).toEqual(options(english));
     expect(options(english).length).toBeGreaterThan(30);

@@ -33,7 +33,8 @@ test.each([
 test("work moves the clock of its process, whose input then waits and keeps its order", async () => {
   const loop = new EventLoop();
   const host = new Host({ loop, clockRate: 1, cpuFactor: 1, onTurn: () => undefined });
-  const [seen, startMs] = [[] as string[], host.clock.nowMs()];
+  const seen = [] as string[];
+  const startMs = host.clock.nowMs();
   const note = (name: string) => () => seen.push(`${name} at ${Math.round(loop.nowMs)}`);
   host.clock.afterInput(note("afterInput"));
   host.work(0, 10 / COST_MS.key);

@@ -39,7 +39,8 @@ test(
   simulated(async (sim) => {
     const client = sim.client();
     await client.kv.put("x", "1");
-    const [signal, { sent }] = [AbortSignal.abort("stop"), client.traffic];
+    const signal = AbortSignal.abort("stop");
+    const { sent } = client.traffic;
     const reasons = await reasonsOf([...writes(client, client.kv, signal), ...reads(client, client.kv, signal)]);
     await sim.sleep(1000);
     expect(new Set(reasons)).toEqual(new Set(["stop"]));
@@ -79,7 +80,8 @@ test(
   "a fenced write that is aborted by the loss of another claim does not cost its own claim",
   simulated(async (sim) => {
     const client = sim.client();
-    const [kept, ended] = [hold(client, "kept"), hold(client, "ended")];
+    const kept = hold(client, "kept");
+    const ended = hold(client, "ended");
     await sim.until(() => kept.grant && ended.grant);
     ended.release();
     await ended.outcome;

@@ -47,7 +47,8 @@ test(
 test(
   "a signal that a hundred requests share names only three of them",
   simulated(async (sim) => {
-    const [client, signal] = [sim.client(), timeout(sim, 500)];
+    const client = sim.client();
+    const signal = timeout(sim, 500);
     setMaxListeners(0, signal);
     sim.stopAll();
     await Promise.all(Array.from({ length: 100 }, (_, at) => hold(client, `job ${at}`, { signal }).outcome));

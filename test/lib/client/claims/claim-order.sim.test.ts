@@ -13,7 +13,8 @@ describe("a release", () => {
   test.each([2, 3])("passes unsent requests for other claims at feature level %i", (level) =>
     simulated(
       async (sim) => {
-        const [client, other] = [sim.client(OPTIONS), sim.client()];
+        const client = sim.client(OPTIONS);
+        const other = sim.client();
         const lock = await client.locks.acquire("a", { limit: 1 });
         const next = other.locks.acquire("a");
         await sim.sleep(100);
@@ -42,7 +43,8 @@ describe("a release", () => {
   test(
     "follows its own unsent request, and keeps no other release waiting",
     onOneNode(async (sim) => {
-      const [client, other] = [sim.client(OPTIONS), sim.client()];
+      const client = sim.client(OPTIONS);
+      const other = sim.client();
       const lock = await client.locks.acquire("a");
       const next = other.locks.acquire("a");
       await sim.sleep(100);
@@ -91,7 +93,8 @@ describe("a release", () => {
       const client = sim.client({ ...OPTIONS, callTimeoutMs: 2000 });
       const lock = await client.locks.acquire("a");
       sim.isolate(client.name);
-      const [beganMs, failed] = [sim.now, Promise.allSettled(backlog(client))];
+      const beganMs = sim.now;
+      const failed = Promise.allSettled(backlog(client));
       await sim.sleep(1900);
       void lock.release();
       await failed;
@@ -104,7 +107,8 @@ describe("callbacks", () => {
   test(
     "start in the order of their grants if the answer with the first grant is lost",
     onOneNode(async (sim) => {
-      const [client, other] = [sim.client(OPTIONS), sim.client()];
+      const client = sim.client(OPTIONS);
+      const other = sim.client();
       const started: string[] = [];
       const request = (name: string) => client.locks.request(name, () => started.push(name));
       const lock = await other.locks.acquire("busy");

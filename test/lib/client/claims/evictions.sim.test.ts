@@ -16,7 +16,8 @@ async function evictHolder(
   checkers.onExecuted.push((executed) => store.executes(executed));
   await sim.until(() => store.id !== null || !sendOperatorCommand(cluster, { createNamespace: { namespace } }));
   const options = namespace === "default" ? {} : { namespace };
-  const [first, second] = [sim.client(options), sim.client(options)];
+  const first = sim.client(options);
+  const second = sim.client(options);
   const holder = hold(first, "job");
   await sim.until(() => holder.grant);
   const successor = hold(second, "job");

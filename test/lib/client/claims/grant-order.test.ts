@@ -26,23 +26,27 @@ function rig() {
 
 test("claims that are granted one lock together start in the order of their requests", async () => {
   const { queue, grant } = rig();
-  const [first, second] = [queue("a"), queue("b", "a")];
+  const first = queue("a");
+  const second = queue("b", "a");
   expect(await grant(second, 9)).toEqual([]);
   expect(await grant(first, 9)).toEqual([1, 2]);
 });
 
 test("a grant waits neither for a waiter on another lock nor for a request that was sent after the grant", async () => {
   const { order, send, queue, grant } = rig();
-  const [, waiter] = [queue("a"), queue("b")];
+  queue("a");
+  const waiter = queue("b");
   order.noteIndex(9);
-  const [free] = [send("c"), send("d")];
+  const free = send("c");
+  send("d");
   expect(await grant(waiter, 9)).toEqual([2]);
   expect(await grant(free, 10)).toEqual([2, 3]);
 });
 
 test.each(["leave", "noteWaiting"] as const)("a grant waits for an earlier request until %s", async (step) => {
   const { order, send, grant } = rig();
-  const [first, second] = [send("a"), send("b")];
+  const first = send("a");
+  const second = send("b");
   const started = await grant(second, 9);
   expect(started).toEqual([]);
   order[step](first);

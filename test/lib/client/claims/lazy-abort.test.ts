@@ -13,7 +13,8 @@ test("a signal that is first asked for after the abort has the first reason, whi
 });
 
 test("when an abort is forwarded, the listeners of either signal find both aborted with one reason", () => {
-  const [source, follower] = [new LazyAbort(), new LazyAbort()];
+  const source = new LazyAbort();
+  const follower = new LazyAbort();
   source.forwardTo(follower);
   const seen: boolean[] = [];
   for (const { signal } of [source, follower])
@@ -24,12 +25,15 @@ test("when an abort is forwarded, the listeners of either signal find both abort
 });
 
 test("an abort is forwarded although nobody has asked for a signal, also if it came first, but not after a cancellation", () => {
-  const [source, before, after] = [new LazyAbort(), new LazyAbort(), new LazyAbort()];
+  const source = new LazyAbort();
+  const before = new LazyAbort();
+  const after = new LazyAbort();
   source.forwardTo(before);
   source.abort(() => "lost");
   source.forwardTo(after);
   expect([before.signal.reason, after.signal.reason]).toEqual(["lost", "lost"]);
-  const [cancelled, spared] = [new LazyAbort(), new LazyAbort()];
+  const cancelled = new LazyAbort();
+  const spared = new LazyAbort();
   cancelled.forwardTo(spared)();
   cancelled.abort(() => "lost");
   expect(spared.aborted).toBe(false);

@@ -28,7 +28,8 @@ test.for([
 test(
   "default claims and calls outlast a failover of more than 5 s, and given limits stay as they are",
   simulated(async (simulation) => {
-    const [holder, idle] = [simulation.client(DEFAULTS), simulation.client(DEFAULTS)];
+    const holder = simulation.client(DEFAULTS);
+    const idle = simulation.client(DEFAULTS);
     const strict = simulation.client({ ttlMs: 5000, callTimeoutMs: 5000 });
     const claims = [await holder.locks.acquire("a"), await strict.locks.acquire("b")];
     (await simulation.leader()).host?.pause();
@@ -86,7 +87,9 @@ test(
   simulated(async (simulation) => {
     const logger = spyingLogger();
     const connect = () => simulation.client({ ...DEFAULTS, logger });
-    const [idle, holder, writer] = [connect(), connect(), connect()];
+    const idle = connect();
+    const holder = connect();
+    const writer = connect();
     await ttlSecondsOf(idle);
     const { lost } = await holder.locks.acquire("a");
     await writer.kv.put("k", "v", { ephemeral: true });

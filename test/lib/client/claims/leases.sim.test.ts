@@ -165,7 +165,8 @@ test(
 test(
   "a client that outlives its lease takes a new one, and writes its ephemeral keys again unless they were replaced",
   simulated(async (sim) => {
-    const [client, other] = [sim.client(), sim.client()];
+    const client = sim.client();
+    const other = sim.client();
     await Promise.all(["back", "taken", "deleted"].map((key) => client.kv.put(key, "mine", { ephemeral: true })));
     await client.kv.delete("deleted");
     await client.kv.transact({
@@ -188,7 +189,8 @@ test(
 test(
   "12. a key with a TTL or a lease that is overwritten is not deleted by its old timer",
   simulated(async (sim) => {
-    const [client, other] = [sim.client(), sim.client()];
+    const client = sim.client();
+    const other = sim.client();
     await client.kv.put("ttl", "old", { ttlMs: 500 });
     await client.kv.put("longer", "old", { ttlMs: 500 });
     await client.kv.put("leased", "old", { ephemeral: true });
@@ -274,7 +276,8 @@ test(
 test(
   "a holder learns that a restore has taken its claim away, and a claim that a restore brings back is freed",
   simulated(async (sim) => {
-    const [early, late] = [sim.client({ ttlMs: 8000 }), sim.client({ ttlMs: 8000 })];
+    const early = sim.client({ ttlMs: 8000 });
+    const late = sim.client({ ttlMs: 8000 });
     const released = hold(early, "a");
     await late.kv.put("has a lease", "x", { ephemeral: true });
     await sim.until(() => released.grant);
@@ -343,8 +346,11 @@ test(
     // The next leader gives all leases the same deadline.
     await sim.replaceLeader();
     const { state } = await sim.leader();
-    const [term, before, beganMs] = [state?.term, sim.committed, sim.now];
-    let [writes, slowestMs] = [0, 0];
+    const term = state?.term;
+    const before = sim.committed;
+    const beganMs = sim.now;
+    let writes = 0;
+    let slowestMs = 0;
     while (sim.now - beganMs < 5500) {
       const sentMs = sim.now;
       await client.kv.put("a", "x");
@@ -381,7 +387,8 @@ test(
 test(
   "an ephemeral key is kept alive after an update that changed nothing, and a refused lease does not flood the log",
   simulated(async (sim) => {
-    const [client, other] = [sim.client(), sim.client({ ttlMs: 500 })];
+    const client = sim.client();
+    const other = sim.client({ ttlMs: 500 });
     await Promise.all([..."abc"].map((key) => client.kv.put(key, "first", { ephemeral: true })));
     await client.kv.compareAndSet("a", { type: "absent" }, "x");
     const start = sim.stopAll();
@@ -403,7 +410,8 @@ test(
 test(
   "when a restore brings back a waiter of a completed once, another client can still run that once",
   simulated(async (sim) => {
-    const [worker, waiter] = [sim.client({ ttlMs: 8000 }), sim.client({ ttlMs: 8000 })];
+    const worker = sim.client({ ttlMs: 8000 });
+    const waiter = sim.client({ ttlMs: 8000 });
     const work = deferred();
     void worker.once("report", () => work.promise);
     await sim.sleep(100);

@@ -9,7 +9,8 @@ describe("acquire", () => {
   test(
     "holds the lock until the end of an await using block, and gives null with ifAvailable meanwhile",
     onOneNode(async (sim) => {
-      const [client, other] = [sim.client(), sim.client()];
+      const client = sim.client();
+      const other = sim.client();
       {
         await using lock = await client.locks.acquire("a");
         await lock.kv.put("state", "paid");
@@ -88,7 +89,8 @@ describe("a lock on several names", () => {
   test(
     "has one token for all its names, and a lost holder can neither write nor keep any of them",
     onOneNode(async (sim) => {
-      const [client, other] = [sim.client({ callTimeoutMs: 60_000 }), sim.client()];
+      const client = sim.client({ callTimeoutMs: 60_000 });
+      const other = sim.client();
       const { name, names, fencingToken, kv } = await client.locks.acquire(["b", "a"]);
       expect([name, names]).toEqual(["b", ["b", "a"]]);
       expect(await other.locks.query()).toMatchObject(Array(2).fill({ holders: [{ fencingToken }] }));

@@ -116,7 +116,8 @@ test.each([5000, 30_000, 180_000])(
   "16. after the cluster was away for %i ms, exactly one work function runs",
   (awayMs) =>
     simulated(async (sim) => {
-      let [running, most] = [0, 0];
+      let running = 0;
+      let most = 0;
       for (const client of [sim.client(), sim.client(), sim.client()])
         void client.election("job").run(async ({ signal }) => {
           most = Math.max(most, ++running);
@@ -204,7 +205,8 @@ test(
 test(
   "18. the wait is aborted as the grant arrives: the callback runs or the lock is free",
   simulated(async (sim) => {
-    const [client, other] = [sim.client(), sim.client()];
+    const client = sim.client();
+    const other = sim.client();
     const outcomes = new Set<string>();
     for (let delayMs = 0; delayMs < 12; delayMs += 0.5) {
       const blocker = hold(other, "job");
@@ -349,7 +351,10 @@ test(
 test(
   "once: the others wait for the completion, the next caller takes over from one that throws or dies, and keepMs counts from the end",
   simulated(async (sim) => {
-    const [throws, dies, completes, waits] = [sim.client(), sim.client(), sim.client(), sim.client()];
+    const throws = sim.client();
+    const dies = sim.client();
+    const completes = sim.client();
+    const waits = sim.client();
     const events: string[] = [];
     const call = async (client: typeof dies, work: () => unknown) => {
       const outcome = client
@@ -377,7 +382,8 @@ test(
 test(
   "close lets a once finish and records it, ends the waiting, and flushes writes",
   simulated(async (sim) => {
-    const [client, other] = [sim.client(), sim.client()];
+    const client = sim.client();
+    const other = sim.client();
     const blocker = hold(other, "job");
     await sim.until(() => blocker.grant);
     const waiter = hold(client, "job");
@@ -394,7 +400,9 @@ test(
 test(
   "once: work is not cut short by close, and its completion is recorded through an outage",
   simulated(async (sim) => {
-    const [closing, patient, other] = [sim.client(), sim.client({ ttlMs: 30_000 }), sim.client()];
+    const closing = sim.client();
+    const patient = sim.client({ ttlMs: 30_000 });
+    const other = sim.client();
     let wasAborted: boolean | undefined;
     const first = closing.once("a", async ({ signal }) => {
       await sim.sleep(1000);

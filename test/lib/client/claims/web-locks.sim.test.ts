@@ -53,7 +53,8 @@ describe("mode", () => {
     "a request that waits does not delay a later request for another name",
     onOneNode(async (sim) => {
       const client = sim.client();
-      const [, waiter] = [hold(client, "a"), hold(client, "a")];
+      hold(client, "a");
+      const waiter = hold(client, "a");
       expect(await client.locks.request("b", () => waiter.grant)).toBeNull();
     }),
   );
@@ -63,7 +64,8 @@ describe("the promise of a request", () => {
   test(
     "settles as the callback did, and only when the lock is free again",
     onOneNode(async (sim) => {
-      const [client, other] = [sim.client(), sim.client()];
+      const client = sim.client();
+      const other = sim.client();
       const failure = { name: "not an Error" };
       const throwing = () => {
         throw failure;
@@ -170,7 +172,8 @@ describe("query", () => {
     simulated(async (sim) => {
       const client = sim.client();
       for (const mode of ["shared", "shared", "exclusive", "shared"] as const) hold(client, "a", { mode });
-      const [shared, exclusive] = [{ mode: "shared" }, { mode: "exclusive" }];
+      const shared = { mode: "shared" };
+      const exclusive = { mode: "exclusive" };
       expect(await client.locks.query()).toMatchObject([
         { name: "a", holders: [shared, shared], waiters: [exclusive, shared] },
       ]);

@@ -195,7 +195,8 @@ test(
 test(
   "work that throws in a shutdown reaches onError, and its tick runs again without using a retry",
   onOneNode(async (sim) => {
-    const [stop, errors] = [new AbortController(), []];
+    const stop = new AbortController();
+    const errors = [];
     const work = () => sim.sleep(500).then(() => Promise.reject(stop.abort() ?? "closed"));
     const [, b] = await pair(sim, EVERY_2_S, work, { signal: stop.signal, onError: (error) => errors.push(error) });
     await untilSecond(sim, 3.9);

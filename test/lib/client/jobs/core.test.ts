@@ -107,7 +107,9 @@ const RARE_EVENTS = ["pause", "resume", "trigger", "cancel", "move"];
 const event = fc.oneof({ arbitrary: fc.constantFrom(...EVENTS, ...RARE_EVENTS), weight: 50 }, fc.constant("remove"));
 
 function play(catchUp, events) {
-  let [second, isAway, ledger] = [10, false, new Ledger()];
+  let second = 10;
+  let isAway = false;
+  let ledger = new Ledger();
   const times = () => ({ cron: `${second} * * * * *` });
   const driver = new Driver(times(), { catchUp, retries: 1, maxStarts: 100 }, 1000.5 * MINUTE_MS);
   const request = (change) => (driver.control = { ...driver.control, ...change });

@@ -15,7 +15,9 @@ for (const [kind, start] of Object.entries(KINDS))
     test(
       `the signal of ${kind} ${throws ? "aborts when its work throws" : "does not abort when its work returns"}`,
       onOneNode(async (sim) => {
-        const [error, signals, reported] = [new Error("bad"), [], []];
+        const error = new Error("bad");
+        const signals = [];
+        const reported = [];
         const work = ({ signal }) => {
           if (signals.push(signal) === 1 && throws) throw error;
         };

@@ -165,7 +165,8 @@ test(
   "a broken replica leaves its retry to a healthy one after a pause in which a trigger has run",
   onOneNode(async (sim) => {
     const options = { everyMs: 1000, retries: 1, retryDelayMs: 3000 };
-    const [healthy, broken] = [recordingClient(sim), recordingClient(sim)];
+    const healthy = recordingClient(sim);
+    const broken = recordingClient(sim);
     const attempts = [];
     const play = async (name) => {
       const schedule = healthy.schedule(name, options);

@@ -265,7 +265,8 @@ test(
       await sim.sleep(2500);
       return client;
     };
-    const [old, next] = [await start("0 3 * * *"), await start("0 6 * * *")];
+    const old = await start("0 3 * * *");
+    const next = await start("0 6 * * *");
     await old.close();
     expect(await next.schedule("report").status()).toMatchObject({ cron: "0 6 * * *" });
   }),
@@ -274,7 +275,8 @@ test(
 test(
   "maxRuns limits the runs in progress, and a tick that waits for a place still runs, even after a change of replica",
   onOneNode(async (sim) => {
-    const [done, counts] = [[], []];
+    const done = [];
+    const counts = [];
     const start = (client = sim.client({ maxRuns: 2 })) => {
       const work = ({ name }) => counts.push(client.stats().claims) && sim.sleep(1000).then(() => done.push(name));
       for (let at = 0; at < 10; at++) void client.schedule(`${at}`, { everyMs: 10_000, catchUp: "none" }).run(work);
@@ -297,7 +299,8 @@ test(
     for (const client of Array.from({ length: 6 }, () => sim.client()))
       for (let at = 0; at < 60; at++) void client.schedule(`${at}`, { everyMs: 5000 }).run(() => runs++);
     await untilSecond(sim, 4.9);
-    const [entries, bytes] = [sim.committed, idle.traffic.received];
+    const entries = sim.committed;
+    const bytes = idle.traffic.received;
     await untilSecond(sim, 7);
     expect(runs).toBe(60);
     expect(sim.committed - entries).toBeLessThan(4 * runs);
@@ -308,7 +311,9 @@ test(
 test(
   "the work of each schedule runs in the asynchronous context of its call of run",
   onOneNode(async (sim) => {
-    const [client, tenant, seen] = [sim.client(), new AsyncLocalStorage(), {}];
+    const client = sim.client();
+    const tenant = new AsyncLocalStorage();
+    const seen = {};
     for (const name of ["a", "b"])
       void tenant.run(name, () => client.schedule(name, { everyMs: 1000 }).run(() => (seen[name] = tenant.getStore())));
     await sim.sleep(3000);

@@ -271,7 +271,8 @@ test(
     const a = replica(sim, EVERY_2_S);
     await untilSecond(sim, 5);
     await a.client.close();
-    const [client, ticks] = [recordingClient(sim), [] as number[]];
+    const client = recordingClient(sim);
+    const ticks = [] as number[];
     client.host.setWall(-1500);
     void client.schedule("job", { everyMs: 1000 }).run(({ dueAt }) => ticks.push(dueAt.getTime() - BEGAN_MS));
     await sim.until(() => ticks.length > 0);
@@ -301,7 +302,8 @@ for (const everyMs of [5000, 100_000])
       const shares: Set<string>[] = [];
       for (const second of [1, 6, 11]) {
         await untilSecond(sim, second);
-        const [client, share] = [sim.client(), new Set<string>()];
+        const client = sim.client();
+        const share = new Set<string>();
         shares.push(share);
         for (let n = 0; n < 60; n++)
           void client
@@ -317,7 +319,8 @@ for (const everyMs of [5000, 100_000])
 test(
   "a client with 100 idle schedules sends no more than a client with one",
   onOneNode(async (sim) => {
-    const [one, many] = [sim.client(), sim.client()];
+    const one = sim.client();
+    const many = sim.client();
     for (let n = 0; n <= 100; n++)
       void (n === 0 ? one : many).schedule(`job ${n}`, { cron: "* * * * *" }).run(() => {});
     await untilSecond(sim, 10);
@@ -330,7 +333,9 @@ test(
 test(
   "with more schedules than may start at once, all run their tick, and all can be stopped during an outage",
   onOneNode(async (sim) => {
-    const [client, stop, ran] = [recordingClient(sim), new AbortController(), new Set<string>()];
+    const client = recordingClient(sim);
+    const stop = new AbortController();
+    const ran = new Set<string>();
     const runs = Array.from({ length: 300 }, (_, n) =>
       client
         .schedule(`job ${n}`, { everyMs: 5000, catchUp: "none" })
@@ -349,7 +354,8 @@ test(
 test(
   "jitterMs spreads the starts, and neither changes dueAt nor skips a tick",
   onOneNode(async (sim) => {
-    const [client, startsMs] = [sim.client(), [] as number[]];
+    const client = sim.client();
+    const startsMs = [] as number[];
     for (let n = 0; n < 20; n++)
       void client
         .schedule(`job ${n}`, { ...EVERY_2_S, jitterMs: 5000, catchUp: "none" })

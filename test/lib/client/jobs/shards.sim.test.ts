@@ -106,7 +106,8 @@ test(
 test(
   "a shard goes only to a replica that lists it, and has no owner without one",
   simulated(async (sim) => {
-    const [a, b] = [replica(sim, ["plan", "__proto__", "亚洲"]), replica(sim, ["亚洲", "new"])];
+    const a = replica(sim, ["plan", "__proto__", "亚洲"]);
+    const b = replica(sim, ["亚洲", "new"]);
     await sim.sleep(1000);
     expect([a.owned, b.owned]).toEqual([new Set(["plan", "__proto__"]), new Set(["亚洲", "new"])]);
     b.stop();
@@ -143,7 +144,8 @@ test(
 test(
   "a replica that stops in an outage leaves the group afterwards, although its client lives on",
   simulated(async (sim) => {
-    const [a, b] = [replica(sim, 4), replica(sim, 4)];
+    const a = replica(sim, 4);
+    const b = replica(sim, 4);
     await sim.sleep(1000);
     const start = sim.stopAll();
     await sim.sleep(100);
@@ -183,7 +185,7 @@ for (const lifeMs of [500, 3000])
 test(
   "a rolling deployment counts no replica as an early death, so new replicas get their shares quickly",
   onOneNode(async (sim) => {
-    for (let [step, old] = [0, replica(sim, 6)]; step < 4; step++) {
+    for (let step = 0, old = replica(sim, 6); step < 4; step++) {
       const next = replica(sim, 6);
       await sim.until(() => next.owned.size === 3, 1500);
       await old.client.close();
@@ -197,7 +199,8 @@ test(
 test(
   "a replica whose work always fails leaves all shards to a healthy one, and tries again later",
   onOneNode(async (sim) => {
-    const [a, bad] = [replica(sim, 6), replica(sim, 6, (grant) => (sim.now < 20_000 ? fail() : aborted(grant.signal)))];
+    const a = replica(sim, 6);
+    const bad = replica(sim, 6, (grant) => (sim.now < 20_000 ? fail() : aborted(grant.signal)));
     await sim.sleep(5000);
     expect([a.owned.size, await a.shards.status()]).toMatchObject([6, { unserved: [], failing: [] }]);
     await sim.until(() => bad.owned.size === 3);
@@ -211,7 +214,8 @@ test(
     const tokens = new Set<number>();
     const work: Work = ({ shard, signal, fencingToken }) =>
       shard === 0 ? tokens.add(fencingToken) && fail() : aborted(signal);
-    const [a, b] = [replica(sim, 6, work), replica(sim, 6, work)];
+    const a = replica(sim, 6, work);
+    const b = replica(sim, 6, work);
     await sim.sleep(120_000);
     expect(tokens.size).toBeGreaterThan(1);
     expect(tokens.size).toBeLessThanOrEqual(7);
@@ -227,7 +231,8 @@ test(
   "no shard moves while the work fails on all replicas, and the failures clear afterwards",
   onOneNode(async (sim) => {
     const work: Work = ({ signal }) => (sim.now < 10_000 ? fail() : aborted(signal));
-    const [{ shards }] = [replica(sim, 6, work), replica(sim, 6, work)];
+    const { shards } = replica(sim, 6, work);
+    replica(sim, 6, work);
     await sim.sleep(2000);
     const owners = await shards.owners();
     await sim.sleep(26_000);
@@ -238,7 +243,8 @@ test(
 test(
   "a shard whose work hangs after it has lost its claim goes to another replica",
   onOneNode(async (sim) => {
-    const [a, b] = [replica(sim, 2, hang), replica(sim, 2)];
+    const a = replica(sim, 2, hang);
+    const b = replica(sim, 2);
     await sim.sleep(7000);
     const hung = b.owned.has(0) ? 1 : 0;
     await sim.sleep(3000).then(sim.stopAll());

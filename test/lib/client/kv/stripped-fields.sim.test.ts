@@ -20,10 +20,8 @@ interface Row {
   warnings?: number;
 }
 
-const [A, B] = [
-  { n: 1, _: "a" },
-  { n: 2, _: "b" },
-];
+const A = { n: 1, _: "a" };
+const B = { n: 2, _: "b" };
 
 test.each<Row>([
   {

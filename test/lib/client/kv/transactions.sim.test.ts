@@ -42,7 +42,8 @@ test(
 test(
   "21. a transaction whose answer is lost is retried, runs once, and reports its first outcome",
   simulated(async (sim) => {
-    const [client, other] = [sim.client(), sim.client()];
+    const client = sim.client();
+    const other = sim.client();
     await client.kv.put("warm", "x");
     const heal = sim.cut(null, client.name);
     const create = () =>

@@ -12,7 +12,8 @@ describe.each<[string, (client: Client, use: (kv: Kv) => Promise<void>) => Promi
   test(
     "compareAndSet writes a key that ends with its ttlMs or with its client",
     simulated(async (sim) => {
-      const [client, other] = [sim.client(), sim.client()];
+      const client = sim.client();
+      const other = sim.client();
       const keys = async () => (await other.kv.listKeys()).items.map(({ key }) => key);
       await withKv(client, async (kv) => {
         const { revision } = await kv.compareAndSet("ttl", ABSENT, "first", { ttlMs: 1000 });
@@ -32,7 +33,8 @@ describe.each<[string, (client: Client, use: (kv: Kv) => Promise<void>) => Promi
     "delete with a revision deletes only that revision",
     simulated(async (sim) => {
       await withKv(sim.client(), async (kv) => {
-        const [old, current] = [await kv.put("key", "1"), await kv.put("key", "2")];
+        const old = await kv.put("key", "1");
+        const current = await kv.put("key", "2");
         expect(await kv.delete("key", { revision: old })).toBeNull();
         expect(await kv.delete("key", { revision: current })).toBe(current);
         expect([await kv.get("key"), await kv.delete("key", { revision: current })]).toEqual([null, null]);

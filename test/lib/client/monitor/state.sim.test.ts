@@ -110,7 +110,9 @@ test(
 test(
   "leader changes in quick succession do not change the state of a holder, a watcher or a writer",
   simulated(async (sim) => {
-    const [holder, watcher, writer] = [sim.client({ ttlMs: 5000 }), sim.client(), sim.client()];
+    const holder = sim.client({ ttlMs: 5000 });
+    const watcher = sim.client();
+    const writer = sim.client();
     const states = [holder, watcher, writer].map(statesOf);
     hold(holder, "a");
     follow(watcher, "config/");
@@ -190,7 +192,8 @@ test(
   "a client that was paused for longer than its TTL loses its claim, but does not blame the cluster",
   simulated(async (sim) => {
     const client = sim.client();
-    const [states, losses] = [statesOf(client), lossesOf(client)];
+    const states = statesOf(client);
+    const losses = lossesOf(client);
     const holder = hold(client, "a");
     await sim.until(() => holder.grant);
     client.host.pause();
@@ -204,7 +207,8 @@ test(
 test(
   "a lock, an election and a once that are lost cause one event each, and a claim that only waits causes none",
   simulated(async (sim) => {
-    const [client, other] = [sim.client(), sim.client()];
+    const client = sim.client();
+    const other = sim.client();
     const losses = lossesOf(client);
     const busy = hold(other, "busy");
     await sim.until(() => busy.grant);
@@ -266,7 +270,9 @@ test(
     const { lines, logger } = recordingLogger();
     const onUnnoticed = vi.fn();
     const misspelt = { cluster: "garft", onUnnoticed };
-    const [logged, listening, bare] = [sim.client({ ...misspelt, logger }), sim.client(misspelt), sim.client(misspelt)];
+    const logged = sim.client({ ...misspelt, logger });
+    const listening = sim.client(misspelt);
+    const bare = sim.client(misspelt);
     const states = statesOf(listening);
     for (const client of [logged, listening, bare]) follow(client, "");
     const caller = sim.client(misspelt);

@@ -61,7 +61,8 @@ describe.for(REAL_SERVERS)("$name", ({ executable, missing }) => {
       const { client, start, advice } = await setUp(type);
       const near = await start();
       const far = await client("far");
-      const [changes, leaders] = [far.kv.watch({ prefix: "key" }), far.election("chair").observe()];
+      const changes = far.kv.watch({ prefix: "key" });
+      const leaders = far.election("chair").observe();
       await Promise.all([changes.next(), leaders.next()]);
       const queries = vi.spyOn(StoreAccess.prototype, "query");
       onTestFinished(() => queries.mockRestore());

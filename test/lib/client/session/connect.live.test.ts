@@ -77,7 +77,8 @@ test("clients use reply subjects under inboxPrefix", async () => {
   );
   await leader.flush();
   const own = { ...options, servers: broker.url, inboxPrefix: "replies.app" };
-  const [kv, members] = [await connectKv(own), await connectMembers(own)];
+  const kv = await connectKv(own);
+  const members = await connectMembers(own);
   const calls = Promise.allSettled([kv.client.get("a"), members.client.list()]);
   for (const { value } of await Promise.all(requests)) expect(value.reply).toMatch(/^replies\.app\.\w+/);
   await Promise.all([kv.close(), members.close(), calls]);

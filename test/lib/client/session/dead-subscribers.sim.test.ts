@@ -10,7 +10,8 @@ test(
   "calls stay quick while NATS gives most attempts to dead subscribers",
   simulated(async (simulation) => {
     const { id } = await simulation.leader();
-    const [{ kv }, { link }] = [simulation.client(), simulation.client()];
+    const { kv } = simulation.client();
+    const { link } = simulation.client();
     let swallowed = 0;
     for (const subject of [proposals(CLUSTER_NAME), reads(CLUSTER_NAME)])
       for (let member = 0; member < 16; member++)
@@ -32,7 +33,8 @@ test(
 test(
   "a watch that went to a silent former leader resumes as soon as another call has found the leader",
   simulated(async (simulation) => {
-    const [client, { link }] = [simulation.client(), simulation.client()];
+    const client = simulation.client();
+    const { link } = simulation.client();
     const seen = follow(client, "key");
     await simulation.sleep(500);
     const deaf = link.subscribe(

@@ -208,7 +208,8 @@ test("a command that is aborted in flight is uncertain at once, is not sent agai
     line.startsWith("1/1") ? null : line.endsWith("from 1") ? refusal("OUT_OF_ORDER") : ok(),
   );
   const stop = new AbortController();
-  const [first, second] = [client.execute(PUT, { signal: stop.signal }), client.execute(PUT)];
+  const first = client.execute(PUT, { signal: stop.signal });
+  const second = client.execute(PUT);
   await pass(0);
   stop.abort(STOP);
   await expect(first).rejects.toMatchObject({ code: "UNCERTAIN", cause: STOP });

@@ -20,7 +20,8 @@ describe("a watch of one key", () => {
   test(
     "yields only that key, and does not receive the values of longer keys, also when it catches up from a cursor",
     simulated(async (sim) => {
-      const [writer, reader] = [sim.client(), sim.client()];
+      const writer = sim.client();
+      const reader = sim.client();
       const writeOthers = () => writer.kv.put("mode2", new Uint8Array(100_000));
       await Promise.all([writer.kv.put("mode", "a"), writeOthers()]);
       const watch = reader.kv.watch({ key: "mode" });
@@ -29,7 +30,8 @@ describe("a watch of one key", () => {
       const next = watch.next();
       await writeOthers();
       await sim.sleep(100);
-      const [writtenAtMs, revision] = [sim.now, await writer.kv.put("mode", "b")];
+      const writtenAtMs = sim.now;
+      const revision = await writer.kv.put("mode", "b");
       expect((await next).value).toMatchObject({ changes: [{ key: "mode", revision }] });
       expect(sim.now - writtenAtMs).toBeLessThan(HOLD_MS / 2);
       await Promise.all(Array.from({ length: 1100 }, (_, at) => writer.kv.put(`mode/${at}`, "")));
@@ -130,11 +132,13 @@ describe("a mirror", () => {
   test(
     "stops waiting for its first state when its signal aborts or the client closes, and ignores the signal afterwards",
     simulated(async (sim) => {
-      const [client, cutOff] = [sim.client(), sim.client()];
+      const client = sim.client();
+      const cutOff = sim.client();
       const stop = new AbortController();
       const mirror = await client.kv.mirror({ signal: stop.signal });
       sim.isolate(cutOff.name);
-      const [aborted, closed] = [cutOff.kv.mirror({ signal: stop.signal }), cutOff.kv.mirror()];
+      const aborted = cutOff.kv.mirror({ signal: stop.signal });
+      const closed = cutOff.kv.mirror();
       stop.abort("stop");
       await expect(aborted).rejects.toBe("stop");
       await Promise.all([expect(closed).rejects.toMatchObject({ code: "CLIENT_CLOSED" }), cutOff.close()]);
@@ -219,7 +223,8 @@ describe.each(Object.entries({ sync, async }))("JSON keys with a schema that is 
       const { kv } = sim.client();
       const typed = kv.json("p/", schema);
       await Promise.all([kv.put("p/bad", Uint8Array.of(34, 255, 34)), typed.put("a", { n: "1" })]);
-      const [watch, mirror] = [typed.watch(), await typed.mirror()];
+      const watch = typed.watch();
+      const mirror = await typed.mirror();
       const next = async () => (await watch.next()).value as JsonBatch<number>;
       expect(await next()).toMatchObject({ entries: [{ key: "a", value: 1 }], invalid: [{ key: "bad" }] });
       expect([[...mirror.keys()], [...mirror.invalid.keys()]]).toEqual([["a"], ["bad"]]);

@@ -27,7 +27,8 @@ test(
     const queries = answerAsOldLeader();
     const client = sim.client();
     await client.kv.put("ab", "0");
-    const [seen, mirror] = [follow(client, "a"), await client.kv.mirror({ key: "a" })];
+    const seen = follow(client, "a");
+    const mirror = await client.kv.mirror({ key: "a" });
     for (const value of ["1", "2", "3"]) {
       await Promise.all([client.kv.put("a", value), client.kv.put("ab", value)]);
       await sim.sleep(16_000);

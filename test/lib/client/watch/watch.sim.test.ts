@@ -31,7 +31,8 @@ test(
 test(
   "1. a node that needed a snapshot takes over: revisions never go back, and a gap is announced",
   simulated(async (sim) => {
-    const [writer, watcher] = [sim.client(), sim.client()];
+    const writer = sim.client();
+    const watcher = sim.client();
     const seen = follow(watcher, "a/");
     await sim.until(() => seen.lines.length === 1);
     const leader = await sim.leader();
@@ -104,7 +105,8 @@ test(
 test(
   "5. a watcher whose leader hangs and is replaced resumes at the new leader within five seconds",
   simulated(async (sim) => {
-    const [writer, watcher] = [sim.client(), sim.client()];
+    const writer = sim.client();
+    const watcher = sim.client();
     const seen = follow(watcher, "a/");
     await sim.until(() => seen.lines.length === 1);
     await sim.sleep(100);
@@ -125,7 +127,8 @@ test.each([0, 5])(
   "6. a watcher is reset when an older backup is restored, and %i changes follow before it asks",
   (count) =>
     simulated(async (sim) => {
-      const [writer, watcher] = [sim.client(), sim.client()];
+      const writer = sim.client();
+      const watcher = sim.client();
       const seen = follow(watcher, "a/");
       await writer.kv.put("a/kept", "x");
       await sim.until(() => seen.state.size === 1);
@@ -145,7 +148,10 @@ test.each([0, 5])(
 test(
   "7. an expiry is a delete with its cause, and a dropped message loses nothing",
   simulated(async (sim) => {
-    const [writer, watcher, dying, closing] = [sim.client(), sim.client(), sim.client(), sim.client()];
+    const writer = sim.client();
+    const watcher = sim.client();
+    const dying = sim.client();
+    const closing = sim.client();
     const seen = follow(watcher, "a/");
     await sim.until(() => seen.lines.length === 1);
     await sim.sleep(100);

@@ -53,7 +53,8 @@ describe("over a broker", () => {
   test("a formation message reaches the other nodes until they close their transport", async () => {
     const broker = await startBroker();
     onTestFinished(() => broker.close());
-    const [n1, n2] = [await node(broker.url, "n1"), await node(broker.url, "n2")];
+    const n1 = await node(broker.url, "n1");
+    const n2 = await node(broker.url, "n2");
     n1.transport.send(messageOf("n1"));
     await n1.link.flush();
     await n2.link.flush();
@@ -69,7 +70,8 @@ describe("over a broker", () => {
   test("a message with a wrong sender and an undecodable one are dropped, and each problem is logged once", async () => {
     const broker = await startBroker();
     onTestFinished(() => broker.close());
-    const [n1, n2] = [await node(broker.url, "n1"), await node(broker.url, "n2")];
+    const n1 = await node(broker.url, "n1");
+    const n2 = await node(broker.url, "n2");
     const codec = createFormationCodec("zy", noKeys);
     for (const bytes of [codec.encode(messageOf("n3")), new Uint8Array([1]), new Uint8Array([2])])
       n1.link.publish(formationSubject("zy", "n1"), bytes);

@@ -343,7 +343,7 @@ describe("joining an existing cluster", () => {
 
   test("a running member answers a join under its own id and keeps running, and the joining node stops with duplicateId", () => {
     const lab = formed();
-    const [second] = [lab.at(1)];
+    const second = lab.at(1);
     const body = { type: "joining", changeIndex: 0 } as const;
     second.inbox = [{ from: { id: "n2", incarnation: "other" }, size: 0, leaseMs: 300, body }];
     lab.at(0).inbox = [];
@@ -373,7 +373,8 @@ describe("joining an existing cluster", () => {
 describe("removal from the cluster", () => {
   const members = ["n1", "n2", "n3"].map((id) => ({ id, incarnation: `${id}-1` }));
   const all = configurationOfVoters(members, 300);
-  const [rest, N3] = [members.slice(0, 2), members.slice(2)];
+  const rest = members.slice(0, 2);
+  const N3 = members.slice(2);
 
   /** n1 to n3 are of one cluster, and have committed `configuration` at `index`; but n3 what it was formed with. */
   function committed(index: number, configuration: Partial<Configuration>): FormationLab {

@@ -102,7 +102,8 @@ describe("a restored cluster", () => {
     const { start, pass } = network();
     start("x", UNRELATED); // With a listener, neither node takes itself to be alone.
     await pass(100);
-    const [successor, old] = [start("n1", NEW, { term: FIRST_TERM }), start("n2", OLD)];
+    const successor = start("n1", NEW, { term: FIRST_TERM });
+    const old = start("n2", OLD);
     await pass(1500);
     expect([successor, old]).toMatchObject([refused("OLD_CLUSTER_RUNNING"), RUNS]);
   });
@@ -194,7 +195,8 @@ test.each<[string, string, Settings]>([
 test("a member does not wait if it is alone, or once another member has answered", async () => {
   const { clock, start, pass } = network();
   for (const id of ["n1", "n2"]) {
-    const [beforeMs, node] = [clock.nowMs(), start(id, OLD)];
+    const beforeMs = clock.nowMs();
+    const node = start(id, OLD);
     await pass(300);
     expect(node.startedAtMs - beforeMs).toBeLessThanOrEqual(50);
     expect(node).toMatchObject(RUNS);

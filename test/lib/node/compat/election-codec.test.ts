@@ -81,7 +81,8 @@ describe("the codec refuses", () => {
   });
 
   test("a term that is larger than the wall clock allows", () => {
-    const [wallMs, early] = [Date.UTC(2026, 0), 1000];
+    const wallMs = Date.UTC(2026, 0);
+    const early = 1000;
     const at = (term: number, now: number) =>
       decodeElection("heartbeat", encodeElection({ type: "heartbeat", term, leader: "a" }), "us", lastTermAt(now));
     for (const term of [7, 2 ** 32, wallMs]) expect(at(term, wallMs)).toMatchObject({ ok: true, message: { term } });

@@ -9,7 +9,8 @@ import { ScriptedLink } from "../../../support/scripted-link.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";
 
 function joined(timeoutMs = 10_000) {
-  const [link, clock] = [new ScriptedLink(), new VirtualClock()];
+  const link = new ScriptedLink();
+  const clock = new VirtualClock();
   const transport = createElectionTransport({ link, clusterName: "zy", nodeId: "n1", echoes: false, timeoutMs, clock });
   const reported: (string | ElectionMessage)[] = [];
   const starting = transport.start({

@@ -23,7 +23,8 @@ describe("a vote", () => {
   test("goes to one candidate of a term, and a second candidate is refused", async () => {
     rig = new Rig(3);
     await rig.start("a");
-    const [first, second] = [rig.peer("first"), rig.peer("second")];
+    const first = rig.peer("first");
+    const second = rig.peer("second");
     first.request(4);
     await rig.pass(5);
     second.request(4);
@@ -36,7 +37,8 @@ describe("a vote", () => {
   test("is not taken back by a heartbeat of its own term", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
-    const [winner, late] = [rig.peer("winner"), rig.peer("late")];
+    const winner = rig.peer("winner");
+    const late = rig.peer("late");
     await rig.until(() => node.state === "candidate");
     winner.beat(1);
     await rig.pass(5);
@@ -49,7 +51,8 @@ describe("a vote", () => {
   test("is not taken back by a save that failed", async () => {
     rig = new Rig(3);
     await rig.start("a");
-    const [first, second] = [rig.peer("first"), rig.peer("second")];
+    const first = rig.peer("first");
+    const second = rig.peer("second");
     refuseWrites(rig.disk("a"), true);
     first.request(4);
     await rig.pass(5);
@@ -252,7 +255,8 @@ describe("a leader", () => {
 test("a follower that hears two leaders of one term reports TWO_LEADERS once, and follows the first", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
-  const [first, second] = [rig.peer("first"), rig.peer("second")];
+  const first = rig.peer("first");
+  const second = rig.peer("second");
   for (let round = 0; round < 3; round++) {
     first.beat(3);
     second.beat(3);

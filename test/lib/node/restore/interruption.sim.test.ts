@@ -75,7 +75,8 @@ describe.each(Object.entries(COMMANDS))("a %s", (_, prepare) => {
     await run(whole);
     // What the command has reported as done survives a loss of power.
     whole.crash(() => 0);
-    const [untouched, complete] = [await findings(initial), await findings(whole)];
+    const untouched = await findings(initial);
+    const complete = await findings(whole);
     expect(complete).toMatch(/^true 0 \w/);
     /** Many cuts leave the same files, which need to be checked only once. */
     const checked = new Map<string, string>();

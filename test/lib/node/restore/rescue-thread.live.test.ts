@@ -69,7 +69,8 @@ test.each([
       commands.pad(0),
       commands.spread(1),
     ];
-    const [refused, done] = [{ reason: { ...OVERFLOW, code: "INVALID_REQUEST" } }, { status: "fulfilled" }];
+    const refused = { reason: { ...OVERFLOW, code: "INVALID_REQUEST" } };
+    const done = { status: "fulfilled" };
     expect(await Promise.allSettled(calls.map(withLastRefusal))).toMatchObject([refused, done, refused, done, done]);
     expect(await queries.done()).toBe(1);
   },

@@ -49,7 +49,8 @@ describe("the restored cluster", () => {
 
   test("takes its term and index from the clock, so they grow when one backup is restored twice", async () => {
     const file = await backupOf(busyReplica());
-    const [{ made: first }, { made: second }] = [await restored(file), await restored(file, {}, NOW_MS + 1000)];
+    const { made: first } = await restored(file);
+    const { made: second } = await restored(file, {}, NOW_MS + 1000);
     expect(first).toMatchObject({ term: NOW_MS, index: NOW_MS * 1000, isClockBehind: false });
     expect([second.term - first.term, second.index - first.index]).toEqual([1000, 1_000_000]);
     expect(supersedes(second.clusterId, first.clusterId)).toBe(true);

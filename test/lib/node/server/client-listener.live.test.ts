@@ -128,7 +128,8 @@ describe("the listener", () => {
     // Another cluster's, or one that was replaced and wakes up: one would refuse what the other executes.
     ["two nodes of one name", "n1", "graft.zy.propose.n1"],
   ])("answers each request once when %s are both listening", async (_, name, subject) => {
-    const [older, newer] = [await node("n1"), await node(name)];
+    const older = await node("n1");
+    const newer = await node(name);
     for (const { link, clientListener, serve } of [older, newer]) {
       clientListener.open(serve);
       await link.flush();
@@ -190,7 +191,8 @@ describe("the listener", () => {
     });
     await settled(link, requesting);
     const bytes = codec.encodeRequest(propose);
-    const [first, second] = [requester.request(PROPOSE, bytes, WAIT_MS), requester.request(PROPOSE, bytes, WAIT_MS)];
+    const first = requester.request(PROPOSE, bytes, WAIT_MS);
+    const second = requester.request(PROPOSE, bytes, WAIT_MS);
     expect(responseOf(await first)).toMatchObject({ type: "ok" });
     expect(responseOf(await second)).toMatchObject({ code: "NOT_LEADER", mayHaveExecuted: false });
     expect([requests.length, clientListener.counters.late]).toEqual([1, 1]);

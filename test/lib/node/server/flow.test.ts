@@ -293,7 +293,8 @@ describe("reads", () => {
 
   test("expensive reads give the event loop a turn every few ms, and those that have waited too long are refused", () => {
     const { clock, answers, read, a } = rig({ eachMs: 3 });
-    let [lastMs, longestMs] = [clock.now, 0];
+    let lastMs = clock.now;
+    let longestMs = 0;
     for (let at = 0; at < 400; at++) read(a);
     const measure = () => {
       longestMs = Math.max(longestMs, clock.now - lastMs);

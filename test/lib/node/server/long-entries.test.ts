@@ -21,7 +21,8 @@ import {
 import { leaseId, StoreLeader, snapshotOf } from "./store-leader.ts";
 
 const COUNT = 400;
-const [OWNER, OTHER] = [{ id: leaseId("owner") }, { id: leaseId("other") }];
+const OWNER = { id: leaseId("owner") };
+const OTHER = { id: leaseId("other") };
 const keyOf = (at: number): string => String(at).padStart(100, "k");
 
 /** In `shop`, OWNER has many ephemeral keys, and holds a lock for which many shared claims of OTHER wait. */
@@ -65,7 +66,8 @@ test.each<[string, (store: Store) => Uint8Array]>([
       ]),
   ],
 ])("%s is done in slices, with the same result and state as at once", (_, apply) => {
-  const [{ store, state }, { store: reference }] = [crowded(), crowded()];
+  const { store, state } = crowded();
+  const { store: reference } = crowded();
   const backlog = store.deferLongWork();
   expect(apply(store)).toEqual(apply(reference));
   expect(backlog.has("shop")).toBe(true);
@@ -88,7 +90,8 @@ test.each<[string, (store: Store) => Uint8Array]>([
   ["snapshot", snapshotOf],
   ["command", byClient({ increment: { key: keyOf(9), by: 1 } })],
 ])("a %s that cannot wait finishes the backlog first", (_, use) => {
-  const [{ store }, { store: reference }] = [crowded(), crowded()];
+  const { store } = crowded();
+  const { store: reference } = crowded();
   store.deferLongWork();
   for (const each of [store, reference]) revoke(each);
   expect(Buffer.compare(use(store), use(reference))).toBe(0);

@@ -70,7 +70,8 @@ test("each large command of a namespace waits for few commands of a namespace th
   });
   const submit = (client: ClientAccount, bytes: number) =>
     scheduler.submit(client, { type: "propose", clientId: 0, sequence: 0, command: new Uint8Array(bytes) }, () => {});
-  const [flood, shop] = [newClient("flood"), newClient("shop")];
+  const flood = newClient("flood");
+  const shop = newClient("shop");
   for (let at = 0; at < 3000; at += 1) submit(flood, 20);
   for (let at = 0; at < 3; at += 1) submit(shop, 250_000);
   const before = log.length;
@@ -83,7 +84,8 @@ test("each large command of a namespace waits for few commands of a namespace th
 });
 
 function readRig(admit: OnRequest) {
-  const [clock, uplink] = [new VirtualClock(), { hasRoom: false, sent() {} }];
+  const clock = new VirtualClock();
+  const uplink = { hasRoom: false, sent() {} };
   const scheduler = new ReadScheduler({ clock, admit, uplink });
   scheduler.open();
   const answers: string[] = [];

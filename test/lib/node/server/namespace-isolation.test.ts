@@ -156,7 +156,8 @@ test.each([
   for (const namespace of [greedy, other])
     leader.operator({ setNamespaceLimits: { namespace, limits: limitList({ ...limits, historyBytes: 2 ** 20 }) } });
   const cursorOf = (namespace: string) => leader.read(namespace, { watch: {} }).result?.watch?.cursor ?? null;
-  const [greedyCursor, otherCursor] = [cursorOf(greedy), cursorOf(other)];
+  const greedyCursor = cursorOf(greedy);
+  const otherCursor = cursorOf(other);
   leader.put(other, "before");
   const lease = { id: leaseId("x") };
   const ephemeral = (key: string) => ({ transaction: { lease, writes: [{ key, ephemeral: true }] } });

@@ -152,7 +152,8 @@ test("a listener that may not subscribe to the subjects of namespaces says so, u
     if (queue !== undefined || subject.endsWith(".who")) refusals.push(() => onRefused("Permissions Violation"));
     return { drain: () => {} };
   };
-  const [clock, lines] = [new VirtualClock(), [] as string[]];
+  const clock = new VirtualClock();
+  const lines = [] as string[];
   const log = (message: string) => void lines.push(message);
   const listener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock, log });
   listener.open(() => {});

@@ -135,7 +135,8 @@ describe.each(["default", "shop"])("an evicted client of %s", (namespace) => {
 
   /** Renews the evicted lease in vain, and returns the time until its waiter is granted. */
   function msUntilGrant(leader: StoreLeader): number {
-    const [waiter, startMs] = [stateOfClaim(leader, namespace, "waiter"), leader.nowMs];
+    const waiter = stateOfClaim(leader, namespace, "waiter");
+    const startMs = leader.nowMs;
     while (waiter.result?.claim?.state !== ClaimState.HELD) {
       expect(leader.renew(namespace, "holder").result?.refusal?.code).toBe(RefusalCode.LEASE_EXPIRED);
       leader.pass(100);
@@ -363,7 +364,8 @@ describe("the operator's listings", () => {
   });
 
   test("what a node learns from a snapshot has the time since then as its age, and may be older", async () => {
-    const [leader, node] = [withShop(), new StoreLeader()];
+    const leader = withShop();
+    const node = new StoreLeader();
     for (const client of ["holder", "waiter"]) leader.claim("shop", client);
     node.term = null;
     node.pass(9000);

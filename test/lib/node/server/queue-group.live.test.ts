@@ -112,7 +112,8 @@ test.each([
   ["an old and a new leader", "n2", "graft.zy.propose"],
   ["two nodes of one id", "n1", "graft.zy.propose.n1"],
 ])("of %s exactly one executes and answers each request", async (_, id, subject) => {
-  const [older, newer] = [await leader("n1"), await leader(id)];
+  const older = await leader("n1");
+  const newer = await leader(id);
   expect([await send(subject, 20), await send(subject, 20)]).toEqual([{ ok: 20 }, { ok: 20 }]);
   expect([older.executed, newer.executed]).toEqual([20, 20]);
 });

@@ -2,8 +2,11 @@ import { expect, test } from "vitest";
 import { Uplink } from "../../../../src/lib/node/server/flow/uplink.ts";
 
 test("a probe ends within three round trips, although small answers are sent all the time", async () => {
-  const [ROUND_TRIP_MS, pings] = [60, []];
-  let [nowMs, roomAtMs, longestMs] = [0, 0, 0];
+  const ROUND_TRIP_MS = 60;
+  const pings = [];
+  let nowMs = 0;
+  let roomAtMs = 0;
+  let longestMs = 0;
   const link = { isUp: true, flush: () => new Promise((pong) => pings.push({ atMs: nowMs + ROUND_TRIP_MS, pong })) };
   const uplink = new Uplink(link, { nowMs: () => nowMs }, () => {});
   uplink.restart();
@@ -19,11 +22,20 @@ test("a probe ends within three round trips, although small answers are sent all
 });
 
 test("log entries ahead of a probe's ping do not lengthen the queue of answers", async () => {
-  const [BYTES_PER_MS, ENTRIES_MS, pings] = [10_000, 30, []];
-  let [nowMs, freeAtMs, longestMs, probes, hasAnswered] = [0, 0, 0, 0, false];
+  const BYTES_PER_MS = 10_000;
+  const ENTRIES_MS = 30;
+  const pings = [];
+  let nowMs = 0;
+  let freeAtMs = 0;
+  let longestMs = 0;
+  let probes = 0;
+  let hasAnswered = false;
   const flush = () => {
     // The connection is idle only during a probe, so this puts log entries in front of each probe's ping.
-    if (nowMs > 1000 && hasAnswered && freeAtMs <= nowMs) [freeAtMs, probes] = [nowMs + ENTRIES_MS, probes + 1];
+    if (nowMs > 1000 && hasAnswered && freeAtMs <= nowMs) {
+      freeAtMs = nowMs + ENTRIES_MS;
+      probes = probes + 1;
+    }
     hasAnswered = freeAtMs > nowMs && pings.length > 0;
     return new Promise((pong) => pings.push({ atMs: Math.max(nowMs, freeAtMs) + 1, pong }));
   };
@@ -44,7 +56,8 @@ test("log entries ahead of a probe's ping do not lengthen the queue of answers",
 
 test("a probe ends although each of its pings takes longer than the base delay", async () => {
   const pings = [];
-  let [nowMs, roomAtMs] = [0, 0];
+  let nowMs = 0;
+  let roomAtMs = 0;
   const flush = () => new Promise((pong) => pings.push({ atMs: nowMs + (nowMs < 1000 ? 5 : 200), pong }));
   const uplink = new Uplink({ isUp: true, flush }, { nowMs: () => nowMs }, () => {});
   uplink.restart();

@@ -54,7 +54,8 @@ test("the result begins after the earliest cursor, and holds a change once altho
 
 test("one cursor from before a rollback resets the read, although the earliest cursor is good", () => {
   const { put, ask, results } = rig();
-  const [good, later] = [put("a/1"), put("a/2")];
+  const good = put("a/1");
+  const later = put("a/2");
   ask(["a/", "a/"], [good, { ...later, digest: later.digest + 1 }]);
   expect(results).toEqual([{ watch: { reset: true } }]);
 });

@@ -32,7 +32,9 @@ function newNetwork(codec: Codec = createCodec()) {
 
 async function three(codec?: Codec) {
   const network = newNetwork(codec);
-  const [n1, n2, n3] = [await network.join("n1"), await network.join("n2"), await network.join("n3")];
+  const n1 = await network.join("n1");
+  const n2 = await network.join("n2");
+  const n3 = await network.join("n3");
   return { ...network, network, n1, n2, n3 };
 }
 

@@ -192,7 +192,8 @@ describe("over a broker", () => {
 
   test("a closed node is reported by the disconnect event with its connection's name, and by a probe", async () => {
     const url = await brokerUrl();
-    const [n1, n2] = [await node(url, "n1"), await node(url, "n2")];
+    const n1 = await node(url, "n1");
+    const n2 = await node(url, "n2");
     n1.detector.handleHeartbeat("n2");
     await n1.link.flush();
     const { connection } = n2.link;
@@ -207,11 +208,9 @@ describe("over a broker", () => {
 
   test("a wildcard subscriber hides a closed node from probes, but not from the disconnect event", async () => {
     const url = await brokerUrl();
-    const [n1, n2, tap] = [
-      await node(url, "n1"),
-      await node(url, "n2"),
-      await connectNats({ servers: [url], name: "tap" }),
-    ];
+    const n1 = await node(url, "n1");
+    const n2 = await node(url, "n2");
+    const tap = await connectNats({ servers: [url], name: "tap" });
     cleanups.push(() => tap.close());
     tap.subscribe(
       "graft-alive.>",

@@ -247,7 +247,8 @@ test("a node without permission to probe its leader tries once, and does not rel
   link.taken = async () => refuse(link, alive);
   for (let round = 1; round <= 100; round += 1) {
     leader.send(heartbeat("n2", round));
-    const [subject, bytes] = ["graft.zy.from.n2.all", other.bytes];
+    const subject = "graft.zy.from.n2.all";
+    const bytes = other.bytes;
     link.listeners.get("graft.zy.from.*.all")?.({ subject, bytes, reply: "", isNoResponders: false });
     await Promise.resolve();
     expect(transport.detector?.noResponders).not.toBe("proven");

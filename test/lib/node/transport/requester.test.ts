@@ -117,7 +117,8 @@ describe("a leader that has announced itself", () => {
         queue,
       );
     listen(nats.connect(), "n1", PROPOSE, LEADERS);
-    const [leader, link] = [nats.connect(), new GuardedLink(nats)];
+    const leader = nats.connect();
+    const link = new GuardedLink(nats);
     const clientListener = listen(leader, "n2", directSubject("n2", PROPOSE));
     const requester = new Requester({ link, clusterName: "zy", clock });
     const request = async (): Promise<string> => {

@@ -42,7 +42,8 @@ const newFile = async (): Promise<string> => join(await testFolder(), "orders.ba
 const refusal = (file: string, reason: unknown) => ({ code: "BACKUP_UNREADABLE", values: { file, reason } });
 
 test.each([0, 1, 256 * 1024, 600_000])("a backup of %i bytes is read as it was written", async (bytes) => {
-  const [file, data] = [await newFile(), randomBytes(bytes)];
+  const file = await newFile();
+  const data = randomBytes(bytes);
   const written = await write(file, headerFor(bytes), [data.subarray(0, 100), data.subarray(100)]);
   const stateHash = createHash("sha256").update(data).digest("hex");
   expect(written).toEqual({ header: headerFor(bytes), stateHash, fileBytes: statSync(file).size });
@@ -173,7 +174,8 @@ describe("the writer", () => {
 
   test("replaces the target of a link with a file of the owner alone", async (context) => {
     skipOnWindows(context, "symbolic links and POSIX permissions");
-    const [file, link] = [await newFile(), await newFile()];
+    const file = await newFile();
+    const link = await newFile();
     writeFileSync(file, "");
     symlinkSync(file, link);
     await write(link, headerFor(1), [Buffer.from("x")]);
@@ -182,7 +184,8 @@ describe("the writer", () => {
   });
 
   test("does not replace a file that is not a backup", async () => {
-    const [file, folder] = [await newFile(), await newFile()];
+    const file = await newFile();
+    const folder = await newFile();
     writeFileSync(file, "my notes, which took a long time");
     mkdirSync(folder);
     for (const path of [file, folder])

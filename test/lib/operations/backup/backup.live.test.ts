@@ -54,7 +54,8 @@ async function openChannel() {
 
 /** Takes a backup, and calls `disturb` with the node that supplies it after the first part has been read. */
 async function disturbed(disturb: (node: string) => Promise<unknown>) {
-  const [channel, file] = [await openChannel(), await newFile()];
+  const channel = await openChannel();
+  const file = await newFile();
   const request = channel.request.bind(channel);
   let first: { node: string; done: Promise<unknown> } | undefined;
   channel.request = async (verb, node, bytes, timeoutMs) => {
@@ -115,8 +116,10 @@ test("another node takes over from one whose snapshot is damaged on disk", async
 });
 
 test("a backup to a stream fails with its node, and what was written is refused", async () => {
-  const [channel, stream] = [await openChannel(), new PassThrough()];
-  const [request, written] = [channel.request.bind(channel), buffer(stream)];
+  const channel = await openChannel();
+  const stream = new PassThrough();
+  const request = channel.request.bind(channel);
+  const written = buffer(stream);
   let first: string | undefined;
   channel.request = async (verb, node, bytes, timeoutMs) => {
     const step = decodeRequest(bytes);
@@ -135,7 +138,8 @@ test("a backup to a stream fails with its node, and what was written is refused"
 });
 
 test("a cancelled backup leaves no file", async () => {
-  const [folder, cancel] = [await testFolder(), new AbortController()];
+  const folder = await testFolder();
+  const cancel = new AbortController();
   const onProgress = ({ bytes }: { bytes: number }) => bytes > 0 && cancel.abort(new Error("enough"));
   await expect(backup(join(folder, "backup"), { ...target, onProgress, signal: cancel.signal })).rejects.toThrow(
     "enough",
@@ -149,7 +153,8 @@ test("a wrong cluster name is reported as such", async () => {
 });
 
 test("when every node serves its limit of backups, the error names each node", async () => {
-  const [channel, { clusterId }] = [await openChannel(), await healthy()];
+  const channel = await openChannel();
+  const { clusterId } = await healthy();
   const downloads = cluster.nodeIds.flatMap((node) =>
     Array.from(
       { length: TRANSFERS_MAX },

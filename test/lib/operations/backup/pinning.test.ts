@@ -26,7 +26,8 @@ describe("the storage", () => {
 
   test("keeps a replaced snapshot readable until its last pin is released", async () => {
     const storage = await withSnapshot();
-    const [first, second] = [storage.snapshots.pin(), storage.snapshots.pin()];
+    const first = storage.snapshots.pin();
+    const second = storage.snapshots.pin();
     await take(storage, 4, "newer");
     await first.release();
     await first.release();

@@ -66,14 +66,17 @@ test.each([
   ["has a wrong gzip checksum", "altered", flipped(GZIPPED, -6)],
   ["holds something else, gzipped,", "foreign", gzipSync("notes")],
 ])("a pipe that %s is refused as %s, and no folder is made", async (_, reason, bytes) => {
-  const [dataDir, refusal] = [await newPath(), { code: "BACKUP_UNREADABLE", values: { file: "pipe", reason } }];
+  const dataDir = await newPath();
+  const refusal = { code: "BACKUP_UNREADABLE", values: { file: "pipe", reason } };
   await expect(verify(piped(bytes))).rejects.toMatchObject(refusal);
   await expect(restoreBackup(piped(bytes), { dataDir })).rejects.toMatchObject(refusal);
   expect(existsSync(dataDir)).toBe(false);
 });
 
 test("a piped backup that exceeds the spool's memory is restored whole, and leaves no copy", async () => {
-  const [file, dataDir, state] = [await newPath(), await newPath(), randomBytes(SPOOL_MEMORY_BYTES + 300_000)];
+  const file = await newPath();
+  const dataDir = await newPath();
+  const state = randomBytes(SPOOL_MEMORY_BYTES + 300_000);
   const data = [await busyReplica().data(), state];
   const bytes = data.reduce((sum, { length }) => sum + length, 0);
   const writer = await createBackup(file);
@@ -84,7 +87,8 @@ test("a piped backup that exceeds the spool's memory is restored whole, and leav
 });
 
 test("a signal ends the wait for a silent pipe with its own reason", async () => {
-  const [stream, cancel] = [new PassThrough(), new AbortController()];
+  const stream = new PassThrough();
+  const cancel = new AbortController();
   const verifying = verify(new NamedStream("pipe", stream), { signal: cancel.signal });
   await new Promise((taken) => stream.write(BYTES.subarray(0, 100), taken));
   cancel.abort(new Error("enough"));
@@ -93,8 +97,10 @@ test("a signal ends the wait for a silent pipe with its own reason", async () =>
 
 describe("a backup that is written to a stream", () => {
   test("has the bytes of the file, and cannot start over once it has begun", async () => {
-    const [reader, stream] = [await fixture(), new PassThrough()];
-    const [writer, written] = [streamWriter(new NamedStream("pipe", stream)), buffer(stream)];
+    const reader = await fixture();
+    const stream = new PassThrough();
+    const writer = streamWriter(new NamedStream("pipe", stream));
+    const written = buffer(stream);
     expect(writer.canStartOver).toBe(true);
     await writer.write(reader.header, reader.chunks());
     stream.end();
@@ -102,7 +108,8 @@ describe("a backup that is written to a stream", () => {
   });
 
   test("fails with the error of the stream", async () => {
-    const [reader, stream] = [await fixture(), new Writable({ write: (_, __, done) => done(new Error("EPIPE")) })];
+    const reader = await fixture();
+    const stream = new Writable({ write: (_, __, done) => done(new Error("EPIPE")) });
     await expect(streamWriter(new NamedStream("pipe", stream)).write(reader.header, [])).rejects.toMatchObject({
       code: "BACKUP_NOT_WRITTEN",
       values: { file: "pipe", reason: "EPIPE" },
@@ -110,7 +117,8 @@ describe("a backup that is written to a stream", () => {
   });
 
   test("waits for a stream that takes nothing, until a signal ends the wait", async () => {
-    const [reader, cancel] = [await fixture(), new AbortController()];
+    const reader = await fixture();
+    const cancel = new AbortController();
     const stream = new Writable({ write: () => setImmediate(() => cancel.abort(new Error("enough"))) });
     const writer = streamWriter(new NamedStream("pipe", stream), cancel.signal);
     await expect(writer.write(reader.header, reader.chunks())).rejects.toThrow("enough");
@@ -120,7 +128,8 @@ describe("a backup that is written to a stream", () => {
 
 describe.skipIf(!hasFifos)("a named pipe", () => {
   test("is verified and restored once a writer opens it", async () => {
-    const [fifo, dataDir] = [await newFifo(), await newPath()];
+    const fifo = await newFifo();
+    const dataDir = await newPath();
     expect(await Promise.all([verify(fifo), writeFile(fifo, BYTES)])).toMatchObject([{ keys: 94 }, undefined]);
     const [restored] = await Promise.all([restoreBackup(fifo, { dataDir }), writeFile(fifo, GZIPPED)]);
     expect(restored.keys).toBe(94);

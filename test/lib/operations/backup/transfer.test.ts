@@ -23,7 +23,8 @@ const QUIET = { debug: () => undefined, info: () => undefined, warn: () => undef
 function fixture(bytes = 300_000) {
   const data = randomBytes(bytes);
   const nats = new MemoryNats({ afterInput: queueMicrotask });
-  const [link, channel] = [nats.connect(), new OperatorChannel(nats.connect(), "c")];
+  const link = nats.connect();
+  const channel = new OperatorChannel(nats.connect(), "c");
   const node = { pins: 0, reads: [] as number[], prepared: Promise.resolve(), diskReady: Promise.resolve() };
   const snapshot: PinnedSnapshot = {
     meta: { last: { index: 9, term: 2 }, configuration: configurationOfVoters([]), bytes },
@@ -138,7 +139,8 @@ describe("the node", () => {
   test("releases the snapshot of a client that has vanished, and keeps that of a slow one", async () => {
     fakeTimers();
     const { node, download } = fixture();
-    const [vanished, slow] = [download(), download()];
+    const vanished = download();
+    const slow = download();
     const [ready] = await Promise.all([vanished.open(), slow.open()]);
     await vi.advanceTimersByTimeAsync(IDLE_MS - 1);
     await slow.open();
@@ -216,7 +218,10 @@ describe("the size of the reads", () => {
   function over(bytesPerMs: number, roundTripMs: number) {
     const size = new ReadSize();
     const inFlight: { length: number; sentMs: number; doneMs: number }[] = [];
-    let [nowMs, freeMs, bytes, queuedMs] = [0, 0, 0, 0];
+    let nowMs = 0;
+    let freeMs = 0;
+    let bytes = 0;
+    let queuedMs = 0;
     for (let count = 0; count < 2000; count++) {
       while (inFlight.length < READS_IN_FLIGHT) {
         const length = Math.min(size.bytes, CHUNK_BYTES_MAX);
@@ -225,7 +230,8 @@ describe("the size of the reads", () => {
         inFlight.push({ length, sentMs: nowMs, doneMs: freeMs + roundTripMs });
       }
       const { length = 0, sentMs = 0, doneMs = 0 } = inFlight.shift() ?? {};
-      [nowMs, bytes] = [doneMs, bytes + length];
+      nowMs = doneMs;
+      bytes = bytes + length;
       size.replied(length, doneMs - sentMs);
     }
     return { queuedMs, used: bytes / bytesPerMs / nowMs };

@@ -5,7 +5,8 @@ import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 
 /** Returns the monitor of a leader that had a sync and a round trip of each duration, one in each second. */
 function monitorAfter(durationsMs: number[]) {
-  const [disk, follower] = [{}, {}];
+  const disk = {};
+  const follower = {};
   const role = { name: "leader", progress: new Map([["n2", follower]]) };
   const state = { disk, role, timing: DEFAULT_TIMING, preferences: { leaseMs: 300 } };
   const monitor = new DelayMonitor(state as unknown as ServerState, 0);

@@ -5,7 +5,9 @@ import { type Alarm, encodeStatus, statusFrom } from "../../../../src/lib/operat
 import type { MemberReport } from "../../../../src/lib/raft/ports/members.ts";
 import { judged, membersOf, statusOf } from "./statuses.ts";
 
-const [n1, n2, n3] = [statusOf("n1"), statusOf("n2"), statusOf("n3")];
+const n1 = statusOf("n1");
+const n2 = statusOf("n2");
+const n3 = statusOf("n3");
 const leaderless = (id: string, term = 2) =>
   statusOf(id, { role: "follower", leader: null, term }, { notReady: "noLeader" });
 const forming = (id: string) => statusOf(id, {}, { report: null, notReady: "forming" });

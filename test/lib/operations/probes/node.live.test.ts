@@ -47,7 +47,9 @@ test("the metrics and the status follow what clients do, up to the quota alarm",
 test.for(["worker", "same"] as const)(
   "the probes answer from before the start until after the stop, with thread %s",
   async (thread) => {
-    const [folder, servers, probes] = [await testFolder(), await nobodysAddress(), createProbes()];
+    const folder = await testFolder();
+    const servers = await nobodysAddress();
+    const probes = createProbes();
     const start = async (id: string) => {
       const own = { cluster: { name: "zy", size: 2 }, nats: { servers }, dataDir: join(folder, id), timing: STEADY };
       const node = await startNode({ ...own, thread, logLevel: "silent", ...(id === "n1" && { probes }) });

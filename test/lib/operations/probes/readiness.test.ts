@@ -6,7 +6,8 @@ import { configurationOfVoters, DEFAULT_TIMING } from "../../../../src/lib/raft/
 import type { NodeReport } from "../../../../src/lib/raft/driver/report.ts";
 import { membersOf } from "../operator/statuses.ts";
 
-const [self, other] = [{ id: "n2", incarnation: "00" }, membersOf("n1")];
+const self = { id: "n2", incarnation: "00" };
+const other = membersOf("n1");
 const lag = (isReplaying: boolean) => ({ targetIndex: 2, targetSetAtMs: 0, isReplaying });
 
 /** Without changes, the node is a follower in term 2 that has applied its whole log. */

@@ -154,7 +154,9 @@ describe("priority", () => {
       expect(lab.runUntil(hasCampaigned, 130 * LIMIT_MS)).toBe(true);
       return lab.nowMs;
     };
-    const [first, second, third] = [nextOfferMs(), nextOfferMs(), nextOfferMs()];
+    const first = nextOfferMs();
+    const second = nextOfferMs();
+    const third = nextOfferMs();
     expect(second - first).toBeGreaterThan(60 * LIMIT_MS);
     expect(third - second).toBeGreaterThan(120 * LIMIT_MS);
   });

@@ -27,7 +27,8 @@ describe("the rng", () => {
   test("gives the same values for the same seed, all within [low, high)", () => {
     fc.assert(
       fc.property(fc.integer(), fc.nat(1000), fc.integer({ min: 1, max: 1000 }), (seed, low, width) => {
-        const [one, other] = [{ seed }, { seed }];
+        const one = { seed };
+        const other = { seed };
         for (let draw = 0; draw < 20; draw += 1) {
           const value = nextBetween(one, low, low + width);
           expect(value).toBe(nextBetween(other, low, low + width));

@@ -123,7 +123,8 @@ test("a leader with a slow state machine refuses excess commands with OVERLOADED
   rig.machine.onApply = () => rig.clock.freeze(10);
   const startMs = rig.clock.now;
   const waitedMs: number[] = [];
-  let [requested, refused] = [0, 0];
+  let requested = 0;
+  let refused = 0;
   const request = (nowMs: number): void =>
     rig.driver.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("x") }, (response) => {
       if (response.type === "ok") waitedMs.push(rig.clock.now - nowMs);
@@ -222,7 +223,8 @@ describe("a read", () => {
   });
 
   test("is not confirmed by the answer to a read from before a restart", async () => {
-    const [first, second] = [await follower({ seed: 1 }), await follower({ seed: 2 })];
+    const first = await follower({ seed: 1 });
+    const second = await follower({ seed: 2 });
     for (const rig of [first, second]) {
       read(rig, "linearizable");
       rig.clock.settle();

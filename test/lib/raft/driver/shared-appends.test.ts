@@ -25,7 +25,9 @@ async function settledCluster() {
   }
   const rig = new NetworkRig({ size: 3, delayMs, timing: DEFAULT_TIMING });
   const start = (id: string) => rig.start(id, undefined, true);
-  const [leader, , n3] = [await start("n1"), await start("n2"), await start("n3")];
+  const leader = await start("n1");
+  await start("n2");
+  const n3 = await start("n3");
   await rig.pass(SETTLED_MS);
   /** Commits commands one at a time, and returns their appends. */
   async function write(count = 1): Promise<string[]> {

@@ -159,7 +159,8 @@ describe("a stored value", () => {
 
   test("is returned in its own buffer, so transferring it to a worker detaches no other value", () => {
     const machine = machineAfter(["a", "b"].map((name) => ({ type: "put", key: name, value: bytes(name) }) as const));
-    const [one, other] = [found(machine, "a"), found(machine, "b")];
+    const one = found(machine, "a");
+    const other = found(machine, "b");
     const [first, second] = list(machine).items;
     const values = [one?.type === "found" && one.value, first?.value].map((each) => each || bytes("none"));
     structuredClone(values, { transfer: values.map(({ buffer }) => buffer as ArrayBuffer) });
@@ -214,7 +215,8 @@ describe("a snapshot", () => {
   test("has the same bytes for the same state, in whatever order it was written", () => {
     const put = (machine: KvMachine, name: string, index: number) =>
       machine.apply(encodeCommand({ type: "put", key: name, value: bytes(name) }), index);
-    const [one, other] = [new KvMachine(), new KvMachine()];
+    const one = new KvMachine();
+    const other = new KvMachine();
     for (const at of [1, 2, 3, 4, 5]) put(one, `k${at}`, at);
     put(other, "gone", 1);
     for (const at of [5, 3, 1, 2, 4]) put(other, `k${at}`, at);

@@ -88,7 +88,8 @@ export class FilePass {
     if (isInKvs || !(isEtcdAnswer || fields.type === "list")) return false;
     refuseUnknownFields(object, isEtcdAnswer ? ETCD_ANSWER_FIELDS : LIST_FIELDS);
     const counter = isEtcdAnswer ? "kvs" : "items";
-    const [count, found] = [String(fields.count ?? 0), this.#uncounted[counter]];
+    const count = String(fields.count ?? 0);
+    const found = this.#uncounted[counter];
     if (count !== String(found) && !this.#request.isPartial)
       throw new ImportFileError(line, kvText("wrongCount", { count: shown(count), found }));
     this.#uncounted[counter] = 0;

@@ -83,7 +83,10 @@ class Splitter {
       if (open.depth === 0) {
         this.#open = null;
         yield { fields: fieldsOf(open), line: open.line, isInKvs: this.#outer !== null };
-      } else if (this.#isAtKvs(open)) [this.#outer, this.#open] = [open, null];
+      } else if (this.#isAtKvs(open)) {
+        this.#outer = open;
+        this.#open = null;
+      }
     }
   }
 
@@ -113,7 +116,8 @@ class Splitter {
     else if (character === "\n") this.line += 1;
     else if (outer !== null && character === "]") {
       outer.source += "]";
-      [this.#open, this.#outer] = [outer, null];
+      this.#open = outer;
+      this.#outer = null;
     } else if (outer === null && character === (this.#isInArray ? "]" : "[")) this.#isInArray = !this.#isInArray;
     else if (!SEPARATOR.test(character)) throw notAnObject(text.slice(at).split("\n", 1)[0] ?? "", this.line);
   }

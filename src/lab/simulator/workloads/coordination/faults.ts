@@ -42,7 +42,8 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, may
   };
 
   function cut({ hostName }: ClientProcess, forMs: number): void {
-    const [deaf, mute] = [cutLink(null, hostName), cutLink(hostName, null)];
+    const deaf = cutLink(null, hostName);
+    const mute = cutLink(hostName, null);
     tools.applyRules(rng.pick([[deaf], [mute], [deaf, mute]]), forMs);
   }
 

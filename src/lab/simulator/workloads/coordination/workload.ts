@@ -73,7 +73,8 @@ export class CoordinationWorkload implements Workload {
 
   constructor(deps: WorkloadDeps, namespace: string) {
     const { loop, trace, checkers, cluster } = deps.environment;
-    const [rng, { timing }] = [deps.rng.fork(namespace), deps.setup];
+    const rng = deps.rng.fork(namespace);
+    const { timing } = deps.setup;
     this.#deps = { ...deps, rng };
     this.namespace = namespace;
     this.evidence = new Evidence(loop, trace, checkers, namespace);

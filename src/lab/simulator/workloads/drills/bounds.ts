@@ -41,12 +41,16 @@ const FRAME_BYTES = 300;
 const APPEND_SYNCS = 3;
 
 export function stepTimesOf({ network, distanceMs, nodeRate, nodes, cpuFactor = 0, ...site }: DrillSite): StepTimes {
-  const [latencyMs, syncMs] = [latencyOf(network).hopMs[1], site.syncMs[1]];
+  const latencyMs = latencyOf(network).hopMs[1];
+  const syncMs = site.syncMs[1];
   const byteMs = 1000 / nodeRate + cpuFactor * COST_MS.byte;
   const hopMs = latencyMs + distanceMs / 2 + nodes * (FRAME_BYTES * byteMs + cpuFactor * COST_MS.call);
-  const [roundTripMs, clientMs, appendMs] = [4 * hopMs, latencyMs + hopMs, APPEND_SYNCS * syncMs];
+  const roundTripMs = 4 * hopMs;
+  const clientMs = latencyMs + hopMs;
+  const appendMs = APPEND_SYNCS * syncMs;
   const commitMs = roundTripMs + appendMs;
-  const [readMs, writeMs] = [2 * clientMs + 2 * roundTripMs, 2 * clientMs + commitMs];
+  const readMs = 2 * clientMs + 2 * roundTripMs;
+  const writeMs = 2 * clientMs + commitMs;
   return { hopMs, roundTripMs, clientMs, syncMs, appendMs, commitMs, readMs, writeMs, byteMs };
 }
 

@@ -26,7 +26,9 @@ export async function laggingFollower(drill: Drill): Promise<void> {
   const puts = Array.from({ length: rng.between(2, 40) }, () => graft.kv.put(drill.name, value));
   await drill.until("writing without a follower", drill.track(Promise.all(puts)));
   environment.conditions.end(cut);
-  const [{ state }, { lastIndex }, hadIndex] = [drill.leader, environment.checkers.ledger, appliedIndex()];
+  const { state } = drill.leader;
+  const { lastIndex } = environment.checkers.ledger;
+  const hadIndex = appliedIndex();
   // The leader may still be saving the snapshot that replaces the missed entries.
   const bound = (): TimeBound => ({
     ...entriesBound(drill, lastIndex - hadIndex, value.length),

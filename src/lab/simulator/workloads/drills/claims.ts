@@ -31,7 +31,8 @@ async function request(drill: Drill, { graft }: DrillClient): Promise<LockReques
 export async function lockHandOver(drill: Drill): Promise<void> {
   const { clientMs, commitMs, readMs } = drill.steps;
   const bound = { "the release": clientMs + commitMs, "the pushed grant": clientMs, "a new stream": readMs };
-  const [first, second] = [await drill.connect(), await drill.connect()];
+  const first = await drill.connect();
+  const second = await drill.connect();
   let holder = await request(drill, first);
   await drill.settle();
   // The second client waits twice on one stream.

@@ -65,7 +65,8 @@ export async function keyTtl(drill: Drill): Promise<void> {
     "two entries of time": 2 * steps.commitMs,
     "the watch": steps.clientMs + steps.readMs,
   };
-  const [writtenMs, hasExpired] = [drill.nowMs, () => seen.includes("delete")];
+  const writtenMs = drill.nowMs;
+  const hasExpired = () => seen.includes("delete");
   if (drill.followers.length === 0 || rng.chance(0.6))
     return drill.within("the expiry of a key with a TTL", bound, hasExpired);
   await drill.sleep(0.8 * ttlMs);

@@ -74,7 +74,9 @@ async function failOver(
   const { roundTripMs, commitMs } = drill.steps;
   const { graft } = await drill.connect();
   await drill.settle();
-  const [victim, { term }, { leaseMs }] = [drill.leader, cluster, cluster.configuration()];
+  const victim = drill.leader;
+  const { term } = cluster;
+  const { leaseMs } = cluster.configuration();
   const retryMs = drill.timerMs(2 * drill.site.timing.heartbeatMs) + roundTripMs + commitMs;
   const campaigners = new Set<SimulatedNode>();
   const isElected = (): boolean => {

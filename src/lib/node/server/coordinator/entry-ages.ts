@@ -59,7 +59,8 @@ export class EntryAges {
   }
 
   #firstMarkFrom(index: number): Mark | undefined {
-    let [low, high] = [0, this.#marks.length];
+    let low = 0;
+    let high = this.#marks.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if ((this.#marks[middle]?.index ?? 0) < index) low = middle + 1;

@@ -72,7 +72,9 @@ export class StoreReply {
 
   #publish(given: StoreResult, mayContinue: boolean): boolean {
     const { encode, appliedIndex } = this.#deps;
-    const [bytes, index, follows] = [encode(given), appliedIndex(), this.#follows];
+    const bytes = encode(given);
+    const index = appliedIndex();
+    const follows = this.#follows;
     const costBytes = bytes.length + MESSAGE_COST_BYTES;
     this.#creditBytes -= costBytes;
     this.#follows = index;

@@ -140,7 +140,8 @@ export class FairQueue<Queued extends Job> {
     if (last === undefined || last === first) return first;
     let at = 0;
     for (;;) {
-      const [left, right] = [heap[2 * at + 1], heap[2 * at + 2]];
+      const left = heap[2 * at + 1];
+      const right = heap[2 * at + 2];
       const child = left !== undefined && right !== undefined && precedes(right, left) ? right : left;
       if (child === undefined || !precedes(child, last)) break;
       heap[at] = child;

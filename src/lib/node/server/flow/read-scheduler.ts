@@ -266,7 +266,8 @@ export class ReadScheduler {
   #run({ client, serve }: Waiting): number {
     const { clock, uplink } = this.#deps;
     this.#servedWithoutRoom = uplink.hasRoom ? 0 : this.#servedWithoutRoom + 1;
-    const [startMs, bytesBefore] = [clock.nowMs(), client.bytes];
+    const startMs = clock.nowMs();
+    const bytesBefore = client.bytes;
     serve();
     const tookMs = clock.nowMs() - startMs;
     uplink.sent(client.bytes - bytesBefore);

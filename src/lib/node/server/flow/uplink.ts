@@ -72,7 +72,8 @@ export class Uplink {
   }
 
   #ping(): void {
-    const [window, bytes] = [this.#window, this.#unpingedBytes];
+    const window = this.#window;
+    const bytes = this.#unpingedBytes;
     this.#unpingedBytes = 0;
     if (!this.#link.isUp) return;
     const flight = window.send(bytes, this.#clock.nowMs());

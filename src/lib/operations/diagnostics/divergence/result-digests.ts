@@ -48,7 +48,8 @@ export class ResultDigests {
 
   /** Divides the known part of a range, and returns the digests of the parts. Returns null if nothing of the range is known. */
   divide(range: IndexRange): RangeDigests | null {
-    const [from, to] = [Math.max(range.from, this.first), Math.min(range.to, this.#last)];
+    const from = Math.max(range.from, this.first);
+    const to = Math.min(range.to, this.#last);
     if (from > to) return null;
     const step = Math.ceil((to - from + 1) / RANGE_PARTS_MAX);
     return { from, to, step, digests: partsOf({ from, to, step }).map((part) => this.digestOf(part) ?? 0) };

@@ -115,7 +115,8 @@ export class StateDigests {
   /** Returns null if the node stops meanwhile. */
   async #hashChunks(chunks: SnapshotStream): Promise<{ digest: string; bytes: number } | null> {
     const hash = createHash("sha256");
-    let [bytes, restedAt] = [0, 0];
+    let bytes = 0;
+    let restedAt = 0;
     for await (const chunk of chunks) {
       hash.update(chunk);
       bytes += chunk.length;

@@ -131,7 +131,8 @@ export class MemoryGuard {
   }
 
   #held(): Footprint {
-    const [store, log] = [this.#deps.store.footprint(), this.#logFootprint()];
+    const store = this.#deps.store.footprint();
+    const log = this.#logFootprint();
     return { bytes: store.bytes + log.bytes, heapBytes: store.heapBytes + log.heapBytes };
   }
 

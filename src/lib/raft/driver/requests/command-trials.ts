@@ -75,7 +75,8 @@ export class CommandTrials {
   /** Call this after `beginTurn` of the host. */
   beforeDrain(): void {
     if (this.#isOwedTurn) this.#deps.host.endTurn();
-    [this.#hasTurn, this.#isOwedTurn] = [this.#isOwedTurn, false];
+    this.#hasTurn = this.#isOwedTurn;
+    this.#isOwedTurn = false;
   }
 
   /** Call this at the end of each drain. The log may be shorter than expected, because the core can refuse proposals. */

@@ -235,7 +235,8 @@ export class PendingProposals {
    */
   close(): void {
     this.leadershipLost(null);
-    const [pending, reads] = [this.#pending.takeAll(), this.#reads];
+    const pending = this.#pending.takeAll();
+    const reads = this.#reads;
     this.#reads = [];
     for (const one of pending) this.#settle(one, STOPPED);
     for (const { respond } of reads) respond(STOPPED);

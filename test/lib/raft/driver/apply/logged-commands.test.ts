@@ -73,7 +73,8 @@ test("a client of version 0.1 is refused too, with a result that it knows", () =
 
 test("the entries and the snapshot of the fixture of level 3 still give the same state", async () => {
   const fixture = JSON.parse(readFileSync(new URL("fixtures/level-3.json", import.meta.url), "utf8"));
-  const [replayed, restored] = [new Replica(), new Replica()];
+  const replayed = new Replica();
+  const restored = new Replica();
   for (const entry of fixture.entries) apply(replayed, Buffer.from(entry, "hex"));
   await restored.sessions.restore(Readable.from([Buffer.from(fixture.snapshot, "hex")]));
   for (const replica of [replayed, restored]) {

@@ -35,7 +35,8 @@ async function* inChunks(bytes: Uint8Array) {
 }
 
 function rig(resultBytes = 1) {
-  const [machine, store] = [journal(resultBytes), new Store()];
+  const machine = journal(resultBytes);
+  const store = new Store();
   const sessions = new Sessions(machine, store);
   let index = 1;
   sessions.apply(encodeRegistration(7), index);
@@ -130,7 +131,8 @@ test("a snapshot keeps the format of version 0.1 until an entry needs more", asy
 
 test("the entries and the snapshot of the fixture still give the same state", async () => {
   const fixture = JSON.parse(readFileSync(new URL("fixtures/sessions-2.json", import.meta.url), "utf8"));
-  const [replayed, restored] = [new Sessions(journal(), new Store()), new Sessions(journal(), new Store())];
+  const replayed = new Sessions(journal(), new Store());
+  const restored = new Sessions(journal(), new Store());
   for (const [at, entry] of fixture.entries.entries()) replayed.apply(Buffer.from(entry, "hex"), at + 1);
   await restored.restore(inChunks(Buffer.from(fixture.snapshot, "hex")));
   for (const sessions of [replayed, restored])

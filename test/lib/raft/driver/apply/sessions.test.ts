@@ -130,7 +130,8 @@ describe("a session", () => {
   });
 
   test("expires at the same entry on a node restored from a snapshot as on the others", async () => {
-    const [one, restored] = [rig(), rig()];
+    const one = rig();
+    const restored = rig();
     for (let index = 1; index <= SESSIONS_MAX; index += 1) one.apply({ type: "register" }, index);
     // All are used but the third: the first, then the others from the last on.
     const others = Array.from({ length: SESSIONS_MAX }, (_, at) => SESSIONS_MAX - at).filter(
@@ -157,7 +158,8 @@ describe("a session", () => {
   test("expires when the cached results exceed their byte limit, also on a node restored from a snapshot", async () => {
     const large = new Uint8Array(RESULTS_BYTES_MAX / 4);
     const machine = { apply: () => large, query: () => large, snapshot: () => [], restore: async () => undefined };
-    const [one, restored] = [new Sessions(machine, new Store()), new Sessions(machine, new Store())];
+    const one = new Sessions(machine, new Store());
+    const restored = new Sessions(machine, new Store());
     for (let client = 1; client <= 5; client += 1) one.apply(encodeEnvelope({ type: "register" }), client);
     const execute = (sessions: Sessions, index: number, client: number, sequence: number) =>
       expect(sessions.apply(encodeEnvelope(propose(client, sequence, "x")), index).type).toBe("ok");
@@ -234,7 +236,8 @@ describe("exactly once", () => {
   test("the state machine sees each command once and in order, despite duplicated and delayed copies", () => {
     fc.assert(
       fc.property(history, (steps) => {
-        const [noisy, plain] = [registered(), registered()];
+        const noisy = registered();
+        const plain = registered();
         for (const [at, step] of steps.entries()) {
           noisy.apply(requestOf(step), REGISTERED + 1 + at);
           if (step.isFirst) plain.apply(requestOf(step), REGISTERED + 1 + at);

@@ -125,7 +125,8 @@ test("during an alarm, large commands wait for the snapshot of a long log, and s
   const short = { n2: { memoryPercent: 100 }, n3: {} };
   for (let count = 0; count < 20; count++) propose(rig, 250_000);
   pass(rig, 100, short);
-  const [large, small] = [propose(rig, 2000), propose(rig, 200)];
+  const large = propose(rig, 2000);
+  const small = propose(rig, 200);
   pass(rig, 40, short);
   expect([large.answers, small.answers]).toMatchObject([
     [{ code: "OVERLOADED", mayHaveExecuted: false }],

@@ -17,7 +17,8 @@ async function restoring() {
     return restore(chunks);
   };
   const data = await busyReplica(new JournalMachine()).data();
-  const [last, configuration] = [{ index: 50, term: 1 }, configurationIn(rig.state)];
+  const last = { index: 50, term: 1 };
+  const configuration = configurationIn(rig.state);
   rig.receive("n2", 1, { type: "installSnapshot", last, configuration, totalBytes: data.length, offset: 0, data });
   while (!gate.hasBegun) {
     await settled();

@@ -46,8 +46,10 @@ describe("a client that outlives a restore from a backup", () => {
   }
 
   test("does not share a session with the client that registers at the same index", async () => {
-    const [before, after] = [await restored(), await restored()];
-    const [web, job] = [registered(before), registered(after)];
+    const before = await restored();
+    const after = await restored();
+    const web = registered(before);
+    const job = registered(after);
     expect(after.state.appliedIndex).toBe(before.state.appliedIndex);
     expect(answerTo(after, put(job, 1, "of job"))).toMatchObject({ type: "ok" });
     expect(answerTo(after, put(web, 1, "of web"))).toMatchObject({ code: "SESSION_EXPIRED" });

@@ -133,7 +133,8 @@ describe("a trial", () => {
 
   test("has less stack than applying has", async () => {
     const { typedMachine } = await leaderWith();
-    let [passes, fails] = [0, TOO_MANY];
+    let passes = 0;
+    let fails = TOO_MANY;
     while (fails - passes > 1000) {
       const count = (passes + fails) >>> 1;
       if ("result" in typedMachine.beginTrial()(encodeCall("command", "spread", count))) passes = count;
@@ -258,7 +259,8 @@ describe("a trial", () => {
 
   test("that ends the turn lets the other clients go first", async () => {
     const { runs, call, append, register } = await leaderWith({ commandMs: 10 });
-    const [busy, other] = [register(), register()];
+    const busy = register();
+    const other = register();
     for (const sequence of [1, 2, 3]) call("setSize", sequence, busy, sequence);
     call("setSize", 9, other, 1);
     append();
@@ -333,7 +335,8 @@ describe("clients that share the trials", () => {
 
   test("a command that has waited long for its trial does not make the state machine count as behind", async () => {
     const { rig, call, write, append, register } = await leaderWith({ commandMs: 180 });
-    const [busy, modest] = [register(), register()];
+    const busy = register();
+    const modest = register();
     for (let sequence = 1; sequence <= 3; sequence += 1) call("setSize", 1, busy, sequence);
     rig.clock.freeze(600);
     const index = append();
@@ -421,7 +424,8 @@ describe("the state at the end of the log", () => {
   test("is discarded when a registration may displace a command's session", async () => {
     const { rig, call, commit, register, limit } = await leaderWith();
     limit({ sessions: 2 });
-    const [oldest] = [register(), register()];
+    const oldest = register();
+    register();
     rig.request({ type: "register" });
     const answers = [call("setSize", 5, oldest, 1), call("split", 1)];
     commit();
@@ -432,7 +436,8 @@ describe("the state at the end of the log", () => {
     const { call, commit, register, limit } = await leaderWith();
     call("setSize", 5);
     limit({ resultBytes: 1000 });
-    const [oldest, other] = [register(), register()];
+    const oldest = register();
+    const other = register();
     const answers = [call("text", 2000, other, 1), call("setSize", 0, oldest, 1), call("split", 1, other, 2)];
     commit();
     answers.push(call("split", 1, other, 2));
@@ -464,7 +469,8 @@ describe("the state at the end of the log", () => {
 describe("a new leader with an unapplied typed entry", () => {
   async function newLeader() {
     const leader = await leaderWith();
-    const [client, other] = [leader.register(), leader.register()];
+    const client = leader.register();
+    const other = leader.register();
     const previous = lastPosition(leader.rig.state.log);
     const command = encodeEnvelope({
       type: "propose",
