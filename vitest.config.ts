@@ -1,6 +1,6 @@
 /**
- * The suffix of a test file chooses its project. `--mode quick` is the selection of `npm test`, and `--mode soak` runs the tests at
- * their full size.
+ * The suffix of a test file chooses its project. `--mode quick` is the selection of `npm test`, and `--mode soak` runs
+ * the tests at their full size.
  */
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,11 +8,13 @@ import { defineConfig } from "vitest/config";
 import { mutantPlugin } from "./test/mutants/plugin.ts";
 import { POLL } from "./test/support/poll.ts";
 
-// Node reads these certificates at every start, which takes 0.1 s, and the tests start thousands of processes that use none.
+// Node reads these certificates at every start, which takes 0.1 s, and the tests start thousands of
+// processes that use none.
 process.env.GRAFT_NPM_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? "";
 delete process.env.NODE_EXTRA_CA_CERTS;
 
-// On newer versions of Node the commands keep a compile cache. It must not land in the temporary folders that tests expect to be empty.
+// On newer versions of Node the commands keep a compile cache. It must not land in the temporary folders that
+// tests expect to be empty.
 const env = { NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache") };
 
 const SIMULATION = "test/**/*.sim.test.ts";

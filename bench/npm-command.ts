@@ -1,4 +1,7 @@
-/** `npm run bench`: all benchmarks of a checkout. Unlike `graft bench`, it prints bare JSON, and exits with 0 after Ctrl-C. */
+/**
+ * `npm run bench`: all benchmarks of a checkout. Unlike `graft bench`, it prints bare JSON, and
+ * exits with 0 after Ctrl-C.
+ */
 import { spawnSync } from "node:child_process";
 import { plainArguments } from "../src/cli/args/arguments.ts";
 import type { CommandEnvironment } from "../src/cli/environment.ts";

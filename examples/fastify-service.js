@@ -43,7 +43,8 @@ app.setErrorHandler((error, _, reply) => {
   throw error;
 });
 
-// Fastify stops listening, waits for the running requests, and then runs `onClose`. The requests can use the client to their end.
+// Fastify stops listening, waits for the running requests, and then runs `onClose`. The requests can use
+// the client to their end.
 app.addHook("onClose", () => graft.close());
 for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => app.close());
 

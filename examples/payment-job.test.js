@@ -1,8 +1,9 @@
 /**
- * Tests a small payment job with each fault of a client. Two workers try to pay one invoice, and the account must be charged once.
+ * Tests a small payment job with each fault of a client. Two workers try to pay one invoice, and the
+ * account must be charged once.
  *
  *     node --test examples/payment-job.test.js                 passes
- *     FENCING=off node --test examples/payment-job.test.js     fails, because a worker that has lost its lock pays again
+ *     FENCING=off node --test examples/payment-job.test.js     fails: a worker that has lost its lock pays again
  */
 import assert from "node:assert/strict";
 import { after, afterEach, test } from "node:test";

@@ -20,7 +20,8 @@ for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
 try {
   await graft.locks.request(invoice, async ({ signal, fencingToken, kv }) => {
     if (await kv.get(`${invoice}/receipt`)) return console.log(`${invoice} is already paid`);
-    // If this process dies between the charge and the write, the next holder charges again. The key lets the provider notice that.
+    // If this process dies between the charge and the write, the next holder charges again. The key lets
+    // the provider notice that.
     const receipt = await charge({ idempotencyKey: invoice, signal });
     // The cluster refuses this write with LOCK_LOST if the lock has passed to another process.
     await kv.put(`${invoice}/receipt`, receipt);

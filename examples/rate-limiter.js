@@ -1,6 +1,6 @@
 /**
- * A rate limiter that all replicas share: each user may make five requests in a window. Start `npx graft cluster --port 4222`,
- * then run this in several terminals at once:
+ * A rate limiter that all replicas share: each user may make five requests in a window. Start
+ * `npx graft cluster --port 4222`, then run this in several terminals at once:
  *
  *     node examples/rate-limiter.js alice               makes four requests
  *     node examples/rate-limiter.js alice refund        gives one back

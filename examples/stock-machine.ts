@@ -1,4 +1,7 @@
-/** A typed state machine that keeps a shop's stock. Every node loads this module; `stock.ts` starts a cluster and calls it. */
+/**
+ * A typed state machine that keeps a shop's stock. Every node loads this module; `stock.ts`
+ * starts a cluster and calls it.
+ */
 import { defineMachine } from "graft-ts";
 
 interface Amount {

@@ -1,6 +1,7 @@
 /**
- * Runs `stock-machine.ts` on three nodes and calls it. Start it with `npx tsx examples/stock.ts`, or, from Node 22.18 on, with
- * `node examples/stock.ts`. Node strips no types inside node_modules, so copy both files out of an installed package first.
+ * Runs `stock-machine.ts` on three nodes and calls it. Start it with `npx tsx examples/stock.ts`, or, from Node
+ * 22.18 on, with `node examples/stock.ts`. Node strips no types inside node_modules, so copy both files out of an
+ * installed package first.
  */
 import { startCluster } from "graft-ts";
 import type definition from "./stock-machine.ts";

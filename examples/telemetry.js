@@ -1,6 +1,6 @@
 /**
- * Turns the client's calls into OpenTelemetry spans, and its `stats()` into Prometheus metrics. Start `npx graft cluster --port 4222`,
- * install prom-client and the three packages of OpenTelemetry, then:
+ * Turns the client's calls into OpenTelemetry spans, and its `stats()` into Prometheus metrics. Start
+ * `npx graft cluster --port 4222`, install prom-client and the three packages of OpenTelemetry, then:
  *
  *     node examples/telemetry.js
  */
@@ -24,7 +24,10 @@ class ContextManager extends AsyncLocalStorageContextManager {
   }
 }
 
-/** Starts a span for each call. It is the active span during the call, so the spans of a lock's callback become its children. */
+/**
+ * Starts a span for each call. It is the active span during the call, so the spans of a lock's
+ * callback become its children.
+ */
 function traceCalls() {
   const tracer = trace.getTracer("graft-ts");
   const channel = tracingChannel("graft-ts:call");

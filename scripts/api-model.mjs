@@ -1,5 +1,5 @@
-// Reads the rolled-up declaration file. TypeScript 7 has no compiler API, and api-extractor's own model reflows the code in
-// `@example`. The file is generated, so its indentation shows where each declaration and each member begins.
+// Reads the rolled-up declaration file. TypeScript 7 has no compiler API, and api-extractor's own model reflows the
+// code in `@example`. The file is generated, so its indentation shows where each declaration and each member begins.
 
 /** Splits a doc comment into `{ text, throws, examples, deprecated, isInternal }`. */
 function parseComment(comment) {
@@ -19,7 +19,9 @@ function parseComment(comment) {
   };
 }
 
-/** A file's opening comment may stand before the comment of its first declaration. Only the last comment is captured. */
+/**
+ * A file's opening comment may stand before the comment of its first declaration. Only the last comment is captured.
+ */
 const COMMENTS = /^(\/\*\*(?:[^*]|\*(?!\/))*\*\/\n+)*(?![\s/])/.source;
 /** A declaration ends at an empty line, and a member before the next line that is not indented. */
 const DECLARATION = new RegExp(`${COMMENTS}(.+(?:\\n.+)*)`, "gm");

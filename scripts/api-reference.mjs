@@ -4,7 +4,10 @@ import { Translations } from "./api-translations.mjs";
 
 const NOTICE = '<!-- Written by "npm run api" from the doc comments. Do not edit. -->';
 
-/** A name that several entries export stands on one page only, so each page leaves out the exports of the entries in `without`. */
+/**
+ * A name that several entries export stands on one page only, so each page leaves out the exports of
+ * the entries in `without`.
+ */
 const PAGES = [
   {
     entry: "client",
@@ -89,7 +92,10 @@ function renderDeclaration({ name, comment, code, members }, translate) {
   return parts.filter((part) => part !== "").join("\n\n");
 }
 
-/** Returns the exports of an entry in alphabetical order, each with its declarations. An overloaded function has several. */
+/**
+ * Returns the exports of an entry in alphabetical order, each with its declarations. An
+ * overloaded function has several.
+ */
 function exportsOf({ declarations, entries }, { entry, without }) {
   const names = [...entries[entry].keys()].filter((name) => !without.some((other) => entries[other].has(name)));
   return names

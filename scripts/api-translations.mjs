@@ -1,5 +1,5 @@
-// Translates the prose of the doc comments for the Chinese API reference. The English text is the key, so a changed comment has no
-// translation until someone has looked at it again.
+// Translates the prose of the doc comments for the Chinese API reference. The English text is the key, so a changed
+// comment has no translation until someone has looked at it again.
 import { join } from "node:path";
 import { ROOT, readJson } from "./project.mjs";
 

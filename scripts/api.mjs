@@ -1,5 +1,5 @@
-// Keeps the reports in scripts/api/ and the API reference in docs/ equal to the public API, so that every change of the API is visible
-// in a diff.
+// Keeps the reports in scripts/api/ and the API reference in docs/ equal to the public API, so that every change of the
+// API is visible in a diff.
 //   node scripts/api.mjs           rewrites the files
 //   node scripts/api.mjs --check   fails if a file differs from the code
 import { existsSync, readFileSync, writeFileSync } from "node:fs";

@@ -1,6 +1,7 @@
 // Builds dist/.
 //   node scripts/build.mjs                 the whole package
-//   node scripts/build.mjs --bundles       only the ES modules and workers, which tests and commands need, unless they are up to date
+//   node scripts/build.mjs --bundles       only the ES modules and workers, which tests and commands need,
+//                                          unless they are up to date
 //   node scripts/build.mjs --proto         generates src/lib/wire/generated from proto/
 //   node scripts/build.mjs --check-proto   fails if the generated code is out of date
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -35,7 +36,10 @@ async function checkProto(folder) {
 const filesOf = ({ outputFiles }) =>
   outputFiles.map(({ path, text }) => [relative(DIST, path), path.endsWith(".map") ? compactSourceMap(text) : text]);
 
-/** Returns the files that only users of the package need: the CommonJS entries, the declarations and the licence notices. */
+/**
+ * Returns the files that only users of the package need: the CommonJS entries, the declarations
+ * and the licence notices.
+ */
 async function packageFiles(outputs) {
   // api-extractor takes a second to load, which the quick build should not pay.
   const { declarationFiles } = await import("./declarations.mjs");
@@ -56,8 +60,8 @@ const commonJsEntry = (entry, names) =>
   names.map((name) => `exports.${name} = entry.${name};\n`).join("");
 
 /**
- * Writes `files` to dist/, and then removes the other files for which `isOwned` is true. Tests may start a command during a
- * build, so each file is replaced by a rename, and the chunks are written before the entries that import them.
+ * Writes `files` to dist/, and then removes the other files for which `isOwned` is true. Tests may start a command
+ * during a build, so each file is replaced by a rename, and the chunks are written before the entries that import them.
  */
 function install(files, isOwned) {
   const chunksFirst = files.toSorted(([a], [b]) => Number(CHUNK.test(b)) - Number(CHUNK.test(a)));

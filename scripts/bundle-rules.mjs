@@ -4,7 +4,10 @@ import { join, posix } from "node:path";
 import { BUNDLED_PACKAGES } from "./bundles.mjs";
 import { ROOT, readJson } from "./project.mjs";
 
-/** Returns the source files in `entry` and in every chunk that it loads through imports of the given kinds. An installed package counts as `node_modules/NAME/`. */
+/**
+ * Returns the source files in `entry` and in every chunk that it loads through imports of the given kinds. An installed
+ * package counts as `node_modules/NAME/`.
+ */
 function sourcesLoadedBy(outputs, entry, importKinds) {
   const files = new Set([entry]);
   for (const file of files)
@@ -30,7 +33,10 @@ const nodeFilesInClient = (outputs) =>
     )
     .map((source) => `dist/client.js loads ${source}, which only a node needs.`);
 
-/** The main thread of `graft node` only watches its worker, and what it loads stays in memory for as long as the node runs. */
+/**
+ * The main thread of `graft node` only watches its worker, and what it loads stays in memory for
+ * as long as the node runs.
+ */
 const clientInNodeCommand = (outputs) =>
   Object.keys(outputs)
     .filter((file) => /^src\/cli\/(bin\/graft|commands\/node)\.ts$/.test(outputs[file].entryPoint))

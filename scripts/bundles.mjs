@@ -1,4 +1,5 @@
-// The esbuild configuration. The build uses it, and so does the mutant runner, which adds a plugin that changes the sources.
+// The esbuild configuration. The build uses it, and so does the mutant runner, which adds a plugin
+// that changes the sources.
 import { join } from "node:path";
 import { build } from "esbuild";
 import { ROOT, readJson } from "./project.mjs";
@@ -7,8 +8,8 @@ import { ROOT, readJson } from "./project.mjs";
 export const PACKAGE_ENTRIES = { index: "src/index.ts", client: "src/client.ts", lab: "src/lab/index.ts" };
 
 /**
- * The packages of which dist/ holds a copy, because this file alters them or builds them for browsers. A user cannot update a copy, so
- * package.json pins each of them, and SECURITY.md names them.
+ * The packages of which dist/ holds a copy, because this file alters them or builds them for browsers. A user cannot
+ * update a copy, so package.json pins each of them, and SECURITY.md names them.
  */
 export const BUNDLED_PACKAGES = ["nats", "immer", "string-width", "uplot"];
 
@@ -30,7 +31,10 @@ const COMPACT = { minifyWhitespace: true, minifySyntax: true, lineLimit: 200 };
 
 const MAPPED = { sourcemap: "linked", sourcesContent: false };
 
-/** Leaves out what the package does not use, and every thread would load: JetStream, services and the benchmark, which are half of `nats`. */
+/**
+ * Leaves out what the package does not use, and every thread would load: JetStream, services and the benchmark,
+ * which are half of `nats`.
+ */
 const withoutUnusedModules = {
   name: "without-unused-modules",
   setup(bundler) {
@@ -40,7 +44,10 @@ const withoutUnusedModules = {
   },
 };
 
-/** Evaluates `string-width` on its first call. Its pattern of all emoji takes a quarter of a command's start, and 8 MB of heap. */
+/**
+ * Evaluates `string-width` on its first call. Its pattern of all emoji takes a quarter of a command's
+ * start, and 8 MB of heap.
+ */
 const lazyStringWidth = {
   name: "lazy-string-width",
   setup(bundler) {
@@ -65,9 +72,10 @@ const realTimerPromises = {
 };
 
 /**
- * A command starts as a launcher that enables Node's compile cache (Node 22.8 and later) and then imports the command. The
- * import is dynamic because Node compiles static imports before it runs any code. Worker threads find the cache through the
- * environment variable. The inherited descriptors are listed first, because loading some modules of Node opens more.
+ * A command starts as a launcher that enables Node's compile cache (Node 22.8 and later) and then imports the
+ * command. The import is dynamic because Node compiles static imports before it runs any code. Worker threads find
+ * the cache through the environment variable. The inherited descriptors are listed first, because loading some
+ * modules of Node opens more.
  */
 const launcher = (command) => `#!/usr/bin/env node
 import nodeModule from "node:module";
@@ -98,14 +106,15 @@ export const moduleOptions = (version, plugins = []) => ({
   external: [...INSTALLED_PACKAGES, ...BENCHMARK_PACKAGES],
   define: {
     __GRAFT_VERSION__: JSON.stringify(version),
-    // `nats` only tests whether ReadableStream exists, but reading the global makes Node load its web streams in every thread.
+    // `nats` only tests whether ReadableStream exists, but reading the global makes Node load its web
+    // streams in every thread.
     "globalThis.ReadableStream": "Object",
     // Immer omits some checks in production. Nodes whose environments differ would then apply one command differently.
     "process.env.NODE_ENV": '"development"',
   },
   // `nats` is a CommonJS module and loads Node's modules with require(). Any absolute path serves for those, whereas
-  // import.meta.url is undefined in a program that bundles the package to CommonJS. The call goes through the default export,
-  // because webpack drops a call of the named export whose argument it cannot evaluate.
+  // import.meta.url is undefined in a program that bundles the package to CommonJS. The call goes through the default
+  // export, because webpack drops a call of the named export whose argument it cannot evaluate.
   banner: {
     js: 'import __nodeModule from "node:module"; const require = __nodeModule.createRequire(process.execPath);',
   },
@@ -115,9 +124,9 @@ export const moduleOptions = (version, plugins = []) => ({
 });
 
 /**
- * Bundles the package entries, commands and other workers as ES modules that share chunks, so that a thread has one copy of each class.
- * All chunks lie directly in `outdir`, because the code finds workers and assets relative to `import.meta.url`.
- * `options` are further esbuild options and include `outdir`. Returns esbuild's result.
+ * Bundles the package entries, commands and other workers as ES modules that share chunks, so that a thread has one
+ * copy of each class. All chunks lie directly in `outdir`, because the code finds workers and assets relative to
+ * `import.meta.url`. `options` are further esbuild options and include `outdir`. Returns esbuild's result.
  */
 export function bundleModules(version, { plugins = [], ...options }) {
   const shared = moduleOptions(version, plugins);
@@ -143,10 +152,11 @@ export function bundleModules(version, { plugins = [], ...options }) {
 }
 
 /**
- * Bundles each worker of a cluster as one CommonJS file into the folder `workers` of `outdir`. Returns esbuild's result.
+ * Bundles each worker of a cluster as one CommonJS file into the folder `workers` of `outdir`.
+ * Returns esbuild's result.
  *
- * Node reads ES modules through libuv's thread pool, so an ES module could not start while the application keeps that pool busy.
- * One CommonJS file also loads in about half the time of the chunks.
+ * Node reads ES modules through libuv's thread pool, so an ES module could not start while the application keeps that
+ * pool busy. One CommonJS file also loads in about half the time of the chunks.
  */
 export const bundleClusterWorkers = (version, { plugins = [], outdir, ...options }) =>
   build({
@@ -162,7 +172,9 @@ export const bundleClusterWorkers = (version, { plugins = [], outdir, ...options
     ...options,
   });
 
-/** Bundles the scripts and style sheets of the dashboard and of a replay for browsers, and copies the dashboard's HTML. */
+/**
+ * Bundles the scripts and style sheets of the dashboard and of a replay for browsers, and copies the dashboard's HTML.
+ */
 export const bundlePage = (options) =>
   build({
     absWorkingDir: ROOT,
@@ -183,16 +195,18 @@ export const bundlePage = (options) =>
   });
 
 /**
- * Defines the substitute for `import.meta.url`. The last line has no effect when it runs. It shows the folder of the workers to tools
- * that collect a program's files, such as @vercel/nft, which cannot evaluate `workersFolder` once it is converted to CommonJS.
+ * Defines the substitute for `import.meta.url`. The last line has no effect when it runs. It shows the folder of the
+ * workers to tools that collect a program's files, such as @vercel/nft, which cannot evaluate `workersFolder` once it
+ * is converted to CommonJS.
  */
 const COMMONJS_BANNER = `"use strict";
 const __url = require("node:url").pathToFileURL(__filename).href;
 require("node:path").join(__dirname, "workers");`;
 
 /**
- * Bundles the package entries for require(), which cannot load an ES module before Node 20.19. esbuild cannot split CommonJS, so
- * all entries are in one file. That file exports one function for each entry, which evaluates the entry's code and returns it.
+ * Bundles the package entries for require(), which cannot load an ES module before Node 20.19. esbuild cannot split
+ * CommonJS, so all entries are in one file. That file exports one function for each entry, which evaluates the
+ * entry's code and returns it.
  */
 export function bundleCommonJs(version, options) {
   const shared = moduleOptions(version);

@@ -1,5 +1,6 @@
-// Part of check-package.mjs: Node and pino print an object under the name of its class, so the build must rename no public class.
-// esbuild turns Name into _Name if the body of the class names it, and into Name2 if the bundle has another Name.
+// Part of check-package.mjs: Node and pino print an object under the name of its class, so the build must
+// rename no public class. esbuild turns Name into _Name if the body of the class names it, and into Name2 if
+// the bundle has another Name.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

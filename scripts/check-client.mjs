@@ -1,4 +1,5 @@
-// Part of check-package.mjs: runs a program that is only a client as a bundle of esbuild and of webpack, and on Bun and Deno.
+// Part of check-package.mjs: runs a program that is only a client as a bundle of esbuild and of
+// webpack, and on Bun and Deno.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFileSync, statSync } from "node:fs";
@@ -25,7 +26,10 @@ const withBundle = (project, contents, format, work) =>
     return work(outfile);
   });
 
-/** Bundles the program with webpack's defaults for Node.js, and calls `work` with the file. Minifying would only take time. */
+/**
+ * Bundles the program with webpack's defaults for Node.js, and calls `work` with the file.
+ * Minifying would only take time.
+ */
 const withWebpackBundle = (project, work) =>
   withScratchFolder(async (folder) => {
     const webpack = createRequire(join(project, "package.json"))("webpack");

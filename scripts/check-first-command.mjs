@@ -1,5 +1,6 @@
-// Runs `npm ci` on a terminal in a copy of the project, as the README's first command does, and fails if it prints more than npm's summary.
-// A pipe would not do, because some programs report their progress only to a terminal. This needs `script` of util-linux.
+// Runs `npm ci` on a terminal in a copy of the project, as the README's first command does, and fails if it prints
+// more than npm's summary. A pipe would not do, because some programs report their progress only to a terminal. This
+// needs `script` of util-linux.
 //   node scripts/check-first-command.mjs [PATH_OF_NODE...]   with each of these, or else with this Node.js
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";

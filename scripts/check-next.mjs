@@ -1,5 +1,5 @@
-// Builds the routes of test/package/next with Next.js, and calls them in the standalone output. Run `npm run build` first.
-// Only this check needs Next.js, so it is installed into a temporary project with the packed package.
+// Builds the routes of test/package/next with Next.js, and calls them in the standalone output. Run `npm run build`
+// first. Only this check needs Next.js, so it is installed into a temporary project with the packed package.
 import assert from "node:assert/strict";
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

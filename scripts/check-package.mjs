@@ -1,5 +1,5 @@
-// Packs the built package and uses the tarball the way a user would: from ES modules, CommonJS, strict TypeScript and the shell.
-// Run `npm run build` first. Installing the tarball needs the npm registry or npm's cache.
+// Packs the built package and uses the tarball the way a user would: from ES modules, CommonJS, strict TypeScript and
+// the shell. Run `npm run build` first. Installing the tarball needs the npm registry or npm's cache.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { copyFileSync, mkdtempSync, rmSync } from "node:fs";

@@ -1,4 +1,5 @@
-// Runs before `npm test`. On an older Node.js, npm leaves out the test runner's native binding, and the runner's own error hides the reason.
+// Runs before `npm test`. On an older Node.js, npm leaves out the test runner's native binding, and the runner's
+// own error hides the reason.
 const [major, minor] = process.versions.node.split(".").map(Number);
 
 if (!((major === 20 && minor >= 19) || (major === 22 && minor >= 12) || major > 22)) {

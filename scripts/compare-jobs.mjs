@@ -1,8 +1,10 @@
-// Plays the stories of test/comparison on virtual time, with today's client and with the clients of releases, and marks what got worse.
+// Plays the stories of test/comparison on virtual time, with today's client and with the clients of releases,
+// and marks what got worse.
 //
 //   npm run compare:jobs -- [VERSION...] [--story WORDS] [--seeds N]
 //
-// The default is the latest release. Schedules and shards live entirely in the client, so all clients use today's simulated node.
+// The default is the latest release. Schedules and shards live entirely in the client, so all clients
+// use today's simulated node.
 import { execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";

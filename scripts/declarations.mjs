@@ -9,8 +9,9 @@ import { ROOT, runTool, withScratchFolder } from "./project.mjs";
 const REPORTS = { index: "graft-ts", lab: "graft-ts-lab" };
 
 /**
- * The declarations of these packages fail under strict settings or without the DOM library. The few types that our API uses are
- * copied into our own declarations, so that users need no `skipLibCheck`. The copies are assignable to and from the originals.
+ * The declarations of these packages fail under strict settings or without the DOM library. The few types that our
+ * API uses are copied into our own declarations, so that users need no `skipLibCheck`. The copies are assignable
+ * to and from the originals.
  */
 const INLINED_PACKAGES = ["nats", "comlink"];
 
@@ -19,7 +20,10 @@ const PRELUDE = '/// <reference types="node" />\nimport type { MessagePort } fro
 
 const declarationOf = (source) => source.replace(/\.ts$/, ".d.ts");
 
-/** Users call neither the constructors nor the internal getters of the client's classes, which would bring internal types into the API. */
+/**
+ * Users call neither the constructors nor the internal getters of the client's classes, which would bring
+ * internal types into the API.
+ */
 function hideInternals(folder) {
   const constructors = /\/\*\* [^\n]*@internal \*\/\s*constructor\([^;]*\);/g;
   const getters = /(@internal \*\/\s*get \w+\(\))[^;]*;/g;
@@ -46,7 +50,10 @@ const withDeclarationTree = (work) =>
     return work(folder);
   });
 
-/** Runs api-extractor on the declaration file `entry`. `outputs` is the part of its configuration that says what to write. */
+/**
+ * Runs api-extractor on the declaration file `entry`. `outputs` is the part of its configuration
+ * that says what to write.
+ */
 function extract(entry, outputs) {
   const compilerOptions = {
     target: "es2023",
@@ -88,11 +95,11 @@ function rollUp(folder) {
 }
 
 /**
- * Returns the declaration files as [name in dist/, text], for ES modules and for CommonJS. All entries re-export from one shared
- * file, because two declarations of a class with private members would be incompatible types.
- * The folder `types` is CommonJS by its package.json. The extension .d.cts would say the same, but when Turbopack collects the files
- * of an external package, it parses every file in dist/ except .d.ts and .map, and fails on a .d.cts.
- * `valueNames` gives the names that each entry exports at run time. All other names are exported as types only.
+ * Returns the declaration files as [name in dist/, text], for ES modules and for CommonJS. All entries re-export from
+ * one shared file, because two declarations of a class with private members would be incompatible types.
+ * The folder `types` is CommonJS by its package.json. The extension .d.cts would say the same, but when Turbopack
+ * collects the files of an external package, it parses every file in dist/ except .d.ts and .map, and fails on a
+ * .d.cts. `valueNames` gives the names that each entry exports at run time. All other names are exported as types only.
  */
 export const declarationFiles = (valueNames) =>
   withDeclarationTree((folder) => {
@@ -123,7 +130,10 @@ export const declarationFiles = (valueNames) =>
     ];
   });
 
-/** Returns all public declarations as one text, in which a namespace lists the names of each entry, such as `indexEntry`. */
+/**
+ * Returns all public declarations as one text, in which a namespace lists the names of each
+ * entry, such as `indexEntry`.
+ */
 export const rolledUpDeclarations = () => withDeclarationTree(rollUp);
 
 /** Returns the API reports as [file name, text]. They include the types that the API uses without exporting them. */

@@ -10,7 +10,10 @@ export const LESSONS = ["election", "write", "split-vote", "partition", "figure-
 /** The page's path in dist/. */
 export const LESSONS_PAGE = join("dashboard", "lessons.html");
 
-/** A lesson that fails is replayed up to its failure, because a student may have broken a rule on purpose. A test plays each lesson too. */
+/**
+ * A lesson that fails is replayed up to its failure, because a student may have broken a rule on purpose. A
+ * test plays each lesson too.
+ */
 export const lessonsPage = () =>
   withScratchFolder((folder) => {
     const page = join(folder, "lessons.html");

@@ -1,4 +1,5 @@
-// Packs the built package, and installs the tarball into a new project. Installing needs the npm registry or npm's cache.
+// Packs the built package, and installs the tarball into a new project. Installing needs the npm
+// registry or npm's cache.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { cpSync, writeFileSync } from "node:fs";

@@ -8,7 +8,10 @@ export const ROOT = dirname(dirname(fileURLToPath(import.meta.url)));
 
 export const readJson = (path) => JSON.parse(readFileSync(path, "utf8"));
 
-/** Runs a command of an installed package with this Node.js. The entries of node_modules/.bin are shell scripts on Windows. */
+/**
+ * Runs a command of an installed package with this Node.js. The entries of node_modules/.bin are
+ * shell scripts on Windows.
+ */
 export function runTool(packageName, command, args, cwd = ROOT) {
   const folder = join(ROOT, "node_modules", packageName);
   const { bin } = readJson(join(folder, "package.json"));

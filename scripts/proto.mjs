@@ -1,5 +1,6 @@
-// Generates the protobuf code. A node uses `messages.js`, which holds all of proto/. A client only encodes requests and decodes answers, so
-// it gets two modules with just that: the whole code would be half of a program that bundles the client.
+// Generates the protobuf code. A node uses `messages.js`, which holds all of proto/. A client only encodes
+// requests and decodes answers, so it gets two modules with just that: the whole code would be half of a program
+// that bundles the client.
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import protobuf from "protobufjs";
@@ -48,8 +49,9 @@ const generate = (schema, options) =>
   );
 
 /**
- * Makes the code independent of protobufjs's global state, which the application may share. It gets a root of its own, and reads 64-bit
- * fields as plain numbers. `force-number` changes only the types, and `===` between two equal `Long` objects would be false.
+ * Makes the code independent of protobufjs's global state, which the application may share. It gets a root of its
+ * own, and reads 64-bit fields as plain numbers. `force-number` changes only the types, and `===` between two equal
+ * `Long` objects would be false.
  */
 const selfContained = (code) =>
   code
@@ -61,7 +63,10 @@ const selfContained = (code) =>
       (_, read, list) => `for (const item of ${read}([])) ${list}.push($toNumber(item));`,
     );
 
-/** A client gives plain objects to the encoders, and the decoders create empty messages, so no constructor needs to copy properties. */
+/**
+ * A client gives plain objects to the encoders, and the decoders create empty messages, so no constructor
+ * needs to copy properties.
+ */
 const withoutCopying = (code) => code.replace(/\(properties\) (\{[^}]*?)\n *if \(properties\)[^}]*;/g, "() $1");
 
 /** Only decoded messages use the default values of fields and the accessors of a `oneof`. */

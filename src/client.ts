@@ -1,6 +1,6 @@
 /**
- * The entry `graft-ts/client`: the client and nothing else. It starts no thread and loads no file of its own, so a program can bundle it.
- * `graft-ts` exports these names too.
+ * The entry `graft-ts/client`: the client and nothing else. It starts no thread and loads no file of its own, so a
+ * program can bundle it. `graft-ts` exports these names too.
  */
 
 export type { Election, ElectionLeader, ElectionOptions } from "./lib/client/claims/election.ts";

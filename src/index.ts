@@ -1,6 +1,7 @@
 /**
- * The entry `graft-ts`: every public name of the package. The lab is loaded on the first call of one of its functions, so a
- * process that only runs a node never loads it. The functions that read or write data folders and backups are loaded in the same way.
+ * The entry `graft-ts`: every public name of the package. The lab is loaded on the first call of one of its
+ * functions, so a process that only runs a node never loads it. The functions that read or write data folders and
+ * backups are loaded in the same way.
  */
 import type {
   ChaosOptions,
@@ -114,10 +115,11 @@ export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./
 export { defineMachine, type MachineDefinition } from "./lib/store/machine/definition.ts";
 
 /**
- * Starts a cluster of `size` nodes in this process, and resolves once all nodes are connected. `waitForLeader` waits for the
- * first election.
- * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, LOG_DAMAGED; CLUSTER_EXISTS if the cluster would be new and another
- * cluster of that name answers on the given servers. A failed start leaves no worker and no temporary folder behind.
+ * Starts a cluster of `size` nodes in this process, and resolves once all nodes are connected. `waitForLeader`
+ * waits for the first election.
+ * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, LOG_DAMAGED; CLUSTER_EXISTS if the cluster would be
+ * new and another cluster of that name answers on the given servers. A failed start leaves no worker and no
+ * temporary folder behind.
  * @example
  * const cluster = await startCluster({ size: 3 });
  * console.log(await cluster.waitForLeader());
@@ -129,10 +131,10 @@ export async function startCluster(options?: ClusterOptions): Promise<Cluster> {
 }
 
 /**
- * Injects random faults into a cluster while clients use its key-value store, and checks that the cluster stays correct. A cluster
- * with a custom state machine is refused.
- * @throws GraftError NATS_* or INVALID_OPTION before any fault is injected; CLUSTER_STOPPED if the cluster is closed during the run,
- * which then has no verdict
+ * Injects random faults into a cluster while clients use its key-value store, and checks that the cluster stays
+ * correct. A cluster with a custom state machine is refused.
+ * @throws GraftError NATS_* or INVALID_OPTION before any fault is injected; CLUSTER_STOPPED if the cluster is closed
+ * during the run, which then has no verdict
  * @example
  * const report = await runChaos(cluster, { level: "gentle", durationMs: 10_000 });
  * console.log(report.verdict);
@@ -143,8 +145,9 @@ export async function runChaos(cluster: Cluster, options: ChaosOptions): Promise
 }
 
 /**
- * Writes a backup of a running cluster to `file`. The backup is the whole state at one log index, the application's state machine
- * included, and holds every write that was acknowledged before the call. An older backup of that name is replaced only on success.
+ * Writes a backup of a running cluster to `file`. The backup is the whole state at one log index, the application's
+ * state machine included, and holds every write that was acknowledged before the call. An older backup of that name is
+ * replaced only on success.
  * @throws GraftError BACKUP_FAILED, BACKUP_NOT_WRITTEN, INVALID_OPTION, NATS_UNREACHABLE, NATS_REFUSED
  * @example
  * const { index, keys } = await backup("orders.backup", { cluster: "orders", servers: "nats://localhost:4222" });
@@ -167,11 +170,11 @@ export async function verify(path: string, options?: ProgressOptions): Promise<B
 }
 
 /**
- * Makes a one-node cluster of a backup file, under a new cluster id, in an empty folder. Start a node on that folder, and let the
- * others `join`. The members of the old cluster must be stopped or locked out. All client leases end, and no lock is granted for
- * `lockWaitMs`. If the call is interrupted, make it again.
- * @throws GraftError BACKUP_UNREADABLE, DATA_FOLDER_IN_USE or DATA_FOLDER_NOT_EMPTY, and then nothing was changed; DISK_FULL,
- * STORAGE_FAILED
+ * Makes a one-node cluster of a backup file, under a new cluster id, in an empty folder. Start a node on that folder,
+ * and let the others `join`. The members of the old cluster must be stopped or locked out. All client leases end, and
+ * no lock is granted for `lockWaitMs`. If the call is interrupted, make it again.
+ * @throws GraftError BACKUP_UNREADABLE, DATA_FOLDER_IN_USE or DATA_FOLDER_NOT_EMPTY, and then nothing was changed;
+ * DISK_FULL, STORAGE_FAILED
  * @example
  * const restored = await restore("orders.backup", { dataDir: "data/n1", maxTtlMs: 30_000 });
  * const node = await startNode({ cluster: { name: restored.cluster }, dataDir: restored.folder, nats: { servers } });
@@ -182,10 +185,11 @@ export async function restore(file: string, options: RestoreOptions): Promise<Re
 }
 
 /**
- * Like `restore`, but from the data folder of a stopped member, after a majority is lost for good. Writes that did not reach this
- * member are lost. Without `confirm` it only reports what the folder holds. The old files are kept in a subfolder.
- * @throws GraftError DATA_FOLDER_IN_USE, NOTHING_TO_RESCUE, LOG_DAMAGED or APPLY_FAILED, and then nothing was changed; DISK_FULL,
- * STORAGE_FAILED
+ * Like `restore`, but from the data folder of a stopped member, after a majority is lost for good. Writes that
+ * did not reach this member are lost. Without `confirm` it only reports what the folder holds. The old files
+ * are kept in a subfolder.
+ * @throws GraftError DATA_FOLDER_IN_USE, NOTHING_TO_RESCUE, LOG_DAMAGED or APPLY_FAILED, and then nothing was changed;
+ * DISK_FULL, STORAGE_FAILED
  * @example
  * const { plan } = await rescue("data/n1");
  * console.log(plan.lastTerm, plan.lastIndex); // Choose the survivor with the latest log.

@@ -1,4 +1,7 @@
-/** The tasks of `graft simulate --app`, which run in the threads of the pool. Each thread imports and surveys the user's module itself. */
+/**
+ * The tasks of `graft simulate --app`, which run in the threads of the pool. Each thread imports and surveys
+ * the user's module itself.
+ */
 import { pathToFileURL } from "node:url";
 import type { FaultWindow } from "../src/lab/simulator/application/options.ts";
 import { type SimulateSettings, simulateSettings } from "../src/lab/simulator/application/options.ts";
@@ -34,11 +37,17 @@ export async function seedsOfModule(task: ModuleTask): Promise<Required<ModuleTa
   return { seed, seeds };
 }
 
-/** `seedsOfModule` for a thread. Only the message of a failure leaves it, because a DOMException or an error that holds a function cannot. */
+/**
+ * `seedsOfModule` for a thread. Only the message of a failure leaves it, because a DOMException or an error that
+ * holds a function cannot.
+ */
 export const seedsOfModuleInThread = (task: ModuleTask): Promise<Required<ModuleTask["range"]>> =>
   seedsOfModule(task).catch((error: unknown) => Promise.reject(new Error(reasonOf(error))));
 
-/** An error may not survive the way out of the thread, so the `cause` is only the frames of its stack. A text says why the module cannot be used. */
+/**
+ * An error may not survive the way out of the thread, so the `cause` is only the frames of its stack. A text says why
+ * the module cannot be used.
+ */
 export async function trySeedOfModule(task: ModuleTask & { readonly seed: number }): Promise<ModuleOutcome | string> {
   try {
     surveyed ??= load(task).then(surveyApplication);

@@ -1,4 +1,7 @@
-/** The worker of the simulator's thread pool. A task runs a range of seeds in sequence or one seed of an application, or measures a timing or some failovers. */
+/**
+ * The worker of the simulator's thread pool. A task runs a range of seeds in sequence or one seed of an application, or
+ * measures a timing or some failovers.
+ */
 import { runSeeds, type SeedsTask } from "../src/lab/simulator/search/campaign.ts";
 import type { Verdict } from "../src/lab/simulator/search/run.ts";
 

@@ -1,14 +1,14 @@
 /**
- * Runs a part of a benchmark in a fresh process, so that it inherits neither compiled code nor memory from an earlier part.
- * `runJob` is the parent's side, and `serveJob` is the child's.
+ * Runs a part of a benchmark in a fresh process, so that it inherits neither compiled code nor memory from an earlier
+ * part. `runJob` is the parent's side, and `serveJob` is the child's.
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { BENCH_PROGRAM } from "./program.ts";
 
 /**
- * Starts the entry `name` of `BENCH_PROCESSES`, and passes each of its results to `onResult`. Resolves when the process has exited.
- * Aborting `signal` ends it early.
+ * Starts the entry `name` of `BENCH_PROCESSES`, and passes each of its results to `onResult`. Resolves when the process
+ * has exited. Aborting `signal` ends it early.
  */
 export async function runJob<Result>(
   name: string,

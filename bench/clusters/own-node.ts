@@ -1,6 +1,6 @@
 /**
- * Runs one node in its own process, for the benchmarks that need real processes. The node reports when it leads and when it
- * holds its lease, with times from a clock that all processes share. It exits when its parent disconnects.
+ * Runs one node in its own process, for the benchmarks that need real processes. The node reports when it leads and
+ * when it holds its lease, with times from a clock that all processes share. It exits when its parent disconnects.
  */
 import { once } from "node:events";
 import { startNode } from "../../src/lib/node/start-node.ts";
@@ -35,7 +35,8 @@ export const sharedMs = (): number => Number(process.hrtime.bigint()) / 1e6;
 export async function runOwnNode({ id, dataDir, servers, nodes }: OwnNodeOptions): Promise<void> {
   const send = (message: OwnNodeMessage): void => void process.send?.(message, () => undefined);
   process.on("disconnect", () => process.exit(0));
-  for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(name, () => undefined); // Only the parent ends this process.
+  // Only the parent ends this process.
+  for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(name, () => undefined);
   const cluster = { name: CLUSTER, size: nodes };
   const node = await startNode({ cluster, nats: { servers }, dataDir, id, logLevel: "silent" });
   const leads = (term: number): void => send({ type: "leads", term, sharedMs: sharedMs() });

@@ -130,7 +130,10 @@ export class ProcessCluster implements TrialCluster {
     };
   }
 
-  /** Transfers leadership, and returns the time from the end of the leader's `lead()` work to the start of its successor's. */
+  /**
+   * Transfers leadership, and returns the time from the end of the leader's `lead()` work to the
+   * start of its successor's.
+   */
   async handOver({ node, term }: KnownLeader): Promise<number> {
     const ended = this.#next("workEnded", term - 1);
     const started = this.#next("leased", term);

@@ -1,4 +1,6 @@
-/** What the processes of a benchmark share: the cluster's name, and the program that starts them (`BENCH_PROCESSES`). */
+/**
+ * What the processes of a benchmark share: the cluster's name, and the program that starts them (`BENCH_PROCESSES`).
+ */
 import { fileURLToPath } from "node:url";
 
 export const CLUSTER = "bench";

@@ -107,7 +107,10 @@ export function findProgram(name: string, more: readonly string[] = []): string 
   return null;
 }
 
-/** A server that was built from its Go module is in this folder. It is preferred, because it is newer than that of most systems. */
+/**
+ * A server that was built from its Go module is in this folder. It is preferred, because it is newer
+ * than that of most systems.
+ */
 export const BUILT_SERVERS = [".ci/cache"];
 
 export const natsServerProgram = (): string | null => findProgram("nats-server", BUILT_SERVERS);
@@ -126,7 +129,8 @@ export async function freePorts(count: number): Promise<number[]> {
   const servers: Server[] = [];
   const ports: number[] = [];
   while (ports.length < count) {
-    // The kernel draws its own ports from 32768 up, so no proxy or connection takes one of these before its server starts.
+    // The kernel draws its own ports from 32768 up, so no proxy or connection takes one of these
+    // before its server starts.
     const port = randomInt(10_000, 32_768);
     const server = createServer().listen(port, "127.0.0.1");
     if ((await once(server, "listening").catch(() => null)) === null) continue;

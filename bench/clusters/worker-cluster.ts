@@ -36,7 +36,9 @@ function newMoment(): { readonly promise: Promise<LeaderMoment>; readonly settle
 export interface WorkerClusterOptions
   extends Pick<ClusterOptions, "timing" | "leaseMs" | "snapshotEvery" | "dataDir" | "record"> {
   readonly nodes: number;
-  /** "plain" is a nats-server that does not publish disconnect events. "metered" is one whose `serverPids` are known. */
+  /**
+   * "plain" is a nats-server that does not publish disconnect events. "metered" is one whose `serverPids` are known.
+   */
   readonly broker: "embedded" | "nats-server" | "plain" | "metered";
   readonly hints?: HintSources;
   readonly conditions?: TimingConditions;
@@ -126,7 +128,9 @@ export class WorkerCluster implements TrialCluster {
     }
   }
 
-  /** Crashes a follower, and returns the time from its next start until it has applied what the leader had committed. */
+  /**
+   * Crashes a follower, and returns the time from its next start until it has applied what the leader had committed.
+   */
   async restartFollower(): Promise<number> {
     const { cluster } = this;
     const leader = await cluster.waitForLeader(LONG_WAIT);

@@ -1,6 +1,7 @@
 /**
- * A replica: a process that is only a client and campaigns in one election. `runReplica` is the process, and `Replica` is its parent's
- * handle. Times come from the clock that all processes share. The process exits when its parent disconnects.
+ * A replica: a process that is only a client and campaigns in one election. `runReplica` is the process, and
+ * `Replica` is its parent's handle. Times come from the clock that all processes share. The process exits
+ * when its parent disconnects.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";

@@ -2,8 +2,8 @@
  * Measures the time from a fault until another node leads, until it holds its lease, and until a writing client gets
  * its next response. The last is split into noticing the fault, voting, and the first commit.
  *
- * `clusters/trial.ts` defines a trial. Each case has its own cluster and one uncounted warm-up trial. A failed trial ends the
- * benchmark, because skipping it would hide the worst result.
+ * `clusters/trial.ts` defines a trial. Each case has its own cluster and one uncounted warm-up trial. A failed trial
+ * ends the benchmark, because skipping it would hide the worst result.
  */
 
 import { findNatsServer } from "../../src/lab/broker/nats-server.ts";

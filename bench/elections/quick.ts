@@ -1,4 +1,7 @@
-/** A first result in about half a minute: a few failovers after a crash and after a freeze, and a few seconds of heartbeats. */
+/**
+ * A first result in about half a minute: a few failovers after a crash and after a freeze, and a
+ * few seconds of heartbeats.
+ */
 import type { Bench } from "../harness/bench.ts";
 import { estimateFailoverMs, FAILOVER_CHART, failover, failoverCaveats } from "./failover.ts";
 import { estimateHeartbeatMs, heartbeat } from "./heartbeat.ts";

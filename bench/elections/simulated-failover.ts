@@ -1,6 +1,6 @@
 /**
- * `failover --simulated`: runs the trials in batches on all cores. The number of a batch is its seed, and the batches are recorded
- * in order, so the results do not depend on the host.
+ * `failover --simulated`: runs the trials in batches on all cores. The number of a batch is its seed, and the batches
+ * are recorded in order, so the results do not depend on the host.
  */
 import { once } from "node:events";
 import { availableParallelism } from "node:os";
@@ -12,7 +12,10 @@ import { benchText } from "../harness/messages.ts";
 import { settingValuesOf, withDefaults } from "../harness/setting.ts";
 import { recordFailover, recordPhases } from "./failover-record.ts";
 
-/** The other cases measure processes, a real nats-server or how the NATS client reconnects, which the simulator only imitates. */
+/**
+ * The other cases measure processes, a real nats-server or how the NATS client reconnects, which the
+ * simulator only imitates.
+ */
 const CASES = {
   crash: { failure: "crash" },
   pause: { failure: "pause" },

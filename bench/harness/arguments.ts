@@ -210,7 +210,10 @@ function casesOf(given: GivenValues, bench: BenchDefaults, settings: Settings): 
   return flagOfBench(given, "case", someOf(names), allowed) ?? names;
 }
 
-/** In `failover` and `commit`, a comparison with peers uses one cluster size and one value size, and runs all comparable cases. */
+/**
+ * In `failover` and `commit`, a comparison with peers uses one cluster size and one value size, and
+ * runs all comparable cases.
+ */
 function refuseBesidePeers(given: GivenValues, options: BenchOptions): void {
   const { nodes, valueBytes } = options;
   const setting = firstSettingOf(options);

@@ -36,7 +36,10 @@ export interface BenchSimulation extends Pick<Bench, "trials" | "cases" | "sync"
 }
 
 export interface Bench extends BenchDefaults {
-  /** Present if the benchmark takes lists of settings. `run` is then called for each setting and round, and adds to its recorder. */
+  /**
+   * Present if the benchmark takes lists of settings. `run` is then called for each setting and round,
+   * and adds to its recorder.
+   */
   readonly sweep?: {
     readonly chart: LatencyChart;
     /** Returns roughly how long `run` takes with these options. */
@@ -50,7 +53,9 @@ export interface Bench extends BenchDefaults {
   /** Selects the cases whose distribution is drawn above the table. */
   readonly hasHistogram?: (one: Recorded) => boolean;
   run(run: BenchRun): Promise<void>;
-  /** Returns a sentence for each given flag that hardly affects what is measured, so that a flat result misleads nobody. */
+  /**
+   * Returns a sentence for each given flag that hardly affects what is measured, so that a flat result misleads nobody.
+   */
   caveats?(options: BenchOptions): CaseTitle[];
   /** Returns a chart of the results, or null if there is nothing to draw. */
   picture(recorded: readonly Recorded[], translate: BenchTranslate): Picture | null;

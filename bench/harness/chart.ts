@@ -1,4 +1,7 @@
-/** Draws a picture as SVG, which needs no package, and converts that to PNG if the optional packages for it are installed. */
+/**
+ * Draws a picture as SVG, which needs no package, and converts that to PNG if the optional
+ * packages for it are installed.
+ */
 import { createRequire } from "node:module";
 import {
   CHART_COLORS,

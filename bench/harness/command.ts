@@ -42,7 +42,9 @@ type BenchSyntax = Required<
   Pick<CommandDefinition<BenchTask, CommandEnvironment>, "subcommands" | "flagHelp" | "takenBy" | "settingsOf">
 >;
 
-/** Returns the parts of a command's definition that follow from its benchmarks. `others` are only listed in the help. */
+/**
+ * Returns the parts of a command's definition that follow from its benchmarks. `others` are only listed in the help.
+ */
 export function benchSyntax(benches: Benches, others: readonly BenchName[] = []): BenchSyntax {
   const names = Object.keys(benches) as BenchName[];
   return {

@@ -1,11 +1,13 @@
 /**
- * Compares a case of two runs. It reports a difference only if chance does not explain it, and says so if it cannot tell.
+ * Compares a case of two runs. It reports a difference only if chance does not explain it, and
+ * says so if it cannot tell.
  *
- * - Two medians differ if a rank test of the samples is significant at 5%, and they are more than 5% apart. The test needs four
- *   samples on each side.
+ * - Two medians differ if a rank test of the samples is significant at 5%, and they are more than 5% apart. The test
+ *   needs four samples on each side.
  * - Two shares of trials are judged in the same way, with Fisher's exact test.
- * - For the p99, each run's samples give a 95% confidence interval (order statistics: the ranks n q ± 1.96 sqrt(n q (1 - q)), where
- *   a rank beyond the samples means infinity). The difference counts if the intervals do not overlap and it exceeds 5%.
+ * - For the p99, each run's samples give a 95% confidence interval (order statistics: the ranks n q ± 1.96 sqrt(n q
+ *   (1 - q)), where a rank beyond the samples means infinity). The difference counts if the intervals do not
+ *   overlap and it exceeds 5%.
  * - Any other rate is a single number with an unknown spread. A difference of up to 10% counts as noise.
  *
  * These rules cover only the variation within a run. They mean nothing if the host's load differed between the runs.
@@ -35,7 +37,10 @@ const SIGNIFICANCE = 0.05;
 const SAMPLES_MIN = 4;
 const APART = 1.05;
 const RATE_APART = 1.1;
-/** If a test cannot confirm a change of more than this factor, the samples are too few for their spread. Such a change is never called noise. */
+/**
+ * If a test cannot confirm a change of more than this factor, the samples are too few for their spread. Such a
+ * change is never called noise.
+ */
 const FAR_APART = 2;
 
 export function compareCases(now: Recorded, before: Recorded | undefined): Comparison {

@@ -1,4 +1,7 @@
-/** Finds what to compare between two runs that may have had different flags: the flags that differ, and the earlier twin of a case. */
+/**
+ * Finds what to compare between two runs that may have had different flags: the flags that differ, and
+ * the earlier twin of a case.
+ */
 import type { Recorded } from "./record.ts";
 import type { EarlierResult } from "./result-file.ts";
 import { type FlagTexts, flagTextsOf, type SettingValues } from "./setting.ts";
@@ -42,8 +45,8 @@ function flagsOfRun({ options, settings }: EarlierResult): Map<string, string> {
 }
 
 /**
- * Returns the case of the earlier run that measures the same as `one`, if there is exactly one. Its name may hold other flags.
- * If the earlier run varied a flag, only the case with the same value of that flag qualifies.
+ * Returns the case of the earlier run that measures the same as `one`, if there is exactly one. Its name may hold other
+ * flags. If the earlier run varied a flag, only the case with the same value of that flag qualifies.
  */
 export function counterpartOf(one: Recorded, now: EarlierResult, earlier: EarlierResult): Recorded | undefined {
   const alike = earlier.cases.filter(({ unit }) => unit === one.unit);

@@ -1,6 +1,7 @@
 /**
- * Writes the table of a run as CSV (RFC 4180), with a row for each setting and measurement. Like the JSON, it is for programs and
- * spreadsheets, so its names are English in every language and its figures are not rounded to three digits.
+ * Writes the table of a run as CSV (RFC 4180), with a row for each setting and measurement. Like the JSON, it
+ * is for programs and spreadsheets, so its names are English in every language and its figures are not
+ * rounded to three digits.
  */
 import { benchTranslatorFor } from "./messages.ts";
 import type { Recorded } from "./record.ts";

@@ -1,4 +1,7 @@
-/** Says where a case stands in the table. Its name stays English, because result files and `--against` identify the case by it. */
+/**
+ * Says where a case stands in the table. Its name stays English, because result files and `--against`
+ * identify the case by it.
+ */
 
 import type { BENCH_EN } from "../../src/i18n/en/bench.ts";
 import type { Language } from "../../src/i18n/language.ts";

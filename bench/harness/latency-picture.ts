@@ -1,4 +1,6 @@
-/** Chooses the chart of a benchmark of elections or heartbeats: distributions for a few settings, and a trend for more. */
+/**
+ * Chooses the chart of a benchmark of elections or heartbeats: distributions for a few settings, and a trend for more.
+ */
 import type { CaseTitle } from "./label.ts";
 import type { BenchTranslate } from "./messages.ts";
 import { type Curve, distributionOf, type Picture } from "./picture.ts";
@@ -83,7 +85,10 @@ function distributionPicture(
   return curves.length === 0 ? null : { type: "distribution", title, unit: "ms", curves };
 }
 
-/** Returns a function that names a curve by its case, by its measurement if there are several, and by its values of `flags`. */
+/**
+ * Returns a function that names a curve by its case, by its measurement if there are several, and
+ * by its values of `flags`.
+ */
 function curveNames(
   sampled: readonly Sampled[],
   flags: readonly SweptFlag[],

@@ -106,7 +106,10 @@ export function readEarlier({ err, translate }: BenchOutput, file: string, bench
   return null;
 }
 
-/** Creates the folder of `--out` before the run, so that a bad path wastes no run. Returns false after printing the reason. */
+/**
+ * Creates the folder of `--out` before the run, so that a bad path wastes no run. Returns false
+ * after printing the reason.
+ */
 export function createOutFolder({ err, translate }: BenchOutput, folder: string): boolean {
   try {
     mkdirSync(folder, { recursive: true });

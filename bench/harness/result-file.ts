@@ -1,13 +1,15 @@
 /**
  * The result file of a benchmark, `NAME.json`, in format 1.
  *
- *     { "format": 1, "bench", "date" (ISO 8601), "options", "loadBefore", "load", "cores", "cpu", "node", "sync", "interrupted",
+ *     { "format": 1, "bench", "date" (ISO 8601), "options", "loadBefore", "load", "cores", "cpu",
+ *       "node", "sync", "interrupted",
  *       "cases": [{ "name", "unit", "better", "n", "p50", "p90", "p99", "max", "mean", "samples": [...] }
- *                 | { "name", "unit", "better", "rate" }], each with "place": { "line", "x" } if it is a point on a curve }
+ *                 | { "name", "unit", "better", "rate" }],
+ *       each with "place": { "line", "x" } if it is a point on a curve }
  *
- * A rate that is a share has "trials". In a sweep, "options" has "sweep", and each case has "setting" (see `SettingValues`).
- * "failed" lists the settings whose trial has failed, and "skipped" those that could not be measured, if any.
- * A simulated run has "simulated": true.
+ * A rate that is a share has "trials". In a sweep, "options" has "sweep", and each case has "setting" (see
+ * `SettingValues`). "failed" lists the settings whose trial has failed, and "skipped" those that could not be measured,
+ * if any. A simulated run has "simulated": true.
  *
  * `samples` holds up to 50,000 values (see `samples.ts`), in `unit`, rounded to thousandths. A file is validated when
  * it is read, and an unknown format is refused.

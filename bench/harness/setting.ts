@@ -1,4 +1,7 @@
-/** The flags with which `failover`, `election` and `heartbeat` try a timing on a network, and the values that they stand for. */
+/**
+ * The flags with which `failover`, `election` and `heartbeat` try a timing on a network, and the
+ * values that they stand for.
+ */
 import { optionalFlag, required } from "../../src/cli/args/arguments.ts";
 import { type Flag, sharedFlags } from "../../src/cli/args/flags.ts";
 import { GivenValues } from "../../src/cli/args/given-values.ts";
@@ -77,7 +80,9 @@ function benchTimingOf(given: GivenValues): Timing {
   return { ...DEFAULT_TIMING, electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs };
 }
 
-/** A timeout must cover three heartbeats. One that is too short for the usual heartbeat takes a fifth of its minimum. */
+/**
+ * A timeout must cover three heartbeats. One that is too short for the usual heartbeat takes a fifth of its minimum.
+ */
 function defaultHeartbeatMs(timeout: DurationRange): number {
   const { heartbeatMs } = DEFAULT_SETTING;
   const [fifthMs = heartbeatMs] = heartbeatsToTry(timeout);
@@ -120,7 +125,10 @@ export function flagTextsOf(values: SettingValues): FlagTexts {
   };
 }
 
-/** Returns the flags that all the settings have in common: the timing, the size, and those conditions that are not the default. */
+/**
+ * Returns the flags that all the settings have in common: the timing, the size, and those conditions
+ * that are not the default.
+ */
 export function commonFlagsOf(settings: readonly SettingValues[]): string[] {
   const [first, ...others] = settings.map(flagTextsOf);
   if (first === undefined) return [];
@@ -133,7 +141,10 @@ export function commonFlagsOf(settings: readonly SettingValues[]): string[] {
     .map((flag) => `--${flag} ${first[flag]}`);
 }
 
-/** Returns the flags whose values differ between the settings. The heartbeat may do so only because it follows the timeout. */
+/**
+ * Returns the flags whose values differ between the settings. The heartbeat may do so only
+ * because it follows the timeout.
+ */
 export function differingFlagsOf(settings: readonly SettingValues[]): SweptFlag[] {
   const texts = settings.map(flagTextsOf);
   return SWEPT_FLAGS.filter((flag) => texts.some((one) => one[flag] !== texts[0]?.[flag]));

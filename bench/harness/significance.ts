@@ -1,11 +1,14 @@
-/** The statistical tests of a comparison. Each returns the two-sided probability that chance alone gives a result as extreme. */
+/**
+ * The statistical tests of a comparison. Each returns the two-sided probability that chance alone
+ * gives a result as extreme.
+ */
 
 /** The exact test takes about the square of this many steps. */
 const EXACT_SIZE_MAX = 5000;
 
 /**
- * The Mann-Whitney U test, which assumes nothing about the shape of the distributions. It is exact for few samples, also with
- * ties, and uses the normal approximation for many.
+ * The Mann-Whitney U test, which assumes nothing about the shape of the distributions. It is exact for few samples,
+ * also with ties, and uses the normal approximation for many.
  */
 export function rankTest(one: readonly number[], other: readonly number[]): number {
   const [fewer, more] = one.length <= other.length ? [one, other] : [other, one];

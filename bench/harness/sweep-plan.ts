@@ -1,4 +1,6 @@
-/** Expands the lists of a command line into the settings that a sweep measures, and sets aside those that cannot work. */
+/**
+ * Expands the lists of a command line into the settings that a sweep measures, and sets aside those that cannot work.
+ */
 import { UsageError, type UsageProblem, usageError } from "../../src/cli/args/usage.ts";
 import { toHalfWidth } from "../../src/lib/platform/full-width.ts";
 import { benchText } from "./messages.ts";

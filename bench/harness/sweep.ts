@@ -1,8 +1,9 @@
 /**
  * Measures every setting of a sweep, each with a recorder of its own.
  *
- * One live cluster runs at a time. The trials are divided into rounds, and the settings take turns in each round, so that a
- * busy minute of the host does not favour one of them. Simulated trials do not depend on the host, and all run at once.
+ * One live cluster runs at a time. The trials are divided into rounds, and the settings take turns in each
+ * round, so that a busy minute of the host does not favour one of them. Simulated trials do not depend on the
+ * host, and all run at once.
  *
  * A setting whose trial fails is reported and gets no further trials. The others are still measured.
  */
@@ -45,7 +46,10 @@ export class BenchSweep {
     }));
   }
 
-  /** The cases so far, each with its setting. A name that does not say the size gets it appended, so that all names differ. */
+  /**
+   * The cases so far, each with its setting. A name that does not say the size gets it appended,
+   * so that all names differ.
+   */
   get recorded(): Recorded[] {
     return this.#parts.flatMap(({ setting, record }) => {
       const size = `, ${setting.nodes} nodes`;

@@ -130,7 +130,9 @@ function groupedLines(
   ];
 }
 
-/** Returns a bar for each of a few equal ranges from the smallest sample to the largest. `samples` must not be empty. */
+/**
+ * Returns a bar for each of a few equal ranges from the smallest sample to the largest. `samples` must not be empty.
+ */
 export function histogramLines(samples: readonly number[], unit: string): string[] {
   const sorted = samples.toSorted((a, b) => a - b);
   const least = sorted[0] ?? 0;

@@ -1,4 +1,7 @@
-/** Defines the runs behind docs/reference/benchmarks.md and its translation, and the figures that each table takes from them. See `write-docs.mjs`. */
+/**
+ * Defines the runs behind docs/reference/benchmarks.md and its translation, and the figures that each table takes from
+ * them. See `write-docs.mjs`.
+ */
 
 /**
  * @typedef {readonly [english: string, chinese: string]} Text
@@ -8,7 +11,10 @@
  * @typedef {{ head: Text, rows: readonly Row[], note?: Note }} Table The columns of `head` are separated by " | ". `note` gets the first run.
  */
 
-/** The comparison is divided into the cases of one client and those of many, so that each part takes less than 20 minutes. */
+/**
+ * The comparison is divided into the cases of one client and those of many, so that each part
+ * takes less than 20 minutes.
+ */
 const DEPLOYED = "deployed --peers etcd,jetstream,redlock,floor --runs 3 --seconds 3";
 
 const SWEEP = "failover --case pause --election-timeout 150-300,500-1000 --nodes 3,5,7 --simulated";
@@ -50,7 +56,10 @@ const row = (label, run, cells) => ({ label: Array.isArray(label) ? label : [`${
 const STORES = ["etcd", "JetStream"];
 const PEERS = [...STORES, "redlock"];
 
-/** The end of each figure's title in `deployed/figures.ts`, its label, and the peers that have it. The floor has these figures too. */
+/**
+ * The end of each figure's title in `deployed/figures.ts`, its label, and the peers that have it. The
+ * floor has these figures too.
+ */
 const WITH_FLOOR = [
   ["puts by 64 connections", ["puts/s, 64 connections", "每秒写入，64 个连接"]],
   ["released by 64 connections", ["free locks/s, 64 connections", "每秒获取空闲的锁，64 个连接"], ["etcd", "redlock"]],

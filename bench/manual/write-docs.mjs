@@ -1,13 +1,16 @@
 /**
- * Writes the tables and charts of docs/reference/benchmarks.md and its translation from benchmark results. `doc-tables.mjs` defines them.
+ * Writes the tables and charts of docs/reference/benchmarks.md and its translation from benchmark results.
+ * `doc-tables.mjs` defines them.
  *
  *   node bench/manual/write-docs.mjs RESULTS                            uses the results in the folder RESULTS
- *   node bench/manual/write-docs.mjs --measure RESULTS                  runs the benchmarks first; use an otherwise idle host
+ *   node bench/manual/write-docs.mjs --measure RESULTS                  runs the benchmarks first; use an idle host
  *   node bench/manual/write-docs.mjs --measure --only RUN,RUN RESULTS   runs only these benchmarks
  *
- * With `--measure`, `--together` starts the runs at the same time, which suits those that mostly wait. `--released DIR` is passed on to `deployed`.
+ * With `--measure`, `--together` starts the runs at the same time, which suits those that mostly wait. `--released DIR`
+ * is passed on to `deployed`.
  *
- * A table stands between `<!-- table NAME -->` and `<!-- end -->`. It is left unchanged unless RESULTS holds all its runs.
+ * A table stands between `<!-- table NAME -->` and `<!-- end -->`. It is left unchanged unless
+ * RESULTS holds all its runs.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -62,8 +65,8 @@ function resultOf(folder, run) {
 }
 
 /**
- * Returns a table followed by the commands of its runs, or null if a result is missing. `named` holds the runs that the page has named
- * already. The first table also names the host.
+ * Returns a table followed by the commands of its runs, or null if a result is missing. `named` holds the runs that the
+ * page has named already. The first table also names the host.
  * @type {(folder: string, table: import("./doc-tables.mjs").Table, language: number, named: Set<string>) => string | null}
  */
 function render(folder, { head, rows, note }, language, named) {

@@ -1,6 +1,6 @@
 /**
- * Measures a cluster whose disks or lines become slow under a steady load, on real processes, with graft-ts and etcd in turns
- * (`degraded/turn.ts`). Several runs are pooled.
+ * Measures a cluster whose disks or lines become slow under a steady load, on real processes, with graft-ts and etcd in
+ * turns (`degraded/turn.ts`). Several runs are pooled.
  */
 import type { Bench, BenchRun } from "../harness/bench.ts";
 import type { BenchRecorder } from "../harness/record.ts";

@@ -1,7 +1,7 @@
 /**
- * Measures what a user gets: three processes on one host, called through the public client with its default options. With `--peers`,
- * the floor, etcd, JetStream and redlock take turns with graft-ts, each on a fresh cluster (`deployed/turn.ts`). So does the release
- * that `--released` names.
+ * Measures what a user gets: three processes on one host, called through the public client with its default options.
+ * With `--peers`, the floor, etcd, JetStream and redlock take turns with graft-ts, each on a fresh cluster
+ * (`deployed/turn.ts`). So does the release that `--released` names.
  *
  * A ratio compares figures of the same run. With several runs, each figure and each ratio is the median of the runs.
  */

@@ -1,6 +1,7 @@
 /**
- * Measures what one greedy client does to a bystander, on real processes, with graft-ts and etcd in turns (`neighbours/turn.ts`). A
- * further case measures how fast one change reaches many watches, also with JetStream (`neighbours/fan-out.ts`).
+ * Measures what one greedy client does to a bystander, on real processes, with graft-ts and etcd in turns
+ * (`neighbours/turn.ts`). A further case measures how fast one change reaches many watches, also with JetStream
+ * (`neighbours/fan-out.ts`).
  */
 import { GREEDY_KINDS } from "../../src/lab/workload/greedy/greedy-client.ts";
 import type { LineName, NeighbourSystem } from "../harness/arguments.ts";

@@ -1,6 +1,7 @@
 /**
- * Measures what a cluster of three processes costs when it holds many keys, or serves many clients that each hold a lease and a watch.
- * One process measures one size, and is the client. The leader runs `lead()` work, which shows whether it ever loses its lease.
+ * Measures what a cluster of three processes costs when it holds many keys, or serves many clients that each hold a
+ * lease and a watch. One process measures one size, and is the client. The leader runs `lead()` work, which shows
+ * whether it ever loses its lease.
  */
 import { randomBytes, randomInt } from "node:crypto";
 import { EventEmitter, once } from "node:events";
@@ -101,7 +102,10 @@ async function manyKeys(cluster: ProcessCluster, { size, operations }: GrowthJob
   return { calls, close: () => graft.close().then(() => 0) };
 }
 
-/** etcd keeps old revisions until they are compacted, so its keys are only written once, and its operations are not measured. */
+/**
+ * etcd keeps old revisions until they are compacted, so its keys are only written once, and its
+ * operations are not measured.
+ */
 async function keysInEtcd({ size, restarts }: GrowthJob): Promise<GrowthResult> {
   const scratch = new Scratch();
   const deployment = await etcdSystem.deploy(scratch.path);

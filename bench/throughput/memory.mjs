@@ -1,7 +1,9 @@
-// Fills one node until it refuses a write, overwrites keys, restarts it, and reports its memory. It needs Linux, and nats-server on PATH.
+// Fills one node until it refuses a write, overwrites keys, restarts it, and reports its memory. It needs Linux,
+// and nats-server on PATH.
 //   node bench/throughput/memory.mjs LIMIT_MIB VALUE_BYTES [--keys COUNT] [--overwrites COUNT]
-// The keys have 32 bytes, and --keys ends the filling early. The node runs as in a container of that limit: its heap is limited to half
-// of it, and `--memory-limit` names it. The limit is not enforced, so the peak shows whether the node would have been killed.
+// The keys have 32 bytes, and --keys ends the filling early. The node runs as in a container of that limit: its heap
+// is limited to half of it, and `--memory-limit` names it. The limit is not enforced, so the peak shows whether the
+// node would have been killed.
 import { spawn } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { once } from "node:events";

@@ -5,7 +5,10 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** Keeps the settings of the user's own cluster from every child process, as `harness/command.ts` does for the built benchmarks. */
+/**
+ * Keeps the settings of the user's own cluster from every child process, as `harness/command.ts` does
+ * for the built benchmarks.
+ */
 export function clearClusterVariables() {
   for (const name of Object.keys(process.env)) if (/^(GRAFT|NATS)_/i.test(name)) delete process.env[name];
 }

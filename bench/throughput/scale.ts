@@ -1,6 +1,7 @@
 /**
- * Measures how costs grow with the number of nodes in one process (start, idle CPU, memory, election, throughput) and
- * with the length of the log (memory, restart of a follower). `growth.ts` measures the growth with keys and with clients.
+ * Measures how costs grow with the number of nodes in one process (start, idle CPU, memory, election,
+ * throughput) and with the length of the log (memory, restart of a follower). `growth.ts` measures the growth
+ * with keys and with clients.
  *
  * Each job runs in a fresh process, because a process seldom returns memory. All nodes share the host, so the figures
  * describe that many threads, not that many hosts.
@@ -74,7 +75,10 @@ async function benchScale(run: BenchRun): Promise<void> {
   }
 }
 
-/** A job is listed once for each run. etcd takes long to fill, so it runs once, at the largest size, with the restarts of all runs. */
+/**
+ * A job is listed once for each run. etcd takes long to fill, so it runs once, at the largest size, with
+ * the restarts of all runs.
+ */
 async function growthJobs(run: BenchRun): Promise<GrowthJob[]> {
   const { cases, keys, runs, trials: restarts } = run.options;
   const putsAt = (size: number): number => Math.min(PUTS_MAX, PUTS_PER_KEY * size);

@@ -1,4 +1,5 @@
-// One replica of schedules.mjs. It reports when all schedules exist, and answers the time of a tick with the lateness of its runs.
+// One replica of schedules.mjs. It reports when all schedules exist, and answers the time of a tick with
+// the lateness of its runs.
 import { setTimeout as sleep } from "node:timers/promises";
 
 const CRON = "* * * * *";

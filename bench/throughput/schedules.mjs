@@ -1,6 +1,7 @@
 // Measures one tick of many minutely schedules on three replicas: lateness, memory, and the CPU time between two ticks.
 //   node bench/throughput/schedules.mjs graft|bullmq COUNT
-// It needs Linux, and nats-server or redis-server on PATH. A run takes up to three minutes, because it waits for a full minute.
+// It needs Linux, and nats-server or redis-server on PATH. A run takes up to three minutes, because it
+// waits for a full minute.
 import { fork, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -73,7 +74,8 @@ while (lateMs.length < count && Date.now() < dueMs + MINUTE_MS) {
   for (const replica of replicas) replica.send(dueMs);
   lateMs = (await answers()).flat().sort((a, b) => a - b);
 }
-// The records of the runs and the queues for the next tick follow the starts, so the idle time is taken at the end of the minute.
+// The records of the runs and the queues for the next tick follow the starts, so the idle time is taken
+// at the end of the minute.
 await sleep(Math.max(0, dueMs + MINUTE_MS - IDLE_MS - 2000 - Date.now()));
 const afterTickMs = sum(children, cpuMsOf);
 await sleep(IDLE_MS);

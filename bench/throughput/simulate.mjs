@@ -1,4 +1,5 @@
-// Measures the CPU time of one seed of `simulate`, for the corrected examples/simulated-payments.js. Disks are simulated, so nothing syncs.
+// Measures the CPU time of one seed of `simulate`, for the corrected examples/simulated-payments.js. Disks are
+// simulated, so nothing syncs.
 //   node bench/throughput/simulate.mjs
 import { simulate } from "../../dist/lab.js";
 import payments from "../../examples/simulated-payments.js";

@@ -1,5 +1,5 @@
-// `npm run soak`: searches for bugs with fresh seeds for a given time. It exits with code 1 if a job fails, and prints the commands
-// that repeat the failed jobs.
+// `npm run soak`: searches for bugs with fresh seeds for a given time. It exits with code 1 if a job fails, and prints
+// the commands that repeat the failed jobs.
 import { spawnSync } from "node:child_process";
 import { randomInt } from "node:crypto";
 import { parseArgs } from "node:util";

@@ -1,9 +1,9 @@
 // Divides the time of a soak among its parts.
 
 /**
- * Runs the parts in order, and returns the commands of each that passed and failed. A part gets its share of the time that is left,
- * so later parts make up for one that ends early or late. Each part runs at least one job, and no job is cut short: that would hide
- * one that hangs.
+ * Runs the parts in order, and returns the commands of each that passed and failed. A part gets its share of the time
+ * that is left, so later parts make up for one that ends early or late. Each part runs at least one job, and no job is
+ * cut short: that would hide one that hangs.
  */
 export function runParts(parts, totalMs, { run, nowMs }) {
   const endMs = nowMs() + totalMs;

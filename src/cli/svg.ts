@@ -1,4 +1,7 @@
-/** The SVG elements of the charts that `graft timing` and `graft bench` write. An installed package has no library for charts. */
+/**
+ * The SVG elements of the charts that `graft timing` and `graft bench` write. An installed package
+ * has no library for charts.
+ */
 
 export const CHART_WIDTH = 860;
 export const CHART_FONT = "DejaVu Sans";

@@ -110,7 +110,9 @@ function keyOf(code: ErrorCode, { reason, limit, operation, counter, namespace, 
   return BY_REASON.get(`${code} ${reason}`) ?? `error.${code}`;
 }
 
-/** Returns the exit code of a failed command. An invalid option or value gives 2, even if it is detected after parsing. */
+/**
+ * Returns the exit code of a failed command. An invalid option or value gives 2, even if it is detected after parsing.
+ */
 export const failureExitCode = (error: unknown): 1 | 2 =>
   isGraftError(error) && (error.code === "INVALID_OPTION" || error.code === "INVALID_VALUE") ? 2 : 1;
 

@@ -10,7 +10,10 @@ export function formatSpan(spanMs: number): string {
   return `${Math.floor(minutes / 60)} h ${twoDigits(minutes % 60)} m`;
 }
 
-/** Formats a time in ISO 8601 with the offset of a zone, such as `2027-01-31T03:00:00.000+08:00`. An unknown zone counts as UTC. */
+/**
+ * Formats a time in ISO 8601 with the offset of a zone, such as `2027-01-31T03:00:00.000+08:00`. An
+ * unknown zone counts as UTC.
+ */
 export function formatInZone(time: Date | number, timeZone = "UTC"): string {
   const inUtc = new Date(time).toISOString();
   try {

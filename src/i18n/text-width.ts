@@ -30,7 +30,10 @@ export const padEndTo = (text: string, columns: number): string =>
 export const padStartTo = (text: string, columns: number): string =>
   " ".repeat(Math.max(0, columns - textWidth(text))) + text;
 
-/** With these characters, untrusted text could move the cursor, change colours, begin a line, or reorder the text around it. */
+/**
+ * With these characters, untrusted text could move the cursor, change colours, begin a line, or
+ * reorder the text around it.
+ */
 const CONTROLS = /[\p{Cc}\p{Bidi_Control}\u2028\u2029]/gu;
 
 const hexOf = (character: string, digits: number): string => character.charCodeAt(0).toString(16).padStart(digits, "0");
@@ -39,7 +42,10 @@ const hexOf = (character: string, digits: number): string => character.charCodeA
 export const printable = (text: string): string =>
   text.replace(CONTROLS, (control) => (control <= "\xff" ? `\\x${hexOf(control, 2)}` : `\\u${hexOf(control, 4)}`));
 
-/** Like `JSON.stringify`, but also escapes the control characters that JSON allows in a string. The parsed value is the same. */
+/**
+ * Like `JSON.stringify`, but also escapes the control characters that JSON allows in a string. The
+ * parsed value is the same.
+ */
 export const printableJson = (value: object): string =>
   JSON.stringify(value).replace(CONTROLS, (control) => `\\u${hexOf(control, 4)}`);
 

@@ -2,7 +2,8 @@
  * Fills the templates of a catalog. Each key has a template in every language, with the same `{name}` placeholders. The
  * types check that a caller fills all placeholders. This file imports no catalog, so the dashboard can bundle it.
  *
- * `{count|key|keys}` gives the first form if the value of `count` is 1, and otherwise the second. Chinese needs no such forms.
+ * `{count|key|keys}` gives the first form if the value of `count` is 1, and otherwise the second.
+ * Chinese needs no such forms.
  */
 import type { Language } from "./language.ts";
 

@@ -1,4 +1,7 @@
-/** The entry `graft-ts/lab`: in-process clusters, fault injection, chaos runs and `simulate`. `graft-ts` exports these names too. */
+/**
+ * The entry `graft-ts/lab`: in-process clusters, fault injection, chaos runs and `simulate`. `graft-ts`
+ * exports these names too.
+ */
 import type { CreateApplication, SimulateOptions, SimulateReport } from "./simulator/application/options.ts";
 
 export type { ChaosReport, ChaosViolation, TimelineEntry } from "./chaos/report.ts";

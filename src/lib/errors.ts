@@ -32,7 +32,10 @@ export type ErrorCode =
    * The nats-server process or the thread of the embedded broker did not start. Correct the problem in `values.reason`.
    */
   | "BROKER_FAILED"
-  /** The file of a worker thread is missing, because the program has bundled graft-ts. Leave the package out of the bundle. */
+  /**
+   * The file of a worker thread is missing, because the program has bundled graft-ts. Leave the
+   * package out of the bundle.
+   */
   | "WORKER_NOT_FOUND"
   /** The data belongs to a cluster of another size. Nothing was changed. Start with that size. */
   | "CLUSTER_SIZE_DIFFERS"
@@ -50,20 +53,24 @@ export type ErrorCode =
   /** A cluster of this name already runs on these NATS servers. Nothing was started. Choose another name. */
   | "CLUSTER_EXISTS"
   /**
-   * A restore or a rescue has replaced this node's cluster, and the successor is running, so the node has stopped. Move its folder
-   * away, and let it `join` with an empty one.
+   * A restore or a rescue has replaced this node's cluster, and the successor is running, so the node has stopped. Move
+   * its folder away, and let it `join` with an empty one.
    */
   | "CLUSTER_SUPERSEDED"
   /**
-   * This node's cluster was made by a restore or a rescue, and the nodes in `values.nodes` still run the cluster that it replaces.
-   * Nothing was started. Stop those nodes or lock them out. If this is a copy for a test, restore it under another name.
+   * This node's cluster was made by a restore or a rescue, and the nodes in `values.nodes` still run the cluster
+   * that it replaces. Nothing was started. Stop those nodes or lock them out. If this is a copy for a test,
+   * restore it under another name.
    */
   | "OLD_CLUSTER_RUNNING"
   /** A restore needs an empty folder, and this one holds `values.file`. Nothing was changed. Use another folder. */
   | "DATA_FOLDER_NOT_EMPTY"
   /** The folder holds no member of a cluster, so there is nothing to rescue. Nothing was changed. Check the path. */
   | "NOTHING_TO_RESCUE"
-  /** A restore or a rescue (`values.command`) was interrupted in this folder. Nothing was changed. Run that command again. */
+  /**
+   * A restore or a rescue (`values.command`) was interrupted in this folder. Nothing was
+   * changed. Run that command again.
+   */
   | "RESTORE_UNFINISHED"
   /** A running node has locked the data folder. Stop that node, or use another folder. */
   | "DATA_FOLDER_IN_USE"
@@ -75,8 +82,9 @@ export type ErrorCode =
   /** The data folder cannot be read or written. Check its path and permissions. */
   | "DATA_FOLDER_UNREADABLE"
   /**
-   * The data folder, or a file of its log, was deleted, replaced or unmounted while the node ran. The node has stopped, because a
-   * restart would not find what it writes. Mount the volume again and restart, or let the node `join` with an empty folder.
+   * The data folder, or a file of its log, was deleted, replaced or unmounted while the node ran. The node has
+   * stopped, because a restart would not find what it writes. Mount the volume again and restart, or let the node
+   * `join` with an empty folder.
    */
   | "DATA_FOLDER_LOST"
   /**
@@ -125,18 +133,25 @@ export type ErrorCode =
    */
   | "MACHINE_UNUSABLE"
   /**
-   * A typed state machine rejected the call. Nothing was changed. `values.cause` is "threw" (the handler did; `values.reason` holds
-   * its message), "invalidInput", "async", "notJson" or "tooLarge". Correct the input or the handler.
+   * A typed state machine rejected the call. Nothing was changed. `values.cause` is "threw" (the handler
+   * did; `values.reason` holds its message), "invalidInput", "async", "notJson" or "tooLarge". Correct
+   * the input or the handler.
    */
   | "MACHINE_REJECTED"
   /**
-   * `checkDeterminism` got two different outcomes from one log. Remove the clock, the random numbers or the outside variable from the
-   * handler that `values.step` names.
+   * `checkDeterminism` got two different outcomes from one log. Remove the clock, the random numbers or the outside
+   * variable from the handler that `values.step` names.
    */
   | "NOT_DETERMINISTIC"
-  /** `waitForSync` has found that the nodes in `values.nodes` hold different states at `values.index`. Make the state machine deterministic. */
+  /**
+   * `waitForSync` has found that the nodes in `values.nodes` hold different states at `values.index`. Make the
+   * state machine deterministic.
+   */
   | "STATE_DIVERGED"
-  /** `simulate` has found a failure, whose story is in the message. Pass `values.seed` as the option `seed` to repeat it. */
+  /**
+   * `simulate` has found a failure, whose story is in the message. Pass `values.seed` as the
+   * option `seed` to repeat it.
+   */
   | "SIMULATION_FAILED"
   /**
    * The state machine threw on a committed entry, and the node has stopped rather than diverge. Fix the state machine,
@@ -175,32 +190,36 @@ export type ErrorCode =
    */
   | "LEAD_LOST"
   /**
-   * The claim on a lock, an election or a `once` is over, and another client may hold it. A write that fails with this code
-   * changed nothing. Stop the work that depends on the claim.
+   * The claim on a lock, an election or a `once` is over, and another client may hold it. A write that fails with this
+   * code changed nothing. Stop the work that depends on the claim.
    */
   | "LOCK_LOST"
   /** The client's lease had ended, so nothing was changed. The next call takes a new lease. */
   | "LEASE_EXPIRED"
   /**
-   * The value of the key `values.key` is not JSON, fails its schema, or is no counter. Nothing was changed. Correct the value that
-   * `values.reason` describes.
+   * The value of the key `values.key` is not JSON, fails its schema, or is no counter. Nothing was changed. Correct the
+   * value that `values.reason` describes.
    */
   | "INVALID_VALUE"
   /**
-   * The request would exceed the limit `values.limit` of the built-in store. Nothing was changed. Use less, or raise the limit
-   * with `graft limits set`. The limit `memory` means that the memory alarm is raised: delete keys, or give the nodes more memory.
+   * The request would exceed the limit `values.limit` of the built-in store. Nothing was changed. Use less, or raise
+   * the limit with `graft limits set`. The limit `memory` means that the memory alarm is raised: delete keys, or
+   * give the nodes more memory.
    */
   | "LIMIT_EXCEEDED"
   /**
-   * The nodes in `values.nodes` have not announced that they support the request. Nothing was executed. Upgrade those nodes, or bring
-   * them back if they do not answer.
+   * The nodes in `values.nodes` have not announced that they support the request. Nothing was executed. Upgrade those
+   * nodes, or bring them back if they do not answer.
    */
   | "FEATURE_NOT_ENABLED"
-  /** The namespace `values.namespace` does not exist, or is being deleted. Nothing was executed. Check the name, or create it. */
+  /**
+   * The namespace `values.namespace` does not exist, or is being deleted. Nothing was executed.
+   * Check the name, or create it.
+   */
   | "UNKNOWN_NAMESPACE"
   /**
-   * The namespace `values.namespace` exists with other limits, or (`values.reason` is "deleting") is still being deleted. Nothing was
-   * changed. Set its limits instead, or wait for the deletion.
+   * The namespace `values.namespace` exists with other limits, or (`values.reason` is "deleting") is still being
+   * deleted. Nothing was changed. Set its limits instead, or wait for the deletion.
    */
   | "NAMESPACE_EXISTS"
   /** The operation needs a stopped node, and this node is running. Nothing was changed. Stop the node first. */
@@ -256,19 +275,21 @@ export type ErrorCode =
    */
   | "SNAPSHOT_UNREADABLE"
   /**
-   * The backup `values.file` cannot be used. Nothing was changed. `values.reason` is "truncated", "altered", "foreign" (it is not a
-   * backup), "newer" (a later version wrote it), or the message of the system. Use an intact copy and a version that can read it.
+   * The backup `values.file` cannot be used. Nothing was changed. `values.reason` is "truncated", "altered", "foreign"
+   * (it is not a backup), "newer" (a later version wrote it), or the message of the system. Use an intact copy and a
+   * version that can read it.
    */
   | "BACKUP_UNREADABLE"
   /**
-   * The backup `values.file` could not be written, and an older file of that name is unchanged. `values.reason` is "otherFile" (the
-   * file exists and is not a backup) or the message of the system. Choose another name, or free some disk space.
+   * The backup `values.file` could not be written, and an older file of that name is unchanged.
+   * `values.reason` is "otherFile" (the file exists and is not a backup) or the message of the system. Choose
+   * another name, or free some disk space.
    */
   | "BACKUP_NOT_WRITTEN"
   /**
    * No node supplied a backup, and an older file of that name is unchanged. `values.reason` is "noAnswer", "noLeader",
-   * "notSupported" (upgrade a node, or update the server's permissions), "notPermitted" (log in as the operator), or "nodesFailed"
-   * (`values.details` holds the error of each node).
+   * "notSupported" (upgrade a node, or update the server's permissions), "notPermitted" (log in as the operator), or
+   * "nodesFailed" (`values.details` holds the error of each node).
    */
   | "BACKUP_FAILED"
   /** The node keeps no recording. Nothing was written. Start the node with `record`. */
@@ -313,14 +334,19 @@ export class GraftError extends Error {
     this.values = isRecord(values) ? values : {};
   }
 
-  /** One process can load both the ESM and the CommonJS build, as `graft simulate --app` does, and each has this class. @internal */
+  /**
+   * One process can load both the ESM and the CommonJS build, as `graft simulate --app` does, and each has this class.
+   * @internal
+   */
   static override [Symbol.hasInstance](value: unknown): boolean {
     // biome-ignore lint/complexity/noThisInStatic: a subclass inherits this method, and must recognize only its own instances.
     return super[Symbol.hasInstance](value) || (isBaseClass(this) && isGraftError(value));
   }
 }
 
-/** This is outside the class, because esbuild renames a class whose body names it, and Node and pino print that name. */
+/**
+ * This is outside the class, because esbuild renames a class whose body names it, and Node and pino print that name.
+ */
 const isBaseClass = (type: unknown): boolean => type === GraftError;
 
 /**
@@ -368,8 +394,8 @@ const SECRET_CONTENT = /S[UAO][A-Z2-7]{56}|eyJ[\w-]{8,200}\.eyJ|-----BEGIN|^\s*[
 const SERVER_URL = /\b(nats|tls|wss?|https?):\/\//i;
 
 /**
- * Returns a rejected value in a form that is safe to log. Objects and functions are named by their type, so none of the caller's code
- * runs and none of their content is shown. Strings lose their credentials and are cut to 400 characters.
+ * Returns a rejected value in a form that is safe to log. Objects and functions are named by their type, so none of the
+ * caller's code runs and none of their content is shown. Strings lose their credentials and are cut to 400 characters.
  */
 export function shownValue(option: string, given: unknown): string | number {
   if (given === undefined || given === null) return String(given);
@@ -404,7 +430,8 @@ export const isRecord = (value: unknown): value is Readonly<Record<string, unkno
   typeof value === "object" && value !== null && objectType(value) === "an object";
 
 /**
- * Returns an options argument that may be left out. `undefined`, `null` and `false` (from `condition && { ... }`) mean no options.
+ * Returns an options argument that may be left out. `undefined`, `null` and `false` (from
+ * `condition && { ... }`) mean no options.
  * @throws GraftError INVALID_OPTION for any other value that is not an object.
  */
 export function optionalOptions<T extends object>(option: string, given: T | undefined, allowed: string): Partial<T> {
@@ -414,7 +441,10 @@ export function optionalOptions<T extends object>(option: string, given: T | und
   return given ?? {};
 }
 
-/** Converts a string that spells a number, such as the value of an environment variable. Other values are returned unchanged. */
+/**
+ * Converts a string that spells a number, such as the value of an environment variable. Other
+ * values are returned unchanged.
+ */
 export const numberIfNumeric = (value: unknown): unknown =>
   typeof value === "string" && value.trim() !== "" && !Number.isNaN(Number(value)) ? Number(value) : value;
 

@@ -1,4 +1,6 @@
-/** Describes the parameters of a public function, and derives from that the calls in which exactly one value is wrong. */
+/**
+ * Describes the parameters of a public function, and derives from that the calls in which exactly one value is wrong.
+ */
 
 const SAMPLES = {
   undefined: undefined,
@@ -58,7 +60,9 @@ export const number = (valid?: number): Parameter => only(valid, "number");
 export const flag = (valid?: boolean): Parameter => only(valid, "boolean");
 export const callback = (valid?: () => unknown): Parameter => only(valid, "function");
 
-/** An object whose fields are tried one at a time. An object without them is tried too, unless all fields are optional. */
+/**
+ * An object whose fields are tried one at a time. An object without them is tried too, unless all fields are optional.
+ */
 export function record(fields: Readonly<Record<string, Parameter>>): Parameter {
   const entries = Object.entries(fields);
   const valid = Object.fromEntries(
@@ -82,8 +86,8 @@ export interface Call {
 }
 
 /**
- * Returns the calls to try. The last one has valid arguments, which proves that the others are refused for their one wrong value. A
- * function without parameters is called once, with an argument that it does not expect.
+ * Returns the calls to try. The last one has valid arguments, which proves that the others are refused for their one
+ * wrong value. A function without parameters is called once, with an argument that it does not expect.
  */
 export function callsFor(parameters: readonly Parameter[]): Call[] {
   if (parameters.length === 0) return [{ label: "an unexpected argument", args: ["text"], expected: "either" }];

@@ -1,4 +1,6 @@
-/** No public call drops an option silently. It is refused if the result depends on it, and otherwise named in a warning. */
+/**
+ * No public call drops an option silently. It is refused if the result depends on it, and otherwise named in a warning.
+ */
 import { join } from "node:path";
 import { connect as connectNats } from "nats";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * Calls the whole public API with wrong arguments, as a JavaScript program may. Each call must be refused with a GraftError that
- * blames the argument, or, where `public-api.ts` tolerates the value, be answered. No call may end in another exception.
+ * Calls the whole public API with wrong arguments, as a JavaScript program may. Each call must be refused with a
+ * GraftError that blames the argument, or, where `public-api.ts` tolerates the value, be answered. No call may
+ * end in another exception.
  */
 
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -100,7 +101,10 @@ async function closeAll(): Promise<void> {
 afterEach(({ task }) => (task.result?.state === "fail" ? closeAll() : undefined));
 afterAll(closeAll);
 
-/** Returns the names of an object's methods, without those that the source of their class marks as internal or protected. */
+/**
+ * Returns the names of an object's methods, without those that the source of their class marks
+ * as internal or protected.
+ */
 function publicMethodsOf(target: object): string[] {
   const names = new Set<string>();
   for (let layer = target; layer !== null && layer !== Object.prototype; layer = Object.getPrototypeOf(layer)) {

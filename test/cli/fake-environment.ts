@@ -1,4 +1,6 @@
-/** A process, a terminal and a cluster for tests: time passes, signals come and nodes change only when the test says so. */
+/**
+ * A process, a terminal and a cluster for tests: time passes, signals come and nodes change only when the test says so.
+ */
 import { EventEmitter } from "node:events";
 import { PassThrough } from "node:stream";
 import type { EnvVars } from "../../src/cli/args/env-vars.ts";

@@ -1,4 +1,7 @@
-/** As much of a terminal as the live view uses: lines, CUU, CUF, EL, ED, and cursor visibility. Anything else is an error. */
+/**
+ * As much of a terminal as the live view uses: lines, CUU, CUF, EL, ED, and cursor visibility.
+ * Anything else is an error.
+ */
 export class FakeTerminal {
   cursorVisible = true;
   readonly #columns: number;

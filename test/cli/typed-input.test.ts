@@ -1,4 +1,7 @@
-/** Durations, letter case, full-width characters and NATS_URL, as people type them. These tests only parse; nothing connects. */
+/**
+ * Durations, letter case, full-width characters and NATS_URL, as people type them. These tests only
+ * parse; nothing connects.
+ */
 import { describe, expect, test, vi } from "vitest";
 import { parseNatsUrls } from "../../src/cli/args/nats-url.ts";
 import { usageMessage } from "../../src/cli/args/usage.ts";

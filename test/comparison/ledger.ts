@@ -1,8 +1,8 @@
 /** Records what the users of a service would feel, and sums it up. All times are true wall-clock times. */
 
 /**
- * The measures, in the order of the report. `slack` is a difference that does not matter however small the figures are, and a higher
- * figure is worse unless `moreIsBetter`.
+ * The measures, in the order of the report. `slack` is a difference that does not matter however small the figures are,
+ * and a higher figure is worse unless `moreIsBetter`.
  */
 export const MEASURES = {
   completed: { label: "ticks completed", slack: 0.5, moreIsBetter: true },
@@ -49,8 +49,9 @@ export class Ledger {
   }
 
   /**
-   * Counts the ticks of a job at the end of the story. A tick was given up if it was begun, and the schedule has moved past it to
-   * `nextMs` without a success. A tick is late until the job begins it or a later tick, so a job that stands still counts too.
+   * Counts the ticks of a job at the end of the story. A tick was given up if it was begun, and the schedule has moved
+   * past it to `nextMs` without a success. A tick is late until the job begins it or a later tick, so a job that
+   * stands still counts too.
    */
   endJob(job: string, ticks: number[], nextMs: number, endMs: number) {
     const ofJob = this.#runs.filter((run) => run.job === job);

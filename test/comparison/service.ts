@@ -1,6 +1,6 @@
 /**
- * A service on a simulated node: replicas that run schedules and shards, and a supervisor that restarts those that crash. The replicas
- * use only the public API of the client that they are given, with its default options.
+ * A service on a simulated node: replicas that run schedules and shards, and a supervisor that restarts those that
+ * crash. The replicas use only the public API of the client that they are given, with its default options.
  */
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 import { SimulatedProcess } from "../../src/lab/simulator/environment/process.ts";

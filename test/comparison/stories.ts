@@ -1,4 +1,7 @@
-/** Ordinary situations in the life of a service with schedules and shards. A story asserts nothing, because only its measures count. */
+/**
+ * Ordinary situations in the life of a service with schedules and shards. A story asserts nothing, because
+ * only its measures count.
+ */
 import { DAILY, type Job, type Service } from "./service.ts";
 
 const takes = (ms: number) => (replica) => replica.sleep(ms);

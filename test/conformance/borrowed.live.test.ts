@@ -1,4 +1,7 @@
-/** A connection that the application lends behaves the same whichever NATS client made it. This file also checks their types. */
+/**
+ * A connection that the application lends behaves the same whichever NATS client made it. This file
+ * also checks their types.
+ */
 import { once } from "node:events";
 import { connect as connect3 } from "@nats-io/transport-node";
 import { connect as connect2 } from "nats";

@@ -55,8 +55,8 @@ export class RawClient {
   }
 
   /**
-   * Sends, and waits until the server has answered a PING behind it. The PONG is not part of the result, nor is what came
-   * after it.
+   * Sends, and waits until the server has answered a PING behind it. The PONG is not part of the result,
+   * nor is what came after it.
    */
   async exchange(text: string): Promise<string> {
     const before = this.output.length;

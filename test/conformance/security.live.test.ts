@@ -1,4 +1,7 @@
-/** Every authentication method against real servers: valid credentials connect, and the error for invalid ones names the cause. */
+/**
+ * Every authentication method against real servers: valid credentials connect, and the error for
+ * invalid ones names the cause.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

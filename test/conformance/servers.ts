@@ -1,6 +1,6 @@
 /**
- * The servers that the same tests are run against: the embedded broker always; Debian's nats-server and a current one where
- * the machine has them.
+ * The servers that the same tests are run against: the embedded broker always; Debian's nats-server and a current one
+ * where the machine has them.
  *
  * The current one is built by `.ci/run` from the module pinned in `.ci/nats-server/go.mod`, into `.ci/cache`;
  * GRAFT_NATS_SERVER names another file.

@@ -21,8 +21,9 @@ async function replay(port: number, transcript: Transcript, packets: readonly st
 }
 
 /**
- * Where nats-server itself answers by packets: what it says before it hangs up is lost if more bytes are on their way; a
- * subject that a packet cuts from its payload is complained of twice; a carriage return among words is kept in the word.
+ * Where nats-server itself answers by packets: what it says before it hangs up is lost if more bytes are on
+ * their way; a subject that a packet cuts from its payload is complained of twice; a carriage return among
+ * words is kept in the word.
  */
 const dependsOnPackets = ({ input, answer, hangsUp }: Transcript): boolean =>
   hangsUp === true || answer.includes("Invalid Publish Subject") || input.includes("\r ");

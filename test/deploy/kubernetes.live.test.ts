@@ -9,7 +9,10 @@ const EXAMPLES = join(import.meta.dirname, "../../examples/deploy");
 const MANIFEST = readFileSync(join(EXAMPLES, "kubernetes.yaml"), "utf8").replace(/^ *#.*\n/gm, "");
 const PODS = ["graft-0", "graft-1", "graft-2"];
 
-/** Each outdated pod is a file in `outdated`. As a disruption budget does, the stub evicts only $DOWN while that pod is down. */
+/**
+ * Each outdated pod is a file in `outdated`. As a disruption budget does, the stub evicts only
+ * $DOWN while that pod is down.
+ */
 const KUBECTL = `#!/bin/sh
 [ "$1 $2" = "--namespace billing" ] || exit 64
 case "$3 $4" in

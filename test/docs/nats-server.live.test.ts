@@ -30,7 +30,9 @@ async function streamsOf(server: NatsServer): Promise<string[]> {
   return await manager.streams.names().next();
 }
 
-/** Returns the printed configuration with its variables, the login of its user `client`, and a setting for JetStream. */
+/**
+ * Returns the printed configuration with its variables, the login of its user `client`, and a setting for JetStream.
+ */
 async function newSetup() {
   const folder = await testFolder();
   const printed = withNewKeys(natsConfig().text, folder);

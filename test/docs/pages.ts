@@ -56,7 +56,9 @@ function headingAnchorsOf(text: string): string[] {
   });
 }
 
-/** Returns the anchors of the headings, and those that the page sets itself so that links outlast a heading's wording. */
+/**
+ * Returns the anchors of the headings, and those that the page sets itself so that links outlast a heading's wording.
+ */
 export const anchorsOf = (text: string): string[] => [
   ...headingAnchorsOf(text),
   ...[...text.matchAll(/^<a id="([^"]+)"><\/a>$/gm)].map(([, anchor = ""]) => anchor),

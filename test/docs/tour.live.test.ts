@@ -1,8 +1,9 @@
 /**
  * Checks that the tour of Raft quotes the real source and real output.
  *
- * A `typescript` block is an excerpt of the file that is linked just above it. A `log` block holds lines that the scenario of its section
- * prints or traces. A `diff` block is an edit that the reader makes before playing that scenario.
+ * A `typescript` block is an excerpt of the file that is linked just above it. A `log` block holds lines
+ * that the scenario of its section prints or traces. A `diff` block is an edit that the reader makes
+ * before playing that scenario.
  */
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -44,7 +45,10 @@ const excerptsOf = (text: string): { path: string; firstLine: string; code: stri
     ([, path = "", code = "", firstLine = ""]) => ({ path, firstLine, code }),
   );
 
-/** Returns as many lines of `source` as the excerpt has, from its first line on, and without the indentation of that line. */
+/**
+ * Returns as many lines of `source` as the excerpt has, from its first line on, and without the
+ * indentation of that line.
+ */
 function originalOf(excerpt: string, source: string): string {
   const quoted = excerpt.split("\n");
   const lines = source.split("\n");
@@ -58,8 +62,8 @@ function originalOf(excerpt: string, source: string): string {
 }
 
 /**
- * Returns a pattern for the quoted lines, in their order, with any lines between them. `…` matches any text. The numbers of terms depend
- * on timing, so each may stand for another number, but for the same one throughout.
+ * Returns a pattern for the quoted lines, in their order, with any lines between them. `…` matches any text. The
+ * numbers of terms depend on timing, so each may stand for another number, but for the same one throughout.
  */
 function patternOf(log: string): RegExp {
   const terms = new Set<string>();
@@ -77,7 +81,10 @@ function patternOf(log: string): RegExp {
   return new RegExp(lines.map((line) => `^[\\d. ]*${line}$`).join("[^]*?"), "m");
 }
 
-/** Plays the scenario of a section, and returns what the reader sees: the command's output, and the lines that `grep` finds in the trace. */
+/**
+ * Plays the scenario of a section, and returns what the reader sees: the command's output, and the lines that
+ * `grep` finds in the trace.
+ */
 async function play(section: string, mutant: Mutant | null, folder: string): Promise<Run> {
   const [, scenario = "", filter = ""] =
     /^npm run simulate -- --scenario (\S+) --trace trace\.txt\ngrep -E "(.+)" trace\.txt$/m.exec(section) ?? [];

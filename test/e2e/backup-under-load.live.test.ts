@@ -1,6 +1,6 @@
 /**
- * Backups that are taken under full write load restore to exactly the state at their index. That state is computed here from the
- * indexes with which the writes were acknowledged, so the comparison does not rest on a snapshot.
+ * Backups that are taken under full write load restore to exactly the state at their index. That state is computed here
+ * from the indexes with which the writes were acknowledged, so the comparison does not rest on a snapshot.
  */
 import { createHash } from "node:crypto";
 import { join } from "node:path";

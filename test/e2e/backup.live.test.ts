@@ -1,6 +1,6 @@
 /**
- * `graft backup` and `graft verify` as real processes, against a nats-server and three nodes. The tests share the cluster, and take
- * its nodes away one by one.
+ * `graft backup` and `graft verify` as real processes, against a nats-server and three nodes. The tests share the
+ * cluster, and take its nodes away one by one.
  */
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";

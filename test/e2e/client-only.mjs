@@ -1,6 +1,6 @@
 /**
- * A process that is only a client. It closes the client while a watch, two elections and a lock request are open, prints a report, and
- * must then exit by itself. The test holds the lock "held", and names the server in NATS_URL.
+ * A process that is only a client. It closes the client while a watch, two elections and a lock request are open,
+ * prints a report, and must then exit by itself. The test holds the lock "held", and names the server in NATS_URL.
  */
 import { Session } from "node:inspector";
 import { connect } from "graft-ts";

@@ -1,4 +1,6 @@
-/** The ways to get a coordination client, and what each leaves behind: `connect`, `node.client` and `cluster.connect`. */
+/**
+ * The ways to get a coordination client, and what each leaves behind: `connect`, `node.client` and `cluster.connect`.
+ */
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { connect as connectNats3 } from "@nats-io/transport-node";

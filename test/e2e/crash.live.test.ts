@@ -15,8 +15,8 @@ const CRASHES = repeats(10, 50);
 const TIMING = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
 
 /**
- * All that was ever heard, held against Raft's promises as it comes. Events and reports travel on ports of their own, so
- * neither says which of the two was first: they are compared over a crash only, which ends both.
+ * All that was ever heard, held against Raft's promises as it comes. Events and reports travel on ports of their own,
+ * so neither says which of the two was first: they are compared over a crash only, which ends both.
  */
 class Recorder {
   readonly leaders = new Map<Term, NodeId>();

@@ -1,4 +1,6 @@
-/** Every planned hand-over waits for the `lead()` work: on real nodes, in both thread modes and in a supervised cluster. */
+/**
+ * Every planned hand-over waits for the `lead()` work: on real nodes, in both thread modes and in a supervised cluster.
+ */
 import { once } from "node:events";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
@@ -11,7 +13,10 @@ import { ownCluster } from "./own-cluster.ts";
 /** Far above the test timeout, so a hand-over that waits for it fails the test. */
 const FOR_EVER_MS = 600_000;
 
-/** Starts work that writes once more after its abort. `ended` resolves to whether the node still held the lease after that write. */
+/**
+ * Starts work that writes once more after its abort. `ended` resolves to whether the node still held
+ * the lease after that write.
+ */
 async function startWork(node: Pick<RaftNode, "lead" | "isLeader">, servers: string | readonly string[]) {
   const { client, close } = await connectKv({ cluster: "zy", servers, name: "work" });
   onTestFinished(close);

@@ -1,4 +1,6 @@
-/** The program with which docs/node.md begins, as a person runs it: three processes, one server, and one of them killed. */
+/**
+ * The program with which docs/node.md begins, as a person runs it: three processes, one server, and one of them killed.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,4 +1,7 @@
-/** The built package under the fake timers of `node:test`. `npm run check:package` runs the same scenario under Vitest and Jest. */
+/**
+ * The built package under the fake timers of `node:test`. `npm run check:package` runs the same
+ * scenario under Vitest and Jest.
+ */
 import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";

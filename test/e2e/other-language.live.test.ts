@@ -1,6 +1,7 @@
 /**
- * Follows "Take a lock" and "Watch a prefix" of docs/reference/protocol.md as a client in another language would: with a plain NATS connection
- * and the two .proto files. The messages are read from that page. The library's own client is the other party.
+ * Follows "Take a lock" and "Watch a prefix" of docs/reference/protocol.md as a client in another language would:
+ * with a plain NATS connection and the two .proto files. The messages are read from that page. The library's own
+ * client is the other party.
  */
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** An application that keeps running while its cluster is replaced: it writes, watches, and holds a lock until it loses that lock. */
+/**
+ * An application that keeps running while its cluster is replaced: it writes, watches, and holds a lock
+ * until it loses that lock.
+ */
 import { once } from "node:events";
 import { expect, onTestFinished } from "vitest";
 import { type ConnectOptions, connect, type Graft } from "../../src/index.ts";
@@ -30,8 +33,9 @@ export class OutlivingClient {
   }
 
   /**
-   * The first put after a restore fails with UNCERTAIN if the new leader announces itself while that put is in flight: the client
-   * cannot tell which cluster received it, and its session is gone. The application then repeats the put, in a new session.
+   * The first put after a restore fails with UNCERTAIN if the new leader announces itself while that put is in
+   * flight: the client cannot tell which cluster received it, and its session is gone. The application then repeats
+   * the put, in a new session.
    */
   async put(key: string): Promise<void> {
     const revision = await this.graft.kv.put(key, "v").catch((error) => {

@@ -1,6 +1,6 @@
 /**
- * A pause must not cause an election. A thread that was frozen finds its timer expired and the leader's heartbeats unread, and
- * must read them before it checks the timer. The frozen node is n3, so it runs in the test's own thread.
+ * A pause must not cause an election. A thread that was frozen finds its timer expired and the leader's heartbeats
+ * unread, and must read them before it checks the timer. The frozen node is n3, so it runs in the test's own thread.
  */
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

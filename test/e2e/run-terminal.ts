@@ -55,7 +55,9 @@ export class Terminal {
     return terminal.text();
   }
 
-  /** Resolves with what matches, once it is seen; rejects, with what was, when the process ends before or time is up. */
+  /**
+   * Resolves with what matches, once it is seen; rejects, with what was, when the process ends before or time is up.
+   */
   seen(pattern: RegExp): Promise<RegExpExecArray> {
     return new Promise((resolve, reject) => {
       const give = (): void => {

@@ -1,4 +1,7 @@
-/** A sentinel beside live clusters: it reports nothing for a correct cluster, and reports frames that violate an invariant. */
+/**
+ * A sentinel beside live clusters: it reports nothing for a correct cluster, and reports frames
+ * that violate an invariant.
+ */
 
 import { randomBytes } from "node:crypto";
 import { EventEmitter } from "node:events";

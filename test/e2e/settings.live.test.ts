@@ -1,4 +1,7 @@
-/** The lease duration and the feature level of a running cluster, and the warnings for options that the cluster overrides. */
+/**
+ * The lease duration and the feature level of a running cluster, and the warnings for options
+ * that the cluster overrides.
+ */
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { type RaftNodeOptions, startCluster, startNode } from "../../src/index.ts";

@@ -1,6 +1,6 @@
 /**
- * Typed state machines in real workers and processes. Their modules import the built package, which is another copy than the one in
- * the worker's bundle.
+ * Typed state machines in real workers and processes. Their modules import the built package, which is another copy
+ * than the one in the worker's bundle.
  */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -192,7 +192,10 @@ describe("the option stateMachine", () => {
   });
 });
 
-/** Writes a stand-in for tsx. Like tsx on Node 20, it registers itself in the main thread only. Returns the path of its loader. */
+/**
+ * Writes a stand-in for tsx. Like tsx on Node 20, it registers itself in the main thread only.
+ * Returns the path of its loader.
+ */
 async function standInForTsx(): Promise<string> {
   const tsx = join(await testFolder(), "tsx");
   const exports = { "./cjs/api": "./cjs.cjs", "./esm/api": "./esm.cjs" };

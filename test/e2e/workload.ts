@@ -1,9 +1,9 @@
 /**
  * Writers that remember what they were told, so that it can be held against what is there in the end.
  *
- * Invariant: a write counts as acknowledged only when its client was told so; of one that ended UNCERTAIN both outcomes are right,
- * until a later write of the same key is acknowledged: that one has overtaken it, since a session's commands are executed in
- * their order. A key belongs to one writer.
+ * Invariant: a write counts as acknowledged only when its client was told so; of one that ended UNCERTAIN both outcomes
+ * are right, until a later write of the same key is acknowledged: that one has overtaken it, since a session's commands
+ * are executed in their order. A key belongs to one writer.
  */
 
 import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";

@@ -13,7 +13,9 @@ import type { Cause, RoleName } from "../../src/lib/raft/core/effect.ts";
 
 const keys = Object.keys(EN) as (keyof typeof EN)[];
 
-/** Complete by their types: a new code, cause or role does not compile until it stands here, nor pass until it is told. */
+/**
+ * Complete by their types: a new code, cause or role does not compile until it stands here, nor pass until it is told.
+ */
 const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   INVALID_OPTION: { option: "size", value: 0, allowed: "1 to 99" },
   NATS_UNREACHABLE: { servers: "nats://127.0.0.1:1" },

@@ -1,9 +1,9 @@
 /**
- * The faults of nats-io/graft, shown on the original, and the same script played to our node. Go responds as the tables in
- * docs/reference/go-graft.md say, and our node responds differently.
+ * The faults of nats-io/graft, shown on the original, and the same script played to our node. Go responds as the tables
+ * in docs/reference/go-graft.md say, and our node responds differently.
  *
- * The script is a peer of which only the messages are there. Go reads each subject by itself, so the script asks again until it
- * gets the answer that it waits for, or has had enough.
+ * The script is a peer of which only the messages are there. Go reads each subject by itself, so the script asks again
+ * until it gets the answer that it waits for, or has had enough.
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

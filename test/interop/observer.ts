@@ -20,7 +20,10 @@ interface TermRecord {
 export interface Rivalry {
   readonly term: number;
   readonly leaders: readonly string[];
-  /** Votes of Go nodes in that term: those for themselves and those for others; more than there are of them is a double vote. */
+  /**
+   * Votes of Go nodes in that term: those for themselves and those for others; more than there are
+   * of them is a double vote.
+   */
   readonly goVotes: number;
 }
 

@@ -1,8 +1,10 @@
 /**
- * Measures what a backup costs, on three node processes and a nats-server: the leader must keep its lease, and neither a node nor
- * the command may grow by 100 MB. The state has 8 MiB, or 1 GiB in the soak; GRAFT_BACKUP_MIB sets another size.
+ * Measures what a backup costs, on three node processes and a nats-server: the leader must keep its lease, and
+ * neither a node nor the command may grow by 100 MB. The state has 8 MiB, or 1 GiB in the soak;
+ * GRAFT_BACKUP_MIB sets another size.
  *
- * The command copies from a follower. A second transfer then copies from the leader, as it would if no follower could serve.
+ * The command copies from a follower. A second transfer then copies from the leader, as it would if
+ * no follower could serve.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -29,7 +31,9 @@ import { repeats } from "../support/repeats.ts";
 const MIB = 2 ** 20;
 const STATE_MIB = Number(process.env.GRAFT_BACKUP_MIB ?? repeats(8, 1024));
 const EXTRA_BYTES_MAX = 100e6;
-/** A large run has the machine to itself and keeps the default lease of 300 ms. A small one must pass on a busy machine. */
+/**
+ * A large run has the machine to itself and keeps the default lease of 300 ms. A small one must pass on a busy machine.
+ */
 const TIMING = STATE_MIB > 8 ? { leaseMs: 300 } : { timing: STEADY, leaseMs: 1400 };
 const TARGET = { cluster: "graft", name: "load", callTimeoutMs: 60_000 };
 
@@ -41,7 +45,9 @@ const KEYS = STATE_MIB * 1024;
 const VALUE = Buffer.alloc(1000, 1);
 const keyOf = (count: number): string => `key/${String(count % KEYS).padStart(8, "0")}`;
 
-/** Writes data folders whose snapshot holds KEYS keys. Putting a million keys would take longer than the measurement. */
+/**
+ * Writes data folders whose snapshot holds KEYS keys. Putting a million keys would take longer than the measurement.
+ */
 async function seedFolders(folder: string): Promise<void> {
   const voters = IDS.map((id, at) => ({ id, incarnation: String(at).repeat(32) }));
   const formation = { clusterId: "c".repeat(32), configuration: configurationOfVoters(voters, TIMING.leaseMs) };

@@ -1,4 +1,7 @@
-/** Malformed byte streams: the broker neither dies nor grows. The soak sends a million, and TEST_SEED=<seed> replays a run. */
+/**
+ * Malformed byte streams: the broker neither dies nor grows. The soak sends a million, and
+ * TEST_SEED=<seed> replays a run.
+ */
 import { setImmediate as turn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";

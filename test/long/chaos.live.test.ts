@@ -1,6 +1,6 @@
 /**
- * Chaos on five nodes, as a user starts it: rough, then brutal, each for half of GRAFT_CHAOS_SECONDS (default 20). TEST_SEED
- * plans the same faults again.
+ * Chaos on five nodes, as a user starts it: rough, then brutal, each for half of GRAFT_CHAOS_SECONDS (default 20).
+ * TEST_SEED plans the same faults again.
  */
 import { expect, test } from "vitest";
 import { Running } from "../e2e/run-cluster.ts";

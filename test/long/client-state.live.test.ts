@@ -1,4 +1,7 @@
-/** What clients see when node processes die. test/lib/client/monitor/state.sim.test.ts checks the same limits in virtual time, for more faults. */
+/**
+ * What clients see when node processes die. test/lib/client/monitor/state.sim.test.ts checks the same limits in
+ * virtual time, for more faults.
+ */
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import type { Graft } from "../../src/index.ts";

@@ -27,7 +27,9 @@ interface Step {
   readonly isDraining: boolean;
 }
 
-/** Passes on each change of the store from now on. Returns a function that throws if the watch has failed or was reset. */
+/**
+ * Passes on each change of the store from now on. Returns a function that throws if the watch has failed or was reset.
+ */
 async function follow(graft: Graft, onChange: (change: KvChange) => void): Promise<() => void> {
   const watch = graft.kv.watch();
   await watch.next();

@@ -1,6 +1,6 @@
 /**
- * The real file system under libfiu: the kernel's answer to `pwrite`, `fdatasync` or `open` is replaced in a process that
- * runs the real driver. Invariant: what the node has acknowledged is there when it starts again without faults.
+ * The real file system under libfiu: the kernel's answer to `pwrite`, `fdatasync` or `open` is replaced in a process
+ * that runs the real driver. Invariant: what the node has acknowledged is there when it starts again without faults.
  */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

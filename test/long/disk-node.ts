@@ -1,6 +1,6 @@
 /**
- * A cluster of one node in a process of its own, on the real file system, worked by lines on stdin. Invariant: what it prints as
- * `acknowledged` the node has told a client.
+ * A cluster of one node in a process of its own, on the real file system, worked by lines on stdin. Invariant: what it
+ * prints as `acknowledged` the node has told a client.
  *
  *   node disk-node.mjs FOLDER       propose COUNT BYTES | snapshot | report | journal | close
  */

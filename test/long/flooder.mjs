@@ -1,6 +1,6 @@
 /**
- * The application of namespace-flood.live.test.ts that asks for too much. The parent names a flood or a limit over IPC, and gets the outcomes
- * of the calls: "ok", the code of an error, or the limit that refused one.
+ * The application of namespace-flood.live.test.ts that asks for too much. The parent names a flood or a limit over IPC,
+ * and gets the outcomes of the calls: "ok", the code of an error, or the limit that refused one.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect as connectNats } from "@nats-io/transport-node";

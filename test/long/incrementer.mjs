@@ -1,6 +1,6 @@
 /**
- * Increments the key `sum` until SIGTERM, and then prints the numbers that it got as JSON. Its argument is the JSON of the options of
- * `connect`. Any failed call ends it with an error.
+ * Increments the key `sum` until SIGTERM, and then prints the numbers that it got as JSON. Its argument is the JSON of
+ * the options of `connect`. Any failed call ends it with an error.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect } from "graft-ts/client";

@@ -1,6 +1,6 @@
 /**
- * The whole cluster is one process, and that is killed (SIGKILL) under load, again and again, and started on the same data:
- * what any of its runs has acknowledged is there in the last.
+ * The whole cluster is one process, and that is killed (SIGKILL) under load, again and again, and started on the same
+ * data: what any of its runs has acknowledged is there in the last.
  *
  * GRAFT_KILLS: how often (default 3; 30 in the soak).
  */

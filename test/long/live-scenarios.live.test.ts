@@ -1,6 +1,6 @@
 /**
- * Plays the scenarios that a live cluster supports on worker threads, with the embedded broker and with a real nats-server. The
- * same files are tested in the simulator elsewhere.
+ * Plays the scenarios that a live cluster supports on worker threads, with the embedded broker and with a real
+ * nats-server. The same files are tested in the simulator elsewhere.
  */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

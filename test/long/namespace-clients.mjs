@@ -1,7 +1,9 @@
 /**
- * The clients of namespaces.live.test.ts, which run in a namespace of their own. The parent calls the functions of `calls` over IPC.
+ * The clients of namespaces.live.test.ts, which run in a namespace of their own. The parent calls the
+ * functions of `calls` over IPC.
  *
- * There is one client for each NATS server. Each has a worker that creates keys and reads them back, and one that takes a lock.
+ * There is one client for each NATS server. Each has a worker that creates keys and reads them back,
+ * and one that takes a lock.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect } from "../../dist/index.js";

@@ -1,6 +1,6 @@
 /**
- * One namespace floods a cluster of three processes with default options, and then uses up each of its limits. An application in
- * another namespace holds a lock, waits for it, watches and writes all the time.
+ * One namespace floods a cluster of three processes with default options, and then uses up each of its limits. An
+ * application in another namespace holds a lock, waits for it, watches and writes all the time.
  *
  * In the soak each flood is larger and lasts longer, and the limits keep the values of a new namespace.
  */
@@ -36,7 +36,10 @@ const LIMITS: NamespaceLimits = IS_FULL
       historyBytes: MIB,
     };
 
-/** What the flooder meets beyond each limit. Sessions and results make room by expiring, and the history by resetting watches. */
+/**
+ * What the flooder meets beyond each limit. Sessions and results make room by expiring, and the
+ * history by resetting watches.
+ */
 const BEYOND: Record<keyof NamespaceLimits, string[]> = {
   leaseTtlMs: ["leaseTtlMs"],
   transactionOperations: ["transactionOperations"],

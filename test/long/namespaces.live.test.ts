@@ -1,6 +1,7 @@
 /**
- * Five `graft node` processes and three nats-servers with default settings, each in a network namespace of its own. Clients write, read
- * and lock while nftables partitions the network, and then while the nodes are restarted one at a time.
+ * Five `graft node` processes and three nats-servers with default settings, each in a network namespace of its
+ * own. Clients write, read and lock while nftables partitions the network, and then while the nodes are
+ * restarted one at a time.
  */
 import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
@@ -132,7 +133,9 @@ function the(hosts: readonly Host[]): Host {
 
 const except = (hosts: readonly Host[], ...others: Host[]): Host[] => hosts.filter((host) => !others.includes(host));
 
-/** The minority can still be probed: it is live, but not ready. The rest goes on, and afterwards all are ready again. */
+/**
+ * The minority can still be probed: it is live, but not ready. The rest goes on, and afterwards all are ready again.
+ */
 async function cutOff(deployment: Deployment, minority: Host[], minorityServers: Host[]): Promise<void> {
   const { nodes, servers } = deployment;
   const side = [...minority, ...minorityServers];
@@ -170,7 +173,8 @@ test.skipIf(unavailable !== null)(
     const leader = await deployment.leader();
     await cutOff(deployment, [leader, ...except(nodes, leader).slice(0, 1)], [await deployment.serverOf(leader)]);
 
-    // Only the routes of the leader's server fail. Every connection stays up, so only the clients on the majority's side are served.
+    // Only the routes of the leader's server fail. Every connection stays up, so only the clients on the
+    // majority's side are served.
     const server = await deployment.serverOf(await deployment.leader());
     deployment.note(`cutting the routes of ${server.name}`);
     const heal = await partition([server], except(servers, server));

@@ -1,8 +1,9 @@
 /**
  * Hosts that each have a network namespace of their own, joined by a bridge in one more namespace.
  *
- * Nothing is changed in the namespace of the test, and it has no route to the hosts. The namespaces have no names, so the kernel removes
- * each, with its links and nftables rules, when its last process ends. Every process is killed when the test ends or its process dies.
+ * Nothing is changed in the namespace of the test, and it has no route to the hosts. The namespaces have no names, so
+ * the kernel removes each, with its links and nftables rules, when its last process ends. Every process is killed when
+ * the test ends or its process dies.
  */
 import { type ChildProcess, execFile, type StdioOptions, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";

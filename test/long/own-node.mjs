@@ -1,4 +1,7 @@
-/** One node as a process of its own, built as users get it; says over IPC who leads, and what its machine holds when asked. */
+/**
+ * One node as a process of its own, built as users get it; says over IPC who leads, and what its
+ * machine holds when asked.
+ */
 import { startNode } from "../../dist/index.js";
 
 const { id, dataDir, servers } = JSON.parse(process.argv[2] ?? "{}");

@@ -1,4 +1,7 @@
-/** Five nodes, a process each, killed and started again on their data. Invariant: a node that was not killed and ends by itself is told of. */
+/**
+ * Five nodes, a process each, killed and started again on their data. Invariant: a node that was not killed and
+ * ends by itself is told of.
+ */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

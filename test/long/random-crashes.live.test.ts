@@ -1,8 +1,9 @@
 /**
- * Five nodes, clients that write all the time, and a node crashed at random every 200 ms: real workers, disks and messages.
- * What was acknowledged is there in the end, all machines are equal, and no term had two leaders.
+ * Five nodes, clients that write all the time, and a node crashed at random every 200 ms: real workers, disks and
+ * messages. What was acknowledged is there in the end, all machines are equal, and no term had two leaders.
  *
- * GRAFT_CRASHES: how many (default 25; 300 in the soak). TEST_SEED: replays the choices of a run, though not its timing.
+ * GRAFT_CRASHES: how many (default 25; 300 in the soak). TEST_SEED: replays the choices of a
+ * run, though not its timing.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
@@ -84,7 +85,10 @@ async function crashAtRandom(cluster: Cluster, countAcknowledged: () => number, 
   await Promise.all(restarting);
 }
 
-/** All have applied the same, as far as the leader's log goes: their hashes, asked for again until they are of one index. */
+/**
+ * All have applied the same, as far as the leader's log goes: their hashes, asked for again
+ * until they are of one index.
+ */
 async function finalHashes(cluster: Cluster): Promise<string[]> {
   for (;;) {
     const nodes = cluster.nodeIds.map((id) => cluster.node(id));

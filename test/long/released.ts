@@ -1,8 +1,9 @@
 /**
- * Builds the released versions of graft-ts from this repository's history, for tests that run them beside the current code.
+ * Builds the released versions of graft-ts from this repository's history, for tests that run them
+ * beside the current code.
  *
- * A release is built by its own build script, with the dependency versions of its own lock file, so later changes to the
- * build or to the dependencies do not affect it. The result is cached in `.ci/cache`.
+ * A release is built by its own build script, with the dependency versions of its own lock file, so later changes to
+ * the build or to the dependencies do not affect it. The result is cached in `.ci/cache`.
  */
 import { execFile, spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";

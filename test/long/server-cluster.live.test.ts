@@ -1,6 +1,6 @@
 /**
- * Five nodes on three nats-servers that are joined by routes. Servers die and come back: no acknowledged write is lost, and the
- * leader changes only if it lost its server.
+ * Five nodes on three nats-servers that are joined by routes. Servers die and come back: no acknowledged write is lost,
+ * and the leader changes only if it lost its server.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -122,7 +122,8 @@ for (const kind of SAMPLED_SERVERS) {
         const changes = five.leads.length;
         const homes = await Promise.all(NODES.map((id) => nats.serverOf(`graft-routes-${id}`)));
         const losesLead = homes[NODES.indexOf(before.leader)] === server;
-        // Who lost an earlier server may all be on this one: then it takes the majority away for as long as it takes to come back.
+        // Who lost an earlier server may all be on this one: then it takes the majority away for as long
+        // as it takes to come back.
         const losesMajority = homes.filter((home) => home === server).length > NODES.length / 2;
         await server.kill();
         await written(client, `while s${i} is down`);

@@ -1,6 +1,7 @@
 /**
- * Three routed nats-servers with the permissions of examples/nats-server.conf. The leader's server freezes without closing its
- * sockets, and the same node leads again from another server while its old subscriptions are still in the queue group.
+ * Three routed nats-servers with the permissions of examples/nats-server.conf. The leader's server freezes
+ * without closing its sockets, and the same node leads again from another server while its old subscriptions are
+ * still in the queue group.
  */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -72,7 +73,8 @@ describe("a frozen server", () => {
       await expect.poll(() => n1?.report().traffic.reconnects).toBeGreaterThan(0);
       await expect.poll(() => n1?.report().role).toBe("leader");
 
-      // A client that sends each request once gets an answer to every one, although the frozen server receives some of them.
+      // A client that sends each request once gets an answer to every one, although the frozen
+      // server receives some of them.
       const authenticator = nkeyAuthenticator(readFileSync(join(folder, "client.nk")));
       const raw = await connect({ servers, authenticator });
       onTestFinished(() => raw.close());

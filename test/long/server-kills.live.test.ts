@@ -1,6 +1,7 @@
 /**
- * Five nodes, a process each, on three nats-servers joined by routes; servers and nodes are killed (SIGKILL) at random while
- * clients write, swap, delete and read. Nothing acknowledged is lost, all machines are equal, and the history is linearizable.
+ * Five nodes, a process each, on three nats-servers joined by routes; servers and nodes are killed (SIGKILL) at
+ * random while clients write, swap, delete and read. Nothing acknowledged is lost, all machines are equal, and the
+ * history is linearizable.
  *
  * GRAFT_KILL_SECONDS: how long (default 25; 600 in the soak). TEST_SEED: replays the choices of a run, not its timing.
  */

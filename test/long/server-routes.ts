@@ -1,4 +1,7 @@
-/** Three nats-servers joined by routes, each of which can be killed and started again where it was; and who is connected to which. */
+/**
+ * Three nats-servers joined by routes, each of which can be killed and started again where it was; and
+ * who is connected to which.
+ */
 import { type NatsServer, openAccounts, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { freePort } from "../support/free-port.ts";
 

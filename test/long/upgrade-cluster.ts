@@ -164,7 +164,9 @@ export class MixedCluster {
     return node;
   }
 
-  /** Starts a node of a three-node cluster on the folder of its id. `options` override the defaults and travel as JSON. */
+  /**
+   * Starts a node of a three-node cluster on the folder of its id. `options` override the defaults and travel as JSON.
+   */
   async start(
     id: string,
     version: Version,

@@ -1,6 +1,7 @@
 /**
- * A cluster of version 0.2.0, under the server configuration of that release, is upgraded one node at a time. Meanwhile clients of both
- * versions hold locks, ephemeral keys and watches, and the current client tries the calls that the release lacks.
+ * A cluster of version 0.2.0, under the server configuration of that release, is upgraded one node at a time.
+ * Meanwhile clients of both versions hold locks, ephemeral keys and watches, and the current client tries the
+ * calls that the release lacks.
  */
 import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
@@ -32,7 +33,9 @@ async function expectHealthyAtLevel2(cluster: MixedCluster): Promise<void> {
     });
 }
 
-/** Checks that the operator finds `default` alone, and that it has all the keys that a client of that namespace sees. */
+/**
+ * Checks that the operator finds `default` alone, and that it has all the keys that a client of that namespace sees.
+ */
 async function expectAllInDefault(cluster: MixedCluster): Promise<Operator> {
   const operator = await connectOperator({ cluster: CLUSTER, ...cluster.login("admin"), callTimeoutMs: 30_000 });
   onTestFinished(() => operator.close());

@@ -1,4 +1,7 @@
-/** Members compare their replicas under the released server configuration, and a released member is not disturbed by that. */
+/**
+ * Members compare their replicas under the released server configuration, and a released member
+ * is not disturbed by that.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";

@@ -1,4 +1,7 @@
-/** The commands of feature level 3 during an upgrade, in which a leader of version 0.2.0 has followers that understand them. */
+/**
+ * The commands of feature level 3 during an upgrade, in which a leader of version 0.2.0 has
+ * followers that understand them.
+ */
 import { expect } from "vitest";
 import type { Graft } from "../../src/index.ts";
 import type { UpgradeChecks } from "./upgrade-cluster.ts";

@@ -12,7 +12,10 @@ export const LONG_TTL_MS = 120_000;
 /** A busy machine can cost a client a short lease. The next TTL is then tried. */
 const SHORT_TTLS_MS = [600, 2_500, 10_000];
 
-/** Checks that the leader understands the renewals of both versions: a client of each holds a lock for longer than its TTL. */
+/**
+ * Checks that the leader understands the renewals of both versions: a client of each holds a lock
+ * for longer than its TTL.
+ */
 export const expectRenewals = (
   cluster: MixedCluster,
   release: Exclude<Release, "0.1.0">,
@@ -71,7 +74,9 @@ export class Holder {
     await eventually(() => expect(this.#resets).toBe(1));
   }
 
-  /** Makes a fenced write, waits until the watch reports it, and checks that nothing was lost or had to be set up again. */
+  /**
+   * Makes a fenced write, waits until the watch reports it, and checks that nothing was lost or had to be set up again.
+   */
   async expectIntact(): Promise<void> {
     const revision = await this.lock.kv.put(`fenced/${this.name}`, "v");
     await this.sees({ revision });

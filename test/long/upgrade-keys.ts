@@ -10,7 +10,10 @@ const NUMBER = {
   },
 };
 
-/** Updates, JSON keys and mirrors are served throughout. Afterwards the released client sees the effects of the new calls. */
+/**
+ * Updates, JSON keys and mirrors are served throughout. Afterwards the released client sees the
+ * effects of the new calls.
+ */
 export async function keyChecks({ kv }: Graft, old: Graft): Promise<UpgradeChecks> {
   // The other keys of the prefix fill more than one page of an old leader's reset.
   await eventually(() => kv.put("n", "0", { ttlMs: 3_600_000 }));

@@ -1,4 +1,7 @@
-/** Namespaces and the memory alarm need feature level 3. This is what clients and tools meet before and after the last node is upgraded. */
+/**
+ * Namespaces and the memory alarm need feature level 3. This is what clients and tools meet before and after
+ * the last node is upgraded.
+ */
 import { beforeAll, describe, expect, test } from "vitest";
 import { eventually } from "../support/eventually.ts";
 import { distOf, releasedLibrary, releasedMissing, releasedSkipNote } from "./released.ts";

@@ -1,8 +1,8 @@
 /**
  * Continuous writes and reads that notice a failed call, a stale read, a lost write and a write that is executed twice.
  *
- * Each worker creates a new key in every round, on the condition that it is absent, and reads it back. A second execution of that
- * command would report a conflict, and no later write can hide a lost one.
+ * Each worker creates a new key in every round, on the condition that it is absent, and reads it back. A second
+ * execution of that command would report a conflict, and no later write can hide a lost one.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished } from "vitest";
@@ -10,7 +10,10 @@ import type { KvChange, KvClient } from "../../src/index.ts";
 import { eventually } from "../support/eventually.ts";
 
 const PREFIX = "load/";
-/** Unless a test waits for its progress, a worker pauses between rounds, and leaves the CPU to the nodes that are starting. */
+/**
+ * Unless a test waits for its progress, a worker pauses between rounds, and leaves the CPU to the
+ * nodes that are starting.
+ */
 const PAUSE_MS = 120;
 
 const valueFor = (key: string): string => `the value of ${key}`;
@@ -74,7 +77,9 @@ export class Load {
     expect(stored.size).toBe(this.#acknowledged.size);
   }
 
-  /** Checks that a watch has reported each acknowledged write once, in the order of the revisions. Call `stop` first. */
+  /**
+   * Checks that a watch has reported each acknowledged write once, in the order of the revisions. Call `stop` first.
+   */
   verifyWatched(changes: readonly KvChange[]): void {
     const watched = changes.filter(({ key }) => key.startsWith(PREFIX)).map(({ key, revision }) => [key, revision]);
     expect(watched).toEqual([...this.#acknowledged].sort(([, a], [, b]) => a - b));

@@ -1,10 +1,15 @@
-/** Shared locks, locks on several names and mixed limits, while a cluster and its clients are upgraded from version 0.2.0. */
+/**
+ * Shared locks, locks on several names and mixed limits, while a cluster and its clients are
+ * upgraded from version 0.2.0.
+ */
 import { expect } from "vitest";
 import type { Graft, LockOptions } from "../../src/index.ts";
 import { eventually } from "../support/eventually.ts";
 import type { UpgradeChecks } from "./upgrade-cluster.ts";
 
-/** Holds a lock through `request`, which both versions have. Resolves, once granted, to the function that releases it. */
+/**
+ * Holds a lock through `request`, which both versions have. Resolves, once granted, to the function that releases it.
+ */
 function request({ locks }: Graft, name: string, options: LockOptions = {}) {
   return new Promise<() => void>((granted, failed) => {
     locks.request(name, options, () => new Promise<void>(granted)).catch(failed);
@@ -46,7 +51,8 @@ export async function lockChecks(current: Graft, old: Graft): Promise<UpgradeChe
     releaseWriter();
     await (await both).release();
 
-    // The limit rises from 2 to 3 when the last holder with the old limit has left. A released client is still admitted.
+    // The limit rises from 2 to 3 when the last holder with the old limit has left. A released
+    // client is still admitted.
     const raised = Promise.all([1, 2, 3].map(() => current.locks.acquire("api", { limit: 3 })));
     await early.release();
     await expectQueue(old, "api", 2, 2);

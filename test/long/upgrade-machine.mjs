@@ -1,4 +1,6 @@
-/** A state machine that counts its commands. It trusts all input to be JSON, so a key-value command would stop its node. */
+/**
+ * A state machine that counts its commands. It trusts all input to be JSON, so a key-value command would stop its node.
+ */
 const parse = (bytes) => JSON.parse(Buffer.from(bytes).toString());
 
 export function createStateMachine() {

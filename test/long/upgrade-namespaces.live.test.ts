@@ -1,6 +1,7 @@
 /**
- * A cluster of version 0.3.0 or later, under its server configuration, is upgraded one node at a time. Meanwhile clients of both
- * versions share a lock, a counter and mirrors in a namespace, and operators of both versions create and delete other namespaces.
+ * A cluster of version 0.3.0 or later, under its server configuration, is upgraded one node at a time. Meanwhile
+ * clients of both versions share a lock, a counter and mirrors in a namespace, and operators of both versions create
+ * and delete other namespaces.
  */
 import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";

@@ -60,7 +60,8 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.1.0${releasedSkipNot
   test("fails no call, loses no write, and enables new features at its end", { timeout: 180_000 }, async () => {
     const cluster = await MixedCluster.open();
     await Promise.all(IDS.map((id) => cluster.start(id, "0.1.0")));
-    // This client opens its session now and is idle until the end, so only the released version's snapshots have the session.
+    // This client opens its session now and is idle until the end, so only the released version's
+    // snapshots have the session.
     const idle = await cluster.releasedClient();
     const firstRevision = await idle.put("idle", Buffer.from("before"));
     const [one, other, pooled] = await Promise.all([

@@ -1,6 +1,7 @@
 /**
- * Random single faults that cost a leader its leadership, done to real workers: the record names the fault in at least 95 of 100, and never
- * blames another node for good. `WHY_FAULTS` (default 10) and `TEST_SEED` say how many, and which; both are printed.
+ * Random single faults that cost a leader its leadership, done to real workers: the record names the fault in at least
+ * 95 of 100, and never blames another node for good. `WHY_FAULTS` (default 10) and `TEST_SEED` say how many, and
+ * which; both are printed.
  */
 import { expect, test } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";

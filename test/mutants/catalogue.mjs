@@ -1,4 +1,5 @@
-// Reads the mutants in catalogue/*.txt and applies their edits in memory. docs/internals/verification.md describes the format.
+// Reads the mutants in catalogue/*.txt and applies their edits in memory.
+// docs/internals/verification.md describes the format.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../scripts/project.mjs";
@@ -17,7 +18,9 @@ const EDIT_LINE = /^([-+])(?: (.*))?$/;
 
 const readText = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 
-/** A catcher says what must catch a mutant. `target` is its text in the catalogue, and `file` is the file that it needs. */
+/**
+ * A catcher says what must catch a mutant. `target` is its text in the catalogue, and `file` is the file that it needs.
+ */
 function parseCatcher(kind, target) {
   if (kind === "scenario") return { kind, target, file: `test/scenarios/${target}` };
   if (kind !== "unit") {

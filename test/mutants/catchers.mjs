@@ -1,7 +1,8 @@
-// Runs each kind of catcher against a mutant. The edits are applied while the code is loaded, so no source file changes.
+// Runs each kind of catcher against a mutant. The edits are applied while the code is loaded,
+// so no source file changes.
 //
-// A catcher's result is { outcome, detail }, plus `seed`, `seeds` and `checker` where they apply. The outcome is "failed" if the
-// catcher found a problem, "passed" if it found none, and "invalid" if the run proves nothing.
+// A catcher's result is { outcome, detail }, plus `seed`, `seeds` and `checker` where they apply. The outcome is
+// "failed" if the catcher found a problem, "passed" if it found none, and "invalid" if the run proves nothing.
 import { mkdtempSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";

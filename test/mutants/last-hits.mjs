@@ -21,7 +21,8 @@ export function writeLastHit(key, seed) {
 }
 
 /**
- * Returns the `count` seeds from `first` on as ranges of [first seed, count]. If `lastHit` is among them, it comes first.
+ * Returns the `count` seeds from `first` on as ranges of [first seed, count]. If `lastHit` is
+ * among them, it comes first.
  * @param {number} first
  * @param {number} count
  * @param {number | null} lastHit

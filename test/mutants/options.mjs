@@ -3,7 +3,8 @@
 // - `WORDS`: Selects the mutants whose area, name or sentence contains all the words.
 // - `--only NAME,NAME`: Selects mutants by name.
 // - `--kind KIND,KIND`: Runs only these catchers: `unit`, `seeds`, `scenario`, `chaos`.
-// - `--seeds N`: Searches N seeds instead of each mutant's budget. With 0, only the last hit runs, or else the first seed.
+// - `--seeds N`: Searches N seeds instead of each mutant's budget. With 0, only the last hit
+//   runs, or else the first seed.
 // - `--seed S`, `--faults PROFILE`: Searches from seed S instead of 1, or with another profile. Scenarios use S too.
 // - `--duration TIME`: Sets the length of a chaos run (15s).
 // - `--write-seeds`, `--write-docs`: Deprecated, because every run remembers its hits.
@@ -12,7 +13,8 @@
 // - `--check`: Only checks that the mutants fit the code.
 // - `--json`: Prints the results as one line of JSON.
 //
-// `npm run simulate -- --mutants` is the same runner with `--kind seeds`. With `--scenarios` added, the kind is `scenario`.
+// `npm run simulate -- --mutants` is the same runner with `--kind seeds`. With `--scenarios`
+// added, the kind is `scenario`.
 import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { KINDS } from "./catalogue.mjs";
@@ -52,7 +54,9 @@ function parse(args) {
   }
 }
 
-/** `npm run simulate -- --mutants` passes its own flags on: --mutants selects the seeds, and --scenarios the scenarios. */
+/**
+ * `npm run simulate -- --mutants` passes its own flags on: --mutants selects the seeds, and --scenarios the scenarios.
+ */
 function kindsOf({ kind, scenarios, mutants, model }) {
   if (kind !== undefined) return kind.split(",").map((name) => requireOneOf("kind", name, KINDS));
   if (scenarios) return ["scenario"];

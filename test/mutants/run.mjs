@@ -1,5 +1,6 @@
-// Puts each known bug of the catalogue into the code, one at a time, and checks that the named test, seed, scenario or chaos run
-// catches it. Exits with code 1 if a mutant survives or does not fit the code. See docs/internals/verification.md.
+// Puts each known bug of the catalogue into the code, one at a time, and checks that the named test, seed, scenario or
+// chaos run catches it. Exits with code 1 if a mutant survives or does not fit the code. See
+// docs/internals/verification.md.
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { withScratchFolder } from "../../scripts/project.mjs";
@@ -40,8 +41,8 @@ async function searchModel(mutants, catchers, { depth, lang, json }) {
 }
 
 /**
- * Returns a function that runs a catcher on the unchanged code, because a catcher that fails there would catch any mutant. Each
- * seed and scenario runs once, and so does each test file, with all the titles that `mutants` name in it.
+ * Returns a function that runs a catcher on the unchanged code, because a catcher that fails there would catch any
+ * mutant. Each seed and scenario runs once, and so does each test file, with all the titles that `mutants` name in it.
  */
 function baselineRunner(catchers, mutants) {
   const results = new Map();

@@ -1,4 +1,7 @@
-/** The exported `NatsConnection` and that of `nats` 2.x are assignable to each other. `nats` itself needs `skipLibCheck`. */
+/**
+ * The exported `NatsConnection` and that of `nats` 2.x are assignable to each other. `nats`
+ * itself needs `skipLibCheck`.
+ */
 import type { NatsConnection } from "graft-ts";
 import type { NatsConnection as Original } from "nats";
 

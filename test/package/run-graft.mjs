@@ -1,4 +1,5 @@
-// Runs the installed `graft lock` around `graft kv put`, which needs the watchdog's file and the lazily loaded subcommands.
+// Runs the installed `graft lock` around `graft kv put`, which needs the watchdog's file and the
+// lazily loaded subcommands.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";

@@ -1,5 +1,6 @@
-// A short tour of the installed package, which uses every dependency. It needs no shell and no signal handler, so it also runs on Windows.
-// It leaves out the lock of a data folder, because Wine lets two processes listen on one named pipe.
+// A short tour of the installed package, which uses every dependency. It needs no shell and no signal
+// handler, so it also runs on Windows. It leaves out the lock of a data folder, because Wine lets two
+// processes listen on one named pipe.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -55,7 +55,9 @@ interface Database {
   transaction<T>(work: () => Promise<T>): Promise<T>;
 }
 
-/** A service can stand in for a client whose methods return promises, and its synchronous methods return promises too. */
+/**
+ * A service can stand in for a client whose methods return promises, and its synchronous methods return promises too.
+ */
 export function useServices({ service }: SetupContext, fake: Database): Database {
   const cache = service("cache", {
     size: () => 1,

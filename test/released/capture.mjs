@@ -64,8 +64,8 @@ export function sample(traffic, subjects, keyOf) {
 }
 
 /**
- * One frame for each version and type of body, and one vote for each last field. The version is the first field of an envelope, and the
- * body is the last.
+ * One frame for each version and type of body, and one vote for each last field. The version is the first field of an
+ * envelope, and the body is the last.
  */
 export function sampleOfFrames(traffic) {
   return sample(traffic, /^graft\.fixture\.from\.\w+\.(all|to\.\w+)$/, (bytes) => {

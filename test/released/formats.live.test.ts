@@ -1,9 +1,9 @@
 /**
  * The current code reads what version 0.1.0 wrote. The fixtures come from `write-fixtures.mjs` and must never change.
  *
- * The three data folders hold log segments (version 2), snapshot files (2) and formation files (1), with sessions (1) and the
- * key-value store (1) both in the snapshots and in the logs. The recording has version 1, and so have the NATS messages. The frames
- * that nodes exchange are in `test/lib/wire/golden.test.ts`.
+ * The three data folders hold log segments (version 2), snapshot files (2) and formation files (1), with sessions (1)
+ * and the key-value store (1) both in the snapshots and in the logs. The recording has version 1, and so have the NATS
+ * messages. The frames that nodes exchange are in `test/lib/wire/golden.test.ts`.
  */
 import { expect, onTestFinished, test } from "vitest";
 import { connectKv, type Member, startNode } from "../../src/index.ts";

@@ -1,7 +1,9 @@
 /**
- * The current code reads what version 0.2.0 wrote. The fixtures come from `write-level-2-fixtures.mjs` and must never change.
+ * The current code reads what version 0.2.0 wrote. The fixtures come from
+ * `write-level-2-fixtures.mjs` and must never change.
  *
- * Leases, claims, TTLs, limits, sessions and a typed state machine are both in the snapshots and in the logs of the data folders.
+ * Leases, claims, TTLs, limits, sessions and a typed state machine are both in the snapshots and in the
+ * logs of the data folders.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** The current code reads the commands and the snapshot records of shared claims, claims on several names and mixed limits. The fixture must never change. */
+/**
+ * The current code reads the commands and the snapshot records of shared claims, claims on several names and mixed
+ * limits. The fixture must never change.
+ */
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";

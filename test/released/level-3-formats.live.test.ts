@@ -1,7 +1,9 @@
 /**
- * The current code reads what versions 0.3.0 to 0.7.0 wrote. The fixtures come from `write-level-3-fixtures.mjs` and must never change.
+ * The current code reads what versions 0.3.0 to 0.7.0 wrote. The fixtures come from
+ * `write-level-3-fixtures.mjs` and must never change.
  *
- * Namespaces, their sessions, deletions, evictions, counters and all kinds of claims are both in the snapshots and in the logs.
+ * Namespaces, their sessions, deletions, evictions, counters and all kinds of claims are both in the
+ * snapshots and in the logs.
  */
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";

@@ -1,4 +1,7 @@
-/** The current code applies the logged increments and deletions of prefixes as they were first applied. The fixture must never change. */
+/**
+ * The current code applies the logged increments and deletions of prefixes as they were first applied. The
+ * fixture must never change.
+ */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { Store } from "../../src/lib/store/store.ts";

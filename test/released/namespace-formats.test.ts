@@ -1,4 +1,7 @@
-/** The current code reads the entries, the snapshot and the backup with which namespaces were first stored. The fixtures must never change. */
+/**
+ * The current code reads the entries, the snapshot and the backup with which namespaces were first stored. The
+ * fixtures must never change.
+ */
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";

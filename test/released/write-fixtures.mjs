@@ -1,5 +1,6 @@
 /**
- * Writes the fixtures of a release with feature level 1: the data folders of a three-node cluster, a recording, and a sample of its NATS messages.
+ * Writes the fixtures of a release with feature level 1: the data folders of a three-node cluster, a recording, and a
+ * sample of its NATS messages.
  *
  *     node test/released/write-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
  *

@@ -1,6 +1,6 @@
 /**
- * Writes the fixtures of a release with feature level 2: the data folders of a three-node cluster with leases, claims and a typed
- * state machine, a backup, a restored folder, a recording, and a sample of its NATS messages.
+ * Writes the fixtures of a release with feature level 2: the data folders of a three-node cluster with leases, claims
+ * and a typed state machine, a backup, a restored folder, a recording, and a sample of its NATS messages.
  *
  *     node test/released/write-level-2-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
  *

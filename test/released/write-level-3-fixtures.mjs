@@ -1,6 +1,6 @@
 /**
- * Writes the fixtures of a release with feature level 3: the data folders of a three-node cluster with namespaces, shared locks and
- * counters, a backup, a restored folder, a recording, and a sample of its NATS messages.
+ * Writes the fixtures of a release with feature level 3: the data folders of a three-node cluster with namespaces,
+ * shared locks and counters, a backup, a restored folder, a recording, and a sample of its NATS messages.
  *
  *     node test/released/write-level-3-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
  *

@@ -1,9 +1,11 @@
 /**
- * Writes recordings of a release under write load, while its disks and links are slow. Each holds all steps of one node.
+ * Writes recordings of a release under write load, while its disks and links are slow. Each
+ * holds all steps of one node.
  *
  *     node test/released/write-recordings.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT [NAME...]
  *
- * Names select some of the situations. Run it once for each release. Never write the fixtures of a release again with later code.
+ * Names select some of the situations. Run it once for each release. Never write the fixtures of a
+ * release again with later code.
  */
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -18,8 +20,8 @@ const scratch = mkdtempSync(join(tmpdir(), "graft-fixtures-"));
 mkdirSync(target, { recursive: true });
 
 /**
- * Runs `situation` on a new cluster. Saves the recordings of the nodes that it returns by their roles, or else those of the first leader
- * and of one of its followers.
+ * Runs `situation` on a new cluster. Saves the recordings of the nodes that it returns by their roles, or else those of
+ * the first leader and of one of its followers.
  */
 async function record(name, options, situation) {
   if (names.length > 0 && !names.includes(name)) return;

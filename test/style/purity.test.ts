@@ -1,4 +1,7 @@
-/** The core is pure: no clock, no platform, no promises, and only its own seeded random numbers. See docs/internals/architecture.md. */
+/**
+ * The core is pure: no clock, no platform, no promises, and only its own seeded random numbers. See
+ * docs/internals/architecture.md.
+ */
 import { describe, expect, test } from "vitest";
 import { bareCode, importsOf, type Source, sourcesUnder } from "./sources.ts";
 

@@ -1,6 +1,6 @@
 /**
- * The program's own text, as the style tests read it. Invariant: comments are not code, and a file that a rule is about is found
- * by looking, never by a list that may be out of date.
+ * The program's own text, as the style tests read it. Invariant: comments are not code, and a file that a rule is about
+ * is found by looking, never by a list that may be out of date.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";

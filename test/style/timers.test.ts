@@ -1,4 +1,7 @@
-/** The library imports its timers and clocks from `platform/timers.ts`, so that its tests run the same code as its users. */
+/**
+ * The library imports its timers and clocks from `platform/timers.ts`, so that its tests run
+ * the same code as its users.
+ */
 import { expect, test } from "vitest";
 import { bareCode, importsOf, type Source, sourcesUnder, withoutComments } from "./sources.ts";
 

@@ -1,4 +1,7 @@
-/** Puts the library on Vitest's fake time. `vi.useFakeTimers()` alone does not, because the library stays on real time on purpose. */
+/**
+ * Puts the library on Vitest's fake time. `vi.useFakeTimers()` alone does not, because the library stays
+ * on real time on purpose.
+ */
 import { onTestFinished, vi } from "vitest";
 import { type HostTime, hostTime } from "../../src/lib/platform/host-time.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Ports for tests that leave one unused for a while. They lie below the range from which the system serves `listen(0)` and outgoing
- * connections, so a test that runs at the same time is not given one of them.
+ * Ports for tests that leave one unused for a while. They lie below the range from which the system serves `listen(0)`
+ * and outgoing connections, so a test that runs at the same time is not given one of them.
  */
 import { createServer } from "node:net";
 

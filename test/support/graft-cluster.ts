@@ -23,7 +23,10 @@ const INHERITED = Object.fromEntries(
 // biome-ignore lint/suspicious/noExplicitAny: tests compare the fields of any command's output.
 export type JsonLine = Record<string, any>;
 
-/** One run of `graft`. The test that starts it must wait for it or kill it; a `GraftCluster` kills its own when it closes. */
+/**
+ * One run of `graft`. The test that starts it must wait for it or kill it; a `GraftCluster`
+ * kills its own when it closes.
+ */
 export class GraftProcess {
   stdout = "";
   stderr = "";

@@ -1,7 +1,10 @@
 /** Tells whether a process can still run code. */
 import { readFileSync } from "node:fs";
 
-/** A zombie cannot, and neither can a process that has SIGKILL pending or has begun to exit. Only Linux tells these apart. */
+/**
+ * A zombie cannot, and neither can a process that has SIGKILL pending or has begun to exit. Only
+ * Linux tells these apart.
+ */
 export function isRunning(pid: number): boolean {
   try {
     if (process.platform !== "linux") return process.kill(pid, 0);

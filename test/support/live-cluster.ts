@@ -29,7 +29,10 @@ export const STEADY: Timing = {
   earlyStartStepMs: 10,
 };
 
-/** Waits until all running nodes follow one leader, and returns it. On a busy host, a second election may depose the first leader at once. */
+/**
+ * Waits until all running nodes follow one leader, and returns it. On a busy host, a second election may depose
+ * the first leader at once.
+ */
 export async function settledLeader(cluster: Cluster): Promise<string> {
   for (;;) {
     const leader = await cluster.waitForLeader();

@@ -6,8 +6,9 @@ import { newNkeyUser } from "../conformance/accounts.ts";
 export const EXAMPLE = new URL("../../examples/nats-server.conf", import.meta.url);
 
 /**
- * Returns the configuration with a key for each of its users, and writes the seeds to `<user>.nk` in `folder`. It takes the output of
- * `natsConfig`, or a released example, which has a placeholder for each key. A user that has a key in `keys` keeps it.
+ * Returns the configuration with a key for each of its users, and writes the seeds to `<user>.nk` in `folder`. It
+ * takes the output of `natsConfig`, or a released example, which has a placeholder for each key. A user that has
+ * a key in `keys` keeps it.
  */
 export function withNewKeys(source: string | URL, folder: string, keys = new Map<string, string>()): string {
   const text = typeof source === "string" ? source : readFileSync(source, "utf8");

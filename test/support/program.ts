@@ -7,7 +7,10 @@ import { onTestFinished } from "vitest";
 
 export class Program {
   readonly lines: string[] = [];
-  /** Resolves to the exit code, or to the name of the signal that ended the process. All lines have been collected by then. */
+  /**
+   * Resolves to the exit code, or to the name of the signal that ended the process. All lines
+   * have been collected by then.
+   */
   readonly exited: Promise<number | string>;
   readonly #child: ChildProcess;
   readonly #changes = new EventEmitter().setMaxListeners(0);

@@ -1,4 +1,7 @@
-/** The seed of every random choice in a test. The soak sets TEST_SEED. In a live test it repeats the choices, but not the timing. */
+/**
+ * The seed of every random choice in a test. The soak sets TEST_SEED. In a live test it repeats the
+ * choices, but not the timing.
+ */
 export const SEED = Number(process.env.TEST_SEED ?? 1);
 
 if (!Number.isSafeInteger(SEED) || SEED < 1)

@@ -1,4 +1,7 @@
-/** A host's line with a delay that can change, as a TCP proxy on loopback. Its bandwidth is not limited, and it lasts as long as the process. */
+/**
+ * A host's line with a delay that can change, as a TCP proxy on loopback. Its bandwidth is not limited, and it
+ * lasts as long as the process.
+ */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { pause } from "../../clusters/trial.ts";

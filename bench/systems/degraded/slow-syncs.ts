@@ -1,13 +1,17 @@
 /**
- * Makes the syncs of a server slow while it runs. Go calls the kernel without the C library, so a preloaded library would miss etcd.
- * A launcher therefore has Linux hold each `fsync` and `fdatasync` of its program (seccomp_unotify(2)). No other call is slowed.
+ * Makes the syncs of a server slow while it runs. Go calls the kernel without the C library, so a preloaded library
+ * would miss etcd. A launcher therefore has Linux hold each `fsync` and `fdatasync` of its program
+ * (seccomp_unotify(2)). No other call is slowed.
  */
 import { execFileSync } from "node:child_process";
 import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { findProgram } from "../../clusters/scratch.ts";
 
-/** `launcher FILE PROGRAM ARG...` becomes PROGRAM. Its child lets each sync proceed after the milliseconds that FILE holds by then. */
+/**
+ * `launcher FILE PROGRAM ARG...` becomes PROGRAM. Its child lets each sync proceed after the milliseconds
+ * that FILE holds by then.
+ */
 const LAUNCHER = `
 #include <err.h>
 #include <errno.h>

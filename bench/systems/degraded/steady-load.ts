@@ -13,8 +13,8 @@ const VALUE = randomBytes(4000);
 const KEY_COUNT = 500;
 
 /**
- * Puts until the puts that start in `seconds` after `afterSeconds` have ended, and returns their times, with null for a failed put.
- * Each put starts on schedule, so a slow system gets the same load as a fast one.
+ * Puts until the puts that start in `seconds` after `afterSeconds` have ended, and returns their times, with null for a
+ * failed put. Each put starts on schedule, so a slow system gets the same load as a fast one.
  */
 export async function measureSteadyPuts(
   client: Pick<StoreClient, "put">,

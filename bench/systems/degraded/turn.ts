@@ -1,4 +1,7 @@
-/** One system's turn in the degraded benchmark. This process deploys a fresh cluster, is its clients, and makes it slow under their load. */
+/**
+ * One system's turn in the degraded benchmark. This process deploys a fresh cluster, is its clients, and makes
+ * it slow under their load.
+ */
 
 import { serveJob } from "../../clusters/job-process.ts";
 import { Scratch } from "../../clusters/scratch.ts";
@@ -40,7 +43,10 @@ interface DegradableCluster {
 /** The load runs on the fast cluster first, so that a system that adapts has learnt the short delay. */
 const WARM_SECONDS = 3;
 
-/** How often an entry and its acknowledgement together take the follower's route. etcd's entries take the leader's route. */
+/**
+ * How often an entry and its acknowledgement together take the follower's route. etcd's entries
+ * take the leader's route.
+ */
 const FOLLOWER_CROSSINGS = { "graft-ts": 2, etcd: 1 } as const;
 
 export const serveDegradedTurn = (job: DegradedJob): Promise<never> =>

@@ -49,7 +49,10 @@ export async function measureCalls(
 }
 
 export interface CountedCalls extends Calls {
-  /** The NATS messages that members and clients have published, for each call, if the system has a broker that counts them. */
+  /**
+   * The NATS messages that members and clients have published, for each call, if the system has a
+   * broker that counts them.
+   */
   readonly messages?: number;
 }
 
@@ -66,5 +69,8 @@ export async function measureDeployedCalls(
     : { ...calls, messages: (after - before) / calls.tookMs.count };
 }
 
-/** Every load of every system runs for this long before it is measured, because the rows before it differ from system to system. */
+/**
+ * Every load of every system runs for this long before it is measured, because the rows before it
+ * differ from system to system.
+ */
 export const warmUpMs = (seconds: number): number => Math.min(10_000, 4000 * seconds);

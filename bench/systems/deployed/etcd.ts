@@ -1,6 +1,6 @@
 /**
- * Deploys etcd with its default settings, and calls it through `etcd3`. That package has no client for etcd's Lock service, and its
- * own lock does not queue, so the two calls of that service use `peers/grpc.ts`.
+ * Deploys etcd with its default settings, and calls it through `etcd3`. That package has no client for etcd's Lock
+ * service, and its own lock does not queue, so the two calls of that service use `peers/grpc.ts`.
  */
 import { on } from "node:events";
 import type { Etcd3, IOptions, IWatchResponse } from "etcd3";

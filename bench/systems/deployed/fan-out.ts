@@ -1,4 +1,7 @@
-/** Measures how long one small change takes to reach many watches, from the call of the put until the last watch has shown it. */
+/**
+ * Measures how long one small change takes to reach many watches, from the call of the put until the
+ * last watch has shown it.
+ */
 import { numberedValue, numberOf, times } from "../../../src/lab/workload/greedy/load-client.ts";
 import { sharedController } from "../../../src/lib/client/calls/signals.ts";
 import { withDeadline } from "../../clusters/trial.ts";

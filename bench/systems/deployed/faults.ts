@@ -1,4 +1,6 @@
-/** Measures the longest wait of a client that writes one value after another while the leader's process gets a signal. */
+/**
+ * Measures the longest wait of a client that writes one value after another while the leader's process gets a signal.
+ */
 import { within } from "../../../src/lib/platform/deadline.ts";
 import { pause } from "../../clusters/trial.ts";
 import { type Deployment, HEALTHY_MS_MAX, MEMBERS } from "./system.ts";

@@ -1,7 +1,8 @@
 /**
  * One process of the floor (see `floor.ts`). The first member leads, and has one batch under way at a time.
  *
- * Invariant: a put is answered, and shown to watches, only after a majority has synced its value. Nothing is ever read back.
+ * Invariant: a put is answered, and shown to watches, only after a majority has synced its value.
+ * Nothing is ever read back.
  */
 import { fdatasync, fsyncSync, openSync, writeSync } from "node:fs";
 import type { Msg, NatsConnection } from "nats";

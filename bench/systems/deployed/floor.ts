@@ -1,6 +1,7 @@
 /**
- * The floor shows what a synced, replicated write over NATS costs in Node.js when nothing else is done. It has no terms, sessions,
- * checks, reads or recovery. A lock is two writes and excludes nobody, and a change is published once for all its watches.
+ * The floor shows what a synced, replicated write over NATS costs in Node.js when nothing else is done. It has no
+ * terms, sessions, checks, reads or recovery. A lock is two writes and excludes nobody, and a change is published
+ * once for all its watches.
  */
 import { EventEmitter, on } from "node:events";
 import { join } from "node:path";
@@ -44,7 +45,10 @@ export const floorSystem = (kind: BenchBroker): System => ({
   },
 });
 
-/** `request` of `nats` makes a timer and a random id for each call, which a floor must not pay for. Here all calls share one of each. */
+/**
+ * `request` of `nats` makes a timer and a random id for each call, which a floor must not pay for. Here all
+ * calls share one of each.
+ */
 function requesterOn(connection: NatsConnection): (subject: string, bytes?: Uint8Array) => Promise<void> {
   const inbox = `${loadNats().createInbox()}.`;
   const pending = new Map<number, { resolve(): void; reject(error: Error): void }>();

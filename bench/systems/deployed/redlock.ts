@@ -1,4 +1,7 @@
-/** Deploys three independent Redis servers that write nothing to disk, and locks through `redlock` with its default settings. */
+/**
+ * Deploys three independent Redis servers that write nothing to disk, and locks through `redlock`
+ * with its default settings.
+ */
 import { createRequire } from "node:module";
 import type { Redis } from "ioredis";
 import { findProgram, freePorts, isInstalled, until } from "../../clusters/scratch.ts";

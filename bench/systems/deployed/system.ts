@@ -46,7 +46,10 @@ export interface System {
   readonly rows?: readonly string[];
   /** Resolves to the reason why the system cannot run here, or to null if it can. */
   absent(): Promise<string | null>;
-  /** Starts the servers, which keep their data in `folder`. With `route`, all traffic of a member of graft-ts or etcd takes it. */
+  /**
+   * Starts the servers, which keep their data in `folder`. With `route`, all traffic of a member of
+   * graft-ts or etcd takes it.
+   */
   deploy(folder: string, route?: Route, size?: number, launcher?: Launcher): Promise<Deployment>;
   /** Connects a client, which may run in another process than the deployment. */
   connect(address: string): Promise<StoreClient>;

@@ -1,4 +1,7 @@
-/** One system's turn in the deployed benchmark. This process deploys a fresh cluster, is its client, and measures the chosen rows. */
+/**
+ * One system's turn in the deployed benchmark. This process deploys a fresh cluster, is its client, and
+ * measures the chosen rows.
+ */
 import { randomBytes } from "node:crypto";
 import { dirname, join } from "node:path";
 import { serveJob } from "../../clusters/job-process.ts";

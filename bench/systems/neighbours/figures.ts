@@ -1,4 +1,7 @@
-/** Turns the results of the neighbours benchmark into figures. Several runs are pooled: counts add up, and so do times and bytes. */
+/**
+ * Turns the results of the neighbours benchmark into figures. Several runs are pooled: counts add up,
+ * and so do times and bytes.
+ */
 import type { Harm } from "../../../src/lab/workload/greedy/bystander.ts";
 import type { GreedyKind } from "../../../src/lab/workload/greedy/greedy-client.ts";
 import type { NeighbourSystem } from "../../harness/arguments.ts";
@@ -14,7 +17,10 @@ export const RATIO = " ratio to ";
 /** The results of all runs of each system that took part. */
 export type BySystem<Result> = ReadonlyMap<NeighbourSystem, readonly Result[]>;
 
-/** How often each byte of a value has to cross the leader's line. The other kinds are limited by CPU time, not by the line. */
+/**
+ * How often each byte of a value has to cross the leader's line. The other kinds are limited by
+ * CPU time, not by the line.
+ */
 const CROSSINGS: Readonly<Partial<Record<GreedyKind, number>>> = { reads: 1, watches: 1, writes: MEMBERS - 1 };
 
 const LESS = { better: "less" } as const;

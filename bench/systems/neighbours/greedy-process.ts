@@ -1,4 +1,7 @@
-/** The greedy client of the neighbours benchmark. It has its own process, which repeats rounds for a while and then exits in the middle of one. */
+/**
+ * The greedy client of the neighbours benchmark. It has its own process, which repeats rounds for a while and then
+ * exits in the middle of one.
+ */
 import { type GreedyKind, type GreedySizes, prepareGreedy } from "../../../src/lab/workload/greedy/greedy-client.ts";
 import type { LoadClient } from "../../../src/lab/workload/greedy/load-client.ts";
 import { sharedController } from "../../../src/lib/client/calls/signals.ts";

@@ -1,6 +1,7 @@
 /**
- * A host's line of limited bandwidth, as a TCP proxy on loopback. All connections share one FIFO buffer in each direction. When the
- * buffer is full, the senders wait and take turns, as TCP makes them do at a real bottleneck. Nothing is lost.
+ * A host's line of limited bandwidth, as a TCP proxy on loopback. All connections share one FIFO buffer in each
+ * direction. When the buffer is full, the senders wait and take turns, as TCP makes them do at a real
+ * bottleneck. Nothing is lost.
  */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";

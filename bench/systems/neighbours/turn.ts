@@ -1,6 +1,6 @@
 /**
- * One turn of the neighbours benchmark: a fresh cluster, a bystander and one greedy client. This process deploys the cluster, carries its
- * lines and is the bystander.
+ * One turn of the neighbours benchmark: a fresh cluster, a bystander and one greedy client. This process deploys the
+ * cluster, carries its lines and is the bystander.
  */
 import { Bystander, type Harm } from "../../../src/lab/workload/greedy/bystander.ts";
 import type { GreedyKind } from "../../../src/lab/workload/greedy/greedy-client.ts";

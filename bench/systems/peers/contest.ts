@@ -1,6 +1,6 @@
 /**
- * Compares commits and reads with etcd, JetStream and the floor in one run. Every system, graft-ts too, runs as processes
- * and is called through its own Node client.
+ * Compares commits and reads with etcd, JetStream and the floor in one run. Every system, graft-ts too, runs as
+ * processes and is called through its own Node client.
  *
  * Only figures from the same run are compared. The systems take turns (A B A B), each block runs alone on a fresh
  * cluster, and the samples of a system's blocks are pooled. A system that is not installed is skipped with a note.

@@ -1,4 +1,7 @@
-/** Lets the commit benchmark drive any system of `deployed/`, through that system's own Node client. All connections go to the leader. */
+/**
+ * Lets the commit benchmark drive any system of `deployed/`, through that system's own Node client. All
+ * connections go to the leader.
+ */
 import { times } from "../../../src/lab/workload/greedy/load-client.ts";
 import { cpuUsOf, Scratch } from "../../clusters/scratch.ts";
 import { DIRECT, type System, serverPidsOf } from "../deployed/system.ts";

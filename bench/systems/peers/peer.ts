@@ -1,4 +1,7 @@
-/** The interface through which the commit benchmark drives a replicated key-value store. A put counts when its response arrives. */
+/**
+ * The interface through which the commit benchmark drives a replicated key-value store. A put counts
+ * when its response arrives.
+ */
 
 /** Called once, with null on success. */
 export type Done = (error: Error | null) => void;

@@ -1,6 +1,6 @@
 /**
- * The command-line parser that the commands and the benchmarks share. The settings that it returns are valid and complete, so a bad
- * argument ends a command before anything is started.
+ * The command-line parser that the commands and the benchmarks share. The settings that it returns are valid and
+ * complete, so a bad argument ends a command before anything is started.
  *
  * Node's `parseArgs` only splits the arguments into tokens. Its strict mode is off, because its errors are English text
  * and ours must be translatable. `--help`, and then `--version`, take precedence over any mistake. If an option is
@@ -108,7 +108,10 @@ const isGiven = (tokens: readonly Token[], name: string): boolean =>
 const hasShortHelpOption = (tokens: readonly Token[], args: readonly string[]): boolean =>
   tokens.some(({ kind, index }) => kind === "option" && args[index] === "-h");
 
-/** Next to a command, `-v` may be meant as a value, as in `put flag -v`. Printing the version would hide that nothing was written. */
+/**
+ * Next to a command, `-v` may be meant as a value, as in `put flag -v`. Printing the version would hide
+ * that nothing was written.
+ */
 const hasShortVersionOption = (tokens: readonly Token[], args: readonly string[]): boolean =>
   tokens.every(({ kind }) => kind === "option") && tokens.some(({ index }) => isShortVersionOption(args[index]));
 
@@ -191,7 +194,9 @@ export const optionalFlag = <T>(given: GivenValues, option: string, parse: (text
 
 export const fileName = (text: string): string | null => (text.includes("\0") ? null : text);
 
-/** Returns the servers of a command that always connects: `--nats` or GRAFT_NATS, or else NATS_URL, or else the default. */
+/**
+ * Returns the servers of a command that always connects: `--nats` or GRAFT_NATS, or else NATS_URL, or else the default.
+ */
 export function serversOf(given: GivenValues, env: EnvVars): readonly string[] {
   const variable = env.NATS_URL?.trim() ?? "";
   if (given.has("nats") || variable === "") return required(given, "nats", parseNatsUrls);

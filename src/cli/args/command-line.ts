@@ -1,8 +1,9 @@
 /**
  * Prepares a command line that was typed on a Chinese keyboard for `parseArgs`.
  *
- * A shell does not split words at a full-width space, so `--size　3` arrives as one argument. Option names, commands and the values
- * that are syntax are split there and converted to ASCII. Keys, values, file names and passwords are never converted.
+ * A shell does not split words at a full-width space, so `--size　3` arrives as one argument. Option names,
+ * commands and the values that are syntax are split there and converted to ASCII. Keys, values, file names and
+ * passwords are never converted.
  */
 import { FULL_WIDTH_SPACE, toHalfWidth } from "../../lib/platform/full-width.ts";
 

@@ -1,4 +1,7 @@
-/** The numbers and durations that flags take, with their limits. Each parser returns null for a value that is not allowed. */
+/**
+ * The numbers and durations that flags take, with their limits. Each parser returns null for a
+ * value that is not allowed.
+ */
 
 import { type DurationRange, parseDurationMs, parseDurationRange } from "../../lib/platform/duration.ts";
 import { WAIT_MS_MAX } from "../../lib/raft/core/types.ts";
@@ -14,7 +17,9 @@ export function parseWaitMs(text: string): number | null {
   return waitMs >= 1 && waitMs <= WAIT_MS_MAX ? waitMs : null;
 }
 
-/** Parses `500ms-1s`, or `500-1000` in milliseconds, each from 3 ms to 1 h. `timingProblem` checks the order of the two. */
+/**
+ * Parses `500ms-1s`, or `500-1000` in milliseconds, each from 3 ms to 1 h. `timingProblem` checks the order of the two.
+ */
 export function parseTimeoutRange(text: string): DurationRange | null {
   const range = parseDurationRange(text);
   if (range === null) return null;
@@ -23,7 +28,10 @@ export function parseTimeoutRange(text: string): DurationRange | null {
   return [minMs, maxMs].every((ms) => ms >= TIMEOUT_MS_MIN && ms <= WAIT_MS_MAX) ? { minMs, maxMs } : null;
 }
 
-/** Returns a parser for durations such as `10s`, in whole milliseconds within the limits. With `bareUnitMs`, the unit may be left out. */
+/**
+ * Returns a parser for durations such as `10s`, in whole milliseconds within the limits. With `bareUnitMs`,
+ * the unit may be left out.
+ */
 export const durationWithin =
   (minMs: number, maxMs: number, bareUnitMs?: number) =>
   (text: string): number | null => {

@@ -73,7 +73,10 @@ export const FLAGS: readonly Flag[] = [
   { name: "version", value: null, default: null },
 ];
 
-/** The placeholders of numbers and durations, which `,...` turns into lists. Keywords are syntax too, and every other value is the user's own text. */
+/**
+ * The placeholders of numbers and durations, which `,...` turns into lists. Keywords are syntax too, and every other
+ * value is the user's own text.
+ */
 const SYNTAX_VALUES = ["N", "TIME", "MIN-MAX", "PORT", "HOST:PORT", "LEVEL", "REVISION", "PROFILE", "RANGES"];
 
 export function optionKindOf({ value }: Flag): OptionKind {

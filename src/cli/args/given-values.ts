@@ -31,7 +31,9 @@ const SWITCH_OFF = /^(0|false|no|off)$/i;
 /** Kubernetes and Docker describe a service named `graft` with variables such as GRAFT_PORT=tcp://10.0.0.1:80. */
 const SERVICE_LINK = /^(tcp|udp|sctp):\/\//;
 
-/** Returns the flag's GRAFT_ variable, or null if it has none. The NATS credentials have the variables of nats-flags.ts. */
+/**
+ * Returns the flag's GRAFT_ variable, or null if it has none. The NATS credentials have the variables of nats-flags.ts.
+ */
 export function variableOf({ name, variable }: Flag): string | null {
   if (TYPED_ONLY.includes(name) || Object.hasOwn(NATS_VARIABLES, name)) return null;
   return variable === undefined ? `GRAFT_${name.toUpperCase().replaceAll("-", "_")}` : variable;

@@ -6,7 +6,10 @@ import type { CommandForm } from "./usage.ts";
 
 export interface HelpPage {
   readonly intro: Text;
-  /** If an option selects this command instead of its subcommand's usual one, the usage line begins with this, such as `--replay FILE`. */
+  /**
+   * If an option selects this command instead of its subcommand's usual one, the usage line begins with this,
+   * such as `--replay FILE`.
+   */
   readonly mode?: string;
   /** The operands in the usage line, such as `NAME -- COMMAND [ARG...]`. */
   readonly operands?: string;

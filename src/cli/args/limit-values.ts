@@ -20,7 +20,10 @@ const TIME_UNITS: Units = [
   ["ms", 1],
 ];
 
-/** Parses `4GiB`, `1.5G`, `512Mi` or a number of bytes. `4GB` is refused, because it means two different sizes to different people. */
+/**
+ * Parses `4GiB`, `1.5G`, `512Mi` or a number of bytes. `4GB` is refused, because it means two different
+ * sizes to different people.
+ */
 function parseSize(text: string): number | null {
   const [, amount, prefix = "B"] = /^(\d+(?:\.\d+)?)(?:([KMGT])(?:iB?)?|B)?$/i.exec(text) ?? [];
   const [, unit = 1] = SIZE_UNITS.find(([name]) => name[0] === prefix.toUpperCase()) ?? [];

@@ -1,4 +1,7 @@
-/** The flags and environment variables for NATS credentials and TLS. Their names are those of the `nats` command-line tool. */
+/**
+ * The flags and environment variables for NATS credentials and TLS. Their names are those of the
+ * `nats` command-line tool.
+ */
 
 import type { NatsEnvVars } from "./env-vars.ts";
 

@@ -22,7 +22,8 @@ export function natsSecurityOf(
   const anyOf = (names: readonly NatsValueName[]): boolean => names.some((name) => given.has(name));
   const named = anyOf(IDENTITY) || urls.some((url) => url.includes("@"));
   const variable = (name: NameWithVariable): string | undefined => env[NATS_VARIABLES[name]] || undefined;
-  // NATS_PASSWORD still applies to `--user`, and NATS_TOKEN to `--creds`, because other users of the host can see flags but not variables.
+  // NATS_PASSWORD still applies to `--user`, and NATS_TOKEN to `--creds`, because other users of the host can see
+  // flags but not variables.
   const completesFlag = (name: NameWithVariable): boolean =>
     given.has("user") ? name === "password" : name === "token" && given.has("creds");
   const secret = (name: NameWithVariable): string | undefined =>

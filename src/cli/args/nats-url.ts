@@ -15,7 +15,9 @@ export function isNatsUrl(text: string): boolean {
   return SCHEMES.includes(protocol) && hostname !== "" && ["", "/"].includes(pathname) && search === "" && hash === "";
 }
 
-/** A full-width comma may be part of a password, so it separates only before a scheme, or where no credentials follow. */
+/**
+ * A full-width comma may be part of a password, so it separates only before a scheme, or where no credentials follow.
+ */
 const SEPARATOR = /,|[，、](?=\s*(?:nats|tls)[:：][/／]{2}|[^@,]*(?:,|$))/i;
 
 /** Converts full-width characters in the scheme, host and port, and leaves the credentials as they are. */

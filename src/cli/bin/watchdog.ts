@@ -1,6 +1,6 @@
 /**
- * The entry point of the watchdog process of `graft lock` and `graft elect`, and of its second thread. It writes nothing,
- * because its streams are the program's.
+ * The entry point of the watchdog process of `graft lock` and `graft elect`, and of its second thread. It writes
+ * nothing, because its streams are the program's.
  */
 import { parentPort } from "node:worker_threads";
 import { hasLiveProcess } from "../commands/lock/processes.ts";

@@ -12,8 +12,8 @@ import { VERSION } from "./version.ts";
 
 /**
  * 0 is success, 1 failure, and 2 wrong usage. 3 means that the command worked but its answer is negative or incomplete,
- * such as a key that does not exist. 130 (128 + SIGINT) means that a signal cut the command short. A command that runs a
- * program passes on that program's exit code.
+ * such as a key that does not exist. 130 (128 + SIGINT) means that a signal cut the command short. A command that runs
+ * a program passes on that program's exit code.
  */
 export type ExitCode = number;
 

@@ -45,11 +45,16 @@ export interface CommandRun extends Omit<CommandRequest<unknown>, "settings"> {
   print(text: string): void;
   /** Writes a line to stderr, after the name of the command. */
   printError(text: string): void;
-  /** Reports a failure that is no `GraftError`: on stderr, and with `--json` as an error object with an English message. */
+  /**
+   * Reports a failure that is no `GraftError`: on stderr, and with `--json` as an error object with an English message.
+   */
   fail(code: string, message: (language: Language) => string, values: object): void;
 }
 
-/** `flags` leaves out `--json`, `--lang`, `--help` and `--version`. A command without `operands` or `subcommands` takes no operands. */
+/**
+ * `flags` leaves out `--json`, `--lang`, `--help` and `--version`. A command without `operands` or
+ * `subcommands` takes no operands.
+ */
 export interface CommandDefinition<Settings, Environment extends CommandEnvironment> extends HelpPage {
   /** The full name, such as `graft status`. */
   readonly name: string;
@@ -60,7 +65,10 @@ export interface CommandDefinition<Settings, Environment extends CommandEnvironm
   readonly defaultSubcommand?: string;
   /** For each flag that only some subcommands accept, the names of those subcommands. */
   readonly takenBy?: Readonly<Record<string, readonly string[]>>;
-  /** If true, a stray operand is reported by its value (`unexpectedArgument`), and not by the command's syntax (`badArguments`). */
+  /**
+   * If true, a stray operand is reported by its value (`unexpectedArgument`), and not by the command's
+   * syntax (`badArguments`).
+   */
   readonly namesStrayOperand?: boolean;
   /** Replaces the standard JSON line for wrong usage, where a command has published another format. */
   misuseLine?(message: string): string;

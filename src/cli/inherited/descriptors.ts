@@ -1,8 +1,9 @@
 /**
  * Finds the file descriptors that this process has inherited besides its standard streams.
  *
- * Node marks the low inherited descriptors close-on-exec as it starts, so their flags do not tell them from Node's own.
- * Until a file or a stream is opened, however, Node's own are all anonymous inodes, or pipes of which it holds both ends.
+ * Node marks the low inherited descriptors close-on-exec as it starts, so their flags do not tell them from
+ * Node's own. Until a file or a stream is opened, however, Node's own are all anonymous inodes, or pipes of
+ * which it holds both ends.
  */
 import { existsSync, lstatSync, readdirSync, readlinkSync } from "node:fs";
 
@@ -12,8 +13,8 @@ const FOLDER = "/proc/self/fd";
 const accessOf = (fd: number): number => lstatSync(`${FOLDER}/${fd}`).mode;
 
 /**
- * The launcher of each command loads this file before anything uses `process.stdout` or `process.stderr`. The list is empty
- * without Linux's /proc.
+ * The launcher of each command loads this file before anything uses `process.stdout` or `process.stderr`. The list is
+ * empty without Linux's /proc.
  */
 export const INHERITED_DESCRIPTORS: readonly number[] = inheritedDescriptors();
 

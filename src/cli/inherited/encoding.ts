@@ -1,6 +1,6 @@
 /**
- * Finds the arguments and variables that were not UTF-8. Node replaces their invalid bytes with U+FFFD, so a name in GBK
- * or Latin-1 would silently become another name. Only Linux's /proc shows the original bytes.
+ * Finds the arguments and variables that were not UTF-8. Node replaces their invalid bytes with U+FFFD, so a name in
+ * GBK or Latin-1 would silently become another name. Only Linux's /proc shows the original bytes.
  */
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";

@@ -8,8 +8,8 @@ import { closeSync, constants, openSync, readFileSync } from "node:fs";
 import { isatty } from "node:tty";
 
 /**
- * Must be called at the start, while the parent and the terminal exist. Returns null if there is no trace of `nohup`, and
- * otherwise a function that tells whether to ignore a SIGHUP that has just arrived.
+ * Must be called at the start, while the parent and the terminal exist. Returns null if there is no trace of `nohup`,
+ * and otherwise a function that tells whether to ignore a SIGHUP that has just arrived.
  */
 export function detectNohup(): (() => boolean) | null {
   // bash and zsh put the path of the command that they run into `_`.

@@ -1,4 +1,7 @@
-/** Describes the status of a cluster for people: the verdict, a table of the nodes, the store, the last leader change and the alarms. */
+/**
+ * Describes the status of a cluster for people: the verdict, a table of the nodes, the store, the last
+ * leader change and the alarms.
+ */
 import { formatBytes, formatTime } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";

@@ -1,4 +1,6 @@
-/** English messages of the commands. This catalog defines the keys and their `{name}` placeholders for every language. */
+/**
+ * English messages of the commands. This catalog defines the keys and their `{name}` placeholders for every language.
+ */
 
 import { BACKUP_ERRORS_EN } from "./backup-errors.ts";
 import { CHAOS_EN } from "./chaos.ts";

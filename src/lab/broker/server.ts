@@ -9,8 +9,8 @@
  * reach the loopback interface can connect.
  *
  * These differences from nats-server are intended:
- * - A line that cannot be parsed gets an -ERR before the connection closes, and that error arrives even if the client is still
- *   sending.
+ * - A line that cannot be parsed gets an -ERR before the connection closes, and that error arrives even if the
+ *   client is still sending.
  * - A 503 has no `Nats-Subject` header, and INFO is never sent a second time.
  * - A pedantic client's invalid subject gets one error, wherever a packet ends.
  * - A client that does not read is cut off by bytes alone, and never by time.

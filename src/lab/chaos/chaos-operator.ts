@@ -33,7 +33,9 @@ export class ChaosOperator {
     return error === null;
   }
 
-  /** Deletes the namespaces that were created so far, and tries until `signal` aborts. Resolves to those that are left. */
+  /**
+   * Deletes the namespaces that were created so far, and tries until `signal` aborts. Resolves to those that are left.
+   */
   async deleteAll(signal: AbortSignal): Promise<string[]> {
     for (const namespace of [...this.#namespaces])
       while (this.#namespaces.has(namespace) && !signal.aborted) {

@@ -1,4 +1,7 @@
-/** Runs the activities of the coordination workload on one live client. Now and then a fault hits the client as a holder. */
+/**
+ * Runs the activities of the coordination workload on one live client. Now and then a fault
+ * hits the client as a holder.
+ */
 import { abortablePause, onAbort, sharedController } from "../../lib/client/calls/signals.ts";
 import type { Rng } from "../rng.ts";
 import { type ActivityDeps, failed, GIVEN_UP, repeatActivity, type WorkloadProcess } from "../workload/activity.ts";
@@ -22,7 +25,10 @@ export interface CoordinationClientOptions extends Pick<ActivityDeps, "prefix" |
   readonly recorder: Recorder;
   readonly rng: Rng;
   readonly isWatcher: boolean;
-  /** A deletion of a prefix that is interrupted leaves many keys, so only a namespace that is deleted later should have them. */
+  /**
+   * A deletion of a prefix that is interrupted leaves many keys, so only a namespace that is
+   * deleted later should have them.
+   */
   readonly deletesPrefixes: boolean;
   /** All clients that use the prefix. */
   readonly peers: readonly RecordedClient[];

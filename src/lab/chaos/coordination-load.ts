@@ -1,12 +1,13 @@
 /**
  * The part of a chaos run's load that uses locks, an election, keys that expire, counters, transactions and watches.
  *
- * The load runs in rounds. Each round has new clients, new names and its own checkers, which run when it ends. So a long
- * run needs no more memory than a short one, and reports a violation soon. Every other round has a namespace of its own, which
- * is deleted during the next round. The cluster refuses the calls that need a higher feature level than it has.
+ * The load runs in rounds. Each round has new clients, new names and its own checkers, which run when it ends. So
+ * a long run needs no more memory than a short one, and reports a violation soon. Every other round has a
+ * namespace of its own, which is deleted during the next round. The cluster refuses the calls that need a higher
+ * feature level than it has.
  *
- * These operations are counted under `coordination` in the summary, and are not part of `operations` or of the history file. The
- * faults that hit a holder do not count in `faults`.
+ * These operations are counted under `coordination` in the summary, and are not part of `operations` or of the history
+ * file. The faults that hit a holder do not count in `faults`.
  */
 import { abortablePause, linkSignals, onAbort, sharedController } from "../../lib/client/calls/signals.ts";
 import { within } from "../../lib/platform/deadline.ts";
@@ -68,7 +69,10 @@ export class CoordinationLoad {
     this.#running = options.clients === 0 ? Promise.resolve() : this.#run();
   }
 
-  /** Stops the clients. Unless `withinMs` is 0, then checks that no lock of the last round and no namespace stays for that long. */
+  /**
+   * Stops the clients. Unless `withinMs` is 0, then checks that no lock of the last round and no
+   * namespace stays for that long.
+   */
   async end(withinMs: number): Promise<void> {
     this.#ending.abort();
     await this.#running;

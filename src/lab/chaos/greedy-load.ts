@@ -1,6 +1,7 @@
 /**
- * The level `greedy` of a chaos run: greedy clients take turns beside a bystander, and there is no other fault. The leader must keep its
- * term, the bystander must come to no harm, and a greedy client may be refused only at a stated limit.
+ * The level `greedy` of a chaos run: greedy clients take turns beside a bystander, and there is no other
+ * fault. The leader must keep its term, the bystander must come to no harm, and a greedy client may be
+ * refused only at a stated limit.
  */
 
 import { abortable, abortablePause, linkSignals } from "../../lib/client/calls/signals.ts";

@@ -41,7 +41,9 @@ export class ChaosLoad {
     await Promise.all([this.#endKeys(withinMs), this.coordination.end(withinMs)]);
   }
 
-  /** Makes one call at a time until the load ends. An unexpected exception is reported, and does not stop the client. */
+  /**
+   * Makes one call at a time until the load ends. An unexpected exception is reported, and does not stop the client.
+   */
   async #runClient(name: string): Promise<void> {
     const rng = this.#options.rng.fork(name);
     const calls = new KvCalls(name);

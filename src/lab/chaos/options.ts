@@ -28,7 +28,8 @@ export interface ChaosOptions {
 const CLIENTS_MAX = 1000;
 
 /**
- * Returns the options with numbers that were given as strings converted, and `durationMs` in ms if it was a text such as "30s".
+ * Returns the options with numbers that were given as strings converted, and `durationMs` in ms if it
+ * was a text such as "30s".
  * @throws GraftError INVALID_OPTION
  */
 export function checkChaosOptions(options: ChaosOptions): ChaosOptions {

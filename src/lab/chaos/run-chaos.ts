@@ -277,7 +277,8 @@ class Chaos {
       await pause(RESTART_AFTER_MS);
       if (!this.#calm.signal.aborted && this.#cluster.nodeIds.includes(node)) await this.#cluster.node(node).restart();
     })()
-      .catch(() => undefined) // The disk may still be failing, or the node may be running already. The recovery phase retries.
+      // The disk may still be failing, or the node may be running already. The recovery phase retries.
+      .catch(() => undefined)
       .finally(() => this.#underWay.delete(restarting));
     this.#underWay.add(restarting);
   }

@@ -62,7 +62,10 @@ export class KvHistory {
     return this.#open.size;
   }
 
-  /** Records that what the store did in this time was undone. An operation that overlaps the time has an unknown outcome. */
+  /**
+   * Records that what the store did in this time was undone. An operation that overlaps the
+   * time has an unknown outcome.
+   */
   rollBack(fromMs: number, untilMs: number): void {
     this.#rollbacks.push({ fromMs, untilMs });
   }

@@ -11,7 +11,9 @@ export interface TickAttempt {
   isFinished: boolean;
 }
 
-/** Tokens are indexes of the log, so they order the runs without a clock. Each trigger must have a `dueMs` of its own. */
+/**
+ * Tokens are indexes of the log, so they order the runs without a clock. Each trigger must have a `dueMs` of its own.
+ */
 export class ScheduleChecker {
   readonly attempts: TickAttempt[] = [];
   /** The `dueMs` of each trigger that was confirmed. */

@@ -1,7 +1,7 @@
 /**
- * Detects two nodes that hold the leader lease at the same time (docs/internals/architecture.md, The leader's lease). It reports no
- * false positives: two lease cells cannot be read at the same instant, so the first is read again after the second. If
- * the first lease still holds, both held when the second was read.
+ * Detects two nodes that hold the leader lease at the same time (docs/internals/architecture.md, The leader's lease).
+ * It reports no false positives: two lease cells cannot be read at the same instant, so the first is read again after
+ * the second. If the first lease still holds, both held when the second was read.
  */
 export interface LeaseHolder {
   readonly id: string;

@@ -1,6 +1,7 @@
 /**
- * Checks that leader leases never overlap in real time (docs/internals/architecture.md, The leader's lease). Each interval of true
- * time in which a server could have claimed the lease is passed to this checker when the interval ends.
+ * Checks that leader leases never overlap in real time (docs/internals/architecture.md, The leader's
+ * lease). Each interval of true time in which a server could have claimed the lease is passed to this
+ * checker when the interval ends.
  */
 import type { ReportViolation } from "./server-view.ts";
 

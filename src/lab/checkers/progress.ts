@@ -1,7 +1,13 @@
-/** Checks that no call starves: while the cluster is sound, each call succeeds within a bound that follows from the cluster's delays. */
+/**
+ * Checks that no call starves: while the cluster is sound, each call succeeds within a bound that follows
+ * from the cluster's delays.
+ */
 import { groupedBy } from "./coordination/events.ts";
 
-/** A `watch` lasts from the answer to a put until the watch shows it, and a `renewal` until a held lock is known to be renewed. */
+/**
+ * A `watch` lasts from the answer to a put until the watch shows it, and a `renewal` until a held
+ * lock is known to be renewed.
+ */
 export type TimedKind = "put" | "get" | "watch" | "renewal";
 
 interface TimedCall {
@@ -25,8 +31,8 @@ export interface Delays {
 export type WaitBounds = Readonly<Record<TimedKind, { readonly median: number; readonly longest: number }>>;
 
 /**
- * A put waits for the commit before its own, and a get for the heartbeat round before its own. The longest wait allows for a probe of a
- * flow window, and for a new segment of the log, which takes more syncs. Only a put waits for a disk.
+ * A put waits for the commit before its own, and a get for the heartbeat round before its own. The longest wait allows
+ * for a probe of a flow window, and for a new segment of the log, which takes more syncs. Only a put waits for a disk.
  */
 export function waitBounds({ networkMs, syncMs, spikeMs, loadMs }: Delays): WaitBounds {
   const slackMs = 250 + 2.5 * spikeMs + 2 * loadMs;

@@ -256,7 +256,8 @@ export class ManagedBroker implements BrokerHandle, FaultyBroker {
 /**
  * Uses `servers` if there are any, and otherwise starts a broker. `onDied` is called when that broker dies, and again
  * if it cannot be restarted.
- * @throws GraftError NATS_SERVER_NOT_FOUND; INVALID_OPTION or BROKER_FAILED if the port is in use; BROKER_FAILED if the broker does not start
+ * @throws GraftError NATS_SERVER_NOT_FOUND; INVALID_OPTION or BROKER_FAILED if the port is in use; BROKER_FAILED if
+ * the broker does not start
  */
 export async function openBroker(
   servers: readonly string[],

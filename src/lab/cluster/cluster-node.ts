@@ -165,8 +165,8 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   }
 
   /**
-   * Terminates the worker without flushing its writes or notifying its peers. The node stays down until `restart`, `Cluster.heal` or
-   * the end of `forMs`. Unlike other faults, a crash may break the quorum unless `force` is false.
+   * Terminates the worker without flushing its writes or notifying its peers. The node stays down until `restart`,
+   * `Cluster.heal` or the end of `forMs`. Unlike other faults, a crash may break the quorum unless `force` is false.
    * @example await cluster.node("n1").crash({ forMs: "2s" });
    */
   override async crash(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {

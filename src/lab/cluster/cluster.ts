@@ -69,7 +69,8 @@ export interface ClusterAccess {
   readonly clusterKeyFile: string | null;
   readonly timing: Timing;
   /**
-   * The URL of the state machine module, or null for the key-value store. Key-value commands may stop a node that runs another state machine.
+   * The URL of the state machine module, or null for the key-value store. Key-value commands may stop a node that
+   * runs another state machine.
    */
   readonly stateMachine: string | null;
 }
@@ -156,8 +157,8 @@ export class Cluster {
   }
 
   /**
-   * Returns the fault methods for the clients of this name. On the embedded broker, `isolate` and `delay` also reach a client that
-   * another process has connected.
+   * Returns the fault methods for the clients of this name. On the embedded broker, `isolate` and `delay` also reach a
+   * client that another process has connected.
    * @throws GraftError INVALID_OPTION, with the names that exist
    * @example await cluster.client("worker").expire();
    */
@@ -214,9 +215,9 @@ export class Cluster {
   }
 
   /**
-   * Resolves to the leader's id, at once if there is a leader. An isolated or paused leader still counts until it steps down or is
-   * replaced, so name it in `not` to wait for its successor. `timeoutMs` defaults to 10,000. The explanation of the
-   * election follows a moment later: wait for the event `why` before you call `why()`.
+   * Resolves to the leader's id, at once if there is a leader. An isolated or paused leader still counts until it steps
+   * down or is replaced, so name it in `not` to wait for its successor. `timeoutMs` defaults to 10,000. The explanation
+   * of the election follows a moment later: wait for the event `why` before you call `why()`.
    * @throws GraftError TIMED_OUT, CLUSTER_STOPPED, UNKNOWN_NODE
    * @example const successor = await cluster.waitForLeader({ not: "n1", timeoutMs: 5_000 });
    */
@@ -227,9 +228,9 @@ export class Cluster {
   }
 
   /**
-   * Resolves once all running nodes have applied what was committed at the call. It needs a leader, and also waits for nodes that are
-   * isolated or paused. It then compares the states of the nodes that are at the same index, if the time allows: the store, and a state
-   * machine with canonical snapshots. `timeoutMs` defaults to 10,000.
+   * Resolves once all running nodes have applied what was committed at the call. It needs a leader, and also waits for
+   * nodes that are isolated or paused. It then compares the states of the nodes that are at the same index, if the time
+   * allows: the store, and a state machine with canonical snapshots. `timeoutMs` defaults to 10,000.
    * @throws GraftError TIMED_OUT, STATE_DIVERGED, CLUSTER_STOPPED; APPLY_FAILED, SNAPSHOT_UNREADABLE or
    * MACHINE_UNUSABLE if a node that was brought back has since stopped with that error
    * @example await cluster.heal(); await cluster.waitForSync();
@@ -304,8 +305,8 @@ export class Cluster {
   }
 
   /**
-   * Injects a fault that lasts for `forMs`, and resolves once the fault is in effect. `docs/reference/scenarios.md` lists the
-   * faults, which are the same as in the simulator.
+   * Injects a fault that lasts for `forMs`, and resolves once the fault is in effect. `docs/reference/scenarios.md`
+   * lists the faults, which are the same as in the simulator.
    * @throws GraftError INVALID_OPTION, UNKNOWN_NODE, NODE_RUNNING, CLUSTER_STOPPED; FAULT_BREAKS_QUORUM if no working
    * majority would remain and `force` is not set. Nothing was changed in these cases.
    * @example await cluster.inject({ type: "isolate", nodes: ["n1"] }, { forMs: 5_000 });
@@ -415,7 +416,8 @@ export class Cluster {
   }
 
   /**
-   * Connects a coordination client to this cluster. The client is closed with the cluster, unless it has been closed before.
+   * Connects a coordination client to this cluster. The client is closed with the cluster, unless
+   * it has been closed before.
    * @example const graft = await cluster.connect({ ttlMs: 2000 });
    */
   async connect(options?: Omit<ConnectOptions, "cluster" | "servers" | "connection">): Promise<Graft> {
@@ -576,10 +578,11 @@ export class Cluster {
 }
 
 /**
- * Starts a cluster of `size` nodes in this process, and resolves once all nodes are connected. `waitForLeader` waits for the
- * first election.
- * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, LOG_DAMAGED; CLUSTER_EXISTS if the cluster would be new and another
- * cluster of that name answers on the given servers. A failed start leaves no worker and no temporary folder behind.
+ * Starts a cluster of `size` nodes in this process, and resolves once all nodes are connected. `waitForLeader`
+ * waits for the first election.
+ * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, LOG_DAMAGED; CLUSTER_EXISTS if the cluster would be
+ * new and another cluster of that name answers on the given servers. A failed start leaves no worker and no
+ * temporary folder behind.
  * @example
  * const cluster = await startCluster({ size: 3 });
  * console.log(await cluster.waitForLeader());

@@ -68,7 +68,10 @@ export function wipedMembers({ configuration }: Formation, opened: ReadonlyMap<N
   });
 }
 
-/** All of `nodes` are voters, under the incarnations of their folders. They run the same code, so they start at its feature level. */
+/**
+ * All of `nodes` are voters, under the incarnations of their folders. They run the same code, so they
+ * start at its feature level.
+ */
 export function newFormation(
   nodes: ReadonlyMap<NodeId, OpenedNode>,
   { leaseMs, featureLevel }: Pick<CheckedOptions, "leaseMs" | "featureLevel">,

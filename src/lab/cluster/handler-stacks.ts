@@ -1,6 +1,6 @@
 /**
- * Remembers the stacks of what the state machine has thrown in the nodes' workers. The errors that reach a test carry only the message,
- * so they get their stack from here.
+ * Remembers the stacks of what the state machine has thrown in the nodes' workers. The errors that reach a test carry
+ * only the message, so they get their stack from here.
  */
 import type { RejectionHook } from "../../lib/client/machine.ts";
 import { type GraftError, isGraftError } from "../../lib/errors.ts";

@@ -1,4 +1,7 @@
-/** What the lab adds to the protocol of a node worker (`lib/node/worker/protocol.ts`) in order to inject faults, to trace and to inspect. */
+/**
+ * What the lab adds to the protocol of a node worker (`lib/node/worker/protocol.ts`) in order to inject faults,
+ * to trace and to inspect.
+ */
 
 import type { NodeEvent, NodeWorkerData } from "../../lib/node/worker/protocol.ts";
 import type { NodeTrace, TraceRequest } from "../../lib/operations/diagnostics/trace/node-tracer.ts";

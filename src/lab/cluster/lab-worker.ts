@@ -34,7 +34,10 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi & Replic
     void this.ended.then(onStarted);
   }
 
-  /** Freezes the thread while its sockets stay open, and resolves once it is frozen. With null, only `thaw` ends the freeze. */
+  /**
+   * Freezes the thread while its sockets stay open, and resolves once it is frozen. With null,
+   * only `thaw` ends the freeze.
+   */
   freeze(forMs: number | null): Promise<void> {
     const { isFrozen } = this.#freezeCell;
     this.#freezeCell.set(forMs);

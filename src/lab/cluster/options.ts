@@ -1,4 +1,6 @@
-/** The options of `startCluster` and their checks. The options that a single node has too are checked by the library. */
+/**
+ * The options of `startCluster` and their checks. The options that a single node has too are checked by the library.
+ */
 
 import { checkFunction } from "../../lib/client/calls/arguments.ts";
 import { isRecord } from "../../lib/errors.ts";
@@ -28,36 +30,49 @@ export interface ClusterOptions {
   readonly name?: string;
   /** The NATS servers to use: a list of URLs, or an object with URLs and credentials. Default: a broker is started. */
   readonly nats?: readonly string[] | NatsAccess;
-  /** A file with the keys that sign the nodes' messages. See `RaftNodeOptions.clusterKeyFile`. Default: nothing is signed. */
+  /**
+   * A file with the keys that sign the nodes' messages. See `RaftNodeOptions.clusterKeyFile`.
+   * Default: nothing is signed.
+   */
   readonly clusterKeyFile?: string;
   /** The broker to start if `nats` is not given. Default "embedded". */
   readonly broker?: "embedded" | "nats-server";
-  /** The loopback port of the broker that is started, so that other programs can find it. Default 0, which selects a free port. */
+  /**
+   * The loopback port of the broker that is started, so that other programs can find it. Default 0,
+   * which selects a free port.
+   */
   readonly port?: number;
   /** Holds one folder for each node, and is kept. Default: a temporary folder, which `close` removes. */
   readonly dataDir?: string;
   readonly timing?: Partial<Timing>;
   /**
-   * The duration of the leader's lease for `isLeader()` and `lead()`, in whole ms. It must be below the minimum election
-   * timeout, and 0 turns leases off. The leader sends at least three heartbeats in that time. A cluster that is started again with
-   * another value changes to that value. Default: 60% of the minimum election timeout.
+   * The duration of the leader's lease for `isLeader()` and `lead()`, in whole ms. It must be below the minimum
+   * election timeout, and 0 turns leases off. The leader sends at least three heartbeats in that time. A cluster that
+   * is started again with another value changes to that value. Default: 60% of the minimum election timeout.
    */
   readonly leaseMs?: number;
   /**
-   * The highest feature level that the nodes agree to. Pass 2 while you may still want to go back to version 0.2, or 1 for version
-   * 0.1. The level of a cluster never decreases. Default: 3, the highest.
+   * The highest feature level that the nodes agree to. Pass 2 while you may still want to go back to version 0.2, or 1
+   * for version 0.1. The level of a cluster never decreases. Default: 3, the highest.
    */
   readonly featureLevel?: number;
-  /** A whole number from 0 for each node id. Leadership moves to the caught-up node with the highest one. Default: 0 for all. */
+  /**
+   * A whole number from 0 for each node id. Leadership moves to the caught-up node with the highest
+   * one. Default: 0 for all.
+   */
   readonly priorities?: Readonly<Record<string, number>>;
-  /** How long a planned hand-over or stop waits for `lead()` work to return, in ms from 0 to 3,600,000. Default 10,000. */
+  /**
+   * How long a planned hand-over or stop waits for `lead()` work to return, in ms from 0 to 3,600,000. Default 10,000.
+   */
   readonly drainMs?: number;
   /**
-   * The path or file: URL of a module whose default export is the result of `defineMachine`, or whose `createStateMachine()` returns
-   * a `StateMachine`. Default: the key-value store.
+   * The path or file: URL of a module whose default export is the result of `defineMachine`, or whose
+   * `createStateMachine()` returns a `StateMachine`. Default: the key-value store.
    */
   readonly stateMachine?: string | URL;
-  /** The number of entries between two snapshots, at least 100. Large entries cause earlier snapshots. Default 100,000. */
+  /**
+   * The number of entries between two snapshots, at least 100. Large entries cause earlier snapshots. Default 100,000.
+   */
   readonly snapshotEvery?: number;
   /**
    * How many entries stay in the log behind a snapshot, as a whole number from 0. A follower that is further behind
@@ -67,9 +82,10 @@ export interface ClusterOptions {
   /** Makes each node record its recent events. See `RaftNodeOptions.record`. Default: false. */
   readonly record?: boolean | RecordOptions;
   /**
-   * Restarts a node whose worker dies unexpectedly, which excludes `crash()` and errors that the node reports, such as a failed
-   * disk. After more than `max` deaths within `withinMs`, the cluster gives up and emits `nodeGivenUp`. Attempts that fail because
-   * NATS is unreachable are repeated and do not count. With false, the node stays down. Default: 3 times within 60,000 ms.
+   * Restarts a node whose worker dies unexpectedly, which excludes `crash()` and errors that the node reports, such as
+   * a failed disk. After more than `max` deaths within `withinMs`, the cluster gives up and emits `nodeGivenUp`.
+   * Attempts that fail because NATS is unreachable are repeated and do not count. With false, the node stays down.
+   * Default: 3 times within 60,000 ms.
    */
   readonly restart?: boolean | RestartOptions;
   /** A node that has not answered for this long is reported as hung, in whole ms from 100. Default 2,000. */

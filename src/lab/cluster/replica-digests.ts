@@ -1,6 +1,7 @@
 /**
- * Compares the states of a cluster's nodes for `waitForSync`. Each worker hashes its own state, and the supervisor compares the digests
- * that belong to one index. `compared-state.ts` of the library says which parts of a state qualify.
+ * Compares the states of a cluster's nodes for `waitForSync`. Each worker hashes its own state, and the
+ * supervisor compares the digests that belong to one index. `compared-state.ts` of the library says which
+ * parts of a state qualify.
  */
 import { createHash } from "node:crypto";
 import { GraftError } from "../../lib/errors.ts";

@@ -58,8 +58,8 @@ export async function startNodes({ nodes, folder, options, servers, emit }: Star
 }
 
 /**
- * A typed command needs the announcement of every member, and a test may break one before a leader has heard from all. So if all nodes
- * have loaded the same commands, each of them is told so now.
+ * A typed command needs the announcement of every member, and a test may break one before a leader has heard from all.
+ * So if all nodes have loaded the same commands, each of them is told so now.
  */
 async function shareAnnouncement(nodes: readonly ClusterNode[]): Promise<void> {
   const [first = "", ...others] = await Promise.all(nodes.map((node) => node.announcement().catch(() => "")));

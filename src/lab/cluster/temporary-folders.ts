@@ -1,11 +1,12 @@
 /**
  * Makes the temporary folders of clusters, and removes them even if their cluster is never closed.
  *
- * An exit listener removes the folders of this process. Ctrl-C and other signals end a process without that listener, and a library
- * must not install signal handlers. So each folder has a file that names its owner, and a later start removes abandoned folders.
+ * An exit listener removes the folders of this process. Ctrl-C and other signals end a process without that listener,
+ * and a library must not install signal handlers. So each folder has a file that names its owner, and a later start
+ * removes abandoned folders.
  *
- * Invariant: a folder is removed by another process only if its owner is surely gone, it holds nothing but the folders of nodes, and no
- * node runs on any of those. In any doubt the folder stays.
+ * Invariant: a folder is removed by another process only if its owner is surely gone, it holds nothing but the folders
+ * of nodes, and no node runs on any of those. In any doubt the folder stays.
  */
 import { readFileSync, readlinkSync, rmSync, writeFileSync } from "node:fs";
 import { lstat, mkdtemp, readdir, readFile, rm } from "node:fs/promises";
@@ -62,7 +63,10 @@ export async function removeFolder(path: string): Promise<void> {
   if (ownFolders.delete(path) && ownFolders.size === 0) process.off("exit", removeOwnFolders);
 }
 
-/** Protects a folder that an interrupted run has left, because the user now starts a cluster in it. Other folders are not changed. */
+/**
+ * Protects a folder that an interrupted run has left, because the user now starts a cluster in it. Other
+ * folders are not changed.
+ */
 export async function keepFolder(path: string): Promise<void> {
   const owner = await ownerOf(path).catch(() => null);
   if (owner !== null && NAME.test(owner.folder)) await rm(join(path, OWNER_FILE)).catch(() => undefined);
@@ -97,7 +101,10 @@ async function isUsedByOthers(path: string): Promise<boolean> {
 
 const ownerOf = async (path: string): Promise<Owner> => JSON.parse(await readFile(join(path, OWNER_FILE), "utf8"));
 
-/** Signal 0 only asks whether the process exists. If its id has been reused, the folder stays until that process has ended too. */
+/**
+ * Signal 0 only asks whether the process exists. If its id has been reused, the folder stays until
+ * that process has ended too.
+ */
 function isGone(pid: number): boolean {
   try {
     process.kill(pid, 0);

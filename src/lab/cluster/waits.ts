@@ -1,6 +1,6 @@
 /**
- * The waits of a test: for a leader, and for all nodes to catch up. A wait that fails describes the nodes and the faults, and ends with
- * the last lines of the timeline.
+ * The waits of a test: for a leader, and for all nodes to catch up. A wait that fails describes the nodes and the
+ * faults, and ends with the last lines of the timeline.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { GraftError, invalidOption, isGraftError, isRecord } from "../../lib/errors.ts";
@@ -107,7 +107,9 @@ export class ClusterWaits {
     throw await this.#timedOut(problem, timeoutMs);
   }
 
-  /** Asks each node once, at whatever index it has. A node that is down, or that does not answer in time, is left out. */
+  /**
+   * Asks each node once, at whatever index it has. A node that is down, or that does not answer in time, is left out.
+   */
   async #digests(withinMs: number): Promise<NodeDigest[]> {
     const { all } = this.#deps.nodes;
     if (all.length < 2 || withinMs <= 0) return [];
@@ -119,8 +121,8 @@ export class ClusterWaits {
   }
 
   /**
-   * The reports of the nodes would not do: after a leader's crash, none of them may show its last commit. A frozen leader never answers,
-   * so each new leader is asked too.
+   * The reports of the nodes would not do: after a leader's crash, none of them may show its last commit. A frozen
+   * leader never answers, so each new leader is asked too.
    */
   async #commitIndex(keepsWaiting: () => boolean): Promise<Index | null> {
     const { nodes, leaders } = this.#deps;

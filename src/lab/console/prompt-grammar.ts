@@ -1,8 +1,9 @@
 /**
  * Parses a line of the prompt into a command.
  *
- * The parser never throws. It returns either a complete command, or a problem with its column and the tokens that were
- * expected. Faults and the commands for keys are read by the parser of the scenario language, so their syntax is the same.
+ * The parser never throws. It returns either a complete command, or a problem with its column and the tokens
+ * that were expected. Faults and the commands for keys are read by the parser of the scenario language, so
+ * their syntax is the same.
  */
 
 import { toHalfWidth } from "../../lib/platform/full-width.ts";

@@ -12,8 +12,8 @@ const PIECE = / +|[（“《]*(?:\p{Script=Han}|[^ \p{Script=Han}（“《，。
 const MARGIN = /^ *(?:\d+\.\d{3} {2})?/;
 
 /**
- * Returns the rows of `line` for a terminal of `columns`. Later rows are indented like the text of the first. A word that
- * is longer than a row, such as an address, stays whole, so that it can still be clicked and copied.
+ * Returns the rows of `line` for a terminal of `columns`. Later rows are indented like the text of the first. A word
+ * that is longer than a row, such as an address, stays whole, so that it can still be clicked and copied.
  */
 export function wrapSpans(line: readonly Span[], columns: number): (readonly Span[])[] {
   if (spansWidth(line) <= columns) return [line];

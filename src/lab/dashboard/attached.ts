@@ -1,7 +1,7 @@
 /**
  * The dashboard of a running cluster. It only reads: it requests traces over the operator's channel while a page is
- * connected, and listens to the events that the nodes publish anyway. What NATS or old nodes do not give is named on the
- * page as a blind spot.
+ * connected, and listens to the events that the nodes publish anyway. What NATS or old nodes do not give is named on
+ * the page as a blind spot.
  */
 import { randomBytes } from "node:crypto";
 import type { Language } from "../../i18n/language.ts";

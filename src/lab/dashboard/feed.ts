@@ -1,6 +1,6 @@
 /**
- * Sends what is known about a cluster to the pages, and keeps a bounded part of it for pages that connect later. The lab
- * and the observer of a running cluster both write to a feed.
+ * Sends what is known about a cluster to the pages, and keeps a bounded part of it for pages that connect later. The
+ * lab and the observer of a running cluster both write to a feed.
  */
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";

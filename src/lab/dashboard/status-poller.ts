@@ -1,4 +1,7 @@
-/** Feeds the page with the alarms and the jobs. It asks as `graft status` does, so the page shows every alarm that the command shows. */
+/**
+ * Feeds the page with the alarms and the jobs. It asks as `graft status` does, so the page shows every
+ * alarm that the command shows.
+ */
 import { alarmText } from "../../i18n/status-messages.ts";
 import { hasCode } from "../../lib/client/calls/store-access.ts";
 import type { OperatorChannel } from "../../lib/operations/operator/channel.ts";

@@ -7,8 +7,8 @@ export interface BusyPattern {
 }
 
 /**
- * Returns a shared cell that limits the length of a busy period, in ms. A busy thread reads no messages, so another thread ends the period
- * that is under way by lowering this limit.
+ * Returns a shared cell that limits the length of a busy period, in ms. A busy thread reads no messages, so another
+ * thread ends the period that is under way by lowering this limit.
  */
 export const newBusyLimit = (): Int32Array =>
   new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)).fill(2 ** 31 - 1);

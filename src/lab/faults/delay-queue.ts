@@ -1,7 +1,8 @@
 /**
  * Holds the delayed messages of one link, on both backends.
  *
- * Invariant: a message is held no longer than the active faults could delay it. When the last of them ends, all messages are delivered.
+ * Invariant: a message is held no longer than the active faults could delay it. When the last of them ends,
+ * all messages are delivered.
  */
 import type { Timer } from "../../lib/raft/ports/clock.ts";
 import type { DelayedCopy } from "./link-rules.ts";
@@ -15,7 +16,10 @@ interface DelayedMessage {
 
 export class DelayQueue {
   readonly #timers: FaultTimers;
-  /** Sorted by `dueMs`. One timer serves all messages, because separate timers count whole milliseconds and would not keep the order. */
+  /**
+   * Sorted by `dueMs`. One timer serves all messages, because separate timers count whole milliseconds and
+   * would not keep the order.
+   */
   readonly #pending: DelayedMessage[] = [];
   #timer: Timer | undefined;
 

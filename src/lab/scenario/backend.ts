@@ -62,7 +62,10 @@ export interface ClusterView {
   /** All votes granted since the scenario began. */
   readonly votes: readonly GrantedVote[];
   readonly held: readonly HeldMessage[];
-  /** Returns the term of an entry, or null if the node is down or its log lacks the entry. Only the simulator reads logs. */
+  /**
+   * Returns the term of an entry, or null if the node is down or its log lacks the entry. Only
+   * the simulator reads logs.
+   */
   termAt?(node: string, index: number): number | null;
 }
 
@@ -103,7 +106,10 @@ export interface Backend {
   until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean>;
   /** Never rejects. */
   request(request: ScenarioRequest): Promise<ScenarioAnswer>;
-  /** With `forMs`, the fault is undone after that time. @throws UnsupportedAction if the backend cannot inject the fault */
+  /**
+   * With `forMs`, the fault is undone after that time.
+   * @throws UnsupportedAction if the backend cannot inject the fault
+   */
   fault(fault: Fault<string>, forMs?: number): Promise<void>;
   /** Starts the processes of named clients. The caller ends them. */
   readonly clientHost: ClientHost;

@@ -65,7 +65,10 @@ export const recommendTiming = (results: readonly TimingResult[]): TimingResult 
     forLease,
   );
 
-/** Returns the setting for a cluster that only serves clients. It gives up the leader's lease only for a shorter timeout. */
+/**
+ * Returns the setting for a cluster that only serves clients. It gives up the leader's lease
+ * only for a shorter timeout.
+ */
 export function recommendForClients(results: readonly TimingResult[]): TimingResult | null {
   const best = bestOf(
     results.filter(({ isStableForClients }) => isStableForClients),
@@ -76,8 +79,8 @@ export function recommendForClients(results: readonly TimingResult[]): TimingRes
 }
 
 /**
- * Measures the settings that can be recommended: for each use, the best ones first, until one is good enough. No later one could win.
- * Those of `always` are measured in any case. No setting is measured twice.
+ * Measures the settings that can be recommended: for each use, the best ones first, until one is good enough. No later
+ * one could win. Those of `always` are measured in any case. No setting is measured twice.
  */
 export async function searchSettings(
   settings: readonly TimingSetting[],

@@ -1,4 +1,6 @@
-/** Reads the delays of a running cluster from its nodes. It only sends the operator's requests `status` and `delays`. */
+/**
+ * Reads the delays of a running cluster from its nodes. It only sends the operator's requests `status` and `delays`.
+ */
 import { isGraftError } from "../../lib/errors.ts";
 import type { OperatorChannel } from "../../lib/operations/operator/channel.ts";
 import type { ClusterStatus } from "../../lib/operations/operator/cluster-status.ts";

@@ -1,4 +1,7 @@
-/** The network, disks and hosts on which a timing is tried. The simulator and a live cluster get them as the same faults. */
+/**
+ * The network, disks and hosts on which a timing is tried. The simulator and a live cluster get
+ * them as the same faults.
+ */
 import { cappedHeartbeatMs } from "../../lib/raft/core/extensions/lease.ts";
 import type { NodeId, Timing } from "../../lib/raft/core/types.ts";
 import type { Fault, LinkCondition } from "../faults/fault.ts";
@@ -20,7 +23,10 @@ export interface TimingSetting extends Omit<Timing, "earlyStartStepMs"> {
   readonly leaseMs: number;
 }
 
-/** Returns the interval at which the leader really sends heartbeats, to a tenth of a ms. It is at most a third of the lease. */
+/**
+ * Returns the interval at which the leader really sends heartbeats, to a tenth of a ms. It is at
+ * most a third of the lease.
+ */
 export const usedHeartbeatMs = ({ heartbeatMs, leaseMs }: Pick<TimingSetting, "heartbeatMs" | "leaseMs">): number =>
   Math.round(10 * cappedHeartbeatMs(heartbeatMs, leaseMs)) / 10;
 

@@ -8,8 +8,8 @@ import type { TimingConditions, TimingSetting } from "./conditions.ts";
 const SURVIVED_SHARE = 0.7;
 
 /**
- * A hundred trials can miss a split vote, so its cost is calculated: two timeouts, the syncs of two votes and of the leader's first
- * entry, and the round trips of the pre-vote, the vote, that entry and the renewal.
+ * A hundred trials can miss a split vote, so its cost is calculated: two timeouts, the syncs of two votes and of the
+ * leader's first entry, and the round trips of the pre-vote, the vote, that entry and the renewal.
  */
 export function outlastsSplitVote(
   { electionTimeoutMaxMs }: TimingSetting,

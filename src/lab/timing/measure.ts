@@ -1,4 +1,7 @@
-/** The procedure that measures one timing. It is the same for a simulated and a live cluster, so their results can be compared. */
+/**
+ * The procedure that measures one timing. It is the same for a simulated and a live cluster, so their
+ * results can be compared.
+ */
 import type { Graft } from "../../lib/client/graft.ts";
 import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "./conditions.ts";
 import { LockHolder, outlastsSplitVote } from "./holder.ts";
@@ -11,7 +14,10 @@ export interface TimingTask {
   readonly durationMs: number;
   /** The number of failovers of each kind. */
   readonly trials: number;
-  /** Measures in full although the leader's lease lapses, to learn whether the setting suits a cluster that only serves clients. */
+  /**
+   * Measures in full although the leader's lease lapses, to learn whether the setting suits a cluster
+   * that only serves clients.
+   */
   readonly isForClients?: boolean;
   /** Watches for the whole duration and runs all trials, even after the setting is rejected. */
   readonly isInFull?: boolean;
@@ -47,7 +53,10 @@ export interface FailoverTimes {
   readonly samplesMs: readonly number[];
 }
 
-/** A false election, a lapse of the leader's lease, a trial without a new leader, or a lock that a default client has lost or may lose. */
+/**
+ * A false election, a lapse of the leader's lease, a trial without a new leader, or a lock that a default
+ * client has lost or may lose.
+ */
 export type Flaw = "elections" | "lease" | "failover" | "lock";
 
 export interface TimingResult extends Record<LeaderFailure, FailoverTimes> {

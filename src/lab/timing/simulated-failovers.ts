@@ -1,7 +1,7 @@
 /**
- * Runs the trials of the benchmark `failover` in virtual time. As in a live trial, the cluster is healthy, the fault comes at a
- * random moment of the heartbeat interval, and a client writes one value after another across the fault, unless the
- * task is idle.
+ * Runs the trials of the benchmark `failover` in virtual time. As in a live trial, the cluster is healthy, the fault
+ * comes at a random moment of the heartbeat interval, and a client writes one value after another across the fault,
+ * unless the task is idle.
  */
 import type { Graft } from "../../lib/client/graft.ts";
 import type { SimulatedNode } from "../simulator/environment/node.ts";

@@ -153,7 +153,10 @@ export class SimulatedTiming implements MeasuredCluster {
     }
   }
 
-  /** Runs the simulation until `isDone`, which is asked after each event. Returns false if that takes longer than `withinMs`. */
+  /**
+   * Runs the simulation until `isDone`, which is asked after each event. Returns false if that
+   * takes longer than `withinMs`.
+   */
   async until(isDone: () => boolean, withinMs: number): Promise<boolean> {
     await this.environment.loop.run(this.nowMs + withinMs, isDone);
     const [violation] = this.environment.violations;

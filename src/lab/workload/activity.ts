@@ -1,6 +1,6 @@
 /**
- * What the activities of the coordination workload share. An activity is one thing that a client does again and again. The
- * simulator and chaos runs use the same activities.
+ * What the activities of the coordination workload share. An activity is one thing that a client does again and again.
+ * The simulator and chaos runs use the same activities.
  */
 
 import { hasCode, isTemporary } from "../../lib/client/calls/store-access.ts";

@@ -1,6 +1,7 @@
 /**
- * The activities that hold claims: locks of each kind, semaphores and an election. A process has one claim in each activity at a
- * time, and never nests them. The work writes through its fenced `kv`, and sometimes goes on although its signal has aborted.
+ * The activities that hold claims: locks of each kind, semaphores and an election. A process has one claim in each
+ * activity at a time, and never nests them. The work writes through its fenced `kv`, and sometimes goes on
+ * although its signal has aborted.
  */
 
 import { onAbort } from "../../lib/client/calls/signals.ts";

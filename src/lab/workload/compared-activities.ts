@@ -1,13 +1,16 @@
 /**
- * The activities that compare the results of their own calls: conditional writes and a mirror. They assume that the store never goes
- * back, so they do not suit a run with rollbacks or deletions of the namespace.
+ * The activities that compare the results of their own calls: conditional writes and a mirror. They assume that the
+ * store never goes back, so they do not suit a run with rollbacks or deletions of the namespace.
  */
 import type { StoredEntry } from "../../lib/client/kv/kv-entry.ts";
 import type { Mirror } from "../../lib/client/watch/mirror.ts";
 import { type ActivityDeps, type CreateActivity, failed } from "./activity.ts";
 import { BANK_PREFIX, checkSum } from "./key-activities.ts";
 
-/** Replaces a new key by `compareAndSet` with a TTL or a lease, and then tries to replace and delete it by its outdated revision. */
+/**
+ * Replaces a new key by `compareAndSet` with a TTL or a lease, and then tries to replace and delete it
+ * by its outdated revision.
+ */
 export const conditional: CreateActivity = ({ process, prefix, ttlMs, nowMs, record, report }) => ({
   async step() {
     const { kv } = process.graft;
@@ -25,7 +28,10 @@ export const conditional: CreateActivity = ({ process, prefix, ttlMs, nowMs, rec
   },
 });
 
-/** Keeps a mirror of the accounts. It must show only states that the store has had, and all that is older than its `ageMs`. */
+/**
+ * Keeps a mirror of the accounts. It must show only states that the store has had, and all that
+ * is older than its `ageMs`.
+ */
 export const mirroring: CreateActivity = (deps) => {
   const { process, nowMs, report } = deps;
   const prefix = deps.prefix + BANK_PREFIX;

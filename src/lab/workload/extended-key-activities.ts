@@ -56,7 +56,10 @@ const KEYS_PER_TRANSACTION = 128;
 /** These write more keys than one step deletes. */
 const MANY_TRANSACTIONS = 9;
 
-/** Fills a prefix of its own and deletes it. Right behind that call it writes one more key, which a later step would reach. */
+/**
+ * Fills a prefix of its own and deletes it. Right behind that call it writes one more key, which
+ * a later step would reach.
+ */
 export const sweeping: CreateActivity = (deps) => ({
   async step() {
     const { process, calm, nowMs, record } = deps;

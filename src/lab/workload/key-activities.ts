@@ -71,8 +71,8 @@ export const transfer: CreateActivity = (deps) => ({
 });
 
 /**
- * Keeps a copy of one of `prefixes`, which must equal the store in the end. It sometimes stalls, or resumes from its cursor.
- * With the option "key", each of `prefixes` is a key with which no other key begins.
+ * Keeps a copy of one of `prefixes`, which must equal the store in the end. It sometimes stalls, or resumes from its
+ * cursor. With the option "key", each of `prefixes` is a key with which no other key begins.
  */
 export const watching =
   (prefixes: readonly string[], option: "prefix" | "key" = "prefix"): CreateActivity =>

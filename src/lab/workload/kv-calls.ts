@@ -1,6 +1,6 @@
 /**
- * The calls of one client of the key-value workload, in the simulator and in chaos runs. Every written value is unique, as
- * `checkers/history.ts` requires.
+ * The calls of one client of the key-value workload, in the simulator and in chaos runs. Every written value is unique,
+ * as `checkers/history.ts` requires.
  */
 import type { Call, KvOutcome } from "../checkers/history.ts";
 

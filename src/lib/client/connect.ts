@@ -24,8 +24,8 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   /** The name of the cluster. */
   readonly cluster: string;
   /**
-   * The namespace whose keys, locks and elections the client uses. The operator must have created it. The default is `default`, which
-   * always exists and alone reaches the cluster's state machine.
+   * The namespace whose keys, locks and elections the client uses. The operator must have created it. The default is
+   * `default`, which always exists and alone reaches the cluster's state machine.
    */
   readonly namespace?: string | undefined;
   /** The NATS servers. The default is the environment variable NATS_URL, or else nats://127.0.0.1:4222. */
@@ -40,20 +40,24 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
    */
   readonly ttlMs?: number;
   /**
-   * Ends the client's claims as soon as its connection is gone, if somebody waits for them. A client that is merely cut off may learn of
-   * that late, so use this only for work that is fenced. It is refused outside the NATS account of the nodes. The default is false.
+   * Ends the client's claims as soon as its connection is gone, if somebody waits for them. A client that is merely cut
+   * off may learn of that late, so use this only for work that is fenced. It is refused outside the NATS account of the
+   * nodes. The default is false.
    */
   readonly releaseOnDisconnect?: boolean;
   /**
-   * The time limit of each call. The default is 5000, or five times the cluster's longest election timeout if that is more.
-   * A command that exceeds it may fail with UNCERTAIN.
+   * The time limit of each call. The default is 5000, or five times the cluster's longest election timeout if that is
+   * more. A command that exceeds it may fail with UNCERTAIN.
    */
   readonly callTimeoutMs?: number;
-  /** The most runs of schedules that this client has under way at once, from 1. Further ones wait, or go to other replicas. By default there is no limit. */
+  /**
+   * The most runs of schedules that this client has under way at once, from 1. Further ones wait, or go to other
+   * replicas. By default there is no limit.
+   */
   readonly maxRuns?: number | undefined;
   /**
-   * Receives a line in English for each change of `state` and each lost claim, and never a value. By default those lines are
-   * dropped, and the warnings of jobs become process warnings.
+   * Receives a line in English for each change of `state` and each lost claim, and never a value. By default those
+   * lines are dropped, and the warnings of jobs become process warnings.
    */
   readonly logger?: Logger | undefined;
   /** Makes `connect` wait until NATS and the cluster are up, or until the signal aborts. */
@@ -81,8 +85,8 @@ export const warnOfShortTtl = (message: string): void =>
   process.emitWarning(message, { type: "GraftWarning", code: "GRAFT_SHORT_TTL" });
 
 /**
- * Connects to a cluster, for its key-value store, locks and elections. Without `signal`, NATS must be up, but the cluster need not be.
- * Inside a replica of `simulate`, it returns a client of the simulated cluster.
+ * Connects to a cluster, for its key-value store, locks and elections. Without `signal`, NATS must be up, but the
+ * cluster need not be. Inside a replica of `simulate`, it returns a client of the simulated cluster.
  * @throws GraftError INVALID_OPTION, NATS_REFUSED; NATS_UNREACHABLE, or with `signal` the reason of that signal
  * @example
  * const graft = await connect({ cluster: "billing", servers: "nats://localhost:4222" });

@@ -33,7 +33,10 @@ export class ClientContext {
   readonly monitor: ClientMonitor;
   readonly tracer: CallTracer;
   readonly versions: VersionAdapter;
-  /** The requests and releases that the cluster has not answered yet. A read could overtake them, so `locks.query` waits. */
+  /**
+   * The requests and releases that the cluster has not answered yet. A read could overtake
+   * them, so `locks.query` waits.
+   */
   readonly pendingClaims = new Set<Latch>();
   readonly releases: ReleaseRetries;
   /** When an outage that made the lease lapse last began or ended. A blocked event loop is no outage. */

@@ -53,7 +53,9 @@ export interface GraftDeps extends LeaseSettings, MonitorDeps {
 
 /** The options of `Graft.close`. */
 export interface ClientCloseOptions {
-  /** How long to wait from now for all running work, in ms from 0 to 3,600,000. It replaces the `drainMs` of each call. */
+  /**
+   * How long to wait from now for all running work, in ms from 0 to 3,600,000. It replaces the `drainMs` of each call.
+   */
   readonly drainMs?: number;
 }
 
@@ -122,10 +124,10 @@ export class Graft {
   }
 
   /**
-   * Lets one of all callers run `work` for this name. The others wait until it is complete, and get `ran: false`. If the work throws or
-   * its process dies, the next caller runs it, so it runs at least once.
-   * @throws what `work` throws; GraftError LOCK_LOST if the claim was lost before the completion was recorded; the errors of
-   * `locks.request`
+   * Lets one of all callers run `work` for this name. The others wait until it is complete, and get `ran: false`. If
+   * the work throws or its process dies, the next caller runs it, so it runs at least once.
+   * @throws what `work` throws; GraftError LOCK_LOST if the claim was lost before the completion was recorded; the
+   * errors of `locks.request`
    * @example
    * const { ran } = await graft.once("report/2026-12-26", sendReport, { keepMs: 86_400_000 });
    */
@@ -136,8 +138,8 @@ export class Graft {
   }
 
   /**
-   * Returns the schedule of that name, whose ticks each run on one of all replicas. Without `options` it can be read and controlled,
-   * but not run, and its calls reject with INVALID_OPTION if no such schedule is stored.
+   * Returns the schedule of that name, whose ticks each run on one of all replicas. Without `options` it can be read
+   * and controlled, but not run, and its calls reject with INVALID_OPTION if no such schedule is stored.
    * @throws GraftError INVALID_OPTION
    * @example
    * await graft.schedule("report", { cron: "0 3 * * *", timeZone: "Asia/Shanghai" }).run(sendReport);
@@ -147,7 +149,8 @@ export class Graft {
   }
 
   /**
-   * Returns the group of shards of that name, which the replicas divide among them. It takes up to 4096 names, or their count.
+   * Returns the group of shards of that name, which the replicas divide among them. It takes up to
+   * 4096 names, or their count.
    * @throws GraftError INVALID_OPTION
    * @example
    * await graft.shards("mailboxes", ["eu", "us", "asia"]).run(({ shard, signal }) => serve(shard, signal));
@@ -171,15 +174,16 @@ export class Graft {
   }
 
   /**
-   * Whether the client can reach the cluster, as far as it knows. A client with a lease, a watch or a mirror keeps this current by
-   * itself. Any other client learns of a lost or restored majority from its next call.
+   * Whether the client can reach the cluster, as far as it knows. A client with a lease, a watch or a mirror keeps this
+   * current by itself. Any other client learns of a lost or restored majority from its next call.
    */
   get state(): ClientState {
     return this.#context.monitor.state;
   }
 
   /**
-   * Adds a listener. Listeners are called in order after the event, and cannot delay or harm the client. What a listener throws is logged.
+   * Adds a listener. Listeners are called in order after the event, and cannot delay or harm the client. What a
+   * listener throws is logged.
    * @example
    * graft.on("state", ({ state, cause }) => console.log(state, cause?.message));
    */
@@ -200,7 +204,8 @@ export class Graft {
 
   /**
    * Resolves when a majority of the cluster has answered. It writes nothing, so it suits a readiness probe.
-   * @throws GraftError NO_LEADER, TIMED_OUT, OVERLOADED; CLIENT_CLOSED as soon as `close` is called; the reason of `options.signal`
+   * @throws GraftError NO_LEADER, TIMED_OUT, OVERLOADED; CLIENT_CLOSED as soon as `close` is called; the
+   * reason of `options.signal`
    * @example
    * await graft.ping({ signal: AbortSignal.timeout(2000) });
    */
@@ -218,9 +223,9 @@ export class Graft {
   }
 
   /**
-   * Ends all waiting, aborts all work but ticks and `once`, waits for the work (at most `drainMs`, by default 10 s), releases all claims and ephemeral keys
-   * at once, and closes the connection. Work that awaits this keeps its claim, and continues when all other work has returned. May be
-   * called more than once.
+   * Ends all waiting, aborts all work but ticks and `once`, waits for the work (at most `drainMs`, by default 10 s),
+   * releases all claims and ephemeral keys at once, and closes the connection. Work that awaits this keeps its claim,
+   * and continues when all other work has returned. May be called more than once.
    * @throws GraftError INVALID_OPTION, and the client stays open
    * @example
    * for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
@@ -295,7 +300,8 @@ export function graftDepsOver(deps: GraftOverDeps): GraftDeps {
   const { cluster, link, clock, name = "", releaseOnDisconnect = false } = deps;
   const activity = new SessionActivity(cluster, clock);
   const inbox = newInboxIn(link, cluster, deps.namespace ?? DEFAULT_NAMESPACE);
-  // The leader's probes look only for a subscription. That for the replies is known to work, whereas NATS could refuse another.
+  // The leader's probes look only for a subscription. That for the replies is known to work, whereas
+  // NATS could refuse another.
   const presence = releaseOnDisconnect ? `${inbox}._` : "";
   const { client, close: closeConnection } = commandsOver({ ...deps, inbox, activity });
   const watchConnection = (watcher: LinkWatcher): void => link.watch(watcher);

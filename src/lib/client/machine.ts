@@ -1,4 +1,7 @@
-/** The client of a typed state machine. It needs only the type of the definition, so a client loads none of the handlers. */
+/**
+ * The client of a typed state machine. It needs only the type of the definition, so a client
+ * loads none of the handlers.
+ */
 
 import { invalidOption } from "../errors.ts";
 import {
@@ -39,9 +42,9 @@ export interface CommandMethod<Input extends unknown[], Output> {
  */
 export interface MachineClient<Definition extends MachineDefinition> {
   /**
-   * Each method executes its command exactly once. It rejects with MACHINE_REJECTED if the handler or the schema refuses, with
-   * FEATURE_NOT_ENABLED if a member lacks the command, and with INVALID_OPTION if the input is not JSON. Only UNCERTAIN means that
-   * the state may have changed.
+   * Each method executes its command exactly once. It rejects with MACHINE_REJECTED if the handler or the schema
+   * refuses, with FEATURE_NOT_ENABLED if a member lacks the command, and with INVALID_OPTION if the input is not JSON.
+   * Only UNCERTAIN means that the state may have changed.
    */
   readonly commands: {
     readonly [Name in keyof Definition["commands"]]: CommandMethod<
@@ -49,7 +52,10 @@ export interface MachineClient<Definition extends MachineDefinition> {
       HandlerOutput<Definition["commands"][Name]>
     >;
   };
-  /** Each method rejects with MACHINE_REJECTED if the handler throws, and with INVALID_REQUEST if the leader lacks the query. */
+  /**
+   * Each method rejects with MACHINE_REJECTED if the handler throws, and with INVALID_REQUEST if
+   * the leader lacks the query.
+   */
   readonly queries: {
     readonly [Name in keyof Definition["queries"]]: (
       ...input: QueryInput<Definition["queries"][Name]>
@@ -60,8 +66,8 @@ export interface MachineClient<Definition extends MachineDefinition> {
 const UNTRACED: Pick<CallTracer, "call"> = { call: (_operation, _subject, call) => call() };
 
 /**
- * Lets the lab add to the error of a rejected call before the caller gets it. It returns a promise only if it has to wait, because later
- * calls then settle first. It must not fail.
+ * Lets the lab add to the error of a rejected call before the caller gets it. It returns a promise only if it has to
+ * wait, because later calls then settle first. It must not fail.
  */
 export type RejectionHook = (error: unknown) => Promise<void> | null;
 
@@ -93,7 +99,10 @@ export function machineClient<Definition extends MachineDefinition>(
   return { commands, queries } as MachineClient<Definition>;
 }
 
-/** Returns an object that has a method of every name, because the names of the definition are known only to the compiler. */
+/**
+ * Returns an object that has a method of every name, because the names of the definition are
+ * known only to the compiler.
+ */
 const methods = (
   tracer: Pick<CallTracer, "call">,
   operation: string,

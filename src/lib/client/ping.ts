@@ -11,7 +11,10 @@ export interface PingOptions {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** The first reads of `untilReachable` give up early, so that a signal with a short timeout already has a cause to report. */
+/**
+ * The first reads of `untilReachable` give up early, so that a signal with a short timeout
+ * already has a cause to report.
+ */
 const FIRST_READ_MS = 100;
 
 export async function ping(context: ClientContext, options?: PingOptions): Promise<void> {

@@ -1,14 +1,18 @@
 /**
- * The seam through which `simulate` reaches an application's own calls of `connect`, and keeps real clients out of a simulation.
+ * The seam through which `simulate` reaches an application's own calls of `connect`, and keeps real
+ * clients out of a simulation.
  *
- * The simulator registers a function that returns the simulated process whose code is running. One process can load both the ESM and
- * the CommonJS build of this package, so that function is kept under a global symbol.
+ * The simulator registers a function that returns the simulated process whose code is running. One process can load
+ * both the ESM and the CommonJS build of this package, so that function is kept under a global symbol.
  */
 import type { Clock } from "../raft/ports/clock.ts";
 
 /** The simulated process that has called the library. */
 export interface SimulatedCaller {
-  /** Returns the `Graft` for the checked options of `connect`. This file lies below the client, and so cannot name those types. */
+  /**
+   * Returns the `Graft` for the checked options of `connect`. This file lies below the client, and so
+   * cannot name those types.
+   */
   connect(settings: object): unknown;
   /** Returns false, and fails the seed, if the client with this clock does not belong to the simulation. */
   admitsClient(clock: Clock): boolean;

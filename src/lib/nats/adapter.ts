@@ -1,7 +1,7 @@
 /**
- * Runs the `nats` client over a socket that is already open. This is the only file that imports or changes the internals of that
- * package. The package is bundled, so the internals that are named here cannot change under a user, and the application's own copy
- * is not affected.
+ * Runs the `nats` client over a socket that is already open. This is the only file that imports or changes the
+ * internals of that package. The package is bundled, so the internals that are named here cannot change under a user,
+ * and the application's own copy is not affected.
  *
  * Invariant: the bytes of a publication must not change afterwards, because the socket may still hold them.
  */
@@ -76,9 +76,9 @@ class SocketTransport extends NodeTransport {
 }
 
 /**
- * Connects the protocol handler of a logged-in client directly to its socket. By itself the client passes each chunk that it reads
- * through an asynchronous generator, creates a promise for each write, and copies everything that it sends. One commit is read or
- * written ten times on its way, so that is a noticeable part of its cost.
+ * Connects the protocol handler of a logged-in client directly to its socket. By itself the client passes each chunk
+ * that it reads through an asynchronous generator, creates a promise for each write, and copies everything that it
+ * sends. One commit is read or written ten times on its way, so that is a noticeable part of its cost.
  */
 function useDirectIo(protocol: ProtocolHandler, socket: Socket): void {
   const { outbound } = protocol;

@@ -1,4 +1,7 @@
-/** A link over a connection that the application owns. Its client pings and reconnects; the link follows its status events. */
+/**
+ * A link over a connection that the application owns. Its client pings and reconnects; the link
+ * follows its status events.
+ */
 import { GraftError } from "../errors.ts";
 import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
 import { ClientLink } from "./client-link.ts";

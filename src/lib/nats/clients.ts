@@ -54,8 +54,8 @@ export const endStatuses = (statuses: Statuses): void => statuses.stop?.();
 const closeListeners = new WeakMap<NatsClientConnection, Set<() => void>>();
 
 /**
- * Calls `listener` when the connection is closed for good. Returns a function that cancels this. A callback of a promise cannot be
- * removed, so all listeners of a connection share one.
+ * Calls `listener` when the connection is closed for good. Returns a function that cancels this. A callback of a
+ * promise cannot be removed, so all listeners of a connection share one.
  */
 export function onClosed(connection: NatsClientConnection, listener: () => void): () => void {
   const listeners = closeListeners.get(connection) ?? listenForClose(connection);

@@ -20,14 +20,17 @@ import { OwnLink } from "./own-link.ts";
 export type { NatsLink, NatsOptions };
 
 const CONNECT_TIMEOUT_MS = 2500;
-/** The system's resolver waits 5 s for each name server that is silent. A caller's own `timeoutMs` includes the lookup. */
+/**
+ * The system's resolver waits 5 s for each name server that is silent. A caller's own `timeoutMs` includes the lookup.
+ */
 const LOOKUP_TIMEOUT_MS = 30_000;
 const PING_INTERVAL_MS = 1000;
 
 /**
  * Connects to one of the servers. The link then reconnects by itself until it is closed.
- * @throws GraftError NATS_UNREACHABLE {servers} if no server answered within `timeoutMs`; NATS_REFUSED {servers, reason} if one
- * answered, but one side did not accept the other; INVALID_OPTION if an option, or a file that it names, is unusable
+ * @throws GraftError NATS_UNREACHABLE {servers} if no server answered within `timeoutMs`; NATS_REFUSED
+ * {servers, reason} if one answered, but one side did not accept the other; INVALID_OPTION if an option, or a
+ * file that it names, is unusable
  */
 export async function connectNats(given: NatsOptions): Promise<NatsLink> {
   const options = checkNatsOptions(given);

@@ -71,7 +71,9 @@ export function securityFor(id: string, security: NatsSecurity): NatsSecurity {
   };
 }
 
-/** A key may go together with a user or a token: the key selects an auth callout service, which then checks the other. */
+/**
+ * A key may go together with a user or a token: the key selects an auth callout service, which then checks the other.
+ */
 function refuseSeveral({ user, pass, token, nkeyFile, credsFile }: NatsSecurity): void {
   for (const pair of [
     { user, token },

@@ -1,6 +1,8 @@
 /** Explains why a login or a TLS handshake with a reachable NATS server failed. */
 
-/** The server was reached, and the login or the TLS handshake failed. The message is the reason, and holds no secret. */
+/**
+ * The server was reached, and the login or the TLS handshake failed. The message is the reason, and holds no secret.
+ */
 export class LoginRefused extends Error {}
 
 /** Converts an OpenSSL error to a readable reason. `offered` is true if the client has a certificate to present. */

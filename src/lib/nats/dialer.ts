@@ -1,6 +1,7 @@
 /**
- * Chooses which NATS server to try, and when. Attempts overlap, so a dead address costs a fraction of a second, and every login
- * gets the whole timeout however many addresses there are. A server that refuses the login is tried less and less often.
+ * Chooses which NATS server to try, and when. Attempts overlap, so a dead address costs a fraction of a second,
+ * and every login gets the whole timeout however many addresses there are. A server that refuses the login is
+ * tried less and less often.
  */
 import { isIP } from "node:net";
 import { type Backoff, backoffMs } from "../raft/ports/backoff.ts";
@@ -64,8 +65,8 @@ export class Dialer<Connection extends Dialed> {
   }
 
   /**
-   * Tries each server once, within the timeout. Up to `lookupMs` of the wait for a server's addresses are not counted. Rejects with a
-   * `LoginRefused` if there was one, else with the last error.
+   * Tries each server once, within the timeout. Up to `lookupMs` of the wait for a server's addresses are not counted.
+   * Rejects with a `LoginRefused` if there was one, else with the last error.
    */
   async connect(lookupMs = 0): Promise<Connection> {
     const { clock, timeoutMs, resolve } = this.#options;
@@ -97,7 +98,10 @@ export class Dialer<Connection extends Dialed> {
     });
   }
 
-  /** Like `reconnect`, for a server that is not shutting down. The current address is tried too: it may be a load balancer. */
+  /**
+   * Like `reconnect`, for a server that is not shutting down. The current address is tried too:
+   * it may be a load balancer.
+   */
   findOther(signal: AbortSignal): Promise<Connection | null> {
     return this.#search(signal, {
       retryWaitMs: LEAVING_RETRY_WAIT_MS,

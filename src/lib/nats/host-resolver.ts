@@ -1,6 +1,7 @@
 /**
- * Resolves host names with the system's resolver, and remembers the answers. `dns.lookup` runs in libuv's thread pool, which the
- * application can keep busy for seconds, so a reconnect uses the remembered addresses when a new answer is late.
+ * Resolves host names with the system's resolver, and remembers the answers. `dns.lookup` runs in libuv's
+ * thread pool, which the application can keep busy for seconds, so a reconnect uses the remembered addresses
+ * when a new answer is late.
  */
 import { ADDRCONFIG } from "node:dns";
 import dns from "node:dns/promises";

@@ -1,9 +1,10 @@
 /**
  * Decides whether a connection to NATS is dead, without mistaking a slow line for a dead one.
  *
- * A pong can wait behind incoming data, so any incoming byte counts as a sign of life. A ping can wait behind outgoing data, so
- * pings are also sent between publications, and their pongs arrive as the data drains. That leaves one large message, inside
- * which no ping fits. It gets time in proportion to its size, but only while the server still greets a new connection.
+ * A pong can wait behind incoming data, so any incoming byte counts as a sign of life. A ping can wait behind
+ * outgoing data, so pings are also sent between publications, and their pongs arrive as the data drains. That leaves
+ * one large message, inside which no ping fits. It gets time in proportion to its size, but only while the server
+ * still greets a new connection.
  */
 import type { Clock, Timer } from "../raft/ports/clock.ts";
 

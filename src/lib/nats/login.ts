@@ -17,7 +17,10 @@ import { withTimeout } from "./staggered-race.ts";
 
 /** An error during the login is short, and is the last thing that the server sends. */
 const LOGIN_TEXT_KEPT = 4096;
-/** A server that expects TLS first gets this share of the timeout to fall back, so that the reason is known before the time is up. */
+/**
+ * A server that expects TLS first gets this share of the timeout to fall back, so that the reason is
+ * known before the time is up.
+ */
 const FALLBACK_SHARE = 0.8;
 
 export interface OwnConnection extends Dialed {
@@ -33,8 +36,8 @@ export interface OwnConnection extends Dialed {
 export type Nats2Connection = NatsConnection;
 
 /**
- * Returns the function that opens a connection and logs in. Its promise rejects with `LoginRefused` if the server answers but
- * one side does not accept the other.
+ * Returns the function that opens a connection and logs in. Its promise rejects with `LoginRefused` if the server
+ * answers but one side does not accept the other.
  * @throws GraftError INVALID_OPTION if the credentials contradict each other, or a file is unusable
  */
 export function prepareLogin(

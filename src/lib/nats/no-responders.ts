@@ -4,8 +4,8 @@ import type { NatsLink } from "../raft/ports/nats-link.ts";
 const ignore = (): void => undefined;
 
 /**
- * Publishes `bytes`, and resolves to true if the server reports that nobody received them. The server sends that 503 before it answers
- * the ping that follows the request. A missing 503 proves nothing.
+ * Publishes `bytes`, and resolves to true if the server reports that nobody received them. The server sends that 503
+ * before it answers the ping that follows the request. A missing 503 proves nothing.
  */
 export async function hasNoResponders(link: NatsLink, subject: string, bytes: Uint8Array): Promise<boolean> {
   const inbox = link.newInbox();

@@ -11,8 +11,8 @@ export interface NatsOptions extends NatsAccess {
   /** The connection name that the server's monitoring shows. */
   readonly name: string;
   /**
-   * In ms: the limit for the first connection, over all servers, and for each later login. The default is 2500, plus up to 30 s for
-   * the first lookup of a host name.
+   * In ms: the limit for the first connection, over all servers, and for each later login. The default is 2500, plus up
+   * to 30 s for the first lookup of a host name.
    */
   readonly timeoutMs?: number;
   /** In ms. A server that sends nothing at all for two intervals after a ping is considered dead. Default 1000. */

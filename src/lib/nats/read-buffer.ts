@@ -1,10 +1,12 @@
 /**
  * The memory into which a socket reads the NATS protocol. It is reused, and hands out whole operations only.
  *
- * By itself, Node.js allocates a buffer for each read, and the client's parser another for each message that spans two reads. V8
- * answers a few megabytes of such buffers with a full garbage collection, which took a quarter of the time of large writes.
+ * By itself, Node.js allocates a buffer for each read, and the client's parser another for each message that spans
+ * two reads. V8 answers a few megabytes of such buffers with a full garbage collection, which took a quarter of
+ * the time of large writes.
  *
- * Invariant: the bytes that `take` returns do not change before the next read has been taken. Two buffers alternate for that reason.
+ * Invariant: the bytes that `take` returns do not change before the next read has been taken. Two buffers
+ * alternate for that reason.
  */
 const INITIAL_BYTES = 16 * 1024;
 /** A buffer grows to this size while reads fill it, and further only to hold one message. */
@@ -59,8 +61,8 @@ function endOfOperations(bytes: Buffer, length: number): number {
 }
 
 /**
- * Reads the size with which the line of a message ends, and adds the CRLF behind the payload. Returns 0 for a line without a size,
- * which the client's parser then refuses.
+ * Reads the size with which the line of a message ends, and adds the CRLF behind the payload. Returns 0 for a line
+ * without a size, which the client's parser then refuses.
  */
 function payloadBytes(bytes: Buffer, lineEnd: number): number {
   let size = 0;

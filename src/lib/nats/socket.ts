@@ -1,7 +1,9 @@
 /**
- * Opens a socket to one NATS server: TCP, the server's INFO, and TLS in either order. Nothing here uses libuv's thread pool.
+ * Opens a socket to one NATS server: TCP, the server's INFO, and TLS in either order. Nothing here
+ * uses libuv's thread pool.
  *
- * Invariant: a socket that is not handed to the caller is destroyed, so an abandoned attempt never becomes a connection.
+ * Invariant: a socket that is not handed to the caller is destroyed, so an abandoned attempt
+ * never becomes a connection.
  */
 import { connect, type Socket } from "node:net";
 import {
@@ -54,7 +56,8 @@ export interface GreetedSocket {
 /** Rejects with `LoginRefused`, with the error of the socket, or with the signal's reason. */
 export async function openSocket(address: ServerAddress, tls: SocketTls, signal: AbortSignal): Promise<GreetedSocket> {
   signal.throwIfAborted();
-  // Preparing a handshake can take longer than the 50 ms after which a server falls back from TLS first, so it precedes the dialing.
+  // Preparing a handshake can take longer than the 50 ms after which a server falls back from TLS first, so
+  // it precedes the dialing.
   const firstHandshake = tls.handshakeFirst ? withContext(tls.options()) : null;
   let socket = dial(address);
   const secure = async (options: ConnectionOptions): Promise<void> => {
@@ -69,7 +72,8 @@ export async function openSocket(address: ServerAddress, tls: SocketTls, signal:
       parseGreeting(greeting);
       return { socket, greeting };
     }
-    // The socket drops what no listener takes, and INFO may come in the same turn as the connection. So the reading begins first.
+    // The socket drops what no listener takes, and INFO may come in the same turn as the connection. So
+    // the reading begins first.
     const greeting = await readLine(socket, signal).finally(testForTlsFirst(socket, address, tls));
     const offer = parseGreeting(greeting);
     if (offer === "none" && tls.use === "always") throw new LoginRefused("no tls");
@@ -110,7 +114,8 @@ function dial({ ip, port }: ServerAddress): Socket {
     return true;
   }
   const socket = connect({ host: ip, port, noDelay: true, onread: { buffer: () => buffer.space, callback } });
-  // Errors are handled where the socket is awaited. This listener keeps an error between two waits from ending the process.
+  // Errors are handled where the socket is awaited. This listener keeps an error between two waits
+  // from ending the process.
   return socket.on("error", () => {});
 }
 
@@ -120,7 +125,8 @@ function startTls(
   tls: SocketTls,
   options: ConnectionOptions,
 ): TLSSocket {
-  // Without any TLS option, a certificate for "localhost" is good for the loopback address, as it is for the `nats` client.
+  // Without any TLS option, a certificate for "localhost" is good for the loopback address, as it
+  // is for the `nats` client.
   const isLocal = tls.use !== "always" && (host === "127.0.0.1" || host === "::1");
   const otherName = tlsName ?? (isLocal ? "localhost" : host);
   return connectTls({
@@ -134,9 +140,9 @@ function startTls(
 }
 
 /**
- * A server that expects TLS first is as silent as a frozen one. If it completes a handshake on a second socket, and does not fall back
- * to plain INFO in time, `waiting` fails with that reason. Nothing is sent over the second socket, so its certificate is not checked.
- * Returns a function that stops the test.
+ * A server that expects TLS first is as silent as a frozen one. If it completes a handshake on a second socket, and
+ * does not fall back to plain INFO in time, `waiting` fails with that reason. Nothing is sent over the second socket,
+ * so its certificate is not checked. Returns a function that stops the test.
  */
 function testForTlsFirst(waiting: Socket, address: ServerAddress, tls: SocketTls): () => void {
   const giveUpAtMs = hostNowMs() + tls.fallbackWaitMs;

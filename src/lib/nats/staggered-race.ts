@@ -1,4 +1,7 @@
-/** Runs attempts that overlap, as "Happy Eyeballs" (RFC 8305) does: a slow attempt neither delays the next one nor is cut short. */
+/**
+ * Runs attempts that overlap, as "Happy Eyeballs" (RFC 8305) does: a slow attempt neither delays the
+ * next one nor is cut short.
+ */
 import type { Clock, Timer } from "../raft/ports/clock.ts";
 
 export interface RaceOptions<Candidate, Result> {

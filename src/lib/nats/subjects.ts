@@ -9,7 +9,8 @@
  *     graft.<cluster>.propose, .read            client requests; leaders and candidates subscribe in a queue group
  *     graft.<cluster>.propose.<id>, .read.<id>  client requests for <id>, after it has announced that it listens
  *     graft.<cluster>.who                       discovery; every node that listens to clients replies
- *     graft.<cluster>.ns.<namespace>.propose    and .read, .propose.<id>, .read.<id>, .who: the same for a namespace's clients
+ *     graft.<cluster>.ns.<namespace>.propose    and .read, .propose.<id>, .read.<id>, .who:
+ *                                               the same for a namespace's clients
  *     graft-ns.<cluster>.<namespace>.>          the replies and probes to those clients, and nothing else
  *     graft.<cluster>.members                   administration requests to list and change the members
  *     graft.<cluster>.events.<id>               events of <id>: it listens, roll calls, reasons for leader changes
@@ -113,22 +114,25 @@ export const namespaceInboxes = (cluster: string, namespace: string): string =>
 
 export const isNamespaceInbox = (subject: string): boolean => subject.startsWith(NAMESPACE_INBOXES);
 
-/** Half of a server's default `max_control_line`. A server does not announce that limit, and disconnects a client that exceeds it. */
+/**
+ * Half of a server's default `max_control_line`. A server does not announce that limit, and disconnects
+ * a client that exceeds it.
+ */
 export const REPLY_BYTES_MAX = 2048;
 
 /** Finds a space, a control character, the replacement for a byte that was not UTF-8, an empty token or a wildcard. */
 const NOT_LITERAL = /[ \p{Cc}\uFFFD]|(?:^|\.)[*>]?(?:\.|$)/u;
 
 /**
- * Returns whether a subject that somebody else has chosen can be published as it arrived. NATS passes any bytes on as a reply subject,
- * and each byte that is not UTF-8 would go back as three.
+ * Returns whether a subject that somebody else has chosen can be published as it arrived. NATS passes any bytes on as a
+ * reply subject, and each byte that is not UTF-8 would go back as three.
  */
 const isPublishable = (subject: string): boolean =>
   Buffer.byteLength(subject) <= REPLY_BYTES_MAX && !NOT_LITERAL.test(subject);
 
 /**
- * Returns whether a node may publish to a subject that a client of `namespace` has named. NATS checks no permission on a reply
- * subject, so a client could otherwise make a node write into the inboxes of another namespace.
+ * Returns whether a node may publish to a subject that a client of `namespace` has named. NATS checks no permission on
+ * a reply subject, so a client could otherwise make a node write into the inboxes of another namespace.
  */
 export const mayReplyTo = (cluster: string, namespace: string, subject: string): boolean =>
   isPublishable(subject) &&
@@ -136,7 +140,10 @@ export const mayReplyTo = (cluster: string, namespace: string, subject: string):
     ? isInbox(subject) && !isNamespaceInbox(subject)
     : subject.startsWith(namespaceInboxes(cluster, namespace)));
 
-/** Returns whether a node may answer a client's request. NATS also delivers subjects such as `ns.*.read`, which name no namespace. */
+/**
+ * Returns whether a node may answer a client's request. NATS also delivers subjects such as `ns.*.read`,
+ * which name no namespace.
+ */
 export function isAnswerable(cluster: string, { subject, reply }: { subject: string; reply: string }): boolean {
   const token = namespaceTokenOf(subject);
   if (token === null) return mayReplyTo(cluster, DEFAULT_NAMESPACE, reply);
@@ -189,8 +196,9 @@ export const subscriptionToEvents = (cluster: string): string => `graft.${checke
 export const LEADERS = "leader";
 
 /**
- * Returns whether a node may ever reply to `subject`. A reply must never land on the cluster's own subjects or on system
- * subjects. The store checks presence subjects with this, so its answers must stay as released. See also `mayReplyTo`.
+ * Returns whether a node may ever reply to `subject`. A reply must never land on the cluster's own subjects
+ * or on system subjects. The store checks presence subjects with this, so its answers must stay as
+ * released. See also `mayReplyTo`.
  */
 export const isInbox = (subject: string): boolean => subject !== "" && !/^(graft|graft-alive|\$[^.]*)\./.test(subject);
 

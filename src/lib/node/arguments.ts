@@ -1,8 +1,8 @@
 /**
  * Run-time checks of the arguments of a node's public methods, for JavaScript callers.
  *
- * They run in the caller's thread, because a bad value may not even be transferable to the worker. Each throws GraftError
- * INVALID_OPTION, which names the argument, its value and what is allowed.
+ * They run in the caller's thread, because a bad value may not even be transferable to the worker. Each throws
+ * GraftError INVALID_OPTION, which names the argument, its value and what is allowed.
  */
 
 import { MessageChannel } from "node:worker_threads";

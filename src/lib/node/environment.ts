@@ -62,8 +62,8 @@ export interface NodeEnvironment {
    */
   readonly checksForDuplicate?: boolean;
   /**
-   * Whether the node publishes digests of what it has applied, for the sentinel (`AppliedBlock`) and for the other members
-   * (`DigestReport`). Default: false.
+   * Whether the node publishes digests of what it has applied, for the sentinel (`AppliedBlock`) and for the other
+   * members (`DigestReport`). Default: false.
    */
   readonly publishesApplied?: boolean;
   /** Receives the core's state object, which the node then mutates for as long as it runs. */

@@ -1,6 +1,6 @@
 /**
- * Shows a listener what the application's state machine throws. The stack of such an error differs between nodes, so it cannot be part
- * of a replicated result. The lab uses this to put the stack into a test's output.
+ * Shows a listener what the application's state machine throws. The stack of such an error differs between nodes, so it
+ * cannot be part of a replicated result. The lab uses this to put the stack into a test's output.
  */
 import type { StateMachine } from "../raft/ports/state-machine.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";

@@ -1,6 +1,6 @@
 /**
- * Looks at a node from its own thread, and says whether it is ready and which alarms it raises. The operator's `status` and the
- * node's probes both rest on it. It changes nothing.
+ * Looks at a node from its own thread, and says whether it is ready and which alarms it raises. The operator's `status`
+ * and the node's probes both rest on it. It changes nothing.
  */
 
 import type { DelayMonitor } from "../operations/diagnostics/delays.ts";
@@ -106,8 +106,8 @@ export class NodeInspector {
 }
 
 /**
- * Returns null if the node is ready. A rolling restart stops the next node as soon as this one is ready, so a ready node must be
- * able to take that node's place in the majority.
+ * Returns null if the node is ready. A rolling restart stops the next node as soon as this one is ready, so a ready
+ * node must be able to take that node's place in the majority.
  */
 export function whyNotReady(
   state: ServerState,

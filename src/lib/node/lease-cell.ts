@@ -76,8 +76,9 @@ function wallAheadUs({ monotonicNs, wallMs }: SharedClocks): bigint {
 }
 
 /**
- * The work that runs under the lease. The application's thread writes the counts and the Raft thread writes the drain flag. Each
- * writes its own value before it reads the other's, so no work can start unnoticed during a drain, and neither thread waits for a reply.
+ * The work that runs under the lease. The application's thread writes the counts and the Raft thread writes the drain
+ * flag. Each writes its own value before it reads the other's, so no work can start unnoticed during a drain, and
+ * neither thread waits for a reply.
  */
 export class SharedWork {
   readonly #slots: BigInt64Array;

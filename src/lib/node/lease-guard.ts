@@ -1,9 +1,11 @@
 /**
- * Runs work that only the leader may do: starts it while the lease is held, and aborts it before a hand-over or when the lease ends.
+ * Runs work that only the leader may do: starts it while the lease is held, and aborts it before a
+ * hand-over or when the lease ends.
  *
- * Invariant: work starts only under a lease and outside a drain. A timer in this thread reads the shared lease, so the work is
- * aborted when the lease expires even if the Raft thread hangs. No signal reaches a suspended machine, so external writes must
- * carry the fencing token. Each call yields to the event loop once; otherwise short work in a loop would starve this thread.
+ * Invariant: work starts only under a lease and outside a drain. A timer in this thread reads the shared lease, so the
+ * work is aborted when the lease expires even if the Raft thread hangs. No signal reaches a suspended machine, so
+ * external writes must carry the fencing token. Each call yields to the event loop once; otherwise short work in a loop
+ * would starve this thread.
  */
 
 import { checkFunction } from "../client/calls/arguments.ts";
@@ -19,13 +21,20 @@ import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
 /** The argument that `lead()` and `run()` pass to the work. */
 export interface Lead {
   /**
-   * Aborted when the work should stop: before a planned hand-over, while the lease is still held, or when the lease is lost. Its
-   * reason is a GraftError LEAD_LOST, or the reason of the signal that was given to `run()`. Work that throws gets an AbortError.
+   * Aborted when the work should stop: before a planned hand-over, while the lease is still held, or when the lease is
+   * lost. Its reason is a GraftError LEAD_LOST, or the reason of the signal that was given to `run()`. Work that
+   * throws gets an AbortError.
    */
   readonly signal: AbortSignal;
-  /** Aborted only when the lease is really gone, with a GraftError LEAD_LOST. Pass it to calls that may finish during a drain. */
+  /**
+   * Aborted only when the lease is really gone, with a GraftError LEAD_LOST. Pass it to calls that
+   * may finish during a drain.
+   */
   readonly lost: AbortSignal;
-  /** The leader's term, which grows with every leader. Send it with each external write, and let the receiver refuse a smaller one. */
+  /**
+   * The leader's term, which grows with every leader. Send it with each external write, and let the
+   * receiver refuse a smaller one.
+   */
   readonly fencingToken: number;
 }
 
@@ -148,8 +157,8 @@ export class LeaseGuard {
   }
 
   /**
-   * Prepares for the node's stop: aborts all work and starts no more. Resolves when the work has returned, `drainMs` after the first
-   * call, or when the node has stopped.
+   * Prepares for the node's stop: aborts all work and starts no more. Resolves when the work has returned, `drainMs`
+   * after the first call, or when the node has stopped.
    */
   drain(): Promise<void> {
     // Work that is overdue must not delay a later step of the stop by another drain.
@@ -160,8 +169,8 @@ export class LeaseGuard {
   }
 
   /**
-   * Reacts to a change of the lease or of the drain. The lease is read once, because a second reading could show a change for which
-   * the first has only set the timer.
+   * Reacts to a change of the lease or of the drain. The lease is read once, because a second reading could show a
+   * change for which the first has only set the timer.
    */
   poll(): void {
     const found = this.#isClosed ? null : this.#cell.poll();
@@ -202,7 +211,8 @@ export class LeaseGuard {
     let job: Job | null = null;
     while (job === null) {
       const { term } = await this.#lease(signal);
-      // Other callers start in the same turn. They may have aborted the signal, or blocked this thread until the lease expired.
+      // Other callers start in the same turn. They may have aborted the signal, or blocked this thread
+      // until the lease expired.
       signal?.throwIfAborted();
       job = this.#register(term);
     }

@@ -1,6 +1,6 @@
 /**
- * The client side of a `RaftNode`. Its commands and reads go to the leader over NATS in a session of their own, like those of any
- * other client. The first call opens the connection.
+ * The client side of a `RaftNode`. Its commands and reads go to the leader over NATS in a session of their own, like
+ * those of any other client. The first call opens the connection.
  */
 import { secureRandom, warnOfShortTtl } from "../client/connect.ts";
 import { Graft } from "../client/graft.ts";

@@ -321,8 +321,8 @@ function nodeRemoved({ nodeId: node, clusterName: cluster, folder }: NodeOptions
 }
 
 /**
- * With an election timeout below the lease, every new leader would have to wait for its lease. That is safe, and is allowed where
- * the cluster can still adopt this node's shorter lease.
+ * With an election timeout below the lease, every new leader would have to wait for its lease. That is safe, and is
+ * allowed where the cluster can still adopt this node's shorter lease.
  */
 function refuseShortTimeout({ electionTimeoutMinMs }: Timing, configuration: Configuration): void {
   const { leaseMs } = configuration;

@@ -25,7 +25,10 @@ export function checkObjectOption(option: string, value: unknown): void {
   if (typeof value !== "object") warnOfIgnored(option, `it is ${shownValue(option, value)}, but must be an object`);
 }
 
-/** Returns a copy in which the named paths are absolute, so that a later change of the working directory does not affect them. */
+/**
+ * Returns a copy in which the named paths are absolute, so that a later change of the working
+ * directory does not affect them.
+ */
 export function absolutePaths<T extends object>(options: T, names: readonly (keyof T)[]): T {
   const paths = names.map((name) => [name, options[name]] as const).filter(([, path]) => typeof path === "string");
   return { ...options, ...Object.fromEntries(paths.map(([name, path]) => [name, resolve(String(path))])) };

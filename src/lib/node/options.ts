@@ -1,6 +1,6 @@
 /**
- * The options of a node of protocol `raft`, and their checks. All options are checked before anything starts. Types are checked at
- * run time too, for JavaScript callers.
+ * The options of a node of protocol `raft`, and their checks. All options are checked before anything starts. Types are
+ * checked at run time too, for JavaScript callers.
  */
 
 import { basename, resolve } from "node:path";
@@ -38,15 +38,18 @@ export type { NatsAccess, NatsSecurity } from "../raft/ports/nats.ts";
 /** The options of `startNode` for protocol `raft`. */
 export interface RaftNodeOptions {
   readonly protocol?: "raft";
-  /** `size` is the number of nodes that form a new cluster, 1 to 99. Only the first start needs it, and a joining node does not. */
+  /**
+   * `size` is the number of nodes that form a new cluster, 1 to 99. Only the first start needs it, and
+   * a joining node does not.
+   */
   readonly cluster: { readonly name: string; readonly size?: number };
   readonly nats: RaftNats;
   /** The folder of this node alone. It is created if it does not exist. */
   readonly dataDir: string;
   /**
-   * Makes a node with a new folder join the existing cluster instead of forming one. The node starts as a learner and then becomes
-   * a voter. It replaces a stopped member with the same id, and is refused if that member runs. The option has no effect on the
-   * folder of a member.
+   * Makes a node with a new folder join the existing cluster instead of forming one. The node starts as a learner and
+   * then becomes a voter. It replaces a stopped member with the same id, and is refused if that member runs. The option
+   * has no effect on the folder of a member.
    */
   readonly join?: boolean;
   /** `[A-Za-z0-9_-]{1,64}`, unique in the cluster. Default: the last segment of `dataDir`. */
@@ -55,39 +58,48 @@ export interface RaftNodeOptions {
   readonly thread?: "worker" | "same";
   readonly timing?: Partial<Timing>;
   /**
-   * The duration of the leader's lease, in whole ms below the minimum election timeout. All nodes of a new cluster must give the same
-   * value. A running cluster changes to a new value once all its voters run with it. Default: 60% of the minimum election timeout.
+   * The duration of the leader's lease, in whole ms below the minimum election timeout. All nodes of a new cluster must
+   * give the same value. A running cluster changes to a new value once all its voters run with it. Default: 60% of the
+   * minimum election timeout.
    */
   readonly leaseMs?: number;
   /**
-   * The highest feature level that this node agrees to. The cluster raises its level as soon as all members agree, and older
-   * versions cannot run in it afterwards. Pass 2 to keep it open to version 0.2, or 1 for version 0.1. Default: 3, the highest.
+   * The highest feature level that this node agrees to. The cluster raises its level as soon as all members agree,
+   * and older versions cannot run in it afterwards. Pass 2 to keep it open to version 0.2, or 1 for version 0.1.
+   * Default: 3, the highest.
    */
   readonly featureLevel?: number;
   /** A whole number from 0. Leadership moves to the caught-up node with the highest priority. Default 0. */
   readonly priority?: number;
-  /** How long a planned hand-over or `close()` waits for `lead()` work to return, in ms from 0 to 3,600,000. Default 10,000. */
+  /**
+   * How long a planned hand-over or `close()` waits for `lead()` work to return, in ms from 0 to
+   * 3,600,000. Default 10,000.
+   */
   readonly drainMs?: number;
-  /** The number of entries between two snapshots, at least 100. Large entries cause earlier snapshots. Default 100,000. */
+  /**
+   * The number of entries between two snapshots, at least 100. Large entries cause earlier snapshots. Default 100,000.
+   */
   readonly snapshotEvery?: number;
   /**
-   * The memory that the whole process may use, at least 16 MiB. The memory alarm is raised at 80% of it. Default: the limit of the
-   * container, or else the memory of the host.
+   * The memory that the whole process may use, at least 16 MiB. The memory alarm is raised at 80% of it. Default: the
+   * limit of the container, or else the memory of the host.
    */
   readonly memoryLimitBytes?: number;
   /**
-   * A file with the cluster's keys: 1 to 4 lines of at least 64 hex digits. The node signs its messages with the first key, accepts
-   * messages that are signed with any of the keys, and drops the rest. The file is read again when it changes. Default: nothing is signed.
+   * A file with the cluster's keys: 1 to 4 lines of at least 64 hex digits. The node signs its messages with the first
+   * key, accepts messages that are signed with any of the keys, and drops the rest. The file is read again when it
+   * changes. Default: nothing is signed.
    */
   readonly clusterKeyFile?: string;
   /**
-   * The path or file: URL of a module whose default export is the result of `defineMachine`, or whose `createStateMachine()` returns
-   * a `StateMachine`. With `thread: "same"` it may also be the result of `defineMachine` itself. Default: the key-value store.
+   * The path or file: URL of a module whose default export is the result of `defineMachine`, or whose
+   * `createStateMachine()` returns a `StateMachine`. With `thread: "same"` it may also be the result of `defineMachine`
+   * itself. Default: the key-value store.
    */
   readonly stateMachine?: string | URL | MachineDefinition;
   /**
-   * Keeps the node's recent events in memory, and writes them to a file when an error stops the node or on `dumpRecording`.
-   * `npm run simulate -- --replay FILE` shows what happened. Default: false.
+   * Keeps the node's recent events in memory, and writes them to a file when an error stops the node or on
+   * `dumpRecording`. `npm run simulate -- --replay FILE` shows what happened. Default: false.
    */
   readonly record?: boolean | RecordOptions;
   /** Default "warn". */
@@ -106,7 +118,10 @@ export interface RaftNodeOptions {
 export interface RecordOptions {
   /** How many bytes of events each node keeps, from 64 KiB to 256 MiB. Default 4 MiB. */
   readonly bytes?: number;
-  /** Where the files are written. Default: the node's data folder, which a cluster without `dataDir` removes when it closes. */
+  /**
+   * Where the files are written. Default: the node's data folder, which a cluster without
+   * `dataDir` removes when it closes.
+   */
   readonly folder?: string;
 }
 

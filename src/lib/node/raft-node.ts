@@ -145,7 +145,8 @@ export class RaftNode {
   }
 
   /**
-   * The coordination client of this process, as `connect` would return it. `close` drains and closes it before the node stops.
+   * The coordination client of this process, as `connect` would return it. `close` drains and closes
+   * it before the node stops.
    * @example await node.client.locks.request("invoice/42", () => pay(42));
    */
   get client(): Graft {
@@ -166,9 +167,11 @@ export class RaftNode {
   }
 
   /**
-   * Waits until this node holds the lease, then calls `work` once and settles as it does. The work's `signal` aborts before a planned
-   * hand-over, which then waits up to `drainMs` for the work to return. Both `signal` and `lost` abort when the lease is lost.
-   * @throws GraftError INVALID_OPTION; NODE_STOPPED if the node stops before it leads; the reason of `options.signal` if that aborts first
+   * Waits until this node holds the lease, then calls `work` once and settles as it does. The work's `signal` aborts
+   * before a planned hand-over, which then waits up to `drainMs` for the work to return. Both `signal` and `lost`
+   * abort when the lease is lost.
+   * @throws GraftError INVALID_OPTION; NODE_STOPPED if the node stops before it leads; the reason of
+   * `options.signal` if that aborts first
    * @example
    * await node.lead(({ lost, fencingToken }) => migrate({ signal: lost, fencingToken }));
    */
@@ -190,11 +193,13 @@ export class RaftNode {
   }
 
   /**
-   * Calls `work` as `lead()` does, and again each time it returns, whenever this node holds the lease. An error that the work throws
-   * after its `signal` has aborted is ignored. Resolves when the node has been closed.
+   * Calls `work` as `lead()` does, and again each time it returns, whenever this node holds the lease. An error that
+   * the work throws after its `signal` has aborted is ignored. Resolves when the node has been closed.
    *
-   * When `options.signal` aborts, `run` aborts the work, waits up to `drainMs` for it and resolves. The node keeps its lease.
-   * @throws GraftError INVALID_OPTION; the error that stopped the node; what `work` throws while its `signal` is not aborted
+   * When `options.signal` aborts, `run` aborts the work, waits up to `drainMs` for it and resolves.
+   * The node keeps its lease.
+   * @throws GraftError INVALID_OPTION; the error that stopped the node; what `work` throws while
+   * its `signal` is not aborted
    * @example
    * for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => node.close());
    * await node.run(async ({ signal, fencingToken }) => {
@@ -259,8 +264,8 @@ export class RaftNode {
   }
 
   /**
-   * Reports whether the node is live and ready, and if not, why. It never rejects, and a worker that hangs delays it by two seconds at
-   * most. `createProbes` offers the same before `startNode` has resolved.
+   * Reports whether the node is live and ready, and if not, why. It never rejects, and a worker that hangs delays it by
+   * two seconds at most. `createProbes` offers the same before `startNode` has resolved.
    * @example app.get("/readyz", async (_, response) => response.sendStatus((await node.health()).ready ? 200 : 503));
    */
   health(): Promise<Health> {
@@ -268,7 +273,8 @@ export class RaftNode {
   }
 
   /**
-   * Returns the node's metrics in the text format of Prometheus. A node that has stopped or hangs reports `graft_live 0`.
+   * Returns the node's metrics in the text format of Prometheus. A node that has stopped or
+   * hangs reports `graft_live 0`.
    * @example app.get("/metrics", async (_, response) => response.type("text/plain").send(await node.metrics()));
    */
   metrics(): Promise<string> {
@@ -316,13 +322,15 @@ export class RaftNode {
   }
 
   /**
-   * Stops the node gracefully. It aborts the `lead()` work and waits up to `drainMs` for it to return. Work that awaits this
-   * continues before the node stops. A leader keeps its lease meanwhile, and then hands over. Commands and reads work until the node has stopped. A borrowed
-   * connection stays open, and the data stays on disk. May be called more than once.
+   * Stops the node gracefully. It aborts the `lead()` work and waits up to `drainMs` for it to return. Work that
+   * awaits this continues before the node stops. A leader keeps its lease meanwhile, and then hands over. Commands
+   * and reads work until the node has stopped. A borrowed connection stays open, and the data stays on disk. May
+   * be called more than once.
    *
-   * With `leave`, the node also removes itself from the cluster, and needs an empty folder to join again. It stops even if that fails.
-   * @throws GraftError INVALID_OPTION, and the node keeps running. With `leave`: LAST_VOTER, TOO_FEW_VOTERS, NO_LEADER or
-   * CLUSTER_SUPERVISED if it is still a member; UNCERTAIN or NODE_STOPPED if it may be
+   * With `leave`, the node also removes itself from the cluster, and needs an empty folder to join again. It
+   * stops even if that fails.
+   * @throws GraftError INVALID_OPTION, and the node keeps running. With `leave`: LAST_VOTER, TOO_FEW_VOTERS, NO_LEADER
+   * or CLUSTER_SUPERVISED if it is still a member; UNCERTAIN or NODE_STOPPED if it may be
    * @example
    * await node.close({ leave: true }); // this node will not come back
    */
@@ -396,7 +404,10 @@ export class RaftNode {
   }
 }
 
-/** Anything but an object counts as no options, because `close` is also used as a listener, which receives a signal's name. */
+/**
+ * Anything but an object counts as no options, because `close` is also used as a listener, which
+ * receives a signal's name.
+ */
 function checkedClose(options: CloseOptions | undefined): Required<CloseOptions> {
   checkOptionNames("close", options, ["leave", "timeoutMs"], ["leave"]);
   const { leave = false, timeoutMs = LEAVE_MS } = typeof options === "object" && options !== null ? options : {};

@@ -36,8 +36,8 @@ export async function untilVoter(node: StartingNode): Promise<void> {
 }
 
 /**
- * Waits until a restarted node has applied the committed entries of its own log. Only a leader can say which those are. Without
- * one the start goes on, because the other nodes may be waiting to be started.
+ * Waits until a restarted node has applied the committed entries of its own log. Only a leader can say which those are.
+ * Without one the start goes on, because the other nodes may be waiting to be started.
  */
 export async function untilReplayed(node: StartingNode, heartbeatMs: number): Promise<void> {
   const { commitIndex } = await firstContact(node, Math.max(CONTACT_MS_MIN, CONTACT_HEARTBEATS * heartbeatMs));
@@ -50,7 +50,9 @@ export async function untilReplayed(node: StartingNode, heartbeatMs: number): Pr
   }
 }
 
-/** Returns the first report in which the node leads or knows of committed entries, or the last one within `timeoutMs`. */
+/**
+ * Returns the first report in which the node leads or knows of committed entries, or the last one within `timeoutMs`.
+ */
 async function firstContact(node: StartingNode, timeoutMs: number): Promise<NodeReport> {
   for (const endMs = hostNowMs() + timeoutMs; ; await pause(node, POLL_MS)) {
     const report = await node.report();

@@ -5,8 +5,8 @@ import { codeOf, GraftError } from "../errors.ts";
 const SEGMENT_NAME = /^segment-\d+\.log$/;
 
 /**
- * Checks that a node which has run before still has its log. Opening a missing or empty folder would make a new log in it, for
- * instance on a bare mount point, and the node could not start on that.
+ * Checks that a node which has run before still has its log. Opening a missing or empty folder would make a new log in
+ * it, for instance on a bare mount point, and the node could not start on that.
  * @throws GraftError DATA_FOLDER_LOST
  */
 export function requireLog(folder: string): void {

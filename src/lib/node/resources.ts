@@ -1,6 +1,6 @@
 /**
- * Opens what a node needs before it can run: its folder, its NATS connection and its state. If one of them fails to open, the
- * others are closed again.
+ * Opens what a node needs before it can run: its folder, its NATS connection and its state. If one of them fails to
+ * open, the others are closed again.
  */
 
 import { securityFor } from "../nats/credentials.ts";

@@ -187,8 +187,8 @@ export class NodeRuntime implements NodeApi {
   }
 
   /**
-   * Starts the guard once the node has a cluster. A supervisor starts all its nodes at once, so they would only wait for each other's
-   * answers. They go ahead while they ask, unless their cluster is a restored one.
+   * Starts the guard once the node has a cluster. A supervisor starts all its nodes at once, so they would only wait
+   * for each other's answers. They go ahead while they ask, unless their cluster is a restored one.
    * @throws GraftError CLUSTER_SUPERSEDED, OLD_CLUSTER_RUNNING, CLUSTER_EXISTS
    */
   async #guardSuccession(kind: "self-managed" | "supervised"): Promise<void> {
@@ -215,8 +215,8 @@ export class NodeRuntime implements NodeApi {
   }
 
   /**
-   * A cluster that a supervisor has formed must also answer formation requests. Otherwise a process that starts later would
-   * find the name unused and form a second cluster.
+   * A cluster that a supervisor has formed must also answer formation requests. Otherwise a process that starts later
+   * would find the name unused and form a second cluster.
    */
   async #answerNewcomers(node: OpenNode): Promise<void> {
     await sleep(ANSWER_AFTER_MS, undefined, { ref: false });

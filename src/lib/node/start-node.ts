@@ -37,9 +37,10 @@ export interface InThread {
  */
 export function startNode(options: GraftNodeOptions & InThread): Promise<GraftNode>;
 /**
- * Starts a Raft node, and resolves once it belongs to a cluster and receives its messages. Stop the node with `node.close()`.
- * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, LOG_DAMAGED, STORAGE_FAILED, MACHINE_UNUSABLE, CLUSTER_FULL,
- * CLUSTER_SUPERVISED, NODE_REMOVED, DUPLICATE_ID. Nothing stays open after a failed start.
+ * Starts a Raft node, and resolves once it belongs to a cluster and receives its messages. Stop the
+ * node with `node.close()`.
+ * @throws GraftError INVALID_OPTION, NATS_*, DATA_FOLDER_*, LOG_DAMAGED, STORAGE_FAILED, MACHINE_UNUSABLE,
+ * CLUSTER_FULL, CLUSTER_SUPERVISED, NODE_REMOVED, DUPLICATE_ID. Nothing stays open after a failed start.
  * @example
  * const node = await startNode({
  *   cluster: { name: "billing", size: 3 },

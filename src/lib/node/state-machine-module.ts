@@ -36,8 +36,8 @@ export function machineUrl(module: string | URL): string {
 
 /**
  * Returns a factory for the state machine of a definition, or of the module with the given URL.
- * @throws GraftError MACHINE_UNUSABLE if the module cannot be loaded or exports no state machine. The factory throws the same code
- * if it cannot create the state machine.
+ * @throws GraftError MACHINE_UNUSABLE if the module cannot be loaded or exports no state machine. The factory throws
+ * the same code if it cannot create the state machine.
  */
 export async function loadMachine(
   source: string | MachineDefinition,

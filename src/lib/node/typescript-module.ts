@@ -1,4 +1,7 @@
-/** Lets a thread import a state machine that is written in TypeScript, in the way in which the application's main thread can. */
+/**
+ * Lets a thread import a state machine that is written in TypeScript, in the way in which the
+ * application's main thread can.
+ */
 import { createRequire } from "node:module";
 import { isAbsolute, join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -14,8 +17,8 @@ export const TYPESCRIPT_ADVICE =
 const TSX_IMPORT = /^(?:--import=)?(tsx(?:\/esm)?|.*[\\/]tsx[\\/]dist[\\/](?:loader|esm[\\/]index)\.mjs)$/;
 
 /**
- * Registers tsx in this worker if the process was started with it. A worker inherits Node's flags, which is enough for type
- * stripping. But on older versions of Node, such as 20, tsx registers itself in the main thread only.
+ * Registers tsx in this worker if the process was started with it. A worker inherits Node's flags, which is enough for
+ * type stripping. But on older versions of Node, such as 20, tsx registers itself in the main thread only.
  */
 export async function registerTsx(): Promise<void> {
   if (isMainThread) return;

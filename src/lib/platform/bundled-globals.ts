@@ -1,7 +1,7 @@
 /**
- * The build substitutes these exports for the globals of the same names, in all bundled code. The `nats` client, the lab and the
- * commands can thus call a plain `setTimeout`, and still run on real time under a test's fake timers. The library imports them
- * by name from `timers.ts` instead.
+ * The build substitutes these exports for the globals of the same names, in all bundled code. The `nats` client, the
+ * lab and the commands can thus call a plain `setTimeout`, and still run on real time under a test's fake timers. The
+ * library imports them by name from `timers.ts` instead.
  */
 import { TextDecoder, TextEncoder } from "node:util";
 import { setTimeout } from "./timers.ts";

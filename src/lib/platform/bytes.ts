@@ -1,6 +1,6 @@
 /**
- * Reads and writes the numbers and texts of binary formats, and checks every number and length. Numbers are unsigned, and
- * little-endian unless another order is given.
+ * Reads and writes the numbers and texts of binary formats, and checks every number and length. Numbers are unsigned,
+ * and little-endian unless another order is given.
  *
  * Only safe integers are accepted. Writing any other number is a bug and throws RangeError. Reading one throws
  * `MalformedBytes`, which the caller reports as damage.

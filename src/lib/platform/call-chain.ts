@@ -1,13 +1,14 @@
 /**
- * Finds out which running work waits for the current code. A drain needs that, because work that awaits `close()` would otherwise
- * wait for itself.
+ * Finds out which running work waits for the current code. A drain needs that, because work that awaits `close()` would
+ * otherwise wait for itself.
  *
- * The answer comes from the engine's asynchronous stack trace, which lists the functions that have called or await the current one.
- * AsyncLocalStorage answers another question: it also names the work in every listener, timer and server that the work once created.
- * It slows down each `await` of the whole process too, whereas a stack trace costs nothing until it is taken.
+ * The answer comes from the engine's asynchronous stack trace, which lists the functions that have called or await
+ * the current one. AsyncLocalStorage answers another question: it also names the work in every listener, timer and
+ * server that the work once created. It slows down each `await` of the whole process too, whereas a stack trace costs
+ * nothing until it is taken.
  *
- * The engine's trace ends at a promise that has several handlers, and at an `await` that a compiler has replaced by a generator.
- * Such work is not found, so the drain waits for it until its time is over.
+ * The engine's trace ends at a promise that has several handlers, and at an `await` that a compiler has replaced by a
+ * generator. Such work is not found, so the drain waits for it until its time is over.
  */
 import { randomUUID } from "node:crypto";
 
@@ -20,7 +21,9 @@ export type FrameName = string;
 
 export const newFrameName = (): FrameName => `${PREFIX}${++calls}`;
 
-/** Calls `work` at once, under a stack frame of that name. Give the result only one handler, or outer work is not found. */
+/**
+ * Calls `work` at once, under a stack frame of that name. Give the result only one handler, or outer work is not found.
+ */
 export function callInFrame<T>(name: FrameName, work: () => T | Promise<T>): Promise<T> {
   // Without the `await`, the frame would be gone as soon as `work` has returned its promise.
   const frame = async (): Promise<T> => await work();
@@ -28,8 +31,8 @@ export function callInFrame<T>(name: FrameName, work: () => T | Promise<T>): Pro
 }
 
 /**
- * Returns those of `running` that await the current function. A listener runs on the stack of the work that emits its event, so the
- * trace is taken only when that stack is gone. Give the result only one handler.
+ * Returns those of `running` that await the current function. A listener runs on the stack of the work that emits its
+ * event, so the trace is taken only when that stack is gone. Give the result only one handler.
  */
 export async function awaitersAmong<Work extends { readonly frame: FrameName }>(
   running: Iterable<Work>,
@@ -43,7 +46,10 @@ export async function awaitersAmong<Work extends { readonly frame: FrameName }>(
   return all.filter(({ frame }) => names.has(frame));
 }
 
-/** The application's settings could shorten the trace or rename its frames. `Reflect.set` does not throw if `Error` is frozen. */
+/**
+ * The application's settings could shorten the trace or rename its frames. `Reflect.set` does not
+ * throw if `Error` is frozen.
+ */
 function stackTrace(): string {
   const { stackTraceLimit, prepareStackTrace } = Error;
   const functionNames = (_: Error, sites: NodeJS.CallSite[]): string =>

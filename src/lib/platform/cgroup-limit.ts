@@ -1,6 +1,7 @@
 /**
- * Finds the memory limit that Linux enforces on this process. `process.constrainedMemory()` does not serve: it also reports the soft
- * limit of cgroup v1, which a process may exceed, and it misses the limit of a parent group, such as a pod or a slice of systemd.
+ * Finds the memory limit that Linux enforces on this process. `process.constrainedMemory()` does not serve: it also
+ * reports the soft limit of cgroup v1, which a process may exceed, and it misses the limit of a parent group, such as a
+ * pod or a slice of systemd.
  */
 import { readFileSync } from "node:fs";
 
@@ -17,7 +18,10 @@ const readOrEmpty: ReadFile = (path) => {
   }
 };
 
-/** Returns the lowest limit of the process's group and its ancestors. Without one, it is Infinity, or about 2^63 with cgroup v1. */
+/**
+ * Returns the lowest limit of the process's group and its ancestors. Without one, it is Infinity, or
+ * about 2^63 with cgroup v1.
+ */
 export function cgroupLimitBytes(read: ReadFile = readOrEmpty): number {
   const limits = limitTexts(read).map(Number);
   return Math.min(...limits.filter((bytes) => bytes > 0));

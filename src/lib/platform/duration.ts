@@ -1,13 +1,17 @@
 /**
- * The one syntax for durations, shared by flags, the prompt, scenarios and the fault API: `50ms`, `1.5s`, `1m30s`, `5min`, `1d`, and ranges such
- * as `150ms-300ms`. Each caller sets its own limits, and decides whether a number without a unit has a meaning.
+ * The one syntax for durations, shared by flags, the prompt, scenarios and the fault API: `50ms`, `1.5s`, `1m30s`,
+ * `5min`, `1d`, and ranges such as `150ms-300ms`. Each caller sets its own limits, and decides whether a number
+ * without a unit has a meaning.
  */
 import { toHalfWidth } from "./full-width.ts";
 
 const NUMBER = String.raw`\d+(?:\.\d+)?`;
 const RANGE_SEPARATOR = String.raw`\s*(?:-|~|\.\.)\s*`;
 
-/** The spellings of Go, Prometheus and systemd. Months and years have no fixed length, and `M` means either a month or a minute. */
+/**
+ * The spellings of Go, Prometheus and systemd. Months and years have no fixed length, and `M` means
+ * either a month or a minute.
+ */
 const UNITS = [
   ["weeks?|w", 604_800_000],
   ["days?|d", 86_400_000],
@@ -18,7 +22,10 @@ const UNITS = [
   ["usecs?|[uµμ]s", 0.001],
 ] as const;
 
-/** Regular expression sources for a tokenizer. They find where a duration or a range ends; the parsers below validate it. */
+/**
+ * Regular expression sources for a tokenizer. They find where a duration or a range ends; the
+ * parsers below validate it.
+ */
 export const DURATION_PATTERN = `(?:${NUMBER}(?:${UNITS.map(([names]) => names).join("|")}))+`;
 export const DURATION_RANGE_PATTERN = `(?:${DURATION_PATTERN}|${NUMBER})${RANGE_SEPARATOR}${DURATION_PATTERN}`;
 
@@ -49,7 +56,8 @@ export interface DurationRange {
 /**
  * Parses two durations with `-`, `~` or `..` between them, or returns null. The caller checks their order.
  *
- * A number without a unit is in milliseconds. It is refused next to any other unit, because `1-2s` could begin at 1 ms or at 1 s.
+ * A number without a unit is in milliseconds. It is refused next to any other unit, because `1-2s` could
+ * begin at 1 ms or at 1 s.
  *
  * @example
  * parseDurationRange("500ms-1s"); // { minMs: 500, maxMs: 1000 }

@@ -1,4 +1,6 @@
-/** A first-in, first-out queue. `Array.shift` moves all elements of a long array, so emptying one takes quadratic time. */
+/**
+ * A first-in, first-out queue. `Array.shift` moves all elements of a long array, so emptying one takes quadratic time.
+ */
 
 export class Fifo<T> {
   readonly #items: (T | undefined)[] = [];

@@ -1,15 +1,16 @@
 /**
- * Limits the bytes in flight on a path, such as a socket or the log, to what the path carries in a short time. Whatever is sent
- * after them waits only that long, and the rest stays in a queue where it can be overtaken.
+ * Limits the bytes in flight on a path, such as a socket or the log, to what the path carries in a short time. Whatever
+ * is sent after them waits only that long, and the rest stays in a queue where it can be overtaken.
  *
- * The window uses the path model of BBR (Cardwell et al., "BBR: Congestion-Based Congestion Control", 2016), without its pacing:
+ * The window uses the path model of BBR (Cardwell et al., "BBR: Congestion-Based Congestion Control",
+ * 2016), without its pacing:
  *
  *     window = rate × (gain × base delay + targetMs)
  *
  * - The rate is the highest delivery rate of the last few round trips.
- * - The base delay is the delay of the last probe, until a much shorter one is seen. A longer path and a queue both make acknowledgements late, and only
- *   an empty path tells them apart. So a probe (BBR's ProbeRTT) lets the path drain, and then sends one message alone. Only a window
- *   that holds its sender back probes.
+ * - The base delay is the delay of the last probe, until a much shorter one is seen. A longer path and a queue both
+ *   make acknowledgements late, and only an empty path tells them apart. So a probe (BBR's ProbeRTT) lets the path
+ *   drain, and then sends one message alone. Only a window that holds its sender back probes.
  *
  * Invariant: a probe ends after a fixed number of messages at most, whatever their size and whatever else is sent.
  *
@@ -25,18 +26,25 @@ export interface FlowWindowOptions {
   readonly bytesMin: number;
   readonly bytesMax: number;
   /**
-   * A larger message may spend most of its delay on a line, which the gain must not multiply. Such a message raises the base delay
-   * only as far as `latencyMs`, the owner's estimate for an empty message. Without an estimate, only a probe trusts its delay.
+   * A larger message may spend most of its delay on a line, which the gain must not multiply. Such a message raises
+   * the base delay only as far as `latencyMs`, the owner's estimate for an empty message. Without an estimate, only
+   * a probe trusts its delay.
    */
   readonly smallBytesMax: number;
   readonly latencyMs?: () => number;
-  /** How often a probe that would raise the base delay sends another message first. The shortest delay counts. The default is 0. */
+  /**
+   * How often a probe that would raise the base delay sends another message first. The shortest delay
+   * counts. The default is 0.
+   */
   readonly probeRepeatsMax?: number;
   /** False if one flight stands for many messages. */
   readonly isFlightOneMessage: boolean;
 }
 
-/** A write waits for the sync before its own, and a read for the heartbeat round before its own. The third delay is room to grow. */
+/**
+ * A write waits for the sync before its own, and a read for the heartbeat round before its own. The
+ * third delay is room to grow.
+ */
 export const BATCHED_PATH = { gain: 3, smallBytesMax: 5 * 1024, isFlightOneMessage: true };
 
 /** Data that has been sent and not acknowledged. */
@@ -74,7 +82,10 @@ interface Probe {
 
 const ROUNDS_KEPT = 8;
 
-/** Syncs vary far more than round trips do. So the base delay may be this many times the shortest delay, and a probe at most halves it. */
+/**
+ * Syncs vary far more than round trips do. So the base delay may be this many times the shortest delay, and a
+ * probe at most halves it.
+ */
 const JITTER_FACTOR = 8;
 
 /** A window that stays full probes when both have passed. A probe costs about two base delays. */
@@ -92,7 +103,10 @@ const SLOW_PATH_MS = 200;
 /** Messages that are sent within this time may travel together. */
 const BATCH_MS = 1;
 
-/** A rate limiter lets a short burst through at full speed, so the window grows to at most this many times what was carried. */
+/**
+ * A rate limiter lets a short burst through at full speed, so the window grows to at most this
+ * many times what was carried.
+ */
 const GROWTH_MAX = 4;
 
 /** The weight of a new sample in an average. */
@@ -151,8 +165,8 @@ export class FlowWindow {
   }
 
   /**
-   * Returns whether one more message of any size may be sent, with `extraBytes` counted as in flight. Call this only if there is a
-   * message, because the window notes that it has held one back.
+   * Returns whether one more message of any size may be sent, with `extraBytes` counted as in flight. Call this only if
+   * there is a message, because the window notes that it has held one back.
    */
   admits(extraBytes = 0): boolean {
     const probe = this.#probe;
@@ -212,7 +226,10 @@ export class FlowWindow {
     if (probe?.flight === flight) probe.flight = null;
   }
 
-  /** Whether the window holds its sender back because `latencyMs` explains only a part of the delay. The estimate may be outdated. */
+  /**
+   * Whether the window holds its sender back because `latencyMs` explains only a part of the delay. The
+   * estimate may be outdated.
+   */
   get needsEstimate(): boolean {
     return this.#round.wasFull && this.#shortestMs > (this.#baseMs ?? 0) + this.#options.targetMs;
   }
@@ -279,8 +296,9 @@ export class FlowWindow {
   }
 
   /**
-   * Adds a sample, and returns the highest recent rate. When the path has changed, the rates of a full window are forgotten, because
-   * they were the capacity of the old path. The others were the sender's demand, which goes on at once on a longer path.
+   * Adds a sample, and returns the highest recent rate. When the path has changed, the rates of a full window are
+   * forgotten, because they were the capacity of the old path. The others were the sender's demand, which goes on
+   * at once on a longer path.
    */
   #measureRate(flight: Flight, bytesPerMs: number, isLate: boolean): number {
     if (flight.number > this.#round.afterFlight) {

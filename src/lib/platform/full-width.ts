@@ -1,4 +1,7 @@
-/** Converts what a Chinese keyboard types in place of ASCII. Apply it to syntax only, never to keys, values or file names. */
+/**
+ * Converts what a Chinese keyboard types in place of ASCII. Apply it to syntax only, never to
+ * keys, values or file names.
+ */
 
 export const FULL_WIDTH_SPACE = "\u3000";
 
@@ -16,12 +19,15 @@ const PUNCTUATION: Readonly<Record<string, string>> = {
   "−": "-",
 };
 
-/** The full-width quotation mark (U+FF02) is left out: converting it would end a string in ASCII quotes that contains one. */
+/**
+ * The full-width quotation mark (U+FF02) is left out: converting it would end a string in ASCII
+ * quotes that contains one.
+ */
 const CONVERTED = new RegExp(`[\uFF01\uFF03-\uFF5E${Object.keys(PUNCTUATION).join("")}]`, "g");
 
 /**
- * Replaces full-width letters, digits, punctuation and spaces with ASCII. Each character keeps its index, so a position in the
- * result is also a position in `text`.
+ * Replaces full-width letters, digits, punctuation and spaces with ASCII. Each character keeps its index, so a position
+ * in the result is also a position in `text`.
  *
  * @example
  * toHalfWidth("ｎ１，n2｜n3"); // "n1,n2|n3"

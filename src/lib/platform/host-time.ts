@@ -1,9 +1,10 @@
 /**
  * The host's real timers and clocks, even while a test replaces them with fakes.
  *
- * Leases are a contract with other threads and processes, whose time goes on. A client on a fake clock would stop renewing its lease
- * and still believe that it holds its locks. Every timer and clock of the package therefore goes through `hostTime`. The
- * library imports them from `timers.ts`, and the build gives them to all other bundled code (see `bundled-globals.ts`).
+ * Leases are a contract with other threads and processes, whose time goes on. A client on a fake clock would stop
+ * renewing its lease and still believe that it holds its locks. Every timer and clock of the package therefore goes
+ * through `hostTime`. The library imports them from `timers.ts`, and the build gives them to all other bundled code
+ * (see `bundled-globals.ts`).
  *
  * The functions are captured when this module loads. If they are already faked then, the real ones are recovered.
  */
@@ -43,14 +44,20 @@ const SAMPLE_MS = 1234;
 
 const ignore = (): void => {};
 
-/** The fakes of Vitest, Jest and Sinon come from `@sinonjs/fake-timers`. Each points to its clock, which keeps the original. */
+/**
+ * The fakes of Vitest, Jest and Sinon come from `@sinonjs/fake-timers`. Each points to its clock,
+ * which keeps the original.
+ */
 function original<Owner, Name extends keyof Owner & string>(owner: Owner, name: Name): Owner[Name] {
   let current = owner[name];
   while (Object(current).clock?.[`_${name}`] !== undefined) current = Object(current).clock[`_${name}`];
   return current;
 }
 
-/** Returns Node's own function, or a substitute for it if `node:test` has replaced it, which keeps the original out of reach. */
+/**
+ * Returns Node's own function, or a substitute for it if `node:test` has replaced it, which keeps
+ * the original out of reach.
+ */
 function realTimer(name: "setTimeout" | "setInterval"): StartTimer {
   const start: StartTimer = original(timers, name);
   const sample = start(ignore, 1);
@@ -59,14 +66,18 @@ function realTimer(name: "setTimeout" | "setInterval"): StartTimer {
   const Timeout = timeoutClass();
   if (Timeout !== null)
     return (callback, ms, ...args) => new Timeout(callback, ms, args, name === "setInterval", true).refresh();
-  // The private fields have changed. That must not stop a program without fakes, whose `setTimeout` has this documented property.
+  // The private fields have changed. That must not stop a program without fakes, whose `setTimeout` has
+  // this documented property.
   if (promisify.custom in original(timers, "setTimeout")) return start;
   return () => {
     throw privateFieldsChanged("stay on real time under these fake timers");
   };
 }
 
-/** The idle timer of a socket is a real one, and reveals its class. Returns null unless that class works as `TimeoutClass` says. */
+/**
+ * The idle timer of a socket is a real one, and reveals its class. Returns null unless that class
+ * works as `TimeoutClass` says.
+ */
 function timeoutClass(): TimeoutClass | null {
   const socket = new Socket().setTimeout(1);
   const idleTimer = Reflect.ownKeys(socket)

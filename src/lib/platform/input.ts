@@ -1,7 +1,8 @@
 /**
  * Streams a data file that a user gives: a regular file, a pipe or the standard input, gzipped or not.
  *
- * Invariant: every pass over an input yields the same bytes or fails, so a caller may check in one pass what it uses in the next.
+ * Invariant: every pass over an input yields the same bytes or fails, so a caller may check in one pass
+ * what it uses in the next.
  */
 import { constants, openSync, type Stats } from "node:fs";
 import { type FileHandle, open, stat } from "node:fs/promises";

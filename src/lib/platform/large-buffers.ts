@@ -1,6 +1,6 @@
 /**
- * Frees large buffers without the garbage collector. V8 starts a full collection whenever the buffers of a small heap have grown by
- * about 8 MB, and a buffer that is no longer used counts until a collection finds it.
+ * Frees large buffers without the garbage collector. V8 starts a full collection whenever the buffers of a small heap
+ * have grown by about 8 MB, and a buffer that is no longer used counts until a collection finds it.
  */
 import { MessageChannel, type MessagePort } from "node:worker_threads";
 
@@ -11,8 +11,8 @@ const FREED_BYTES_MIN = 32 * 1024;
 let closedPort: MessagePort | undefined;
 
 /**
- * Frees `bytes` at once, if they are large and fill their buffer except for `unusedBytesMax`. The caller must own that buffer, whose
- * views all become empty.
+ * Frees `bytes` at once, if they are large and fill their buffer except for `unusedBytesMax`. The caller must own that
+ * buffer, whose views all become empty.
  */
 export function freeIfLarge({ buffer, length }: Uint8Array, unusedBytesMax = 0): void {
   if (length < FREED_BYTES_MIN || length + unusedBytesMax < buffer.byteLength) return;

@@ -1,6 +1,6 @@
 /**
- * A set in the order of insertion whose first item is found in constant time. A `Set` skips all its deleted slots to find that item, so
- * emptying one from the front takes quadratic time.
+ * A set in the order of insertion whose first item is found in constant time. A `Set` skips all its deleted slots to
+ * find that item, so emptying one from the front takes quadratic time.
  */
 
 interface Link<T> {

@@ -4,7 +4,8 @@
  * - A listener is called asynchronously, so it cannot disturb the code that emitted the event.
  * - Each listener gets every event in order. The next event waits until the listener has returned and its promise, if
  *   any, has settled. A listener that never finishes does not delay the others.
- * - An exception from a listener goes to `onError`, or else becomes an uncaught exception. The listener still gets the next event.
+ * - An exception from a listener goes to `onError`, or else becomes an uncaught exception. The listener
+ *   still gets the next event.
  * - Each listener's queue is bounded. On overflow the oldest events are dropped and counted.
  */
 import { invalidOption } from "../errors.ts";

@@ -51,8 +51,8 @@ const oldSpaceBytes = (): number =>
   );
 
 /**
- * V8 reports only the sum of the limits of both generations. The young one is a few percent of that, unless a flag or the options of
- * a worker set one of the two.
+ * V8 reports only the sum of the limits of both generations. The young one is a few percent of that, unless a flag or
+ * the options of a worker set one of the two.
  */
 export function oldSpaceLimit(bothBytes: number, youngMb: number | undefined, flags: string): number {
   const oldMb = spaceFlagMb(flags, "old");

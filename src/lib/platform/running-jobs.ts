@@ -1,8 +1,8 @@
 /**
  * The work that runs under the claims of a client or the lease of a node, and what `close` returns to such work.
  *
- * Invariant: nothing here ends a claim or a lease. A close waits for all work, regardless of its caller. Only the promise that work itself
- * awaits resolves sooner, because that work would otherwise wait for itself.
+ * Invariant: nothing here ends a claim or a lease. A close waits for all work, regardless of its caller. Only the
+ * promise that work itself awaits resolves sooner, because that work would otherwise wait for itself.
  */
 import { reasonOf } from "../errors.ts";
 import { awaitersAmong, type FrameName, newFrameName } from "./call-chain.ts";
@@ -32,8 +32,9 @@ export async function closedForCaller(closed: Promise<void>, jobs: readonly Runn
 }
 
 /**
- * The reason with which the signal of work aborts when the work has thrown, so that the parts which it has left running stop too. If one
- * of them ends the process, this message is all that the user sees. `claim` is a phrase such as `the schedule "report"`.
+ * The reason with which the signal of work aborts when the work has thrown, so that the parts which it has left running
+ * stop too. If one of them ends the process, this message is all that the user sees. `claim` is a phrase such as
+ * `the schedule "report"`.
  */
 export const workFailure = (claim: string, cause: unknown): Error =>
   Object.assign(new DOMException(`the work of ${claim} threw: ${reasonOf(cause)}`, "AbortError"), { cause });

@@ -32,7 +32,10 @@ export class CallbackScope extends AsyncResource {
 export class SharedTimer {
   /** Callbacks must not run in the asynchronous context of whichever caller happened to arm the timer last. */
   readonly #scope = new CallbackScope("graft-ts timer");
-  /** The timers that are due before `#horizonMs`, and the rest. Thousands of long timers thus add nothing to the cost of a short one. */
+  /**
+   * The timers that are due before `#horizonMs`, and the rest. Thousands of long timers thus add nothing to
+   * the cost of a short one.
+   */
   readonly #near = new Set<Waiting>();
   readonly #far = new Set<Waiting>();
   #horizonMs = Number.NEGATIVE_INFINITY;

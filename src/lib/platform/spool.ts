@@ -1,6 +1,7 @@
 /**
- * Keeps a copy of a pipe's bytes, so that they can be read again. The first bytes stay in memory, so a small input needs no writable
- * folder. The rest goes to a file that is unlinked as soon as it is open, and so disappears however the process ends.
+ * Keeps a copy of a pipe's bytes, so that they can be read again. The first bytes stay in memory, so a small input
+ * needs no writable folder. The rest goes to a file that is unlinked as soon as it is open, and so disappears
+ * however the process ends.
  */
 import { randomBytes } from "node:crypto";
 import { type FileHandle, open, unlink } from "node:fs/promises";

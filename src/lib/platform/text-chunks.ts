@@ -1,6 +1,6 @@
 /**
- * Decodes a stream of text that holds data. It accepts the encodings and line endings that `readTextFile` accepts, but refuses bytes
- * that are not valid UTF-8, because replacing them would change the data.
+ * Decodes a stream of text that holds data. It accepts the encodings and line endings that `readTextFile` accepts, but
+ * refuses bytes that are not valid UTF-8, because replacing them would change the data.
  */
 import { isUtf8 } from "node:buffer";
 import { ChunkReader } from "./chunk-reader.ts";

@@ -1,8 +1,8 @@
 /**
  * Reads the text files that people give to the program: credentials, keys, certificates, scenarios and result files.
  *
- * A file gives the same text whichever editor saved it. Reading is synchronous, because a node reads its credentials each time it
- * reconnects, and must not wait for libuv's thread pool, which the application may keep busy.
+ * A file gives the same text whichever editor saved it. Reading is synchronous, because a node reads its credentials
+ * each time it reconnects, and must not wait for libuv's thread pool, which the application may keep busy.
  */
 import { closeSync, openSync, readSync } from "node:fs";
 import { codeOf, type GraftError, invalidOption, isGraftError, reasonOf } from "../errors.ts";
@@ -16,12 +16,13 @@ export const TEXT_FILE_BYTES_MAX = 16 * MIB;
 export const RESULT_FILE_BYTES_MAX = 256 * MIB;
 
 /**
- * Returns the text of a file in UTF-8 or UTF-16 (either byte order), without byte order marks and with every line ending as "\n".
- * Bytes that are not valid in the encoding become U+FFFD, so a comment in a legacy encoding does no harm.
+ * Returns the text of a file in UTF-8 or UTF-16 (either byte order), without byte order marks and with
+ * every line ending as "\n". Bytes that are not valid in the encoding become U+FFFD, so a comment in a
+ * legacy encoding does no harm.
  *
  * @param option The name of the option that gave the file, for the error.
- * @throws GraftError INVALID_OPTION if the file cannot be read, is larger than `bytesMax`, or is in UTF-32. The error names the
- * file and never repeats its content.
+ * @throws GraftError INVALID_OPTION if the file cannot be read, is larger than `bytesMax`, or is in UTF-32. The error
+ * names the file and never repeats its content.
  * @example
  * const lines = readTextFile("clusterKeyFile", "/etc/graft/keys").split("\n");
  */
@@ -49,7 +50,10 @@ export const withUnixLineEnds = (text: string): string => text.replace(/\r{1,2}\
 export const unreadableReason = (error: unknown): string =>
   isGraftError(error) && error.values.reason !== undefined ? String(error.values.reason) : reasonOf(error);
 
-/** Returns null if there are more than `bytesMax` bytes. The size is counted while reading, because a pipe does not report one. */
+/**
+ * Returns null if there are more than `bytesMax` bytes. The size is counted while reading, because a
+ * pipe does not report one.
+ */
 function readAtMost(file: string, bytesMax: number): Buffer | null {
   const descriptor = openSync(file, "r");
   try {
@@ -77,8 +81,9 @@ function decode(bytes: Buffer): string {
 }
 
 /**
- * Returns null if the bytes are not UTF-16. Without a byte order mark, the ASCII characters decide: in UTF-16 each has one zero
- * byte, and UTF-8 text has none. At least a tenth of the characters must be ASCII, so that a stray zero byte decides nothing.
+ * Returns null if the bytes are not UTF-16. Without a byte order mark, the ASCII characters decide: in UTF-16 each
+ * has one zero byte, and UTF-8 text has none. At least a tenth of the characters must be ASCII, so that a stray
+ * zero byte decides nothing.
  */
 export function utf16ByteOrder(bytes: Buffer): "little" | "big" | null {
   const mark = bytes.toString("hex", 0, 2);

@@ -6,8 +6,9 @@ const EXPLANATIONS_MAX = 3;
 const explanations = new WeakMap<object, Set<string>>();
 
 /**
- * Adds to the message of `error` if it is the reason of `signal`, and that is an `AbortSignal.timeout`. The error is changed in place,
- * because callers compare it with `signal.reason`. Any other reason is the application's own, and is left as it is.
+ * Adds to the message of `error` if it is the reason of `signal`, and that is an `AbortSignal.timeout`. The error
+ * is changed in place, because callers compare it with `signal.reason`. Any other reason is the application's
+ * own, and is left as it is.
  * @param wait Completes the sentence "graft-ts was waiting for ...".
  * @param cause The last error, or a description of the last state.
  */

@@ -1,6 +1,6 @@
 /**
- * The timers and clocks of the library. They work like Node's own, but stay on real time while an application's tests use fake
- * timers; `host-time.ts` explains why. The library imports them from here, and never uses the globals.
+ * The timers and clocks of the library. They work like Node's own, but stay on real time while an application's tests
+ * use fake timers; `host-time.ts` explains why. The library imports them from here, and never uses the globals.
  */
 import type { TimerOptions } from "node:timers";
 import { type HostTime, hostTime } from "./host-time.ts";

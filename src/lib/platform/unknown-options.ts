@@ -1,10 +1,13 @@
 /**
- * Deals with options that a call does not know. None is dropped silently: it is refused if the result would not be what the caller asked
- * for, and otherwise causes a warning, because a program may pass a larger configuration object.
+ * Deals with options that a call does not know. None is dropped silently: it is refused if the result would not be what
+ * the caller asked for, and otherwise causes a warning, because a program may pass a larger configuration object.
  */
 import { invalidOption, isRecord, shownValue } from "../errors.ts";
 
-/** Emits a process warning for each key of `given` that is not in `known`, so that a misspelt option does not go unnoticed. */
+/**
+ * Emits a process warning for each key of `given` that is not in `known`, so that a misspelt
+ * option does not go unnoticed.
+ */
 export function warnOfUnknown(prefix: string, given: object, known: object): void {
   const names = Object.keys(known);
   for (const name of unknownIn(given, names)) warnOfIgnored(`${prefix}${name}`, adviceOn(names));
@@ -16,7 +19,8 @@ export function warnOfIgnored(option: string, advice: string): void {
 }
 
 /**
- * Warns of the unknown options of a call, once in a process. A value that is no object is left to the call's own checks.
+ * Warns of the unknown options of a call, once in a process. A value that is no object is left
+ * to the call's own checks.
  * @param decisive The options whose loss changes the result. An unknown name that resembles one of them is refused.
  * @throws GraftError INVALID_OPTION
  */
@@ -37,8 +41,9 @@ export function checkOptionNames(
 const HARMLESS = ["timeout", "timeoutMs", "callTimeoutMs", "consistency"];
 
 /**
- * For a read or a write of the store, where an unknown option is probably a condition, a range or a lifetime, and is therefore refused.
- * A value that is no object, such as the index that `Array.map` passes, causes a warning. Returns the options.
+ * For a read or a write of the store, where an unknown option is probably a condition, a range or a lifetime,
+ * and is therefore refused. A value that is no object, such as the index that `Array.map` passes, causes a
+ * warning. Returns the options.
  * @throws GraftError INVALID_OPTION
  */
 export function checkedStoreOptions<Options extends object>(

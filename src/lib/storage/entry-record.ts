@@ -6,7 +6,8 @@
  *
  *   entries        first index u64 | count u32 | each: type u8 | term u64 | length u32 | body of that length
  *   body           noOp 1: none | command 2: its bytes | configuration 3: a configuration
- *   configuration  voters | outgoing | learners, each: count u16 | members, each: id text | incarnation text; lease ms u64;
+ *   configuration  voters | outgoing | learners, each: count u16 | members, each: id text | incarnation text;
+ *                  lease ms u64;
  *                  from feature level 2 on: feature level u32 | lease changing u8 (0, 1) | if 1: next lease ms u64
  */
 
@@ -47,7 +48,9 @@ export function writeConfiguration(writer: ByteWriter, configuration: Configurat
   if (configuration.nextLeaseMs !== undefined) writer.u64(configuration.nextLeaseMs);
 }
 
-/** The configuration must be the last value in `reader`: the bytes that are left show whether it has a feature level. */
+/**
+ * The configuration must be the last value in `reader`: the bytes that are left show whether it has a feature level.
+ */
 export function readConfiguration(reader: ByteReader): Configuration {
   const configuration = {
     voters: readMembers(reader),

@@ -1,14 +1,14 @@
 /**
  * The file system port on a real disk. Calls that wait for the disk run on other threads (see `io.ts`).
  *
- * Invariant: an error of the kernel is passed on as it is, and nothing here retries. A platform that cannot sync a folder at all is
- * not an error; a sync that failed is.
+ * Invariant: an error of the kernel is passed on as it is, and nothing here retries. A platform that cannot sync a
+ * folder at all is not an error; a sync that failed is.
  *
- * Even a write to the page cache can wait for the disk, when the kernel throttles it. So writes run on other threads too, and an
- * append to the log takes its sync along, which saves a second exchange with that thread.
+ * Even a write to the page cache can wait for the disk, when the kernel throttles it. So writes run on other threads
+ * too, and an append to the log takes its sync along, which saves a second exchange with that thread.
  *
- * A locked folder is watched (see `folder-watch.ts`). Once it is lost, nothing is created, renamed or removed under its path, which
- * may by then lead to a bare mount point or to another copy of the data.
+ * A locked folder is watched (see `folder-watch.ts`). Once it is lost, nothing is created, renamed or removed under its
+ * path, which may by then lead to a bare mount point or to another copy of the data.
  */
 import { dirname, resolve } from "node:path";
 import { codeOf } from "../errors.ts";
@@ -103,7 +103,9 @@ class DiskFile implements File {
 
 interface LockedFolder {
   readonly watch: FolderWatch;
-  /** Lets the folder be synced when the process may open no more files. Null where the platform does not open folders. */
+  /**
+   * Lets the folder be synced when the process may open no more files. Null where the platform does not open folders.
+   */
   readonly descriptor: number | null;
 }
 

@@ -6,8 +6,9 @@
  * file.
  *
  * The socket is named after the folder's device and inode, so all paths to a folder share one lock. Linux uses an
- * abstract socket, which has no file, and Windows uses a named pipe. Other platforms use a socket file in the temporary
- * folder, or in /tmp if that path is too long. A socket file without a listener belongs to a dead holder and is taken over.
+ * abstract socket, which has no file, and Windows uses a named pipe. Other platforms use a socket file in the
+ * temporary folder, or in /tmp if that path is too long. A socket file without a listener belongs to a dead
+ * holder and is taken over.
  *
  * An abstract socket is visible only in its own network namespace, so it does not exclude containers that share a
  * volume. On Linux the holder therefore also listens on a socket file with a unique name inside the folder, and then

@@ -1,9 +1,10 @@
 /**
  * Notices that a locked folder, or a file in it, is no longer where a restart would look for it.
  *
- * A descriptor keeps working after its file was deleted, moved or detached from the tree, so no write fails. The paths are therefore
- * compared with the device and inode numbers of what was opened: on a timer, and before each change of a name in the folder.
- * `fs.watch` would not do, because it reports neither an unmount nor a change of a symbolic link further up the path.
+ * A descriptor keeps working after its file was deleted, moved or detached from the tree, so no write fails. The
+ * paths are therefore compared with the device and inode numbers of what was opened: on a timer, and before each
+ * change of a name in the folder. `fs.watch` would not do, because it reports neither an unmount nor a change of a
+ * symbolic link further up the path.
  *
  * A file that is overwritten in place and keeps its size is not noticed while the node runs.
  */
@@ -20,9 +21,15 @@ const IDLE_SKIPS = 3;
 /** Errors that say that a path leads nowhere. Others, such as EACCES or EIO, do not show that the data is gone. */
 const GONE = new Set(["ENOENT", "ENOTDIR", "ELOOP", "ESTALE", "ENOTCONN", "ENODEV"]);
 
-/** What a path is expected to lead to. The storage never shortens a file, so a smaller size means that another program did. */
+/**
+ * What a path is expected to lead to. The storage never shortens a file, so a smaller size means
+ * that another program did.
+ */
 export interface ExpectedFile {
-  /** Only the folder has it. A file is examined through its descriptor, and on Windows `fstat` and `stat` may differ in this number. */
+  /**
+   * Only the folder has it. A file is examined through its descriptor, and on Windows `fstat` and `stat`
+   * may differ in this number.
+   */
   readonly dev?: bigint;
   readonly ino: bigint;
   sizeMin: number;

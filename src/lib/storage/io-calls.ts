@@ -45,11 +45,12 @@ export type Io = <Name extends keyof IoCalls>(
 ) => Promise<ReturnType<IoCalls[Name]>>;
 
 /**
- * An I/O thread sends "ready" once, and then one reply for each `[name, ...args]` that it receives; null stands for a call without a
- * result. A read is sent with the length of its buffer, and the reply holds the bytes.
+ * An I/O thread sends "ready" once, and then one reply for each `[name, ...args]` that it receives; null stands for a
+ * call without a result. A read is sent with the length of its buffer, and the reply holds the bytes.
  *
- * The bytes of a write are in the thread's shared buffer. Its reply is null if all was done, which is the cheapest message. A thread
- * that is given a path writes through a descriptor of its own, and answers "unreachable" if the path does not open the same file.
+ * The bytes of a write are in the thread's shared buffer. Its reply is null if all was done, which is the cheapest
+ * message. A thread that is given a path writes through a descriptor of its own, and answers "unreachable" if the path
+ * does not open the same file.
  */
 export type IoReply = "ready" | null | { readonly value: unknown } | { readonly error: { readonly message: string } };
 

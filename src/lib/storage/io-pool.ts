@@ -1,6 +1,7 @@
 /**
- * Runs file system calls in libuv's thread pool. That saves the memory of the I/O threads, each of which is a V8 isolate, and two
- * messages for each sync. It suits only a process in which no application can fill the pool (see `io-threads.ts`).
+ * Runs file system calls in libuv's thread pool. That saves the memory of the I/O threads, each of which is a
+ * V8 isolate, and two messages for each sync. It suits only a process in which no application can fill the
+ * pool (see `io-threads.ts`).
  */
 import * as fs from "node:fs";
 import { promisify } from "node:util";

@@ -1,9 +1,10 @@
 /**
- * The program of an I/O thread. It makes the synchronous file system calls that `io-threads.ts` sends, including the sync of the log.
- * `io-calls.ts` describes the calls and the replies.
+ * The program of an I/O thread. It makes the synchronous file system calls that `io-threads.ts` sends, including the
+ * sync of the log. `io-calls.ts` describes the calls and the replies.
  *
- * `io-threads.ts` imports this file as text and starts each thread from that text. A thread therefore needs no file of its own, even in a
- * program that has bundled this package. That is why the file is JavaScript, and why it may require only the modules of Node.js.
+ * `io-threads.ts` imports this file as text and starts each thread from that text. A thread therefore needs no file of
+ * its own, even in a program that has bundled this package. That is why the file is JavaScript, and why it may require
+ * only the modules of Node.js.
  */
 // @ts-check
 const fs = require("node:fs");

@@ -1,15 +1,17 @@
 /**
  * Runs file system calls on threads of our own.
  *
- * The asynchronous functions of `node:fs` queue in libuv's thread pool, which the whole process shares. An application that keeps
- * that pool busy would delay the sync of the log and cost the node its lease. Here, worker threads make synchronous calls instead.
+ * The asynchronous functions of `node:fs` queue in libuv's thread pool, which the whole process shares. An application
+ * that keeps that pool busy would delay the sync of the log and cost the node its lease. Here, worker threads make
+ * synchronous calls instead.
  *
- * One thread is enough for most nodes. When a call has waited behind another for a while (the log's sync behind a snapshot's, say),
- * a further thread is started.
+ * One thread is enough for most nodes. When a call has waited behind another for a while (the log's sync behind a
+ * snapshot's, say), a further thread is started.
  *
- * Invariant: the first thread opens, reads and closes every descriptor. When the node's worker is terminated, Node.js stops
- * these threads in no fixed order and closes what the first one has open. Another thread could then still use a descriptor whose
- * number has been reused, which is harmless only for a sync. So for a write, another thread opens the file again by its path.
+ * Invariant: the first thread opens, reads and closes every descriptor. When the node's worker is terminated, Node.js
+ * stops these threads in no fixed order and closes what the first one has open. Another thread could then still use a
+ * descriptor whose number has been reused, which is harmless only for a sync. So for a write, another thread opens
+ * the file again by its path.
  */
 import { Worker } from "node:worker_threads";
 import { freeIfLarge } from "../platform/large-buffers.ts";

@@ -33,9 +33,10 @@ export interface FolderContents {
 }
 
 /**
- * The caller must make sure that no node runs on the folder, by taking its lock or with `isFolderLocked`. `onRead` is called
- * after each read of a file.
- * @throws GraftError LOG_DAMAGED or DATA_FOLDER_UNREADABLE, whose `values.reason` is "noLog" if this is not a node's folder
+ * The caller must make sure that no node runs on the folder, by taking its lock or with `isFolderLocked`. `onRead` is
+ * called after each read of a file.
+ * @throws GraftError LOG_DAMAGED or DATA_FOLDER_UNREADABLE, whose `values.reason` is "noLog" if
+ * this is not a node's folder
  */
 export async function readFolder(
   fileSystem: FileSystem,

@@ -9,13 +9,13 @@
  *   identity   1   clusterName text | nodeId text | incarnation text
  *   hardState  3   term u64 | voted u8 (0, 1) | if 1: id text | incarnation text
  *   restart    5   index u64 | term u64: all entries are dropped, and the log starts after this position
- *   extent     9   base index u64 | base term u64 | oldest u64: entries up to the base are compacted, and segments with a
- *                  generation below `oldest` are not needed
+ *   extent     9   base index u64 | base term u64 | oldest u64: entries up to the base are compacted, and segments
+ *                  with a generation below `oldest` are not needed
  *   entries   10   see entry-record.ts: replaces the log from the first entry's index on
  *   seal      11   generation u64: the log continues in the segment with that generation
  *   formation 12   clusterId text | configuration, see entry-record.ts
- *   level     13   feature level u32: comes first in a batch that holds a configuration above level 1, so that a version
- *                  which does not understand that level refuses the folder before it reads the configuration
+ *   level     13   feature level u32: comes first in a batch that holds a configuration above level 1, so that a
+ *                  version which does not understand that level refuses the folder before it reads the configuration
  *   admitted 128   index u64: belongs to the preceding formation record, on a node that joined an existing cluster
  *
  *   text       length u16 | UTF-8

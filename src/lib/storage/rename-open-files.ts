@@ -1,11 +1,13 @@
 /**
  * Lets the storage rename open files on file systems that forbid it.
  *
- * Segments and snapshots are written under a temporary name, renamed, and then used through the same handle. A new snapshot also
- * replaces the previous one while that is open. POSIX allows both. Windows and SMB shares can refuse. After such a refusal, the
- * handles on both names are closed, the rename is repeated, and the file is opened again at its next use.
+ * Segments and snapshots are written under a temporary name, renamed, and then used through the same handle. A new
+ * snapshot also replaces the previous one while that is open. POSIX allows both. Windows and SMB shares can
+ * refuse. After such a refusal, the handles on both names are closed, the rename is repeated, and the file is
+ * opened again at its next use.
  *
- * Handles are closed only after a refusal, because a process that has run out of descriptors could not open the file again.
+ * Handles are closed only after a refusal, because a process that has run out of descriptors could
+ * not open the file again.
  */
 import { codeOf } from "../errors.ts";
 import type { File, FileSystem } from "../raft/ports/file-system.ts";

@@ -5,8 +5,8 @@
  *     unfinished-rescue-TERM-INDEX     the same; the old files are complete in the subfolder before-rescue-TERM-INDEX
  *     restored-from-CLUSTERID-INDEX    one of the above, renamed when the folder was complete
  *
- * Invariant: the first marker is durable before any other file changes, and it is renamed only when all files are durable. A node
- * refuses a folder with that marker, so it never starts on half of a restore.
+ * Invariant: the first marker is durable before any other file changes, and it is renamed only when all files are
+ * durable. A node refuses a folder with that marker, so it never starts on half of a restore.
  */
 
 import { GraftError } from "../errors.ts";

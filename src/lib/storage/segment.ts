@@ -6,7 +6,8 @@
  * bytes that merely look like a batch because somebody stored a log inside a log.
  *
  *   segment        header | batch | batch | ... | end mark | zeros, or remains of an earlier generation
- *                  of a fixed size, written and synced once before use, so that a sync need not change the file's length
+ *                  of a fixed size, written and synced once before use,
+ *                  so that a sync need not change the file's length
  *
  *   header         0  magic "GRAFTLOG"
  *   (32 bytes)     8  version u32
@@ -90,8 +91,9 @@ export interface BatchPlace {
 }
 
 /**
- * Returns how many zeros are written after a batch of `length` bytes: the end mark and the rest of its block, as far as they fit.
- * The kernel must read a block that is only partly overwritten, unless it is cached. On a busy disk that would delay heartbeats.
+ * Returns how many zeros are written after a batch of `length` bytes: the end mark and the rest of its block, as far
+ * as they fit. The kernel must read a block that is only partly overwritten, unless it is cached. On a busy disk
+ * that would delay heartbeats.
  */
 export function zerosAfter(at: BatchPlace, length: number, blockBytes: number): number {
   const end = at.position + length;

@@ -82,8 +82,9 @@ export class SpareSegments {
   }
 
   /**
-   * Sets the size of the writes that create a spare, until somebody waits for it. They should be no larger than is needed to stay ahead of
-   * the log: Linux caches a file in pieces as large as its writes, and each later append and sync goes through a whole piece.
+   * Sets the size of the writes that create a spare, until somebody waits for it. They should be no larger than is
+   * needed to stay ahead of the log: Linux caches a file in pieces as large as its writes, and each later append and
+   * sync goes through a whole piece.
    */
   pace(bytes: number): void {
     this.#chunkBytes = chunkOfAtLeast(bytes);

@@ -18,7 +18,9 @@ export const AWAITED_CLAIMS_MAX = 50_000;
 
 /** The limits that an operator can change. */
 export interface StoreLimits {
-  /** The size of all keys, values and remembered `once` names, plus 256 bytes for each key or name. 0 means no limit. */
+  /**
+   * The size of all keys, values and remembered `once` names, plus 256 bytes for each key or name. 0 means no limit.
+   */
   readonly storeBytes: number;
   /** The longest TTL of a client's lease. */
   readonly leaseTtlMs: number;

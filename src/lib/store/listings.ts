@@ -119,7 +119,10 @@ export const listedNamespace = (
   limits,
 });
 
-/** Lists the clients that have a lease, ordered by name. If `client` is not null, only the leases of that name are listed. */
+/**
+ * Lists the clients that have a lease, ordered by name. If `client` is not null, only the leases
+ * of that name are listed.
+ */
 export function clientPage(
   { name: namespace, state }: Namespace,
   query: { readonly client: string | null; readonly after: string },

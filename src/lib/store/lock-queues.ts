@@ -4,8 +4,8 @@
  * Invariants:
  * - A lock never has more holders than the smallest limit among them.
  * - Each lock is granted in the order in which its claims were added, so no waiter starves.
- * - A claim joins all its queues in one step, and is granted all its locks in one step. The oldest waiter is therefore the first in each
- *   of its queues, and waits only for holders: claims cannot wait for each other in a circle.
+ * - A claim joins all its queues in one step, and is granted all its locks in one step. The oldest waiter is therefore
+ *   the first in each of its queues, and waits only for holders: claims cannot wait for each other in a circle.
  * - Unless the queues are paused, no claim waits that could be granted.
  * - A claim's token is the index of the entry that granted it.
  */

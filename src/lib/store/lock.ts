@@ -14,7 +14,9 @@ export interface Claim {
   readonly lease: StoredLease;
   /** The client's number for the claim, unique within the lease. */
   readonly id: number;
-  /** The claim holds all of these locks, or waits in all their queues. Only a claim of kind LOCK can have more than one. */
+  /**
+   * The claim holds all of these locks, or waits in all their queues. Only a claim of kind LOCK can have more than one.
+   */
   readonly locks: [Lock, ...Lock[]];
   readonly limit: number;
   /**

@@ -12,7 +12,9 @@ import type { EmitStoreEvent } from "./events.ts";
 import type { NamespaceLimits } from "./limits.ts";
 import { type SharedAlarm, StoreState } from "./state.ts";
 
-/** The most keys that one command removes from a namespace that is being deleted, so that it does not delay heartbeats. */
+/**
+ * The most keys that one command removes from a namespace that is being deleted, so that it does not delay heartbeats.
+ */
 export const REMOVED_KEYS_MAX = 2000;
 
 export class Namespace {

@@ -1,6 +1,6 @@
 /**
- * Refuses commands and queries of the built-in store. A command makes all its checks before its first change, so a refused command
- * changes nothing.
+ * Refuses commands and queries of the built-in store. A command makes all its checks before its first change, so a
+ * refused command changes nothing.
  */
 
 import { RefusalCode, type StoreRefusal, type StoreResult } from "../wire/store-codec.ts";

@@ -2,7 +2,8 @@
  * Encodes and decodes snapshots of the built-in store. Equal states always produce equal bytes.
  *
  *     snapshot = the section of `default` | one section for each other namespace
- *     section  = any number of record(StoreRecord of proto/store.proto) | an empty record | the keys, as in `keys/snapshot.ts`
+ *     section  = any number of record(StoreRecord of proto/store.proto) | an empty record |
+ *                the keys, as in `keys/snapshot.ts`
  *     record   = length u32 | bytes
  *
  * The section of `default` also holds the memory alarm, and lists the other namespaces in the order of their sections.

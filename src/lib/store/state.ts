@@ -1,6 +1,6 @@
 /**
- * The replicated state of one namespace of the built-in store, and the changes that involve several of its parts. It reads no clock:
- * time passes and leases run out only through the leader's commands.
+ * The replicated state of one namespace of the built-in store, and the changes that involve several of its parts. It
+ * reads no clock: time passes and leases run out only through the leader's commands.
  */
 
 import type { NodeId } from "../raft/core/types.ts";
@@ -24,7 +24,9 @@ import { LockQueues } from "./lock-queues.ts";
 import { limitRefusal } from "./refusal.ts";
 import { ShardCounts } from "./shard-counts.ts";
 
-/** Lets the leader react to changes. The methods are called in the middle of a command, so they must not read the state. */
+/**
+ * Lets the leader react to changes. The methods are called in the middle of a command, so they must not read the state.
+ */
 export interface StoreObserver {
   leaseGranted(lease: StoredLease): void;
   leaseEnded(lease: StoredLease): void;
@@ -47,7 +49,10 @@ export interface KeyWrite {
   readonly lease: StoredLease | null;
 }
 
-/** The most keys that one command expires, so that it does not delay heartbeats. The leader repeats the command for the rest. */
+/**
+ * The most keys that one command expires, so that it does not delay heartbeats. The leader repeats
+ * the command for the rest.
+ */
 export const EXPIRED_KEYS_MAX = 1000;
 
 const NOTHING = new Uint8Array();

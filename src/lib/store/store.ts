@@ -1,9 +1,9 @@
 /**
- * The built-in store as a replicated state machine: keys, leases, locks and the history of changes, in namespaces. Every node has one,
- * beside the application's state machine if there is one.
+ * The built-in store as a replicated state machine: keys, leases, locks and the history of changes, in namespaces.
+ * Every node has one, beside the application's state machine if there is one.
  *
- * A command that is malformed or refused changes nothing and gets a result that says so. It is already in the log, so it must never
- * stop a node.
+ * A command that is malformed or refused changes nothing and gets a result that says so. It is already in the log, so
+ * it must never stop a node.
  */
 
 import type { NodeId } from "../raft/core/types.ts";

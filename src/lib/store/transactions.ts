@@ -1,4 +1,7 @@
-/** Executes transactions: conditions and writes on several keys, in one step. Puts with a TTL, a lease or a fence are transactions too. */
+/**
+ * Executes transactions: conditions and writes on several keys, in one step. Puts with a TTL, a lease or a
+ * fence are transactions too.
+ */
 
 import {
   type Condition,

@@ -26,8 +26,8 @@ const sizeOf = ({ key, value }: Pick<StoredChange, "key" | "value">): number =>
 type WireChanges = NonNullable<WatchResult["changes"]>;
 
 /**
- * Returns the changes that one search finds after `position`, which the history must cover. `withPositions` gives each change its
- * position.
+ * Returns the changes that one search finds after `position`, which the history must cover. `withPositions` gives
+ * each change its position.
  */
 export function changesAfter(
   history: History,

@@ -2,8 +2,8 @@
  * Converts the bodies of Raft's messages between the core's types and protobuf.
  *
  * Encoding throws if a number is not a safe integer, because that is a bug. Decoding rejects the whole body in that
- * case. An absent field has the zero value of its type, as in proto3. A chunk must lie within its snapshot, and no entry
- * or snapshot may have a later term than the leader that sends it.
+ * case. An absent field has the zero value of its type, as in proto3. A chunk must lie within its snapshot, and no
+ * entry or snapshot may have a later term than the leader that sends it.
  */
 import type { AppendEntries, Body, Heartbeat, HeartbeatAck, InstallSnapshot } from "../raft/core/message.ts";
 import type { Term } from "../raft/core/types.ts";

@@ -1,6 +1,6 @@
 /**
- * Lists claims by their numbers (`AwaitClaim.waiting` in proto/store.proto), as pairs: how many numbers to skip, and how many to take.
- * A client numbers its claims in sequence, so a long queue takes a few bytes.
+ * Lists claims by their numbers (`AwaitClaim.waiting` in proto/store.proto), as pairs: how many numbers to skip, and
+ * how many to take. A client numbers its claims in sequence, so a long queue takes a few bytes.
  */
 
 /** `ids` must be different numbers from 1, in ascending order. */

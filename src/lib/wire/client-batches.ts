@@ -2,8 +2,8 @@
  * A client's side of batches: several client requests in one NATS message, and their answers (`ClientRequest.batch` and
  * `ClientResponse.answers` in raft.proto).
  *
- * The requests and answers stay encoded here. `client-codec.ts` decodes each one separately, so that a bad one does not affect the
- * others. Decoding returns views of the input.
+ * The requests and answers stay encoded here. `client-codec.ts` decodes each one separately, so that a bad one does not
+ * affect the others. Decoding returns views of the input.
  */
 import { boundsProblem } from "./bounds.ts";
 import { requestEncoder, responseDecoder } from "./client-schema.ts";
@@ -33,6 +33,9 @@ export function answersFrom(bytes: Uint8Array): readonly BatchAnswer[] | null {
   return answers?.map(({ position, response }) => ({ position: position ?? 0, response: bytesFrom(response) })) ?? null;
 }
 
-/** Whether `bytes` are a ClientResponse of any kind. Other subscribers of a subject, such as a JetStream stream, reply too. */
+/**
+ * Whether `bytes` are a ClientResponse of any kind. Other subscribers of a subject, such as a
+ * JetStream stream, reply too.
+ */
 export const isClientResponse = (bytes: Uint8Array): boolean =>
   boundsProblem(bytes, CLIENT_ANSWERS) === null && tryDecode(responseDecoder, bytes)?.body !== undefined;

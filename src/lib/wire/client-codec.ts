@@ -1,6 +1,6 @@
 /**
- * A client's side of ClientRequest and ClientResponse in raft.proto: encodes requests and decodes responses. `listener-codec.ts` has
- * the leader's side. Decoding never throws, checks the bounds first, and copies all bytes.
+ * A client's side of ClientRequest and ClientResponse in raft.proto: encodes requests and decodes responses.
+ * `listener-codec.ts` has the leader's side. Decoding never throws, checks the bounds first, and copies all bytes.
  *
  * Missing information never means "not executed". An absent flag promises nothing, and a client treats an unreadable
  * response like a missing one.

@@ -1,6 +1,6 @@
 /**
- * Exports the part of the generated code that a client needs: the encoders of requests and the decoders of answers. A client must not
- * load `schema.ts`, which would be half of a program that bundles it.
+ * Exports the part of the generated code that a client needs: the encoders of requests and the decoders of answers. A
+ * client must not load `schema.ts`, which would be half of a program that bundles it.
  */
 import { graft as decoders } from "./generated/client-decoders.js";
 import { graft as encoders } from "./generated/client-encoders.js";

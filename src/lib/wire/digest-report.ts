@@ -3,8 +3,8 @@
  *
  *     {"type": "digests", "version": 1, "report": base64 of (tag, 32 bytes | a DigestReport as JSON)}
  *
- * The tag works as in a frame (`signature.ts`). The version covers the way in which the digests are computed. A node ignores other
- * versions, because it would mistake their digests for a divergence.
+ * The tag works as in a frame (`signature.ts`). The version covers the way in which the digests are computed. A node
+ * ignores other versions, because it would mistake their digests for a divergence.
  */
 
 import { isRecord } from "../errors.ts";

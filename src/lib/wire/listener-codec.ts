@@ -1,8 +1,9 @@
 /**
- * The leader's side of ClientRequest and ClientResponse in raft.proto: decodes requests and batches, and encodes their answers.
+ * The leader's side of ClientRequest and ClientResponse in raft.proto: decodes requests and batches,
+ * and encodes their answers.
  *
- * Decoding never throws, and checks the bounds first. A decoded command is a view of the input, because the log makes its own copy. A
- * decoded query is a copy.
+ * Decoding never throws, and checks the bounds first. A decoded command is a view of the input, because the log makes
+ * its own copy. A decoded query is a copy.
  */
 import {
   type ClientRequest,

@@ -31,7 +31,10 @@ export function listenerIn(bytes: Uint8Array): string | null {
   return type === "listens" && isName(node) ? node : null;
 }
 
-/** An empty request from another account gets two numbered replies, which show its sender how many the service export carries. */
+/**
+ * An empty request from another account gets two numbered replies, which show its sender how many
+ * the service export carries.
+ */
 export const encodeImportedReplies = (event: Uint8Array): Uint8Array[] =>
   [1, 2].map((imported) => new TextEncoder().encode(JSON.stringify({ ...objectIn(event), imported })));
 

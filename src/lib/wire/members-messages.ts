@@ -5,7 +5,8 @@
  *     request    {"type":"list"}, or an empty message
  *                {"type":"remove","id":"n1"}
  *                {"type":"lead","id":"n2"}, where the id is optional
- *     answer     {"type":"members","cluster":...,"term":...,"members":[{"id":...,"role":...,"silentMs":...,"behind":...}]}
+ *     answer     {"type":"members","cluster":...,"term":...,
+ *                 "members":[{"id":...,"role":...,"silentMs":...,"behind":...}]}
  *                {"type":"done"}
  *                {"type":"error","code":...,"message":...,"values":{...}}
  *

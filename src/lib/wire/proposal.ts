@@ -18,7 +18,10 @@ export interface ClaimOrder {
 /** Lets a command depend on the results of the client's earlier commands. */
 export interface ProposalHooks {
   readonly order?: ClaimOrder | undefined;
-  /** Is called before each attempt. Returns the bytes to send in place of the first ones, or null if those are still right. */
+  /**
+   * Is called before each attempt. Returns the bytes to send in place of the first ones, or null
+   * if those are still right.
+   */
   update(): Uint8Array | null;
   /** Receives the command's result and log index before the session sends anything else. */
   onResult(result: Uint8Array, index: number): void;
@@ -34,7 +37,10 @@ export class ClientProposal {
     this.hooks = hooks;
   }
 
-  /** Encodes the command as a ClientRequest of the given session. Without `pipelining`, nodes of every version understand it. */
+  /**
+   * Encodes the command as a ClientRequest of the given session. Without `pipelining`, nodes of
+   * every version understand it.
+   */
   inSession(clientId: number, sequence: number, pipelining?: Pipelining): Uint8Array {
     const command = this.hooks?.update() ?? this.command;
     checkedCount(clientId, "clientId");

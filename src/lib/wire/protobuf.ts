@@ -1,7 +1,10 @@
 /** Helpers for the code that calls generated encoders and decoders. */
 import protobuf from "protobufjs/minimal.js";
 
-/** Returns a writer with room for `bytes`. By itself, a writer grows to fit a large field, and then doubles to add its message's length. */
+/**
+ * Returns a writer with room for `bytes`. By itself, a writer grows to fit a large field, and then doubles to
+ * add its message's length.
+ */
 export function writerFor(bytes: number): protobuf.Writer {
   const writer = protobuf.Writer.create();
   if (bytes > writer.buf.length) writer.buf = Buffer.allocUnsafe(bytes);
@@ -24,7 +27,9 @@ export function tryDecode<T>(schema: { decode(bytes: Uint8Array): T }, bytes: Ui
   }
 }
 
-/** Returns a plain Uint8Array copy. Small copies come from Node's buffer pool, which is much cheaper than an allocation. */
+/**
+ * Returns a plain Uint8Array copy. Small copies come from Node's buffer pool, which is much cheaper than an allocation.
+ */
 export function copyOf(bytes: Uint8Array): Uint8Array {
   const { buffer, byteOffset, length } = Buffer.from(bytes);
   return new Uint8Array(buffer, byteOffset, length);

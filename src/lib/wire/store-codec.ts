@@ -1,8 +1,8 @@
 /**
  * Encodes and decodes the messages of the built-in store (proto/store.proto).
  *
- * Decoding never throws, and returns null for bytes that are not such a message. Bytes fields are views of the input. A number
- * above 2^53 - 1 arrives rounded, so the caller must check the range of each number that it uses.
+ * Decoding never throws, and returns null for bytes that are not such a message. Bytes fields are views of the input. A
+ * number above 2^53 - 1 arrives rounded, so the caller must check the range of each number that it uses.
  */
 
 import { tryDecode } from "./protobuf.ts";
@@ -32,7 +32,8 @@ interface Schema<Message> {
 
 const codecOf = <Message>(schema: Schema<Message>): MessageCodec<Message> => ({
   encode: (message) => schema.encode(message).finish(),
-  // The generated types declare the fields of nested messages as optional, although decoding gives each of them a value.
+  // The generated types declare the fields of nested messages as optional, although decoding
+  // gives each of them a value.
   decode: (bytes) => tryDecode(schema, bytes) as Decoded<Message> | null,
 });
 

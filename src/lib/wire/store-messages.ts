@@ -1,4 +1,6 @@
-/** The types and enums of the built-in store's messages (proto/store.proto), and a client's side of `store-codec.ts`. */
+/**
+ * The types and enums of the built-in store's messages (proto/store.proto), and a client's side of `store-codec.ts`.
+ */
 import { storeDecoders, storeEncoders } from "./client-schema.ts";
 import { tryDecode } from "./protobuf.ts";
 import type { graft } from "./schema.ts";

@@ -1,4 +1,6 @@
-/** Blocks its thread, without using the CPU, until the file that the command names exists. It gives up after a minute. */
+/**
+ * Blocks its thread, without using the CPU, until the file that the command names exists. It gives up after a minute.
+ */
 import { existsSync } from "node:fs";
 
 export const createStateMachine = () => ({

@@ -1,9 +1,9 @@
 /**
  * Byte streams that nobody should send, handed to the broker's clients without a network between.
  *
- * Invariant: the seed decides everything. Each stream is heard twice, by two brokers: once in one packet, once in random chunks;
- * what is answered must be the same, since the protocol is made of bytes and knows no packets. When a stream is over, nothing
- * of it may be left in either.
+ * Invariant: the seed decides everything. Each stream is heard twice, by two brokers: once in one packet, once in
+ * random chunks; what is answered must be the same, since the protocol is made of bytes and knows no packets. When a
+ * stream is over, nothing of it may be left in either.
  */
 import { Socket } from "node:net";
 import { type BrokerClientDeps, Client } from "../../../src/lab/broker/client.ts";

@@ -1,6 +1,6 @@
 /**
- * The checkers that compare the messages, state and decisions of servers with what their disks have confirmed, and with each
- * other.
+ * The checkers that compare the messages, state and decisions of servers with what their disks have
+ * confirmed, and with each other.
  */
 import { beforeEach, describe, expect, test } from "vitest";
 import { DurableState, isMajority } from "../../../src/lab/checkers/durable-state.ts";

@@ -1,4 +1,7 @@
-/** The log checkers skip a node only if nothing that they read has changed. A member is identified by its id and incarnation. */
+/**
+ * The log checkers skip a node only if nothing that they read has changed. A member is identified
+ * by its id and incarnation.
+ */
 import { expect, test } from "vitest";
 import { ByMember } from "../../../src/lab/checkers/by-member.ts";
 import { LastChecked } from "../../../src/lab/checkers/last-checked.ts";

@@ -92,7 +92,9 @@ test("the linearizability checker ignores stale reads and refused writes", () =>
   expect(linearizabilityViolation([op("a", 0, 1, put("x"), done(1)), stale, refused])).toBeNull();
 });
 
-/** Every order of every choice of the operations that must be placed, by the definition. Revisions are not looked at. */
+/**
+ * Every order of every choice of the operations that must be placed, by the definition. Revisions are not looked at.
+ */
 function bruteForce(operations: readonly KvOperation[]): boolean {
   const place = (state: string | null, rest: readonly KvOperation[]): boolean => {
     const firstEndMs = Math.min(...rest.map(({ endMs }) => endMs));
@@ -123,7 +125,10 @@ function serial(state: string | null, { call, outcome }: KvOperation): string | 
   return state === call.expected ? call.value : outcome.type === "unknown" ? state : undefined;
 }
 
-/** Short histories around a few values, most of them wrong; a told revision is the value's own, so that revisions tell no more. */
+/**
+ * Short histories around a few values, most of them wrong; a told revision is the value's own, so
+ * that revisions tell no more.
+ */
 const histories = fc
   .array(
     fc.record({
@@ -206,8 +211,8 @@ test("one outdated read among 10,000 operations is found", () => {
 });
 
 /**
- * One key, and clients who mostly learn nothing: of each three writes two are of unknown outcome, and half of those took effect
- * and were overwritten before anybody read. Swaps that conflict tell revisions that nobody can explain.
+ * One key, and clients who mostly learn nothing: of each three writes two are of unknown outcome, and half of those
+ * took effect and were overwritten before anybody read. Swaps that conflict tell revisions that nobody can explain.
  */
 function murkyHistory(rounds: number): KvOperation[] {
   const at = (round: number, step: number): number => round * 10 + step;

@@ -1,4 +1,7 @@
-/** What a first fault test needs: waits that mean what they say, timeouts that explain, and one way to give a fault's duration. */
+/**
+ * What a first fault test needs: waits that mean what they say, timeouts that explain, and one way to
+ * give a fault's duration.
+ */
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { Duration, FaultOptions } from "../../../src/lab/cluster/faults/fault-api.ts";

@@ -4,7 +4,9 @@ import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { type MonitoredNode, WorkerMonitor } from "../../../src/lab/cluster/worker-monitor.ts";
 import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
 
-/** A node that has died, and what comes of starting it, try by try: null is "it runs". Resolves to the last word on it. */
+/**
+ * A node that has died, and what comes of starting it, try by try: null is "it runs". Resolves to the last word on it.
+ */
 function revived(max: number, tries: readonly (ErrorCode | null)[]): Promise<ClusterEvent | "runs"> {
   const left = [...tries];
   return new Promise((resolve) => {
@@ -28,7 +30,9 @@ function revived(max: number, tries: readonly (ErrorCode | null)[]): Promise<Clu
 
 const givenUp = (code: ErrorCode) => ({ type: "nodeGivenUp", node: "n1", error: { code } });
 
-/** As above; somebody asks for its end when it is started for the `at`th time. Resolves once it is surely left alone. */
+/**
+ * As above; somebody asks for its end when it is started for the `at`th time. Resolves once it is surely left alone.
+ */
 async function dismissed(at: number): Promise<{ readonly tries: number; readonly reported: readonly ClusterEvent[] }> {
   const reported: ClusterEvent[] = [];
   const ward = {

@@ -353,7 +353,9 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await click("Heal all");
     });
 
-    /** Stores 3,000 schedules, of which one has failed, one is overdue and one is damaged, and a group without replicas. */
+    /**
+     * Stores 3,000 schedules, of which one has failed, one is overdue and one is damaged, and a group without replicas.
+     */
     async function storeJobs(): Promise<void> {
       const hourMs = (ago: number): number => Date.now() - ago * 3_600_000;
       const runs = Array.from({ length: 20 }, (_, at) =>

@@ -22,8 +22,8 @@ const CLAIMS: Record<string, (graft: Graft, work: Work) => Promise<unknown>> = {
 };
 
 /**
- * What holds during each fault: whether a successor gets the claim, whether the first holder knows of that, how its fenced write
- * ends, and whether its watches get changes.
+ * What holds during each fault: whether a successor gets the claim, whether the first holder knows of that, how its
+ * fenced write ends, and whether its watches get changes.
  */
 const FAULTS = [
   { fault: "expire", moves: true, knows: true, write: "LOCK_LOST", watches: true },

@@ -6,7 +6,9 @@ import { STEADY } from "../../support/live-cluster.ts";
 import { ended, faultBench, nobody } from "./bench.ts";
 import { COMBINATIONS, combinationScenario } from "./combinations.ts";
 
-/** A fault with a short duration could end before a busy host has checked it, so those cases are left to the simulator. */
+/**
+ * A fault with a short duration could end before a busy host has checked it, so those cases are left to the simulator.
+ */
 const UNTIMED = Object.entries(COMBINATIONS).filter(([, lines]) => !lines.includes("for 2s"));
 
 test.each(UNTIMED)("%s", async (_, lines) => {

@@ -27,7 +27,8 @@ test("a node whose wipe expires while it is still stopping comes back as a new i
   const [one = nobody()] = followers;
   const { incarnation } = await cluster.node(one).report();
   await cluster.inject({ type: "wipe", nodes: [one] }, { forMs: 1 });
-  // On a busy machine the node may be down before the timer of its fault is looked at: only then is there still something to heal.
+  // On a busy machine the node may be down before the timer of its fault is looked at: only then is there
+  // still something to heal.
   if (cluster.faults.length > 0) await cluster.heal();
   expect((await cluster.node(one).report()).incarnation).not.toBe(incarnation);
 });

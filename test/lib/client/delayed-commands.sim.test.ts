@@ -4,7 +4,10 @@ import { type Client, deferred, simulated } from "./simulated.ts";
 
 const OPTIONS = { ttlMs: 20_000, callTimeoutMs: 2000 };
 
-/** Holds back all copies of an ephemeral put, which raises the lease's version. Resolves with a function that sends the first copy. */
+/**
+ * Holds back all copies of an ephemeral put, which raises the lease's version. Resolves with a function
+ * that sends the first copy.
+ */
 async function delayedPut({ link, kv }: Client): Promise<() => void> {
   const publish = link.publish.bind(link);
   const copies: (() => void)[] = [];

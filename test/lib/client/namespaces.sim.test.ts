@@ -14,7 +14,9 @@ async function operate(sim: Simulation, logged: LoggedStoreCommand): Promise<voi
 
 const create = (sim: Simulation, namespace: string) => operate(sim, { createNamespace: { namespace } });
 
-/** Collects the subjects and reply subjects of what `client` publishes from now on, without their node ids and counters. */
+/**
+ * Collects the subjects and reply subjects of what `client` publishes from now on, without their node ids and counters.
+ */
 function subjectsOf({ link }: Client): Set<string> {
   const subjects = new Set<string>();
   const publish = link.publish.bind(link);

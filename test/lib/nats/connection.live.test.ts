@@ -473,7 +473,8 @@ describe("duplicate node ids (SCENARIO 22)", () => {
     n2.transport.send(heartbeat("n2", 2));
     await n1.reported.until(() => n1.reported.rounds.includes(2));
     expect(n1.reported.events).toEqual(["connected", "message of n2"]);
-    expect(n1.transport.counters.framesReceived - receivedBefore).toBe(4); // Two echoes, once each; a presence and a heartbeat.
+    // Two echoes, once each; a presence and a heartbeat.
+    expect(n1.transport.counters.framesReceived - receivedBefore).toBe(4);
   });
 });
 

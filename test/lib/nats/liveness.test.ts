@@ -5,7 +5,10 @@ import { VirtualClock as BlockedClock } from "../raft/driver/virtual-clock.ts";
 
 const KIB = 1024;
 
-/** A connection whose uplink carries `bytesPerSecond`. A pong arrives when all that was sent before its ping has been carried. */
+/**
+ * A connection whose uplink carries `bytesPerSecond`. A pong arrives when all that was sent before
+ * its ping has been carried.
+ */
 function connection(bytesPerSecond: number, probe: () => Promise<void> = async () => {}) {
   const clock = new VirtualClock();
   const state = { received: 0, deadAfterMs: null as number | null, probes: 0 };

@@ -3,7 +3,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { LINE_BYTES_MAX, ReadBuffer } from "../../../src/lib/nats/read-buffer.ts";
 
-/** Reads `stream` as a socket does, at most `sizes[n]` bytes at a time. Returns copies of the chunks that are not empty. */
+/**
+ * Reads `stream` as a socket does, at most `sizes[n]` bytes at a time. Returns copies of the chunks that are not empty.
+ */
 function chunksOf(stream: Buffer, sizes: readonly number[]): Buffer[] {
   const buffer = new ReadBuffer();
   const chunks: Buffer[] = [];

@@ -270,7 +270,10 @@ describe("lead()", () => {
 });
 
 describe.each([0, 1, 2, 3, 4, 5])("when the thread is preempted after %i clock readings", (checks) => {
-  /** `lead` has been called under such a lease; then the guard checks, and `meanwhile` happens in the middle of that, or behind it. */
+  /**
+   * `lead` has been called under such a lease; then the guard checks, and `meanwhile` happens in the
+   * middle of that, or behind it.
+   */
   async function interrupted(inMs: number, meanwhile: (node: Node) => void) {
     let left = Number.POSITIVE_INFINITY;
     const monotonicNs = (): bigint => {

@@ -1,4 +1,7 @@
-/** The operator's client against made-up nodes on an in-memory NATS server: lost answers, leader changes and older versions. */
+/**
+ * The operator's client against made-up nodes on an in-memory NATS server: lost answers, leader
+ * changes and older versions.
+ */
 import { expect, onTestFinished, test } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { noLog } from "../../../src/lib/nats/log.ts";
@@ -26,7 +29,9 @@ function operatorOf(verbs: Record<string, OperatorHandler> | null, timeoutMs = 6
   return operator;
 }
 
-/** A leader with a real store. `loseNextAnswer` lets the next command commit, and then reports that leadership was lost. */
+/**
+ * A leader with a real store. `loseNextAnswer` lets the next command commit, and then reports that leadership was lost.
+ */
 function leader() {
   const store = new Store();
   let index = 0;

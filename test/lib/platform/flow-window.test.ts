@@ -15,7 +15,10 @@ interface Conditions {
   readonly bytes?: number;
 }
 
-/** Returns a function that lets time pass on a path. It returns the use of the line, and the longest wait of a message in that time. */
+/**
+ * Returns a function that lets time pass on a path. It returns the use of the line, and the longest wait
+ * of a message in that time.
+ */
 function newPath(gain = OPTIONS.gain) {
   const window = new FlowWindow({ ...OPTIONS, gain });
   const flights = new Fifo<{ flight: Flight; madeMs: number; arrivalMs: number }>();

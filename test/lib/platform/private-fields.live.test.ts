@@ -1,9 +1,14 @@
-/** The uses of private fields of Node.js, and what the built package does on a version whose timers have other fields. */
+/**
+ * The uses of private fields of Node.js, and what the built package does on a version whose timers have other fields.
+ */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 
-/** Imitates such a version: a socket hides its idle timer, and the timer functions return objects with only the public methods. */
+/**
+ * Imitates such a version: a socket hides its idle timer, and the timer functions return objects with
+ * only the public methods.
+ */
 const OTHER_FIELDS = `
   import { Socket } from "node:net";
   import timers from "node:timers";

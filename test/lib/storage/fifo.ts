@@ -8,7 +8,9 @@ import { onTestFinished } from "vitest";
 export const hasFifos = process.platform !== "win32" && spawnSync("mkfifo").error === undefined;
 if (!hasFifos) process.stdout.write("skipped: the tests of blocked file system calls need mkfifo\n");
 
-/** `block` opens the FIFO, and resolves once it has closed it again. Returns the function that lets those opens return. */
+/**
+ * `block` opens the FIFO, and resolves once it has closed it again. Returns the function that lets those opens return.
+ */
 export function blockOnFifo(block: (path: string) => Promise<unknown>): () => Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "graft-fifo-"));
   const path = join(folder, "fifo");

@@ -1,6 +1,6 @@
 /**
- * The format, byte for byte. Invariant: a change of what is written shows here first. The fixture holds a whole folder: each file's
- * length, and its bytes up to the last that is not zero.
+ * The format, byte for byte. Invariant: a change of what is written shows here first. The fixture holds a whole folder:
+ * each file's length, and its bytes up to the last that is not zero.
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";

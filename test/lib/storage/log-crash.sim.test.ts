@@ -1,6 +1,7 @@
 /**
- * The power is cut after every single operation of a log with entries, overwrites, rolls, snapshots, forgetting and a restart.
- * What is recovered must be the log after one of the batches, none older than the last acknowledged, and good to go on with.
+ * The power is cut after every single operation of a log with entries, overwrites, rolls, snapshots, forgetting
+ * and a restart. What is recovered must be the log after one of the batches, none older than the last
+ * acknowledged, and good to go on with.
  */
 import { describe, expect, test } from "vitest";
 import {
@@ -141,7 +142,9 @@ async function countOperations(): Promise<number> {
   return count;
 }
 
-/** What was recovered is `state`, less what its base has replaced; or an installed snapshot took the place of all of it. */
+/**
+ * What was recovered is `state`, less what its base has replaced; or an installed snapshot took the place of all of it.
+ */
 function shows(recovered: Recovered, state: State, installed: readonly LogPosition[]): boolean {
   if (JSON.stringify(recovered.hardState) !== JSON.stringify(state.hardState)) return false;
   const behind = state.entries.filter(({ index }) => index > recovered.base.index);

@@ -1,4 +1,6 @@
-/** What the storage tests share: a folder in memory, states that cannot be mistaken for each other, and seeded choices. */
+/**
+ * What the storage tests share: a folder in memory, states that cannot be mistaken for each other, and seeded choices.
+ */
 
 import type { Choose } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";

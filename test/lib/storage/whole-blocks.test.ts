@@ -1,4 +1,6 @@
-/** The kernel reads a block from the disk before it overwrites a part of it, and the thread that writes waits for that. */
+/**
+ * The kernel reads a block from the disk before it overwrites a part of it, and the thread that writes waits for that.
+ */
 import { expect, test, vi } from "vitest";
 import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/file-system.ts";
 import { io } from "../../../src/lib/storage/io.ts";

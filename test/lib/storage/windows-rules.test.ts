@@ -1,4 +1,7 @@
-/** The storage on a disk that enforces the rules of Windows: an open file is neither renamed, replaced nor removed, and no folder is synced. */
+/**
+ * The storage on a disk that enforces the rules of Windows: an open file is neither renamed, replaced nor removed,
+ * and no folder is synced.
+ */
 import { readdirSync, statSync } from "node:fs";
 import { expect, test } from "vitest";
 import { openElectionFolder } from "../../../src/lib/node/compat/data-folder.ts";

@@ -1,4 +1,7 @@
-/** Shared locks, locks on several names and mixed limits in the store, driven by commands as another language would send them. */
+/**
+ * Shared locks, locks on several names and mixed limits in the store, driven by commands as another
+ * language would send them.
+ */
 import { Readable } from "node:stream";
 import fc from "fast-check";
 import { expect, test } from "vitest";

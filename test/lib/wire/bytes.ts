@@ -1,4 +1,7 @@
-/** Protobuf by hand, for frames that our encoder would never make. A naive twin: nothing of it comes from `src/lib/wire`. */
+/**
+ * Protobuf by hand, for frames that our encoder would never make. A naive twin: nothing of it
+ * comes from `src/lib/wire`.
+ */
 
 export const toHex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 export const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, "hex"));

@@ -79,7 +79,10 @@ const EXTREMES = [
 
 const scratch = new Uint8Array(2048);
 
-/** One hostile frame, a view of `scratch`. Most keep the first `kept` bytes: behind a tag that is not zero nothing is reached. */
+/**
+ * One hostile frame, a view of `scratch`. Most keep the first `kept` bytes: behind a tag that is not
+ * zero nothing is reached.
+ */
 function hostile(random: (bound: number) => number, valid: readonly Uint8Array[], kept: number): Uint8Array {
   const base = valid[random(valid.length)] ?? scratch;
   scratch.set(base);

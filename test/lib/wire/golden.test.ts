@@ -1,6 +1,6 @@
 /**
- * One frame of each body in hex: the wire, as other processes of other versions see it. A change here is a change of the
- * protocol. To accept one, run vitest with `-u` and say in raft.proto why old nodes can live with it.
+ * One frame of each body in hex: the wire, as other processes of other versions see it. A change here is a change of
+ * the protocol. To accept one, run vitest with `-u` and say in raft.proto why old nodes can live with it.
  */
 import { expect, test } from "vitest";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";

@@ -22,7 +22,10 @@ const SAMPLES: [string, Decoder, Json][] = [
   ["a rejection", decodeMachineResult, { ok: false, cause: "threw", reason: "sold out", errorCode: "SOLD_OUT" }],
 ];
 
-/** Yields copies of `value` in each of which one field has a value that no field may have. Of a list it changes the first and last. */
+/**
+ * Yields copies of `value` in each of which one field has a value that no field may have. Of a list it
+ * changes the first and last.
+ */
 function* damaged(value: Json, path: string): Generator<[path: string, copy: Json]> {
   yield [path, [[[]]]];
   if (typeof value !== "object" || value === null) return;

@@ -27,7 +27,10 @@ const UNKNOWN = [
   ...new Array<number>(4).fill(0xff),
 ];
 
-/** Yields the message once for each place between its fields, and between those of the messages inside it, with UNKNOWN there. */
+/**
+ * Yields the message once for each place between its fields, and between those of the messages
+ * inside it, with UNKNOWN there.
+ */
 function* extended(type: protobuf.Type, bytes: Uint8Array): Generator<number[]> {
   const reader = protobuf.Reader.create(bytes);
   while (reader.pos < bytes.length) {

@@ -1,4 +1,5 @@
-// Runs the scenario under the fake timers of `node:test`. With the argument "before", they are enabled before the package is loaded.
+// Runs the scenario under the fake timers of `node:test`. With the argument "before", they are enabled
+// before the package is loaded.
 import { mock } from "node:test";
 import useUnderFakeTimers from "./scenario.cjs";
 

@@ -12,7 +12,9 @@ async function outliveLease(client) {
   for await (const _ of client.kv.watch({ prefix: "timer" })) if ((await client.kv.get("timer")) === null) return;
 }
 
-/** The timers are fake when this is called. `advance` moves the fake clocks, and `restore` brings the real ones back. */
+/**
+ * The timers are fake when this is called. `advance` moves the fake clocks, and `restore` brings the real ones back.
+ */
 module.exports = async function useUnderFakeTimers({ graft, lab, advance, restore }) {
   const dataDir = mkdtempSync(join(tmpdir(), "graft-fake-timers-"));
   const cluster = await lab.startCluster({ size: 1, logLevel: "silent" });

@@ -1,4 +1,5 @@
-// The tests that each test runner runs side by side. `sleep` and `randomUUID` are imported as a user of that runner would.
+// The tests that each test runner runs side by side. `sleep` and `randomUUID` are imported as a
+// user of that runner would.
 const assert = require("node:assert/strict");
 
 module.exports = (test, simulate, sleep, randomUUID) => {

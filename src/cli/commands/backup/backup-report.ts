@@ -1,4 +1,7 @@
-/** What `graft backup` and `graft verify` share: their catalog, the progress bar, and the description of a file or folder. */
+/**
+ * What `graft backup` and `graft verify` share: their catalog, the progress bar, and the
+ * description of a file or folder.
+ */
 import { BACKUP_EN } from "../../../i18n/en/backup.ts";
 import { formatBytes } from "../../../i18n/format.ts";
 import { createTranslator, textsOf } from "../../../i18n/messages.ts";

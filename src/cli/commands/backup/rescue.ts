@@ -1,6 +1,6 @@
 /**
- * `graft rescue`: makes a one-node cluster of a survivor's data folder. It shows its plan first, and changes nothing without `--yes` or
- * an answer that was typed on a terminal.
+ * `graft rescue`: makes a one-node cluster of a survivor's data folder. It shows its plan first, and changes nothing
+ * without `--yes` or an answer that was typed on a terminal.
  */
 import { createInterface } from "node:readline";
 import { columns, printable } from "../../../i18n/text-width.ts";

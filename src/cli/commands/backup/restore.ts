@@ -1,4 +1,7 @@
-/** `graft restore`: makes a one-node cluster of a backup. An interruption is harmless, so signals keep their default action. */
+/**
+ * `graft restore`: makes a one-node cluster of a backup. An interruption is harmless, so signals
+ * keep their default action.
+ */
 import { restoreBackup } from "../../../lib/node/restore/restore.ts";
 import { optionalFlag, parseName } from "../../args/arguments.ts";
 import { valueFlag } from "../../args/flags.ts";

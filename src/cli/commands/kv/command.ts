@@ -1,9 +1,9 @@
 /**
  * `graft kv`: reads and writes the key-value store of a running cluster.
  *
- * The exit code is 0 for success, 1 for failure, 2 for wrong usage or a bad file, and 3 for a missing key or a conflict. Code 3 lets
- * a script distinguish a missing key from an unreachable cluster, and a rejected write from a write whose outcome is
- * unknown.
+ * The exit code is 0 for success, 1 for failure, 2 for wrong usage or a bad file, and 3 for a missing key or a
+ * conflict. Code 3 lets a script distinguish a missing key from an unreachable cluster, and a rejected write from a
+ * write whose outcome is unknown.
  *
  * `get` prints a value byte for byte. It appends a newline only on a terminal.
  */

@@ -109,7 +109,10 @@ export class KvImport {
     yield batch;
   }
 
-  /** @throws GraftError LIMIT_EXCEEDED if the store would exceed its limit, FEATURE_NOT_ENABLED if it cannot keep the TTLs */
+  /**
+   * @throws GraftError LIMIT_EXCEEDED if the store would exceed its limit, FEATURE_NOT_ENABLED
+   * if it cannot keep the TTLs
+   */
   async #checkSpace({ client, space }: KvConnection, input: Input, totals: Totals): Promise<void> {
     // Below feature level 2 a store has neither a limit nor TTLs.
     const limits = await space().catch((error: unknown) =>

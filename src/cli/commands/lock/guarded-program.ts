@@ -1,9 +1,9 @@
 /**
  * Runs a program under a claim: starts the watchdog, and keeps telling it for how long the claim surely holds.
  *
- * The program gets the standard streams, the environment, and on Linux the other open file descriptors. It does not inherit
- * ignored signals, and its soft limit of open files is raised to the hard limit. Node.js cannot pass on arguments or variables
- * that are not UTF-8, so those belong in a script.
+ * The program gets the standard streams, the environment, and on Linux the other open file descriptors. It does not
+ * inherit ignored signals, and its soft limit of open files is raised to the hard limit. Node.js cannot pass on
+ * arguments or variables that are not UTF-8, so those belong in a script.
  */
 import { type StdioOptions, spawn } from "node:child_process";
 import { tmpdir } from "node:os";

@@ -108,7 +108,8 @@ export function connectForProgram(run: CommandRun, settings: HoldSettings, logge
   for (const variable of garbledVariables(process.env))
     run.printError(lockTranslator(run.language)("garbledVariable", { variable: printable(variable) }));
   passOnInterrupt();
-  // This signal is meant for the program, for example to reopen its logs. A standby has none yet, and must keep waiting.
+  // This signal is meant for the program, for example to reopen its logs. A standby has none
+  // yet, and must keep waiting.
   onSignal("SIGUSR2", () => undefined);
   const ttl = { baseTtlMs: HOLD_TTL_MS, ttlMs: settings.hasDefaultTtl ? undefined : settings.ttlMs };
   return connectWith({ ...storeOptions(settings), logger }, (deps) => graftOver({ ...deps, ...ttl }));

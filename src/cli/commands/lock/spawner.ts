@@ -27,9 +27,13 @@ function setCell(cells: Int32Array, index: number, value: number): void {
   Atomics.notify(cells, index);
 }
 
-/** `threadFile` must call `serveSpawner`. Resolves when the thread is ready, so that a start is not delayed past its check. */
+/**
+ * `threadFile` must call `serveSpawner`. Resolves when the thread is ready, so that a start is
+ * not delayed past its check.
+ */
 export async function startSpawner(threadFile: URL): Promise<WatchdogDeps["spawn"]> {
-  // By default the thread's output is piped to `process.stdout`, whose first use changes the mode of the program's streams.
+  // By default the thread's output is piped to `process.stdout`, whose first use changes the mode
+  // of the program's streams.
   const thread = new Worker(threadFile, { stdout: true, stderr: true });
   await once(thread, "message");
   return (program, onEnd) => {

@@ -1,8 +1,8 @@
 /**
  * The rules of the watchdog, a process that starts the program of `graft lock` and ends it in time.
  *
- * The watchdog is a process of its own, because `graft` may be killed or stopped while it holds the claim. `graft` keeps
- * sending a deadline, and the watchdog needs no further message to enforce it.
+ * The watchdog is a process of its own, because `graft` may be killed or stopped while it holds the claim. `graft`
+ * keeps sending a deadline, and the watchdog needs no further message to enforce it.
  *
  * Invariants:
  * - The program's process group gets SIGKILL by the last deadline, and SIGTERM `graceMs` before that.
@@ -11,8 +11,8 @@
  */
 
 /**
- * A moment on the host's monotonic clock, which all processes share, and on the wall clock. Only the wall clock advances
- * while the host sleeps.
+ * A moment on the host's monotonic clock, which all processes share, and on the wall clock. Only the wall clock
+ * advances while the host sleeps.
  */
 export interface ClockReading {
   readonly monotonicMs: number;
@@ -64,7 +64,9 @@ export type WatchdogReport =
 
 export interface WatchdogDeps {
   now(): ClockReading;
-  /** Starts the program as the leader of a new process group, and calls `onEnd` later. Returns null if it cannot start. */
+  /**
+   * Starts the program as the leader of a new process group, and calls `onEnd` later. Returns null if it cannot start.
+   */
   spawn(program: Program, onEnd: (end: ProgramEnd) => void): number | null;
   /** Returns false if the group has no process left. Signal 0 only checks that. */
   signalGroup(pid: number, signal: NodeJS.Signals | 0): boolean;
@@ -82,7 +84,10 @@ export const FORWARDED_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP", "SIGQUIT", "SIG
 const CLOCK_POLL_MS = 250;
 /** No event tells that a process group is empty. */
 const GROUP_POLL_MS = 10;
-/** A process at the other end of a pipe may exit just after the program. It gets this long before it counts as left behind. */
+/**
+ * A process at the other end of a pipe may exit just after the program. It gets this long before
+ * it counts as left behind.
+ */
 const LINGER_MS = 100;
 
 /** Sends a signal to a process group, and returns false if the group has no process left. */
@@ -148,7 +153,8 @@ export class Watchdog {
       else if (leftMs <= 0) this.#kill();
       else this.#deps.wakeAfter(Math.min(leftMs, GROUP_POLL_MS));
     }
-    // The rest of a killed group runs no more code. It may stay as zombies, if the init process of a container reaps none.
+    // The rest of a killed group runs no more code. It may stay as zombies, if the init process
+    // of a container reaps none.
     if (this.#phase === "killed" && this.#end !== null) this.#finish();
   }
 

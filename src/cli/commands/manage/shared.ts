@@ -16,7 +16,10 @@ export const manageText = textsOf(manageTranslator);
 
 export const LIMIT_NAMES = Object.keys(NAMESPACE_LIMIT_RANGES) as (keyof NamespaceLimits)[];
 
-/** Warns if the quotas exceed the memory. The command has already done its work, so a failure here only costs the warning. */
+/**
+ * Warns if the quotas exceed the memory. The command has already done its work, so a failure
+ * here only costs the warning.
+ */
 export async function warnOfCapacity(run: CommandRun, operator: Operator): Promise<void> {
   const capacity = await operator.capacity().catch(() => null);
   if (capacity === null) return;

@@ -1,4 +1,7 @@
-/** `graft status`: shows the health of a cluster, once or until it is stopped. The exit code is 0 only if the cluster is healthy. */
+/**
+ * `graft status`: shows the health of a cluster, once or until it is stopped. The exit code is 0 only
+ * if the cluster is healthy.
+ */
 import { failureMessage } from "../../../i18n/error-message.ts";
 import { formatTime } from "../../../i18n/format.ts";
 import { textsOf } from "../../../i18n/messages.ts";
@@ -85,7 +88,9 @@ interface Round {
   readonly essence: string;
 }
 
-/** A terminal is redrawn, a pipe gets the status whenever more than its numbers change, and `--json` gets every round. */
+/**
+ * A terminal is redrawn, a pipe gets the status whenever more than its numbers change, and `--json` gets every round.
+ */
 async function watch(run: CommandRun, source: StatusSource, environment: StatusEnvironment): Promise<ExitCode> {
   const stops = new StopSignals(environment, () => undefined);
   run.stdout.whenBroken(() => stops.requestStop());

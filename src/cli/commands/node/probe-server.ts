@@ -48,8 +48,8 @@ export async function serveProbes(address: ListenAddress, language: Language): P
 }
 
 /**
- * Repeats `start` for as long as no NATS server answers, and calls `onWait` after the first failure. A process that exited instead
- * would fail its liveness probe because of NATS.
+ * Repeats `start` for as long as no NATS server answers, and calls `onWait` after the first failure. A process that
+ * exited instead would fail its liveness probe because of NATS.
  */
 export async function startWhenNatsAnswers<Node>(
   start: () => Promise<Node>,

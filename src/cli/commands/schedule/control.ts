@@ -1,6 +1,6 @@
 /**
- * `graft job`: reruns, pauses and removes one schedule, and shows its history. These are not subcommands of `graft schedules`, where
- * every word is a prefix.
+ * `graft job`: reruns, pauses and removes one schedule, and shows its history. These are not subcommands of
+ * `graft schedules`, where every word is a prefix.
  */
 import { formatInZone, formatSpan } from "../../../i18n/format.ts";
 import { printable, tableLines } from "../../../i18n/text-width.ts";
@@ -29,7 +29,10 @@ function parseInstant(text: string): Date | null {
   return new Date(day).toISOString().startsWith(day) ? new Date(text) : null;
 }
 
-/** Returns the ticks on both sides of a time that is no tick. Returns null for a tick, and for times that this host cannot read. */
+/**
+ * Returns the ticks on both sides of a time that is no tick. Returns null for a tick, and for times
+ * that this host cannot read.
+ */
 function ticksAround(time: Date, times: ScheduleTimes): number[] | null {
   try {
     const { latest, after } = timetableOf(times);

@@ -2,7 +2,10 @@
 import { accessSync, constants, statSync } from "node:fs";
 import { delimiter, join } from "node:path";
 
-/** Returns an error code such as ENOENT, or null if an executable file is there. The interpreter of a script is not checked. */
+/**
+ * Returns an error code such as ENOENT, or null if an executable file is there. The interpreter of
+ * a script is not checked.
+ */
 export function whyNotExecutable(program: string, path: string = process.env.PATH ?? "/usr/bin:/bin"): string | null {
   const files = program.includes("/") ? [program] : path.split(delimiter).map((folder) => join(folder, program));
   const reasons = files.map(problemOfFile);

@@ -1,9 +1,9 @@
 /**
  * `graft schedule`: runs a program at each tick of a schedule, on one of all hosts, under the watchdog of `graft lock`.
  *
- * `--json` prints `waiting`, then `started` and `exited`, `stopped` or `lost` for each run, and at last `interrupted` or `error`. A signal
- * ends the command with 130. If the program cannot be started, the command leaves the tick to the other hosts, and exits with 126
- * or 127.
+ * `--json` prints `waiting`, then `started` and `exited`, `stopped` or `lost` for each run, and at last `interrupted`
+ * or `error`. A signal ends the command with 130. If the program cannot be started, the command leaves the tick to the
+ * other hosts, and exits with 126 or 127.
  */
 
 import { formatInZone } from "../../../i18n/format.ts";
@@ -94,7 +94,10 @@ class ProgramSchedule {
     return this.#exitCode ?? 1;
   }
 
-  /** Shows the next ticks in the schedule's own zone and with their weekdays, which reveals an expression that was misread. */
+  /**
+   * Shows the next ticks in the schedule's own zone and with their weekdays, which reveals an
+   * expression that was misread.
+   */
   #announce(): void {
     const run = this.#run;
     const { claim: name, schedule } = this.#settings;

@@ -1,4 +1,7 @@
-/** `graft shards`: shows the owners of each group's shards and those that are unserved or failing, or removes a retired group. */
+/**
+ * `graft shards`: shows the owners of each group's shards and those that are unserved or failing, or
+ * removes a retired group.
+ */
 import { columns, printable } from "../../../i18n/text-width.ts";
 import { connect } from "../../../lib/client/connect.ts";
 import type { Graft } from "../../../lib/client/graft.ts";

@@ -1,4 +1,7 @@
-/** `graft simulate --app FILE`: runs the seeds of a user's application on all cores, and tells and draws the lowest one that fails. */
+/**
+ * `graft simulate --app FILE`: runs the seeds of a user's application on all cores, and tells and draws
+ * the lowest one that fails.
+ */
 
 import type { ModuleOutcome, ModuleTask } from "../../../../workers/application-tasks.ts";
 import { textsOf } from "../../../i18n/messages.ts";

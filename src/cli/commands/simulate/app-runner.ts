@@ -1,6 +1,6 @@
 /**
- * Loads the module of `--app` where its seeds will run. That is a pool of threads, unless the module is TypeScript and its loader works
- * only in the main thread, as tsx does on some versions of Node.
+ * Loads the module of `--app` where its seeds will run. That is a pool of threads, unless the module is TypeScript and
+ * its loader works only in the main thread, as tsx does on some versions of Node.
  */
 import { Console } from "node:console";
 import { existsSync } from "node:fs";

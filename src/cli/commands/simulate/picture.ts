@@ -1,4 +1,7 @@
-/** Draws a failed run as an SVG with one lane for each replica. Time runs downwards, and each event of the story has a row. */
+/**
+ * Draws a failed run as an SVG with one lane for each replica. Time runs downwards, and each
+ * event of the story has a row.
+ */
 import type { Language } from "../../../i18n/language.ts";
 import { clipText, printable, textWidth } from "../../../i18n/text-width.ts";
 import {

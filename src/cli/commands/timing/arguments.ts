@@ -1,4 +1,6 @@
-/** The flags that describe a network and a timing. `graft timing` shares them with the benchmarks that try one setting. */
+/**
+ * The flags that describe a network and a timing. `graft timing` shares them with the benchmarks that try one setting.
+ */
 import type { TIMING_EN } from "../../../i18n/en/timing.ts";
 import { heartbeatsToTry, timeoutsToTry } from "../../../lab/timing/choice.ts";
 import type { TimingConditions, TimingSetting } from "../../../lab/timing/conditions.ts";

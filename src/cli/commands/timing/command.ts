@@ -1,4 +1,7 @@
-/** `graft timing`: simulates election timeouts and heartbeats on a measured or described network, recommends one for each use, and checks one on live nodes. */
+/**
+ * `graft timing`: simulates election timeouts and heartbeats on a measured or described network, recommends one for
+ * each use, and checks one on live nodes.
+ */
 
 import { once } from "node:events";
 import { mkdir, writeFile } from "node:fs/promises";

@@ -58,7 +58,9 @@ function printDelays(run: CommandRun, cluster: string, delays: ClusterDelays): v
   if (rows.length > 0) run.print(`${translate("measured", { cluster })}\n${tableLines(rows).join("\n")}\n`);
 }
 
-/** Returns the measured values that no flag overrides. Returns null after reporting the flags that the user must pass. */
+/**
+ * Returns the measured values that no flag overrides. Returns null after reporting the flags that the user must pass.
+ */
 export function measuredConditions(
   run: CommandRun,
   delays: ClusterDelays,
@@ -83,7 +85,10 @@ export function measuredConditions(
   return null;
 }
 
-/** Prints and returns the delays that neither the cluster nor a flag has given. A new cluster has too few samples of some. */
+/**
+ * Prints and returns the delays that neither the cluster nor a flag has given. A new cluster has
+ * too few samples of some.
+ */
 export function assumedDelays(
   run: CommandRun,
   delays: ClusterDelays,

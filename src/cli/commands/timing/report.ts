@@ -65,7 +65,10 @@ export function usedFlagsOf(translate: TimingTranslate, setting: TimingSetting):
   return isCapped(setting) ? translate("capped.flags", { flags, ms: usedHeartbeatMs(setting) }) : flags;
 }
 
-/** Returns the interval at which heartbeats are sent. If the lease caps it, the interval before the cap follows in brackets. */
+/**
+ * Returns the interval at which heartbeats are sent. If the lease caps it, the interval before the
+ * cap follows in brackets.
+ */
 export const heartbeatCell = (setting: TimingSetting): string =>
   isCapped(setting) ? `${usedHeartbeatMs(setting)} (${setting.heartbeatMs})` : String(setting.heartbeatMs);
 
@@ -90,7 +93,10 @@ const whole = (value: number | null): string => (value === null ? "-" : value.to
 const failoverCell = ({ p50, samplesMs }: FailoverTimes): string => `${whole(p50)}/${whole(samplesMs.at(-1) ?? null)}`;
 const leasePercent = ({ leaseShare }: TimingResult): string => `${Math.floor(leaseShare * 100_000) / 1000}%`;
 
-/** Rounds towards the worse figure, so that only a flawless run shows 100%. Each verdict has a line of its own, below its row. */
+/**
+ * Rounds towards the worse figure, so that only a flawless run shows 100%. Each verdict has a line
+ * of its own, below its row.
+ */
 export function timingTable(
   translate: TimingTranslate,
   results: readonly TimingResult[],
@@ -128,7 +134,10 @@ export const lossPercentOf = ({ loss }: TimingConditions): number => Number((los
 
 type Network = Pick<TimingTask, "nodes" | "conditions">;
 
-/** Returns the command that checks `setting` on live nodes. It spells out the conditions, because they may have been measured. */
+/**
+ * Returns the command that checks `setting` on live nodes. It spells out the conditions, because
+ * they may have been measured.
+ */
 function checkCommandOf({ nodes, conditions }: Network, setting: TimingSetting): string {
   return [
     `graft timing --clients-only --nodes ${nodes}`,

@@ -22,8 +22,8 @@ export interface GrantedClaim {
 
 /**
  * `events` are sorted by time. A paused process cannot learn that it has lost a claim, so pauses do not count as held,
- * and neither do the first `reactionMs` after one. A claim whose call has reported success has no such excuse, nor that of
- * `releaseOnDisconnect`.
+ * and neither do the first `reactionMs` after one. A claim whose call has reported success has no such excuse, nor that
+ * of `releaseOnDisconnect`.
  */
 export function grantedClaims(events: readonly CoordinationEvent[], reactionMs: number): Map<string, GrantedClaim> {
   const requests = new Map<string, ClaimRequested>();
@@ -50,7 +50,9 @@ export function grantedClaims(events: readonly CoordinationEvent[], reactionMs: 
   return claims;
 }
 
-/** Returns the claims of each lock. A claim on several names occurs under each of them, with that name as its `lock`. */
+/**
+ * Returns the claims of each lock. A claim on several names occurs under each of them, with that name as its `lock`.
+ */
 export function claimsByLock(claims: Iterable<GrantedClaim>): GrantedClaim[][] {
   const places = [...claims].flatMap((claim) => [claim, ...claim.otherLocks.map((lock) => ({ ...claim, lock }))]);
   return [...groupedBy(places, ({ lock }) => lock).values()];

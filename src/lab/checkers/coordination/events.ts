@@ -43,7 +43,9 @@ export interface ClaimEnded {
   readonly claim: string;
 }
 
-/** The call has reported success, which promises that the claim held from its grant to its end, even through a pause. */
+/**
+ * The call has reported success, which promises that the claim held from its grant to its end, even through a pause.
+ */
 interface ClaimConfirmed {
   readonly type: "confirmed";
   readonly atMs: number;
@@ -65,7 +67,9 @@ export interface FencedWrite {
   readonly revision: number;
 }
 
-/** Stamp `paused` before the process stops, and `resumed` after it runs again. A killed client's name is not used again. */
+/**
+ * Stamp `paused` before the process stops, and `resumed` after it runs again. A killed client's name is not used again.
+ */
 export interface ClientFault {
   readonly type: "paused" | "resumed" | "killed";
   readonly atMs: number;
@@ -130,7 +134,10 @@ export interface IncrementEnded extends Omit<IncrementCalled, "type"> {
   readonly sum: number | null;
 }
 
-/** A client has filled a prefix of its own from `calledMs` on, called `deletePrefix` and then `put`, and read what is left. */
+/**
+ * A client has filled a prefix of its own from `calledMs` on, called `deletePrefix` and then
+ * `put`, and read what is left.
+ */
 export interface PrefixDeleted {
   readonly type: "prefix-deleted";
   readonly atMs: number;

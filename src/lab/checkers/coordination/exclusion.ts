@@ -1,6 +1,7 @@
 /**
- * Checks that a lock never has more holders in real time than the smallest limit among them, so a writer has no reader beside it.
- * Holders with `releaseOnDisconnect` may learn late that they have lost their claim, so they count only if their call reported success.
+ * Checks that a lock never has more holders in real time than the smallest limit among them, so a writer has no reader
+ * beside it. Holders with `releaseOnDisconnect` may learn late that they have lost their claim, so they count only if
+ * their call reported success.
  */
 import type { ReportViolation } from "../server-view.ts";
 import { type GrantedClaim, smallestLimit } from "./claims.ts";

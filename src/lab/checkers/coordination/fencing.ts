@@ -1,7 +1,7 @@
 /**
  * Checks that a fenced write never lands late. A claim lasts in the log at least from its token to its last fenced
- * write, so no more of these ranges may contain one revision than the smallest limit among them. No clock is involved, and
- * the promise holds for paused holders and with `releaseOnDisconnect` too.
+ * write, so no more of these ranges may contain one revision than the smallest limit among them. No clock is involved,
+ * and the promise holds for paused holders and with `releaseOnDisconnect` too.
  */
 import type { ReportViolation } from "../server-view.ts";
 import { type GrantedClaim, smallestLimit } from "./claims.ts";

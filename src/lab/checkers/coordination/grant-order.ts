@@ -1,7 +1,8 @@
 /**
- * Checks that claims are granted first come, first served. A claim that was seen in the queue is ahead of the claims
- * behind it there, and of all claims that were requested later. Tokens give the order of the grants, because two
- * holders of a semaphore may hear of theirs in either order. A reader that overtakes a writer breaks this order, so no writer starves.
+ * Checks that claims are granted first come, first served. A claim that was seen in the queue is ahead of the
+ * claims behind it there, and of all claims that were requested later. Tokens give the order of the grants, because
+ * two holders of a semaphore may hear of theirs in either order. A reader that overtakes a writer breaks this
+ * order, so no writer starves.
  */
 import type { ReportViolation } from "../server-view.ts";
 import type { GrantedClaim } from "./claims.ts";

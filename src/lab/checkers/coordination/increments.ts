@@ -1,6 +1,7 @@
 /**
- * Checks that no increment is lost or doubled. Each call adds an amount that no other call adds, so the difference between two
- * consecutive values of a counter names the call that made it. The values come from the store's true history, or else from watchers.
+ * Checks that no increment is lost or doubled. Each call adds an amount that no other call adds, so the difference
+ * between two consecutive values of a counter names the call that made it. The values come from the store's true
+ * history, or else from watchers.
  */
 import type { ReportViolation } from "../server-view.ts";
 import { type CoordinationEvent, groupedBy } from "./events.ts";

@@ -1,7 +1,7 @@
 /**
- * Checks that `deletePrefix` deletes all keys that were written before the call and none that was written after it, returns their
- * number, and deletes nothing if it fails with another code than UNCERTAIN. The counts say nothing if the namespace was deleted
- * between them.
+ * Checks that `deletePrefix` deletes all keys that were written before the call and none that was written after it,
+ * returns their number, and deletes nothing if it fails with another code than UNCERTAIN. The counts say nothing if the
+ * namespace was deleted between them.
  */
 import type { ReportViolation } from "../server-view.ts";
 import type { CoordinationEvent, PrefixDeleted } from "./events.ts";

@@ -8,8 +8,9 @@
  * The outcome of an increment or a deletion that overlaps the lost time may be lost with it.
  *
  * A batch that a watcher asked for before the restore may hold lost changes, and so may the pushes behind it. They are
- * dropped if a reset follows. If a change of the surviving history follows instead, the cluster has accepted their cursor,
- * so they are checked like any other batch. The same holds if an empty batch follows when no stream from before the restore can be open.
+ * dropped if a reset follows. If a change of the surviving history follows instead, the cluster has accepted their
+ * cursor, so they are checked like any other batch. The same holds if an empty batch follows when no stream from before
+ * the restore can be open.
  */
 import { type CoordinationEvent, groupedBy, type RolledBack, type SeenBatch, type SeenChange } from "./events.ts";
 import { isWatchBatch } from "./watches.ts";

@@ -131,7 +131,10 @@ const LEADERS_ONLY: ReadonlySet<Kind> = new Set(["heartbeat", "appendEntries", "
 /** The messages that are sent only after their term is durable. */
 const PROMISES: ReadonlySet<Kind> = new Set(["voteResponse", "appendAck", "heartbeatAck"]);
 
-/** Keeps a map within `sizeMax` after an insertion. The order of insertion is approximately that of the terms or indexes. */
+/**
+ * Keeps a map within `sizeMax` after an insertion. The order of insertion is approximately that
+ * of the terms or indexes.
+ */
 export function forgetOldest<K, V>(map: Map<K, V>, sizeMax: number): void {
   if (map.size <= sizeMax) return;
   const [oldest] = map.keys();

@@ -1,4 +1,7 @@
-/** The supervisor's side of the embedded broker's lines: the names of its connections, and their delays. Both outlast a restart. */
+/**
+ * The supervisor's side of the embedded broker's lines: the names of its connections, and their
+ * delays. Both outlast a restart.
+ */
 import { MessageChannel, type MessagePort, receiveMessageOnPort } from "node:worker_threads";
 import { within } from "../../../lib/platform/deadline.ts";
 import type { BrokerWorkerData, LineDelays, LineMessage } from "../../broker/protocol.ts";
@@ -14,7 +17,10 @@ export class BrokerLines {
   #delays: LineDelays = new Map();
   #port: MessagePort | null = null;
 
-  /** The names under which clients have connected. The port is read first, so a client that has just connected is included. */
+  /**
+   * The names under which clients have connected. The port is read first, so a client that has
+   * just connected is included.
+   */
   get names(): readonly string[] {
     const receive = () => (this.#port === null ? undefined : receiveMessageOnPort(this.#port));
     for (let next = receive(); next !== undefined; next = receive()) this.#handle(next.message);

@@ -13,7 +13,8 @@ export interface ClusterClientDeps {
 }
 
 /**
- * Injects faults into the clients of one name. A fault that lasts ends after `forMs`, by default 60 s, or with `Cluster.heal`.
+ * Injects faults into the clients of one name. A fault that lasts ends after `forMs`, by default
+ * 60 s, or with `Cluster.heal`.
  * @example
  * const graft = await cluster.connect({ name: "worker" });
  * await cluster.client("worker").isolate("5s");
@@ -53,8 +54,8 @@ export class ClusterClient {
   }
 
   /**
-   * Ends the client's lease without telling it, as if its process had been frozen. Its work goes on while a successor starts, and its
-   * fenced writes are refused. Each call strikes the clients of this name that are open at that moment.
+   * Ends the client's lease without telling it, as if its process had been frozen. Its work goes on while a successor
+   * starts, and its fenced writes are refused. Each call strikes the clients of this name that are open at that moment.
    * @example await cluster.client("worker").pause();
    */
   pause(forMs?: Duration | FaultOptions, options?: FaultOptions): Promise<void> {
@@ -62,7 +63,8 @@ export class ClusterClient {
   }
 
   /**
-   * Makes the client's next write to the store or the state machine fail with UNCERTAIN. `executed` says whether the write is made.
+   * Makes the client's next write to the store or the state machine fail with UNCERTAIN. `executed` says
+   * whether the write is made.
    * @example await cluster.client("worker").failNextWrite({ executed: true });
    */
   async failNextWrite(options: { readonly executed: boolean }): Promise<void> {

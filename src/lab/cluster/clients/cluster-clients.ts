@@ -2,7 +2,8 @@
  * The named clients of a cluster, as the targets of faults. A fault hits all clients of one name, but a pause hits
  * only those that are open when it begins.
  *
- * The embedded broker slows a line itself, so that it works for any process. With another server, the line is part of the client's link.
+ * The embedded broker slows a line itself, so that it works for any process. With another server, the line is
+ * part of the client's link.
  */
 
 import { hasCode, StoreAccess } from "../../../lib/client/calls/store-access.ts";

@@ -1,8 +1,9 @@
 /**
  * Stands between a production client and its session, to take its lease away or to lose the outcome of a write.
  *
- * During a pause, the application's own calls are answered, so that its work can try a late write. All that the client would learn
- * in the background waits until the pause ends: pushes, the answers to held reads, and those to schedules and shards.
+ * During a pause, the application's own calls are answered, so that its work can try a late write. All that the
+ * client would learn in the background waits until the pause ends: pushes, the answers to held reads, and those
+ * to schedules and shards.
  */
 
 import { abortable } from "../../../lib/client/calls/signals.ts";
@@ -35,7 +36,9 @@ export class FaultySession implements ProposalClient {
   readonly #deps: FaultySessionDeps;
   /** The latest lease that the client has requested. */
   #lease: { readonly id: string; readonly answered: Promise<unknown> } | null = null;
-  /** During a pause, the lease whose end is hidden from the client, and the answers that wait for the end of the pause. */
+  /**
+   * During a pause, the lease whose end is hidden from the client, and the answers that wait for the end of the pause.
+   */
   #paused: { readonly leaseId: string | null; readonly waiting: (() => void)[] } | null = null;
 
   constructor(deps: FaultySessionDeps) {

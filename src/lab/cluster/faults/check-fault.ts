@@ -15,8 +15,8 @@ import { checkFaultShape } from "./fault-shape.ts";
 const EVERY_MS_MAX = 60_000;
 
 /**
- * Returns the options of a fault as an object, with `force` as a boolean. A string is refused as `force`, because "false" would
- * switch the quorum check off.
+ * Returns the options of a fault as an object, with `force` as a boolean. A string is refused as `force`, because
+ * "false" would switch the quorum check off.
  * @throws GraftError INVALID_OPTION
  */
 export function checkedFaultOptions<T extends Pick<InjectOptions, "force">>(

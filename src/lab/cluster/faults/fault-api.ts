@@ -11,7 +11,10 @@ import { checkedFaultOptions } from "./check-fault.ts";
 /** A number of ms, or a text such as "500ms", "3s" or "2m". */
 export type Duration = number | string;
 
-/** The options that all faults share. A fault also takes its duration by itself: `crash("2s")` is `crash({ forMs: "2s" })`. */
+/**
+ * The options that all faults share. A fault also takes its duration by itself: `crash("2s")` is
+ * `crash({ forMs: "2s" })`.
+ */
 export interface FaultOptions {
   /** Like `InjectOptions.forMs`, but also accepts a text such as "3s". */
   readonly forMs?: Duration | null | undefined;
@@ -41,7 +44,10 @@ const isOptions = (value: Duration | FaultOptions | undefined): value is FaultOp
 
 const isDuration = (value: unknown): value is Duration => typeof value === "number" || typeof value === "string";
 
-/** Reads the arguments of `delay` and `reorder`. The second is the longest delay, unless it is options or follows a range. */
+/**
+ * Reads the arguments of `delay` and `reorder`. The second is the longest delay, unless it is
+ * options or follows a range.
+ */
 function delayArguments(
   min: Duration,
   second: Duration | FaultOptions | undefined,
@@ -57,7 +63,8 @@ export const isLifetime = (value: unknown): value is Duration | FaultOptions =>
   isRecord(value) || typeof value === "number" || (typeof value === "string" && /^\d/.test(value));
 
 /**
- * Merges the last arguments of a fault method, each of which is a duration or options. Later options override earlier ones.
+ * Merges the last arguments of a fault method, each of which is a duration or options. Later
+ * options override earlier ones.
  * @throws GraftError INVALID_OPTION, also if a duration by itself is not the only duration
  */
 export function mergedOptions<Options extends FaultOptions>(
@@ -75,7 +82,10 @@ export function mergedOptions<Options extends FaultOptions>(
   return Object.fromEntries(defined);
 }
 
-/** Where the option `strength` is a time too, a number could mean either it or the duration. @throws GraftError INVALID_OPTION */
+/**
+ * Where the option `strength` is a time too, a number could mean either it or the duration.
+ * @throws GraftError INVALID_OPTION
+ */
 export function refuseBareNumber(strength: string, ...given: readonly unknown[]): void {
   const ms = given.find((one) => typeof one === "number");
   if (ms === undefined) return;
@@ -86,7 +96,10 @@ export function refuseBareNumber(strength: string, ...given: readonly unknown[])
   );
 }
 
-/** The first argument of `pause`, `isolate` and their like may be null, which lasts until `heal`, and `options.forMs` overrides it. */
+/**
+ * The first argument of `pause`, `isolate` and their like may be null, which lasts until `heal`, and
+ * `options.forMs` overrides it.
+ */
 export const asOptions = (forMs?: Duration | FaultOptions | null): FaultOptions | undefined =>
   forMs === null || isDuration(forMs) ? { forMs } : forMs;
 

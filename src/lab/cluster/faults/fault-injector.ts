@@ -182,7 +182,9 @@ export class FaultInjector {
     return this.#copies.learning(id);
   }
 
-  /** Called just before a node terminates its own worker. The crash is listed like any other, and lasts until `heal`. */
+  /**
+   * Called just before a node terminates its own worker. The crash is listed like any other, and lasts until `heal`.
+   */
   nodeCrashed(id: NodeId): void {
     this.#begin({ type: "crash", nodes: [id] }, null);
   }
@@ -430,8 +432,8 @@ export class FaultInjector {
   }
 
   /**
-   * Ends faults in one step, so that what one of them has held back does not run into another. Nodes are restarted last,
-   * so that they find a working broker and network.
+   * Ends faults in one step, so that what one of them has held back does not run into another. Nodes are restarted
+   * last, so that they find a working broker and network.
    */
   async #end(ending: readonly ActiveFault[]): Promise<void> {
     const ended = this.#list.remove(ending).map(({ fault }) => fault);

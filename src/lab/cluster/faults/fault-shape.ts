@@ -1,6 +1,6 @@
 /**
- * Checks at run time that a fault has the fields of its type, for JavaScript callers. `check-fault.ts` then checks the values. A fault
- * with a missing or misspelled field would otherwise be listed as active and have no effect.
+ * Checks at run time that a fault has the fields of its type, for JavaScript callers. `check-fault.ts` then checks the
+ * values. A fault with a missing or misspelled field would otherwise be listed as active and have no effect.
  */
 
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
@@ -61,7 +61,10 @@ const LINK_CONDITIONS: Record<LinkCondition["type"], Fields> = {
 
 const DISK: Record<DiskFault["type"], Fields> = { slow: { ms: number }, stuck: {}, full: {}, failsFsync: {}, well: {} };
 
-/** The faults that a live cluster supports. `forMs` may be left out, and is checked together with the option of that name. */
+/**
+ * The faults that a live cluster supports. `forMs` may be left out, and is checked together with
+ * the option of that name.
+ */
 const FAULTS: Record<Exclude<Fault<NodeId>["type"], TypeIn<"simulated" | "scenario">>, Fields> = {
   crash: { nodes },
   restart: { nodes },

@@ -1,8 +1,9 @@
 /**
  * The text of `Cluster.timeline`: what happened in a run, in the lines that `graft cluster` prints.
  *
- * Whatever repeats without telling anything new is left out or shares a line, so that it cannot push the faults out of the limited number
- * of entries. That applies to campaigns, to the errors from one place in a handler, and to the claims that a client loses together.
+ * Whatever repeats without telling anything new is left out or shares a line, so that it cannot push the faults out of
+ * the limited number of entries. That applies to campaigns, to the errors from one place in a handler, and to the
+ * claims that a client loses together.
  */
 import { formatSpan } from "../../../i18n/format.ts";
 import type { Language } from "../../../i18n/language.ts";
@@ -17,7 +18,9 @@ import { FailedElections, isFailedCandidacy } from "./failed-elections.ts";
 import { spansText } from "./span.ts";
 
 const ENTRIES_MAX = 1000;
-/** A client's losses share a line if they follow its first one within this time, and the line names this many of them. */
+/**
+ * A client's losses share a line if they follow its first one within this time, and the line names this many of them.
+ */
 const LOSSES_MS = 100;
 const LOSSES_NAMED_MAX = 5;
 /** The lines of a stack begin where the text of a line does. */

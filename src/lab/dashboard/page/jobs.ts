@@ -1,4 +1,7 @@
-/** Shows the schedules and shards of all namespaces as they are now. The node sends only the first few, and a filter finds the others. */
+/**
+ * Shows the schedules and shards of all namespaces as they are now. The node sends only the first few, and a
+ * filter finds the others.
+ */
 import { formatSpan } from "../../../i18n/format.ts";
 import {
   type DetailedSchedule,

@@ -4,7 +4,9 @@ import { ARC_RADIUS, type Layout, translate } from "./geometry.ts";
 import type { Moment } from "./model.ts";
 import { timeLeftMs } from "./ring-nodes.ts";
 
-/** In the live view an arc moves by this share of the way in each frame, because every heartbeat draws a new timeout. */
+/**
+ * In the live view an arc moves by this share of the way in each frame, because every heartbeat draws a new timeout.
+ */
 const EASING = 0.4;
 
 export function ringArcs(timeoutMaxMs: () => number | undefined) {

@@ -1,6 +1,6 @@
 /**
- * Stretches an interval of the trace for slow motion. A message takes a fraction of a millisecond and a timeout most of a
- * second, so no single speed can show both. Instead, each message gets enough screen time to be followed by eye, and
+ * Stretches an interval of the trace for slow motion. A message takes a fraction of a millisecond and a timeout most of
+ * a second, so no single speed can show both. Instead, each message gets enough screen time to be followed by eye, and
  * waiting is slowed only a little.
  */
 import type { MessageView, TraceRecord } from "../../../lib/raft/ports/trace.ts";

@@ -1,4 +1,7 @@
-/** Shows the built-in store as it is now, one namespace at a time: locks with their queues, the clients' leases, and keys. */
+/**
+ * Shows the built-in store as it is now, one namespace at a time: locks with their queues, the
+ * clients' leases, and keys.
+ */
 import { formatBytes, formatSpan } from "../../../i18n/format.ts";
 import type { KeyView, LeaseView, LockView, NamespaceView } from "../../../lib/raft/ports/trace.ts";
 import { PREFIX_LENGTH_MAX } from "../protocol.ts";

@@ -1,6 +1,6 @@
 /**
- * Maps real time to screen time for slow motion. Waiting is slowed only a little, and a caller can give any interval more
- * screen time, such as that of a message.
+ * Maps real time to screen time for slow motion. Waiting is slowed only a little, and a caller can give any interval
+ * more screen time, such as that of a message.
  *
  * Invariant: screen time increases with real time, so events keep their real order.
  */

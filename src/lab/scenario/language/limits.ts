@@ -1,4 +1,7 @@
-/** The ranges of the numbers in a scenario. They keep a typing error from filling the memory, or from stopping virtual time. */
+/**
+ * The ranges of the numbers in a scenario. They keep a typing error from filling the memory, or
+ * from stopping virtual time.
+ */
 import { DURATION_MS_MAX } from "../../../lib/platform/timer-duration.ts";
 
 const MIB = 2 ** 20;

@@ -155,7 +155,9 @@ const CLAIM_PHRASES = [
   [["lost"], "lost", true],
 ] as const;
 
-/** Parses `alice holds invoice` or `carol saw k expired`. Returns null if the next token is not the name of a client. */
+/**
+ * Parses `alice holds invoice` or `carol saw k expired`. Returns null if the next token is not the name of a client.
+ */
 export function takeClientCondition(cursor: TokenCursor, names: Names): ClientCondition | null {
   const client = takeClient(cursor, names);
   if (client === null) return null;

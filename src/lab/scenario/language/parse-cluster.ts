@@ -9,7 +9,10 @@ import { type Names, needCount, needNode, needNumber, needTime, needTimes } from
 import type { RangeName } from "./limits.ts";
 import { NETWORKS, type ScenarioCluster } from "./syntax.ts";
 
-/** The default lease duration, as a fraction of the minimum election timeout. A real node has less, but existing files rely on this. */
+/**
+ * The default lease duration, as a fraction of the minimum election timeout. A real node has less, but
+ * existing files rely on this.
+ */
 const LEASE_SHARE = 0.9;
 
 type Draft = { -readonly [Key in keyof ScenarioCluster]: ScenarioCluster[Key] } & { leaseGiven: boolean };

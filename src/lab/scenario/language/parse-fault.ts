@@ -172,7 +172,10 @@ export function takeFault(cursor: TokenCursor, names: Names): Fault<NodeName> | 
   return keyword === null ? null : (FAULTS[keyword]?.(cursor, names) ?? null);
 }
 
-/** Parses what may follow a fault: a duration (`5s`, `for 5s`) if the fault has none of its own, and then `force` or `!`. */
+/**
+ * Parses what may follow a fault: a duration (`5s`, `for 5s`) if the fault has none of its own,
+ * and then `force` or `!`.
+ */
 export function takeFaultEnding(cursor: TokenCursor, fault: Fault<NodeName>): { forMs: number | null; force: boolean } {
   const lasts = !isDoneOnce(fault) && !isSimulatedOnly(fault) && fault.type !== "clients";
   const forMs = lasts && !("forMs" in fault) ? takeLifetime(cursor) : null;

@@ -1,4 +1,7 @@
-/** Parses `put`, `get` and `delete`. Their keys and values are free text: a value is either quoted or the rest of the line. */
+/**
+ * Parses `put`, `get` and `delete`. Their keys and values are free text: a value is either quoted
+ * or the rest of the line.
+ */
 import { type ExpectedKind, ParseError, type TokenCursor } from "./cursor.ts";
 
 export type KeyCommand =
@@ -11,7 +14,10 @@ const KEYED = /^\S+\s*(?:"(?<quoted>[^"]*)"|(?<bare>[^\s"]\S*))?(?<rest>.*)$/su;
 /** Removes a comment, whose `#` follows a space outside quotes. */
 export const withoutComment = (line: string): string => line.replace(/("[^"]*")|\s[#＃].*/gsu, "$1");
 
-/** Consumes the command, which must be the next token, and the rest of the line. `line` is the part of that line that counts. */
+/**
+ * Consumes the command, which must be the next token, and the rest of the line. `line` is the part
+ * of that line that counts.
+ */
 export function needKeyCommand(cursor: TokenCursor, type: KeyCommand["type"], line: string): KeyCommand {
   const { quoted, bare, rest = "" } = KEYED.exec(line.slice(cursor.next.column - 1))?.groups ?? {};
   const key = quoted ?? bare ?? "";

@@ -1,6 +1,6 @@
 /**
- * Splits one line of a scenario into tokens. Every character is either understood or named in an error. A comment begins with #
- * and ends with the line. Full-width characters count as their ASCII counterparts, except inside quotes.
+ * Splits one line of a scenario into tokens. Every character is either understood or named in an error. A comment
+ * begins with # and ends with the line. Full-width characters count as their ASCII counterparts, except inside quotes.
  */
 import { DURATION_PATTERN, DURATION_RANGE_PATTERN, parseDurationMs } from "../../../lib/platform/duration.ts";
 import { toHalfWidth } from "../../../lib/platform/full-width.ts";

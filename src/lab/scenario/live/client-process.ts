@@ -1,7 +1,7 @@
 /**
  * A client process on a real connection to NATS. It shares the thread of its caller, but all its timers and messages
- * pass through one gate, so it can be paused and killed by itself. After a pause, timers run before messages, as they do
- * in Node's event loop.
+ * pass through one gate, so it can be paused and killed by itself. After a pause, timers run before messages, as they
+ * do in Node's event loop.
  */
 import { connectNats, type NatsOptions } from "../../../lib/nats/connection.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";

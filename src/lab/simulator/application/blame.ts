@@ -31,8 +31,8 @@ export const mayBeGivingUp = (error: unknown): boolean =>
   !(isAssertion(error) || isGraftError(error) || PROGRAMMING_ERRORS.test(String(Object(error).name)));
 
 /**
- * Whether an error that the client drops, because the work's claim is lost or the work is stopping, should fail the seed.
- * `fetch` wraps a broken request in a TypeError, so an error that comes from the abort of `signal` never counts.
+ * Whether an error that the client drops, because the work's claim is lost or the work is stopping, should fail the
+ * seed. `fetch` wraps a broken request in a TypeError, so an error that comes from the abort of `signal` never counts.
  */
 export function isMistakeDespiteAbort(error: unknown, signal: AbortSignal): boolean {
   const { name, cause } = Object(error);

@@ -1,5 +1,6 @@
 /**
- * The callbacks that a replica passes to a service. The fake gets a stand-in for each, whose calls travel to the replica.
+ * The callbacks that a replica passes to a service. The fake gets a stand-in for each, whose
+ * calls travel to the replica.
  *
  * Invariant: the code of a replica runs only through its host, which holds it back during a freeze and drops it after
  * the death.

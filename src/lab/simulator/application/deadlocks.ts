@@ -1,4 +1,7 @@
-/** Finds nested requests for locks that wait for each other. Closing the clients would end them all, and so hide the mistake. */
+/**
+ * Finds nested requests for locks that wait for each other. Closing the clients would end them all,
+ * and so hide the mistake.
+ */
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 
 /** A request for a lock, followed by the requests in whose callbacks it was made. */

@@ -1,4 +1,7 @@
-/** Draws the faults of a seed from the survey. All are drawn before the run, so leaving one out does not change the others. */
+/**
+ * Draws the faults of a seed from the survey. All are drawn before the run, so leaving one out
+ * does not change the others.
+ */
 import { Rng } from "../../rng.ts";
 import type { ApplicationFault } from "./faults.ts";
 import { ANY_CALL, ANY_MOMENT } from "./moments.ts";
@@ -16,7 +19,10 @@ const WEIGHTS: Readonly<Record<SimulatedFault, number>> = {
 };
 /** The mean time between two faults. */
 const INTERVAL_MS = 5000;
-/** At most this many faults aim at one interval. More would all strike the one run of a rare job, until it has used up its `maxStarts`. */
+/**
+ * At most this many faults aim at one interval. More would all strike the one run of a rare job, until it has
+ * used up its `maxStarts`.
+ */
 const AIMED_PER_INTERVAL_MAX = 3;
 /** The other faults strike at a random time, because an application that only watches has no moments. */
 const AIMED_SHARE = 0.8;
@@ -56,7 +62,9 @@ export function drawApplicationFaults(seed: number, survey: Survey): Application
   return plan;
 }
 
-/** Each work is as likely as any other, and so is each of its steps. A rare job thus gets as many faults as a busy loop. */
+/**
+ * Each work is as likely as any other, and so is each of its steps. A rare job thus gets as many faults as a busy loop.
+ */
 function drawAim(aims: readonly SurveyedAim[], needsCall: boolean, rng: Rng): SurveyedAim {
   const general = aims.find(({ aim }) => aim === (needsCall ? ANY_CALL : ANY_MOMENT));
   if (general !== undefined && rng.chance(0.25)) return general;

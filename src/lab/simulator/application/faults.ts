@@ -26,8 +26,9 @@ export interface ApplicationFault {
 }
 
 /**
- * A tick that is due before its schedule has been stored never runs, and the application is not to blame for that. So for this long there
- * is no outage and no fault without a trigger, and the aimed faults leave one replica alone while it has not begun any work.
+ * A tick that is due before its schedule has been stored never runs, and the application is not to blame for that. So
+ * for this long there is no outage and no fault without a trigger, and the aimed faults leave one replica alone while
+ * it has not begun any work.
  */
 const SPARED_MS = 1000;
 
@@ -81,7 +82,8 @@ export async function injectFaults(record: RunRecord, replicas: Replicas, plan: 
     else if (waiting.has(fault.trigger.aim)) waiting.get(fault.trigger.aim)?.faults.push(fault);
     else waiting.set(fault.trigger.aim, { passed: 0, faults: [fault] });
   }
-  // A moment sets off one fault. Any other fault that is due waits for the next moment of its aim, such as that of a retry.
+  // A moment sets off one fault. Any other fault that is due waits for the next moment of its aim,
+  // such as that of a retry.
   replicas.onMoment = (moment, replica) => {
     const aims = [...stepAimsOf(moment).map(({ aim }) => aim), ...generalAimsOf(moment)];
     const queues = aims.flatMap((aim) => waiting.get(aim) ?? []);

@@ -1,8 +1,9 @@
 /**
  * The moments of a replica at which a fault can strike, and the aims by which a fault finds its moment.
  *
- * The mistakes of an application show in windows of milliseconds, and each seed has other delays. A fault therefore does not wait for
- * a time. It has an aim, such as "a call of bank.pay while the schedule billing runs", and counts the moments that match that aim.
+ * The mistakes of an application show in windows of milliseconds, and each seed has other delays. A fault therefore
+ * does not wait for a time. It has an aim, such as "a call of bank.pay while the schedule billing runs", and counts the
+ * moments that match that aim.
  */
 import type { ServiceTally } from "./tally.ts";
 
@@ -23,7 +24,10 @@ export interface OutgoingCall {
 }
 
 export interface ReplicaMoment {
-  /** What the replica does, such as "writes" or "calls bank.pay". It holds no key or argument, because those may be random. */
+  /**
+   * What the replica does, such as "writes" or "calls bank.pay". It holds no key or argument,
+   * because those may be random.
+   */
   readonly step: string;
   /** The ids of the work that the replica is running. */
   readonly work: readonly string[];

@@ -39,7 +39,9 @@ type ReturnsPromises<Method, Result> = [Result] extends [Promise<unknown> & stri
       ? true
       : false;
 
-/** A fake that `service` has wrapped. Each of its methods returns a promise, and one that already did keeps its type. */
+/**
+ * A fake that `service` has wrapped. Each of its methods returns a promise, and one that already did keeps its type.
+ */
 export type SimulatedService<Fake> = {
   [Key in keyof Fake]: Fake[Key] extends (...args: infer Args) => infer Result
     ? ReturnsPromises<Fake[Key], Result> extends true
@@ -51,8 +53,9 @@ export type SimulatedService<Fake> = {
 /** What the function that creates an application receives. */
 export interface SetupContext {
   /**
-   * Wraps a fake of the outside world, such as a database. A replica's call of one of its methods takes time, appears in the story, and
-   * may time out, whether or not it takes effect. A callback that is passed to it freezes and dies with its replica.
+   * Wraps a fake of the outside world, such as a database. A replica's call of one of its methods takes time,
+   * appears in the story, and may time out, whether or not it takes effect. A callback that is passed to it freezes
+   * and dies with its replica.
    */
   readonly service: <Fake extends object>(name: string, fake: Fake) => SimulatedService<Fake>;
 }
@@ -71,11 +74,14 @@ export interface SimulateOptions {
   readonly seed?: number;
   /** The number of replicas, from 1 to 20. The default is 3. */
   readonly replicas?: number;
-  /** The virtual time in which faults begin, up to an hour. The default is 20,000, or more to reach work that first runs within a minute. */
+  /**
+   * The virtual time in which faults begin, up to an hour. The default is 20,000, or more to reach work that
+   * first runs within a minute.
+   */
   readonly forMs?: number;
   /**
-   * The virtual time between the end of the last fault and the stop of the replicas, up to an hour. The default is 30,000, or more if
-   * the application uses long TTLs or a long `callTimeoutMs`.
+   * The virtual time between the end of the last fault and the stop of the replicas, up to an hour. The default is
+   * 30,000, or more if the application uses long TTLs or a long `callTimeoutMs`.
    */
   readonly calmMs?: number;
   /** The time of day at which the replicas start. The default is 2030-01-01T12:00:00Z. */
@@ -119,7 +125,10 @@ export interface SimulateReport {
   readonly lostClaims: number;
   /** The writes that failed with UNCERTAIN. */
   readonly uncertainWrites: number;
-  /** The processes that ended with an uncaught error such as LOCK_LOST, or called `process.exit` with a code other than 0. */
+  /**
+   * The processes that ended with an uncaught error such as LOCK_LOST, or called `process.exit`
+   * with a code other than 0.
+   */
   readonly crashes: number;
   /** The same crashes, by the code or the name of the error. */
   readonly crashCauses: Readonly<Record<string, number>>;

@@ -101,8 +101,8 @@ export class RunRecord {
   readonly isLocked = (name: string): boolean => this.#holders.get(`${LockKind.LOCK}${name}`)?.isValid() === true;
 
   /**
-   * Two holders at once would break the application's checks through no fault of its own. With `mayEndUnnoticed`, as under
-   * `releaseOnDisconnect`, the claim may pass on while its holder still relies on it.
+   * Two holders at once would break the application's checks through no fault of its own. With `mayEndUnnoticed`, as
+   * under `releaseOnDisconnect`, the claim may pass on while its holder still relies on it.
    */
   checkExclusion(request: ClaimRequest, isValid: () => boolean, mayEndUnnoticed: boolean): void {
     const { kind, name: first, otherNames = [], limit } = request;
@@ -116,7 +116,8 @@ export class RunRecord {
   }
 
   /**
-   * The simulated cluster has one store, which stands for any cluster and namespace. The keys of a second one would mix with it.
+   * The simulated cluster has one store, which stands for any cluster and namespace. The keys of a
+   * second one would mix with it.
    * @throws GraftError INVALID_OPTION
    */
   checkOneStore(cluster: string, namespace: string | undefined): void {

@@ -1,4 +1,7 @@
-/** The clients of one simulated process. They add its claims, work and writes to the story, the tally and the moments for faults. */
+/**
+ * The clients of one simulated process. They add its claims, work and writes to the story, the tally
+ * and the moments for faults.
+ */
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import { Graft, type GraftOverDeps, graftDepsOver } from "../../../lib/client/graft.ts";
 import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
@@ -101,7 +104,9 @@ export class ReplicaClients {
     if (hasEnded) this.#owner.reach(`has the answer to ${operation}`);
   }
 
-  /** A call may read before it writes, and work records its end without a call. So a write begins when its command does. */
+  /**
+   * A call may read before it writes, and work records its end without a call. So a write begins when its command does.
+   */
   #observed(client: ProposalClient): ProposalClient {
     const writer = (): ProposalClient => {
       if (this.#pendingWrites > 0 || this.runs.size > 0) this.#owner.reach(WRITE_STEP);

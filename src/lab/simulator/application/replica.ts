@@ -96,7 +96,10 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
     this.#main = this.call(() => main(this.context)).catch((error: unknown) => this.onError(error));
   }
 
-  /** Aborts the signal and closes the clients. The process ends when its main function and all work under claims have returned. */
+  /**
+   * Aborts the signal and closes the clients. The process ends when its main function and all work
+   * under claims have returned.
+   */
   stop(): void {
     if (this.isStopping) return;
     this.isStopping = true;
@@ -160,7 +163,8 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
 
   onError(error: unknown): void {
     if (!this.isAlive) return;
-    // The listeners of replicas run in the setup when it emits an event, and a fake may wait for the callback of a dead replica.
+    // The listeners of replicas run in the setup when it emits an event, and a fake may wait for the
+    // callback of a dead replica.
     if (this.name === "setup" && isInterruption(error)) return;
     if (!this.isExplained(error)) return this.#record.fail("error", this.name, { cause: error });
     if (this.isStopping) return;

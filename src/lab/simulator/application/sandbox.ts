@@ -1,8 +1,9 @@
 /**
  * Knows which simulated process the running code belongs to, and keeps that code inside the simulation.
  *
- * Every promise and callback inherits the owner of the code that created it. Code without an owner, such as the test runner, is left
- * alone. An owner gets the timers, the uncaught errors and the calls of its code, and learns of real I/O and of endless loops.
+ * Every promise and callback inherits the owner of the code that created it. Code without an owner, such as the test
+ * runner, is left alone. An owner gets the timers, the uncaught errors and the calls of its code, and learns of real
+ * I/O and of endless loops.
  */
 import { AsyncLocalStorage, AsyncResource, createHook, executionAsyncResource } from "node:async_hooks";
 import { channel } from "node:diagnostics_channel";
@@ -39,15 +40,17 @@ export const scopeOf = (owner: CodeOwner | undefined): AsyncResource =>
 const REAL_IO =
   /^(FSREQ|FSEVENT|TCP(CONNECT|SERVER)|PIPE(CONNECT|SERVER)|UDP|GETADDRINFO|QUERYWRAP|PROCESSWRAP|WORKER$)/;
 
-/** Code that creates this many promises, or reads the clock this often, without any time passing is in an endless loop. */
+/**
+ * Code that creates this many promises, or reads the clock this often, without any time passing is in an endless loop.
+ */
 const STEPS_MAX = 1_000_000;
 
 /** Jest gives a test a copy of `process`, which receives no events. */
 const realProcess: NodeJS.EventEmitter = runInThisContext("process");
 
 /**
- * Real I/O calls back after its run has failed and ended. That code must keep its owner, or its next call of `connect` would reach a
- * real cluster. So once there has been real I/O, this hook passes owners on between the sandboxes too.
+ * Real I/O calls back after its run has failed and ended. That code must keep its owner, or its next call of `connect`
+ * would reach a real cluster. So once there has been real I/O, this hook passes owners on between the sandboxes too.
  */
 const afterRealIo = createHook({
   init(_id: number, _type: string, _trigger: number, resource: Owned): void {
@@ -87,7 +90,8 @@ export async function inSandbox(loop: EventLoop, run: () => Promise<unknown>): P
     if (type === "Timeout" || type === "Immediate") return owner.onTimer(timers.takeOver(resource, owner.host));
     resource[OWNER] = owner;
     if (type !== "PROMISE" && REAL_IO.test(type)) onRealIo(owner);
-    // Nothing can stop a loop of promises that ignores its signal. An exception in this hook ends the real process, which would otherwise hang.
+    // Nothing can stop a loop of promises that ignores its signal. An exception in this hook ends the real process,
+    // which would otherwise hang.
     if (isEndless(owner) && steps > 2 * STEPS_MAX) throw new Error(`${owner.name} is in an endless loop`);
   }
 
@@ -122,7 +126,9 @@ export async function inSandbox(loop: EventLoop, run: () => Promise<unknown>): P
   await run().finally(() => restorers.map((restore) => restore()));
 }
 
-/** Removes each listener that a simulated process adds, before a signal or an error of the real process can reach it. */
+/**
+ * Removes each listener that a simulated process adds, before a signal or an error of the real process can reach it.
+ */
 function dropListeners(emitter: NodeJS.EventEmitter): () => void {
   const drop = (event: string, listener: () => void): void => {
     if (currentOwner() !== undefined) void Promise.resolve().then(() => emitter.off(event, listener));

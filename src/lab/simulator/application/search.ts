@@ -50,7 +50,10 @@ export async function trySeed(survey: Survey, seed: number): Promise<SeedOutcome
   return { ...outcome, failed: failed && { ...failed, raisedDefaults: survey.raisedDefaults } };
 }
 
-/** The first seed also runs without faults, because they would excuse an error such as LOCK_LOST that the application causes itself. */
+/**
+ * The first seed also runs without faults, because they would excuse an error such as LOCK_LOST that the
+ * application causes itself.
+ */
 async function runSeed(survey: Survey, seed: number): Promise<SeedOutcome> {
   const { settings, failure } = survey;
   if (hasLeftSimulation(failure)) return failedOutcome(seed, { ...emptyTally(), seeds: 1 }, failure);

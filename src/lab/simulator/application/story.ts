@@ -144,10 +144,16 @@ export function failureStory(failed: FailedSeed, language: Language, repeat: str
   ].join("\n");
 }
 
-/** The lines of `log` and the calls of services show what the application has done to the outside world, so they say the most. */
+/**
+ * The lines of `log` and the calls of services show what the application has done to the outside
+ * world, so they say the most.
+ */
 export const isOutward = ({ type }: StoryEvent): boolean => ["log", "arrives", "arrivesLate"].includes(type);
 
-/** Chooses the turning points, one line of each process that has logged, and then the events of a replica that are nearest to its points. */
+/**
+ * Chooses the turning points, one line of each process that has logged, and then the events of a replica that
+ * are nearest to its points.
+ */
 export function toldEvents(events: readonly StoryEvent[], countMax = EVENTS_MAX): StoryEvent[] {
   if (events.length <= countMax) return [...events];
   const distances = new Map<StoryEvent, number>();
@@ -173,7 +179,9 @@ export function toldEvents(events: readonly StoryEvent[], countMax = EVENTS_MAX)
   return events.filter((event) => nearest.some(([chosen]) => chosen === event));
 }
 
-/** Returns, for each process, the line of its log and the call of a service that are nearest in time to a turning point. */
+/**
+ * Returns, for each process, the line of its log and the call of a service that are nearest in time to a turning point.
+ */
 function nearestOutward(events: readonly StoryEvent[], points: readonly StoryEvent[]): StoryEvent[] {
   const gapMs = (event: StoryEvent): number => Math.min(...points.map(({ atMs }) => Math.abs(event.atMs - atMs)));
   const nearest = new Map<string, StoryEvent>();

@@ -1,7 +1,9 @@
 /**
- * Runs an application once without faults, and records what it does and when. The faults of all seeds are drawn from this survey.
+ * Runs an application once without faults, and records what it does and when. The faults of all seeds
+ * are drawn from this survey.
  *
- * Invariant: the survey depends on the options but not on `seed` or `seeds`, so a seed means the same faults alone as among others.
+ * Invariant: the survey depends on the options but not on `seed` or `seeds`, so a seed means the same
+ * faults alone as among others.
  */
 import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
 import { extendedCommands } from "../../../lib/wire/store-codec.ts";
@@ -36,7 +38,10 @@ export interface Survey {
 }
 
 const SURVEY_SEED = 0;
-/** The default of `forMs` grows to reach a step that first occurs by this time: a minute, and the time in which a tick starts. */
+/**
+ * The default of `forMs` grows to reach a step that first occurs by this time: a minute, and the
+ * time in which a tick starts.
+ */
 const FIRST_STEP_MS_MAX = 62_000;
 /** Faults go on for this long after such a step, so that they also reach the replica that takes the work over. */
 export const AFTER_STEP_MS = 10_000;
@@ -55,7 +60,8 @@ export async function surveyApplication(given: SimulateSettings): Promise<Survey
       const surveyed = aims.get(aim) ?? { aim, work, isCall: moment.call !== undefined, timesMs: [] };
       aims.set(aim, surveyed);
       surveyed.timesMs.push(atMs);
-      // Shards write their own records at any time, and a write of the application is followed by a step for its answer.
+      // Shards write their own records at any time, and a write of the application is followed
+      // by a step for its answer.
       const isNewStep = surveyed.timesMs.length === 1 && moment.step !== WRITE_STEP;
       const isInReach = given.isDefault.forMs && atMs <= FIRST_STEP_MS_MAX;
       if (isNewStep && isInReach && atMs >= given.forMs) forMs = Math.floor(atMs + AFTER_STEP_MS);

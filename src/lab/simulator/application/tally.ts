@@ -67,7 +67,9 @@ export const emptyTally = (): Tally => ({
 
 export const workIdOf = ({ kind, name }: WorkName): string => `${kind} ${name}`;
 
-/** Returns the work that runs under a claim. Schedules and shards take claims of elections, under prefixes of their own. */
+/**
+ * Returns the work that runs under a claim. Schedules and shards take claims of elections, under prefixes of their own.
+ */
 export function workUnder(claim: { readonly kind: LockKind; readonly name: string }): WorkName {
   if (claim.kind !== LockKind.ELECTION) return ALL_LOCKS;
   if (claim.name.startsWith(SCHEDULES_PREFIX))

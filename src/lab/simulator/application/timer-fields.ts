@@ -1,4 +1,7 @@
-/** Checks that Node's timers have the private fields that `timers.ts` uses. Without them, an application's timers would never fire. */
+/**
+ * Checks that Node's timers have the private fields that `timers.ts` uses. Without them, an application's
+ * timers would never fire.
+ */
 import { createHook } from "node:async_hooks";
 import { hostTime } from "../../../lib/platform/host-time.ts";
 import { privateFieldsChanged } from "../../../lib/platform/private-fields.ts";
@@ -9,7 +12,10 @@ const SAMPLE_MS = 1234;
 
 const ignore = (): void => {};
 
-/** Returns a copy of the fields that the timer has when its constructor calls the hooks, which is when `timers.ts` reads them. */
+/**
+ * Returns a copy of the fields that the timer has when its constructor calls the hooks, which is
+ * when `timers.ts` reads them.
+ */
 function fieldsAtConstruction(type: "Timeout" | "Immediate", create: () => unknown): Fields {
   let fields: Fields = {};
   const init = (_id: number, createdType: string, _trigger: number, resource: object): void => {

@@ -1,8 +1,9 @@
 /**
  * Moves the timers that an application creates onto the clock of its simulated host.
  *
- * Fake timers replace functions, and so miss `const { setTimeout } = require("node:timers/promises")` and `promisify(setTimeout)` at
- * the top of a module. All of those create one of Node's two timer objects, so the object is taken over while it is constructed.
+ * Fake timers replace functions, and so miss `const { setTimeout } = require("node:timers/promises")` and
+ * `promisify(setTimeout)` at the top of a module. All of those create one of Node's two timer objects, so the object is
+ * taken over while it is constructed.
  */
 import { AsyncResource } from "node:async_hooks";
 import type { Timer } from "../../../lib/raft/ports/clock.ts";

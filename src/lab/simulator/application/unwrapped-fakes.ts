@@ -61,7 +61,9 @@ export class UnwrappedFakes {
   }
 }
 
-/** Bytes hold no fake, Node's streams have `async` methods of their own, and looking into a proxy would run its code. */
+/**
+ * Bytes hold no fake, Node's streams have `async` methods of their own, and looking into a proxy would run its code.
+ */
 const isOpaque = (object: object): boolean =>
   types.isProxy(object) || ArrayBuffer.isView(object) || object instanceof Stream;
 

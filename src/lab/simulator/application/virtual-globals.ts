@@ -1,4 +1,7 @@
-/** Replaces the clocks and the sources of randomness. Each replacement calls the original unless a simulated process is the caller. */
+/**
+ * Replaces the clocks and the sources of randomness. Each replacement calls the original unless a
+ * simulated process is the caller.
+ */
 import type { AsyncResource } from "node:async_hooks";
 import crypto from "node:crypto";
 import fs from "node:fs";

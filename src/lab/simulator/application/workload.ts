@@ -1,4 +1,7 @@
-/** A user's application as a workload of the simulator: faults, a calm time, the stop of the replicas, and the user's check. */
+/**
+ * A user's application as a workload of the simulator: faults, a calm time, the stop of the
+ * replicas, and the user's check.
+ */
 import { checkedOptions, checkFunction } from "../../../lib/client/calls/arguments.ts";
 import { onAbort } from "../../../lib/client/calls/signals.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
@@ -168,7 +171,9 @@ async function playSeed(record: RunRecord, plan: ApplicationFault[]): Promise<vo
   });
 }
 
-/** The report advises a `startAt` for each schedule that has not run. A schedule that was removed gets no such advice. */
+/**
+ * The report advises a `startAt` for each schedule that has not run. A schedule that was removed gets no such advice.
+ */
 async function noteNextTicks(record: RunRecord, graft: Graft): Promise<void> {
   const idle = [...record.tally.work.values()].filter(({ kind, runs }) => kind === "schedule" && runs === 0);
   const note = async (row: WorkTally): Promise<void> => {
@@ -178,7 +183,10 @@ async function noteNextTicks(record: RunRecord, graft: Graft): Promise<void> {
   await Promise.allSettled(idle.map(note));
 }
 
-/** Calls a function of the test in a process of its own. If the function fails, the run ends and the result never settles. */
+/**
+ * Calls a function of the test in a process of its own. If the function fails, the run ends and
+ * the result never settles.
+ */
 function inTest<T>(
   record: RunRecord,
   process: ReplicaProcess,

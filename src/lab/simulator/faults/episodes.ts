@@ -11,7 +11,9 @@ const MINORITY_FAULTS = ["down", "isolated", "partitioned", "deaf", "mute", "stu
 
 /** A time in which one thing is slow. What was slow before is fast again. */
 export interface Episode {
-  /** `ms` is added to each sync, or to each round trip to NATS. A throttled CPU stands still for `ms` of every 100 ms. */
+  /**
+   * `ms` is added to each sync, or to each round trip to NATS. A throttled CPU stands still for `ms` of every 100 ms.
+   */
   readonly slow: "disk" | "link" | "cpu" | "nothing";
   readonly of: "all" | "leader" | "follower" | "clients";
   readonly ms: number;
@@ -48,7 +50,10 @@ const KINDS: readonly ((rng: Rng) => Episode)[] = [
   (rng) => ({ slow: "disk", of: "all", ms: rng.scaled(200, 5000), minority: "down", hitsLeader: true }),
 ];
 
-/** What the episode adds to one commit of the best majority. A leader may keep its role with a disk that is only a little slow. */
+/**
+ * What the episode adds to one commit of the best majority. A leader may keep its role with a disk
+ * that is only a little slow.
+ */
 function commitMs({ slow, of, ms }: Episode): number {
   if (of === "follower") return 0;
   if (slow === "disk") return of === "leader" ? Math.min(ms, 250) : ms;
@@ -124,7 +129,10 @@ export function beginEpisode(
   };
 }
 
-/** Prefers the nodes that are down already. The fault also ends if a change of members leaves the others without a majority. */
+/**
+ * Prefers the nodes that are down already. The fault also ends if a change of members leaves the
+ * others without a majority.
+ */
 async function failMinority(environment: SimulatedEnvironment, episode: Episode, isOver: () => boolean): Promise<void> {
   const { cluster, conditions, rng, trace } = environment;
   const { minority: fault, hitsLeader } = episode;

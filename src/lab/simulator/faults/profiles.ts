@@ -5,7 +5,10 @@
  */
 import type { Rng } from "../../rng.ts";
 
-/** The chance that a mixed seed has each workload. The loads are drawn only in `LOADED_SHARE` of the seeds, so that they meet often. */
+/**
+ * The chance that a mixed seed has each workload. The loads are drawn only in `LOADED_SHARE` of the seeds,
+ * so that they meet often.
+ */
 const SHARES = { bystander: 1, keys: 1, locks: 0.03, watches: 0.06, machine: 0.15, schedules: 0.07, shards: 0.07 };
 const LOAD_SHARES = { largeReads: 0.6, steadyWrites: 0.6, massExpiry: 0.35, greedy: 0.25 };
 const LOADED_SHARE = 0.18;
@@ -78,7 +81,10 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
   },
 };
 
-/** No seed draws these, but mixed seeds have their workloads. In the first two nothing is broken, so they demand more (`setup.ts`). */
+/**
+ * No seed draws these, but mixed seeds have their workloads. In the first two nothing is broken, so they
+ * demand more (`setup.ts`).
+ */
 const PRESETS: Readonly<Record<string, Profile>> = {
   greedy: { ...about(), workloads: ["greedy"] },
   degraded: { ...about(), workloads: ["steadyWrites"] },

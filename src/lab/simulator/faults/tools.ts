@@ -115,7 +115,10 @@ export class FaultTools {
     return up.length === 0 ? null : this.rng.pick(up);
   }
 
-  /** Returns a fault that strikes a `victim`. `strike` may return false if it had no effect, or a text to replace the id in the trace. */
+  /**
+   * Returns a fault that strikes a `victim`. `strike` may return false if it had no effect, or a text to
+   * replace the id in the trace.
+   */
   onVictim(strike: (victim: SimulatedNode) => unknown): () => string | null {
     return () => {
       const victim = this.victim();

@@ -14,8 +14,8 @@
  *   waits for.
  * - The leader's knowledge of its followers' logs is fixed. AppendEntries and its responses are always lost, which the
  *   network permits.
- * - Leases are disabled (`leaseMs` is 0), so a waiver changes nothing and is left out. Nothing is committed, so no server
- *   is behind in applying its log.
+ * - Leases are disabled (`leaseMs` is 0), so a waiver changes nothing and is left out. Nothing is committed, so no
+ *   server is behind in applying its log.
  */
 
 import { ValueWriter } from "../../../lib/operations/diagnostics/recorder/value-writer.ts";

@@ -1,4 +1,6 @@
-/** Provides the processes of a scenario's named clients in the simulator. Each has its own host and its own connection. */
+/**
+ * Provides the processes of a scenario's named clients in the simulator. Each has its own host and its own connection.
+ */
 import type { ClientHost, ScenarioProcess } from "../../workload/clients/process.ts";
 import { Host } from "../environment/host.ts";
 import { SimulatedProcess } from "../environment/process.ts";

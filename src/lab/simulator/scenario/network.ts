@@ -9,7 +9,9 @@ import type { ScenarioEnvironment } from "./environment.ts";
 
 type EndFault = () => void;
 
-/** A fault hits each pair of nodes once, however many of its links match the pair. The clients' links are not affected. */
+/**
+ * A fault hits each pair of nodes once, however many of its links match the pair. The clients' links are not affected.
+ */
 export function beginNetworkFault(environment: ScenarioEnvironment, fault: Fault<string>): EndFault {
   const { interceptor, nodes } = environment;
   if (fault.type === "block") {

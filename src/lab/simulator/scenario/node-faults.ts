@@ -1,6 +1,6 @@
 /**
- * The lasting faults of one simulated node: those that keep it down or paused, and those of its disk and its clock. They combine as on a
- * live cluster (`faults/node-plan.ts`), and those of the disk and the clock outlast a restart.
+ * The lasting faults of one simulated node: those that keep it down or paused, and those of its disk and its clock.
+ * They combine as on a live cluster (`faults/node-plan.ts`), and those of the disk and the clock outlast a restart.
  */
 import { syncError, writeError } from "../../faults/disk-errors.ts";
 import type { Fault } from "../../faults/fault.ts";

@@ -1,4 +1,6 @@
-/** The interface through which a replay watches a simulated scenario. An observer never changes the run or its trace. */
+/**
+ * The interface through which a replay watches a simulated scenario. An observer never changes the run or its trace.
+ */
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { Fault } from "../../faults/fault.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";

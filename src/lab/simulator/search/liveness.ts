@@ -1,6 +1,7 @@
 /**
- * The phase in which a majority is sound, while the load and the conditions of an episode stay. The bystander must first be served
- * again, and from then on each of its calls must end within a bound. A change of leader or members starts this over, a few times at most.
+ * The phase in which a majority is sound, while the load and the conditions of an episode stay. The bystander must
+ * first be served again, and from then on each of its calls must end within a bound. A change of leader or members
+ * starts this over, a few times at most.
  */
 import { type WaitBounds, waitBounds } from "../../checkers/progress.ts";
 import { beginEpisode, delaysOf, type Episode, FULL_SPEED, settlingMs } from "../faults/episodes.ts";
@@ -13,7 +14,9 @@ const MEASURED_MS = { idle: 1000, loaded: 5000 };
 /** The largest surge takes about a minute of the slowest line. */
 const SURGE_MS_MAX = 180_000;
 
-/** Resolves to the longest time until the bystander was served again. `count` receives each kind of fault that occurs. */
+/**
+ * Resolves to the longest time until the bystander was served again. `count` receives each kind of fault that occurs.
+ */
 export async function checkLiveness(
   deps: WorkloadDeps,
   workloads: readonly Workload[],

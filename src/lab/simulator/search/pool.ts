@@ -39,7 +39,10 @@ export function simulationPool<Task, Result>(threads: number): Piscina<Task, Res
   return pool;
 }
 
-/** Changes the error itself, because Piscina passes it on: to a task, or as an uncaught exception, which prints the stack. */
+/**
+ * Changes the error itself, because Piscina passes it on: to a task, or as an uncaught
+ * exception, which prints the stack.
+ */
 function notePreloads(error: Error): void {
   const { message } = withPreloads("simulation", { message: error.message, values: {} });
   if (error.stack !== undefined) error.stack = error.stack.replace(error.message, () => message);

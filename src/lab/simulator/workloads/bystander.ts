@@ -1,4 +1,7 @@
-/** The modest client of every run. It writes, reads, watches and holds a lock, and tells the progress checker how long each takes. */
+/**
+ * The modest client of every run. It writes, reads, watches and holds a lock, and tells the progress
+ * checker how long each takes.
+ */
 
 import { onAbort } from "../../../lib/client/calls/signals.ts";
 import { LEASE_TTL_MS } from "../../../lib/client/claims/lease-ttl.ts";

@@ -1,4 +1,7 @@
-/** Clients read and write a few keys, one call at a time. Their history must be linearizable, and each outcome must be true. */
+/**
+ * Clients read and write a few keys, one call at a time. Their history must be linearizable, and
+ * each outcome must be true.
+ */
 
 import { byteStringOf } from "../../../lib/store/keys/bytes.ts";
 import { encodeQuery } from "../../../lib/store/keys/format.ts";
@@ -32,7 +35,10 @@ export class KeysWorkload extends Loops implements Workload {
     void this.repeat("a read", read, () => rng.scaled(pauseMs / 30, pauseMs));
   }
 
-  /** Both groups of clients register right after a start from the same log, so their entries tend to get the same indexes. */
+  /**
+   * Both groups of clients register right after a start from the same log, so their entries tend
+   * to get the same indexes.
+   */
   onBackup(rng: Rng): () => void {
     const { loop } = this.deps.environment;
     const backupAtMs = loop.nowMs;

@@ -1,4 +1,7 @@
-/** Loads that ordinary applications make. Their sizes are scaled down together with the lines and the CPUs, so that a run is cheap. */
+/**
+ * Loads that ordinary applications make. Their sizes are scaled down together with the lines and the
+ * CPUs, so that a run is cheap.
+ */
 import { EXPIRED_KEYS_MAX } from "../../../lib/store/state.ts";
 import { times } from "../../workload/greedy/load-client.ts";
 import { COST_MS } from "../environment/host.ts";
@@ -47,7 +50,10 @@ export class SteadyWrites extends Loops implements Workload {
 
 const KEYS_PER_TRANSACTION = 100;
 
-/** Fills a cache with keys that expire together: a small one among the faults, and a large one while progress is checked. */
+/**
+ * Fills a cache with keys that expire together: a small one among the faults, and a large one
+ * while progress is checked.
+ */
 export class MassExpiry extends Loops implements Workload {
   /** One entry finds its keys and removes them. */
   readonly delayMs = 2 * EXPIRED_KEYS_MAX * COST_MS.key;

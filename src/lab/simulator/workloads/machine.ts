@@ -1,7 +1,8 @@
 /**
- * Clients send commands to a typed state machine without waiting in between. Each must be applied in its order, and on one state
- * only, on which a leader has tried it. Some overflow the stack on some states, and may be refused only there. For
- * others the validator returns a promise in the trial alone, as Zod does if only the leader lacks the stack. These must never be applied.
+ * Clients send commands to a typed state machine without waiting in between. Each must be applied in its order, and on
+ * one state only, on which a leader has tried it. Some overflow the stack on some states, and may be refused only
+ * there. For others the validator returns a promise in the trial alone, as Zod does if only the leader lacks the stack.
+ * These must never be applied.
  */
 import type { Graft } from "../../../lib/client/graft.ts";
 import { codeOf, isGraftError } from "../../../lib/errors.ts";
@@ -67,7 +68,10 @@ class ObservedCounter extends TypedMachine {
   }
 }
 
-/** Whether a pipeline can have had these results, where null is a refusal, while the count went from `before` to `after`. */
+/**
+ * Whether a pipeline can have had these results, where null is a refusal, while the count went
+ * from `before` to `after`.
+ */
 export function isPossible(before: number, results: readonly (number | null)[], after: number): boolean {
   let count = before;
   for (const result of results) {

@@ -152,7 +152,9 @@ function drawMixed(options: SetupChoices, rng: Rng, profile: string, workloads: 
   };
 }
 
-/** A load needs lines that it can fill, and the sizes of production, without which each value would begin a new segment. */
+/**
+ * A load needs lines that it can fill, and the sizes of production, without which each value would begin a new segment.
+ */
 function drawForLoad({ greedy, workloads }: Setup, rng: Rng): Partial<Setup> {
   const segments = { segmentBytes: 262_144, segmentBytesMax: 1_048_576 };
   return {

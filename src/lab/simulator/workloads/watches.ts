@@ -1,6 +1,7 @@
 /**
- * Clients receive changes and grants while pushes are lost, repeated and late. One client increments a counter, so each change shows
- * whether another is missing. The others watch and mirror the counter, and compete for a lock and for a series of `once` names.
+ * Clients receive changes and grants while pushes are lost, repeated and late. One client increments a counter, so
+ * each change shows whether another is missing. The others watch and mirror the counter, and compete for a lock and
+ * for a series of `once` names.
  */
 import type { Graft } from "../../../lib/client/graft.ts";
 import type { StoredEntry } from "../../../lib/client/kv/kv-entry.ts";
@@ -73,7 +74,9 @@ export class WatchesWorkload extends Loops implements Workload {
     return behind === undefined ? super.unfinished() : `${behind[0]} lacks the last change`;
   }
 
-  /** The mirror joins the open stream of the watch. It must show each write that was acknowledged more than `ageMs` ago. */
+  /**
+   * The mirror joins the open stream of the watch. It must show each write that was acknowledged more than `ageMs` ago.
+   */
   async #mirror(name: string, { kv }: Graft): Promise<void> {
     const { environment, rng } = this.deps;
     this.#shown.set(name, 0);

@@ -1,4 +1,7 @@
-/** A workload starts, stops and checks itself. A run composes several, which share the cluster and know nothing of each other. */
+/**
+ * A workload starts, stops and checks itself. A run composes several, which share the cluster and
+ * know nothing of each other.
+ */
 import type { ProgressChecker } from "../../checkers/progress.ts";
 import type { Rng } from "../../rng.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";

@@ -139,7 +139,9 @@ export class RecordedClient {
     }
   }
 
-  /** Asks the cluster for the state of `lock`, and records in which order `clients` wait. Returns null if it is free. */
+  /**
+   * Asks the cluster for the state of `lock`, and records in which order `clients` wait. Returns null if it is free.
+   */
   async queue(lock: string, clients: readonly RecordedClient[]): Promise<LockState | null> {
     const lookUp = (): Map<string, string | null> =>
       new Map(clients.map((one) => [one.name, one.#places.lookUp(lock)]));
@@ -161,7 +163,10 @@ export class RecordedClient {
     this.#resumeTimer = forMs === null ? null : clock.at(clock.nowMs() + forMs, () => this.resume());
   }
 
-  /** After a sleep, a client notices only at its next renewal that its lease is over. From now on, only fencing is expected of it. */
+  /**
+   * After a sleep, a client notices only at its next renewal that its lease is over. From now on, only
+   * fencing is expected of it.
+   */
   suspend(forMs: number | null): void {
     this.pause(forMs);
     this.#wasSuspended = true;

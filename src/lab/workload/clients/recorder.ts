@@ -2,8 +2,8 @@
  * Stamps the events of clients with the time, and passes them to the coordination checkers.
  *
  * A busy thread may read a successor's grant before it runs the overdue timer that tells the former holder of its loss.
- * That is no fault of the cluster. So news that could prove a holder wrong is stamped by a timer of its own, which fires
- * after all timers that were due when the news arrived.
+ * That is no fault of the cluster. So news that could prove a holder wrong is stamped by a timer of its own, which
+ * fires after all timers that were due when the news arrived.
  */
 
 import type { WatchBatch } from "../../../lib/client/watch/watch.ts";

@@ -1,6 +1,7 @@
 /**
- * A modest client beside a greedy one. It holds a lock, makes small puts and gets, and watches its own puts. Its calls start at a fixed
- * rate and do not wait for each other, so a stall of the cluster shows in every call that falls into it.
+ * A modest client beside a greedy one. It holds a lock, makes small puts and gets, and watches its own puts.
+ * Its calls start at a fixed rate and do not wait for each other, so a stall of the cluster shows in every
+ * call that falls into it.
  */
 import { abortablePause, onAbort } from "../../../lib/client/calls/signals.ts";
 import { reasonOf } from "../../../lib/errors.ts";
@@ -46,7 +47,10 @@ export class Bystander {
     this.#key = `${deps.prefix}tick`;
   }
 
-  /** Resolves when the bystander holds its lock and has begun its watch and its calls. Rejects if it cannot get that far. */
+  /**
+   * Resolves when the bystander holds its lock and has begun its watch and its calls. Rejects
+   * if it cannot get that far.
+   */
   async start(): Promise<void> {
     await new Promise<void>((resolve, reject) => {
       this.#holding = this.#hold(resolve).catch(reject);
@@ -61,7 +65,9 @@ export class Bystander {
     this.#calling = this.#call();
   }
 
-  /** Waits for the calls that have started and for the watch to show them, and releases the lock. The client stays open. */
+  /**
+   * Waits for the calls that have started and for the watch to show them, and releases the lock. The client stays open.
+   */
   async stop(): Promise<void> {
     this.#endCalls.abort();
     await this.#calling;

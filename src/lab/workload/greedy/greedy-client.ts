@@ -1,6 +1,7 @@
 /**
- * Clients that ask for as much as they can at once, through ordinary calls. The simulator, chaos and the benchmarks run them beside a
- * `Bystander`. A greedy client works in rounds, and each round starts all its calls without waiting for any of them.
+ * Clients that ask for as much as they can at once, through ordinary calls. The simulator, chaos and the benchmarks
+ * run them beside a `Bystander`. A greedy client works in rounds, and each round starts all its calls without
+ * waiting for any of them.
  */
 import { isGraftError } from "../../../lib/errors.ts";
 import { type LoadBatch, type LoadClient, numberedValue, numberOf, times } from "./load-client.ts";
@@ -35,7 +36,10 @@ export interface GreedyDeps {
   readonly sizes: GreedySizes;
   /** Ends the watches. Thousands of them listen to it, so it should be that of a `sharedController`. */
   readonly signal: AbortSignal;
-  /** Called for each call or delivery that has succeeded. `bytes` counts a value once for each connection that it had to cross. */
+  /**
+   * Called for each call or delivery that has succeeded. `bytes` counts a value once for each
+   * connection that it had to cross.
+   */
   readonly onDone: (bytes: number) => void;
   readonly onFailure: (error: unknown) => void;
 }
@@ -120,7 +124,10 @@ async function prepareWatches(deps: GreedyDeps): Promise<Round> {
   };
 }
 
-/** Each watch has its own prefix, with one change behind many writes of other keys. Every round resumes from the same old cursors. */
+/**
+ * Each watch has its own prefix, with one change behind many writes of other keys. Every round resumes
+ * from the same old cursors.
+ */
 async function prepareResumes(deps: GreedyDeps): Promise<Round> {
   const { prefix, sizes, signal } = deps;
   const client = await deps.connect();

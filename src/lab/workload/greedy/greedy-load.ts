@@ -1,6 +1,6 @@
 /**
- * Draws the load and the lines of a greedy run. Sizes and bandwidths are scaled down together, so a large value occupies a line about as
- * long as 200 kB do at 100 Mbit/s, and a run is cheap.
+ * Draws the load and the lines of a greedy run. Sizes and bandwidths are scaled down together, so a large value
+ * occupies a line about as long as 200 kB do at 100 Mbit/s, and a run is cheap.
  */
 
 import type { Rng } from "../../rng.ts";

@@ -54,7 +54,10 @@ export class ClosableClient implements ProposalClient {
     return await this.#open.queryStore(query, options);
   }
 
-  /** Refuses further requests with `reason`. A long queue of commands is waited for as long as the cluster keeps answering them. */
+  /**
+   * Refuses further requests with `reason`. A long queue of commands is waited for as long as the
+   * cluster keeps answering them.
+   */
   async close(reason: Error): Promise<void> {
     this.#closedBy = reason;
     const settled = new Promise<void>((resolve) => {

@@ -23,8 +23,8 @@ export function sharedController(): AbortController {
 }
 
 /**
- * The callbacks of one signal, behind a single listener. Adding a listener to a signal takes time in proportion to the listeners that
- * it has, and thousands of lock requests may wait for one signal.
+ * The callbacks of one signal, behind a single listener. Adding a listener to a signal takes time in proportion to the
+ * listeners that it has, and thousands of lock requests may wait for one signal.
  */
 class AbortCallbacks extends Set<{ readonly callback: (reason: unknown) => void }> {
   handleEvent({ target }: Event): void {

@@ -35,7 +35,9 @@ export type Result = Decoded<StoreResult>;
 /** The result of a query. It shows the store as it was at `revision`, and at some time after `sentAtMs`. */
 export type QueryResult = Result & { readonly revision: number; readonly sentAtMs: number };
 
-/** How long the leader holds a query that waits. If the leader's link is dead, the client notices a second after this. */
+/**
+ * How long the leader holds a query that waits. If the leader's link is dead, the client notices a second after this.
+ */
 export const HOLD_MS = 3000;
 /** The pause between two calls that failed, each after retries of its own. */
 const RETRY_MS = 100;
@@ -54,7 +56,9 @@ export const isTemporary = (error: unknown): boolean => isGraftError(error) && T
 
 export const hasCode = (error: unknown, code: ErrorCode): boolean => isGraftError(error) && error.code === code;
 
-/** Repeats `call` for as long as the cluster cannot be reached. Rejects with the reason of `signal` when that aborts. */
+/**
+ * Repeats `call` for as long as the cluster cannot be reached. Rejects with the reason of `signal` when that aborts.
+ */
 export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
   for (;;) {
     signal.throwIfAborted();
@@ -114,8 +118,8 @@ export class StoreAccess {
   }
 
   /**
-   * The command takes its place in the order of the client's commands before this returns. `name` is the lock that it concerns.
-   * A body of StoreCommand is sent as one, so that it also reaches a cluster at feature level 2.
+   * The command takes its place in the order of the client's commands before this returns. `name` is the lock that it
+   * concerns. A body of StoreCommand is sent as one, so that it also reaches a cluster at feature level 2.
    */
   async execute(command: ExtendedCommand, name = "", signal?: AbortSignal, hooks?: CommandHooks): Promise<Result> {
     const bytes = encodeStoreCommand(command);
@@ -137,14 +141,18 @@ export class StoreAccess {
     }
   }
 
-  /** Sends a query that is answered at once, and repeats it through any outage. Rejects with the reason of `signal` when that aborts. */
+  /**
+   * Sends a query that is answered at once, and repeats it through any outage. Rejects with the reason of
+   * `signal` when that aborts.
+   */
   read(query: StoreQuery, signal: AbortSignal): Promise<QueryResult> {
     return this.persist(() => this.query(query, { signal }), signal);
   }
 
   /**
-   * Sends a query that the leader may hold, and repeats it through any outage. Rejects with the reason of `signal` when that aborts.
-   * A watcher gives up its place at each answer, so one that `hadPlace` waits for a free place instead of failing.
+   * Sends a query that the leader may hold, and repeats it through any outage. Rejects with the reason of
+   * `signal` when that aborts. A watcher gives up its place at each answer, so one that `hadPlace` waits for a
+   * free place instead of failing.
    */
   async wait(query: StoreQuery, signal: AbortSignal, hadPlace = false): Promise<QueryResult> {
     for (;;) {
@@ -158,11 +166,11 @@ export class StoreAccess {
   }
 
   /**
-   * Opens a stream, through any outage, and passes each of its results to `onResult`. Resolves when the stream has ended, which is after
-   * `HOLD_MS` at the latest. Rejects with the reason of `signal` when that aborts.
+   * Opens a stream, through any outage, and passes each of its results to `onResult`. Resolves when the stream has
+   * ended, which is after `HOLD_MS` at the latest. Rejects with the reason of `signal` when that aborts.
    *
-   * A push proves nothing about the present, because its sender may have been deposed. So every result has the `sentAtMs` of the
-   * request, after which a quorum has confirmed the leader.
+   * A push proves nothing about the present, because its sender may have been deposed. So every result has the
+   * `sentAtMs` of the request, after which a quorum has confirmed the leader.
    */
   async stream(query: StoreQuery, signal: AbortSignal, onResult: (result: QueryResult) => void): Promise<void> {
     const open = (): Promise<QueryResult> => {

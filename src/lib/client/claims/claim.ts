@@ -2,11 +2,13 @@
  * Acquires and releases a claim on a lock, an election or a `once`.
  *
  * Invariants:
- * - A claim is handed to the caller only while the client's lease is valid, and `lost` aborts when the lease stops being valid.
- * - A claim counts as lost unless it is proven to have held until its release: by the clock, or by the cluster's answer to the release.
- * - Every claim that may exist in the cluster is released, whatever became of the request for it. The client chooses the claim's
- *   number, so it can release a claim of which it never heard. The release cannot overtake the request, because it passes only
- *   requests for other claims, and an abandoned command is never executed after a later one.
+ * - A claim is handed to the caller only while the client's lease is valid, and `lost` aborts when the
+ *   lease stops being valid.
+ * - A claim counts as lost unless it is proven to have held until its release: by the clock, or by the
+ *   cluster's answer to the release.
+ * - Every claim that may exist in the cluster is released, whatever became of the request for it. The client chooses
+ *   the claim's number, so it can release a claim of which it never heard. The release cannot overtake the request,
+ *   because it passes only requests for other claims, and an abandoned command is never executed after a later one.
  */
 
 import { GraftError, reasonOf } from "../../errors.ts";
@@ -24,7 +26,10 @@ import { LazyAbort } from "./lazy-abort.ts";
 import type { ClientLease } from "./lease.ts";
 import { type LossReason, lockLost } from "./lock-lost.ts";
 
-/** "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the claim was given up, or its lease ended. */
+/**
+ * "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the claim was
+ * given up, or its lease ended.
+ */
 type Outcome = "held" | "refused" | "gone";
 
 /**
@@ -132,7 +137,8 @@ export class ClientClaim {
     if (status?.state === ClaimState.BUSY || status?.state === ClaimState.COMPLETE) return this.#refused();
     if (request.kind === LockKind.ONCE && wasSentAway(queued, latest) && !lease.hasEnded) return this.#refused();
     if (status?.state !== ClaimState.HELD) return "gone";
-    // The grant may be old news, for example after a pause of this process. Only a valid lease proves that it still stands.
+    // The grant may be old news, for example after a pause of this process. Only a valid lease
+    // proves that it still stands.
     while (!lease.isValid && !lease.hasEnded) await lease.nextRenewal(this.lost.signal);
     if (lease.hasEnded || this.lost.aborted) return "gone";
     this.token = status.token;
@@ -159,8 +165,9 @@ export class ClientClaim {
   }
 
   /**
-   * Gives the claim up, and never rejects. If the first try fails, the release is repeated in the background for as long as the lease
-   * lasts. The caller waits for the first try, unless the claim was lost, which may mean that the cluster cannot be reached.
+   * Gives the claim up, and never rejects. If the first try fails, the release is repeated in the background for as
+   * long as the lease lasts. The caller waits for the first try, unless the claim was lost, which may mean that the
+   * cluster cannot be reached.
    */
   release(): Promise<void> {
     if (this.#released !== null) return this.#released;
@@ -188,8 +195,8 @@ export class ClientClaim {
   }
 
   /**
-   * Releases the claim of a `once`, and records that its work is complete. It keeps trying through an outage, because otherwise the
-   * work would run again.
+   * Releases the claim of a `once`, and records that its work is complete. It keeps trying through an outage, because
+   * otherwise the work would run again.
    * @throws GraftError LOCK_LOST if the claim was over; UNCERTAIN if the completion may or may not have been recorded
    */
   async complete(keepMs: number): Promise<void> {
@@ -239,7 +246,8 @@ export class ClientClaim {
 
   async #sendRelease(completion?: { readonly keepMs: number }): Promise<void> {
     const order = { type: "release", keys: [this.#id, ...this.#ticket.locks] } as const;
-    // A completion passes nothing. Its record could expire before an earlier request arrives, which would run the work again.
+    // A completion passes nothing. Its record could expire before an earlier request arrives, which
+    // would run the work again.
     const options = { name: this.name, order: completion === undefined ? order : undefined };
     await this.#lease.execute((lease) => ({ release: { lease, claim: this.#id, ...completion } }), options);
     this.#noteGone();
@@ -295,8 +303,8 @@ function beginChange({ pendingClaims }: ClientContext): () => void {
 
 const isUncertain = (error: unknown): boolean => hasCode(error, "UNCERTAIN");
 
-// Only the completion of a `once` removes a waiter and raises its lease's version: an ended lease has version 0, and a rollback
-// lowers it. Asking again could run the work again, because `keepMs` may be over by now.
+// Only the completion of a `once` removes a waiter and raises its lease's version: an ended lease has version 0, and a
+// rollback lowers it. Asking again could run the work again, because `keepMs` may be over by now.
 const wasSentAway = (queued: ClaimNews, latest: ClaimNews): boolean =>
   latest.claim?.state === ClaimState.GONE && latest.leaseVersion > queued.leaseVersion;
 

@@ -1,4 +1,7 @@
-/** Elections among clients. An election is a lock that its candidates request again and again, and that others can observe. */
+/**
+ * Elections among clients. An election is a lock that its candidates request again and again, and
+ * that others can observe.
+ */
 
 import { CLAIM_VALUE_BYTES_MAX } from "../../store/limits.ts";
 import { LockKind } from "../../wire/store-messages.ts";
@@ -35,7 +38,10 @@ export interface ElectionLeader {
 /** A client is elected at most this often, so that work which returns at once does not flood the log. */
 const TERM_MS_MIN = 100;
 
-/** After this many terms in a row whose work has returned at once, `run` warns. Such work has probably left a timer or a server running. */
+/**
+ * After this many terms in a row whose work has returned at once, `run` warns. Such work has probably left a
+ * timer or a server running.
+ */
 const SHORT_TERMS_MAX = 10;
 
 /**
@@ -59,9 +65,11 @@ export class Election {
   }
 
   /**
-   * Campaigns, and calls `work` each time this client is elected. When the work returns or the claim is lost, the client goes to the
-   * end of the queue. It keeps campaigning through any outage, and resolves when `options.signal` has aborted or the client is closed.
-   * @throws what `work` throws while its signal is not aborted; GraftError INVALID_OPTION, LIMIT_EXCEEDED, FEATURE_NOT_ENABLED
+   * Campaigns, and calls `work` each time this client is elected. When the work returns or the claim is lost, the
+   * client goes to the end of the queue. It keeps campaigning through any outage, and resolves when `options.signal`
+   * has aborted or the client is closed.
+   * @throws what `work` throws while its signal is not aborted; GraftError INVALID_OPTION,
+   * LIMIT_EXCEEDED, FEATURE_NOT_ENABLED
    * @example
    * await graft.election("mailer").run(({ signal }) => serve(signal), { signal: shutdown, value: "10.0.0.7:8080" });
    */
@@ -102,8 +110,9 @@ export class Election {
   }
 
   /**
-   * Yields the current leader, or null if there is none, and then each new one. A leader that came and went while the consumer was busy or
-   * between two answers of the cluster is left out. The iteration ends when `signal` aborts or the client is closed.
+   * Yields the current leader, or null if there is none, and then each new one. A leader that came and went while
+   * the consumer was busy or between two answers of the cluster is left out. The iteration ends when `signal` aborts
+   * or the client is closed.
    * @example
    * for await (const leader of graft.election("mailer").observe({ signal })) route(leader?.value);
    */
@@ -130,8 +139,8 @@ export class Election {
   }
 
   /**
-   * Runs one term, and returns whether its work has returned within `TERM_MS_MIN` without an abort. After a loss the client does not
-   * campaign before the work has returned, so it never runs the work twice at once.
+   * Runs one term, and returns whether its work has returned within `TERM_MS_MIN` without an abort. After a loss the
+   * client does not campaign before the work has returned, so it never runs the work twice at once.
    */
   async #lead(claim: ClientClaim, work: GrantedWork<unknown>, options: WorkOptions): Promise<boolean> {
     const { clock } = this.#context;

@@ -1,11 +1,14 @@
 /**
- * Lets the claims of one lease start in the order of their grants, although answers and grants can overtake each other on their way.
+ * Lets the claims of one lease start in the order of their grants, although answers and grants can overtake
+ * each other on their way.
  *
- * A token is the index of the entry that made the grant. A granted claim waits for the claims that can have an earlier one:
+ * A token is the index of the entry that made the grant. A granted claim waits for the claims that
+ * can have an earlier one:
  * - an unanswered request, unless it was sent after the grant was made;
  * - an earlier request for the same lock, which is granted too, because a lock is granted in the order of its queue.
  *
- * Nothing shows that a claim which waits for another lock has been granted, so such a grant counts only from its arrival.
+ * Nothing shows that a claim which waits for another lock has been granted, so such a grant
+ * counts only from its arrival.
  */
 import { LinkedSet } from "../../platform/linked-set.ts";
 

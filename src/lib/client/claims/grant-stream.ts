@@ -1,11 +1,11 @@
 /**
  * Waits for all queued claims of one lease with one stream (`AwaitClaim.waiting` in proto/store.proto).
  *
- * The request lists the claims that wait. The first result says which of them are decided, and the leader then pushes each further
- * decision about a claim of the lease.
+ * The request lists the claims that wait. The first result says which of them are decided, and the leader then pushes
+ * each further decision about a claim of the lease.
  *
- * Invariant: a stream goes on only while it covers each waiting claim, because the claim was listed or was queued after the first
- * result. Otherwise the decision could have fallen between the two, so a new request replaces the stream.
+ * Invariant: a stream goes on only while it covers each waiting claim, because the claim was listed or was queued after
+ * the first result. Otherwise the decision could have fallen between the two, so a new request replaces the stream.
  */
 import { type Clock, nextTurn } from "../../raft/ports/clock.ts";
 import { AWAITED_CLAIMS_MAX } from "../../store/limits.ts";
@@ -59,8 +59,8 @@ export class GrantStream {
   }
 
   /**
-   * Waits through any outage until a claim is granted or gone. `queuedVersion` is the version of the lease in the answer that queued
-   * it. Resolves with null if no pushes will come, and rejects with the reason of `signal`.
+   * Waits through any outage until a claim is granted or gone. `queuedVersion` is the version of the lease in the
+   * answer that queued it. Resolves with null if no pushes will come, and rejects with the reason of `signal`.
    */
   wait(claim: number, queuedVersion: number, signal: AbortSignal): Promise<ClaimNews | null> {
     let stopListening = (): void => {};
@@ -103,7 +103,9 @@ export class GrantStream {
     this.#isRunning = false;
   }
 
-  /** If more claims wait than one request can list, they take turns. The others still get the decisions that are pushed. */
+  /**
+   * If more claims wait than one request can list, they take turns. The others still get the decisions that are pushed.
+   */
   #nextListed(): number[] {
     const listed = [...this.#waiters].slice(0, AWAITED_CLAIMS_MAX);
     for (const [id] of listed) this.#waiters.delete(id);

@@ -1,6 +1,6 @@
 /**
- * An abort controller that creates its signal and its reason only when somebody asks for them. Work under a lock seldom reads all
- * of its signals, and signals and errors are the most expensive objects that a client creates for a lock.
+ * An abort controller that creates its signal and its reason only when somebody asks for them. Work under a lock seldom
+ * reads all of its signals, and signals and errors are the most expensive objects that a client creates for a lock.
  */
 import { sharedController } from "../calls/signals.ts";
 
@@ -36,8 +36,8 @@ export class LazyAbort {
   }
 
   /**
-   * Aborts `other` with the same reason, before the listeners of this signal are called. Only one other can follow at a time.
-   * Returns a function that cancels this.
+   * Aborts `other` with the same reason, before the listeners of this signal are called. Only one other can follow at a
+   * time. Returns a function that cancels this.
    */
   forwardTo(other: Pick<LazyAbort, "abort">): () => void {
     this.#follower = () => other.abort(() => this.signal.reason);

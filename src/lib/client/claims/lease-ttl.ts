@@ -5,7 +5,10 @@ import type { ClusterTiming } from "../session/cluster-timing.ts";
 
 export const LEASE_TTL_MS = 5000;
 
-/** A lease survives an outage of about 70% of its TTL, and a failover takes up to one timeout and a few round trips and syncs. */
+/**
+ * A lease survives an outage of about 70% of its TTL, and a failover takes up to one timeout and a
+ * few round trips and syncs.
+ */
 const TIMEOUTS_PER_TTL_MIN = 2;
 
 export interface TtlSettings {
@@ -48,7 +51,10 @@ export class LeaseTtl {
     this.#onShort = null;
   }
 
-  /** If a lease was refused only because the default has grown past the operator's limit, adopts that limit and returns true. */
+  /**
+   * If a lease was refused only because the default has grown past the operator's limit, adopts
+   * that limit and returns true.
+   */
   yieldsTo(refusal: unknown): boolean {
     if (this.#givenMs !== undefined || !isGraftError(refusal) || refusal.values.limit !== "leaseTtlMs") return false;
     const limitMs = Number(refusal.values.allowed);

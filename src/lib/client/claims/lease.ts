@@ -1,14 +1,16 @@
 /**
  * A client's lease, on which its claims and ephemeral keys depend. It is renewed four times in each TTL.
  *
- * Invariant: `isValid` is true only while the cluster cannot have ended the lease. The client counts from the moment at which it
- * *sent* the last acknowledged renewal, and subtracts a margin. (With `presence` the cluster may end the lease sooner.)
+ * Invariant: `isValid` is true only while the cluster cannot have ended the lease. The client counts from the
+ * moment at which it *sent* the last acknowledged renewal, and subtracts a margin. (With `presence` the cluster
+ * may end the lease sooner.)
  *
- * If the event loop was blocked, the answer to a renewal may be waiting in the socket when the validity runs out. Listeners then learn of
- * the lapse only after the socket has been read. An acknowledged renewal proves that the lease never ended, so nothing was lost.
+ * If the event loop was blocked, the answer to a renewal may be waiting in the socket when the validity runs out.
+ * Listeners then learn of the lapse only after the socket has been read. An acknowledged renewal proves that the lease
+ * never ended, so nothing was lost.
  *
- * A lease that is not valid may still exist, for example after an outage of the cluster. It is renewed until the cluster says that it
- * has ended, so the client keeps its ephemeral keys and its places in queues.
+ * A lease that is not valid may still exist, for example after an outage of the cluster. It is renewed until the
+ * cluster says that it has ended, so the client keeps its ephemeral keys and its places in queues.
  */
 
 import { isGraftError } from "../../errors.ts";
@@ -52,7 +54,10 @@ const NEVER: Moment = { nowMs: Number.NEGATIVE_INFINITY, wallMs: Number.NEGATIVE
 
 export class ClientLease {
   readonly id: string;
-  /** How many claims the client has begun under this lease, and how many of them the cluster has surely removed or refused. */
+  /**
+   * How many claims the client has begun under this lease, and how many of them the cluster has
+   * surely removed or refused.
+   */
   readonly claims = { begun: 0, gone: 0 };
   readonly grants = new GrantOrder();
   readonly #ttl: LeaseTtl;
@@ -60,7 +65,9 @@ export class ClientLease {
   readonly #store: StoreAccess;
   readonly #clock: LeaseClock;
   readonly #listeners = new Set<() => void>();
-  /** Those who wait for a valid lease cannot use `#listeners`, which never learn of a lapse that a renewal has undone. */
+  /**
+   * Those who wait for a valid lease cannot use `#listeners`, which never learn of a lapse that a renewal has undone.
+   */
   #nextRenewal = new Latch();
   /** Settles when the cluster has answered the request for the lease. */
   readonly #granted: Promise<void>;
@@ -81,7 +88,9 @@ export class ClientLease {
   #renewalTimer: Timer | null = null;
   #validityTimer: Timer | null = null;
 
-  /** Requests the lease. Commands that name it may follow at once, because a client's commands are executed in order. */
+  /**
+   * Requests the lease. Commands that name it may follow at once, because a client's commands are executed in order.
+   */
   constructor(request: LeaseRequest, ttl: LeaseTtl, store: StoreAccess, clock: LeaseClock) {
     this.id = request.id;
     this.#ttl = ttl;
@@ -107,7 +116,10 @@ export class ClientLease {
     return this.isValid ? this.#clock.nowMs() - this.#validSinceMs : 0;
   }
 
-  /** True if the lease has lapsed although a renewal was sent in time, which is not the case after a long pause of the process. */
+  /**
+   * True if the lease has lapsed although a renewal was sent in time, which is not the case after a
+   * long pause of the process.
+   */
   get lacksAnswer(): boolean {
     return !this.isValid && this.#remainingMsAfter(this.#requested) > 0;
   }
@@ -145,9 +157,10 @@ export class ClientLease {
   }
 
   /**
-   * Executes a command that names this lease. Each attempt names the latest version: after a rollback, commands with an older one
-   * would be executed, and raise the cluster's count until nothing seems to be lost. A result's version is noted before the session
-   * sends the next command, whose floor would let it pass over the commands that a rollback has undone.
+   * Executes a command that names this lease. Each attempt names the latest version: after a rollback, commands
+   * with an older one would be executed, and raise the cluster's count until nothing seems to be lost. A result's
+   * version is noted before the session sends the next command, whose floor would let it pass over the commands
+   * that a rollback has undone.
    * @throws GraftError LEASE_EXPIRED; the error with which the request for the lease failed
    */
   async execute(command: (lease: LeaseRef) => ExtendedCommand, options: CommandOptions): Promise<Result> {
@@ -167,7 +180,8 @@ export class ClientLease {
       return await this.#store.execute(latest(), name, signal, { order, update, onResult });
     } catch (error) {
       if (signal?.aborted && error === signal.reason) throw error;
-      // Delayed requests may still bring the lease and its claims into a new namespace of that name, without the refused release.
+      // Delayed requests may still bring the lease and its claims into a new namespace of that name,
+      // without the refused release.
       if (hasCode(error, "LEASE_EXPIRED") || hasCode(error, "UNKNOWN_NAMESPACE"))
         this.end(endShownBy(error) ?? "ended");
       if (!hasCode(error, "UNCERTAIN")) await this.#granted.catch((cause) => Promise.reject(causeOf(error, cause)));
@@ -199,8 +213,8 @@ export class ClientLease {
   }
 
   /**
-   * The TTL is chosen when the request is first sent, because the session's registration has brought the cluster's timeouts by then.
-   * It must not change after that, because any copy of the request may be the one that is executed.
+   * The TTL is chosen when the request is first sent, because the session's registration has brought the cluster's
+   * timeouts by then. It must not change after that, because any copy of the request may be the one that is executed.
    */
   async #request(request: LeaseRequest): Promise<void> {
     const sent = this.#now();
@@ -218,7 +232,8 @@ export class ClientLease {
     } catch (error) {
       // Otherwise a claim that followed the request could keep others waiting for a whole TTL.
       if (hasCode(error, "UNCERTAIN")) this.#store.execute({ revokeLease: { id: this.id } }).catch(() => undefined);
-      // If the TTL yields, the commands that have followed fail with LEASE_EXPIRED, so their callers ask for the next lease.
+      // If the TTL yields, the commands that have followed fail with LEASE_EXPIRED, so their
+      // callers ask for the next lease.
       const hasYielded = this.#ttl.yieldsTo(error);
       this.end();
       if (!hasYielded) throw error;
@@ -262,7 +277,10 @@ export class ClientLease {
     this.#nextRenewal = new Latch();
   }
 
-  /** Notifies the listeners of a lapse: at once, or after the socket has been read if an answer there could still undo it. */
+  /**
+   * Notifies the listeners of a lapse: at once, or after the socket has been read if an answer
+   * there could still undo it.
+   */
   checkValidity(): void {
     const mayBeRenewed = this.#wasValid && this.lacksAnswer;
     if (!mayBeRenewed) return this.#notifyOfValidity();

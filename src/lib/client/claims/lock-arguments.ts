@@ -6,7 +6,9 @@ import { checkedClaimName, checkedFlag, checkedOptions, checkedSignal, checkedWh
 import type { ClaimRequest } from "../versions/claim-commands.ts";
 import { checkedDrainMs } from "./work.ts";
 
-/** An exclusive lock has one holder at a time. A shared lock can have many, but none of them beside an exclusive one. */
+/**
+ * An exclusive lock has one holder at a time. A shared lock can have many, but none of them beside an exclusive one.
+ */
 export type LockMode = "exclusive" | "shared";
 
 /** The options of `Locks.request` and `Locks.acquire`. */
@@ -17,7 +19,10 @@ export interface LockOptions {
   readonly ifAvailable?: boolean;
   /** The default is "exclusive". Both modes wait in one queue. It cannot be combined with `limit`. */
   readonly mode?: LockMode | undefined;
-  /** Makes the lock a semaphore with at most this many holders, from 1 to 10,000. If callers differ, the smallest limit among the holders applies. */
+  /**
+   * Makes the lock a semaphore with at most this many holders, from 1 to 10,000. If callers differ, the smallest limit
+   * among the holders applies.
+   */
   readonly limit?: number | undefined;
   /** How long a shutdown waits for the work to return, in ms from 0 to 3,600,000. The default is 10,000. */
   readonly drainMs?: number;

@@ -28,9 +28,14 @@ export interface LockGrant extends Grant {
 
 /** A lock that `Locks.acquire` has granted. It is held until `release` is called, or the `await using` block ends. */
 export interface HeldLock extends LockGrant {
-  /** Undefined until `release` has resolved. Then it is false only if the lock is proven to have held until that call. */
+  /**
+   * Undefined until `release` has resolved. Then it is false only if the lock is proven to have held until that call.
+   */
   readonly wasLost?: boolean;
-  /** Gives the lock up, and aborts `signal` and `lost`. It never rejects, not even if the lock was lost. May be called more than once. */
+  /**
+   * Gives the lock up, and aborts `signal` and `lost`. It never rejects, not even if the lock was lost. May
+   * be called more than once.
+   */
   release(): Promise<void>;
   /** Calls `release`. */
   [Symbol.asyncDispose](): Promise<void>;
@@ -72,10 +77,12 @@ export class Locks {
   }
 
   /**
-   * Waits for the lock, calls `callback`, releases the lock, and settles as the callback did. A lock is not reentrant. Up to 64
-   * names can be given as a list, and are granted together. Such a list and the mode "shared" need feature level 3.
-   * @throws GraftError LOCK_LOST unless the lock is proven to have held until the callback returned; NO_LEADER or TIMED_OUT if the request could not
-   * be queued; INVALID_OPTION, LIMIT_EXCEEDED, FEATURE_NOT_ENABLED, CLIENT_CLOSED; the reason of `options.signal`
+   * Waits for the lock, calls `callback`, releases the lock, and settles as the callback did. A lock is not
+   * reentrant. Up to 64 names can be given as a list, and are granted together. Such a list and the mode
+   * "shared" need feature level 3.
+   * @throws GraftError LOCK_LOST unless the lock is proven to have held until the callback returned; NO_LEADER or
+   * TIMED_OUT if the request could not be queued; INVALID_OPTION, LIMIT_EXCEEDED, FEATURE_NOT_ENABLED, CLIENT_CLOSED;
+   * the reason of `options.signal`
    * @example
    * await graft.locks.request("sweep", { ifAvailable: true }, async (lock) => {
    *   if (lock) await sweep(lock.signal);
@@ -110,8 +117,8 @@ export class Locks {
   }
 
   /**
-   * Works like `request`, but resolves with the lock instead of calling a callback. Until the lock is released it counts as running work:
-   * `close` aborts its `signal`, and waits up to `drainMs` for the release.
+   * Works like `request`, but resolves with the lock instead of calling a callback. Until the lock is released it
+   * counts as running work: `close` aborts its `signal`, and waits up to `drainMs` for the release.
    * @throws the errors of `request`, except LOCK_LOST. A loss aborts the lock's `signal` and `lost`.
    * @example
    * await using lock = await graft.locks.acquire("invoice/42", { signal: AbortSignal.timeout(2000) });
@@ -144,10 +151,11 @@ export class Locks {
   }
 
   /**
-   * Returns the locks that are in use, ordered by name. The result includes the effect of this client's earlier requests and releases,
-   * even if they were not awaited.
+   * Returns the locks that are in use, ordered by name. The result includes the effect of this client's earlier
+   * requests and releases, even if they were not awaited.
    * @example
-   * for (const { name, holders, waiterCount } of await graft.locks.query()) console.log(name, holders[0]?.client, waiterCount);
+   * for (const { name, holders, waiterCount } of await graft.locks.query())
+   *   console.log(name, holders[0]?.client, waiterCount);
    */
   query(options?: CallOptions & { readonly prefix?: string }): Promise<LockState[]> {
     return this.#context.tracer.call("locks.query", options, async () => {
@@ -160,7 +168,8 @@ export class Locks {
   async queues(kind: "lock" | "election" | "once", prefix: string, signal?: AbortSignal): Promise<LockState[]> {
     checkedText("prefix", prefix);
     const { store, pendingClaims } = this.#context;
-    // The small read starts the time limit now. Otherwise an outage would cost one limit for the claims and another for the list.
+    // The small read starts the time limit now. Otherwise an outage would cost one limit for the claims
+    // and another for the list.
     if (pendingClaims.size > 0) {
       const answered = Promise.all(Array.from(pendingClaims, ({ opened }) => opened));
       await Promise.all([store.query({ getLimits: {} }, { signal }), abortable(answered, signal)]);

@@ -1,6 +1,6 @@
 /**
- * Runs the application's work under a claim, and drains it: the work is asked to stop, and keeps its claim until it returns or until
- * its time for that is over.
+ * Runs the application's work under a claim, and drains it: the work is asked to stop, and keeps its claim until it
+ * returns or until its time for that is over.
  */
 
 import { callInFrame, newFrameName } from "../../platform/call-chain.ts";
@@ -25,15 +25,15 @@ import { LazyAbort } from "./lazy-abort.ts";
 export interface Grant {
   readonly name: string;
   /**
-   * Aborts when the work should stop: the claim is lost, the work has thrown, the client is closing, or the election's own signal has
-   * aborted. The work of a `once` is left to finish while the client closes.
+   * Aborts when the work should stop: the claim is lost, the work has thrown, the client is closing, or the election's
+   * own signal has aborted. The work of a `once` is left to finish while the client closes.
    */
   readonly signal: AbortSignal;
   /** Aborts, with LOCK_LOST, only when the claim is really gone. That happens before another client is granted it. */
   readonly lost: AbortSignal;
   /**
-   * Greater than the token of every earlier holder, except that holders of a semaphore or a shared lock can share one. Give it to other systems, so that
-   * they can refuse a former holder.
+   * Greater than the token of every earlier holder, except that holders of a semaphore or a shared lock can share one.
+   * Give it to other systems, so that they can refuse a former holder.
    */
   readonly fencingToken: number;
   /** The store. Its writes are refused with LOCK_LOST once the claim is over. */
@@ -61,7 +61,10 @@ type LazyPart = "kv" | "signal" | "lost";
 
 const SOURCE = Symbol("source");
 
-/** Describes a part of a grant that is costly to create, and often never read. It can be spread and assigned like a plain property. */
+/**
+ * Describes a part of a grant that is costly to create, and often never read. It can be spread and
+ * assigned like a plain property.
+ */
 const lazyPart = (name: LazyPart): PropertyDescriptor => ({
   enumerable: true,
   configurable: true,
@@ -73,7 +76,9 @@ const lazyPart = (name: LazyPart): PropertyDescriptor => ({
   },
 });
 
-/** All grants share these accessors, because V8 keeps an object that has its own until the next full garbage collection. */
+/**
+ * All grants share these accessors, because V8 keeps an object that has its own until the next full garbage collection.
+ */
 const LAZY_PARTS = { kv: lazyPart("kv"), signal: lazyPart("signal"), lost: lazyPart("lost") };
 
 /** Returns for how long the claim of a grant surely holds, even if this process stops now. */
@@ -160,7 +165,8 @@ export class RunningWork<T> implements RunningJob {
   async #run(work: GrantedWork<T>, { stop, drainMs, letFinish, complete }: WorkOptions): Promise<T> {
     const { name, lost, token: fencingToken } = this.claim;
     const grant = Object.defineProperty({ name, fencingToken }, SOURCE, { value: this });
-    // Work that outlasts its drain must still learn that it loses its claim, so the signals stay linked until it returns.
+    // Work that outlasts its drain must still learn that it loses its claim, so the signals stay
+    // linked until it returns.
     const unlinkLost = lost.forwardTo(this.signal);
     const unlinkStop = onAbort(stop, (reason) => {
       if (!letFinish) this.signal.abort(() => reason);

@@ -48,7 +48,10 @@ export interface JobDeps extends BatcherDeps {
 export interface JobOptions<Given> {
   /** When this signal aborts, the call of `run` stops. Running work is drained, as by `close`. */
   readonly signal?: AbortSignal | undefined;
-  /** How long a shutdown, a time limit or the move of a shard waits for the work to return, in ms from 0 to 3,600,000. The default is 10,000. */
+  /**
+   * How long a shutdown, a time limit or the move of a shard waits for the work to return, in ms from 0 to
+   * 3,600,000. The default is 10,000.
+   */
   readonly drainMs?: number;
   /** Receives the error that the work has thrown, and the work's argument. Without `onError`, the error is logged. */
   readonly onError?: (error: unknown, given: Given) => unknown;

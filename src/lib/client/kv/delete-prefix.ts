@@ -10,7 +10,10 @@ export interface DeletePrefixOptions extends CallOptions {
   readonly onProgress?: ((deleted: number) => void) | undefined;
 }
 
-/** Returns the number of deleted keys. The first step is sent before this returns, so it keeps its place among the client's writes. */
+/**
+ * Returns the number of deleted keys. The first step is sent before this returns, so it keeps its place
+ * among the client's writes.
+ */
 export async function deleteInSteps(
   prefix: string,
   send: (step: DeletePrefix) => Promise<Result>,

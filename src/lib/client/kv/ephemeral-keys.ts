@@ -1,9 +1,9 @@
 /**
- * Writes a client's ephemeral keys under its lease, and writes them again if the lease ends while the client lives. A process that was
- * paused or cut off for longer than its TTL thus appears again in service discovery.
+ * Writes a client's ephemeral keys under its lease, and writes them again if the lease ends while the client lives. A
+ * process that was paused or cut off for longer than its TTL thus appears again in service discovery.
  *
- * Only a key from a plain `put` is written again, and only if it is absent. A key that was written under a condition, under a claim or
- * with a TTL is not, because the reason for writing it may be gone.
+ * Only a key from a plain `put` is written again, and only if it is absent. A key that was written under a condition,
+ * under a claim or with a TTL is not, because the reason for writing it may be gone.
  */
 
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
@@ -14,7 +14,10 @@ import type { ClientLease } from "../claims/lease.ts";
 import type { ClientContext } from "../context.ts";
 import type { CheckedWrite } from "./transactions.ts";
 
-/** What the client last did to a key that it keeps or kept alive. `write` is null once it has deleted or overwritten the key. */
+/**
+ * What the client last did to a key that it keeps or kept alive. `write` is null once it has
+ * deleted or overwritten the key.
+ */
 interface Intent {
   readonly write: CheckedWrite | null;
   /** The intent that applies if this one's command changes nothing. It is dropped when that is known. */
@@ -32,7 +35,9 @@ export class EphemeralKeys {
   /** The lease whose end is being watched. */
   #lease: ClientLease | null = null;
   #endedLeaseIds: readonly string[] = [];
-  /** The keys that the end of the last lease has deleted, and that are not written again yet. Each end makes a new set. */
+  /**
+   * The keys that the end of the last lease has deleted, and that are not written again yet. Each end makes a new set.
+   */
   #lostKeys = new Set<string>();
   #isRestoring = false;
 
@@ -59,7 +64,9 @@ export class EphemeralKeys {
     return sent;
   }
 
-  /** Notes any other write that has just been sent. Its keys are no longer kept alive, unless it surely changes nothing. */
+  /**
+   * Notes any other write that has just been sent. Its keys are no longer kept alive, unless it surely changes nothing.
+   */
   noteWrite<T>(keys: readonly string[], sent: Promise<T>, hasChanged: (result: T) => boolean): void {
     const kept = keys.filter((key) => this.#intents.has(key));
     if (kept.length > 0) this.#noteIntent(kept, null, sent, hasChanged);
@@ -124,10 +131,12 @@ export class EphemeralKeys {
     for (let failures = 0; ; failures += 1) {
       await abortablePause(clock, backoffMs(RESTORE_PAUSE, failures), closing);
       if (closing.aborted || this.#intents.size === 0) break;
-      // If another lease ends meanwhile, a write that succeeds may be gone again. It then counts only in this outdated set.
+      // If another lease ends meanwhile, a write that succeeds may be gone again. It then counts
+      // only in this outdated set.
       const lostKeys = this.#lostKeys;
       try {
-        // After a rollback the cluster may still have an old lease, whose keys would fail the condition and then vanish.
+        // After a rollback the cluster may still have an old lease, whose keys would fail the
+        // condition and then vanish.
         await Promise.all(this.#endedLeaseIds.map((id) => store.execute({ revokeLease: { id } })));
         await Promise.all([...lostKeys].map((key) => this.#writeIfAbsent(key, lostKeys)));
         if (this.#lostKeys.size === 0) break;

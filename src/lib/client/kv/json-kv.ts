@@ -1,4 +1,6 @@
-/** `JsonKv`: the keys of one prefix, whose values are JSON and are checked by a schema on every write and every read. */
+/**
+ * `JsonKv`: the keys of one prefix, whose values are JSON and are checked by a schema on every write and every read.
+ */
 
 import { isDeepStrictEqual } from "node:util";
 import { invalidOption } from "../../errors.ts";
@@ -36,8 +38,9 @@ export type JsonBatch<Value> =
   | { readonly type: "changes"; readonly changes: readonly JsonChange<Value>[]; readonly cursor: string };
 
 /**
- * The keys under one prefix, as JSON values of one schema. Keys are given and returned without the prefix. A write takes the
- * schema's input and stores it, and a read returns the schema's output. A value that fails gives INVALID_VALUE.
+ * The keys under one prefix, as JSON values of one schema. Keys are given and returned without the prefix.
+ * A write takes the schema's input and stores it, and a read returns the schema's output. A value that
+ * fails gives INVALID_VALUE.
  * @example
  * const flags = graft.kv.json("flags/", z.object({ on: z.boolean() }));
  * await flags.put("dark-mode", { on: true });
@@ -69,7 +72,10 @@ export class JsonKv<Input, Output = Input> {
     });
   }
 
-  /** Writes a value and returns the new revision. With an asynchronous schema, the write is sent when the check has ended. */
+  /**
+   * Writes a value and returns the new revision. With an asynchronous schema, the write is sent
+   * when the check has ended.
+   */
   put(key: string, value: Input, options?: PutOptions & CallOptions): Promise<number> {
     return this.#context.tracer.call("kv.json.put", key, async () => {
       const fullKey = this.#full("key", key);
@@ -138,7 +144,10 @@ export class JsonKv<Input, Output = Input> {
     return this.#context.tracer.iterate("kv.json.watch", options, (left) => this.#watch(options, { left }));
   }
 
-  /** Works like `Kv.mirror`. A key whose value fails the schema is left out, and is reported by `invalid` and the event "error". */
+  /**
+   * Works like `Kv.mirror`. A key whose value fails the schema is left out, and is reported by
+   * `invalid` and the event "error".
+   */
   mirror(options?: MirrorOptions): Promise<Mirror<JsonEntry<Output>>> {
     return this.#context.tracer.call("kv.json.mirror", options, () =>
       openMirror(this.#context, options, (given, onCurrent) => this.#mirrorBatches(given, onCurrent)),
@@ -200,7 +209,10 @@ function itemOf<Value>(change: JsonChange<Value>): JsonEntry<Value> | InvalidEnt
   return item;
 }
 
-/** A schema that renames a field only seems to strip it. So fields are put back only if that does not change the schema's output. */
+/**
+ * A schema that renames a field only seems to strip it. So fields are put back only if that does not
+ * change the schema's output.
+ */
 async function textIfOutputIs<Output>(
   expected: Output,
   check: () => CheckedJson<Output> | Promise<CheckedJson<Output>>,

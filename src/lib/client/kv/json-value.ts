@@ -1,4 +1,7 @@
-/** Converts between stored bytes and JSON values that a Standard Schema has checked. The schema may be synchronous or not. */
+/**
+ * Converts between stored bytes and JSON values that a Standard Schema has checked. The schema
+ * may be synchronous or not.
+ */
 import { isUtf8 } from "node:buffer";
 import { type GraftError, invalidValue, reasonOf } from "../../errors.ts";
 import { type InputSchema, issuesText, type SchemaResult } from "../../store/machine/definition.ts";
@@ -27,8 +30,9 @@ export interface CheckedJson<Output> {
 }
 
 /**
- * Checks a value that is to be written to `key`. The schema sees what a reader will see, so no reader with this schema refuses it.
- * With a synchronous schema the result is no promise, which lets the write keep its place in the order of the calls.
+ * Checks a value that is to be written to `key`. The schema sees what a reader will see, so no reader with
+ * this schema refuses it. With a synchronous schema the result is no promise, which lets the write keep its
+ * place in the order of the calls.
  * @throws GraftError INVALID_VALUE
  */
 export function checkedInput<Output>(

@@ -1,4 +1,7 @@
-/** Checks and sends the writes of `Kv` and `JsonKv`, which document them. Under a claim, every write carries the claim's fence. */
+/**
+ * Checks and sends the writes of `Kv` and `JsonKv`, which document them. Under a claim, every write
+ * carries the claim's fence.
+ */
 
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
 import { textOf } from "../../store/keys/bytes.ts";

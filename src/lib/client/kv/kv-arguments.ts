@@ -1,4 +1,7 @@
-/** Checks keys, values and expectations at run time, for JavaScript callers. An invalid argument is rejected before anything is sent. */
+/**
+ * Checks keys, values and expectations at run time, for JavaScript callers. An invalid argument is rejected
+ * before anything is sent.
+ */
 
 import { types } from "node:util";
 import { invalidOption, tooLarge } from "../../errors.ts";

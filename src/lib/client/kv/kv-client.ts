@@ -65,8 +65,9 @@ export interface ListPage<Item> extends Page<Item> {
 /**
  * A client of the built-in key-value store. `connectKv` creates it.
  *
- * Keys are strings of 1 to 1024 bytes in UTF-8, and values are bytes or strings, which are stored as UTF-8. The revision of a key is the index of the log
- * entry that last wrote it. Revisions grow with every write, even if the key is deleted in between.
+ * Keys are strings of 1 to 1024 bytes in UTF-8, and values are bytes or strings, which are stored as UTF-8. The
+ * revision of a key is the index of the log entry that last wrote it. Revisions grow with every write, even if the
+ * key is deleted in between.
  *
  * A change is applied at most once, however often it has to be sent. If a change fails with UNCERTAIN, it may have been
  * applied or may still be. Any other error means that it was not applied.
@@ -94,7 +95,9 @@ export class KvClient {
     return writtenRevision(await this.#write(putCommand(key, value), signal));
   }
 
-  /** Deletes a key. Returns the deleted revision, or null if the key was absent or did not have the given `revision`. */
+  /**
+   * Deletes a key. Returns the deleted revision, or null if the key was absent or did not have the given `revision`.
+   */
   async delete(key: string, options?: DeleteOptions): Promise<number | null> {
     return deletedRevision(await this.#write(deleteCommand(key, options), signalIn(options)));
   }
@@ -129,8 +132,8 @@ export class KvClient {
   }
 
   /**
-   * Returns one page of entries, ordered by the bytes of their keys. Each page is a separate read, so the store may change between
-   * two pages. A string as the first argument is the prefix.
+   * Returns one page of entries, ordered by the bytes of their keys. Each page is a separate read, so the store may
+   * change between two pages. A string as the first argument is the prefix.
    * @throws GraftError INVALID_OPTION, and the errors of `CommandClient.query`
    * @example
    * const { items, next } = await kv.list("config/", { limit: 100 });

@@ -52,8 +52,8 @@ export const casOutcomeOf = (result: KvResult): CasOutcome =>
     : { done: true, revision: writtenRevision(result) };
 
 /**
- * The code of the error for a result in another format, which means that the cluster runs another state machine. A command
- * then fails with UNCERTAIN, and a read never does.
+ * The code of the error for a result in another format, which means that the cluster runs another state machine. A
+ * command then fails with UNCERTAIN, and a read never does.
  */
 type GarbledCode = "UNCERTAIN" | "INVALID_REQUEST";
 

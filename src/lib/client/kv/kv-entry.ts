@@ -1,4 +1,7 @@
-/** The entries that clients receive. Their methods are not enumerable, so an entry compares, clones and prints as plain data. */
+/**
+ * The entries that clients receive. Their methods are not enumerable, so an entry compares, clones
+ * and prints as plain data.
+ */
 
 /** Reads a value that was stored as text. */
 export interface ValueText {

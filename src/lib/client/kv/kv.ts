@@ -1,4 +1,7 @@
-/** The key-value store of the coordination client. It adds to `KvClient` the calls that need feature level 2 or 3, and fencing. */
+/**
+ * The key-value store of the coordination client. It adds to `KvClient` the calls that need feature
+ * level 2 or 3, and fencing.
+ */
 
 import type { Consistency } from "../../raft/ports/client-listener.ts";
 import type { Expectation } from "../../store/keys/format.ts";
@@ -53,8 +56,8 @@ export interface CountOptions extends QueryOptions {
 }
 
 /**
- * The built-in key-value store. The writes of one client are executed once each and in the order of the calls, even if the caller
- * does not wait for one before it makes the next.
+ * The built-in key-value store. The writes of one client are executed once each and in the order of the calls, even if
+ * the caller does not wait for one before it makes the next.
  * @example
  * await graft.kv.put("config/limit", "10");
  * const limit = (await graft.kv.get("config/limit"))?.json<number>();
@@ -81,8 +84,8 @@ export class Kv extends KvClient {
   }
 
   /**
-   * Returns one page of entries, ordered by the bytes of their keys. Each page is a separate read, so the store may change between
-   * two pages. A string as the first argument is the prefix.
+   * Returns one page of entries, ordered by the bytes of their keys. Each page is a separate read, so the store may
+   * change between two pages. A string as the first argument is the prefix.
    * @example
    * const { items, next } = await graft.kv.list("config/", { limit: 100 });
    */
@@ -112,7 +115,8 @@ export class Kv extends KvClient {
   }
 
   /**
-   * Atomically writes the value if the key meets the expectation. An ephemeral key is not written again after its lease has ended.
+   * Atomically writes the value if the key meets the expectation. An ephemeral key is not written again
+   * after its lease has ended.
    * @example
    * const { done } = await graft.kv.compareAndSet("seen/42", { type: "absent" }, "1", { ttlMs: 60_000 });
    */
@@ -127,7 +131,9 @@ export class Kv extends KvClient {
     );
   }
 
-  /** Deletes a key. Returns the deleted revision, or null if the key was absent or did not have the given `revision`. */
+  /**
+   * Deletes a key. Returns the deleted revision, or null if the key was absent or did not have the given `revision`.
+   */
   override delete(key: string, options?: DeleteOptions): Promise<number | null> {
     return this.#context.tracer.call("kv.delete", key, () => this.#writer.delete(key, options));
   }
@@ -145,7 +151,8 @@ export class Kv extends KvClient {
 
   /**
    * Makes all writes if all conditions hold, and none otherwise. Readers and watchers see all of the writes or none.
-   * @throws GraftError INVALID_OPTION, TOO_LARGE, LIMIT_EXCEEDED, LEASE_EXPIRED, FEATURE_NOT_ENABLED; UNCERTAIN if it may have run
+   * @throws GraftError INVALID_OPTION, TOO_LARGE, LIMIT_EXCEEDED, LEASE_EXPIRED, FEATURE_NOT_ENABLED;
+   * UNCERTAIN if it may have run
    * @example
    * const { done } = await graft.kv.transact({
    *   expect: [{ key: "a", revision: 7 }, { key: "b", absent: true }],
@@ -157,9 +164,10 @@ export class Kv extends KvClient {
   }
 
   /**
-   * Adds `by` to a counter, exactly once, and returns the new number. A counter is a whole number in decimal digits, and an absent
-   * key counts as 0.
-   * @throws GraftError INVALID_VALUE if the key holds no counter or the sum is no safe integer; FEATURE_NOT_ENABLED; UNCERTAIN
+   * Adds `by` to a counter, exactly once, and returns the new number. A counter is a whole number in decimal digits,
+   * and an absent key counts as 0.
+   * @throws GraftError INVALID_VALUE if the key holds no counter or the sum is no safe integer;
+   * FEATURE_NOT_ENABLED; UNCERTAIN
    * @example
    * const isAllowed = (await graft.kv.increment("rate/alice", 1, { ttlMs: 60_000 })) <= 100;
    */
@@ -168,8 +176,8 @@ export class Kv extends KvClient {
   }
 
   /**
-   * Reads a key, and writes what `compute` returns if the key is still unchanged. After a conflict it waits a random time and starts
-   * over, so `compute` may be called again. Returns the new entry.
+   * Reads a key, and writes what `compute` returns if the key is still unchanged. After a conflict it waits a random
+   * time and starts over, so `compute` may be called again. Returns the new entry.
    * @throws what `compute` throws; GraftError OVERLOADED after 100 conflicts; the errors of `get` and `compareAndSet`
    * @example
    * await graft.kv.update("cart/7", (entry) => JSON.stringify([...(entry?.json<string[]>() ?? []), "tea"]));
@@ -183,9 +191,10 @@ export class Kv extends KvClient {
   }
 
   /**
-   * Deletes the keys that begin with `prefix`, and returns their number. It takes one step for every 1000 keys, so it is not atomic.
-   * A key that is written after the first step stays.
-   * @throws GraftError INVALID_OPTION if `prefix` is empty; FEATURE_NOT_ENABLED; UNCERTAIN for any failure after the first step
+   * Deletes the keys that begin with `prefix`, and returns their number. It takes one step for every 1000 keys, so it
+   * is not atomic. A key that is written after the first step stays.
+   * @throws GraftError INVALID_OPTION if `prefix` is empty; FEATURE_NOT_ENABLED; UNCERTAIN for any
+   * failure after the first step
    * @example
    * const count = await graft.kv.deletePrefix("cache/");
    */
@@ -209,7 +218,10 @@ export class Kv extends KvClient {
     });
   }
 
-  /** Works like `get`, and adds what is left of the TTL. That is 0 or absent without one, or from an old leader. @internal */
+  /**
+   * Works like `get`, and adds what is left of the TTL. That is 0 or absent without one, or from an old leader.
+   * @internal
+   */
   async getWithTtl(key: string, consistency: Consistency): Promise<EntryWithTtl | null> {
     checkedKey(key);
     return await this.#context.versions.getWithTtl(key, consistency);
@@ -226,8 +238,8 @@ export class Kv extends KvClient {
   }
 
   /**
-   * Yields the state of a prefix or of one key, and then its changes, in order and once each, through any outage. A reset comes
-   * whenever changes are no longer known. The iteration ends when `signal` aborts or the client is closed.
+   * Yields the state of a prefix or of one key, and then its changes, in order and once each, through any outage. A
+   * reset comes whenever changes are no longer known. The iteration ends when `signal` aborts or the client is closed.
    * @example
    * for await (const batch of graft.kv.watch({ prefix: "config/", signal })) {
    *   if (batch.type === "reset") replaceAll(batch.entries);
@@ -239,8 +251,8 @@ export class Kv extends KvClient {
   }
 
   /**
-   * Returns a read-only map that follows a prefix. It resolves when the map has its first state, and waits for that through any
-   * outage, until `signal` aborts.
+   * Returns a read-only map that follows a prefix. It resolves when the map has its first state, and waits for that
+   * through any outage, until `signal` aborts.
    * @example
    * await using config = await graft.kv.mirror({ prefix: "config/" });
    * const mode = config.get("config/mode")?.string();

@@ -1,9 +1,9 @@
 /**
- * Finds the fields of a stored value that a schema has stripped, and puts them into the value's successor. Without this, an update by
- * an old version of a program would delete what a newer version has added.
+ * Finds the fields of a stored value that a schema has stripped, and puts them into the value's successor. Without
+ * this, an update by an old version of a program would delete what a newer version has added.
  *
- * An object of the successor gets the fields of the object that it is, or else of the object that was in its place. An item of an array
- * has no place, because items move.
+ * An object of the successor gets the fields of the object that it is, or else of the object that was in its place. An
+ * item of an array has no place, because items move.
  */
 import { isRecord } from "../../errors.ts";
 import { DEPTH_MAX } from "../../store/machine/json.ts";

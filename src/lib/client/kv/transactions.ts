@@ -11,7 +11,10 @@ export type KvCondition =
   | { readonly key: string; readonly absent: true }
   | { readonly key: string; readonly value: Value };
 
-/** How long a key lives. Without either option it stays until it is deleted. Each write replaces the options of the earlier one. */
+/**
+ * How long a key lives. Without either option it stays until it is deleted. Each write replaces the
+ * options of the earlier one.
+ */
 export interface PutOptions {
   /** The key is deleted when at least this time has passed. From 1 ms to ten years. */
   readonly ttlMs?: number;

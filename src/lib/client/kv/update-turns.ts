@@ -1,6 +1,6 @@
 /**
- * Lets the updates of one client that have lost a conflict on a key try again one at a time. Only one of them could succeed, so the
- * work would otherwise grow with the square of their number.
+ * Lets the updates of one client that have lost a conflict on a key try again one at a time. Only one of them could
+ * succeed, so the work would otherwise grow with the square of their number.
  *
  * The turns only save work. The conditional write keeps an update correct, even if two turns overlap.
  */
@@ -11,7 +11,10 @@ import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import { abortable, onAbort } from "../calls/signals.ts";
 import { isTemporary } from "../calls/store-access.ts";
 
-/** A turn passes on after this time, because the application's function may be slow, or may wait for an update behind it. */
+/**
+ * A turn passes on after this time, because the application's function may be slow, or may wait
+ * for an update behind it.
+ */
 export const TURN_MS_MAX = 1000;
 
 export class UpdateTurns {
@@ -28,7 +31,10 @@ export class UpdateTurns {
     return this.#queues.size;
   }
 
-  /** Calls `attempt` when the earlier attempts on `key` have had their turns. Rejects with the reason of `signal` if that aborts first. */
+  /**
+   * Calls `attempt` when the earlier attempts on `key` have had their turns. Rejects with the reason of
+   * `signal` if that aborts first.
+   */
   async inTurn<T>(key: string, signal: AbortSignal, attempt: () => Promise<T>): Promise<T> {
     const queue = this.#queues.get(key) ?? new LinkedSet<Latch>();
     const turn = new Latch();

@@ -1,4 +1,7 @@
-/** Changes a key by reading it, computing the next value, and writing that if the key is unchanged. A conflict repeats all three. */
+/**
+ * Changes a key by reading it, computing the next value, and writing that if the key is unchanged. A
+ * conflict repeats all three.
+ */
 import { GraftError } from "../../errors.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import type { Expectation } from "../../store/keys/format.ts";
@@ -24,7 +27,10 @@ export interface UpdateDeps {
   readonly updateTurns: UpdateTurns;
 }
 
-/** Returns the entry that was written. An error is never followed by another attempt, because an uncertain write may have counted. */
+/**
+ * Returns the entry that was written. An error is never followed by another attempt, because an
+ * uncertain write may have counted.
+ */
 export async function update(
   { context, random, updateTurns }: UpdateDeps,
   key: string,

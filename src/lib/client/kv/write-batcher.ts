@@ -2,8 +2,8 @@
  * Merges the transactions of one turn of the event loop into one log entry, such as the starts of many scheduled runs.
  * If the store refuses a batch, each transaction is sent alone and gets its own result.
  *
- * Invariant: a batch holds claims of one lease, and has the fence of the one that was granted last. A held claim ends only with its
- * lease, or by a rollback, which takes the later grants too. So that fence proves all of them.
+ * Invariant: a batch holds claims of one lease, and has the fence of the one that was granted last. A held claim ends
+ * only with its lease, or by a rollback, which takes the later grants too. So that fence proves all of them.
  */
 import { abortable } from "../calls/signals.ts";
 import { isTemporary } from "../calls/store-access.ts";

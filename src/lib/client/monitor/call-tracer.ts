@@ -5,15 +5,18 @@
  *
  * Invariant: a call starts synchronously, so the order of a client's writes does not depend on subscribers.
  *
- * A lock's callback runs in the context of its call, so a store that is bound to `start` makes spans nest. A watch is one call, from
- * its first `next()` until it ends.
+ * A lock's callback runs in the context of its call, so a store that is bound to `start` makes spans nest. A watch is
+ * one call, from its first `next()` until it ends.
  */
 import { tracingChannel } from "node:diagnostics_channel";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { isRefusedBySimulation, neverSettled } from "../simulation-seam.ts";
 import type { ClientMonitor } from "./monitor.ts";
 
-/** What subscribers of the tracing channel `graft-ts:call` receive. Node.js adds `result` or `error` when the call has settled. */
+/**
+ * What subscribers of the tracing channel `graft-ts:call` receive. Node.js adds `result` or `error`
+ * when the call has settled.
+ */
 export interface TracedCall {
   /** The method, such as "kv.put", "locks.request" or "once". */
   readonly operation: string;
@@ -58,8 +61,9 @@ export class CallTracer {
   /**
    * Makes one call that lasts from the first `next()` of an iteration until its end.
    *
-   * `generate` receives a signal that aborts when the consumer leaves, and must then finish without waiting for anything. By itself a
-   * generator queues `return()` behind a pending `next()`, so a destroyed stream would keep it running until its next value.
+   * `generate` receives a signal that aborts when the consumer leaves, and must then finish without waiting for
+   * anything. By itself a generator queues `return()` behind a pending `next()`, so a destroyed stream would keep it
+   * running until its next value.
    */
   iterate<T>(
     operation: string,

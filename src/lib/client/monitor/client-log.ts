@@ -1,4 +1,7 @@
-/** Writes a client's log lines to the application's logger. A logger that throws does no harm, and no message can flood the log. */
+/**
+ * Writes a client's log lines to the application's logger. A logger that throws does no harm, and no
+ * message can flood the log.
+ */
 import { invalidOption } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";

@@ -5,7 +5,10 @@ import type { Logger } from "../../raft/ports/log.ts";
 const ERROR_CHARACTERS_MAX = 500;
 const CAUSES_MAX = 5;
 
-/** Joins the messages of an error and of its causes. They share the space, so that a long message does not hide its cause. */
+/**
+ * Joins the messages of an error and of its causes. They share the space, so that a long message
+ * does not hide its cause.
+ */
 export function errorText(error: unknown): string {
   const chain = new Set([error]);
   for (const link of chain) {

@@ -17,7 +17,10 @@ export type ClientState = "ready" | "noLeader" | "disconnected" | "closed";
 
 /** The events of a `Graft`. */
 export interface GraftEvents {
-  /** The state has changed. `cause` is null for "ready". Otherwise its code is NO_LEADER, CLIENT_CLOSED or one of NATS_*. */
+  /**
+   * The state has changed. `cause` is null for "ready". Otherwise its code is NO_LEADER,
+   * CLIENT_CLOSED or one of NATS_*.
+   */
   readonly state: { readonly state: ClientState; readonly cause: GraftError | null };
   /** A claim that the client held is lost. A claim that is released, or that ends with `close`, causes no event. */
   readonly claimLost: {
@@ -31,7 +34,10 @@ export interface GraftEvents {
 export interface ClientStats {
   /** The calls that the application has made. */
   readonly calls: number;
-  /** The requests that were sent again, renewals and the reads of watches included, by the code of the attempt that had failed. */
+  /**
+   * The requests that were sent again, renewals and the reads of watches included, by the code of the
+   * attempt that had failed.
+   */
   readonly retries: Readonly<Partial<Record<ErrorCode, number>>>;
   /** The calls that failed with a GraftError, by its code. */
   readonly failures: Readonly<Partial<Record<ErrorCode, number>>>;
@@ -56,11 +62,17 @@ export interface MonitorDeps {
   readonly onUnnoticed?: ((cause: GraftError) => void) | undefined;
   /** Lets the simulator follow each claim that is granted. The result is called when the claim ends. */
   readonly onClaim?: ((request: ClaimRequest, isValid: () => boolean) => (isLost: boolean) => void) | undefined;
-  /** Lets the simulator see what work has thrown after it was told to stop. `hasHandler` is true for a job with `onError`. */
+  /**
+   * Lets the simulator see what work has thrown after it was told to stop. `hasHandler` is true
+   * for a job with `onError`.
+   */
   readonly onDroppedError?: ((error: unknown, signal: AbortSignal, hasHandler: boolean) => void) | undefined;
   /** Lets the simulator see each error that a job passes to its `onError`. */
   readonly onHandledError?: ((error: unknown) => void) | undefined;
-  /** While this returns true, a failed call never settles. That ends the retry loops of a simulated process that is gone. */
+  /**
+   * While this returns true, a failed call never settles. That ends the retry loops of a
+   * simulated process that is gone.
+   */
   readonly isHalted?: (() => boolean) | undefined;
 }
 
@@ -125,7 +137,10 @@ export class ClientMonitor {
     return { ...this.counts, retries: { ...retries }, failures: { ...this.#failures }, queuedBytes };
   }
 
-  /** Reports what a listener of the application has thrown. Without a logger, the first such error becomes a process warning. */
+  /**
+   * Reports what a listener of the application has thrown. Without a logger, the first such error
+   * becomes a process warning.
+   */
   readonly onListenerError = (error: unknown): void => {
     const message = "a listener of the client has thrown";
     if (this.#log !== null) return this.#log.write("error", { err: error }, message);

@@ -10,8 +10,8 @@ import { checkedSignal } from "../calls/arguments.ts";
 /** The option that every call has. */
 export interface CallOptions {
   /**
-   * Ends the call at once. It rejects with the signal's reason, and is not sent afterwards. A write that may have reached the cluster
-   * rejects with UNCERTAIN instead.
+   * Ends the call at once. It rejects with the signal's reason, and is not sent afterwards. A write that may have
+   * reached the cluster rejects with UNCERTAIN instead.
    */
   readonly signal?: AbortSignal | undefined;
 }

@@ -1,6 +1,7 @@
 /**
- * What a client knows of its cluster's election timeouts. A failover takes longer with longer timeouts, so the client's default time
- * limits grow in proportion. The leader states its timeout in announcements and answers, so knowing it costs no request.
+ * What a client knows of its cluster's election timeouts. A failover takes longer with longer timeouts, so the
+ * client's default time limits grow in proportion. The leader states its timeout in announcements and answers, so
+ * knowing it costs no request.
  */
 import { DEFAULT_TIMING, WAIT_MS_MAX } from "../../raft/core/types.ts";
 

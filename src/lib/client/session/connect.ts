@@ -37,13 +37,16 @@ export interface ClientConnectionOptions extends NatsOptions {
   /** The name of the cluster. */
   readonly cluster: string;
   /**
-   * The time limit of each call. A command that exceeds the limit may fail with UNCERTAIN. The default is 5000,
-   * or five times the cluster's longest election timeout if that is more. With Infinity, a request is retried until it is answered.
+   * The time limit of each call. A command that exceeds the limit may fail with UNCERTAIN. The default is
+   * 5000, or five times the cluster's longest election timeout if that is more. With Infinity, a request is
+   * retried until it is answered.
    */
   readonly callTimeoutMs?: number;
   /**
-   * How many commands may be in flight at once, from 1 to 1024. With a value above 1, concurrent calls may be executed in any order.
-   * @deprecated Leave it out. From feature level 2 on, up to 1024 commands are then in flight, and they keep the order of the calls.
+   * How many commands may be in flight at once, from 1 to 1024. With a value above 1, concurrent calls may
+   * be executed in any order.
+   * @deprecated Leave it out. From feature level 2 on, up to 1024 commands are then in flight, and they
+   * keep the order of the calls.
    */
   readonly concurrency?: number;
 }

@@ -11,7 +11,10 @@ export function checkedNamespace(namespace: unknown = DEFAULT_NAMESPACE): string
   return namespace;
 }
 
-/** @throws GraftError INVALID_OPTION if `inboxPrefix` lies among the inboxes of another namespace, where no node would answer */
+/**
+ * @throws GraftError INVALID_OPTION if `inboxPrefix` lies among the inboxes of another namespace,
+ * where no node would answer
+ */
 export function checkInboxOwner(cluster: string, namespace: string, inboxPrefix: unknown): void {
   if (typeof inboxPrefix !== "string" || !isNamespaceInbox(`${inboxPrefix}.`)) return;
   const own = namespaceInboxes(cluster, namespace);

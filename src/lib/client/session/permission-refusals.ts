@@ -1,6 +1,7 @@
 /**
- * Remembers the subjects that the NATS server has refused, so that requests fail at once instead of timing out. A subject is tried
- * again every few seconds, because NATS does not announce that an operator has corrected the permissions.
+ * Remembers the subjects that the NATS server has refused, so that requests fail at once instead of timing
+ * out. A subject is tried again every few seconds, because NATS does not announce that an operator has
+ * corrected the permissions.
  */
 
 import type { GraftError } from "../../errors.ts";

@@ -1,19 +1,23 @@
 /**
- * Sends the commands of one session, many at a time, so that each is executed exactly once and in the order of the calls (thesis 6.3).
- * `driver/apply/session.ts` is the cluster's side. Only a release may pass other commands, as `command-queue.ts` describes.
+ * Sends the commands of one session, many at a time, so that each is executed exactly once and in the order of the
+ * calls (thesis 6.3). `driver/apply/session.ts` is the cluster's side. Only a release may pass other commands, as
+ * `command-queue.ts` describes.
  *
- * Commands are sent in rounds. A round sends the unsettled commands in order, and new ones as they come. After a failure it sends
- * nothing more. When all its attempts have ended, the next round begins again with the oldest unsettled command.
+ * Commands are sent in rounds. A round sends the unsettled commands in order, and new ones as they come. After
+ * a failure it sends nothing more. When all its attempts have ended, the next round begins again with the
+ * oldest unsettled command.
  *
- * Only as many commands are in flight as the line and the cluster carry in a short time, and the others wait here. A command's time
- * limit counts from its call or from the last answer, whichever is later, so waiting behind the client's own commands costs nothing.
+ * Only as many commands are in flight as the line and the cluster carry in a short time, and the others wait here. A
+ * command's time limit counts from its call or from the last answer, whichever is later, so waiting behind the client's
+ * own commands costs nothing.
  *
  * Invariants:
  * - A command keeps its sequence number through all attempts in one session.
- * - The floor that a command carries is the sequence of the oldest unsettled command. An abandoned command that is still in transit
- *   is therefore executed before its successors or never.
+ * - The floor that a command carries is the sequence of the oldest unsettled command. An abandoned command that is
+ *   still in transit is therefore executed before its successors or never.
  * - A command with an unanswered copy is never sent in a new session, and never reported as not executed.
- * - An aborted command is not sent again. Its last attempt keeps its place in the window, so aborting lets nobody send faster.
+ * - An aborted command is not sent again. Its last attempt keeps its place in the window, so aborting
+ *   lets nobody send faster.
  */
 import { type ErrorCode, reasonOf } from "../../errors.ts";
 import type { Flight } from "../../platform/flow-window.ts";

@@ -1,8 +1,9 @@
 /**
- * The adapter for clusters of older versions and lower feature levels. The client's features are written for the current protocol, and
- * call this class wherever an old cluster needs another request or gives another answer.
+ * The adapter for clusters of older versions and lower feature levels. The client's features are written for the
+ * current protocol, and call this class wherever an old cluster needs another request or gives another answer.
  *
- * A session, which `connectKv` and `connectClient` use without those features, has its part of the adapter in `session-fallback.ts`.
+ * A session, which `connectKv` and `connectClient` use without those features, has its part of the adapter
+ * in `session-fallback.ts`.
  */
 import type { Consistency } from "../../raft/ports/client-listener.ts";
 import { encodeQuery } from "../../store/keys/format.ts";
@@ -69,7 +70,10 @@ export class VersionAdapter {
     return await reader.list({ prefix, after, consistency });
   }
 
-  /** Resolves when a leader has answered. Returns false if the leader has no store, and has therefore not asked a majority. */
+  /**
+   * Resolves when a leader has answered. Returns false if the leader has no store, and has
+   * therefore not asked a majority.
+   */
   async reachLeader(options: StoreQueryOptions): Promise<boolean> {
     try {
       await this.#deps.client.queryStore(PROBE, options);
@@ -82,7 +86,8 @@ export class VersionAdapter {
 
   async reachMajority(signal: AbortSignal): Promise<void> {
     if (await this.reachLeader({ signal })) return;
-    // Below feature level 2, only the cluster's own state machine can be read. It sees a query after a majority has answered.
+    // Below feature level 2, only the cluster's own state machine can be read. It sees a query after
+    // a majority has answered.
     await this.#deps.client.query(PROBE, "linearizable", { signal }).catch((refusal: unknown) => {
       if (!hasCode(refusal, "INVALID_REQUEST")) throw refusal;
     });

@@ -1,8 +1,9 @@
 /**
  * Chooses the command that requests a claim.
  *
- * `Acquire` works at feature level 2, but has one name, and its limit must agree with that of every other `Acquire` on the lock.
- * `AcquireLocks` has neither restriction, and needs level 3. Both carry the claim's number, so sending both makes at most one claim.
+ * `Acquire` works at feature level 2, but has one name, and its limit must agree with that of every other `Acquire` on
+ * the lock. `AcquireLocks` has neither restriction, and needs level 3. Both carry the claim's number, so sending both
+ * makes at most one claim.
  */
 import { GraftError, isGraftError } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
@@ -50,7 +51,9 @@ export class ClaimCommands {
     return this.#requestSemaphore(strict, extended);
   }
 
-  /** A semaphore prefers `AcquireLocks`, because its `Acquire` would lock out released clients that give another limit. */
+  /**
+   * A semaphore prefers `AcquireLocks`, because its `Acquire` would lock out released clients that give another limit.
+   */
   async #requestSemaphore(strict: () => Promise<Result>, extended: () => Promise<Result>): Promise<Result> {
     if (this.#clock.nowMs() - this.#refusedAtMs < REFUSAL_KEPT_MS) {
       // This request must not overtake earlier ones that are about to be refused and sent again.

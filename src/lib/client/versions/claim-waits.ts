@@ -1,4 +1,7 @@
-/** Waits for queued claims. Each has a held read of its own if the leader runs version 0.3 or older, or if NATS carries no pushes. */
+/**
+ * Waits for queued claims. Each has a held read of its own if the leader runs version 0.3 or older, or
+ * if NATS carries no pushes.
+ */
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { StoreAccess } from "../calls/store-access.ts";
 import { type ClaimNews, GrantStream } from "../claims/grant-stream.ts";

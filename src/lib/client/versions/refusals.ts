@@ -3,7 +3,10 @@ import { GraftError, isGraftError } from "../../errors.ts";
 import { EXTENDED_LEVEL } from "../../raft/ports/store.ts";
 import { HOLD_MS, hasCode } from "../calls/store-access.ts";
 
-/** After a leader has not understood a query for many watches or claims, each of them has its own held read for this long. */
+/**
+ * After a leader has not understood a query for many watches or claims, each of them has its own
+ * held read for this long.
+ */
 export const OLD_LEADER_MS = 10 * HOLD_MS;
 
 /**

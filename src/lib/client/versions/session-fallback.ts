@@ -1,6 +1,7 @@
 /**
- * Lets a client work with a cluster below feature level 2, which knows neither pipelined sessions nor a store beside the state
- * machine. The client then sends one command at a time in the form of version 0.1, and tries the new form again every second.
+ * Lets a client work with a cluster below feature level 2, which knows neither pipelined sessions nor a store
+ * beside the state machine. The client then sends one command at a time in the form of version 0.1, and tries the
+ * new form again every second.
  */
 
 import { isGraftError } from "../../errors.ts";
@@ -65,7 +66,9 @@ export class Fallback {
     return true;
   }
 
-  /** Returns the old form of a read of the store that has failed with `error`, or throws that error if there is none. */
+  /**
+   * Returns the old form of a read of the store that has failed with `error`, or throws that error if there is none.
+   */
   async oldFormOf(
     { consistency, query }: ReadRequest,
     error: unknown,
@@ -78,8 +81,8 @@ export class Fallback {
   }
 
   /**
-   * Finds out whether requests in the old form reach the built-in store. In a cluster with a state machine of its own they reach
-   * that, and a key-value command could stop it. A query cannot, so the answer to one decides.
+   * Finds out whether requests in the old form reach the built-in store. In a cluster with a state machine of its own
+   * they reach that, and a key-value command could stop it. A query cannot, so the answer to one decides.
    */
   async #reachesStore(deadlineMs: number): Promise<boolean> {
     if (this.#isStoreConfirmed) return true;

@@ -1,6 +1,6 @@
 /**
- * Makes the reads of watches, so that a leader of version 0.2 looks like a current one. Such a leader has no shared read, takes a single
- * key for a prefix, gives a change no position, and does not say whether further changes follow.
+ * Makes the reads of watches, so that a leader of version 0.2 looks like a current one. Such a leader has no shared
+ * read, takes a single key for a prefix, gives a change no position, and does not say whether further changes follow.
  */
 import type { Decoded, Watch, WatchResult } from "../../wire/store-messages.ts";
 import type { QueryResult } from "../calls/store-access.ts";
@@ -13,7 +13,10 @@ export type PageTime = Pick<QueryResult, "revision" | "sentAtMs">;
 
 export interface WatchPage extends Decoded<WatchResult> {
   readonly time: PageTime;
-  /** With the changes of this page, the watch has every change that was made before this time. Null if no such time is known. */
+  /**
+   * With the changes of this page, the watch has every change that was made before this time. Null
+   * if no such time is known.
+   */
   readonly currentAtMs: number | null;
 }
 
@@ -29,7 +32,10 @@ export class WatchReads {
     });
   }
 
-  /** Reads one page without waiting for a change, through any outage. `previous` belongs to an earlier page of the same watch. */
+  /**
+   * Reads one page without waiting for a change, through any outage. `previous` belongs to an
+   * earlier page of the same watch.
+   */
   async page(keys: KeySelection, watch: Watch, previous: PageTime | null, signal: AbortSignal): Promise<WatchPage> {
     const result = await this.#deps.store.read(queryOf(keys, watch), signal);
     return pageIn(result, keys, previous) ?? this.page(keys, watch, previous, signal);
@@ -76,7 +82,8 @@ function pageIn(
 ): WatchPage | null {
   if (watch === null) return null;
   const time = { revision, sentAtMs };
-  // No change follows an empty page. And a change that is newer than the previous page shows that everything up to that page has arrived.
+  // No change follows an empty page. And a change that is newer than the previous page shows that everything up
+  // to that page has arrived.
   const last = watch.changes.at(-1);
   const complete = last === undefined ? time : previous !== null && last.revision > previous.revision ? previous : null;
   const page = Object.assign(watch, { time, currentAtMs: complete?.sentAtMs ?? null });

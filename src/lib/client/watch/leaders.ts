@@ -1,6 +1,6 @@
 /**
- * Follows the leaders of an election on a stream (`ObserveElection` in proto/store.proto). Only the latest leader is kept, and the
- * next stream is opened only when the consumer asks for more.
+ * Follows the leaders of an election on a stream (`ObserveElection` in proto/store.proto). Only the latest leader is
+ * kept, and the next stream is opened only when the consumer asks for more.
  */
 import { hasCode, type Result, type StoreAccess } from "../calls/store-access.ts";
 
@@ -28,7 +28,8 @@ export async function* leadersOf(name: string, store: StoreAccess, signal: Abort
       wake();
     };
     ended.then(onEnd, onEnd);
-    // If the stream ends while the consumer is busy, its last leader may be long out of date, so the next stream decides.
+    // If the stream ends while the consumer is busy, its last leader may be long out of date, so
+    // the next stream decides.
     while (isOpen) {
       if (tokenOf(latest) === tokenOf(known)) await new Promise<void>((resolve) => (wake = resolve));
       signal.throwIfAborted();

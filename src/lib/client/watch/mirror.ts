@@ -38,8 +38,8 @@ export interface MirrorEvents<Entry> {
   /** The map has changed. The changes of one transaction come in one event. */
   change: readonly MirrorChange<Entry>[];
   /**
-   * A value has failed its schema (INVALID_VALUE), and the mirror goes on. After any other error the mirror has stopped. Without a
-   * listener, the error becomes a process warning.
+   * A value has failed its schema (INVALID_VALUE), and the mirror goes on. After any other error the mirror has
+   * stopped. Without a listener, the error becomes a process warning.
    */
   error: GraftError;
 }

@@ -1,12 +1,12 @@
 /**
- * One stream for many watches of a client (`WatchMany` in proto/store.proto). The client receives a change once, however many of
- * its watches match it.
+ * One stream for many watches of a client (`WatchMany` in proto/store.proto). The client receives a change once,
+ * however many of its watches match it.
  *
- * Each watch keeps its own cursor. It subscribes when it has caught up, and is dropped when its consumer falls behind or when the
- * read cannot go on. It then continues from its cursor by itself, so dropping a watch never loses a change.
+ * Each watch keeps its own cursor. It subscribes when it has caught up, and is dropped when its consumer falls behind
+ * or when the read cannot go on. It then continues from its cursor by itself, so dropping a watch never loses a change.
  *
- * Invariant: a result is applied only to the subscriptions whose cursors were sent with its request, and only one request counts at
- * a time. The leader has therefore checked every cursor that is advanced.
+ * Invariant: a result is applied only to the subscriptions whose cursors were sent with its request, and only one
+ * request counts at a time. The leader has therefore checked every cursor that is advanced.
  */
 import { isGraftError } from "../../errors.ts";
 import { type Clock, nextTurn } from "../../raft/ports/clock.ts";
@@ -87,8 +87,8 @@ class SharedRead {
   }
 
   /**
-   * A new subscription replaces a held request. The replacement is not held and is not replaced in turn, so a stream of new
-   * subscriptions cannot keep the others from their changes.
+   * A new subscription replaces a held request. The replacement is not held and is not replaced in turn, so a stream of
+   * new subscriptions cannot keep the others from their changes.
    */
   async #run(): Promise<void> {
     this.#isRunning = true;

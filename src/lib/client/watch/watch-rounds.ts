@@ -1,10 +1,10 @@
 /**
- * Serves the watches of a shared read in rounds while the read is behind. Its results come in the order of the history, so a quiet
- * watch would otherwise wait behind all changes of a busy one.
+ * Serves the watches of a shared read in rounds while the read is behind. Its results come in the order of the history,
+ * so a quiet watch would otherwise wait behind all changes of a busy one.
  *
- * A round asks only for the watches that have not been served. A watch counts as served when it got a large part of a full result,
- * and the round ends when the remaining watches are up to date. The shared read later repeats what a round has fetched, so rounds get
- * at most a quarter of the time.
+ * A round asks only for the watches that have not been served. A watch counts as served when it got a large part of a
+ * full result, and the round ends when the remaining watches are up to date. The shared read later repeats what a round
+ * has fetched, so rounds get at most a quarter of the time.
  */
 
 /** A read that catches up within this time needs no round. */
@@ -24,7 +24,9 @@ export class WatchRounds<Watch> {
     return null;
   }
 
-  /** `bytes` says how much of a result was for each of `watches`. It is null if the result has brought them up to date. */
+  /**
+   * `bytes` says how much of a result was for each of `watches`. It is null if the result has brought them up to date.
+   */
   received(watches: readonly Watch[], bytes: readonly number[] | null, nowMs: number): void {
     const most = Math.max(0, ...(bytes ?? []));
     const waiting = bytes === null ? [] : watches.filter((_, at) => 2 * (bytes[at] ?? 0) < most);

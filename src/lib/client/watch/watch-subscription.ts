@@ -10,7 +10,10 @@ const CHANGE_OVERHEAD_BYTES = 128;
 /** So is a watch whose consumer has been busy for this long, because it may have been abandoned. */
 const BUSY_MS_MAX = 60_000;
 
-/** A consumer that has waited about as long as a read is held gets a batch without changes, which keeps its cursor fresh. */
+/**
+ * A consumer that has waited about as long as a read is held gets a batch without changes,
+ * which keeps its cursor fresh.
+ */
 const QUIET_MS = 0.8 * HOLD_MS;
 
 /** The keys that a watch follows: those that begin with `prefix`, or with `isExact` only the key that equals it. */
@@ -56,7 +59,10 @@ export class WatchSubscription {
   readonly #clock: Clock;
   readonly #onEnd: () => void;
   readonly #onCurrent: OnCurrent | undefined;
-  /** The sending of the last read whose answer reached the end of the history: now, and when the consumer last took changes. */
+  /**
+   * The sending of the last read whose answer reached the end of the history: now, and when the
+   * consumer last took changes.
+   */
   #currentAtMs: number;
   #takenCurrentAtMs: number;
   #buffered: Decoded<Change>[] = [];
@@ -90,8 +96,9 @@ export class WatchSubscription {
   }
 
   /**
-   * Takes the changes of the prefix up to `cursor`. They may begin before this watch's cursor, if another watch is further behind.
-   * `sentAtMs` is when their read was sent, or null if more changes follow. Returns the size of the changes of this watch's keys.
+   * Takes the changes of the prefix up to `cursor`. They may begin before this watch's cursor, if another watch is
+   * further behind. `sentAtMs` is when their read was sent, or null if more changes follow. Returns the size of the
+   * changes of this watch's keys.
    */
   advance(changes: readonly Decoded<Change>[], cursor: Decoded<Cursor>, sentAtMs: number | null): number {
     if (this.#ended !== null) return 0;
@@ -120,7 +127,10 @@ export class WatchSubscription {
     this.#wake?.();
   }
 
-  /** Waits for the next changes. Returns null once the subscription has ended, and the watch must continue from `cursor`. */
+  /**
+   * Waits for the next changes. Returns null once the subscription has ended, and the watch
+   * must continue from `cursor`.
+   */
   async next(): Promise<WatchProgress | null> {
     this.#onCurrent?.(this.#buffered.length === 0 ? this.#currentAtMs : this.#takenCurrentAtMs);
     if (this.#buffered.length === 0 && this.#ended === null) {

@@ -1,9 +1,9 @@
 /**
- * Watches keys by asking the leader for "the changes after this cursor". A lost message or a new leader therefore costs only a
- * repeated question, and a slow consumer holds nothing up.
+ * Watches keys by asking the leader for "the changes after this cursor". A lost message or a new leader therefore costs
+ * only a repeated question, and a slow consumer holds nothing up.
  *
- * A watch that has caught up shares one stream with the client's other watches (`shared-read.ts`). It reads by itself to get its
- * first state, and when it is behind.
+ * A watch that has caught up shares one stream with the client's other watches (`shared-read.ts`). It reads by itself
+ * to get its first state, and when it is behind.
  *
  * Invariants: changes arrive in order and once each, a transaction is never split, and there is no gap without a reset.
  */
@@ -26,7 +26,10 @@ export interface WatchOptions {
   readonly prefix?: string;
   /** Watches this key alone, in place of a prefix. */
   readonly key?: string;
-  /** The `cursor` of the last batch that was handled, from a watch of the same prefix or key. Otherwise the watch begins with a reset. */
+  /**
+   * The `cursor` of the last batch that was handled, from a watch of the same prefix or key. Otherwise the
+   * watch begins with a reset.
+   */
   readonly after?: string | null | undefined;
   /** Ends the iteration. */
   readonly signal?: AbortSignal | undefined;
@@ -35,7 +38,10 @@ export interface WatchOptions {
 /** A put or a delete that a watch reports. */
 export type KvChange =
   | ({ readonly type: "put"; readonly key: string; readonly revision: number; readonly value: Uint8Array } & ValueText)
-  /** The cause is "expired" if the key's TTL or its client's lease ran out, and "closed" if the client of an ephemeral key closed. */
+  /**
+   * The cause is "expired" if the key's TTL or its client's lease ran out, and "closed" if the client of
+   * an ephemeral key closed.
+   */
   | {
       readonly type: "delete";
       readonly key: string;
@@ -135,7 +141,10 @@ async function* follow(
   }
 }
 
-/** Collects the pages of a reset. Each page also brings the earlier ones up to date, so the result is the state at one moment. */
+/**
+ * Collects the pages of a reset. Each page also brings the earlier ones up to date, so the result is
+ * the state at one moment.
+ */
 async function readReset(scope: Scope, first: WatchPage, request: (query: Watch) => Promise<WatchPage>): Promise<Step> {
   const state = new Map<string, StoredEntry>();
   let listed = "";
@@ -189,7 +198,10 @@ interface Scope extends KeySelection {
   readonly cluster: string;
 }
 
-/** Mixes the prefix into a history's id, and out again. A cursor of another prefix thus names an unknown history, and gives a reset. */
+/**
+ * Mixes the prefix into a history's id, and out again. A cursor of another prefix thus names an unknown
+ * history, and gives a reset.
+ */
 const mixed = (history: number, { prefix, isExact }: Scope): number =>
   (history ^ crc32(`${isExact ? "=" : "/"}${prefix}`)) >>> 0;
 

@@ -1,4 +1,7 @@
-/** A formation that ends early when the node can no longer take part in it, for instance because its data folder is gone. */
+/**
+ * A formation that ends early when the node can no longer take part in it, for instance because
+ * its data folder is gone.
+ */
 import type { Formation } from "../../raft/ports/storage.ts";
 import { type FormationDeps, FormationDriver } from "./formation-driver.ts";
 

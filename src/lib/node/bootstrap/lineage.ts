@@ -1,11 +1,12 @@
 /**
- * A restored or rescued cluster says in its id where it comes from, so every member stores and announces that without a further field.
+ * A restored or rescued cluster says in its id where it comes from, so every member stores and announces that
+ * without a further field.
  *
  *     formed cluster     32 random hex digits
  *     restored cluster   lineage - first term in base 36 - 10 random hex digits
  *
- * The lineage is a digest of the id with which the first cluster of the line was formed. The first term comes from the wall clock, so
- * it also orders two clusters that were restored from one backup.
+ * The lineage is a digest of the id with which the first cluster of the line was formed. The first term comes from the
+ * wall clock, so it also orders two clusters that were restored from one backup.
  */
 import { createHash } from "node:crypto";
 import type { Term } from "../../raft/core/types.ts";

@@ -1,16 +1,18 @@
 /**
- * Keeps an old cluster and its restored successor from running together. Both serve the same subjects, so clients would write to
- * either, and two old members that return are still a majority of the old cluster.
+ * Keeps an old cluster and its restored successor from running together. Both serve the same subjects, so clients would
+ * write to either, and two old members that return are still a majority of the old cluster.
  *
- * Before a member starts, it asks on the formation subject who runs under its cluster's name. That subject is signed with the cluster
- * key and open under every server configuration, and members of all versions answer there. The cluster ids tell which of two
- * clusters replaces the other (`lineage.ts`).
+ * Before a member starts, it asks on the formation subject who runs under its cluster's name. That subject is signed
+ * with the cluster key and open under every server configuration, and members of all versions answer there. The cluster
+ * ids tell which of two clusters replaces the other (`lineage.ts`).
  *
  * Invariants:
- * - A successor does not start while a node of the old cluster answers, unless other members of the successor already run.
+ * - A successor does not start while a node of the old cluster answers, unless other members of
+ *   the successor already run.
  * - A successor that has never run tells nobody its id, so a restore under a name that is in use stops nothing.
  * - An old member stops if it hears the successor while it starts, or while it has no leader.
- * - A member that is past its start and has a leader only logs the conflict, because the other cluster may be a stray copy.
+ * - A member that is past its start and has a leader only logs the conflict, because the other
+ *   cluster may be a stray copy.
  */
 
 import { GraftError } from "../../errors.ts";
@@ -32,11 +34,15 @@ import { hasNeverRun, isRestored, supersedes } from "./lineage.ts";
 
 /** A restored cluster asks this many times, and any other once, unless a member of its own answers sooner. */
 const RESTORED_QUESTIONS = 4;
-/** A member counts as starting for this long. The members of a successor announce themselves at least once in that time. */
+/**
+ * A member counts as starting for this long. The members of a successor announce themselves at least once in that time.
+ */
 export const STARTING_MS = 5_000;
 /** A running member that has heard a successor gets this many election timeouts to find a leader. */
 const LEADERLESS_TIMEOUTS = 4;
-/** The proposer in a question. No folder has this incarnation, so a forming node takes the question as a reason to wait. */
+/**
+ * The proposer in a question. No folder has this incarnation, so a forming node takes the question as a reason to wait.
+ */
 const RESTARTING = "restarting";
 /** The cluster id in the question of a successor that has never run. */
 const UNDISCLOSED = "undisclosed";
@@ -78,8 +84,8 @@ export class SuccessionGuard {
   }
 
   /**
-   * Listens until `close`. If `asks` is set, it resolves only once the others have had time to answer. It never rejects, because the
-   * rest of the start reports a failure of NATS.
+   * Listens until `close`. If `asks` is set, it resolves only once the others have had time to answer. It never
+   * rejects, because the rest of the start reports a failure of NATS.
    */
   async start(asks: boolean): Promise<void> {
     const isAlone = asks && (await this.#isAlone());

@@ -37,7 +37,9 @@ import type { ElectionState } from "./state.ts";
  *   currentState: () => Buffer.from(String(version)),
  *   grantVote: (position) => Number(Buffer.from(position).toString()) >= version,
  * };
- * const node = await startNode({ protocol: "graft", cluster: { name: "jobs", size: 3 }, nats: { servers }, dataDir, hooks });
+ * const node = await startNode({
+ *   protocol: "graft", cluster: { name: "jobs", size: 3 }, nats: { servers }, dataDir, hooks
+ * });
  * ```
  */
 export interface PositionHooks {

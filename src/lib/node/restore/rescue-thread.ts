@@ -1,6 +1,7 @@
 /**
- * Chooses the thread in which a rescue runs. A node's worker has about four times the stack of the main thread, so a state machine
- * module is run in a worker with a node's limits. The rescue can then apply every command that the node could.
+ * Chooses the thread in which a rescue runs. A node's worker has about four times the stack of the main
+ * thread, so a state machine module is run in a worker with a node's limits. The rescue can then apply every
+ * command that the node could.
  */
 import { proxy, wrap } from "comlink";
 import nodeEndpoint from "comlink/dist/umd/node-adapter.js";

@@ -1,11 +1,11 @@
 /**
  * Makes a one-node cluster of the data folder of a stopped member, after a majority is lost for good.
  *
- * A node does not store how much of its log is committed, so every entry is applied. That keeps all acknowledged writes which reached
- * this node, and may add some whose outcome their clients never learned.
+ * A node does not store how much of its log is committed, so every entry is applied. That keeps all acknowledged writes
+ * which reached this node, and may add some whose outcome their clients never learned.
  *
- * Invariant: the old files are durable in a subfolder before the first of them is removed. A rescue that was cut off after that
- * starts again from the subfolder.
+ * Invariant: the old files are durable in a subfolder before the first of them is removed. A rescue that was cut off
+ * after that starts again from the subfolder.
  */
 
 import { join, resolve } from "node:path";
@@ -52,11 +52,17 @@ export interface RescueOptions extends LockWaitOption {
   readonly onProgress?: ProgressOptions["onProgress"];
   /** The state machine that the node ran, if it ran one. The rescue applies the node's log to it. */
   readonly stateMachine?: string | URL | MachineDefinition | undefined;
-  /** Nothing is changed unless this is true, or a function that resolves to true. The folder stays locked while the function runs. */
+  /**
+   * Nothing is changed unless this is true, or a function that resolves to true. The folder stays locked
+   * while the function runs.
+   */
   readonly confirm?: boolean | ((plan: RescuePlan) => boolean | Promise<boolean>) | undefined;
 }
 
-/** What a survivor's folder holds. Whatever the cluster committed after `lastIndex` is lost in a rescue from this folder. */
+/**
+ * What a survivor's folder holds. Whatever the cluster committed after `lastIndex` is lost in a
+ * rescue from this folder.
+ */
 export interface RescuePlan extends Omit<FolderInfo, "type">, LeaseSummary {
   /** The keys of the built-in store after the whole log, in all namespaces, ephemeral ones included. */
   readonly keys: number;

@@ -1,4 +1,7 @@
-/** Makes a one-node cluster of a backup file, in an empty folder. The backup and the folder are checked before anything is written. */
+/**
+ * Makes a one-node cluster of a backup file, in an empty folder. The backup and the folder are checked
+ * before anything is written.
+ */
 
 import { existsSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
@@ -63,7 +66,8 @@ export async function restoreBackup(
   must(isName(nodeId), "id", nodeId, NAME_ALLOWED);
   must(cluster === undefined || isName(cluster), "cluster", cluster, NAME_ALLOWED);
 
-  // The copy of a pipe is kept on the data's own volume, because the temporary folder may be small, in memory or read-only.
+  // The copy of a pipe is kept on the data's own volume, because the temporary folder may be
+  // small, in memory or read-only.
   const backup = await openBackup(file, { spoolFolder: nearestExisting(folder), signal: options.signal });
   const { header } = backup;
   const claimFolder = (): Promise<FileLock> =>
@@ -107,7 +111,8 @@ async function lockEmptyFolder(fileSystem: FileSystem, folder: string, finishedM
   try {
     const names = (await onDisk(fileSystem.list(folder))).filter((name) => !IGNORED_NAME.test(name));
     refuseUnfinished(folder, names, "restore");
-    // A run that was killed in its last moment has left a complete folder. That holds nothing but this backup until a node runs on it.
+    // A run that was killed in its last moment has left a complete folder. That holds nothing but this backup
+    // until a node runs on it.
     const isRepeat =
       names.includes(UNFINISHED_RESTORE) || (names.includes(finishedMarker) && (await isUnused(fileSystem, folder)));
     const file = names.find((name) => !(isRepeat && (isStateFile(name) || name === UNFINISHED_RESTORE)));

@@ -1,5 +1,6 @@
 /**
- * Writes the data folder of a one-node cluster that succeeds another. The folder holds one snapshot and an empty log after it.
+ * Writes the data folder of a one-node cluster that succeeds another. The folder holds one snapshot
+ * and an empty log after it.
  *
  * Invariant: wherever the writing is cut off, the folder is as it was, or complete, or marked as unfinished
  * (`storage/restore-marker.ts`).
@@ -40,8 +41,9 @@ export const REAL_RESTORE_ENVIRONMENT: RestoreEnvironment = {
 
 export interface LockWaitOption {
   /**
-   * The longest `ttlMs` that a client of the old cluster may use. The new cluster grants no lock for that long. The default is the
-   * highest limit `leaseTtlMs` of the old cluster. Pass 0 only if no client of the old cluster is running.
+   * The longest `ttlMs` that a client of the old cluster may use. The new cluster grants no lock for that
+   * long. The default is the highest limit `leaseTtlMs` of the old cluster. Pass 0 only if no client of
+   * the old cluster is running.
    */
   readonly maxTtlMs?: number | undefined;
 }
@@ -66,7 +68,10 @@ export interface RestoredCluster extends LeaseSummary {
   readonly namespaces: number;
   /** Whether the node must be started with the application's state machine. */
   readonly hasStateMachine: boolean;
-  /** This machine's clock is behind the stored term or index, so tokens that were issued after those may be issued again. */
+  /**
+   * This machine's clock is behind the stored term or index, so tokens that were issued after
+   * those may be issued again.
+   */
   readonly isClockBehind: boolean;
 }
 
@@ -128,7 +133,10 @@ export async function writeSuccessor(
   return { folder, cluster: clusterName, clusterId, node: nodeId, term, index, ...contents, ...leases, isClockBehind };
 }
 
-/** The folder is synced even if it has the marker already, because the run that created it may have been killed before its sync. */
+/**
+ * The folder is synced even if it has the marker already, because the run that created it may have
+ * been killed before its sync.
+ */
 async function markAndClear(fileSystem: FileSystem, folder: string, marker: string): Promise<void> {
   const names = await fileSystem.list(folder);
   if (!names.includes(marker)) await createEmpty(fileSystem, join(folder, marker));

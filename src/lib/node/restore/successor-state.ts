@@ -1,13 +1,15 @@
 /**
- * Turns the state of an old cluster into the first state of its successor. The old cluster may have gone on after that state, and its
- * clients may still run, so the successor must repeat nothing that they can remember.
+ * Turns the state of an old cluster into the first state of its successor. The old cluster may have gone on after that
+ * state, and its clients may still run, so the successor must repeat nothing that they can remember.
  *
  * Invariants:
- * - The first term and index are above all that the old cluster, or an earlier restore, can have reached. Tokens therefore grow.
+ * - The first term and index are above all that the old cluster, or an earlier restore, can have
+ *   reached. Tokens therefore grow.
  * - No session survives, so no command is mistaken for one that was already executed.
  * - No lease survives, and no claim is granted in any namespace before every holder of the old cluster has given up.
  * - The history of changes begins anew, so every watch is reset.
- * - The memory alarm ends. It was about a node of the old cluster, and the successor may begin below the alarm's feature level.
+ * - The memory alarm ends. It was about a node of the old cluster, and the successor may begin below
+ *   the alarm's feature level.
  */
 
 import { invalidOption } from "../../errors.ts";
@@ -16,7 +18,9 @@ import { encodeSessions, encodeStore, SectionReader } from "../../raft/driver/ap
 import { Store } from "../../store/store.ts";
 import { ChangeKind } from "../../wire/store-codec.ts";
 
-/** No cluster commits a million entries a second, or holds a thousand elections, so neither overtakes the wall clock. */
+/**
+ * No cluster commits a million entries a second, or holds a thousand elections, so neither overtakes the wall clock.
+ */
 const INDEXES_PER_MS = 1000;
 /** Until this time, the clock leaves room for 10^15 more indexes below 2^53. */
 const WALL_MS_MAX = Date.UTC(2223, 0);
@@ -28,7 +32,10 @@ export interface OldState {
 }
 
 export interface FirstPosition extends LogPosition {
-  /** The stored term or index was ahead of the clock, so the position may repeat numbers that were issued after it was stored. */
+  /**
+   * The stored term or index was ahead of the clock, so the position may repeat numbers that were
+   * issued after it was stored.
+   */
   readonly isClockBehind: boolean;
 }
 
@@ -46,7 +53,8 @@ export function firstPosition(stored: LogPosition, wallMs: number): FirstPositio
 }
 
 /**
- * Loads the store from a snapshot's data of any version. The application's part is passed on unread, so its module is not needed.
+ * Loads the store from a snapshot's data of any version. The application's part is passed on unread, so
+ * its module is not needed.
  * @throws GraftError SNAPSHOT_UNREADABLE
  */
 export async function readOldState(data: AsyncIterable<Uint8Array>, hasStateMachine: boolean): Promise<OldState> {

@@ -5,9 +5,9 @@
  * sent before it processed the unsubscribe still arrives. That request gets NOT_LEADER so that its client need not
  * wait, or is served if the listener has reopened.
  *
- * Invariant: nothing follows the last response to a request. Invalid requests are answered here. While the link is down,
- * responses are dropped and counted, and the client times out. If an attempt arrives twice, only the first copy is
- * served (`seen-attempts.ts`).
+ * Invariant: nothing follows the last response to a request. Invalid requests are answered here. While the link is
+ * down, responses are dropped and counted, and the client times out. If an attempt arrives twice, only the first copy
+ * is served (`seen-attempts.ts`).
  *
  * The listener announces itself right after subscribing, on the same connection, so a client that receives the
  * announcement can reach it. Such a client retries its pending requests on this node's direct subject, because a frozen
@@ -109,7 +109,10 @@ interface Sender {
 /** The result of a command waits in the fair queue like the answer to a read if it is larger than this. */
 const PROMPT_RESULT_BYTES_MAX = 4 * 1024;
 
-/** A link repeats a refused subscription every five seconds, and reports only refusals. Silence for this long means success. */
+/**
+ * A link repeats a refused subscription every five seconds, and reports only refusals. Silence for
+ * this long means success.
+ */
 const REFUSAL_LASTS_MS = 7000;
 
 const NO_NAMESPACES = "NATS does not let this node subscribe to the subjects of namespaces, so it serves only default";
@@ -262,7 +265,8 @@ export class NatsClientListener implements ClientListener {
       subject,
       (frame) => {
         if (this.#onRequest === null) return;
-        // A namespace gets these replies too. They answer no other request, and tell its client why it will not be served.
+        // A namespace gets these replies too. They answer no other request, and tell its client
+        // why it will not be served.
         if (frame.bytes.length === 0 && isImported(frame.reply))
           for (const bytes of encodeImportedReplies(this.#announcement())) this.#link.publish(frame.reply, bytes);
         else if (isAnswerable(this.#clusterName, frame))

@@ -1,19 +1,20 @@
 /**
  * A node's subscriptions in the leaders' queue group, protected against dead members of that group.
  *
- * NATS gives each request to one member of a queue group, chosen at random. A connection that died without being closed (its server
- * froze, or its network went away) stays a member until pings fail, which takes minutes, and receives its share all that time.
+ * NATS gives each request to one member of a queue group, chosen at random. A connection that died without being
+ * closed (its server froze, or its network went away) stays a member until pings fail, which takes minutes, and
+ * receives its share all that time.
  *
- * Invariant: a request is served only if it arrived through the queue group. Two live nodes therefore never both execute a request,
- * and one never refuses what the other executes, whatever their ids, terms, clusters or versions.
+ * Invariant: a request is served only if it arrived through the queue group. Two live nodes therefore never both
+ * execute a request, and one never refuses what the other executes, whatever their ids, terms, clusters or versions.
  *
- * To notice requests that go elsewhere, the node also subscribes outside the group and compares what arrives. When it misses a request,
- * it asks whether another node is listening. If none answers, the node
+ * To notice requests that go elsewhere, the node also subscribes outside the group and compares what arrives. When it
+ * misses a request, it asks whether another node is listening. If none answers, the node
  * - reports each missed request, so that the client can retry without waiting for its timeout, and
  * - joins the group several more times, so that few requests go to the dead member.
  *
- * The comparison doubles the incoming traffic, so it ends after `CLEAN_REQUESTS` requests in a row without a miss. It starts again
- * when another node announces that it listens.
+ * The comparison doubles the incoming traffic, so it ends after `CLEAN_REQUESTS` requests in a row without a miss. It
+ * starts again when another node announces that it listens.
  */
 
 import { events, isAnswerable, LEADERS, subscriptionToEvents } from "../../nats/subjects.ts";
@@ -45,7 +46,10 @@ export interface QueueGroupOptions {
   readonly nodeId: string;
   /** Called for a request that went to a member that does not answer. That member may still execute it. */
   readonly onMissed: (subject: string, reply: string) => void;
-  /** Called when the node that announced itself last has left, such as a candidate that lost. Clients still address that node. */
+  /**
+   * Called when the node that announced itself last has left, such as a candidate that lost. Clients
+   * still address that node.
+   */
   readonly onRivalLeft: () => void;
   /** Called if the server refuses a subscription that only this protection needs. */
   readonly onUnavailable: (subject: string, reason: string) => void;
@@ -131,7 +135,9 @@ export class QueueGroup {
     this.#lastAnnouncer = null;
   }
 
-  /** A server at its limit of subscriptions does not say which one it refused, so the extra members are given up first. */
+  /**
+   * A server at its limit of subscriptions does not say which one it refused, so the extra members are given up first.
+   */
   #subscribe(subject: string, onFrame: (frame: LinkFrame) => void, queue?: string): LinkSubscription {
     const onRefused = (reason: string): void => {
       if (this.#events === null) return;
@@ -197,8 +203,8 @@ export class QueueGroup {
   }
 
   /**
-   * Handles the requests that only the observer has received so far. The member's copy of a large request may still be on its way.
-   * The server sends both copies together, so it has arrived once the server has answered a ping.
+   * Handles the requests that only the observer has received so far. The member's copy of a large request may still be
+   * on its way. The server sends both copies together, so it has arrived once the server has answered a ping.
    */
   #settleMisses(): void {
     const suspects = this.#memberships.map((membership) => ({ membership, replies: [...membership.unmatched.keys()] }));

@@ -1,13 +1,16 @@
 /**
- * Collects the responses to a batch of requests. Small responses that are added in the same turn are sent together. Each response is
- * sent once, and never waits for the response to another request.
+ * Collects the responses to a batch of requests. Small responses that are added in the same turn are sent together.
+ * Each response is sent once, and never waits for the response to another request.
  */
 import { freeIfLarge } from "../../platform/large-buffers.ts";
 import { queueMicrotask } from "../../platform/timers.ts";
 import type { BatchAnswer } from "../../wire/client-batches.ts";
 import { ANSWER_OVERHEAD_BYTES, encodeAnswers, RESPONSE_OVERHEAD_BYTES } from "../../wire/listener-codec.ts";
 
-/** A message holds at most this much, or one larger response. Nothing can overtake a message, so several small ones are better. */
+/**
+ * A message holds at most this much, or one larger response. Nothing can overtake a message, so
+ * several small ones are better.
+ */
 const MESSAGE_BYTES_MAX = 64 * 1024;
 
 export type SendAnswers = (message: Uint8Array) => void;

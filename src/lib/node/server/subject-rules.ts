@@ -1,10 +1,11 @@
 /**
- * Says which requests belong on which subject. NATS grants permissions by subject, so these rules decide what each user can do.
+ * Says which requests belong on which subject. NATS grants permissions by subject, so these rules
+ * decide what each user can do.
  *
  * Invariants:
  * - A request on `.read` in a namespace changes nothing and keeps no lease alive.
- * - A request in a namespace reaches only the built-in store. The state machine belongs to `default`, and so do the keys that stand
- *   in for it in a cluster without one.
+ * - A request in a namespace reaches only the built-in store. The state machine belongs to `default`, and so do the
+ *   keys that stand in for it in a cluster without one.
  */
 import type { ClientRequest } from "../../raft/ports/client-listener.ts";
 import { DEFAULT_NAMESPACE, isKvFormat } from "../../raft/ports/store.ts";
@@ -13,7 +14,10 @@ import { extendedCommands, storeCommands } from "../../wire/store-codec.ts";
 
 export type SubjectKind = "propose" | "read";
 
-/** Returns why a canonical `request` is refused on a subject, or null. `token` is the namespace in the subject, if it has one. */
+/**
+ * Returns why a canonical `request` is refused on a subject, or null. `token` is the namespace in
+ * the subject, if it has one.
+ */
 export function subjectProblem(request: ClientRequest, kind: SubjectKind, token: string | null): string | null {
   if (token === DEFAULT_NAMESPACE) return "the namespace default is reached on the subjects without ns.default";
   if (token !== null && !isForNamespaces(request))
@@ -24,8 +28,8 @@ export function subjectProblem(request: ClientRequest, kind: SubjectKind, token:
 }
 
 /**
- * Returns why a canonical `request` from another NATS account is refused, or null. No probe of a lease's `presence` reaches that account,
- * so the leader would take the live client for dead.
+ * Returns why a canonical `request` from another NATS account is refused, or null. No probe of a lease's `presence`
+ * reaches that account, so the leader would take the live client for dead.
  */
 export function importProblem(request: ClientRequest): string | null {
   if (request.type !== "propose" || isKvFormat(request.command)) return null;

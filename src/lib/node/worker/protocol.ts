@@ -1,5 +1,6 @@
 /**
- * The protocol between a node's worker and its parent thread. It carries inspection and control only, never a Raft message.
+ * The protocol between a node's worker and its parent thread. It carries inspection and control
+ * only, never a Raft message.
  *
  * Calls go through Comlink. Events go through a port of their own, which keeps them in order.
  */
@@ -63,15 +64,18 @@ export interface LatestConfiguration {
   readonly configuration: Configuration;
 }
 
-/** The calls that control a node. A start is `open`, then `form` if the folder is new, then `start`. All throw GraftError. */
+/**
+ * The calls that control a node. A start is `open`, then `form` if the folder is new, then
+ * `start`. All throw GraftError.
+ */
 export interface NodeApi {
   open(natsServers: readonly string[]): Promise<OpenedNode>;
   form(formation: Formation): Promise<void>;
   /** Precedes `form` for a new cluster of this size. Throws CLUSTER_EXISTS if another cluster answers to the name. */
   refuseSecondCluster(size: number, leaseMs: number): Promise<void>;
   /**
-   * Replaces `form` for independent processes, even if the folder is not new. Resolves once the node belongs to a cluster.
-   * The node keeps answering the formation requests of other processes afterwards.
+   * Replaces `form` for independent processes, even if the folder is not new. Resolves once the node belongs to a
+   * cluster. The node keeps answering the formation requests of other processes afterwards.
    */
   formAmongOthers(request: FormationRequest): Promise<Formation>;
   start(): Promise<void>;

@@ -31,7 +31,8 @@ export function serveNode(data: NodeWorkerData, environment: NodeEnvironment, ex
     onWait: (on) => emit({ type: "waits", on }),
     onLeaseChange: () => emit({ type: "lease" }),
     onDrainChange: () => emit({ type: "lease" }),
-    // The messages of this step leave for NATS at the end of the turn. They go first, because peers are waiting for them.
+    // The messages of this step leave for NATS at the end of the turn. They go first, because
+    // peers are waiting for them.
     onAnnounce: (announcement) => queueMicrotask(() => emit({ type: "announce", announcement })),
     onObservation: (observation) => emit({ type: "observation", observation }),
     onWhy: (update) => emit({ type: "why", update }),

@@ -1,8 +1,9 @@
 /**
  * Starts the built workers.
  *
- * A worker's `parentPort` is not ours alone: Node.js posts messages on it under `--watch`, and so may a preload. Only Comlink uses that
- * port, because it ignores messages that do not answer one of its calls. All other messages need a `MessageChannel` of their own.
+ * A worker's `parentPort` is not ours alone: Node.js posts messages on it under `--watch`, and so may a preload. Only
+ * Comlink uses that port, because it ignores messages that do not answer one of its calls. All other messages need a
+ * `MessageChannel` of their own.
  */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -21,7 +22,10 @@ export function startWorker(file: string, options: StartOptions): Worker {
   return startThread(workerFile(file), options);
 }
 
-/** The path is a parameter, because Turbopack evaluates the argument of `new Worker` if it can, and bundles every file that may match. */
+/**
+ * The path is a parameter, because Turbopack evaluates the argument of `new Worker` if it can, and bundles
+ * every file that may match.
+ */
 function startThread(path: string, options: StartOptions): Worker {
   return withThreadFlags((flags) => new Worker(path, { ...options, ...flags, resourceLimits: WORKER_LIMITS }));
 }
@@ -44,6 +48,7 @@ function workersFolder(): string | null {
   // A program that bundles the package to CommonJS has no such URL.
   if (import.meta.url === undefined) return null;
   if (import.meta.url.endsWith(".ts")) return join(fileURLToPath(import.meta.url), "../../../../../dist/workers");
-  // Tools that collect a program's files for deployment, such as @vercel/nft, evaluate this expression to find the workers.
+  // Tools that collect a program's files for deployment, such as @vercel/nft, evaluate this
+  // expression to find the workers.
   return join(dirname(fileURLToPath(import.meta.url)), "workers");
 }

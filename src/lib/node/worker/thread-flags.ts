@@ -1,8 +1,9 @@
 /**
  * Decides which flags of Node.js a thread gets, from the command line and from NODE_OPTIONS.
  *
- * A thread keeps the flags of its process, so that a state machine is loaded as in the main thread. The exceptions concern only
- * the main program: with `--inspect-brk` a thread would wait for a debugger for ever, and with `--input-type` it cannot load a file.
+ * A thread keeps the flags of its process, so that a state machine is loaded as in the main thread. The exceptions
+ * concern only the main program: with `--inspect-brk` a thread would wait for a debugger for ever, and with
+ * `--input-type` it cannot load a file.
  */
 import { codeOf, type ErrorValues, reasonOf } from "../../errors.ts";
 
@@ -37,7 +38,10 @@ interface FlagOptions {
   readonly env?: Record<string, string>;
 }
 
-/** Calls `start` with the options that give its threads their flags. The options are empty if the threads can inherit all flags. */
+/**
+ * Calls `start` with the options that give its threads their flags. The options are empty if the
+ * threads can inherit all flags.
+ */
 export function withThreadFlags<T>(start: (options: FlagOptions) => T): T {
   const names = allFlags().map(nameOf);
   if (!names.some((name) => MAIN_PROGRAM_ONLY.includes(name))) return start({});
@@ -45,7 +49,8 @@ export function withThreadFlags<T>(start: (options: FlagOptions) => T): T {
     try {
       return start(optionsWithout(omitted));
     } catch (error) {
-      // Node.js refuses a list with flags for the whole process, such as V8's, and names them. They are in effect anyway.
+      // Node.js refuses a list with flags for the whole process, such as V8's, and names them.
+      // They are in effect anyway.
       const named = codeOf(error) === "ERR_WORKER_INVALID_EXEC_ARGV" ? reasonOf(error).split(/,? /) : [];
       const refused = flagsIn(named)
         .map(nameOf)
@@ -66,7 +71,10 @@ interface ErrorText {
   readonly values: ErrorValues;
 }
 
-/** Adds the thread's name and the process's preloads to an error of a thread's start. Few people expect a preload to run again. */
+/**
+ * Adds the thread's name and the process's preloads to an error of a thread's start. Few people
+ * expect a preload to run again.
+ */
 export function withPreloads(thread: string, { message, values }: ErrorText): ErrorText {
   const preloads = allFlags()
     .filter((flag) => PRELOADING.includes(nameOf(flag)))

@@ -1,8 +1,8 @@
 /**
  * Writes a backup to a regular file.
  *
- * Invariant: a file under a backup's name is complete and durable, because it is written under a temporary name, synced, and
- * only then renamed. A backup that fails therefore never harms an older one.
+ * Invariant: a file under a backup's name is complete and durable, because it is written under a temporary name,
+ * synced, and only then renamed. A backup that fails therefore never harms an older one.
  */
 import { randomBytes } from "node:crypto";
 import { open, realpath, rename, rm } from "node:fs/promises";
@@ -19,8 +19,8 @@ import { BACKUP_MAGIC } from "./backup-header.ts";
 const UNSYNCED_BYTES_MAX = 8 * 1024 * 1024;
 
 /**
- * Prepares to write the backup `file`, which only its owner will be able to read. An existing backup or an empty file will be
- * replaced. Any other file is refused, because its name was probably given by mistake.
+ * Prepares to write the backup `file`, which only its owner will be able to read. An existing backup or an empty file
+ * will be replaced. Any other file is refused, because its name was probably given by mistake.
  * @throws GraftError BACKUP_NOT_WRITTEN
  */
 export async function createBackup(file: string): Promise<BackupWriter> {

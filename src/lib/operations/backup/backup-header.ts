@@ -3,8 +3,8 @@
  *
  *     head    "GRAFTBAK" | version u16 | header bytes u32 | header | crc32 u32 over all before it
  *             the head keeps this form in every version, so a damaged version field is not mistaken for a newer version
- *     header  feature level u32 | cluster name text | cluster id text | node id text | time u64 | index u64 | term u64 |
- *             data bytes u64 | has a state machine u8 | configuration (see storage/entry-record.ts)
+ *     header  feature level u32 | cluster name text | cluster id text | node id text | time u64 | index u64 |
+ *             term u64 | data bytes u64 | has a state machine u8 | configuration (see storage/entry-record.ts)
  *     text    length u16 | UTF-8
  */
 import { crc32 } from "node:zlib";
@@ -13,7 +13,10 @@ import { FEATURE_LEVEL_MAX, featureLevelOf, type NodeId, type SnapshotMeta } fro
 import { readConfiguration, writeConfiguration } from "../../storage/entry-record.ts";
 import type { BackupDefect } from "./backup-errors.ts";
 
-/** Describes a backup. `last`, `configuration` (the members and the feature level) and `bytes` are those of its snapshot. */
+/**
+ * Describes a backup. `last`, `configuration` (the members and the feature level) and `bytes`
+ * are those of its snapshot.
+ */
 export interface BackupHeader extends SnapshotMeta {
   readonly clusterName: string;
   readonly clusterId: string;
@@ -54,7 +57,10 @@ export interface BackupHead {
   readonly bytes: Buffer;
 }
 
-/** Decodes the head at the start of `start`, which holds the first HEAD_BYTES_MAX bytes of a file, or all of a shorter one. */
+/**
+ * Decodes the head at the start of `start`, which holds the first HEAD_BYTES_MAX bytes of a file,
+ * or all of a shorter one.
+ */
 export function decodeHead(start: Buffer): BackupHead | BackupDefect {
   const magic = start.subarray(0, BACKUP_MAGIC.length);
   if (!magic.equals(BACKUP_MAGIC.subarray(0, magic.length))) return "foreign";

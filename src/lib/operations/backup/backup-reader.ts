@@ -17,8 +17,8 @@ const READ_BYTES = 256 * 1024;
 export interface BackupReader {
   readonly header: BackupHeader;
   /**
-   * Yields the data from its beginning. Trust nothing of it before its last chunk. It may be called again after that chunk; a pipe
-   * needs `spoolFolder` for that.
+   * Yields the data from its beginning. Trust nothing of it before its last chunk. It may be called again after that
+   * chunk; a pipe needs `spoolFolder` for that.
    * @throws GraftError BACKUP_UNREADABLE, or the reason of the signal
    */
   chunks(): AsyncGenerator<Uint8Array>;

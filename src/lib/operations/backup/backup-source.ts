@@ -1,6 +1,7 @@
 /**
- * The node's side of a backup. The node writes an ordinary snapshot to its disk and pins it, and the client then reads that file at
- * its own pace. A slow client therefore holds no state of the state machine in memory, and the node may compact its log meanwhile.
+ * The node's side of a backup. The node writes an ordinary snapshot to its disk and pins it, and the client then reads
+ * that file at its own pace. A slow client therefore holds no state of the state machine in memory, and the node may
+ * compact its log meanwhile.
  *
  * Invariant: every pin is released, when the client closes the transfer or has been silent for IDLE_MS.
  */

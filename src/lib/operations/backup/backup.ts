@@ -1,7 +1,8 @@
 /**
- * Backs up a running cluster to a file. Any member can supply the backup, because it first confirms with the leader that its state
- * is current. Followers are asked first, which leaves the leader to its clients. If a node fails, the next one starts over: the
- * snapshots of two nodes are never combined. A backup to a pipe therefore fails with its node, once it has begun.
+ * Backs up a running cluster to a file. Any member can supply the backup, because it first confirms with the leader
+ * that its state is current. Followers are asked first, which leaves the leader to its clients. If a node fails, the
+ * next one starts over: the snapshots of two nodes are never combined. A backup to a pipe therefore fails with its
+ * node, once it has begun.
  */
 
 import { stat } from "node:fs/promises";
@@ -32,7 +33,10 @@ interface Copied {
 }
 
 export interface BackupOptions extends OperatorOptions, ProgressOptions {
-  /** How long to wait for a leader, and for a node that has gone silent. It does not limit the transfer. The default is 10,000. */
+  /**
+   * How long to wait for a leader, and for a node that has gone silent. It does not limit the
+   * transfer. The default is 10,000.
+   */
   readonly callTimeoutMs?: number;
 }
 

@@ -1,8 +1,8 @@
 /**
  * The client's side of one transfer from one node.
  *
- * Invariant: the data ends without an error only if it has the checksum that the node computed when it wrote the snapshot. Damage
- * on the node's disk therefore never gets a valid checksum in the backup.
+ * Invariant: the data ends without an error only if it has the checksum that the node computed when it wrote the
+ * snapshot. Damage on the node's disk therefore never gets a valid checksum in the backup.
  */
 import { randomBytes } from "node:crypto";
 import { crc32 } from "node:zlib";

@@ -1,13 +1,16 @@
 /**
  * The flow control of a backup. This file does no I/O.
  *
- * The replies share the node's connection with its heartbeats, so they must not queue on a slow link. A fixed number of reads is in
- * flight. Their size grows while replies come quickly, and shrinks when several replies in a row are late. A single late reply
- * shows only that a process had to wait for the CPU.
+ * The replies share the node's connection with its heartbeats, so they must not queue on a slow link. A fixed number of
+ * reads is in flight. Their size grows while replies come quickly, and shrinks when several replies in a row are late.
+ * A single late reply shows only that a process had to wait for the CPU.
  */
 export const READS_IN_FLIGHT = 4;
 const READ_BYTES_MIN = 16 * 1024;
-/** A reply is late if it takes this much longer than the fastest one. The default lease outlasts a heartbeat interval by 200 ms. */
+/**
+ * A reply is late if it takes this much longer than the fastest one. The default lease outlasts a
+ * heartbeat interval by 200 ms.
+ */
 const QUEUED_MS_MAX = 60;
 
 export class ReadSize {

@@ -1,4 +1,7 @@
-/** Counts the keys and namespaces of the built-in store while a snapshot's data passes by. Only the beginning of the data is decoded. */
+/**
+ * Counts the keys and namespaces of the built-in store while a snapshot's data passes by. Only the
+ * beginning of the data is decoded.
+ */
 import { PassThrough } from "node:stream";
 import { SectionReader } from "../../raft/driver/apply/snapshot-sections.ts";
 import { RecordReader, recordCountOf } from "../../store/keys/snapshot.ts";

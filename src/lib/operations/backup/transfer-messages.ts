@@ -1,5 +1,6 @@
 /**
- * The messages of the operator's verb `backup`. The client pulls, and may repeat any request, so a lost message costs only time.
+ * The messages of the operator's verb `backup`. The client pulls, and may repeat any request, so a lost
+ * message costs only time.
  *
  *     request  {"type":"open","clusterId":...,"transfer":...}    `transfer` is a random name that the client chooses
  *              {"type":"read","clusterId":...,"transfer":...,"offset":0,"length":65536}

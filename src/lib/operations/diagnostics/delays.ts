@@ -1,7 +1,9 @@
 /**
- * Remembers the worst round trips, syncs and pauses of a node's last hour, for `graft timing --measure`. It only reads the core's state.
+ * Remembers the worst round trips, syncs and pauses of a node's last hour, for `graft timing --measure`. It
+ * only reads the core's state.
  *
- * A round trip or a sync counts by the median of consecutive samples, so a slow spell counts in full and a single outlier does not.
+ * A round trip or a sync counts by the median of consecutive samples, so a slow spell counts in full and a
+ * single outlier does not.
  */
 import type { Progress } from "../../raft/core/progress.ts";
 import type { ServerState } from "../../raft/core/state.ts";

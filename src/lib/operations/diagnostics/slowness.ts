@@ -1,6 +1,6 @@
 /**
- * Names what slows a node down: its disk, a round trip that is too long for the leader's lease, or queued commands or reads.
- * Each is an alarm, and is logged when it begins and when it ends. The monitor only reads the core's state.
+ * Names what slows a node down: its disk, a round trip that is too long for the leader's lease, or queued commands or
+ * reads. Each is an alarm, and is logged when it begins and when it ends. The monitor only reads the core's state.
  */
 import type { Lease } from "../../raft/core/effect.ts";
 import { heartbeatIntervalMs } from "../../raft/core/extensions/lease.ts";
@@ -12,7 +12,10 @@ import type { Alarm } from "../operator/node-status.ts";
 
 const SAMPLE_EVERY_MS = 100;
 
-/** An alarm is raised when RAISING_SAMPLES of the latest KEPT_SAMPLES are bad, and ends when none is. A spike raises none. */
+/**
+ * An alarm is raised when RAISING_SAMPLES of the latest KEPT_SAMPLES are bad, and ends when none
+ * is. A spike raises none.
+ */
 const KEPT_SAMPLES = 30;
 const RAISING_SAMPLES = 10;
 

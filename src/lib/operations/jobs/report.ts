@@ -1,6 +1,6 @@
 /**
- * What a node reports about the schedules and shards in its store. The dashboard's page imports these types too. A node of 0.5.0 sends
- * none of the optional fields.
+ * What a node reports about the schedules and shards in its store. The dashboard's page imports these types too. A node
+ * of 0.5.0 sends none of the optional fields.
  */
 
 /** The schedules and shards of all namespaces. */

@@ -1,4 +1,7 @@
-/** Counts the jobs of all namespaces, and keeps those that most need attention. Its memory does not grow with the number of jobs. */
+/**
+ * Counts the jobs of all namespaces, and keeps those that most need attention. Its memory does not grow
+ * with the number of jobs.
+ */
 import { SCHEDULES_PREFIX } from "../../client/jobs/schedules/state.ts";
 import { groupPrefixOf, SHARDS_PREFIX } from "../../client/jobs/shards/state.ts";
 import type { Namespace, Namespaces } from "../../store/namespaces.ts";

@@ -1,8 +1,8 @@
 /**
  * Sends the operator's requests to the leader, and repeats them until one is answered or the time is up.
  *
- * Invariant: a change is reported as not executed only if no copy of it can have been. The caller makes sure that a second copy does
- * no harm.
+ * Invariant: a change is reported as not executed only if no copy of it can have been. The caller makes sure that a
+ * second copy does no harm.
  */
 
 import { abortablePause } from "../../client/calls/signals.ts";
@@ -40,8 +40,8 @@ export class LeaderRequests {
   }
 
   /**
-   * @throws GraftError UNCERTAIN if a change may have been executed; otherwise NO_LEADER, FEATURE_NOT_ENABLED, NATS_REFUSED,
-   * NATS_UNREACHABLE, CLIENT_CLOSED or the leader's error
+   * @throws GraftError UNCERTAIN if a change may have been executed; otherwise NO_LEADER, FEATURE_NOT_ENABLED,
+   * NATS_REFUSED, NATS_UNREACHABLE, CLIENT_CLOSED or the leader's error
    */
   async send(bytes: Uint8Array, kind: "read" | "change"): Promise<Uint8Array> {
     const endsAtMs = hostNowMs() + this.#timeoutMs;
@@ -113,7 +113,9 @@ export class LeaderRequests {
 
 const NO_CLUSTER = "no node subscribes to the operator's requests";
 
-/** Whether `error` means that this user or this cluster cannot use the operator's requests at all. Nothing was executed. */
+/**
+ * Whether `error` means that this user or this cluster cannot use the operator's requests at all. Nothing was executed.
+ */
 export const isChannelUnusable = (error: unknown): boolean =>
   isGraftError(error) &&
   (["NATS_REFUSED", "FEATURE_NOT_ENABLED"].includes(error.code) || error.values.reason === NO_CLUSTER);

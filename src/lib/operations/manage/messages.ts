@@ -1,6 +1,6 @@
 /**
- * The JSON messages of the operator's verb `manage`, with which the leader lists and changes namespaces, limits and clients. A list is
- * answered with one page, a change with `{}`, and a failure as for every verb.
+ * The JSON messages of the operator's verb `manage`, with which the leader lists and changes namespaces, limits and
+ * clients. A list is answered with one page, a change with `{}`, and a failure as for every verb.
  */
 import type { ClientUse } from "../../raft/ports/client-load.ts";
 import { NAMESPACE_LIMIT_RANGES, type NamespaceLimits } from "../../store/limits.ts";
@@ -51,7 +51,10 @@ export type ChangeRequest =
 export interface ClientStatus extends ListedClient {
   /** The time until the lease runs out unless it is renewed, or null if the leader does not know it. */
   readonly leftMs: number | null;
-  /** What the client has used of the leader in the last ten seconds or so. Null until the leader has measured that after a renewal. */
+  /**
+   * What the client has used of the leader in the last ten seconds or so. Null until the leader has
+   * measured that after a renewal.
+   */
   readonly load: ClientUse | null;
 }
 

@@ -1,4 +1,7 @@
-/** The operator's client, which lists and changes namespaces, limits and clients. Each change may be sent twice without harm. */
+/**
+ * The operator's client, which lists and changes namespaces, limits and clients. Each change may be
+ * sent twice without harm.
+ */
 import {
   checkedFlag,
   checkedOptions,
@@ -76,8 +79,9 @@ export async function connectOperator(options: OperatorOptions): Promise<Operato
 }
 
 /**
- * Manages the namespaces, limits and clients of a cluster. Any call may fail with NO_LEADER, NATS_REFUSED, NATS_UNREACHABLE,
- * FEATURE_NOT_ENABLED or CLIENT_CLOSED, and then nothing was changed. A change may also fail with UNCERTAIN, and can then be repeated.
+ * Manages the namespaces, limits and clients of a cluster. Any call may fail with NO_LEADER, NATS_REFUSED,
+ * NATS_UNREACHABLE, FEATURE_NOT_ENABLED or CLIENT_CLOSED, and then nothing was changed. A change may also fail with
+ * UNCERTAIN, and can then be repeated.
  * @example
  * await operator.createNamespace("shop", { storeBytes: 256 * 2 ** 20 });
  */
@@ -126,8 +130,8 @@ export class Operator {
   }
 
   /**
-   * Deletes a namespace with all its data, and resolves when nothing is left. Its clients are refused at once, and their leases run out
-   * before the keys are removed.
+   * Deletes a namespace with all its data, and resolves when nothing is left. Its clients are refused at once, and
+   * their leases run out before the keys are removed.
    * @throws GraftError UNKNOWN_NAMESPACE
    */
   async deleteNamespace(name: string, options?: DeleteNamespaceOptions): Promise<void> {
@@ -165,7 +169,8 @@ export class Operator {
   }
 
   /**
-   * Returns the clients that have a lease, ordered by namespace and name. The options select a namespace and a client's name.
+   * Returns the clients that have a lease, ordered by namespace and name. The options select a
+   * namespace and a client's name.
    * @throws GraftError UNKNOWN_NAMESPACE
    */
   async clients(options?: { readonly namespace?: string; readonly client?: string }): Promise<ClientStatus[]> {
@@ -181,8 +186,8 @@ export class Operator {
   }
 
   /**
-   * Evicts a client that `clients` has returned: its lease is renewed no more, and runs out. With `now` the lease ends at once, which is
-   * safe only for fenced work. It is no error if the lease has already ended.
+   * Evicts a client that `clients` has returned: its lease is renewed no more, and runs out. With `now` the lease ends
+   * at once, which is safe only for fenced work. It is no error if the lease has already ended.
    * @throws GraftError UNKNOWN_NAMESPACE
    */
   async evict(
@@ -196,8 +201,8 @@ export class Operator {
   }
 
   /**
-   * Returns the locks, elections and `once` names that are in use in one namespace, with the age of each claim. The default namespace is
-   * "default".
+   * Returns the locks, elections and `once` names that are in use in one namespace, with the age of each claim. The
+   * default namespace is "default".
    * @throws GraftError UNKNOWN_NAMESPACE
    */
   async locks(options?: { readonly namespace?: string; readonly prefix?: string }): Promise<LockStatus[]> {
@@ -212,7 +217,9 @@ export class Operator {
     return lists.flat();
   }
 
-  /** Closes the connection. Calls that are under way fail with CLIENT_CLOSED, or with UNCERTAIN if a change was sent. */
+  /**
+   * Closes the connection. Calls that are under way fail with CLIENT_CLOSED, or with UNCERTAIN if a change was sent.
+   */
   close(): Promise<void> {
     return this.#requests.close();
   }

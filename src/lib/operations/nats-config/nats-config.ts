@@ -12,8 +12,8 @@ export interface NamespaceAccess {
   /** The user can only read, watch and observe. */
   readonly readOnly?: boolean;
   /**
-   * The default is the name of the namespace, followed by `-reader` if the user can only read. A user that is named here may occur
-   * several times, or be a node or the operator, and then has all those permissions.
+   * The default is the name of the namespace, followed by `-reader` if the user can only read. A user that is named
+   * here may occur several times, or be a node or the operator, and then has all those permissions.
    */
   readonly user?: string;
 }
@@ -55,10 +55,13 @@ interface Role extends NatsPermissions {
 }
 
 /**
- * Returns the accounts and permissions of a nats-server on which no user can speak as another, or read the replies of another namespace.
+ * Returns the accounts and permissions of a nats-server on which no user can speak as another, or read the
+ * replies of another namespace.
  * @throws GraftError INVALID_OPTION
  * @example
- * const { text } = natsConfig({ cluster: "billing", clients: [{ namespace: "shop" }, { namespace: "shop", readOnly: true }] });
+ * const { text } = natsConfig({
+ *   cluster: "billing", clients: [{ namespace: "shop" }, { namespace: "shop", readOnly: true }]
+ * });
  * console.log(text);
  */
 export function natsConfig(options?: NatsConfigOptions): NatsConfig {
@@ -110,7 +113,9 @@ function clientRole(cluster: string, access: NamespaceAccess): Role {
   };
 }
 
-/** Two roles share a user only on request. Otherwise a namespace called `admin` would get the operator's permissions. */
+/**
+ * Two roles share a user only on request. Otherwise a namespace called `admin` would get the operator's permissions.
+ */
 function usersOf(roles: readonly Role[], login: string): NatsUser[] {
   const byVariable = new Map<string, Role>();
   for (const role of roles) {

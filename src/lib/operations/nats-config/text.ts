@@ -1,8 +1,8 @@
 /**
  * Writes users in the format of a nats-server's configuration file.
  *
- * Invariant: a name appears only in quotes, in a comment, or behind the prefix of a variable. A bare name could be a number, a
- * boolean or a setting of the server, such as `port`.
+ * Invariant: a name appears only in quotes, in a comment, or behind the prefix of a variable. A bare name could be a
+ * number, a boolean or a setting of the server, such as `port`.
  */
 import type { NatsPermissions } from "./permissions.ts";
 

@@ -1,4 +1,7 @@
-/** The operator's side of the operator's channel: a connection that sends requests to one node or to all, and receives the replies. */
+/**
+ * The operator's side of the operator's channel: a connection that sends requests to one node or to all,
+ * and receives the replies.
+ */
 import { randomBytes } from "node:crypto";
 import { checkClientOptions, OPTIONS } from "../../client/session/connect.ts";
 import { clientClosed, GraftError, invalidOption } from "../../errors.ts";
@@ -71,12 +74,18 @@ export class OperatorChannel {
     });
   }
 
-  /** Sends `verb` to the node `id`, or to all nodes if `id` is null. Replies arrive until the returned function is called. */
+  /**
+   * Sends `verb` to the node `id`, or to all nodes if `id` is null. Replies arrive until the
+   * returned function is called.
+   */
   send(verb: string, id: string | null, bytes: Uint8Array, handlers: ReplyHandlers): () => void {
     return this.sendTo(operatorRequest(this.cluster, verb, id), this.newInbox(), bytes, handlers);
   }
 
-  /** Returns a subject for replies that no client can read. Under the permissions of version 0.1, no node can publish to it. */
+  /**
+   * Returns a subject for replies that no client can read. Under the permissions of version 0.1,
+   * no node can publish to it.
+   */
   newInbox(): string {
     return operatorInbox(this.cluster, randomBytes(11).toString("hex"));
   }
@@ -100,10 +109,10 @@ export class OperatorChannel {
   }
 
   /**
-   * Sends `verb` to the node `id`, and resolves to a copy of the first reply that passes `isAnswer`. Other subscribers of the subject,
-   * such as a JetStream stream, reply too. The request is not repeated.
-   * @throws GraftError NODE_STOPPED if the node does not listen; TIMED_OUT; NATS_REFUSED, NATS_UNREACHABLE, CLIENT_CLOSED; the
-   * error that the node's handler threw
+   * Sends `verb` to the node `id`, and resolves to a copy of the first reply that passes `isAnswer`. Other subscribers
+   * of the subject, such as a JetStream stream, reply too. The request is not repeated.
+   * @throws GraftError NODE_STOPPED if the node does not listen; TIMED_OUT; NATS_REFUSED, NATS_UNREACHABLE,
+   * CLIENT_CLOSED; the error that the node's handler threw
    */
   async request(
     verb: string,
@@ -137,7 +146,9 @@ export class OperatorChannel {
 
 const ERROR_START = Buffer.from('{"type":"error"');
 
-/** Returns the error in a reply, or null for any other reply. The binary reply of a verb must not begin like an error. */
+/**
+ * Returns the error in a reply, or null for any other reply. The binary reply of a verb must not begin like an error.
+ */
 export function errorIn(bytes: Uint8Array): GraftError | null {
   const answer = ERROR_START.equals(bytes.subarray(0, ERROR_START.length)) ? answerFrom(bytes) : null;
   return answer?.type === "error" ? membersErrorOf(answer) : null;

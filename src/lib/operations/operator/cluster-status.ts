@@ -1,4 +1,7 @@
-/** Judges the health of a cluster from the answers of its nodes. This file does no I/O; `status.ts` collects the answers. */
+/**
+ * Judges the health of a cluster from the answers of its nodes. This file does no I/O;
+ * `status.ts` collects the answers.
+ */
 
 import type { RoleName } from "../../raft/core/effect.ts";
 import { majority } from "../../raft/core/quorum.ts";
@@ -23,7 +26,10 @@ export type ClusterState = "healthy" | "degraded" | "noLeader" | "noQuorum" | "f
 /** One node in the status of a cluster. A value is null if it is unknown. */
 export interface MemberStatus {
   readonly id: NodeId;
-  /** Null if the node is ready. `down` means that it did not answer, and `otherCluster` that it is in another cluster of this name. */
+  /**
+   * Null if the node is ready. `down` means that it did not answer, and `otherCluster` that it is in
+   * another cluster of this name.
+   */
   readonly problem: NotReadyReason | "down" | "otherCluster" | null;
   readonly role: RoleName | "learner" | null;
   readonly term: Term | null;
@@ -59,7 +65,9 @@ export interface Answers {
   readonly hasSubscribers: boolean;
 }
 
-/** A node without a status of its own is judged by the leader's list, in which it must have answered within this time. */
+/**
+ * A node without a status of its own is judged by the leader's list, in which it must have answered within this time.
+ */
 const SILENT_MS_MAX = 2000;
 
 export function judgeCluster(cluster: string, answers: Answers): ClusterStatus {
@@ -137,7 +145,10 @@ function answeredNode(detail: NodeStatus, newest: NodeReport | null): MemberStat
   return { id, problem, role, term, appliedIndex, lag: Math.max(0, lag), version, detail };
 }
 
-/** Describes a node that did not answer `status`. It runs if it answered as a service, or if it sent the list of members. */
+/**
+ * Describes a node that did not answer `status`. It runs if it answered as a service, or if it
+ * sent the list of members.
+ */
 function listedNode(id: NodeId, version: string | null, members: MembersReport | null): MemberStatus {
   const member = members?.members.find((each) => each.id === id);
   const unknown = { id, role: null, term: null, appliedIndex: null, lag: null, version, detail: null };
@@ -153,7 +164,10 @@ function problemOf({ role, silentMs, behind, replaying }: MemberReport): NotRead
   return role === "learner" || replaying === true ? "catchingUp" : null;
 }
 
-/** During joint consensus both sets of voters need a majority. If no node has named the voters, there is no quorum to be seen. */
+/**
+ * During joint consensus both sets of voters need a majority. If no node has named the voters, there
+ * is no quorum to be seen.
+ */
 function hasQuorum(
   nodes: readonly MemberStatus[],
   newest: NodeReport | null,

@@ -1,4 +1,7 @@
-/** The operator's verb `jobs`, with which `graft status` and the dashboard ask one node for the schedules and shards in its store. */
+/**
+ * The operator's verb `jobs`, with which `graft status` and the dashboard ask one node for the schedules
+ * and shards in its store.
+ */
 import { isTime } from "../../client/jobs/records.ts";
 import { GraftError } from "../../errors.ts";
 import { isCount } from "../../wire/counts.ts";

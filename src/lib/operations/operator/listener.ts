@@ -1,9 +1,10 @@
 /**
- * The node's side of the operator's channel. Every node listens from the moment it is connected, so it answers while its
- * cluster forms and while there is no leader.
+ * The node's side of the operator's channel. Every node listens from the moment it is connected, so it answers while
+ * its cluster forms and while there is no leader.
  *
- * Invariant: a node replies only under the operator's reply prefix, so server permissions can keep the replies from clients.
- * Requests are not signed with the cluster key. As for clients and for changes of members, the server decides who may send them.
+ * Invariant: a node replies only under the operator's reply prefix, so server permissions can keep the replies from
+ * clients. Requests are not signed with the cluster key. As for clients and for changes of members, the server
+ * decides who may send them.
  *
  * To add a verb, write an `OperatorHandler` in a file of its own and add it to the table in `node/open-node.ts`.
  */
@@ -14,8 +15,8 @@ import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
 import { encodeMembersMessage, errorAnswer } from "../../wire/members-messages.ts";
 
 /**
- * Serves one verb. `request` is the handler's own copy. The handler may call `reply` any number of times, and `reply` returns
- * false if the connection is down. An error that the handler throws is sent as `{"type":"error","code":...}`.
+ * Serves one verb. `request` is the handler's own copy. The handler may call `reply` any number of times, and `reply`
+ * returns false if the connection is down. An error that the handler throws is sent as `{"type":"error","code":...}`.
  */
 export type OperatorHandler = (request: Uint8Array, reply: (bytes: Uint8Array) => boolean) => unknown;
 

@@ -38,15 +38,18 @@ export const ALARM_TYPES = [
 /** A condition that needs an operator. Any alarm makes the cluster unhealthy. */
 export interface Alarm {
   /**
-   * `diskFull`: the disk of `node` is full. `quota`: the namespace `values.namespace` has reached 95% of its limit `storeBytes`.
-   * `diverged`: the state of `node` differs from those of other members, and `values.index` is the first index at which that was seen.
-   * `memory`: `node` has used up its memory budget, so the built-in store refuses to grow. `permissions`: namespaces exist, but NATS does
-   * not let the leader `node` serve them. `diskSlow` and `diskHung`: a sync on `node` takes `values.syncMs`. `leaseTooShort`: the
-   * round trip of the leader `node` is too long for its lease. `commandsQueued`: commands wait `values.waitMs` for their turn.
+   * `diskFull`: the disk of `node` is full. `quota`: the namespace `values.namespace` has reached 95% of its limit
+   * `storeBytes`. `diverged`: the state of `node` differs from those of other members, and `values.index` is the
+   * first index at which that was seen. `memory`: `node` has used up its memory budget, so the built-in store
+   * refuses to grow. `permissions`: namespaces exist, but NATS does not let the leader `node` serve them.
+   * `diskSlow` and `diskHung`: a sync on `node` takes `values.syncMs`. `leaseTooShort`: the round trip of the
+   * leader `node` is too long for its lease. `commandsQueued`: commands wait `values.waitMs` for their turn.
    * `readsQueued`: reads wait that long.
    */
   readonly type: (typeof ALARM_TYPES)[number];
-  /** The node that the alarm is about, which need not be the node that raised it. Null if it is about the whole cluster. */
+  /**
+   * The node that the alarm is about, which need not be the node that raised it. Null if it is about the whole cluster.
+   */
   readonly node: NodeId | null;
   /** A description in English. */
   readonly message: string;
@@ -92,7 +95,9 @@ export interface NamespacesStatus {
   readonly count: number;
   /** Up to 50 namespaces, with those that are nearest to their quota first. */
   readonly fullest: readonly (StoreUsage & { readonly name: string })[];
-  /** A subject of the namespaces to which NATS does not let this node subscribe, or null. Only a leader finds that out. */
+  /**
+   * A subject of the namespaces to which NATS does not let this node subscribe, or null. Only a leader finds that out.
+   */
   readonly refusedSubject: string | null;
 }
 
@@ -118,8 +123,8 @@ export interface NodeStatus {
 }
 
 /**
- * `graft status` of version 0.2 fails on a cause that it does not know. So these causes travel in `exactCause`, and `cause` holds
- * the one that covers them in that version.
+ * `graft status` of version 0.2 fails on a cause that it does not know. So these causes travel in `exactCause`, and
+ * `cause` holds the one that covers them in that version.
  */
 const LATER_CAUSES: readonly WhyCause[] = ["overloaded", "lowMemory"];
 

@@ -1,9 +1,9 @@
 /**
  * Asks every node of a cluster for its status. No leader is needed.
  *
- * Nodes of version 0.1 do not answer `status`, and neither do nodes under a server configuration of that version. So if a member
- * stays silent, two older requests follow: the ping of the NATS micro service shows which nodes run, and the leader's list of
- * members shows how far they are.
+ * Nodes of version 0.1 do not answer `status`, and neither do nodes under a server configuration of that version. So if
+ * a member stays silent, two older requests follow: the ping of the NATS micro service shows which nodes run, and the
+ * leader's list of members shows how far they are.
  */
 
 import type { GraftError } from "../../errors.ts";
@@ -31,8 +31,9 @@ const ANSWERS_MAX = 256;
 const EMPTY = new Uint8Array();
 
 /**
- * Asks every node of a cluster for its status, and judges the cluster's health. It waits up to `callTimeoutMs` (default 2000, at most
- * 60,000) for nodes that do not answer. A cluster that is down or does not exist is a result, not an error.
+ * Asks every node of a cluster for its status, and judges the cluster's health. It waits up to
+ * `callTimeoutMs` (default 2000, at most 60,000) for nodes that do not answer. A cluster that is down or does
+ * not exist is a result, not an error.
  * @throws GraftError INVALID_OPTION, NATS_UNREACHABLE; NATS_REFUSED if this user may not send the operator's requests
  * @example
  * const { state, nodes } = await clusterStatus({ cluster: "billing", servers: "nats://localhost:4222" });

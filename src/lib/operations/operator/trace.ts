@@ -41,7 +41,10 @@ export interface TraceReply extends NodeTrace {
 /** A node stops tracing this long after the last request. */
 export const TRACE_KEEP_MS = 2000;
 
-/** `tracing` returns null until the node has started. The node does not reply until then, or if it has too many observers. */
+/**
+ * `tracing` returns null until the node has started. The node does not reply until then, or if
+ * it has too many observers.
+ */
 export const traceHandler =
   (tracing: () => Tracing | null, clock: Pick<Clock, "nowMs">): OperatorHandler =>
   (request, reply) => {

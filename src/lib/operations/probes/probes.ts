@@ -1,6 +1,7 @@
 /**
- * The liveness probe, the readiness probe and the metrics of one node. They live in the application's thread and ask the Raft thread
- * for a sample each time, so they notice when that thread hangs. They exist before the node does, and they never reject.
+ * The liveness probe, the readiness probe and the metrics of one node. They live in the application's thread and
+ * ask the Raft thread for a sample each time, so they notice when that thread hangs. They exist before the node
+ * does, and they never reject.
  */
 import { type ErrorCode, isGraftError } from "../../errors.ts";
 import { within } from "../../platform/deadline.ts";
@@ -13,7 +14,10 @@ export interface Probes {
   health(): Promise<Health>;
   /** See `RaftNode.metrics`. */
   metrics(): Promise<string>;
-  /** A request listener for `node:http`. It serves `/livez`, `/readyz` and `/metrics`, and answers any other path with 404. */
+  /**
+   * A request listener for `node:http`. It serves `/livez`, `/readyz` and `/metrics`, and answers
+   * any other path with 404.
+   */
   handler(request: ProbeRequest, response: ProbeResponse): void;
 }
 
@@ -30,8 +34,9 @@ export interface ProbeResponse {
 }
 
 /**
- * Creates probes for the option `probes` of `startNode`. They answer at once, whereas `startNode` resolves only when the cluster has
- * formed. They follow the node that they were last given to, so they can be used again after a failed start.
+ * Creates probes for the option `probes` of `startNode`. They answer at once, whereas `startNode` resolves
+ * only when the cluster has formed. They follow the node that they were last given to, so they can be used
+ * again after a failed start.
  * @example
  * const probes = createProbes();
  * createServer(probes.handler).listen(9464);

@@ -1,8 +1,8 @@
 /**
  * The table of a node's metrics, and their text format for Prometheus. docs/monitoring.md lists them too.
  *
- * This file is loaded on the first request for metrics. Each request fills a new registry, so the application's own metrics in
- * prom-client's global registry are never touched.
+ * This file is loaded on the first request for metrics. Each request fills a new registry, so the application's own
+ * metrics in prom-client's global registry are never touched.
  */
 import Registry from "prom-client/lib/registry.js";
 import type { NodeReport } from "../../raft/driver/report.ts";

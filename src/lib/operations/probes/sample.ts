@@ -1,4 +1,6 @@
-/** The values that the probes of a node work with. They are plain data, because they are copied from the Raft thread. */
+/**
+ * The values that the probes of a node work with. They are plain data, because they are copied from the Raft thread.
+ */
 
 import type { ErrorCode } from "../../errors.ts";
 import type { ClientLoad } from "../../raft/ports/client-load.ts";
@@ -21,7 +23,9 @@ export interface NodeSample extends MetricValues {
 export interface Health {
   /** The Raft thread answers, and nothing has stopped the node. This never depends on a leader, a quorum or NATS. */
   readonly live: boolean;
-  /** The node is connected, is a voter, is in touch with a leader and has caught up. This does not mean that it leads. */
+  /**
+   * The node is connected, is a voter, is in touch with a leader and has caught up. This does not mean that it leads.
+   */
   readonly ready: boolean;
   /** Why the node is not ready, or null if it is. */
   readonly reason: NotReadyReason | null;

@@ -99,8 +99,9 @@ function requestPreVotes(turn: Turn, role: PreCandidate): void {
 }
 
 /**
- * Steps back for a rival pre-candidate for about the length of an election. If nobody has won by then, this server
- * starts a new PreVote. A server whose candidacy nobody has refused stays, because slow disks may yet deliver its votes.
+ * Steps back for a rival pre-candidate for about the length of an election. If nobody has won by then,
+ * this server starts a new PreVote. A server whose candidacy nobody has refused stays, because slow disks
+ * may yet deliver its votes.
  */
 export function yieldToRival(turn: Turn, role: PreCandidate): void {
   if (role.candidacy?.refused.size === 0 && !replaysVersion03(turn.state)) return;

@@ -28,8 +28,8 @@ export type Event =
   | { readonly type: "connected"; readonly connection?: string; readonly defersOffers?: true }
   | { readonly type: "disconnected" }
   /**
-   * Two hints, which may be wrong (`extensions/hint.ts`): nobody subscribes to this member's liveness subject, or a connection has
-   * ended.
+   * Two hints, which may be wrong (`extensions/hint.ts`): nobody subscribes to this member's liveness subject,
+   * or a connection has ended.
    */
   | { readonly type: "peerGone"; readonly id: NodeId }
   | { readonly type: "connectionEnded"; readonly connection: string }

@@ -52,7 +52,10 @@ export interface VoteResponse {
   readonly granted: boolean;
   /** The voter acknowledged some leader less than one lease duration ago, so a lease may still be running. */
   readonly early: boolean;
-  /** The voter led the previous term, and no lease of that term or an earlier one is running (`extensions/lease-waiver.ts`). */
+  /**
+   * The voter led the previous term, and no lease of that term or an earlier one is running
+   * (`extensions/lease-waiver.ts`).
+   */
   readonly waivesLease?: true;
 }
 

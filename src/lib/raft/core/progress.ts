@@ -40,7 +40,10 @@ export interface Progress {
   /** AppendEntries that were sent and not acknowledged, oldest first. */
   inFlight: InFlight[];
   inFlightBytes: number;
-  /** The oldest part of `inFlight`, which the follower has received and not stored yet. Absent until it has reported that. */
+  /**
+   * The oldest part of `inFlight`, which the follower has received and not stored yet. Absent
+   * until it has reported that.
+   */
   received?: { messages: number; bytes: number };
   /** The snapshot being sent, and how many of its bytes the follower has confirmed. */
   snapshot: { readonly last: LogPosition; offset: number } | null;
@@ -119,7 +122,10 @@ export function recordSent(progress: Progress, lastIndex: Index, bytes: number, 
   if (progress.mode === "stream") progress.nextIndex = lastIndex + 1;
 }
 
-/** Records that the follower has received all entries up to `index`. A slow disk then does not keep further entries from its next sync. */
+/**
+ * Records that the follower has received all entries up to `index`. A slow disk then does not keep further
+ * entries from its next sync.
+ */
 export function recordReceived(progress: Progress, index: Index): void {
   progress.received ??= { messages: 0, bytes: 0 };
   for (const { lastIndex, bytes } of progress.inFlight.slice(progress.received.messages)) {

@@ -1,6 +1,6 @@
 /**
- * The state of one Raft server, in parts. The first two are the box "State" of Figure 2. Our own additions are declared in
- * `extensions/fields.ts`. The parts make up one flat object, which is also how recordings store it.
+ * The state of one Raft server, in parts. The first two are the box "State" of Figure 2. Our own additions are declared
+ * in `extensions/fields.ts`. The parts make up one flat object, which is also how recordings store it.
  *
  * Each role owns its fields, so a follower has no votes to count and a candidate has no leader to protect. The state is
  * mutable, which is cheaper than a copy per step. It consists of plain values, Maps and Sets, so `structuredClone`

@@ -7,8 +7,8 @@
  * asks the others whether they would elect it (PreVote). Only if a majority would does it raise its term, vote for
  * itself and campaign. A server that sees a higher term adopts that term and becomes a follower; a server that sees a
  * lower term responds with its own. That is the whole election. The other files say when an election must *not* take
- * place, what must be on disk before a message leaves, and how the leader replicates its log. What neither the paper nor
- * the thesis has is in `extensions/`, which a first reading can skip.
+ * place, what must be on disk before a message leaves, and how the leader replicates its log. What neither the paper
+ * nor the thesis has is in `extensions/`, which a first reading can skip.
  *
  * Citations such as "§5.2" and "Figure 2" refer to Ongaro and Ousterhout, "In Search of an Understandable Consensus
  * Algorithm (Extended Version)". "Thesis 9.6" refers to Ongaro, "Consensus: Bridging Theory and Practice".

@@ -45,8 +45,8 @@ export interface Configuration {
 /**
  * The highest feature level that this code understands.
  *
- * Level 1 is the behaviour of version 0.1. Level 2 adds random client ids and changes of the lease duration. Level 3 adds the
- * memory alarm.
+ * Level 1 is the behaviour of version 0.1. Level 2 adds random client ids and changes of the lease duration. Level
+ * 3 adds the memory alarm.
  */
 export const FEATURE_LEVEL_MAX = 3;
 

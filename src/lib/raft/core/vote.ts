@@ -159,7 +159,10 @@ export function adoptTerm(turn: Turn, message: Message): void {
   follower.electionDeadlineMs = Math.min(follower.electionDeadlineMs, requestAtMs);
 }
 
-/** Returns true if this server obeys a TimeoutNow: the sender leads the current term, and this server is a voter that can write. */
+/**
+ * Returns true if this server obeys a TimeoutNow: the sender leads the current term, and this server
+ * is a voter that can write.
+ */
 export const mayTakeOver = (state: ServerState, from: Member, nowMs: number): boolean =>
   !diskIsStalled(state, nowMs) &&
   state.role.name === "follower" &&

@@ -1,8 +1,8 @@
 /**
  * The driver connects the pure Raft core to the network, the disk and the state machine. It feeds events to the core's
- * `step` and performs the effects that `step` returns. The class follows an event from top to bottom: it arrives, `#drain`
- * takes it with the rest of its batch, `#step` runs the core, and `#perform` hands each effect to one of the parts in
- * `driver-parts.ts`. Stopping and the operator's calls come last.
+ * `step` and performs the effects that `step` returns. The class follows an event from top to bottom: it arrives,
+ * `#drain` takes it with the rest of its batch, `#step` runs the core, and `#perform` hands each effect to one of the
+ * parts in `driver-parts.ts`. Stopping and the operator's calls come last.
  *
  * Invariants, in the order in which a drain keeps them:
  * - The drain takes the queued events first, then reads the clock, and checks the core's deadline last (see

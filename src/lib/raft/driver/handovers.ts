@@ -1,8 +1,9 @@
 /**
  * Leadership transfers and membership changes, from the request to its outcome.
  *
- * A request that ends this node's leadership first drains the application's work (`work-drain.ts`), and only then reaches the core.
- * A request that the core would refuse is refused before the drain, so it does not interrupt the work.
+ * A request that ends this node's leadership first drains the application's work (`work-drain.ts`), and
+ * only then reaches the core. A request that the core would refuse is refused before the drain, so it
+ * does not interrupt the work.
  */
 
 import { GraftError } from "../../errors.ts";
@@ -33,7 +34,10 @@ import { pollUntil, WorkDrain } from "./work-drain.ts";
 const OFFER_PAUSE_MIN = 10;
 const OFFER_PAUSE_MAX = 640;
 
-/** How long a transfer waits for its target to finish replaying. It is below the 5 s that `close()` allows for a hand-over. */
+/**
+ * How long a transfer waits for its target to finish replaying. It is below the 5 s that
+ * `close()` allows for a hand-over.
+ */
 const REPLAY_WAIT_MS = 4_000;
 
 const OFFER_NOT_TAKEN = "a node with a higher priority or a faster disk did not take over leadership";
@@ -116,8 +120,9 @@ export class Handovers implements DepartureHost {
   }
 
   /**
-   * Removes the lease waiver from an outgoing vote while work is still running. The next leader then waits for one lease,
-   * which gives that work time to see its aborted signal. No new work can start, because the lease has already ended.
+   * Removes the lease waiver from an outgoing vote while work is still running. The next leader then waits
+   * for one lease, which gives that work time to see its aborted signal. No new work can start, because the
+   * lease has already ended.
    */
   withSafeWaiver(message: Message): Message {
     if (message.body.type !== "voteResponse" || this.#drain?.hasWork !== true) return message;
@@ -245,7 +250,9 @@ function stillReplaying(to: NodeId | null): GraftError {
   return new GraftError("TIMED_OUT", message, { timeoutMs: REPLAY_WAIT_MS, reason: "replaying" });
 }
 
-/** Returns what the core would answer to a transfer now. The core runs on a shallow copy, so the state does not change. */
+/**
+ * Returns what the core would answer to a transfer now. The core runs on a shallow copy, so the state does not change.
+ */
 function predictTransfer(state: ServerState, to: NodeId | null, nowMs: number): Answer {
   const turn = beginTurn({ ...state, role: { ...state.role } }, nowMs);
   transferLeadership(turn, 0, to);

@@ -20,8 +20,8 @@ export interface Drained<Event> {
 }
 
 /**
- * Returns whether the core gets its `wake` event. A follower's timer may have fired only for a probe. If its election deadline has
- * passed since then, the core would campaign instead, so the timer must fire once more.
+ * Returns whether the core gets its `wake` event. A follower's timer may have fired only for a probe. If its election
+ * deadline has passed since then, the core would campaign instead, so the timer must fire once more.
  */
 export function isWakeDue({ wakeAtMs, role }: ServerState, firedAtMs: number, nowMs: number): boolean {
   const wouldCampaign = role.name === "follower" && role.electionDeadlineMs <= nowMs;

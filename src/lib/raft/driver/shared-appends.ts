@@ -1,12 +1,13 @@
 /**
- * Publishes an AppendEntries once if the core sends the same one to every follower. NATS then makes the copies, as it does for
- * heartbeats, and the leader encodes, signs and sends a value only once.
+ * Publishes an AppendEntries once if the core sends the same one to every follower. NATS then makes the copies, as it
+ * does for heartbeats, and the leader encodes, signs and sends a value only once.
  *
- * Invariant: each member receives exactly the messages that the core has addressed to it, in their order. So a follower that lags,
- * or whose window is full, gets nothing extra and delays nobody.
+ * Invariant: each member receives exactly the messages that the core has addressed to it, in their order. So a follower
+ * that lags, or whose window is full, gets nothing extra and delays nobody.
  *
- * A node that is not a member, such as a removed one that still runs, receives broadcasts too. Entries are safe there, but no window
- * protects its link. Such a node answers heartbeats, so appends are shared only once none has been heard for an election timeout.
+ * A node that is not a member, such as a removed one that still runs, receives broadcasts too. Entries are safe there,
+ * but no window protects its link. Such a node answers heartbeats, so appends are shared only once none has been heard
+ * for an election timeout.
  */
 import type { Effect } from "../core/effect.ts";
 import type { AppendEntries, Message } from "../core/message.ts";

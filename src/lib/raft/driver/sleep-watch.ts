@@ -1,7 +1,7 @@
 /**
  * Detects that the host was suspended. During a suspend the wall clock advances while the monotonic clock stands still.
- * Setting the wall clock forward looks the same, and healthy hosts do that in small steps. A small step therefore counts as time
- * that has passed, and shortens the lease by its length. Only a large one ends the lease.
+ * Setting the wall clock forward looks the same, and healthy hosts do that in small steps. A small step therefore
+ * counts as time that has passed, and shortens the lease by its length. Only a large one ends the lease.
  *
  * A thread that is descheduled between reading the two clocks also sees a gap. On a busy host that happens every few
  * seconds and would cost the leader its lease each time, so such a reading is repeated.
@@ -26,7 +26,9 @@ export class SleepWatch {
   readonly #clock: Clock & WallClock;
   /** How far the wall clock was ahead of the monotonic clock at the last check. */
   #aheadMs: number;
-  /** The steps that are younger than one lease. A lease that rests on a heartbeat from before an older step has expired. */
+  /**
+   * The steps that are younger than one lease. A lease that rests on a heartbeat from before an older step has expired.
+   */
   #steps: Step[] = [];
 
   constructor(clock: Clock & WallClock) {

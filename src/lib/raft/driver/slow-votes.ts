@@ -1,9 +1,10 @@
 /**
  * Keeps a node out of the next election while its vote in this one is slow to reach the disk.
  *
- * Nodes with fast disks time out meanwhile, and send PreVotes. The answers would wait for the same sync as the vote and
- * leave together with it, so each election would start the next one just as it is won. The node therefore drops all
- * PreVote messages until the winner has had time to send a heartbeat. Raft tolerates lost messages, and senders repeat them.
+ * Nodes with fast disks time out meanwhile, and send PreVotes. The answers would wait for the same sync as the
+ * vote and leave together with it, so each election would start the next one just as it is won. The node
+ * therefore drops all PreVote messages until the winner has had time to send a heartbeat. Raft tolerates lost
+ * messages, and senders repeat them.
  *
  * This is not in the core, because the core does not learn that a vote is durable while a full disk withholds entries.
  */

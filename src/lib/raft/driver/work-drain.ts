@@ -1,8 +1,9 @@
 /**
  * Stops the application's `lead()` work before a planned hand-over, and waits for it to return.
  *
- * The node stays an ordinary leader while it waits: it renews its lease and accepts writes. The deadline runs on the driver's clock,
- * so a blocked application thread cannot extend it. Hand-overs that overlap share one drain and one deadline.
+ * The node stays an ordinary leader while it waits: it renews its lease and accepts writes. The deadline
+ * runs on the driver's clock, so a blocked application thread cannot extend it. Hand-overs that overlap
+ * share one drain and one deadline.
  */
 import type { Clock } from "../ports/clock.ts";
 import type { DriverDeps, LeaderWork } from "./driver-deps.ts";
@@ -47,8 +48,8 @@ export class WorkDrain {
   }
 
   /**
-   * Drains, then calls `handOver`, and lets work start again when that has settled. Without work to wait for, `handOver` is called
-   * synchronously. The wait ends early if the node loses leadership.
+   * Drains, then calls `handOver`, and lets work start again when that has settled. Without work to wait for,
+   * `handOver` is called synchronously. The wait ends early if the node loses leadership.
    */
   async before<T>(handOver: () => Promise<T>): Promise<T> {
     this.#handovers += 1;

@@ -13,8 +13,8 @@
 export type Consistency = "linearizable" | "stale";
 
 /**
- * A command is for the application's state machine, or for the built-in store. Without a state machine, both reach the store. An
- * "extended" command is for the store too, and needs feature level 3.
+ * A command is for the application's state machine, or for the built-in store. Without a state machine, both reach the
+ * store. An "extended" command is for the store too, and needs feature level 3.
  */
 export type Target = "machine" | "store" | "extended";
 
@@ -34,7 +34,9 @@ export interface Pipelining {
 }
 
 export type ClientRequest = RequestBody & {
-  /** The namespace that the request's subject names. It is absent for `default`, and is never taken from the message. */
+  /**
+   * The namespace that the request's subject names. It is absent for `default`, and is never taken from the message.
+   */
   readonly namespace?: string;
 };
 
@@ -58,9 +60,13 @@ type RequestBody =
       readonly type: "read";
       readonly consistency: Consistency;
       readonly query: Uint8Array;
-      /** With `creditBytes`, the query is a stream, to which results of that total size may be pushed while it is held. */
+      /**
+       * With `creditBytes`, the query is a stream, to which results of that total size may be pushed while it is held.
+       */
       readonly store?: { readonly waitMs: number; readonly creditBytes?: number };
-      /** A larger result is refused with OVERLOADED and its `resultBytes`, because the client has no room for it now. */
+      /**
+       * A larger result is refused with OVERLOADED and its `resultBytes`, because the client has no room for it now.
+       */
       readonly resultBytesMax?: number;
     };
 
@@ -97,7 +103,10 @@ export type ClientResponse =
       readonly leader: string | null;
       /** For FEATURE_NOT_ENABLED: the ids of the nodes that lack the feature, separated by ", ". */
       readonly nodes?: string;
-      /** For FEATURE_NOT_ENABLED: the command of a typed state machine that `nodes` lack. Absent if they lack the feature level. */
+      /**
+       * For FEATURE_NOT_ENABLED: the command of a typed state machine that `nodes` lack. Absent if
+       * they lack the feature level.
+       */
       readonly command?: string;
       /** For OVERLOADED: the size of a result that exceeded the read's `resultBytesMax`. */
       readonly resultBytes?: number;
@@ -117,8 +126,8 @@ export const isLastResponse = (response: ClientResponse): boolean => response.ty
 export type Respond = (response: ClientResponse) => void;
 
 /**
- * Calls `serve` when a read is first in the fair queue and an answer can be sent, possibly at once. If the read waits too long,
- * `respond` gets a refusal instead. `expectedBytes` is the size of the answer, as far as it is known.
+ * Calls `serve` when a read is first in the fair queue and an answer can be sent, possibly at once. If the read waits
+ * too long, `respond` gets a refusal instead. `expectedBytes` is the size of the answer, as far as it is known.
  */
 export type Enqueue = (serve: () => void, respond: Respond, expectedBytes?: number) => void;
 

@@ -18,6 +18,9 @@ export interface ClientLoad {
   readonly refused: number;
   /** The five busiest clients of the last ten seconds or so, the busiest first. */
   readonly busiest: readonly ClientUse[];
-  /** A subject of the namespaces to which NATS does not let this node subscribe. While it is present, no namespace is served. */
+  /**
+   * A subject of the namespaces to which NATS does not let this node subscribe. While it is
+   * present, no namespace is served.
+   */
   readonly namespacesRefused?: string;
 }

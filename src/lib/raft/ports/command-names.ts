@@ -1,6 +1,6 @@
 /**
- * What a leader must know about a state machine whose commands have names. A node stops at a committed command whose name it does
- * not know, so the leader checks each name before it logs the command.
+ * What a leader must know about a state machine whose commands have names. A node stops at a committed command whose
+ * name it does not know, so the leader checks each name before it logs the command.
  */
 import type { StateMachine } from "./state-machine.ts";
 
@@ -9,7 +9,9 @@ export type CommandTrial = (command: Uint8Array) => CommandResult | { readonly p
 
 export interface CommandResult {
   readonly result: Uint8Array;
-  /** The validator returned a promise, as Zod does when it overflows the stack. With more stack, the handler might run. */
+  /**
+   * The validator returned a promise, as Zod does when it overflows the stack. With more stack, the handler might run.
+   */
   readonly isUnchecked?: boolean;
 }
 

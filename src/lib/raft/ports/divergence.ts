@@ -1,11 +1,17 @@
-/** The port through which the driver shows what it applies, and the reports that members exchange to compare their replicas. */
+/**
+ * The port through which the driver shows what it applies, and the reports that members exchange
+ * to compare their replicas.
+ */
 import type { Index, Member, NodeId } from "../core/types.ts";
 import type { ClientResponse } from "./client-listener.ts";
 
 export interface ApplyObserver {
   /** Called once the node is connected. */
   start(): void;
-  /** Called right after each entry, while the state is that of `index`. `response` is null unless the entry is a command. */
+  /**
+   * Called right after each entry, while the state is that of `index`. `response` is null
+   * unless the entry is a command.
+   */
   applied(index: Index, response: ClientResponse | null): void;
   /** Called before a snapshot replaces the state. The state belongs to no index until the next call of `applied`. */
   restoring(): void;
@@ -54,7 +60,10 @@ export interface Divergence {
   readonly node: NodeId;
   /** Whether the results of a command differed, or only the states. */
   readonly kind: "results" | "state";
-  /** The first index at which a difference was seen. States are compared only at some indexes, so they may have parted earlier. */
+  /**
+   * The first index at which a difference was seen. States are compared only at some indexes, so they
+   * may have parted earlier.
+   */
   readonly index: Index;
   /** The members that differ from `node`. */
   readonly differsFrom: readonly NodeId[];

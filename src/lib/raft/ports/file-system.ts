@@ -5,13 +5,15 @@
  */
 
 export interface File {
-  /** Set if overwriting only a part of a block of this size can make the caller wait until the disk has read that block. */
+  /**
+   * Set if overwriting only a part of a block of this size can make the caller wait until the disk has read that block.
+   */
   readonly blockBytes?: number;
   /** Returns the number of bytes read, which is less than the buffer's length only at the end of the file. */
   read(buffer: Uint8Array, position: number): Promise<number>;
   /**
-   * Writes all of `bytes` or rejects. With `willSync` the caller promises to call `sync` next, so the file may sync along with the
-   * write. Only `sync` reports the outcome of that.
+   * Writes all of `bytes` or rejects. With `willSync` the caller promises to call `sync` next, so the file may sync
+   * along with the write. Only `sync` reports the outcome of that.
    */
   write(bytes: Uint8Array, position: number, willSync?: boolean): Promise<void>;
   /** Like fdatasync: makes the data durable, and the file's length if it changed. */
@@ -22,15 +24,19 @@ export interface File {
 
 export interface FileLock {
   /**
-   * Until the lock is released, calls `onLost` once, with DATA_FOLDER_LOST, if the folder is deleted, replaced or unmounted. The same
-   * applies to each file that was opened in the folder and for whose name `isNeeded` returns true. `onLost` is never called from within
-   * `watch`. A file system that no other program can change does not have this method.
+   * Until the lock is released, calls `onLost` once, with DATA_FOLDER_LOST, if the folder is deleted, replaced
+   * or unmounted. The same applies to each file that was opened in the folder and for whose name `isNeeded`
+   * returns true. `onLost` is never called from within `watch`. A file system that no other program can change
+   * does not have this method.
    */
   watch?(isNeeded: (name: string) => boolean, onLost: (error: Error) => void): void;
   release(): Promise<void>;
 }
 
-/** With "create" the file must not exist; otherwise it must exist. A file that is opened with "read" must not be written. */
+/**
+ * With "create" the file must not exist; otherwise it must exist. A file that is opened with
+ * "read" must not be written.
+ */
 export type OpenMode = "create" | "existing" | "read";
 
 export interface FileSystem {

@@ -42,7 +42,10 @@ export interface MemoryMeter {
   close(): void;
 }
 
-/** Starts measuring the calling thread. `onCollection` is called soon after each collection. `limitBytes` replaces the process's limit. */
+/**
+ * Starts measuring the calling thread. `onCollection` is called soon after each collection. `limitBytes`
+ * replaces the process's limit.
+ */
 export type OpenMemoryMeter = (onCollection: (collection: Collection) => void, limitBytes?: number) => MemoryMeter;
 
 /** An estimate of the memory that some data takes. */

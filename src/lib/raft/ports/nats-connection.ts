@@ -1,13 +1,19 @@
-/** The part of a NATS client's connection that a node uses. It names no package, so that users need only the one they chose. */
+/**
+ * The part of a NATS client's connection that a node uses. It names no package, so that users need
+ * only the one they chose.
+ */
 
 /**
- * A connection that the application owns, made with `nats` 2.x or `@nats-io/transport-node` 3.x. A node uses it and leaves it
- * open. The connection's own options decide how it reconnects, and its `inboxPrefix` applies to the node's inboxes.
+ * A connection that the application owns, made with `nats` 2.x or `@nats-io/transport-node` 3.x. A node uses
+ * it and leaves it open. The connection's own options decide how it reconnects, and its `inboxPrefix`
+ * applies to the node's inboxes.
  *
  * @example
  * import { connect } from "@nats-io/transport-node";
  * const connection = await connect({ servers: "127.0.0.1:4222", maxReconnectAttempts: -1 });
- * const node = await startNode({ cluster: { name: "jobs", size: 3 }, dataDir: "n1", thread: "same", nats: { connection } });
+ * const node = await startNode({
+ *   cluster: { name: "jobs", size: 3 }, dataDir: "n1", thread: "same", nats: { connection }
+ * });
  */
 export interface NatsClientConnection {
   readonly info?: NatsServerInfo | undefined;

@@ -1,4 +1,6 @@
-/** The port to NATS. Transports, listeners and clients use it, whether a real connection or the simulator is behind it. */
+/**
+ * The port to NATS. Transports, listeners and clients use it, whether a real connection or the simulator is behind it.
+ */
 import type { GraftError } from "../../errors.ts";
 
 /** How long to wait before retrying an operation that the server refused. */
@@ -21,8 +23,8 @@ export interface LinkWatcher {
 }
 
 /**
- * A message that arrives at a subscription. Its fields are read from the socket's buffer, which the next messages overwrite.
- * A caller must not keep the frame, and must copy the `bytes` that it keeps.
+ * A message that arrives at a subscription. Its fields are read from the socket's buffer, which the next messages
+ * overwrite. A caller must not keep the frame, and must copy the `bytes` that it keeps.
  */
 export interface LinkFrame {
   readonly subject: string;
@@ -55,7 +57,10 @@ export interface NatsLink {
    * are sent.
    */
   publish(subject: string, bytes: Uint8Array, reply?: string): boolean;
-  /** True if the link keeps no reference to the bytes of any publication. A link that cannot know that omits this property. */
+  /**
+   * True if the link keeps no reference to the bytes of any publication. A link that cannot know
+   * that omits this property.
+   */
   readonly isDrained?: boolean;
   /**
    * Subscribes to `subject`. If the server forbids that, the link calls `onRefused`, retries later, and calls

@@ -1,8 +1,9 @@
 /**
  * The credentials and TLS settings for a NATS server. They are plain values, so they can be passed to a worker.
  *
- * Give at most one of `user` and `token`, and at most one of `nkeyFile` and `credsFile`. In `user`, `inboxPrefix` and file names,
- * `{node}` is replaced with the id of the connecting node, so each node of a cluster can have its own NATS user.
+ * Give at most one of `user` and `token`, and at most one of `nkeyFile` and `credsFile`. In `user`,
+ * `inboxPrefix` and file names, `{node}` is replaced with the id of the connecting node, so each node of a
+ * cluster can have its own NATS user.
  */
 export interface NatsSecurity {
   readonly user?: string;
@@ -14,13 +15,14 @@ export interface NatsSecurity {
   /** A file that holds a user's JWT and seed, as `nsc` writes it. The file is read again for each connection. */
   readonly credsFile?: string;
   /**
-   * Without this option, TLS is used if the server offers it. With null, TLS is used only if the server or a `tls://` URL requires it.
+   * Without this option, TLS is used if the server offers it. With null, TLS is used only if the server or a
+   * `tls://` URL requires it.
    */
   readonly tls?: NatsTls | null;
   /**
-   * The prefix of the subjects on which this connection receives replies, for users that may not subscribe to all of `_INBOX.>`.
-   * It is a subject without wildcards, of at most 128 characters, that does not start with `$`, `graft.` or `graft-alive.`.
-   * Nodes need permission to publish under the prefixes of their clients. Default "_INBOX".
+   * The prefix of the subjects on which this connection receives replies, for users that may not subscribe to all of
+   * `_INBOX.>`. It is a subject without wildcards, of at most 128 characters, that does not start with `$`, `graft.` or
+   * `graft-alive.`. Nodes need permission to publish under the prefixes of their clients. Default "_INBOX".
    */
   readonly inboxPrefix?: string;
 }

@@ -34,7 +34,8 @@ export interface SnapshotSupplier {
   readonly writtenBytes: number;
   /**
    * Pins a snapshot that holds every write that was acknowledged before the call, and takes one if necessary.
-   * @throws GraftError NOT_LEADER if no leader confirms this node's state; DISK_FULL, SNAPSHOT_FAILED, OVERLOADED, NODE_STOPPED
+   * @throws GraftError NOT_LEADER if no leader confirms this node's state; DISK_FULL, SNAPSHOT_FAILED,
+   * OVERLOADED, NODE_STOPPED
    */
   pinCurrent(): Promise<PinnedSnapshot>;
 }

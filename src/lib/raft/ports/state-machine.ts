@@ -37,9 +37,9 @@ export interface StateMachine {
    */
   restore(chunks: AsyncIterable<Uint8Array>): Promise<void>;
   /**
-   * Set this to true if equal states always give the same snapshot bytes: on every host, before and after a `restore`, and in every
-   * version that runs in one cluster. Members then compare their states as well as their results to detect a divergence, and call
-   * `snapshot` more often for that. Default: false.
+   * Set this to true if equal states always give the same snapshot bytes: on every host, before and after a `restore`,
+   * and in every version that runs in one cluster. Members then compare their states as well as their results to detect
+   * a divergence, and call `snapshot` more often for that. Default: false.
    */
   readonly hasCanonicalSnapshots?: boolean;
 }

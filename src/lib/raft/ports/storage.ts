@@ -77,7 +77,9 @@ export interface Storage {
   recheckSpace(): void;
   /** The size of the log and the snapshots on disk. */
   readonly bytesOnDisk: number;
-  /** Calls `listener` once, with DATA_FOLDER_LOST, if a restart would no longer find what is stored. Takes one listener. */
+  /**
+   * Calls `listener` once, with DATA_FOLDER_LOST, if a restart would no longer find what is stored. Takes one listener.
+   */
   onLost?(listener: (error: Error) => void): void;
   /** Releases the lock. Closing never deletes data. */
   close(): Promise<void>;

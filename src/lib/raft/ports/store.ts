@@ -1,6 +1,6 @@
 /**
- * The ports of the built-in store: its replicated state, and the coordinator that does the leader's work for it. The driver passes
- * commands and queries on as bytes (proto/store.proto).
+ * The ports of the built-in store: its replicated state, and the coordinator that does the leader's work for it. The
+ * driver passes commands and queries on as bytes (proto/store.proto).
  */
 import { type ClientResponse, type Enqueue, failureResponse, type Respond } from "./client-listener.ts";
 import type { StateMachine } from "./state-machine.ts";
@@ -14,7 +14,10 @@ export const EXTENDED_LEVEL = 3;
 /** Whether a command or query for the store begins with a field from 10 up, and so needs `EXTENDED_LEVEL`. */
 export const hasExtendedBody = (bytes: Uint8Array): boolean => (bytes[0] ?? 0) >= 10 << 3;
 
-/** Whether a command or query for the store is in the key-value format of version 0.1. No protobuf message begins with this byte. */
+/**
+ * Whether a command or query for the store is in the key-value format of version 0.1. No protobuf
+ * message begins with this byte.
+ */
 export const isKvFormat = (bytes: Uint8Array): boolean => bytes[0] === 1;
 
 /** The namespace of all clients that name none, and of all data from the feature levels below 3. */
@@ -42,19 +45,28 @@ export interface StoreBacklog {
 /** As a `StateMachine`, the store executes commands and queries in `default`. Its snapshot holds all namespaces. */
 export interface ReplicatedStore extends StateMachine {
   /**
-   * The store as version 0.1 knows it: only keys, with commands and snapshots in that version's format. It is the state machine of
-   * a cluster that has none of its own.
+   * The store as version 0.1 knows it: only keys, with commands and snapshots in that version's format. It is the state
+   * machine of a cluster that has none of its own.
    */
   readonly kv: StateMachine;
   /** Works like `apply`, for a client's ExtendedCommand. `sessionLimits` must not be null for `namespace`. */
   applyExtendedCommand(command: Uint8Array, index: number, namespace?: string): Uint8Array;
-  /** Returns null if the namespace does not exist or is being deleted. Only `applyLoggedCommand` and a restore change the result. */
+  /**
+   * Returns null if the namespace does not exist or is being deleted. Only `applyLoggedCommand` and a
+   * restore change the result.
+   */
   sessionLimits(namespace: string): SessionLimits | null;
   /** Applies a command that the coordinator of a leader has issued for `default`. */
   applyLeaderCommand(command: Uint8Array, index: number): void;
-  /** Applies a LoggedCommand that the leader has issued. Returns a StoreResult, which is empty unless the command is the operator's. */
+  /**
+   * Applies a LoggedCommand that the leader has issued. Returns a StoreResult, which is empty unless the
+   * command is the operator's.
+   */
   applyLoggedCommand(command: Uint8Array, index: number): Uint8Array;
-  /** From now on, entries leave long work to the caller. A command, query or snapshot that depends on that work first finishes it. */
+  /**
+   * From now on, entries leave long work to the caller. A command, query or snapshot that depends on
+   * that work first finishes it.
+   */
   deferLongWork?(): StoreBacklog;
   /** Empties the store. */
   clear(): void;
@@ -92,8 +104,8 @@ export interface Coordinator {
   /** Receives a query when it arrives. The driver calls `serve` once the applied state is recent enough for it. */
   open(query: Uint8Array, options: StoreReadOptions, respond: Respond): StoreRead;
   /**
-   * Answers held queries, and returns the commands that are due. The driver calls this after it has applied entries, and must
-   * append the commands in the current term or refuse them.
+   * Answers held queries, and returns the commands that are due. The driver calls this after it has applied entries,
+   * and must append the commands in the current term or refuse them.
    */
   poll(): readonly LeaderCommand[];
   /** The time at which `poll` next has work to do, or Infinity. */

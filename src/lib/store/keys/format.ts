@@ -20,8 +20,10 @@
  *        found    4   revision u64 | value
  *        absent   5
  *        page     6   more u8 | count u16 | count x (key | revision u64 | value)
- *        full     7   bytes u64 | allowed u64      the store would exceed its quota; clients of version 0.1 get `invalid`
- *                                                  `allowed` 0: the memory alarm is raised, and `bytes` is the refused growth
+ *        full     7   bytes u64 | allowed u64      the store would exceed its quota;
+ *                                                  clients of version 0.1 get `invalid`
+ *                                                  `allowed` 0: the memory alarm is raised,
+ *                                                  and `bytes` is the refused growth
  *
  *     key, prefix, after = length u16 | UTF-8; a key has 1 to 1024 bytes, the others 0 to 1024
  *     value              = length u32 | bytes, at most 250 KiB

@@ -74,8 +74,9 @@ export class RecordMap {
   }
 
   /**
-   * Iterates in key order, starting at the first key that is at least `from`. A change to the map invalidates the iterator.
-   * Records of a generation after `generationMax` are left out, by whole blocks where possible, so that many new keys cost little time.
+   * Iterates in key order, starting at the first key that is at least `from`. A change to the map invalidates the
+   * iterator. Records of a generation after `generationMax` are left out, by whole blocks where possible, so that many
+   * new keys cost little time.
    */
   *from(from: ByteString, generationMax = Number.POSITIVE_INFINITY): IterableIterator<KeyRecord> {
     for (let { blockNumber, at } = this.#find(from); blockNumber < this.#blocks.length; blockNumber += 1, at = 0) {

@@ -1,6 +1,6 @@
 /**
- * The layout of one key with its value in memory. The record has the bytes that it has in a snapshot (`snapshot.ts`), so a snapshot
- * and a restore copy it without encoding anything. Numbers are big-endian.
+ * The layout of one key with its value in memory. The record has the bytes that it has in a snapshot (`snapshot.ts`),
+ * so a snapshot and a restore copy it without encoding anything. Numbers are big-endian.
  *
  *     slot   = generation u32 | record
  *     record = length u32 | body
@@ -80,7 +80,10 @@ export class KeyRecord implements KvItem {
     return this.#viewFrom(this.#at + RECORD_AT);
   }
 
-  /** Returns a negative number if the record's key is lower than `key`, 0 if they are equal, and otherwise a positive number. */
+  /**
+   * Returns a negative number if the record's key is lower than `key`, 0 if they are equal, and
+   * otherwise a positive number.
+   */
   compare(key: ByteString): number {
     const page = this.#page;
     const start = this.#at + KEY_AT;

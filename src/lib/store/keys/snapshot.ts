@@ -1,5 +1,6 @@
 /**
- * The format of snapshots of the key-value store, and its decoder. `open-snapshot.ts` writes them. Equal states always produce equal bytes.
+ * The format of snapshots of the key-value store, and its decoder. `open-snapshot.ts` writes them. Equal states
+ * always produce equal bytes.
  *
  *     snapshot = record(version u8 = 1 | count u64) | count x record(key | revision u64 | value), by key bytes
  *     record   = length u32 | bytes
@@ -21,7 +22,8 @@ export const encodeHeader = (count: number): Uint8Array =>
   new KvWriter().value(new KvWriter().u8(VERSION).u64(count).bytes()).bytes();
 
 /**
- * Copies as many records as the snapshot's header announces into the empty `map`. Returns the size of their keys and values.
+ * Copies as many records as the snapshot's header announces into the empty `map`. Returns the size
+ * of their keys and values.
  * @throws GraftError SNAPSHOT_UNREADABLE
  */
 export async function readKeyRecords(records: RecordReader, map: RecordMap): Promise<number> {

@@ -1,5 +1,6 @@
 /**
- * The keys of the built-in store, as a replicated state machine. It is deterministic, as `ports/state-machine.ts` requires.
+ * The keys of the built-in store, as a replicated state machine. It is deterministic, as
+ * `ports/state-machine.ts` requires.
  *
  * The revision of a key is the index of the log entry that last wrote it. Revisions therefore only grow, and never
  * repeat for a key.
@@ -9,8 +10,8 @@
  *
  * Taking a snapshot is O(1), and later commands do not affect a snapshot that is being read.
  *
- * Invariant: any change may overwrite or move any stored value. A result therefore holds a copy, and a caller that gets a view from `get` or
- * `list` must copy or encode it before the next change.
+ * Invariant: any change may overwrite or move any stored value. A result therefore holds a copy, and a caller that gets
+ * a view from `get` or `list` must copy or encode it before the next change.
  */
 import { createHash } from "node:crypto";
 import { invalidOption } from "../../errors.ts";

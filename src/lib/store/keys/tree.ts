@@ -1,13 +1,13 @@
 /**
  * An ordered map with O(1) snapshots. Keys are compared with `<`.
  *
- * The map is a B+ tree. It needs no object for each key, which keeps a full garbage collection short even with millions of keys. A
- * node is split when it is full, and removed when it is empty. Nodes are never merged, so the height follows the largest size that
- * the map has had.
+ * The map is a B+ tree. It needs no object for each key, which keeps a full garbage collection short even with millions
+ * of keys. A node is split when it is full, and removed when it is empty. Nodes are never merged, so the height follows
+ * the largest size that the map has had.
  *
- * Invariant: the map that `frozen` returns is not affected by later changes to the original. Each node records the generation of the
- * map that created it. A map changes nodes of its own generation in place, and copies other nodes first. `frozen` starts a new
- * generation for both maps, so each path is copied once after a snapshot.
+ * Invariant: the map that `frozen` returns is not affected by later changes to the original. Each node records the
+ * generation of the map that created it. A map changes nodes of its own generation in place, and copies other nodes
+ * first. `frozen` starts a new generation for both maps, so each path is copied once after a snapshot.
  */
 interface Leaf<V> {
   readonly generation: number;
@@ -87,7 +87,10 @@ export class Tree<V> {
     return copy;
   }
 
-  /** Iterates in key order, starting at the first key that is at least `from`. A change to the map invalidates the iterator. */
+  /**
+   * Iterates in key order, starting at the first key that is at least `from`. A change to the map
+   * invalidates the iterator.
+   */
   *from(from: string): IterableIterator<readonly [string, V]> {
     for (const { keys, items } of leavesOf(this.#root, from))
       for (const [place, value] of items.entries()) {

@@ -1,8 +1,8 @@
 /**
  * The short form in which a node tells the leader which commands it knows. Every heartbeat acknowledgement carries it.
  *
- * Each name becomes the first six characters of its SHA-256 in base64url, and the hashes are joined with commas. A new name is
- * mistaken for one of n known names with a probability of n in 2^36.
+ * Each name becomes the first six characters of its SHA-256 in base64url, and the hashes are joined with commas. A new
+ * name is mistaken for one of n known names with a probability of n in 2^36.
  */
 import { createHash } from "node:crypto";
 

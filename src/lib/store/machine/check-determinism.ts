@@ -23,9 +23,9 @@ export interface DeterminismReport<State> {
 const CLOCK_STEP_MS = 2;
 
 /**
- * Applies `log` twice and compares the states and the results after each command. The second run restores a snapshot before each
- * command, as a node does that restarts there. This reveals handlers that use the clock, random numbers or variables outside the
- * state, if `log` reaches that code.
+ * Applies `log` twice and compares the states and the results after each command. The second run restores a snapshot
+ * before each command, as a node does that restarts there. This reveals handlers that use the clock, random numbers or
+ * variables outside the state, if `log` reaches that code.
  * @throws GraftError NOT_DETERMINISTIC, which names the first command and the first place that differ; INVALID_OPTION
  * @example
  * const { state } = await checkDeterminism(definition, [

@@ -65,8 +65,8 @@ export const RESERVED_NAMES: readonly string[] = ["then", "toJSON"];
 const BRAND = Symbol.for("graft-ts.machine");
 
 /**
- * Defines a replicated state machine whose state, inputs and results are JSON values. Export the result as the default of a module,
- * and pass that module as the option `stateMachine`.
+ * Defines a replicated state machine whose state, inputs and results are JSON values. Export the result as the default
+ * of a module, and pass that module as the option `stateMachine`.
  *
  * Handlers must be synchronous and deterministic. A command changes `state` in place. If it throws, nothing is changed,
  * and only that call is rejected. The exception is an error that depends on the host, such as a stack overflow, which

@@ -1,4 +1,7 @@
-/** Names the marker files that record which kind of state machine wrote a data folder. Folders of older versions have none. */
+/**
+ * Names the marker files that record which kind of state machine wrote a data folder. Folders of
+ * older versions have none.
+ */
 
 /** The built-in store alone, a state machine of bytes, or a typed one. */
 export type MachineKind = "store" | "bytes" | "typed";

@@ -35,8 +35,8 @@ export class NotJson extends Error {
 export const JSON_ALLOWED = `a JSON value (null, a boolean, a finite number, a string of at most ${STRING_CHARACTERS_MAX} characters, or arrays and plain objects of these, at most ${DEPTH_MAX} levels deep)`;
 
 /**
- * Returns the canonical copy of `value`. Parts that are identical to the part of `previous` at the same place are not walked again,
- * so `previous` must be canonical. `name` begins the path in an error.
+ * Returns the canonical copy of `value`. Parts that are identical to the part of `previous` at the same place are not
+ * walked again, so `previous` must be canonical. `name` begins the path in an error.
  * @throws NotJson
  */
 export const canonicalJson = (name: string, value: unknown, previous?: Json): Json => copy(value, previous, [name]);

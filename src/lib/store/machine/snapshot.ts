@@ -1,6 +1,6 @@
 /**
- * Writes and reads the snapshot of a typed state machine. Neither side holds the whole text, so the size of the state is not
- * limited by the length of a string, and the event loop runs between the chunks.
+ * Writes and reads the snapshot of a typed state machine. Neither side holds the whole text, so the size of the state
+ * is not limited by the length of a string, and the event loop runs between the chunks.
  *
  * A snapshot consists of lines of JSON:
  *
@@ -8,8 +8,8 @@
  *     [depth, key, value, depth, key, value, ...]    any number of such lines
  *     null                                           the end
  *
- * The triples list the state's tree, each parent before its children. The value of an object or array is `{}` or `[]`, and its
- * children follow with a depth that is greater by one. The key of the root and of an array's element is null.
+ * The triples list the state's tree, each parent before its children. The value of an object or array is `{}` or `[]`,
+ * and its children follow with a depth that is greater by one. The key of the root and of an array's element is null.
  */
 import { GraftError, isRecord } from "../../errors.ts";
 import { jsonOrUndefined } from "../../platform/json.ts";

@@ -2,8 +2,9 @@
  * Runs a user's `MachineDefinition` behind the `StateMachine` interface, whose commands and results are bytes. This
  * file loads Immer, so other files import it with `import()`.
  *
- * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not know, or which
- * fails for a reason that depends on the host. Other nodes may execute that command, so skipping it would make the states differ.
+ * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not
+ * know, or which fails for a reason that depends on the host. Other nodes may execute that command, so skipping it
+ * would make the states differ.
  */
 import { invalidOption, reasonOf } from "../../errors.ts";
 import type { CommandNames, CommandTrial, NamedStateMachine } from "../../raft/ports/command-names.ts";

@@ -127,7 +127,10 @@ const reservations = () => ({
   },
 });
 
-/** The mistake: a payment that has timed out is repeated with a new idempotency key, although only its reply may have been lost. */
+/**
+ * The mistake: a payment that has timed out is repeated with a new idempotency key, although only its
+ * reply may have been lost.
+ */
 const lostReplies =
   (isFixed) =>
   ({ service }) => {
@@ -149,7 +152,10 @@ const lostReplies =
     };
   };
 
-/** The mistake: a relay marks a row of its outbox as sent before it publishes the row. It calls `connect` itself, as a real service does. */
+/**
+ * The mistake: a relay marks a row of its outbox as sent before it publishes the row. It calls `connect`
+ * itself, as a real service does.
+ */
 const outbox =
   (isFixed, connect) =>
   ({ service }) => {
@@ -175,7 +181,10 @@ const outbox =
     };
   };
 
-/** The mistake: subscribers take a key with a TTL for a lock, and a subscriber that is frozen for longer still ships the order. */
+/**
+ * The mistake: subscribers take a key with a TTL for a lock, and a subscriber that is frozen for
+ * longer still ships the order.
+ */
 const subscriptions =
   (isFixed) =>
   ({ service }) => {
@@ -201,7 +210,10 @@ const subscriptions =
     };
   };
 
-/** The mistake: after a timeout, a client asks whether its refund has arrived and repeats it if not. It may be only late. */
+/**
+ * The mistake: after a timeout, a client asks whether its refund has arrived and repeats it if
+ * not. It may be only late.
+ */
 const lateRequests =
   (isFixed) =>
   ({ service }) => {

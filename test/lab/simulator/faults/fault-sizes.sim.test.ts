@@ -1,4 +1,7 @@
-/** A line of a scenario has the same effect on the simulated network as on the links of a live cluster, and ends when it says. */
+/**
+ * A line of a scenario has the same effect on the simulated network as on the links of a live
+ * cluster, and ends when it says.
+ */
 import { expect, test } from "vitest";
 import { PROMPT_COMMANDS } from "../../../../src/lab/console/prompt-tokens.ts";
 import type { Fault } from "../../../../src/lab/faults/fault.ts";

@@ -1,6 +1,6 @@
 /**
- * The exhaustive search: it finds nothing in the core as it is, finds known bugs by a shortest path, and counts the states that a
- * naive search counts.
+ * The exhaustive search: it finds nothing in the core as it is, finds known bugs by a shortest path, and counts the
+ * states that a naive search counts.
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";

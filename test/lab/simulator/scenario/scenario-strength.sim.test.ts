@@ -1,6 +1,6 @@
 /**
- * Scenarios pass with further seeds, and fail with the mutants that name them in test/mutants/catalogue. Outside the soak, only
- * a sample of each runs.
+ * Scenarios pass with further seeds, and fail with the mutants that name them in test/mutants/catalogue. Outside the
+ * soak, only a sample of each runs.
  */
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";

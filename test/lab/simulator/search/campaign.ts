@@ -4,10 +4,15 @@ import { seedFailureText } from "../../../../src/cli/commands/simulate/command.t
 import { type Campaign, runCampaign } from "../../../../src/lab/simulator/search/campaign.ts";
 import { SEED } from "../../../support/seed.ts";
 
-/** With more than one thread the seeds run on the built simulator, which is much faster than the sources under Vitest. */
+/**
+ * With more than one thread the seeds run on the built simulator, which is much faster than the sources under Vitest.
+ */
 const THREADS = Math.max(2, availableParallelism());
 
-/** Runs `count` seeds. A violation fails the test with the command that replays it. With no profile, each seed draws its own. */
+/**
+ * Runs `count` seeds. A violation fails the test with the command that replays it. With no profile,
+ * each seed draws its own.
+ */
 export async function expectNoViolation(profile: string | null, count: number, from = SEED): Promise<Campaign> {
   const seeds = { from, count, nodes: null, profile };
   const campaign = await runCampaign({ ...seeds, threads: THREADS, onProgress: () => undefined });

@@ -1,6 +1,6 @@
 /**
- * A seed gives the same run on any host, number of threads and version of Node. `.ci/run` compares the versions themselves, and
- * these tests check the operations in which they could differ.
+ * A seed gives the same run on any host, number of threads and version of Node. `.ci/run` compares the versions
+ * themselves, and these tests check the operations in which they could differ.
  */
 import { createHash } from "node:crypto";
 import fc from "fast-check";

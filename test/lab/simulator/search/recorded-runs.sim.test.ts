@@ -1,6 +1,7 @@
 /**
- * The recorder over whole simulated clusters, driven by the production driver through crashes, snapshots, changes of members and
- * disks that fail: each run of each node replays bit for bit. What changes the core's state behind its back would show here.
+ * The recorder over whole simulated clusters, driven by the production driver through crashes, snapshots, changes
+ * of members and disks that fail: each run of each node replays bit for bit. What changes the core's state behind
+ * its back would show here.
  */
 import { afterEach, expect, test, vi } from "vitest";
 import { replay } from "../../../../src/lab/simulator/search/replay.ts";

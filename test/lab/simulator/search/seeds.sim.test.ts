@@ -1,4 +1,6 @@
-/** The few seeds of `npm test`. The gate's campaigns are in campaigns.sim.test.ts and coordination-campaign.sim.test.ts. */
+/**
+ * The few seeds of `npm test`. The gate's campaigns are in campaigns.sim.test.ts and coordination-campaign.sim.test.ts.
+ */
 import { test } from "vitest";
 import { expectNoViolation } from "./campaign.ts";
 

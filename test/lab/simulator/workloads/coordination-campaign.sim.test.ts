@@ -1,4 +1,7 @@
-/** Each seed draws only some kinds of locks, watches and writes, so this workload needs more seeds than a profile of faults does. */
+/**
+ * Each seed draws only some kinds of locks, watches and writes, so this workload needs more seeds than
+ * a profile of faults does.
+ */
 import { test } from "vitest";
 import { expectNoViolation } from "../search/campaign.ts";
 

@@ -1,4 +1,6 @@
-/** Greedy runs as an instrument: each kind does its work, and the checkers report what no flow control could prevent. */
+/**
+ * Greedy runs as an instrument: each kind does its work, and the checkers report what no flow control could prevent.
+ */
 import { expect, test } from "vitest";
 import { simulate } from "../../../../src/lab/simulator/search/run.ts";
 import { GREEDY_KINDS, type GreedySizes } from "../../../../src/lab/workload/greedy/greedy-client.ts";

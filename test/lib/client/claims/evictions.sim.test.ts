@@ -4,7 +4,9 @@ import { sendOperatorCommand } from "../../../../src/lab/simulator/workloads/coo
 import { StoreRecorder } from "../../../../src/lab/simulator/workloads/coordination/store-record.ts";
 import { aborted, hold, present, type Simulation, simulated, TTL_MS } from "../simulated.ts";
 
-/** Evicts a holder that does not stop its work, just after `before`. Returns the times since the eviction was applied. */
+/**
+ * Evicts a holder that does not stop its work, just after `before`. Returns the times since the eviction was applied.
+ */
 async function evictHolder(
   sim: Simulation,
   namespace: string,

@@ -1,4 +1,6 @@
-/** `locks.acquire`, locks on several names and semaphores with different limits, and all of these below feature level 3. */
+/**
+ * `locks.acquire`, locks on several names and semaphores with different limits, and all of these below feature level 3.
+ */
 import { describe, expect, test } from "vitest";
 import type { LockOptions } from "../../../../src/index.ts";
 import { aborted, hold, present, simulated, TTL_MS } from "../simulated.ts";

@@ -1,4 +1,7 @@
-/** `locks.request` and `locks.query` against the behaviour that the W3C Web Locks API specifies for modes, order, `ifAvailable` and `signal`. */
+/**
+ * `locks.request` and `locks.query` against the behaviour that the W3C Web Locks API specifies for modes, order,
+ * `ifAvailable` and `signal`.
+ */
 import { describe, expect, test } from "vitest";
 import type { LockMode } from "../../../../src/index.ts";
 import { type Client, deferred, hold, simulated } from "../simulated.ts";

@@ -141,7 +141,10 @@ for (const [everyMs, waitMs] of [
     }),
   );
 
-/** Kills a replica that runs "sync" beside a job that never ends. Returns the second at which the last start of "sync" then begins. */
+/**
+ * Kills a replica that runs "sync" beside a job that never ends. Returns the second at which the last
+ * start of "sync" then begins.
+ */
 async function secondOfLastStart(sim, { beforeKill, restartSecond, afterRestart = async () => {} }) {
   const start = async (work) => {
     const client = recordingClient(sim);

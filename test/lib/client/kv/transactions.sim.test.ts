@@ -1,4 +1,6 @@
-/** Transactions, pipelined writes, limits and bad input. The numbered tests are faults that other systems have shipped. */
+/**
+ * Transactions, pipelined writes, limits and bad input. The numbered tests are faults that other systems have shipped.
+ */
 
 import { expect, test } from "vitest";
 import { checkedTransaction } from "../../../../src/lib/client/kv/transactions.ts";

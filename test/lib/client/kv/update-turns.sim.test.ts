@@ -8,7 +8,10 @@ const plusOne = (entry: StoredEntry | null) => String(Number(entry?.string() ?? 
 const times = <T>(length: number, make: () => T) => Array.from({ length }, make);
 const counterOf = async ({ kv }: Client) => (await kv.get("n"))?.json();
 
-/** Starts an update that loses a conflict, and resolves when its function has been called again. That call waits for `finish`. */
+/**
+ * Starts an update that loses a conflict, and resolves when its function has been called again. That
+ * call waits for `finish`.
+ */
 async function holdTurn({ kv }: Client, signal?: AbortSignal) {
   const hasTurn = deferred();
   const finished = deferred();

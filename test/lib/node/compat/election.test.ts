@@ -381,7 +381,9 @@ test("a sync that failed stops the node, and nothing is written after it", async
   expect(rig.network.of("voteResponse")).toEqual([]);
 });
 
-/** Any events in any order to one server, its disk sometimes failing: no invariant is ever broken, no vote given twice. */
+/**
+ * Any events in any order to one server, its disk sometimes failing: no invariant is ever broken, no vote given twice.
+ */
 test("under random events, a server votes once per term and breaks no invariant", () => {
   const name = fc.constantFrom("a", "b", "c");
   const term = fc.nat(6);

@@ -1,4 +1,7 @@
-/** Nodes of protocol `graft` over NATS, by the public entry point; the original's own test of that among them (nats_rpc_test.go). */
+/**
+ * Nodes of protocol `graft` over NATS, by the public entry point; the original's own test of that among
+ * them (nats_rpc_test.go).
+ */
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -24,7 +27,9 @@ afterEach(async () => {
 });
 
 const timing = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
-/** This protocol has no PreVote, so one node that a busy machine holds up for an election timeout deposes the leader. */
+/**
+ * This protocol has no PreVote, so one node that a busy machine holds up for an election timeout deposes the leader.
+ */
 const steadyTiming = { ...timing, electionTimeoutMinMs: 750, electionTimeoutMaxMs: 1_500 };
 
 async function start(id: string, nats: GraftNodeOptions["nats"], size = 3): Promise<GraftNode> {

@@ -1,6 +1,6 @@
 /**
- * Nodes of protocol `graft` in virtual time, over a network and disks in memory. Invariant: nothing runs but at the test's word, and
- * everything that was said can be looked at afterwards.
+ * Nodes of protocol `graft` in virtual time, over a network and disks in memory. Invariant: nothing runs but at the
+ * test's word, and everything that was said can be looked at afterwards.
  */
 
 import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";

@@ -66,7 +66,10 @@ const COMMANDS: Record<string, () => Promise<{ initial: MemoryFileSystem; run: R
 };
 
 describe.each(Object.entries(COMMANDS))("a %s", (_, prepare) => {
-  /** Each of `stops` ends the process or the host, and may interrupt further runs. Returns what nodes found on the disks. */
+  /**
+   * Each of `stops` ends the process or the host, and may interrupt further runs. Returns what
+   * nodes found on the disks.
+   */
   async function cutEverywhere(
     stops: readonly ((disk: MemoryFileSystem, run: Run) => unknown)[],
   ): Promise<Set<string>> {

@@ -1,4 +1,7 @@
-/** What the tests of restore and rescue start from: the state of a busy cluster, backups of it, and the released data folders. */
+/**
+ * What the tests of restore and rescue start from: the state of a busy cluster, backups of it, and
+ * the released data folders.
+ */
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";

@@ -15,7 +15,10 @@ const COUNTER = "examples/counter-machine.js";
 const rescueOn = (disk: MemoryFileSystem, options: RescueOptions = { confirm: true }) =>
   rescueFolder(FOLDER, options, environmentOn(disk));
 
-/** The folder of a counter whose snapshot covers the first two of the commands 1, 20 and 300, and whose node has seen `term`. */
+/**
+ * The folder of a counter whose snapshot covers the first two of the commands 1, 20 and 300, and
+ * whose node has seen `term`.
+ */
 async function counterFolder(term = 2): Promise<MemoryFileSystem> {
   const disk = await diskWith([["own-machine", Buffer.of()]]);
   const { storage, replica } = await startOn(disk, (await loadMachine(machineUrl(COUNTER)))());

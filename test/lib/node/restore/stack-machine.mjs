@@ -1,4 +1,6 @@
-/** A typed state machine whose command needs stack in proportion to its input: eight bytes for each argument of a call. */
+/**
+ * A typed state machine whose command needs stack in proportion to its input: eight bytes for each argument of a call.
+ */
 import { defineMachine } from "../../../../dist/index.js";
 
 export default defineMachine({

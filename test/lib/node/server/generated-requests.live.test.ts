@@ -1,5 +1,6 @@
 /**
- * Sends generated messages to every subject on which a node has subscribed. The server has no permissions, so all of them arrive.
+ * Sends generated messages to every subject on which a node has subscribed. The server has no
+ * permissions, so all of them arrive.
  */
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";

@@ -58,8 +58,8 @@ type Script = typeof scripts extends fc.Arbitrary<infer Value> ? Value : never;
 const TIGHT: Partial<NamespaceLimits> = { storeBytes: 700, holders: 3, waiters: 1, watchers: 2, ephemeralKeys: 1 };
 
 /**
- * Returns what each of the `active` namespaces sees. Each counts its revisions by itself, and all histories have one id, so that
- * tokens and cursors collide as often as lease ids and names.
+ * Returns what each of the `active` namespaces sees. Each counts its revisions by itself, and all histories have one
+ * id, so that tokens and cursors collide as often as lease ids and names.
  */
 function play(script: Script, pair: readonly [string, string], active: readonly string[]) {
   const leader = new StoreLeader({ sameHistoryIds: true });

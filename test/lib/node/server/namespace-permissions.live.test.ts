@@ -1,6 +1,6 @@
 /**
- * Namespaces on real servers, under the permissions that `natsConfig` prints. Every other user sends every request of the protocol with
- * the session, lease, fence, cursor and reply prefix of the namespace `bank`.
+ * Namespaces on real servers, under the permissions that `natsConfig` prints. Every other user sends every request of
+ * the protocol with the session, lease, fence, cursor and reply prefix of the namespace `bank`.
  */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { connect } from "../../../../src/lib/client/connect.ts";

@@ -73,7 +73,10 @@ async function deadMember(subject: string) {
   return subscription;
 }
 
-/** Sends `count` requests without a session and lets a roll call pass. Counts the requests by the answers that each received. */
+/**
+ * Sends `count` requests without a session and lets a roll call pass. Counts the requests by the
+ * answers that each received.
+ */
 async function send(subject: string, count: number, inboxPrefix = ""): Promise<Record<string, number>> {
   const link = await connect();
   const inbox = inboxPrefix + link.newInbox();

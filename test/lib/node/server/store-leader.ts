@@ -1,4 +1,6 @@
-/** The built-in store and its coordinator without Raft, in virtual time. A command is applied as soon as it is issued. */
+/**
+ * The built-in store and its coordinator without Raft, in virtual time. A command is applied as soon as it is issued.
+ */
 import { StoreCoordinator } from "../../../../src/lib/node/server/coordinator/coordinator.ts";
 import { atOnce, type ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
 import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";

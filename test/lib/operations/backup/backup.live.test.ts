@@ -1,4 +1,6 @@
-/** `backup` against a cluster of three nodes in this process, with something going wrong in the middle of the transfer. */
+/**
+ * `backup` against a cluster of three nodes in this process, with something going wrong in the middle of the transfer.
+ */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

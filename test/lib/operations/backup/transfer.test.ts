@@ -214,7 +214,10 @@ describe("the node", () => {
 });
 
 describe("the size of the reads", () => {
-  /** Simulates a link, and returns the longest time that a reply waited for it and the share of the time for which it was used. */
+  /**
+   * Simulates a link, and returns the longest time that a reply waited for it and the share of the
+   * time for which it was used.
+   */
   function over(bytesPerMs: number, roundTripMs: number) {
     const size = new ReadSize();
     const inFlight: { length: number; sentMs: number; doneMs: number }[] = [];

@@ -1,4 +1,7 @@
-/** The operator's channel on real servers, under the example configuration and under the one that was released with version 0.1. */
+/**
+ * The operator's channel on real servers, under the example configuration and under the one that was
+ * released with version 0.1.
+ */
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { connectKv } from "../../../../src/lib/client/session/connect.ts";

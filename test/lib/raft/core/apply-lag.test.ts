@@ -3,7 +3,10 @@ import { measureApplyLag } from "../../../../src/lib/raft/core/extensions/apply-
 import { initialState } from "../../../../src/lib/raft/core/state.ts";
 import { configurationOfVoters, DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 
-/** Whether the server reports that it is replaying, at each of the heartbeats [time, leader's commit index, applied index]. */
+/**
+ * Whether the server reports that it is replaying, at each of the heartbeats [time, leader's
+ * commit index, applied index].
+ */
 function reports(...heartbeats: [number, number, number][]) {
   const self = { id: "n1", incarnation: "a" };
   const hardState = { term: 1, votedFor: null };

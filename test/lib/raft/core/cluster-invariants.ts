@@ -1,6 +1,6 @@
 /**
- * What only a whole cluster can be asked, over all the runs of its servers. Invariant: each method throws where its invariant is broken,
- * and says whose and in which term.
+ * What only a whole cluster can be asked, over all the runs of its servers. Invariant: each method throws where its
+ * invariant is broken, and says whose and in which term.
  */
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 import type { Message } from "../../../../src/lib/raft/core/message.ts";

@@ -138,7 +138,10 @@ describe("the successor of a leader that is gone", () => {
   });
 });
 
-/** The leader's last words reached one follower alone, so that it alone can win; the successor does not know, and campaigns. */
+/**
+ * The leader's last words reached one follower alone, so that it alone can win; the successor does
+ * not know, and campaigns.
+ */
 describe("a follower whose log is ahead of the successor's", () => {
   const campaignOfN2 = (state: ServerState, atMs: number): Effect[] => {
     const body = { type: "voteRequest", last: { index: 1, term: 3 }, transfer: false } as const;

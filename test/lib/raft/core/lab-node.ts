@@ -1,4 +1,7 @@
-/** What the lab knows of a server, and what it is told about a cluster. Invariant: these are plain values; the lab alone changes them. */
+/**
+ * What the lab knows of a server, and what it is told about a cluster. Invariant: these are plain values;
+ * the lab alone changes them.
+ */
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 import type { Event } from "../../../../src/lib/raft/core/event.ts";

@@ -1,9 +1,11 @@
 /**
- * Snapshots in the lab. Invariant: what a snapshot holds is what has been committed up to its last entry, so the lab keeps no bytes
- * of its own, only how many of them have arrived. A chunk is saved as soon as it comes, if it is the next one.
+ * Snapshots in the lab. Invariant: what a snapshot holds is what has been committed up to its last entry, so
+ * the lab keeps no bytes of its own, only how many of them have arrived. A chunk is saved as soon as it
+ * comes, if it is the next one.
  *
- * A server that starts with a snapshot begins its log right behind it, as one does that was sent the snapshot by a leader:
- * so a test gets a leader whose log does not reach back, without the thousands of entries that are kept behind one otherwise.
+ * A server that starts with a snapshot begins its log right behind it, as one does that was sent the snapshot by
+ * a leader: so a test gets a leader whose log does not reach back, without the thousands of entries that are
+ * kept behind one otherwise.
  */
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
@@ -70,7 +72,10 @@ export class LabSnapshots {
     return this.#committed.slice(0, last.index);
   }
 
-  /** The whole log of a server that starts: where what is on disk does not lead up to the snapshot, that stands for all of it. */
+  /**
+   * The whole log of a server that starts: where what is on disk does not lead up to the snapshot,
+   * that stands for all of it.
+   */
   recovered({ snapshot, entries }: LabNode): Entry[] {
     if (snapshot === null || entries[snapshot.last.index - 1]?.term === snapshot.last.term) return entries;
     return this.contents(snapshot);

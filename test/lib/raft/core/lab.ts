@@ -1,9 +1,11 @@
 /**
- * A virtual cluster over the pure core: time, links and disks are in the hands of the test, and one seed decides the rest.
+ * A virtual cluster over the pure core: time, links and disks are in the hands of the test, and
+ * one seed decides the rest.
  *
- * Invariants: it does a driver's duties and no more (what is held leaves only after its write is on disk; a crash loses what is
- * not); and after each step it asks the core's invariants and those that only a cluster has: one leader a term, one vote a
- * term and member over all its runs, nothing promised that is not on the promiser's disk, and the invariants of the log.
+ * Invariants: it does a driver's duties and no more (what is held leaves only after its write is on disk; a crash
+ * loses what is not); and after each step it asks the core's invariants and those that only a cluster has: one
+ * leader a term, one vote a term and member over all its runs, nothing promised that is not on the promiser's disk,
+ * and the invariants of the log.
  *
  * Two ways to let things happen. By hand: `deliver`, `persist`, `tick`, each in the order the test chooses. By itself:
  * `run`, where messages arrive and writes are done after small random delays.
@@ -285,8 +287,8 @@ export class Lab {
   // Disks.
 
   /**
-   * The first `count` waiting writes are synced, what they held leaves, and the server learns of it. Each is held to its own state
-   * of the disk: what one acknowledges, the next may overwrite for a newer leader.
+   * The first `count` waiting writes are synced, what they held leaves, and the server learns of it. Each is held to
+   * its own state of the disk: what one acknowledges, the next may overwrite for a newer leader.
    */
   persist(id: NodeId, count = Infinity): void {
     const node = this.node(id);

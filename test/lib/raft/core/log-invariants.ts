@@ -1,7 +1,7 @@
 /**
- * The invariants of the log that only a whole cluster can be asked (Figure 3): log matching, leader completeness, state-machine
- * safety, and that what is committed is on the disks of a majority and stays there. Invariant: each method throws where its invariant is
- * broken, and says whose and at which index.
+ * The invariants of the log that only a whole cluster can be asked (Figure 3): log matching, leader completeness,
+ * state-machine safety, and that what is committed is on the disks of a majority and stays there. Invariant: each
+ * method throws where its invariant is broken, and says whose and at which index.
  */
 import type { RoleName } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
@@ -61,8 +61,8 @@ export class LogInvariants {
   }
 
   /**
-   * What a server newly takes for committed is what everybody does; if a leader says so, it is on a majority's disks. Of what
-   * it has in a snapshot only that much is asked: that it is committed.
+   * What a server newly takes for committed is what everybody does; if a leader says so, it is on a majority's disks.
+   * Of what it has in a snapshot only that much is asked: that it is committed.
    */
   commits(id: NodeId, state: ServerState, before: Before): void {
     for (let index = before.commitIndex + 1; index <= state.commitIndex; index += 1) {

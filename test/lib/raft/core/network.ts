@@ -1,4 +1,7 @@
-/** The links of the lab. Invariant: a link keeps no promise but one: what arrives was sent, once or more often, and not before. */
+/**
+ * The links of the lab. Invariant: a link keeps no promise but one: what arrives was sent, once or
+ * more often, and not before.
+ */
 import type { Message } from "../../../../src/lib/raft/core/message.ts";
 import { nextBetween, nextRandom, type RandomState } from "../../../../src/lib/raft/core/random.ts";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";

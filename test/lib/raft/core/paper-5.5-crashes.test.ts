@@ -1,6 +1,7 @@
 /**
- * §5.5: "If a follower or candidate crashes, … Raft handles these failures by retrying indefinitely; … Raft RPCs are
- * idempotent, so this causes no harm." And §5.2, thesis 3.8: what a server that starts knows is what it had made durable.
+ * §5.5: "If a follower or candidate crashes, … Raft handles these failures by retrying indefinitely; … Raft
+ * RPCs are idempotent, so this causes no harm." And §5.2, thesis 3.8: what a server that starts knows is
+ * what it had made durable.
  */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";

@@ -1,6 +1,6 @@
 /**
- * §6: cluster membership changes, one test per rule. Whole changes, the leader that is not in C_new, and removed servers (the
- * second and third issue) are in thesis-4-membership and thesis-4.2.3-disruption.
+ * §6: cluster membership changes, one test per rule. Whole changes, the leader that is not in C_new, and removed
+ * servers (the second and third issue) are in thesis-4-membership and thesis-4.2.3-disruption.
  */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";

@@ -1,6 +1,7 @@
 /**
- * §7 and Figure 13: log compaction, one test per rule. How chunks are put together on disk is in test/lib/raft/driver/snapshots,
- * how they get lost and are resumed in the scripts snapshot.txt and snapshot-conflict.txt.
+ * §7 and Figure 13: log compaction, one test per rule. How chunks are put together on disk is in
+ * test/lib/raft/driver/snapshots, how they get lost and are resumed in the scripts snapshot.txt
+ * and snapshot-conflict.txt.
  */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";

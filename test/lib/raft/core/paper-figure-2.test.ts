@@ -1,7 +1,8 @@
 /**
  * Figure 2 of the paper, box by box. What has a test of its own elsewhere is named here; the rest is tested here.
  *
- *   State, persistent            paper-5.1-terms, paper-5.2-votes, paper-5.3-replication (4), paper-5.5-crashes (thesis 3.8)
+ *   State, persistent            paper-5.1-terms, paper-5.2-votes, paper-5.3-replication (4),
+ *                                paper-5.5-crashes (thesis 3.8)
  *   State, volatile              here
  *   State, of leaders            here
  *   AppendEntries, receiver 1-5  paper-5.3-replication
@@ -9,9 +10,11 @@
  *   Rules, all servers           paper-5.1-terms (terms), here (apply)
  *   Rules, followers             paper-5.2-elections, here (respond)
  *   Rules, candidates            paper-5.2-elections, paper-5.2-votes
- *   Rules, leaders               paper-5.2-elections (heartbeats), test/lib/raft/driver/clients ("respond after entry applied"), here
+ *   Rules, leaders               paper-5.2-elections (heartbeats),
+ *                                test/lib/raft/driver/clients ("respond after entry applied"), here
  *
- * Figure 3's properties are asked by the lab (cluster-invariants, log-invariants) after every step of every history. §5.6 is in timing.
+ * Figure 3's properties are asked by the lab (cluster-invariants, log-invariants) after every step of every
+ * history. §5.6 is in timing.
  */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";

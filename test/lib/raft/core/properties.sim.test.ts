@@ -19,7 +19,10 @@ import { entryText } from "./trace.ts";
 
 const isJointEntry = (entry: Entry): boolean => entry.type === "configuration" && isJoint(entry.configuration);
 
-/** Limits the shrinking of a failure. It would also end a passing run early, so it must allow for the gate's low priority. */
+/**
+ * Limits the shrinking of a failure. It would also end a passing run early, so it must allow for
+ * the gate's low priority.
+ */
 const BOUNDED = { interruptAfterTimeLimit: 600_000 };
 
 describe("with random message loss, duplication, reordering, partitions, crashes and restarts", () => {
@@ -142,10 +145,16 @@ function restartOneFollower(lab: Lab, leader: string): void {
   lab.run(CALM_MS);
 }
 
-/** Three of the longest election timeouts; the worst of 20,000 histories had a leader after 1.6 s, one in two after 13 ms. */
+/**
+ * Three of the longest election timeouts; the worst of 20,000 histories had a leader after
+ * 1.6 s, one in two after 13 ms.
+ */
 const CALM_MS = 3000;
 
-/** By then a preferred server that could not take leadership was asked again: five of the longest election timeouts, and drift. */
+/**
+ * By then a preferred server that could not take leadership was asked again: five of the longest
+ * election timeouts, and drift.
+ */
 const OFFERS_MS = 6000;
 
 describe("liveness", () => {

@@ -9,8 +9,8 @@ import { flightsOf } from "./network.ts";
 const LEASE_MS = 400;
 
 /**
- * n1 leads five, and has given up a transfer to n2 whose TimeoutNow is still on its way. It holds a lease when it is cut off
- * from all of them, and n2 hears the TimeoutNow.
+ * n1 leads five, and has given up a transfer to n2 whose TimeoutNow is still on its way. It holds a lease when it is
+ * cut off from all of them, and n2 hears the TimeoutNow.
  */
 function unseatedInSecret(): Lab {
   const lab = new Lab({ ids: ["n1", "n2", "n3", "n4", "n5"], seed: 25, leaseMs: LEASE_MS });

@@ -139,7 +139,9 @@ test("scenario 16: a transfer to a learner is refused, and the leader keeps acce
 });
 
 describe("a transfer during a joint configuration", () => {
-  /** n4 has the joint configuration that promotes it, and is told to campaign. Then n2 and n3 commit that configuration. */
+  /**
+   * n4 has the joint configuration that promotes it, and is told to campaign. Then n2 and n3 commit that configuration.
+   */
   function transferWhileJoint(): Lab {
     const lab = ledByN1({ ids: [...THREE, "n4"], voters: THREE, promptDisk: true });
     lab.add("n1", "n4");

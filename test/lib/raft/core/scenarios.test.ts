@@ -22,7 +22,9 @@ function ledByN1(options: Partial<LabOptions> = {}): Lab {
   return lab;
 }
 
-/** n1 and n3 have not heard each other ask, and campaign in term 1 at the same time; their vote requests are on the way. */
+/**
+ * n1 and n3 have not heard each other ask, and campaign in term 1 at the same time; their vote requests are on the way.
+ */
 function twoCandidates(options: Partial<LabOptions> = {}): Lab {
   const lab = new Lab({ ids: THREE, seed: 1, promptDisk: true, ...options });
   lab.connectAll();

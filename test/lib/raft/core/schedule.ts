@@ -133,7 +133,10 @@ export const actionsOf = (actionsMax: number): fc.Arbitrary<Action[]> => {
   return fc.array(action(kinds), { maxLength: actionsMax, size: "max" });
 };
 
-/** n3 has missed what n1 and n2 hold in a snapshot alone, and its own log, if it has any, is of a term that was overruled. */
+/**
+ * n3 has missed what n1 and n2 hold in a snapshot alone, and its own log, if it has any, is of a
+ * term that was overruled.
+ */
 export function laggard(seed: number): Lab {
   const disk = { term: 1, votedFor: null };
   const lasts = { n3: { index: seed % 11, term: 1 } };
@@ -216,7 +219,9 @@ function beginBehindSnapshot(lab: Lab, id: NodeId): void {
   lab.connect(id);
 }
 
-/** One of those that take themselves for leaders, as most clients would ask; `id` where there is none, and now and then. */
+/**
+ * One of those that take themselves for leaders, as most clients would ask; `id` where there is none, and now and then.
+ */
 function leaderOr(lab: Lab, id: NodeId, y: number): NodeId {
   const leading = lab.leading();
   return y % 8 === 7 ? id : (leading[y % Math.max(1, leading.length)] ?? id);

@@ -1,8 +1,8 @@
 /**
  * The language of the scripts, and the shape of their files.
  *
- * A file is a row of blocks: comments (`#`) and commands, a line `----`, and the trace that they must leave, up to an empty
- * line. Invariant: what a script cannot mean, it says by an error; nothing is guessed.
+ * A file is a row of blocks: comments (`#`) and commands, a line `----`, and the trace that they must leave, up to an
+ * empty line. Invariant: what a script cannot mean, it says by an error; nothing is guessed.
  */
 import { configurationOf, lastPosition } from "../../../../src/lib/raft/core/log.ts";
 import type { Message } from "../../../../src/lib/raft/core/message.ts";

@@ -1,4 +1,6 @@
-/** The leader's send window, step by step. `test/lib/raft/driver/slow-link.sim.test.ts` measures it over whole links. */
+/**
+ * The leader's send window, step by step. `test/lib/raft/driver/slow-link.sim.test.ts` measures it over whole links.
+ */
 import { expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import {
@@ -35,7 +37,9 @@ const entriesToB = (effects: readonly Effect[]) =>
 
 const windowOfB = ({ role }: ServerState) => (role.name === "leader" ? role.progress.get(b.id)?.window : undefined);
 
-/** A leader that has found its link to b to be fast, and has a full window in flight when it sends its second heartbeat. */
+/**
+ * A leader that has found its link to b to be fast, and has a full window in flight when it sends its second heartbeat.
+ */
 function busyLeader() {
   const { state, nowMs } = leader();
   persisted(state, nowMs);

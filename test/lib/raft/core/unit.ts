@@ -1,8 +1,8 @@
 /**
  * One server under glass: states reached by steps alone, and what a step's effects say, as plain lists.
  *
- * Invariant: no test writes into a state. What a test needs, it reaches as a cluster would, by events, so that it tests a state
- * that can exist.
+ * Invariant: no test writes into a state. What a test needs, it reaches as a cluster would, by events, so that it
+ * tests a state that can exist.
  */
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
@@ -165,7 +165,10 @@ export const heartbeatAck = (round: number, verifiedIndex = 0, matchIndex = veri
   priority: 0,
   status: { featureLevel: FEATURE_LEVEL_MAX, leaseMs: 0, appliedIndex: 0, isReplaying: false },
 });
-/** A client reads, and both followers answer the round that goes out for it; c has not verified a thing. What c's answer gives rise to. */
+/**
+ * A client reads, and both followers answer the round that goes out for it; c has not verified a thing. What
+ * c's answer gives rise to.
+ */
 export function readRound(state: ServerState, nowMs: number): Effect[] {
   on(state, { type: "readIndex", requestIds: [nowMs] }, nowMs);
   const round = state.role.name === "leader" ? state.role.round : 0;

@@ -1,6 +1,6 @@
 /**
- * A disk that does what the test says. Invariant: a batch is durable when `sync` says so, and not before; what the port forbids its
- * callers (two writes at once, a write after an error or a close) throws here.
+ * A disk that does what the test says. Invariant: a batch is durable when `sync` says so, and not before; what the port
+ * forbids its callers (two writes at once, a write after an error or a close) throws here.
  */
 
 import { GraftError } from "../../../../src/lib/errors.ts";
@@ -69,7 +69,9 @@ export class FakeStorage implements Storage {
     return this.#entries.map(({ index, term }) => `${index}@${term}`);
   }
 
-  /** What is there after a loss of power: a snapshot that the log does not reach, or contradicts, stands for all of it. */
+  /**
+   * What is there after a loss of power: a snapshot that the log does not reach, or contradicts, stands for all of it.
+   */
   afterCrash(): Disk {
     const snapshots = this.snapshots.afterCrash();
     const last = snapshots.latest?.last ?? this.#base;

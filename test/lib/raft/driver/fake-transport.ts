@@ -1,4 +1,7 @@
-/** A link in the hands of the test. Invariant: it keeps what was sent, in order, and delivers only what the test gives it. */
+/**
+ * A link in the hands of the test. Invariant: it keeps what was sent, in order, and delivers
+ * only what the test gives it.
+ */
 import type { Message } from "../../../../src/lib/raft/core/message.ts";
 import type {
   Transport,

@@ -1,4 +1,7 @@
-/** Unformed nodes with disks that crash, on a network that loses, duplicates and reorders; and the invariants that hold whatever happens. */
+/**
+ * Unformed nodes with disks that crash, on a network that loses, duplicates and reorders; and the invariants
+ * that hold whatever happens.
+ */
 
 import {
   type CommittedMembership,
@@ -152,8 +155,8 @@ export class FormationLab {
   }
 
   /**
-   * A yes binds for as long as its proposer holds the proposal, and for ever where that was formed; but not where a member is of
-   * another cluster, and so never says yes.
+   * A yes binds for as long as its proposer holds the proposal, and for ever where that was formed; but not where a
+   * member is of another cluster, and so never says yes.
    */
   #checkLetGo({ id, disk }: LabNode, next: FormationStatus): void {
     if (disk.type !== "bound") return;
@@ -170,7 +173,9 @@ export class FormationLab {
     if (isFormed || (isHeld && !isDead)) this.broken.push(`${id} took back its yes to ${clusterId}`);
   }
 
-  /** The proposer is the first to form, and has the yes of every disk then; one that was wiped has given its own before. */
+  /**
+   * The proposer is the first to form, and has the yes of every disk then; one that was wiped has given its own before.
+   */
   #checkAllBound({ id, disk }: LabNode, clusterId: string): void {
     if (disk.type !== "proposing") return;
     for (const { id: member, incarnation } of disk.proposal.members) {

@@ -1,6 +1,6 @@
 /**
- * A state machine that remembers every command, in order: two nodes agree when their journals do. Invariant: what it gives as a
- * snapshot is the state of that moment, and `restore` replaces all that was there.
+ * A state machine that remembers every command, in order: two nodes agree when their journals do. Invariant: what it
+ * gives as a snapshot is the state of that moment, and `restore` replaces all that was there.
  */
 import type { StateMachine } from "../../../../src/lib/raft/ports/state-machine.ts";
 

@@ -1,6 +1,6 @@
 /**
- * Snapshots in memory, with what the port promises and nothing more. Invariant: the latest is replaced only by `commit`; a sink is
- * good until the next `begin`, and its use after that throws.
+ * Snapshots in memory, with what the port promises and nothing more. Invariant: the latest is replaced only by
+ * `commit`; a sink is good until the next `begin`, and its use after that throws.
  */
 
 import { crc32 } from "node:zlib";

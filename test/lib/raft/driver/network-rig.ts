@@ -2,8 +2,8 @@
  * A few nodes on one memory network and one virtual clock: real drivers, cores, codec and transports; disks worked by
  * hand, or prompt.
  *
- * Invariant: a node that is crashed is only forgotten, with its disk as the last sync left it. What it had asked for besides never
- * comes to pass.
+ * Invariant: a node that is crashed is only forgotten, with its disk as the last sync left it. What it had asked for
+ * besides never comes to pass.
  */
 
 import type { GraftError } from "../../../../src/lib/errors.ts";

@@ -164,7 +164,10 @@ test("under random events and crashes, every vote sent is on disk, and the node 
 describe("scenario 24: the candidate's own vote", () => {
   const { earlyStartStepMs } = TIMING;
 
-  /** n3 campaigns in term 1 with the durable vote of n2; its own is still being written. n2 goes, and n1 has heard of nothing. */
+  /**
+   * n3 campaigns in term 1 with the durable vote of n2; its own is still being written. n2 goes, and
+   * n1 has heard of nothing.
+   */
   async function campaign() {
     const rig = new NetworkRig({ size: 3 });
     const n3 = await rig.start("n3");

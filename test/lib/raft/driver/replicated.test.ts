@@ -1,4 +1,7 @@
-/** Three nodes from end to end: client, log, disk, network with the real codec, state machine and snapshots, on a virtual clock. */
+/**
+ * Three nodes from end to end: client, log, disk, network with the real codec, state machine and
+ * snapshots, on a virtual clock.
+ */
 import { describe, expect, test } from "vitest";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";
 import type { ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";

@@ -1,8 +1,8 @@
 /**
  * One node on the bench: the real driver and core over a virtual clock, a disk and a link that the test works by hand.
  *
- * Invariant: nothing happens by itself. A message is heard after `hear` and `settle`, a write is durable after `sync`. The journal
- * keeps what reached disk and link, in order.
+ * Invariant: nothing happens by itself. A message is heard after `hear` and `settle`, a write is durable after `sync`.
+ * The journal keeps what reached disk and link, in order.
  */
 
 import { createHash } from "node:crypto";

@@ -1,6 +1,6 @@
 /**
- * Faults that real Raft systems have shipped, replayed on whole nodes: client, log, disk, network with the real codec, and
- * state machine, on a virtual clock. The numbers are those of the project's list of such scenarios.
+ * Faults that real Raft systems have shipped, replayed on whole nodes: client, log, disk, network with the real codec,
+ * and state machine, on a virtual clock. The numbers are those of the project's list of such scenarios.
  */
 import { describe, expect, test } from "vitest";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";

@@ -1,6 +1,6 @@
 /**
- * Time in the hands of the test. Invariant: nothing runs but at the test's word. `pass` is a thread that is awake: each timer fires
- * at its time, then what waits for input. `freeze` is one that is not: time goes by, nothing runs.
+ * Time in the hands of the test. Invariant: nothing runs but at the test's word. `pass` is a thread that is awake: each
+ * timer fires at its time, then what waits for input. `freeze` is one that is not: time goes by, nothing runs.
  */
 import type { Clock, Timer, WallClock } from "../../../../src/lib/raft/ports/clock.ts";
 

@@ -1,8 +1,8 @@
 /**
  * One pass over an import file. It yields each key once, and checks what only the whole file shows.
  *
- * Objects of type `item` must be followed by the `list` object that counts them, which reveals a file that was cut off. etcd's answer
- * has a count too. Other objects need none.
+ * Objects of type `item` must be followed by the `list` object that counts them, which reveals a file that was cut off.
+ * etcd's answer has a count too. Other objects need none.
  */
 import { type ImportRequest, kvText } from "../arguments.ts";
 import { type FileMessage, ImportFileError, shown } from "./file-error.ts";
@@ -20,7 +20,9 @@ import { SeenKeys } from "./seen-keys.ts";
 /** This bounds the memory of `SeenKeys`, at 320 MiB. */
 const KEYS_MAX = 12_000_000;
 
-/** The keys that stand for a live replica of a job. They are recognized by name, because older exports do not mark them. */
+/**
+ * The keys that stand for a live replica of a job. They are recognized by name, because older exports do not mark them.
+ */
 const REPLICA_KEY = /^_graft\/(?:starts|shards\/[^/]+\/(?:replicas|newcomers|failures))\//;
 
 type CountedWarning = "leasedSkipped" | "ephemeralSkipped" | "replicasSkipped" | "noLifetimes" | "flagsDropped";

@@ -1,5 +1,6 @@
 /**
- * Turns one JSON object into a key and its value. The fields decide the format, and a field that the format lacks is refused.
+ * Turns one JSON object into a key and its value. The fields decide the format, and a field that the
+ * format lacks is refused.
  *
  *     graft-ts   {"key": "a", "value": "1", "ttlMs": 5000}, or with "valueBase64"     graft kv list --json
  *     etcd       {"key": "YQ==", "mod_revision": 2, "value": "MQ==", ...}             etcdctl get -w json
@@ -7,12 +8,12 @@
  *
  * - A key with `"ephemeral": true` is left out, unless `--leased keep` is given.
  * - Revisions, versions and Consul's flags, namespaces and partitions are not imported.
- * - A file for Consul without `flags` looks like one of graft-ts, so its values are imported as text, with a warning if they look
- *   like base64. `jq 'map(.flags //= 0)'` adds the field.
- * - etcd does not export when a lease ends, so a key with a lease needs `ttlMs` or `--leased`. An export that etcd has cut at a
- *   limit, or that has no values, needs `--partial`.
- * - A file may be gzipped, and be in UTF-8 or UTF-16 with any line endings. It may also hold indented objects or an array, as
- *   `jq` writes them.
+ * - A file for Consul without `flags` looks like one of graft-ts, so its values are imported as text, with a warning if
+ *   they look like base64. `jq 'map(.flags //= 0)'` adds the field.
+ * - etcd does not export when a lease ends, so a key with a lease needs `ttlMs` or `--leased`. An export that etcd has
+ *   cut at a limit, or that has no values, needs `--partial`.
+ * - A file may be gzipped, and be in UTF-8 or UTF-16 with any line endings. It may also hold indented objects or an
+ *   array, as `jq` writes them.
  */
 import { isUtf8 } from "node:buffer";
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from "../../../../lib/store/keys/format.ts";
@@ -111,7 +112,10 @@ export function looksEncoded({ fields: { type, key, value } }: JsonObject): bool
   return type === undefined && isPadded && /^\P{C}+$/u.test(textInBase64(key) ?? "") && base64Bytes(value) !== null;
 }
 
-/** How likely the value of an object without `flags` is Consul's base64. Many words, such as "fast", are valid base64 too. */
+/**
+ * How likely the value of an object without `flags` is Consul's base64. Many words, such as
+ * "fast", are valid base64 too.
+ */
 export function base64Likelihood(value: unknown): "impossible" | "possible" | "likely" {
   if (base64Bytes(value) === null) return "impossible";
   return String(value).endsWith("=") || /^[\P{C}\s]+$/u.test(textInBase64(value) ?? "") ? "likely" : "possible";

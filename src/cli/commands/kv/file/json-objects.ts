@@ -1,6 +1,7 @@
 /**
- * Splits a stream of JSON text into objects, so that only one of them is in memory at a time. The objects may follow one another, as
- * in JSON Lines, or be in an array at the top level, or in the array `kvs` of an object, which is how etcd answers.
+ * Splits a stream of JSON text into objects, so that only one of them is in memory at a time. The objects may
+ * follow one another, as in JSON Lines, or be in an array at the top level, or in the array `kvs` of an object,
+ * which is how etcd answers.
  */
 import { GzipError } from "../../../../lib/platform/input.ts";
 import { textChunks, UndecodableText } from "../../../../lib/platform/text-chunks.ts";

@@ -12,7 +12,10 @@ import { ImportFileError } from "./file-error.ts";
 import type { FilePass } from "./file-pass.ts";
 import type { ImportEntry } from "./formats.ts";
 
-/** Returns the bytes of a value as they are, even if they are gzipped. Reports a file that cannot be used, and returns null for it. */
+/**
+ * Returns the bytes of a value as they are, even if they are gzipped. Reports a file that cannot be used,
+ * and returns null for it.
+ */
 export async function readValue(run: CommandRun, file: string, source: InputSource): Promise<Uint8Array | null> {
   let input: Input | undefined;
   try {

@@ -1,6 +1,6 @@
 /**
- * Finds the keys that a file has twice, without holding keys or values in memory. It is a hash table with open addressing, whose slots
- * hold 96 bits of the key's SHA-256, a checksum of the value and the TTL, and the line.
+ * Finds the keys that a file has twice, without holding keys or values in memory. It is a hash table with open
+ * addressing, whose slots hold 96 bits of the key's SHA-256, a checksum of the value and the TTL, and the line.
  */
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
@@ -18,7 +18,10 @@ export class SeenKeys {
   #table = new Uint32Array(1024 * SLOT_WORDS);
   readonly #slot = new Uint32Array(SLOT_WORDS);
 
-  /** Returns null for a new key. Otherwise it says where the key was seen first, and whether its value and TTL were the same. */
+  /**
+   * Returns null for a new key. Otherwise it says where the key was seen first, and whether its
+   * value and TTL were the same.
+   */
   add({ key, value, ttlMs }: ImportEntry, line: number): { readonly line: number; readonly isSame: boolean } | null {
     const slot = this.#slot;
     const hash = createHash("sha256").update(key).digest();

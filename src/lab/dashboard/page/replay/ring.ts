@@ -35,7 +35,9 @@ function drawnMessage(placed: PlacedMessage): DrawnMessage {
   };
 }
 
-/** The messages that wait on one link would cover each other, so the oldest stands for all. It counts those that differ. */
+/**
+ * The messages that wait on one link would cover each other, so the oldest stands for all. It counts those that differ.
+ */
 function drawnQueue(queue: Queue): DrawnMessage {
   const first = queue.find(({ label }) => label !== "") ?? queue[0];
   const more = new Set(queue.map(({ label }) => label).filter(Boolean)).size - 1;

@@ -1,6 +1,6 @@
 /**
- * Gives the coordination checkers what the clients saw and what the store really did in one namespace. It also checks the things that
- * only a simulation can know: that every grant, acknowledgement and fenced write agrees with the log.
+ * Gives the coordination checkers what the clients saw and what the store really did in one namespace. It also checks
+ * the things that only a simulation can know: that every grant, acknowledgement and fenced write agrees with the log.
  */
 import { ClientOutcomes, type ExecutedWrite } from "../../../checkers/client-outcomes.ts";
 import { CoordinationCheckers } from "../../../checkers/coordination/coordination-checkers.ts";
@@ -72,7 +72,10 @@ export class Evidence {
     }
   }
 
-  /** The oldest waiter is the first in all its queues, so only a holder may keep it waiting. Work that does not nest then ends the wait. */
+  /**
+   * The oldest waiter is the first in all its queues, so only a holder may keep it waiting. Work that does not
+   * nest then ends the wait.
+   */
   #checkForDeadlock(): void {
     const claims = this.store.claims.filter(({ endedMs }) => endedMs === Number.POSITIVE_INFINITY);
     const oldest = claims.find(({ token }) => token === 0);

@@ -25,8 +25,8 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, may
   const isDeletable = namespace !== DEFAULT_NAMESPACE;
 
   /**
-   * Strikes a process, with a bias towards those that hold a claim. Its namespace is sometimes deleted and created meanwhile, so that
-   * it misses both, and takes its lease, its session and its cursors to the new namespace.
+   * Strikes a process, with a bias towards those that hold a claim. Its namespace is sometimes deleted and created
+   * meanwhile, so that it misses both, and takes its lease, its session and its cursors to the new namespace.
    */
   const onVictim = (strike: (victim: ClientProcess, forMs: number) => unknown) => (): string | null => {
     const { ttlMs } = workload;
@@ -47,7 +47,10 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, may
     tools.applyRules(rng.pick([[deaf], [mute], [deaf, mute]]), forMs);
   }
 
-  /** Cuts the process off until its lease ends, and again as soon as it has written its ephemeral key under the next lease. */
+  /**
+   * Cuts the process off until its lease ends, and again as soon as it has written its ephemeral
+   * key under the next lease.
+   */
   function cutTwice(victim: ClientProcess, forMs: number): boolean {
     const { store } = workload.evidence;
     const key = MEMBER_PREFIX + victim.name;
@@ -65,7 +68,10 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, may
     return true;
   }
 
-  /** From now on, the others miss their answers whenever a process completes a `once`, but too briefly to lose their leases. */
+  /**
+   * From now on, the others miss their answers whenever a process completes a `once`, but too
+   * briefly to lose their leases.
+   */
   function deafenAtCompletion(): string {
     const forMs = workload.ttlMs * rng.between(0.1, 0.5);
     // Longer work lets a queue form.
@@ -88,7 +94,10 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, may
     tools.later(forMs / 2, () => tools.applyRules([cutLink(victim.hostName, null)], 2 * workload.ttlMs));
   }
 
-  /** Only a client whose work is fenced is evicted at once. The leader is sometimes replaced before the lease has run out. */
+  /**
+   * Only a client whose work is fenced is evicted at once. The leader is sometimes replaced
+   * before the lease has run out.
+   */
   function evict({ name, releasesOnDisconnect }: ClientProcess, forMs: number): boolean {
     const { cluster } = tools;
     const leaseId = workload.evidence.store.leaseIdsOf(name).at(-1);

@@ -1,7 +1,7 @@
 /**
- * Acts as the operator of one namespace: creates it whenever it is absent, and deletes it on request. A leader may lose a command, so
- * each is repeated until it has had its effect. Creations are also sent while a deletion goes on, so that the name is taken again as
- * early as the cluster allows.
+ * Acts as the operator of one namespace: creates it whenever it is absent, and deletes it on request. A leader may lose
+ * a command, so each is repeated until it has had its effect. Creations are also sent while a deletion goes on, so that
+ * the name is taken again as early as the cluster allows.
  */
 
 import { type LoggedStoreCommand, loggedCommands } from "../../../../lib/wire/store-codec.ts";

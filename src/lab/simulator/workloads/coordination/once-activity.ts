@@ -1,6 +1,7 @@
 /**
- * The activity that calls `once`. It also checks two promises for which the events of clients are not enough: a waiter that keeps its
- * lease does not repeat the work that it waited for, and `close` does not cut the work off before `drainMs`.
+ * The activity that calls `once`. It also checks two promises for which the events of clients are not enough:
+ * a waiter that keeps its lease does not repeat the work that it waited for, and `close` does not cut the
+ * work off before `drainMs`.
  */
 import type { Grant } from "../../../../lib/client/claims/work.ts";
 import { type CreateActivity, GIVEN_UP } from "../../../workload/activity.ts";
@@ -13,7 +14,10 @@ const LAST_STEP_MS = 11_000;
 export const runOnce: CreateActivity<SimulatedActivityDeps> = (deps) => {
   const { process, store, ttlMs, calm, nowMs, record, report } = deps;
   const { graft, rng } = process;
-  /** After a call that failed before its work began, its claim may still join the queue, and could be taken for one of the next call. */
+  /**
+   * After a call that failed before its work began, its claim may still join the queue, and could be taken
+   * for one of the next call.
+   */
   let mayHaveStrayClaim = false;
   return {
     async step() {

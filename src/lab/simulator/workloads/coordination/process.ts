@@ -44,7 +44,10 @@ export class ClientProcess extends SimulatedProcess implements WorkloadProcess {
   isClosing = false;
   /** Called when `close` has returned, with the time that it took on the process's clock. */
   onClosed: (tookMs: number) => void = () => undefined;
-  /** No further fault of clients strikes the process, because that could repair the damage of the last one before it is seen. */
+  /**
+   * No further fault of clients strikes the process, because that could repair the damage of the
+   * last one before it is seen.
+   */
   isSpared = false;
   /** Writes a second ephemeral key, if the process has a first one. */
   writeStatus: () => void = () => undefined;

@@ -1,7 +1,7 @@
 /**
- * What really happened in one namespace of the built-in store. Each command is applied to a store of its own when the first node
- * executes it, so the checkers also learn of changes and grants that no client heard of. That store gets no command of a client of
- * another namespace, so anything that leaks between namespaces contradicts it.
+ * What really happened in one namespace of the built-in store. Each command is applied to a store of its own when the
+ * first node executes it, so the checkers also learn of changes and grants that no client heard of. That store gets no
+ * command of a client of another namespace, so anything that leaks between namespaces contradicts it.
  */
 
 import { History } from "../../../../lib/store/history.ts";

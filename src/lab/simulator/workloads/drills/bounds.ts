@@ -1,7 +1,9 @@
 /**
- * The arithmetic of the drills: the longest time that each step can take in a sound, idle cluster, and bounds as sums of named steps.
+ * The arithmetic of the drills: the longest time that each step can take in a sound, idle cluster, and
+ * bounds as sums of named steps.
  *
- * Invariant: no bound uses a constant or a measurement of the library, because a bug there would then raise its own bound.
+ * Invariant: no bound uses a constant or a measurement of the library, because a bug there would
+ * then raise its own bound.
  */
 
 import { COST_MS } from "../../environment/host.ts";

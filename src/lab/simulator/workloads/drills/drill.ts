@@ -1,7 +1,8 @@
 /**
  * What a drill works with: clients of its own, and waits that have a bound.
  *
- * Virtual time passes only in these waits, so a drill never awaits a client's call directly. A wait throws once the run has failed.
+ * Virtual time passes only in these waits, so a drill never awaits a client's call directly. A wait throws
+ * once the run has failed.
  */
 import { type Graft, type GraftOverDeps, graftOver } from "../../../../lib/client/graft.ts";
 import type { Rng } from "../../../rng.ts";
@@ -30,7 +31,10 @@ export class Drill {
   readonly #clients: DrillClient[] = [];
   /** The term whose leader the drill has asked to hand over. */
   #transferTerm: number | null = null;
-  /** A leader has begun to hand over by itself, to a higher priority or a faster disk. The bounds do not allow for that second event. */
+  /**
+   * A leader has begun to hand over by itself, to a higher priority or a faster disk. The bounds do not
+   * allow for that second event.
+   */
   #isDisturbed = false;
 
   constructor(environment: SimulatedEnvironment, site: DrillSite, name: string) {
@@ -87,7 +91,10 @@ export class Drill {
     };
   }
 
-  /** Asks the leader to hand over. The target has the highest priority among the followers, so that it is likely to stay. */
+  /**
+   * Asks the leader to hand over. The target has the highest priority among the followers, so
+   * that it is likely to stay.
+   */
   transfer(): SimulatedNode {
     const { leader } = this;
     const target = this.rng.shuffled(this.followers).reduce((best, one) => (one.priority > best.priority ? one : best));
@@ -96,7 +103,9 @@ export class Drill {
     return target;
   }
 
-  /** Waits until every voter has caught up and the leader stays, and then until a random moment between two heartbeats. */
+  /**
+   * Waits until every voter has caught up and the leader stays, and then until a random moment between two heartbeats.
+   */
   async settle(): Promise<void> {
     const { cluster } = this.environment;
     const untilMs = this.nowMs + PATIENCE_MS;

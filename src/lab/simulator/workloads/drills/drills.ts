@@ -1,6 +1,7 @@
 /**
- * The last phase of a mixed seed. A drill causes one event in the cluster that has survived the faults, and checks a time that the manual
- * promises for it. There is no other load and no spike of latency, so each bound is a plain sum of the drawn delays (`bounds.ts`).
+ * The last phase of a mixed seed. A drill causes one event in the cluster that has survived the faults, and checks a
+ * time that the manual promises for it. There is no other load and no spike of latency, so each bound is a plain sum of
+ * the drawn delays (`bounds.ts`).
  */
 import type { Rng } from "../../../rng.ts";
 import type { SimulatedEnvironment } from "../../environment/environment.ts";
@@ -15,7 +16,10 @@ import { crash, freeze, leaderTransfer } from "./leadership.ts";
 import { shardMove } from "./shards.ts";
 import { stepIn, ticks, trigger } from "./ticks.ts";
 
-/** The large values come late, because they would lengthen every later snapshot. The cuts leave priorities suspended, so they come last. */
+/**
+ * The large values come late, because they would lengthen every later snapshot. The cuts leave priorities
+ * suspended, so they come last.
+ */
 const DRILLS = {
   crash,
   freeze,

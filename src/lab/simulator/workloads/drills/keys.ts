@@ -1,4 +1,7 @@
-/** The drills of the store: single calls, a key's TTL, the ephemeral key of a client that closes, and large writes that queue on the leader (docs/store.md). */
+/**
+ * The drills of the store: single calls, a key's TTL, the ephemeral key of a client that closes, and large writes that
+ * queue on the leader (docs/store.md).
+ */
 import type { Drill, DrillClient } from "./drill.ts";
 import { transferBound } from "./leadership.ts";
 

@@ -1,9 +1,9 @@
 /**
- * The drill of cuts that last. While a majority stays fully connected, new terms must become ever rarer, whatever the priorities are
- * (docs/timing.md, "Preferred leaders").
+ * The drill of cuts that last. While a majority stays fully connected, new terms must become ever rarer, whatever the
+ * priorities are (docs/timing.md, "Preferred leaders").
  *
- * The hard case is a preferred node that still reaches the leader, but no majority. Each hand-over to it unseats a leader and elects
- * nobody.
+ * The hard case is a preferred node that still reaches the leader, but no majority. Each hand-over to it unseats a
+ * leader and elects nobody.
  */
 import { cutLink, type LinkRule } from "../../environment/link-conditions.ts";
 import type { SimulatedNode } from "../../environment/node.ts";
@@ -12,11 +12,14 @@ import type { Drill } from "./drill.ts";
 /** A failover and one hand-over begin this many terms. */
 const USUAL_TERMS = 2;
 /**
- * How many election timeouts a leader must stay. After more than the usual terms, this is longer than the first pause between two failed
- * hand-overs, so only pauses that grow reach it.
+ * How many election timeouts a leader must stay. After more than the usual terms, this is longer than the first pause
+ * between two failed hand-overs, so only pauses that grow reach it.
  */
 const QUIET_TIMEOUTS = { usual: 20, troubled: 70 };
-/** In election timeouts. Pauses that double from 60 leave such a quiet time within this much for each node outside the majority. */
+/**
+ * In election timeouts. Pauses that double from 60 leave such a quiet time within this much for each
+ * node outside the majority.
+ */
 const PATIENCE_TIMEOUTS = 500;
 
 export async function lastingCuts(drill: Drill): Promise<void> {
@@ -39,7 +42,10 @@ export async function lastingCuts(drill: Drill): Promise<void> {
   for (const cut of cuts) conditions.end(cut);
 }
 
-/** Lets up to `timeouts` election timeouts pass. Resolves to true if the cluster had a leader and no new term all the time. */
+/**
+ * Lets up to `timeouts` election timeouts pass. Resolves to true if the cluster had a leader and
+ * no new term all the time.
+ */
 async function staysInOffice(drill: Drill, timeouts: number, timeoutMs: number): Promise<boolean> {
   const { cluster } = drill.environment;
   const { term } = cluster;

@@ -1,4 +1,6 @@
-/** The drills of a schedule: a tick, a tick whose first replica is frozen, and a trigger (docs/schedules-and-shards.md). */
+/**
+ * The drills of a schedule: a tick, a tick whose first replica is frozen, and a trigger (docs/schedules-and-shards.md).
+ */
 import type { ScheduleOptions } from "../../../../lib/client/jobs/schedules/schedule.ts";
 import type { TimeBound } from "./bounds.ts";
 import type { Drill, DrillClient } from "./drill.ts";

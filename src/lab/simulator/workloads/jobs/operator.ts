@@ -1,4 +1,6 @@
-/** A client that triggers, pauses and cancels the schedule at random, and shows the checker every change of its keys. */
+/**
+ * A client that triggers, pauses and cancels the schedule at random, and shows the checker every change of its keys.
+ */
 import { isTemporary } from "../../../../lib/client/calls/store-access.ts";
 import {
   CONTROLS_PREFIX,

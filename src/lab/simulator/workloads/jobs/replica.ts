@@ -1,4 +1,7 @@
-/** One process that runs a schedule and a group of shards. Its work is sometimes slow, or hangs, blocks, throws or crashes. */
+/**
+ * One process that runs a schedule and a group of shards. Its work is sometimes slow, or hangs,
+ * blocks, throws or crashes.
+ */
 
 import { abortablePause } from "../../../../lib/client/calls/signals.ts";
 import { type Grant, remainingMsOf } from "../../../../lib/client/claims/work.ts";

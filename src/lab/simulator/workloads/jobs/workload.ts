@@ -1,4 +1,7 @@
-/** Replicas share a schedule, a group of shards or both. After the faults the schedule must go on, and all shards must be owned and even. */
+/**
+ * Replicas share a schedule, a group of shards or both. After the faults the schedule must go on, and all
+ * shards must be owned and even.
+ */
 import { JobOwners, ScheduleChecker } from "../../../checkers/jobs.ts";
 import { Host } from "../../environment/host.ts";
 import type { FaultTable, FaultTools } from "../../faults/tools.ts";

@@ -1,4 +1,7 @@
-/** Says why a cron expression cannot be read, and what to write instead. The commands translate these texts by their keys. */
+/**
+ * Says why a cron expression cannot be read, and what to write instead. The commands translate
+ * these texts by their keys.
+ */
 import { type CronRule, isValidRule } from "./ticks.ts";
 
 export const CRON_PROBLEMS = {

@@ -1,6 +1,6 @@
 /**
- * Finds and counts the ticks of a cron pattern. A parsed pattern takes 80 KB, so only the most recent ones are kept, and all schedules
- * share them.
+ * Finds and counts the ticks of a cron pattern. A parsed pattern takes 80 KB, so only the most recent ones are kept,
+ * and all schedules share them.
  */
 import { Cron, CronDate, CronPattern } from "croner";
 

@@ -85,7 +85,10 @@ export type ScheduleStep =
   | { readonly type: "sleep"; readonly untilMs: number }
   | { readonly type: "paused" };
 
-/** How a run has ended. "excused" is an interruption by a shutdown or an outage, which does not count towards `maxStarts`. */
+/**
+ * How a run has ended. "excused" is an interruption by a shutdown or an outage, which does not
+ * count towards `maxStarts`.
+ */
 export interface Ending {
   readonly type: "succeeded" | "failed" | "cancelled" | "interrupted" | "excused";
   readonly error: string | null;

@@ -12,8 +12,8 @@ import type { ScheduleState } from "./state.ts";
 import { hasTimesOf, isTickOf } from "./ticks.ts";
 
 /**
- * What the work of a schedule receives. Its `signal` aborts when the claim is gone, when the work throws, and at `timeoutMs`, `cancel`
- * and `remove`, but not at a shutdown.
+ * What the work of a schedule receives. Its `signal` aborts when the claim is gone, when the work throws, and at
+ * `timeoutMs`, `cancel` and `remove`, but not at a shutdown.
  */
 export interface TickGrant extends Grant {
   /** The time of the tick. It is the same in every attempt, so it can serve as an idempotency key. */

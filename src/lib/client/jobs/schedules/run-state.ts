@@ -1,6 +1,6 @@
 /**
- * The three states of a run, and how they are stored. The stored form is spread over four fields, because replicas of 0.4.0 must still
- * understand it. Only this file interprets or sets those fields.
+ * The three states of a run, and how they are stored. The stored form is spread over four fields, because replicas of
+ * 0.4.0 must still understand it. Only this file interprets or sets those fields.
  *
  *   running ──▶ waiting   The tick will begin again, as a new run.
  *      │           │

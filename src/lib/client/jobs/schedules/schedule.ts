@@ -8,21 +8,22 @@
  *
  * The life of one tick:
  *
- * 1. Every replica sleeps until the tick is due. All then draw the same order (`peers.ts`). The first one goes on at once, and the
- *    others after a short delay (`replica.ts`).
- * 2. The replica checks the schedule (`check.ts`). It reads the state (`record.ts`), and asks `core.ts` for the next step. `ticks.ts`
- *    decides there whether the tick is owed, or is skipped because it was missed or fell into a pause.
- * 3. The replica takes a place among its client's runs (`run-places.ts`) and the claim, and stores the run as *running*. The others
- *    find the claim taken or the tick done, and wait for the next tick.
+ * 1. Every replica sleeps until the tick is due. All then draw the same order (`peers.ts`). The first one goes on at
+ *    once, and the others after a short delay (`replica.ts`).
+ * 2. The replica checks the schedule (`check.ts`). It reads the state (`record.ts`), and asks `core.ts` for the next
+ *    step. `ticks.ts` decides there whether the tick is owed, or is skipped because it was missed or fell into a pause.
+ * 3. The replica takes a place among its client's runs (`run-places.ts`) and the claim, and stores the run as
+ *    *running*. The others find the claim taken or the tick done, and wait for the next tick.
  * 4. `run.ts` calls the work, watches its time limit and the control, and stores how it has ended (`run-state.ts`).
  * 5. After a success, or a failure without a retry, the run is *final*, and the same write moves the state to the next
  *    tick. Otherwise the run is *waiting*, and the tick returns to step 1 after a delay. In both cases the replica
  *    releases the claim.
- * 6. If the runner dies instead, the run stays stored as running, and its claim ends with the runner's lease. The replica that gets the
- *    claim next stores the run as interrupted. The tick then returns to step 1, unless it has used up `maxStarts`.
+ * 6. If the runner dies instead, the run stays stored as running, and its claim ends with the runner's lease. The
+ *    replica that gets the claim next stores the run as interrupted. The tick then returns to step 1, unless it
+ *    has used up `maxStarts`.
  *
- * `state.ts` has the JSON of both keys, and `controls.ts` the operators' calls. `job.ts` holds what the steps above share for one replica,
- * and `dispatcher.ts` what all schedules of one client share.
+ * `state.ts` has the JSON of both keys, and `controls.ts` the operators' calls. `job.ts` holds what the steps above
+ * share for one replica, and `dispatcher.ts` what all schedules of one client share.
  */
 
 import { types } from "node:util";
@@ -53,11 +54,14 @@ export interface ScheduleOptions extends ScheduleTimes {
    */
   readonly retryDelayMs?: number | undefined;
   /**
-   * A tick fails when this many of its runs were interrupted by a crash or a lost claim, from 1 to 100. The default is 10, or 3 if a
-   * later tick is due and `catchUp` is not "all".
+   * A tick fails when this many of its runs were interrupted by a crash or a lost claim, from 1 to 100. The default is
+   * 10, or 3 if a later tick is due and `catchUp` is not "all".
    */
   readonly maxStarts?: number | undefined;
-  /** After this time a run fails: its `signal` aborts, and it keeps its claim for at most `drainMs`. By default there is no limit. */
+  /**
+   * After this time a run fails: its `signal` aborts, and it keeps its claim for at most `drainMs`. By
+   * default there is no limit.
+   */
   readonly timeoutMs?: number | undefined;
   /**
    * The longest delay that is added to each tick, in ms from 0 to a day. The actual delay is computed from the
@@ -126,7 +130,8 @@ export class Schedule {
    * Runs the schedule together with the other replicas. For each tick that is not skipped, one of them calls `work`, in
    * the order of the ticks. A tick may be repeated after a failure or an interruption. This call continues through
    * outages and after `work` throws. It resolves when `options.signal` has aborted or the client is closed.
-   * @throws GraftError INVALID_OPTION, FEATURE_NOT_ENABLED, CLIENT_CLOSED; INVALID_VALUE if the schedule's key holds something else
+   * @throws GraftError INVALID_OPTION, FEATURE_NOT_ENABLED, CLIENT_CLOSED; INVALID_VALUE if the schedule's
+   * key holds something else
    * @example
    * await graft.schedule("sweep", { everyMs: 60_000 }).run(({ signal }) => sweep(signal), { signal: shutdown });
    */
@@ -156,8 +161,8 @@ export class Schedule {
   }
 
   /**
-   * Asks for one extra run, even in a pause, and resolves when the request is stored. With `wait` it resolves with the ended run, which
-   * may have failed. At most 16 requests can be open.
+   * Asks for one extra run, even in a pause, and resolves when the request is stored. With `wait` it resolves with the
+   * ended run, which may have failed. At most 16 requests can be open.
    * @example
    * const { outcome, error } = await graft.schedule("report").trigger({ wait: true });
    */
@@ -206,8 +211,8 @@ export class Schedule {
   }
 
   /**
-   * Deletes the schedule with its history, its pause and its triggers, aborts its run, and returns whether it existed. Replicas that
-   * still run it bring it back as a new schedule, so stop those first to remove it for good.
+   * Deletes the schedule with its history, its pause and its triggers, aborts its run, and returns whether it existed.
+   * Replicas that still run it bring it back as a new schedule, so stop those first to remove it for good.
    * @example
    * await graft.schedule("report").remove();
    */

@@ -61,7 +61,10 @@ export interface ScheduleStatus extends ScheduleTimes {
   readonly paused: boolean;
   /** When the latest successful run ended. */
   readonly lastSuccessAt: Date | null;
-  /** The `dueAt` of the last tick that has failed with no retry left. It is null once a rerun of that tick has succeeded. */
+  /**
+   * The `dueAt` of the last tick that has failed with no retry left. It is null once a rerun of
+   * that tick has succeeded.
+   */
   readonly failedTick: Date | null;
   /** The number of triggered runs that wait or are running. */
   readonly pendingTriggers: number;

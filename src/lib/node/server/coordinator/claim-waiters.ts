@@ -1,4 +1,7 @@
-/** Holds the queries of clients that wait for a single claim or observe an election. A grant wakes only the clients that it concerns. */
+/**
+ * Holds the queries of clients that wait for a single claim or observe an election. A grant wakes only the
+ * clients that it concerns.
+ */
 
 import { leadingClaim, statusOf } from "../../../store/claims.ts";
 import { textOf } from "../../../store/keys/bytes.ts";
@@ -57,7 +60,10 @@ export class ClaimWaiters {
     });
   }
 
-  /** An observer with credit is held again after each push, unless its place was taken while it waited in the fair queue. */
+  /**
+   * An observer with credit is held again after each push, unless its place was taken while it
+   * waited in the fair queue.
+   */
   observe(name: string, knownToken: number, reply: StoreReply): void {
     const { placesTaken, requestPoll } = this.#deps;
     const result = (): StoreResult => {

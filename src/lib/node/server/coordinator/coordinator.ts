@@ -1,6 +1,7 @@
 /**
- * Serves the queries for the built-in store, each in its own namespace. Those that need only the state are answered from it. Renewals and
- * queries that wait go to the duties of the current term (`namespace-duties.ts`), which exist only while this node leads.
+ * Serves the queries for the built-in store, each in its own namespace. Those that need only the state are answered
+ * from it. Renewals and queries that wait go to the duties of the current term (`namespace-duties.ts`), which exist
+ * only while this node leads.
  */
 import { reasonOf } from "../../../errors.ts";
 import { type ClientResponse, failureResponse, NOT_LEADER, type Respond } from "../../../raft/ports/client-listener.ts";
@@ -161,8 +162,9 @@ export class StoreCoordinator implements Coordinator {
   }
 
   /**
-   * The answer about a claim may always arrive late, so its client trusts a grant only while its lease is valid. A deposed leader can
-   * therefore answer too, but only about a claim that it knows: it would report a newer claim as gone.
+   * The answer about a claim may always arrive late, so its client trusts a grant only while its lease is
+   * valid. A deposed leader can therefore answer too, but only about a claim that it knows: it would
+   * report a newer claim as gone.
    */
   #awaitsKnownClaim({ state }: Namespace, { awaitClaim }: Decoded<StoreQuery>): boolean {
     if (awaitClaim === null || awaitClaim.waiting.length > 0 || this.#duties() === null) return false;

@@ -1,9 +1,9 @@
 /**
- * Holds the reads that leave the fair queue while their namespace has a backlog (`store/backlog.ts`). When the backlog is done, they are
- * queued again in the order in which they came.
+ * Holds the reads that leave the fair queue while their namespace has a backlog (`store/backlog.ts`). When the backlog
+ * is done, they are queued again in the order in which they came.
  *
- * A mass expiry is a series of entries that each leave a backlog. The leader logs the next one only when these reads have been
- * served, or after `READS_FIRST_MS`, so neither keeps the other waiting.
+ * A mass expiry is a series of entries that each leave a backlog. The leader logs the next one only when these reads
+ * have been served, or after `READS_FIRST_MS`, so neither keeps the other waiting.
  */
 import { FairBudget } from "../../../raft/driver/requests/fair-budget.ts";
 import { type Enqueue, failureResponse, NOT_LEADER, type Respond } from "../../../raft/ports/client-listener.ts";

@@ -1,6 +1,6 @@
 /**
- * Tells how long ago a log entry was applied, which gives leases and claims their ages. Entries hold no time, so every node notes when
- * its applied index grows. A follower does so too, which is why ages survive a leader change.
+ * Tells how long ago a log entry was applied, which gives leases and claims their ages. Entries hold no time, so every
+ * node notes when its applied index grows. A follower does so too, which is why ages survive a leader change.
  *
  * Invariant: an age is never greater than the time since the entry was committed.
  */
@@ -8,7 +8,9 @@ import type { EntryAge } from "../../../store/listings.ts";
 
 /** Entries that are applied within this time share a mark. */
 const MARK_GAP_MS = 100;
-/** Older marks are merged while that lowers no age by more than this share. A year then takes fewer than 2,000 marks. */
+/**
+ * Older marks are merged while that lowers no age by more than this share. A year then takes fewer than 2,000 marks.
+ */
 const ERROR_SHARE = 0.02;
 const MARKS_BETWEEN_MERGES = 256;
 

@@ -1,9 +1,10 @@
 /**
- * Tells each client which of its waiting claims were granted or removed, on one stream for its lease (`AwaitClaim.waiting` in
- * proto/store.proto). A claim costs nothing here while it waits.
+ * Tells each client which of its waiting claims were granted or removed, on one stream for its lease
+ * (`AwaitClaim.waiting` in proto/store.proto). A claim costs nothing here while it waits.
  *
- * Invariant: the first result covers the claims that the request lists, and the later ones cover every claim of the lease. A stream
- * ends rather than leave a decision out, and its client then asks about the claims that it still waits for.
+ * Invariant: the first result covers the claims that the request lists, and the later ones cover every claim
+ * of the lease. A stream ends rather than leave a decision out, and its client then asks about the claims
+ * that it still waits for.
  */
 import { AWAITED_CLAIMS_MAX } from "../../../store/limits.ts";
 import type { Claim } from "../../../store/lock.ts";

@@ -1,4 +1,7 @@
-/** Queries that the leader holds until what they wait for has happened, or until their time is over. Each waits for some topics. */
+/**
+ * Queries that the leader holds until what they wait for has happened, or until their time is over.
+ * Each waits for some topics.
+ */
 
 /** Queries whose time is over are found by a scan, at most this often. */
 const SCAN_GAP_MS = 100;

@@ -1,10 +1,12 @@
 /**
- * The leader's deadlines of the clients' leases, for one term. A renewal needs no log entry; only the end of a lease does.
+ * The leader's deadlines of the clients' leases, for one term. A renewal needs no log entry; only
+ * the end of a lease does.
  *
  * Invariants:
  * - A lease gets a full TTL when the term's work begins, when it is granted, and at each renewal.
- * - Once the leader has decided to end a lease, it renews that lease no more. An acknowledged renewal is therefore never overruled
- *   by this leader. A later leader was elected after the renewal arrived, because a quorum confirmed this leader after that.
+ * - Once the leader has decided to end a lease, it renews that lease no more. An acknowledged renewal is therefore
+ *   never overruled by this leader. A later leader was elected after the renewal arrived, because a quorum
+ *   confirmed this leader after that.
  */
 import type { StoredLease } from "../../../store/leases.ts";
 

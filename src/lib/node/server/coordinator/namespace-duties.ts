@@ -1,9 +1,9 @@
 /**
  * Gives each namespace its duties for one term (`term-duties.ts`), and polls those that have work.
  *
- * The duties of `default` are polled every time. Any other namespace is polled only after an entry has changed it or when its next
- * deadline has come, so an idle namespace costs nothing. Its duties begin with its first poll or query, which only makes its leases
- * and TTLs last longer.
+ * The duties of `default` are polled every time. Any other namespace is polled only after an entry has changed it or
+ * when its next deadline has come, so an idle namespace costs nothing. Its duties begin with its first poll or query,
+ * which only makes its leases and TTLs last longer.
  */
 import type { LeaderCommand } from "../../../raft/ports/store.ts";
 import type { Namespace, Namespaces } from "../../../store/namespaces.ts";

@@ -1,10 +1,10 @@
 /**
- * Finds out that a client with `releaseOnDisconnect` is gone, long before its TTL is over. Such a client subscribes to a subject of
- * its own. While somebody waits for one of its claims, the leader publishes there, and NATS answers with a 503 if the subscription
- * has ended.
+ * Finds out that a client with `releaseOnDisconnect` is gone, long before its TTL is over. Such a client subscribes to
+ * a subject of its own. While somebody waits for one of its claims, the leader publishes there, and NATS answers with a
+ * 503 if the subscription has ended.
  *
- * A 503 also comes when the client is merely cut off, which is why the option is only for work that is fenced. A client in another
- * NATS account would always seem gone, so it gets no such lease (`subject-rules.ts`).
+ * A 503 also comes when the client is merely cut off, which is why the option is only for work that is fenced. A client
+ * in another NATS account would always seem gone, so it gets no such lease (`subject-rules.ts`).
  */
 import type { LinkSubscription, NatsLink } from "../../../raft/ports/nats-link.ts";
 import type { StoredLease } from "../../../store/leases.ts";

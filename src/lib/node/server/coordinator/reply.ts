@@ -1,6 +1,6 @@
 /**
- * The way back to a client whose query the coordinator serves. A query with credit is a stream: it may get several results while it
- * is held (`StoreRead.credit_bytes` in proto/raft.proto).
+ * The way back to a client whose query the coordinator serves. A query with credit is a stream: it may get several
+ * results while it is held (`StoreRead.credit_bytes` in proto/raft.proto).
  *
  * Invariants:
  * - Each message names the index of the one before it, so the client notices a gap.
@@ -48,8 +48,8 @@ export class StoreReply {
   }
 
   /**
-   * Continues a query that was held. One change can wake thousands, so `serve` is called through the fair queue, and only
-   * if the term's duties still run then. Otherwise the query is refused.
+   * Continues a query that was held. One change can wake thousands, so `serve` is called through the fair queue, and
+   * only if the term's duties still run then. Otherwise the query is refused.
    */
   enqueue(serve: () => void, expectedBytes?: number): void {
     this.#deps.enqueue(serve, (refusal) => this.#respond(refusal), expectedBytes);
@@ -79,7 +79,8 @@ export class StoreReply {
     this.#creditBytes -= costBytes;
     this.#follows = index;
     const result = follows === 0 || this.#creditBytes >= 0 ? bytes : NO_NEWS;
-    // The stream ends if another result of this size would not fit, so the client has usually asked again before the next change.
+    // The stream ends if another result of this size would not fit, so the client has usually asked
+    // again before the next change.
     const more = mayContinue && this.#creditBytes >= costBytes;
     this.#respond(more || follows !== 0 ? { type: "ok", index, result, follows, more } : { type: "ok", index, result });
     return !this.#hasEnded;

@@ -1,4 +1,7 @@
-/** Encodes results. The clients that one change wakes are served one after another, and share the bytes of the first one's result. */
+/**
+ * Encodes results. The clients that one change wakes are served one after another, and share the bytes
+ * of the first one's result.
+ */
 import { type Change, type StoreResult, storeResults, type WatchResult } from "../../../wire/store-codec.ts";
 
 export function createResultEncoder(): (result: StoreResult) => Uint8Array {

@@ -1,9 +1,9 @@
 /**
- * Decides when the leader logs the time that has passed, for one term. The sum of these times is the store's clock, by which TTLs of
- * keys are measured (`store/expiries.ts`), and the pause of the locks after a restore.
+ * Decides when the leader logs the time that has passed, for one term. The sum of these times is the store's clock, by
+ * which TTLs of keys are measured (`store/expiries.ts`), and the pause of the locks after a restore.
  *
- * The time after a leader's last entry is lost when the leader changes. A new leader therefore logs often at first, and then less
- * and less, so that at most a fifth of its term is lost. Nothing is logged while no TTL runs.
+ * The time after a leader's last entry is lost when the leader changes. A new leader therefore logs often at first, and
+ * then less and less, so that at most a fifth of its term is lost. Nothing is logged while no TTL runs.
  */
 import { DRIFT_MAX } from "../../../raft/core/types.ts";
 import type { StoreState } from "../../../store/state.ts";

@@ -1,4 +1,7 @@
-/** Writes to a node's log what an operator should know about the built-in store. Every node does this, not only the leader. */
+/**
+ * Writes to a node's log what an operator should know about the built-in store. Every node does
+ * this, not only the leader.
+ */
 import type { Logger } from "../../../raft/ports/log.ts";
 import type { StoreEvent } from "../../../store/events.ts";
 
@@ -40,7 +43,10 @@ export class StoreLog {
     this.#pending = { event: merged, index, changes: changes + 1 };
   }
 
-  /** Called after entries were applied, and at least with each heartbeat. `pausedMs` is what is left of the pause after a restore. */
+  /**
+   * Called after entries were applied, and at least with each heartbeat. `pausedMs` is what is left of
+   * the pause after a restore.
+   */
   poll(pausedMs: number, nowMs: () => number): void {
     if (this.#pending !== null && nowMs() >= this.#nextClientLineMs) {
       this.#nextClientLineMs = nowMs() + CLIENT_GAP_MS;

@@ -1,6 +1,7 @@
 /**
- * What a leader does for one namespace during one term: it renews and ends leases, logs the passing of time, holds queries that wait
- * for a change, and completes a deletion. Nothing here is replicated. The next leader starts afresh from the store's state.
+ * What a leader does for one namespace during one term: it renews and ends leases, logs the passing of time, holds
+ * queries that wait for a change, and completes a deletion. Nothing here is replicated. The next leader starts
+ * afresh from the store's state.
  *
  * The duties begin when the leader has applied an entry of its own term, and so knows all commands of earlier leaders.
  */

@@ -1,12 +1,12 @@
 /**
- * Serves watches on the leader, and holds those that have no change yet. A stream is held again after each push, and the leader keeps
- * only its position, so a slow client costs no buffer.
+ * Serves watches on the leader, and holds those that have no change yet. A stream is held again after each push, and
+ * the leader keeps only its position, so a slow client costs no buffer.
  *
- * Invariant: no step up to `#scanned` has a change for a held watcher. So a watcher whose time is over gets a cursor at that
- * position, and a quiet prefix keeps up however much other keys change.
+ * Invariant: no step up to `#scanned` has a change for a held watcher. So a watcher whose time is over gets a cursor at
+ * that position, and a quiet prefix keeps up however much other keys change.
  *
- * A long history is searched over several polls. Clients take a result without changes to mean that they are up to date, so a search
- * that has found nothing yet is never sent.
+ * A long history is searched over several polls. Clients take a result without changes to mean that they are up to
+ * date, so a search that has found nothing yet is never sent.
  */
 import type { History } from "../../../store/history.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../../../store/limits.ts";
@@ -41,13 +41,18 @@ export interface WatchersDeps {
 /** The time that a query may wait for the history to begin, besides its own. */
 const HISTORY_WAIT_MS = 1000;
 
-/** One poll matches about this many bytes of changed keys with the held watchers. One turn of ordinary commands changes fewer. */
+/**
+ * One poll matches about this many bytes of changed keys with the held watchers. One turn of
+ * ordinary commands changes fewer.
+ */
 export const POLL_KEY_BYTES_MAX = 512 * 1024;
 const KEY_OVERHEAD_BYTES = 128;
 
 const ID_LENGTH_MAX = 64;
 
-/** The topic under which a WatchMany is found by its id. No key has this first character, so no change wakes the topic. */
+/**
+ * The topic under which a WatchMany is found by its id. No key has this first character, so no change wakes the topic.
+ */
 const idTopic = (id: string): string => `\u0100${id}`;
 
 /** The topic of the watchers of one key. It cannot be taken for a prefix either. */
@@ -201,7 +206,9 @@ export class Watchers {
     return woken;
   }
 
-  /** Moves watchers that were taken from `#held` past the steps that have no change for them, and frees their places. */
+  /**
+   * Moves watchers that were taken from `#held` past the steps that have no change for them, and frees their places.
+   */
   #caughtUp(watchers: readonly Watcher[]): readonly Watcher[] {
     for (const watcher of watchers) watcher.position = Math.max(watcher.position, this.#scanned);
     return this.#released(watchers);

@@ -178,7 +178,10 @@ export class ReadScheduler {
     admit(read, answer, enqueue);
   }
 
-  /** Sends the large result of a command through the same queue as the answers to reads. `respond` may get a refusal instead. */
+  /**
+   * Sends the large result of a command through the same queue as the answers to reads. `respond`
+   * may get a refusal instead.
+   */
   enqueueResult(client: ClientAccount, send: () => void, respond: Respond, expectedCost: number): void {
     const queuedAtMs = this.#deps.clock.nowMs();
     const deadlineMs = queuedAtMs + RESULT_SENT_WITHIN_MS;

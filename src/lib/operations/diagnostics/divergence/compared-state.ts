@@ -1,7 +1,7 @@
 /**
- * Chooses the parts of a node's state that members compare. The built-in store always qualifies. The application's state machine
- * qualifies only if equal states give equal snapshots, because anything else would raise false alarms. Sessions are left out: they
- * hold only results, which are compared when they are produced.
+ * Chooses the parts of a node's state that members compare. The built-in store always qualifies. The application's
+ * state machine qualifies only if equal states give equal snapshots, because anything else would raise false alarms.
+ * Sessions are left out: they hold only results, which are compared when they are produced.
  */
 import type { Index } from "../../../raft/core/types.ts";
 import { CheckedStateMachine } from "../../../raft/driver/apply/checked-state-machine.ts";

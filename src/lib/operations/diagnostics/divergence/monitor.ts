@@ -1,9 +1,10 @@
 /**
  * Raises an alarm when members that have applied the same log hold different replicas, which Raft itself cannot notice.
  *
- * Each member periodically publishes the digests of its new results and states, and every other member compares them with its own.
- * A member that finds different results answers with finer digests of that range, and so does its peer in turn, until both know the
- * first entry. Reports also list the differences that their sender has found, so every member can tell which one is odd.
+ * Each member periodically publishes the digests of its new results and states, and every other member compares them
+ * with its own. A member that finds different results answers with finer digests of that range, and so does its peer in
+ * turn, until both know the first entry. Reports also list the differences that their sender has found, so every member
+ * can tell which one is odd.
  *
  * The alarm only reports. Stopping a member could cost the quorum, and the majority is not always right.
  *

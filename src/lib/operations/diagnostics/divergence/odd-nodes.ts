@@ -1,6 +1,6 @@
 /**
- * Decides which members to name, given the pairs of members that differ. Of each pair, the odd one is the member that differs from
- * more members. If both differ from equally many, both are named.
+ * Decides which members to name, given the pairs of members that differ. Of each pair, the odd one is the member that
+ * differs from more members. If both differ from equally many, both are named.
  */
 import type { NodeId } from "../../../raft/core/types.ts";
 import type { Difference, Divergence } from "../../../raft/ports/divergence.ts";

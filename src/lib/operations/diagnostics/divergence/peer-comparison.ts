@@ -1,8 +1,8 @@
 /**
  * Compares this node's digests with those of one peer, and remembers where they first differed.
  *
- * Invariant: a digest is compared only with this node's own digest of the same indexes. What one side has not applied itself proves
- * nothing, so a restart, a join or an installed snapshot is never taken for a difference.
+ * Invariant: a digest is compared only with this node's own digest of the same indexes. What one side has not applied
+ * itself proves nothing, so a restart, a join or an installed snapshot is never taken for a difference.
  */
 import type { Index, Member } from "../../../raft/core/types.ts";
 import type {

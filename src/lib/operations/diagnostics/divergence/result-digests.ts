@@ -1,8 +1,8 @@
 /**
  * Remembers a hash of the result of each recently applied entry.
  *
- * The ring holds running sums of the hashes, so the digest of any range is one subtraction. Two members can therefore compare
- * whatever range both have applied, wherever each of them began, and nothing has to survive a restart.
+ * The ring holds running sums of the hashes, so the digest of any range is one subtraction. Two members can therefore
+ * compare whatever range both have applied, wherever each of them began, and nothing has to survive a restart.
  */
 import { crc32 } from "node:zlib";
 import type { Index } from "../../../raft/core/types.ts";
@@ -46,7 +46,10 @@ export class ResultDigests {
     return from < this.first || to > this.#last ? null : (this.#sumAt(to) - this.#sumAt(from - 1)) >>> 0;
   }
 
-  /** Divides the known part of a range, and returns the digests of the parts. Returns null if nothing of the range is known. */
+  /**
+   * Divides the known part of a range, and returns the digests of the parts. Returns null if
+   * nothing of the range is known.
+   */
   divide(range: IndexRange): RangeDigests | null {
     const from = Math.max(range.from, this.first);
     const to = Math.min(range.to, this.#last);

@@ -1,11 +1,13 @@
 /**
  * Hashes the state at indexes that all members choose alike, without exchanging messages.
  *
- * - Under load, these are the multiples of a power of two that grows with the size of the state, so the cost for each entry is
- *   constant. Members that choose different powers still share the multiples of the larger one.
- * - When the log is idle, it is the last index. The pause between two such digests also grows with the size of the state.
+ * - Under load, these are the multiples of a power of two that grows with the size of the state, so the cost for each
+ *   entry is constant. Members that choose different powers still share the multiples of the larger one.
+ * - When the log is idle, it is the last index. The pause between two such digests also grows
+ *   with the size of the state.
  *
- * Invariant: a digest is computed only from a state that belongs to one index, and never while a snapshot is being restored.
+ * Invariant: a digest is computed only from a state that belongs to one index, and never while a
+ * snapshot is being restored.
  */
 import { createHash } from "node:crypto";
 import type { Index } from "../../../raft/core/types.ts";
@@ -64,8 +66,8 @@ export class StateDigests {
   }
 
   /**
-   * Hashes the state if it is still that of `index`, and the pause is over. A member that follows a peer's example waits only half as
-   * long, which brings the members' pauses into phase.
+   * Hashes the state if it is still that of `index`, and the pause is over. A member that follows a peer's example
+   * waits only half as long, which brings the members' pauses into phase.
    */
   idleAt(index: Index, by: "self" | "peer"): void {
     if (index !== this.#index || index === this.#last.index) return;

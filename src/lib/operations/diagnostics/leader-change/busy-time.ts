@@ -1,8 +1,13 @@
-/** Remembers when the thread did one kind of work, so that its share of any interval in the health window can be computed. */
+/**
+ * Remembers when the thread did one kind of work, so that its share of any interval in the
+ * health window can be computed.
+ */
 import { HEALTH_WINDOW_MS } from "./observation.ts";
 import type { TimeSpan } from "./stalls.ts";
 
-/** Pieces of work that end within this time of the start of a span are added to it, which limits the number of spans. */
+/**
+ * Pieces of work that end within this time of the start of a span are added to it, which limits the number of spans.
+ */
 const SPAN_MS = 50;
 
 interface Span {

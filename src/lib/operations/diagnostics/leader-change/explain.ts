@@ -14,8 +14,8 @@
  * A record is final once the old leader, its next instance or its supervisor has reported what happened. Until then a
  * later observation may refine the record.
  *
- * Clocks are never a cause: a drift of up to 1%, or a jump of the wall clock, can end a lease but not leadership. A leader that was
- * cut off and is restarted before it reconnects loses its report, so that record never becomes final.
+ * Clocks are never a cause: a drift of up to 1%, or a jump of the wall clock, can end a lease but not leadership. A
+ * leader that was cut off and is restarted before it reconnects loses its report, so that record never becomes final.
  */
 import type { Cause } from "../../../raft/core/effect.ts";
 import type { NodeId, Term } from "../../../raft/core/types.ts";
@@ -126,13 +126,13 @@ const CUT_OFF_MS = 3_000;
  */
 const OTHERS_SHARE = 0.8;
 /**
- * Clients' work or garbage collection is the cause if it took this share of the old leader's time. Neither is measured in full: the
- * NATS client's parsing and the collector's incremental steps are missing.
+ * Clients' work or garbage collection is the cause if it took this share of the old leader's time. Neither is measured
+ * in full: the NATS client's parsing and the collector's incremental steps are missing.
  */
 const LOAD_SHARE = 0.4;
 /**
- * A leader that is busy in short turns still sends heartbeats and sees its writes finish. So load is the cause only if the event loop
- * was also late for this share of the time.
+ * A leader that is busy in short turns still sends heartbeats and sees its writes finish. So load is the cause only if
+ * the event loop was also late for this share of the time.
  */
 const LOAD_STALL_SHARE = 0.2;
 /** When a NATS server fails, all nodes lose their connections within this time. */
@@ -386,8 +386,8 @@ function endWithin(id: NodeId, { fromMs, untilMs }: TimeSpan, { leads, all }: Fa
 }
 
 /**
- * Returns whether the only sign of a node's end is a start in the first half of the interval. That start may have been its
- * first, and it left the node time to answer the leader, so it does not by itself explain a lost quorum.
+ * Returns whether the only sign of a node's end is a start in the first half of the interval. That start may have been
+ * its first, and it left the node time to answer the leader, so it does not by itself explain a lost quorum.
  */
 function mayHaveJustStarted(id: NodeId, time: TimeSpan, { leads, all }: Facts): boolean {
   const ofNode = all.filter(({ node, atMs }) => node === id && atMs <= leads.atMs);

@@ -304,7 +304,10 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
     };
   }
 
-  /** The load is added just before an observation is emitted, because collections are reported a few turns after they end. */
+  /**
+   * The load is added just before an observation is emitted, because collections are reported a
+   * few turns after they end.
+   */
   #withLoad(observation: Observation, untilMs: number): Observation {
     if (observation.type !== "lost") return observation;
     const { quorumSilenceMs, health } = observation;

@@ -1,4 +1,7 @@
-/** A histogram of durations with fixed buckets. It is cheap enough for every request, and its counts can be copied between threads. */
+/**
+ * A histogram of durations with fixed buckets. It is cheap enough for every request, and its counts can
+ * be copied between threads.
+ */
 
 /** The upper bounds of the buckets. A last bucket takes all longer durations. */
 export const BUCKET_BOUNDS_MS: readonly number[] = [

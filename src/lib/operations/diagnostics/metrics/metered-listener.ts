@@ -11,7 +11,10 @@ export interface EndpointTally {
   answered: number;
   /** The number of error responses. */
   errors: number;
-  /** The last error in the namespace `default`, or "" if there was none. Its clients may read this, so others are left out. */
+  /**
+   * The last error in the namespace `default`, or "" if there was none. Its clients may read
+   * this, so others are left out.
+   */
   lastError: string;
   /** The total time from request to response, over all answered requests. */
   totalMs: number;

@@ -1,4 +1,6 @@
-/** Counts and times what a node does, in the node's own thread. `probes/prometheus.ts` formats a copy of these numbers. */
+/**
+ * Counts and times what a node does, in the node's own thread. `probes/prometheus.ts` formats a copy of these numbers.
+ */
 import type { Term } from "../../../raft/core/types.ts";
 import type { ClientErrorCode, ClientResponse } from "../../../raft/ports/client-listener.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
@@ -20,8 +22,8 @@ export interface MetricValues {
 }
 
 /**
- * A counter cannot move a leader change to another cause later. So a change is counted once its cause is final, or after this
- * time, within which a crashed leader is usually back to report its crash.
+ * A counter cannot move a leader change to another cause later. So a change is counted once its cause is final, or
+ * after this time, within which a crashed leader is usually back to report its crash.
  */
 const CAUSE_WAIT_MS = 15_000;
 

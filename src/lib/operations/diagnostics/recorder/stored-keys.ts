@@ -1,6 +1,6 @@
 /**
- * The names under which recordings store some properties of the core. A recording's checksums and hashes cover the property names,
- * so these must stay as format 1 has them, whatever the code calls the properties.
+ * The names under which recordings store some properties of the core. A recording's checksums and hashes cover the
+ * property names, so these must stay as format 1 has them, whatever the code calls the properties.
  */
 const STORED_KEYS: ReadonlyMap<string, string> = new Map([
   ["successor", "heir"],
@@ -16,6 +16,9 @@ const PROPERTIES: ReadonlyMap<string, string> = new Map([...STORED_KEYS].map(([p
 
 export const storedKeyOf = (property: string): string => STORED_KEYS.get(property) ?? property;
 
-/** Returns the property names for the stored keys of one object. "asked" is a count in a campaign, and a flag in a transfer. */
+/**
+ * Returns the property names for the stored keys of one object. "asked" is a count in a campaign,
+ * and a flag in a transfer.
+ */
 export const propertiesOf = (keys: readonly string[]): string[] =>
   keys.map((key) => (key === "asked" && keys.includes("granted") ? "requestCount" : (PROPERTIES.get(key) ?? key)));

@@ -46,7 +46,9 @@ const FREQUENT_BURST = 6;
 const FREQUENT_PER_PERIOD = 1;
 const RARE_BURST = 12;
 
-/** A token bucket for each kind of message on each link. A quiet cluster is traced completely, and a busy one thinly. */
+/**
+ * A token bucket for each kind of message on each link. A quiet cluster is traced completely, and a busy one thinly.
+ */
 export class Sampler {
   readonly #used = new Map<string, Map<string, number>>();
 

@@ -1,20 +1,22 @@
 /**
  * The feature level lets a cluster be upgraded one node at a time.
  *
- * An old node skips a command that it does not understand and carries on, so its state would silently diverge. New kinds of
- * entries are therefore used only after the leader has raised the cluster's level. Every member reports the level that it agrees
- * to. When all members, learners included, have reported a higher level, the leader appends a configuration with that level.
+ * An old node skips a command that it does not understand and carries on, so its state would silently diverge. New
+ * kinds of entries are therefore used only after the leader has raised the cluster's level. Every member reports the
+ * level that it agrees to. When all members, learners included, have reported a higher level, the leader appends a
+ * configuration with that level.
  *
- * Invariant: a node never stores or applies anything from a level that it does not understand, even if an old version is
- * started again after it has reported a higher level. Two more rules keep this. A leader marks its messages with the level
- * (`withFeatureLevel`), and an old node drops such messages. The storage marks a data folder in the same write that stores the
- * new level, and an old node refuses to open such a folder.
+ * Invariant: a node never stores or applies anything from a level that it does not understand, even if an old version
+ * is started again after it has reported a higher level. Two more rules keep this. A leader marks its messages with the
+ * level (`withFeatureLevel`), and an old node drops such messages. The storage marks a data folder in the same write
+ * that stores the new level, and an old node refuses to open such a folder.
  *
  * Each level has its own versions of the formats:
  * - Level 1 has frames 1, log segments 2, command envelopes 1 to 3, and snapshot files 2 with data of version 1.
- * - Level 2 adds the leader's frames 2, a level record in the log, envelopes 4 to 6, and snapshot files 3. Snapshot data has version
- *   2 from the first envelope 5 or 6 on.
- * - Level 3 adds the leader's frames 3, envelope 7, snapshot files 4, and snapshot data of version 3 with sessions of a namespace.
+ * - Level 2 adds the leader's frames 2, a level record in the log, envelopes 4 to 6, and snapshot files 3. Snapshot
+ *   data has version 2 from the first envelope 5 or 6 on.
+ * - Level 3 adds the leader's frames 3, envelope 7, snapshot files 4, and snapshot data of version 3 with
+ *   sessions of a namespace.
  */
 import { configurationAt } from "../log.ts";
 import type { Body, Message } from "../message.ts";
@@ -37,12 +39,18 @@ export function raiseFeatureLevel(state: ServerState, leader: Leader): Configura
 export const enabledFeatureLevel = (state: ServerState): number =>
   Math.min(featureLevelOf(configurationAt(state.log, state.commitIndex)), featureLevelOf(configurationIn(state)));
 
-/** A new leader waits one election timeout for members that have not responded. Until then it does not know their levels. */
+/**
+ * A new leader waits one election timeout for members that have not responded. Until then it
+ * does not know their levels.
+ */
 export const awaitsFirstResponses = ({ timing }: ServerState, leader: Leader, nowMs: number): boolean =>
   nowMs - leader.electedAtMs < timing.electionTimeoutMaxMs &&
   [...leader.progress.values()].some(({ answeredRound }) => answeredRound === 0);
 
-/** Returns true if `level` will probably be enabled in a moment: the raise is in the log, or no member is known to object. */
+/**
+ * Returns true if `level` will probably be enabled in a moment: the raise is in the log, or no
+ * member is known to object.
+ */
 export function isFeatureLevelImminent(state: ServerState, level: number, nowMs: number): boolean {
   const { role, preferences } = state;
   if (featureLevelOf(configurationIn(state)) >= level) return true;
@@ -55,8 +63,8 @@ export function isFeatureLevelImminent(state: ServerState, level: number, nowMs:
 }
 
 /**
- * The messages that carry a leader's log or keep up its leadership. Votes and acknowledgements stay unmarked, so that a node whose
- * uncommitted raise is about to be overwritten can still answer an old leader.
+ * The messages that carry a leader's log or keep up its leadership. Votes and acknowledgements stay unmarked, so that a
+ * node whose uncommitted raise is about to be overwritten can still answer an old leader.
  */
 const LEADER_MESSAGES: ReadonlySet<Body["type"]> = new Set(["heartbeat", "appendEntries", "installSnapshot"] as const);
 

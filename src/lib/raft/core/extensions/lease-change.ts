@@ -20,7 +20,10 @@ import { configurationIn, type Leader, progressOf, type ServerState } from "../s
 import { type Configuration, LEASE_CHANGE_LEVEL, leaseMarginMs, sameMember } from "../types.ts";
 import { enabledFeatureLevel } from "./feature-level.ts";
 
-/** Returns the configuration for the next step of a change, or null if none is due. The latest configuration must be committed. */
+/**
+ * Returns the configuration for the next step of a change, or null if none is due. The latest
+ * configuration must be committed.
+ */
 export function changeLease(state: ServerState, leader: Leader, nowMs: number): Configuration | null {
   const configuration = configurationIn(state);
   if (configuration.nextLeaseMs === undefined) return beginChange(state, leader);

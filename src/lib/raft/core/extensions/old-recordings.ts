@@ -1,6 +1,6 @@
 /**
- * What the core keeps only so that recordings of earlier versions replay bit for bit. No running node behaves this way, and
- * a reader can skip every branch that calls one of the functions `replaysVersion…`.
+ * What the core keeps only so that recordings of earlier versions replay bit for bit. No running node behaves this way,
+ * and a reader can skip every branch that calls one of the functions `replaysVersion…`.
  *
  * A server of version 0.1 has no preferences and stays at feature level 1. It differs in these ways:
  * - Its heartbeat acknowledgements carry no status, so it promotes a learner without waiting for one.
@@ -26,7 +26,9 @@ export const replaysVersion03 = (state: { readonly disk?: object }): boolean => 
 
 export const replaysVersion06 = (state: RecordingMarks): boolean => state.remembersLostTransfers === undefined;
 
-/** Marks a recorded state that has no preferences. The property is not enumerable, so the state's hash stays the same. */
+/**
+ * Marks a recorded state that has no preferences. The property is not enumerable, so the state's hash stays the same.
+ */
 export function markIfVersion01(recorded: object): void {
   if (!("preferences" in recorded)) Object.defineProperty(recorded, "preferences", { value: VERSION_0_1 });
 }

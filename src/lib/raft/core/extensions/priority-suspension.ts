@@ -6,7 +6,10 @@
  */
 import type { ServerState } from "../state.ts";
 
-/** The first suspension, in election timeouts. A lost transfer gets a longer one, because each leaves the cluster without a leader. */
+/**
+ * The first suspension, in election timeouts. A lost transfer gets a longer one, because each leaves the
+ * cluster without a leader.
+ */
 const SUSPENSION_TIMEOUTS_MIN = { slowDisk: 30, lostTransfer: 60 };
 const SUSPENSION_TIMEOUTS_MAX = 960;
 

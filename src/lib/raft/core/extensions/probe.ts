@@ -7,9 +7,9 @@ import { replaysVersion01 } from "./old-recordings.ts";
 const SUSPICIOUS_GAPS = 4;
 
 /**
- * Returns when to probe the leader if no further message arrives. An idle leader is probed when its heartbeat is half an
- * interval late. A busy leader, whose last messages were `gapMs` apart, is probed sooner, because clients are waiting.
- * A probe needs a NATS connection.
+ * Returns when to probe the leader if no further message arrives. An idle leader is probed when its heartbeat is half
+ * an interval late. A busy leader, whose last messages were `gapMs` apart, is probed sooner, because clients are
+ * waiting. A probe needs a NATS connection.
  */
 export function probeDueMs({ state, nowMs }: Turn, gapMs = Number.POSITIVE_INFINITY): number {
   if (state.connection === "") return Number.POSITIVE_INFINITY;

@@ -29,7 +29,9 @@ const MESSAGES_PER_WINDOW = 4;
 /** Smaller messages would spend too much of the link on their headers. */
 const MESSAGE_BYTES_MIN = 2 * 1024;
 
-/** A rate limiter lets a short burst through at full speed, so one measurement grows the window by at most this factor. */
+/**
+ * A rate limiter lets a short burst through at full speed, so one measurement grows the window by at most this factor.
+ */
 const GROWTH_MAX = 4;
 
 /** For the same reason, a message is at most twice as large as the data that was measured. */
@@ -38,7 +40,10 @@ const EXTRAPOLATION_MAX = 2 * MESSAGES_PER_WINDOW;
 /** Shorter delays are caused by scheduling and garbage collection as often as by the link. */
 const TARGET_MS_MIN = 50;
 
-/** The windows of all followers probe at multiples of this time, because each would otherwise measure the queue of the others. */
+/**
+ * The windows of all followers probe at multiples of this time, because each would otherwise measure
+ * the queue of the others.
+ */
 const PROBE_INTERVAL_MS = 2000;
 
 /** The first heartbeat of a probe may still wait behind data. */
@@ -95,7 +100,10 @@ export const messageBytes = (window: SendWindow | undefined): number =>
 /** The delay that queued data may add to a heartbeat. */
 const targetMs = ({ heartbeatMs }: Timing): number => Math.max(heartbeatMs, TARGET_MS_MIN);
 
-/** Starts again after a loss. NATS loses messages when a connection ends, and the next connection may be slower or longer. */
+/**
+ * Starts again after a loss. NATS loses messages when a connection ends, and the next connection
+ * may be slower or longer.
+ */
 export function restartWindow(window: SendWindow): void {
   window.limitBytes = Math.min(window.limitBytes, WINDOW_BYTES_INITIAL);
   window.idleRoundTripMs = null;
@@ -153,14 +161,16 @@ export function heartbeatAcknowledged(window: SendWindow, round: number, nowMs: 
   const idleMs = Math.min(window.idleRoundTripMs ?? tookMs, tookMs);
   window.idleRoundTripMs = idleMs;
   if (tookMs - idleMs > target) return heartbeatWasLate(window, heartbeat, tookMs, idleMs + target);
-  // A prompt heartbeat close behind unacknowledged data shows that the data waits for the follower's disk, not for the link.
+  // A prompt heartbeat close behind unacknowledged data shows that the data waits for the
+  // follower's disk, not for the link.
   const isCloseBehind = data !== null && data.round < round && heartbeat.sentAtMs - data.sentAtMs <= target;
   if (isCloseBehind && tookMs - idleMs <= target / 4) grow(window, 2 * data.bytes);
 }
 
 function heartbeatWasLate(window: SendWindow, heartbeat: TimedHeartbeat, tookMs: number, allowedMs: number): void {
   const { bytesAhead, isBehindOneMessage } = heartbeat;
-  // If the leader could not have sent less, the link may have become longer. The next quick heartbeat corrects a wrong guess.
+  // If the leader could not have sent less, the link may have become longer. The next quick
+  // heartbeat corrects a wrong guess.
   if (bytesAhead <= WINDOW_BYTES_MIN || isBehindOneMessage || window.limitBytes === WINDOW_BYTES_MIN)
     window.idleRoundTripMs = allowedMs;
   if (bytesAhead <= WINDOW_BYTES_MIN) return;

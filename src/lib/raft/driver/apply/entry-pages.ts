@@ -1,14 +1,20 @@
 /**
- * Allocates the bytes of log entries from dedicated pages. Entries leave the log in the order of their arrival, so whole pages are
- * collected together. In Buffer's shared pool, each entry would keep unrelated short-lived bytes in memory.
+ * Allocates the bytes of log entries from dedicated pages. Entries leave the log in the order of their
+ * arrival, so whole pages are collected together. In Buffer's shared pool, each entry would keep unrelated
+ * short-lived bytes in memory.
  *
- * The bytes are a plain Uint8Array and not a Buffer, because V8 runs the code that reads them faster when it sees only one type.
+ * The bytes are a plain Uint8Array and not a Buffer, because V8 runs the code that reads them faster
+ * when it sees only one type.
  *
- * Invariant: code that keeps a part of an entry after the log has dropped it, or sends it to another thread, copies it first.
+ * Invariant: code that keeps a part of an entry after the log has dropped it, or sends it to another
+ * thread, copies it first.
  */
 const SMALL_PAGE_BYTES = 64 * 1024;
 const SMALL_ENTRY_BYTES_MAX = SMALL_PAGE_BYTES / 8;
-/** V8 starts a full collection for about every 8 MB of new buffers, but only one for a larger buffer. Its unused part takes no memory. */
+/**
+ * V8 starts a full collection for about every 8 MB of new buffers, but only one for a larger buffer. Its
+ * unused part takes no memory.
+ */
 const LARGE_PAGE_BYTES_MAX = 32 * 1024 * 1024;
 /** Entries that have left the log may still fill two pages, so a small container gets smaller ones. */
 const CONTAINER_SHARE = 1 / 64;

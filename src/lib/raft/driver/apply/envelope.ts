@@ -8,19 +8,22 @@
  * From feature level 2 on:
  *
  *     register    4 | client id u64
- *     pipelined   5 | client id u64 | sequence u64 | floor u64 | is for the store u8 | command      (client id 0: no session)
+ *     pipelined   5 | client id u64 | sequence u64 | floor u64 | is for the store u8 | command
+ *                 (client id 0: no session)
  *     leader      6 | the leader's own command for the store
  *
  * From feature level 3 on:
  *
- *     logged      7 | client id u64 | sequence u64 | floor u64 | namespace length u8 | namespace | LoggedCommand of proto/store.proto
+ *     logged      7 | client id u64 | sequence u64 | floor u64 | namespace length u8 | namespace |
+ *                     LoggedCommand of proto/store.proto
  *
- * A client's ExtendedCommand is the field `client_command` of the LoggedCommand, so its bytes are never read as a command of the
- * leader. A registration in a namespace is the field `register_client`, with sequence and floor 0. The namespace `default` is written
- * as an empty one. The commands of the leader have no session and no namespace, so their header is zero.
+ * A client's ExtendedCommand is the field `client_command` of the LoggedCommand, so its bytes are never read as a
+ * command of the leader. A registration in a namespace is the field `register_client`, with sequence and floor 0.
+ * The namespace `default` is written as an empty one. The commands of the leader have no session and no namespace,
+ * so their header is zero.
  *
- * Invariant: the meaning of an envelope never changes once it is released. A leader of any version puts a client's bytes into envelope
- * 2, 3 or 5 without parsing them, so whatever a client must not do needs another envelope.
+ * Invariant: the meaning of an envelope never changes once it is released. A leader of any version puts a client's
+ * bytes into envelope 2, 3 or 5 without parsing them, so whatever a client must not do needs another envelope.
  */
 import type { ClientRequest, Pipelining, Target } from "../../ports/client-listener.ts";
 import { readU64, writeU64 } from "./big-endian.ts";

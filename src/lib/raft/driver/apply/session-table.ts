@@ -1,6 +1,6 @@
 /**
- * The sessions of one namespace. The least recently used session expires when the table exceeds a limit of that namespace, so no
- * namespace can make the sessions of another expire.
+ * The sessions of one namespace. The least recently used session expires when the table exceeds a limit of that
+ * namespace, so no namespace can make the sessions of another expire.
  */
 import type { SessionLimits } from "../../ports/store.ts";
 import type { Session } from "./session.ts";
@@ -11,7 +11,10 @@ export class SessionTable {
   readonly #sessions: Map<number, Session>;
   /** The total size of the sessions' results. */
   #resultsBytes = 0;
-  /** The sessions as they were last sorted, the least recently used last. Keeping them sorted would add a cost to every command. */
+  /**
+   * The sessions as they were last sorted, the least recently used last. Keeping them sorted would add
+   * a cost to every command.
+   */
   #candidates: { readonly clientId: number; readonly usedAt: number }[] = [];
 
   constructor(sessions: Map<number, Session> = new Map()) {
@@ -32,7 +35,10 @@ export class SessionTable {
     this.resized(session.bytes, limits);
   }
 
-  /** Notes that a session's results have grown, and evicts sessions until both limits hold. The most recently used one stays. */
+  /**
+   * Notes that a session's results have grown, and evicts sessions until both limits hold. The most
+   * recently used one stays.
+   */
   resized(growthBytes: number, limits: SessionLimits): void {
     this.#resultsBytes += growthBytes;
     while (this.#exceeds(limits)) this.#evictCandidate();

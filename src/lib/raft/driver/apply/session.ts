@@ -1,11 +1,13 @@
 /**
- * One client's session: which of its commands were executed, and the results that the client may still ask for (thesis 6.3).
+ * One client's session: which of its commands were executed, and the results that the client may
+ * still ask for (thesis 6.3).
  *
- * Each command carries a floor: the client has received or abandoned the answers to all lower sequences. A client of version 0.1
- * has one command in flight, so its floor is the command's own sequence.
+ * Each command carries a floor: the client has received or abandoned the answers to all lower sequences. A client of
+ * version 0.1 has one command in flight, so its floor is the command's own sequence.
  *
  * Invariants:
- * - The next command to be executed is `max(sequence + 1, floor)`. Commands are therefore executed in order, and none twice.
+ * - The next command to be executed is `max(sequence + 1, floor)`. Commands are therefore executed
+ *   in order, and none twice.
  * - `results` holds the results of consecutive sequences, ending with `sequence`.
  */
 
@@ -25,8 +27,8 @@ export class Session {
   /** The highest executed sequence, or 0 if none was executed. */
   sequence: number;
   /**
-   * The index of the last entry that used the session. Restored sessions have negative values in snapshot order, so they sort
-   * before all later uses.
+   * The index of the last entry that used the session. Restored sessions have negative values in snapshot order, so
+   * they sort before all later uses.
    */
   usedAt: number;
   readonly #results: SessionResult[];
@@ -48,13 +50,16 @@ export class Session {
     return this.#resultsBytes + Math.max(0, this.#results.length - 1) * RESULT_OVERHEAD_BYTES;
   }
 
-  /** Returns the result of a sequence that is not above the highest, or null if it was skipped or has been forgotten. */
+  /**
+   * Returns the result of a sequence that is not above the highest, or null if it was skipped or has been forgotten.
+   */
   resultOf(sequence: number): SessionResult | null {
     return this.#results[sequence - this.#firstKept] ?? null;
   }
 
   forgetBelow(floor: number): void {
-    // `splice` would move up to WINDOW_MAX results for each command. V8 shifts an array of that size without moving them.
+    // `splice` would move up to WINDOW_MAX results for each command. V8 shifts an array of that
+    // size without moving them.
     while (floor > this.#firstKept && this.#results.length > 0)
       this.#resultsBytes -= this.#results.shift()?.bytes.length ?? 0;
   }

@@ -1,5 +1,6 @@
 /**
- * Client sessions, which give exactly-once execution on top of the user's state machine and the built-in store (thesis 6.3).
+ * Client sessions, which give exactly-once execution on top of the user's state machine and the
+ * built-in store (thesis 6.3).
  *
  * Invariants:
  * - Each (client id, sequence) is executed once, however often and in whatever order it is retried.
@@ -124,7 +125,8 @@ export class Sessions {
   }
 
   /**
-   * The old store is dropped first, because a node may not have the memory for two. It must not be read until this call has ended.
+   * The old store is dropped first, because a node may not have the memory for two. It must not be read
+   * until this call has ended.
    * @throws GraftError SNAPSHOT_UNREADABLE, or a GraftError that the state machine throws
    */
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {

@@ -1,19 +1,22 @@
 /**
- * The layout of a snapshot's data: the sessions, the built-in store and the application's state machine. Numbers are big-endian.
+ * The layout of a snapshot's data: the sessions, the built-in store and the application's state
+ * machine. Numbers are big-endian.
  *
  *     version 1   1 | bytes u32 | count u32 | count x session | state machine
  *                 session = client id u64 | sequence u64 | result
  *     version 2   2 | bytes u32 | count u32 | count x session | store | state machine, if the cluster has one
  *                 session = client id u64 | sequence u64 | results u32 | results x result
- *     version 3   3 | bytes u32 | count u32 | count x session | any number of namespace | 0 u8 | the rest as in version 2
+ *     version 3   3 | bytes u32 | count u32 | count x session | any number of namespace | 0 u8 |
+ *                     the rest as in version 2
  *                 namespace = name length u8 | name | bytes u32 | count u32 | count x session
  *
  *     result = index u64 | length u32 | bytes
  *     store  = any number of (length u32 | bytes) | 0 u32
  *
- * The field `bytes` is the length of everything from `count` to the last session. Sessions are stored least recently used first.
- * Version 1 is that of graft-ts 0.1, and is written until the log has held an entry that needs version 2. Version 3 is written
- * only while a namespace other than `default` has sessions. Those namespaces are in the order of their names.
+ * The field `bytes` is the length of everything from `count` to the last session. Sessions are stored least recently
+ * used first. Version 1 is that of graft-ts 0.1, and is written until the log has held an entry that needs
+ * version 2. Version 3 is written only while a namespace other than `default` has sessions. Those namespaces are in
+ * the order of their names.
  */
 import { GraftError } from "../../../errors.ts";
 import { DEFAULT_NAMESPACE } from "../../ports/store.ts";
@@ -96,7 +99,10 @@ function u64(value: number): Buffer {
   return bytes;
 }
 
-/** Reads the sections of a snapshot in order. Every method throws GraftError SNAPSHOT_UNREADABLE if the data is malformed. */
+/**
+ * Reads the sections of a snapshot in order. Every method throws GraftError SNAPSHOT_UNREADABLE
+ * if the data is malformed.
+ */
 export class SectionReader {
   readonly #source: AsyncIterator<Uint8Array>;
   #buffered: Uint8Array = new Uint8Array();

@@ -8,9 +8,9 @@
  * The state machine runs for about SLICE_MS per turn of the event loop, and the remaining entries wait for the next
  * turn. A leader that blocked for much longer would lose leadership, and so would each of its successors.
  *
- * An entry for the store may leave a backlog, which gets BACKLOG_MS of each turn. Meanwhile the commands of other namespaces are
- * applied, up to the first entry that may depend on the backlog. The turn that finishes a backlog applies nothing more, so the reads
- * that have waited for it are served before the next entry leaves another.
+ * An entry for the store may leave a backlog, which gets BACKLOG_MS of each turn. Meanwhile the commands of other
+ * namespaces are applied, up to the first entry that may depend on the backlog. The turn that finishes a backlog
+ * applies nothing more, so the reads that have waited for it are served before the next entry leaves another.
  */
 
 import { GraftError, isGraftError, reasonOf } from "../../../errors.ts";

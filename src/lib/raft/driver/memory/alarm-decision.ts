@@ -1,9 +1,10 @@
 /**
- * Decides for one term when the leader raises and ends the memory alarm. Only voters count, because the cluster survives the loss of
- * a learner.
+ * Decides for one term when the leader raises and ends the memory alarm. Only voters count, because the cluster
+ * survives the loss of a learner.
  *
- * Invariant: the alarm ends only on evidence. A voter that is silent or still replays its log may be the one that is short of memory,
- * so the leader waits for its report. The wait is limited, because a cluster must accept writes with a minority down.
+ * Invariant: the alarm ends only on evidence. A voter that is silent or still replays its log may be the one that
+ * is short of memory, so the leader waits for its report. The wait is limited, because a cluster must accept
+ * writes with a minority down.
  */
 import { isVoter } from "../../core/quorum.ts";
 import { configurationIn, type Leader, type ServerState } from "../../core/state.ts";
@@ -35,7 +36,9 @@ export class AlarmDecision {
     this.#calmSinceMs = nowMs;
   }
 
-  /** Returns the node that the alarm should name, or null if there should be none. `alarm` is the one that it names now. */
+  /**
+   * Returns the node that the alarm should name, or null if there should be none. `alarm` is the one that it names now.
+   */
   decide(alarm: NodeId | null, ownPercent: number, nowMs: number): NodeId | null {
     const reports = this.#reports(ownPercent, nowMs);
     for (const { id, isComplete } of reports)

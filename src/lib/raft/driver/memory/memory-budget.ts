@@ -1,17 +1,20 @@
 /**
- * Estimates how much of its memory budget a node uses. The budget is a share of the heap limit and a share of the container's limit,
- * and the one that is more used counts. The rest is left for garbage, for a snapshot, and for the writes that precede the alarm.
+ * Estimates how much of its memory budget a node uses. The budget is a share of the heap limit and a share of the
+ * container's limit, and the one that is more used counts. The rest is left for garbage, for a snapshot, and for the
+ * writes that precede the alarm.
  *
- * Neither reading shows by itself what is in use. The heap holds garbage until the next full collection, and the allocator keeps freed
- * memory for later. Both are therefore corrected by the change in what the node is known to hold: its store and its log. So deleting
- * keys counts at once, even if the node is then too idle to collect them.
+ * Neither reading shows by itself what is in use. The heap holds garbage until the next full collection, and the
+ * allocator keeps freed memory for later. Both are therefore corrected by the change in what the node is known to hold:
+ * its store and its log. So deleting keys counts at once, even if the node is then too idle to collect them.
  */
 import type { Footprint, MemoryReading } from "../../ports/memory.ts";
 
 /** From 80% on, V8 ends a thread whose collections free too little. */
 const HEAP_SHARE = 0.7;
 const RESIDENT_SHARE = 0.8;
-/** Freed memory may be too fragmented to be used again, so at this share the budget is used up whatever has been freed. */
+/**
+ * Freed memory may be too fragmented to be used again, so at this share the budget is used up whatever has been freed.
+ */
 const RESIDENT_SHARE_MAX = 0.92;
 
 export class MemoryBudget {

@@ -1,13 +1,16 @@
 /**
- * Keeps a node from running out of memory. Every node measures itself (`memory-budget.ts`) and reports the result with its heartbeat
- * acknowledgements. The leader raises the alarm through the log (`alarm-decision.ts`), and the store then refuses to grow.
+ * Keeps a node from running out of memory. Every node measures itself (`memory-budget.ts`) and reports the result
+ * with its heartbeat acknowledgements. The leader raises the alarm through the log (`alarm-decision.ts`), and the
+ * store then refuses to grow.
  *
  * Invariants:
- * - A measurement never decides the result of a command. Only the logged alarm does, so all nodes and all retries agree.
- * - The alarm is logged only at MEMORY_ALARM_LEVEL. An older node would skip the entry, and accept the writes that others refuse.
+ * - A measurement never decides the result of a command. Only the logged alarm does, so all
+ *   nodes and all retries agree.
+ * - The alarm is logged only at MEMORY_ALARM_LEVEL. An older node would skip the entry, and accept the
+ *   writes that others refuse.
  *
- * The log after the latest snapshot is in memory too, and refused writes add to it. So a node that is short of memory takes snapshots
- * early, and during an alarm the leader admits large commands no faster than snapshots remove them.
+ * The log after the latest snapshot is in memory too, and refused writes add to it. So a node that is short of memory
+ * takes snapshots early, and during an alarm the leader admits large commands no faster than snapshots remove them.
  */
 import { enabledFeatureLevel } from "../../core/extensions/feature-level.ts";
 import type { Message } from "../../core/message.ts";
@@ -84,7 +87,9 @@ export class MemoryGuard {
     return this.#usage;
   }
 
-  /** Called in every drain. Returns a LoggedCommand if one is due, which the caller must append in this term or refuse. */
+  /**
+   * Called in every drain. Returns a LoggedCommand if one is due, which the caller must append in this term or refuse.
+   */
   poll(nowMs: number): LeaderCommand | null {
     if (nowMs < this.#nextSampleMs) return null;
     this.#nextSampleMs = nowMs + SAMPLE_MS;
@@ -117,7 +122,10 @@ export class MemoryGuard {
     this.#usage = this.#measure();
   }
 
-  /** Returns for how long the last measurement stays valid. A new one takes system calls, which delay the writes in progress. */
+  /**
+   * Returns for how long the last measurement stays valid. A new one takes system calls, which
+   * delay the writes in progress.
+   */
   #keptMs(): number {
     if (this.#usage.budgetPercent >= SHORT_LOG_PERCENT) return 0;
     if (this.#deps.state.appliedIndex === this.#measured.appliedIndex) return IDLE_SAMPLE_MS;

@@ -44,7 +44,10 @@ import { type PendingProposals, refused, type WriteRequest } from "./pending-pro
 /** The maximum size of a command together with its session header. */
 export const ENVELOPE_BYTES_MAX = 257 * 1024;
 
-/** The maximum total size of waiting queries, which the namespaces share. The core limits the number of reads, but never sees the queries. */
+/**
+ * The maximum total size of waiting queries, which the namespaces share. The core limits the number of reads,
+ * but never sees the queries.
+ */
 export const QUERY_BYTES_MAX = 32 * 1024 * 1024;
 
 const NO_SNAPSHOT =
@@ -144,7 +147,10 @@ export class Admission {
     this.#admitCommand(clientId === request.clientId ? request : { ...request, clientId }, answer);
   }
 
-  /** A new leader may not have applied the creation of the namespace yet, and a deposed one never will. So the refusal is a read. */
+  /**
+   * A new leader may not have applied the creation of the namespace yet, and a deposed one never will.
+   * So the refusal is a read.
+   */
   #refuseNamespace(name: string, respond: Respond): void {
     const { host, leader } = this.#deps;
     if (this.#refusalsWaiting >= NAMESPACE_REFUSALS_MAX) return respond(refused("overloaded", leader()));
@@ -221,7 +227,10 @@ export class Admission {
     this.#deps.onWaiting();
   }
 
-  /** Admits a linearizable read without a query. The index in its response covers every write that was acknowledged before. */
+  /**
+   * Admits a linearizable read without a query. The index in its response covers every write that
+   * was acknowledged before.
+   */
   readIndex(respond: Respond): void {
     const { requests, clock, host } = this.#deps;
     const serve = (): void => respond({ type: "ok", index: host.appliedIndex, result: new Uint8Array() });
@@ -229,7 +238,10 @@ export class Admission {
     this.#deps.onWaiting();
   }
 
-  /** Admits a LoggedCommand of the operator. It goes first, because the operator may be about to evict the client that fills the log. */
+  /**
+   * Admits a LoggedCommand of the operator. It goes first, because the operator may be about to evict the
+   * client that fills the log.
+   */
   logCommand(command: Uint8Array, respond: Respond): void {
     const { state, clock } = this.#deps;
     // An older node would skip the entry.
@@ -266,8 +278,8 @@ export class Admission {
   }
 
   /**
-   * Returns the event that appends the commands of the coordinator and the gate, or null if none is due. The caller must give it to the core at
-   * once: the commands are valid only in the current term.
+   * Returns the event that appends the commands of the coordinator and the gate, or null if none is due. The caller
+   * must give it to the core at once: the commands are valid only in the current term.
    */
   takeLeaderCommands(nowMs: number): Event | null {
     const { coordinator, gate, requests, diskSpace } = this.#deps;

@@ -38,7 +38,9 @@ export class ClientIds {
     return FIRST_RANDOM_ID + Number.parseInt(this.#randomHex().slice(0, RANDOM_HEX_DIGITS), 16);
   }
 
-  /** Returns the id under which the log knows this client's session, or null if it cannot be a client of this cluster. */
+  /**
+   * Returns the id under which the log knows this client's session, or null if it cannot be a client of this cluster.
+   */
   sessionIdOf(clientId: number): number | null {
     if (clientId >= FIRST_RANDOM_ID) return clientId;
     return clientId > this.#offset ? clientId - this.#offset : null;

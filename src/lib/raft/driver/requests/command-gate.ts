@@ -1,13 +1,13 @@
 /**
- * Keeps a named command out of the log unless every member knows its name. A member would stop at such a command, and during a
- * rolling deploy only some members know a new one.
+ * Keeps a named command out of the log unless every member knows its name. A member would stop at such a command, and
+ * during a rolling deploy only some members know a new one.
  *
- * Members announce their names in heartbeat acknowledgements, which a new leader never gets from a member that is down. So once all
- * members have announced a name, the leader logs that the name is *in use*. From then on only a member that responds without the
- * name blocks the command.
+ * Members announce their names in heartbeat acknowledgements, which a new leader never gets from a member that is down.
+ * So once all members have announced a name, the leader logs that the name is *in use*. From then on only a member that
+ * responds without the name blocks the command.
  *
- * A supervisor that has started all members has seen their announcements before any leader has. The names that they share count as in
- * use too, so a cluster can lose a member before its first leader has logged anything.
+ * A supervisor that has started all members has seen their announcements before any leader has. The names that they
+ * share count as in use too, so a cluster can lose a member before its first leader has logged anything.
  */
 import type { Progress } from "../../core/progress.ts";
 import type { Leader, ServerState } from "../../core/state.ts";

@@ -1,12 +1,13 @@
 /**
- * Tries each command of a typed state machine on the leader, just before it is appended. A logged command that overflows the stack
- * would stop every node, and again after each restart.
+ * Tries each command of a typed state machine on the leader, just before it is appended. A logged command that
+ * overflows the stack would stop every node, and again after each restart.
  *
- * A trial runs on the state at the end of the log (`log-forecast.ts`). Whenever the log may go another way, that state is discarded,
- * and typed commands wait until the last typed entry is applied. The applied state is then the right one.
+ * A trial runs on the state at the end of the log (`log-forecast.ts`). Whenever the log may go another way, that state
+ * is discarded, and typed commands wait until the last typed entry is applied. The applied state is then the right one.
  *
  * Invariants:
- * - A client's typed command is logged only after it has passed its trial. Only a slow trial may have run on an earlier state.
+ * - A client's typed command is logged only after it has passed its trial. Only a slow trial may have
+ *   run on an earlier state.
  * - When both are slow, trials and applying take turns, so heartbeats wait for only one run of a handler.
  * - A trial never changes the replicated state.
  * - The commands of one session keep their order. Other sessions' commands for the store never wait here.
@@ -47,7 +48,10 @@ interface TrialDeps {
 
 export class CommandTrials {
   readonly #deps: TrialDeps;
-  /** By client id and sequence. Without these, each retry of a slow command would block the leader again, and might depose it. */
+  /**
+   * By client id and sequence. Without these, each retry of a slow command would block the leader
+   * again, and might depose it.
+   */
   readonly #verdicts = new Map<string, ClientResponse | "passed">();
   readonly #order = new TrialOrder();
   #forecast: LogForecast | null = null;
@@ -65,7 +69,10 @@ export class CommandTrials {
     this.#deps = deps;
   }
 
-  /** Whether typed commands must wait for entries to be applied. A new leader has tried none of the entries before its no-op. */
+  /**
+   * Whether typed commands must wait for entries to be applied. A new leader has tried none of the
+   * entries before its no-op.
+   */
   get isWaiting(): boolean {
     const { state, host } = this.#deps;
     if (state.role.name !== "leader") return false;
@@ -79,14 +86,19 @@ export class CommandTrials {
     this.#isOwedTurn = false;
   }
 
-  /** Call this at the end of each drain. The log may be shorter than expected, because the core can refuse proposals. */
+  /**
+   * Call this at the end of each drain. The log may be shorter than expected, because the core can refuse proposals.
+   */
   afterDrain(): void {
     const { log, role } = this.#deps.state;
     this.#typedIndex = Math.min(this.#typedIndex, lastPosition(log).index);
     if (role.name !== "leader" || this.#isCaughtUp) this.#forecast = null;
   }
 
-  /** Returns the proposals that the leader must append at once. Those that cannot be decided yet stay in `waiting`, oldest first. */
+  /**
+   * Returns the proposals that the leader must append at once. Those that cannot be decided yet stay in
+   * `waiting`, oldest first.
+   */
   take(waiting: Proposal[]): Proposal[] {
     const { clock, host, requests } = this.#deps;
     const yields = !this.#hasTurn && host.needsTurn;
@@ -114,7 +126,10 @@ export class CommandTrials {
     return this.#passed.splice(0);
   }
 
-  /** Returns whether a new command of `clientId` would queue behind commands that have been held up since before `cutoffMs`. */
+  /**
+   * Returns whether a new command of `clientId` would queue behind commands that have been held up
+   * since before `cutoffMs`.
+   */
   wouldBeLate(clientId: number, waiting: readonly Proposal[], cutoffMs: number): boolean {
     for (const { requestId, command: bytes } of waiting) {
       const sinceMs = this.#deps.requests.openSinceMs(requestId);
@@ -167,7 +182,8 @@ export class CommandTrials {
     const outcome = forecast.run(command.command);
     const endMs = clock.nowMs();
     this.#order.charge(command.clientId, startMs, endMs);
-    // A slow trial may cost this node its leadership, and each successor too, so the entry that follows it may never commit.
+    // A slow trial may cost this node its leadership, and each successor too, so the entry that
+    // follows it may never commit.
     const isSlow = endMs - startMs > state.timing.heartbeatMs;
     if ("problem" in outcome) {
       const response = failureResponse("INVALID_REQUEST", `${outcome.problem}. The leader has not logged it`);
@@ -217,8 +233,8 @@ export class CommandTrials {
   }
 
   /**
-   * A refusal rests on entries that may never commit, and this node may be deposed already. So an entry without effect takes the
-   * command's place, and the client is refused when that entry is applied.
+   * A refusal rests on entries that may never commit, and this node may be deposed already. So an entry without effect
+   * takes the command's place, and the client is refused when that entry is applied.
    */
   #refuseOnceConfirmed({ requestId }: Proposal, forecast: LogForecast, refusal: () => ClientResponse): void {
     const { clock, names, requests } = this.#deps;

@@ -1,9 +1,15 @@
-/** Estimates how long the commit of an empty entry would take now, from the round trips and the syncs of the best majority. */
+/**
+ * Estimates how long the commit of an empty entry would take now, from the round trips and the
+ * syncs of the best majority.
+ */
 import { ownSyncMs } from "../../core/extensions/sync-time.ts";
 import type { Progress } from "../../core/progress.ts";
 import { quorumProgress, type ServerState } from "../../core/state.ts";
 
-/** A follower that does not report its syncs is taken to have the leader's disk. The result is infinite without a majority. */
+/**
+ * A follower that does not report its syncs is taken to have the leader's disk. The result is
+ * infinite without a majority.
+ */
 export function commitLatencyMs(state: ServerState, nowMs: number): number {
   const ownMs = ownSyncMs(state, nowMs);
   if (state.role.name !== "leader") return ownMs;

@@ -1,6 +1,7 @@
 /**
- * A limit that the namespaces share, such as the size of a queue. Once the total is used up, only a namespace that has its equal share
- * is refused. One namespace alone can therefore use the whole limit, but can never keep another from its share.
+ * A limit that the namespaces share, such as the size of a queue. Once the total is used up, only a namespace
+ * that has its equal share is refused. One namespace alone can therefore use the whole limit, but can never
+ * keep another from its share.
  */
 export class FairBudget {
   readonly #limit: number;

@@ -1,4 +1,7 @@
-/** Refuses a request that needs a higher feature level than the cluster has, and names the nodes that hold the level back. */
+/**
+ * Refuses a request that needs a higher feature level than the cluster has, and names the nodes
+ * that hold the level back.
+ */
 import {
   awaitsFirstResponses,
   enabledFeatureLevel,

@@ -1,9 +1,9 @@
 /**
- * Predicts the typed state at the end of the leader's log. Sessions decide which entries are executed, and a client's commands for the
- * store share its session. So the forecast also advances copies of the sessions that the entries use.
+ * Predicts the typed state at the end of the leader's log. Sessions decide which entries are executed, and a client's
+ * commands for the store share its session. So the forecast also advances copies of the sessions that the entries use.
  *
- * The results of the store are not known here, and the total size of all results is not predicted. A session that reaches a limit
- * through them skips a command, and the forecast turns out wrong when that command is applied.
+ * The results of the store are not known here, and the total size of all results is not predicted. A session that
+ * reaches a limit through them skips a command, and the forecast turns out wrong when that command is applied.
  */
 import type { Index } from "../../core/types.ts";
 import type { ClientRequest } from "../../ports/client-listener.ts";
@@ -54,7 +54,10 @@ export class LogForecast {
     return session.isNext(sequence, floor);
   }
 
-  /** Takes the entry at `index` into account, with its `result` if it was tried. Returns whether it is a command that will be executed. */
+  /**
+   * Takes the entry at `index` into account, with its `result` if it was tried. Returns whether it is a
+   * command that will be executed.
+   */
   add(envelope: CommandEnvelope | null, index: Index, result?: Uint8Array): boolean {
     if (envelope?.type === "register") this.#registrationIndex = index;
     const command = commandIn(envelope);
@@ -64,7 +67,10 @@ export class LogForecast {
     return true;
   }
 
-  /** Whether newer sessions may displace the command's session before the entry at `index`. Each entry uses at most one session. */
+  /**
+   * Whether newer sessions may displace the command's session before the entry at `index`. Each entry
+   * uses at most one session.
+   */
   mayExpire({ clientId }: ProposeRequest, index: Index, appliedIndex: Index): boolean {
     const { count, limit } = this.#applied.occupancy;
     const usedAt = this.#applied.sessionOf(clientId)?.usedAt ?? index;

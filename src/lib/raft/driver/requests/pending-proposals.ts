@@ -41,7 +41,10 @@ interface Pending {
   duplicates: Respond[] | null;
 }
 
-/** Identifies a session among those of all namespaces. A client can send any id, also one that it has seen in another namespace. */
+/**
+ * Identifies a session among those of all namespaces. A client can send any id, also one that it has
+ * seen in another namespace.
+ */
 type SessionKey = number | string;
 
 const NO_SESSION = 0;
@@ -120,7 +123,10 @@ export class PendingProposals {
     return this.#pending.get(requestId)?.openedMs ?? null;
   }
 
-  /** Restarts the age of a command that goes to the core now. Its wait behind other trials says nothing about the backlog of the log. */
+  /**
+   * Restarts the age of a command that goes to the core now. Its wait behind other trials says nothing
+   * about the backlog of the log.
+   */
   leftTrials(requestId: number, nowMs: number): void {
     const pending = this.#pending.get(requestId);
     if (pending !== undefined) pending.openedMs = nowMs;

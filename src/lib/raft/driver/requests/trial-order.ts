@@ -1,10 +1,12 @@
 /**
- * The order in which clients get their typed commands tried (`command-trials.ts`). The client whose trials have used the least time
- * goes first, so a quick command passes the bursts of other clients. This is start-time fair queuing, in turns of the event loop.
+ * The order in which clients get their typed commands tried (`command-trials.ts`). The client whose trials have used
+ * the least time goes first, so a quick command passes the bursts of other clients. This is start-time fair queuing, in
+ * turns of the event loop.
  *
- * A client earns no credit while it is idle, because no client counts as having used less than a common level. The level rises to the
- * time that a client has used when its turn begins. New clients start at the level, so a steady stream of them would never raise it,
- * and would pass the other clients for ever. The first trial of a new client therefore raises the level too, by a share of its time.
+ * A client earns no credit while it is idle, because no client counts as having used less than a common level. The
+ * level rises to the time that a client has used when its turn begins. New clients start at the level, so a steady
+ * stream of them would never raise it, and would pass the other clients for ever. The first trial of a new client
+ * therefore raises the level too, by a share of its time.
  */
 
 interface Usage {
@@ -47,7 +49,8 @@ export class TrialOrder {
     const usedMs = this.#usedMs(clientId);
     const trialMs = endMs - startMs;
     if (clientId !== this.#current) this.#levelMs = usedMs;
-    // The share is so small that clients who arrive together all get a turn before the level has reached the first of them again.
+    // The share is so small that clients who arrive together all get a turn before the level has reached
+    // the first of them again.
     if (!this.#usages.has(clientId)) this.#levelMs += trialMs / (this.#waitingClients + 1);
     this.#current = clientId;
     this.#usages.set(clientId, { usedMs: usedMs + trialMs, triedAtMs: endMs });
@@ -60,8 +63,9 @@ export class TrialOrder {
   }
 
   /**
-   * Returns since when `waiting` has held up the place that a new command of `clientId` would get, or Infinity if the new command
-   * would pass it. Another client takes only one turn before the order is decided again, so only its wait for that turn counts.
+   * Returns since when `waiting` has held up the place that a new command of `clientId` would get, or Infinity if
+   * the new command would pass it. Another client takes only one turn before the order is decided again, so only its
+   * wait for that turn counts.
    */
   heldUpSinceMs(clientId: number, waiting: WaitingCommand): number {
     if (waiting.clientId === clientId) return waiting.sinceMs;

@@ -104,7 +104,8 @@ export class SnapshotManager {
   /** Called after entries were applied. Takes a snapshot if one is due. */
   applied(): void {
     const { applied } = this.#host;
-    if (this.#arriving !== null && this.#arriving.last.index <= applied.index) this.#arriving = null; // The log caught up first.
+    // The log caught up first.
+    if (this.#arriving !== null && this.#arriving.last.index <= applied.index) this.#arriving = null;
     if (!this.#host.hasBacklog && this.#pace.isDue(applied)) this.takeNow();
   }
 
@@ -187,8 +188,8 @@ export class SnapshotManager {
   }
 
   /**
-   * Takes a snapshot that cannot wait, at most once in OVERDUE_MS. It is called for each refused command, because without new
-   * commands nothing is applied and nothing else would trigger a retry. The memory guard calls it too.
+   * Takes a snapshot that cannot wait, at most once in OVERDUE_MS. It is called for each refused command, because
+   * without new commands nothing is applied and nothing else would trigger a retry. The memory guard calls it too.
    */
   takeOverdue(nowMs: number): void {
     if (nowMs < this.#overdueAtMs) return;

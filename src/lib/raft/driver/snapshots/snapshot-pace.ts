@@ -1,11 +1,13 @@
 /**
  * Decides when the next snapshot is due, and how fast it must be written. This file does no I/O.
  *
- * The snapshot interval limits the log after the latest snapshot both in entries and in bytes, because entries can be large. Both limits
- * grow with the size of the snapshot, so that the snapshots' share in the cost of an entry stays the same.
+ * The snapshot interval limits the log after the latest snapshot both in entries and in bytes, because
+ * entries can be large. Both limits grow with the size of the snapshot, so that the snapshots' share in the
+ * cost of an entry stays the same.
  *
- * The Raft paper (§7) suggests a log that is larger than the snapshot. Here the log is in memory too, so snapshots come earlier: for a
- * large state after a part of the interval, and for a small state as soon as its log would take most of the node's memory.
+ * The Raft paper (§7) suggests a log that is larger than the snapshot. Here the log is in memory too, so snapshots
+ * come earlier: for a large state after a part of the interval, and for a small state as soon as its log would take
+ * most of the node's memory.
  */
 import type { Index } from "../../core/types.ts";
 
@@ -20,7 +22,10 @@ const BYTES_MIN = 64 * 1024 * 1024;
 const ENTRY_BYTES = 640;
 /** An early snapshot waits for a tenth of the interval, for this many entries, and for a log of twice its size. */
 const EARLY = { fraction: 1 / 10, entriesMin: 10_000, timesSnapshot: 2 };
-/** A large state is saved when its log has reached this share of its size. Its snapshots then write four times as much as the log. */
+/**
+ * A large state is saved when its log has reached this share of its size. Its snapshots then write four
+ * times as much as the log.
+ */
 const LOG_SHARE = 1 / 4;
 /** A snapshot is written this many times as fast as the log grows, if it can be. */
 const WRITING_TIMES = 16;
@@ -36,8 +41,8 @@ const SENT_TIMES = 4;
 const MISSED_TIMES = 4;
 
 /**
- * Returns whether the log outruns a snapshot that began at `begun`. Until a snapshot is complete, the node keeps the whole log, and the old
- * values of what the new entries overwrite.
+ * Returns whether the log outruns a snapshot that began at `begun`. Until a snapshot is complete, the node keeps the
+ * whole log, and the old values of what the new entries overwrite.
  */
 export const isWritingBehind = (begun: Applied, now: Applied, writtenBytes: number): boolean =>
   writtenBytes < WRITING_TIMES * Math.max(now.bytes - begun.bytes, ENTRY_BYTES * (now.index - begun.index));

@@ -1,8 +1,8 @@
 /**
  * Supplies the snapshot for a backup, on a leader or a follower.
  *
- * Invariant: the snapshot holds every write that was acknowledged before it was requested, because it covers the index of a
- * linearizable read (thesis 6.4). A node that is cut off, or a leader that was deposed, supplies none.
+ * Invariant: the snapshot holds every write that was acknowledged before it was requested, because it covers the index
+ * of a linearizable read (thesis 6.4). A node that is cut off, or a leader that was deposed, supplies none.
  */
 import { GraftError } from "../../../errors.ts";
 import type { ClientResponse, Respond } from "../../ports/client-listener.ts";

@@ -1,4 +1,7 @@
-/** A real driver with a typed state machine. The test plays the other members, which announce the commands that it chooses. */
+/**
+ * A real driver with a typed state machine. The test plays the other members, which announce the
+ * commands that it chooses.
+ */
 import { describe, expect, test } from "vitest";
 import { announcementOf } from "../../../../../src/lib/store/machine/announcement.ts";
 import { defineMachine } from "../../../../../src/lib/store/machine/definition.ts";

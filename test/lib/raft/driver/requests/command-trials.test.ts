@@ -287,7 +287,10 @@ describe("a trial", () => {
 });
 
 describe("clients that share the trials", () => {
-  /** Each of `busyCount` clients sends `burst` commands of 180 ms. `whenPassed` runs an action between two turns, once the time has come. */
+  /**
+   * Each of `busyCount` clients sends `burst` commands of 180 ms. `whenPassed` runs an action between two
+   * turns, once the time has come.
+   */
   async function withBursts(busyCount: number, burst: number) {
     const leader = await leaderWith({ commandMs: 180, size: 1 });
     const { rig, call, register } = leader;
