@@ -22,18 +22,26 @@ export interface Import {
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
-/** All .ts and .js files under `folders`, sorted. */
-export const sourcesUnder = (...folders: readonly string[]): Source[] =>
+const filesUnder = (folders: readonly string[], pattern: RegExp): Source[] =>
   folders
     .flatMap((folder) =>
       readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" }).map((name) => `${folder}/${name}`),
     )
     .map((path) => path.replaceAll("\\", "/"))
-    .filter((path) => /\.(ts|js)$/.test(path))
+    .filter((path) => pattern.test(path) && !path.includes("/node_modules/"))
     .sort()
     .map((path) => ({ path, text: readFileSync(join(ROOT, path), "utf8") }));
 
 export const isGenerated = ({ path }: Source): boolean => path.startsWith("src/lib/wire/generated/");
+
+/** All .ts and .js files under `folders`, sorted. */
+export const sourcesUnder = (...folders: readonly string[]): Source[] => filesUnder(folders, /\.(ts|js)$/);
+
+/** All TypeScript and JavaScript of the project, except the generated code. */
+export const writtenCode = (): Source[] =>
+  filesUnder(["src", "workers", "bench", "scripts", "examples", "test"], /\.[cm]?[jt]s$/).filter(
+    (source) => !isGenerated(source),
+  );
 
 const TOKENS = /\/\*[\s\S]*?\*\/|\/\/[^\n]*|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\.|[^`\\])*`/g;
 
