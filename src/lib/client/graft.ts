@@ -84,7 +84,8 @@ export class Graft {
     const client = new ClosableClient(deps.client, clock, deps.activity.timing);
     const context = new ClientContext(client, clock, random, { ...deps, monitor: new ClientMonitor(deps) });
     const ephemeralKeys = new EphemeralKeys(context);
-    const kvDeps = { context, random, client, ephemeralKeys, updateTurns: new UpdateTurns(clock) };
+    const updateTurns = { quick: new UpdateTurns(clock), slow: new UpdateTurns(clock) };
+    const kvDeps = { context, random, client, ephemeralKeys, updateTurns };
     this.#client = client;
     this.#context = context;
     this.#runner = new WorkRunner(clock, (claim) => new Kv(kvDeps, claim), deps.onWork);

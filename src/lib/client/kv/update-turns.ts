@@ -9,13 +9,21 @@ import { LinkedSet } from "../../platform/linked-set.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import { abortable, onAbort } from "../calls/signals.ts";
-import { isTemporary } from "../calls/store-access.ts";
 
 /**
  * A turn passes on after this time, because the application's function may be slow, or may wait
  * for an update behind it.
  */
 export const TURN_MS_MAX = 1000;
+
+/** A function that takes this long counts as slow. */
+export const SLOW_FUNCTION_MS = 100;
+
+/** Calls with a slow function have turns of their own, so that a quick update never waits behind a row of them. */
+export interface TurnsBySpeed {
+  readonly quick: UpdateTurns;
+  readonly slow: UpdateTurns;
+}
 
 export class UpdateTurns {
   readonly #clock: Clock;
@@ -57,8 +65,9 @@ export class UpdateTurns {
       timer = this.#clock.at(this.#clock.nowMs() + TURN_MS_MAX, passOn);
       return await attempt();
     } catch (error) {
-      // In an outage every turn takes its full time, so the last of 600 calls would fail only after ten minutes.
-      if (isTemporary(error)) for (const waiting of queue) waiting.open();
+      // The cause of the error, such as an outage or a value that the function refuses, probably makes the waiting
+      // attempts fail too. Taking turns would then only delay their errors.
+      if (!signal.aborted) for (const waiting of queue) waiting.open();
       throw error;
     } finally {
       stopListening();

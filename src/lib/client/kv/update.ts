@@ -4,13 +4,14 @@
  */
 import { GraftError } from "../../errors.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
 import type { Expectation } from "../../store/keys/format.ts";
 import { abortable, abortablePause, linkSignals } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedValue, type Value } from "./kv-arguments.ts";
 import type { CasOutcome } from "./kv-client.ts";
 import { entryOf, type StoredEntry } from "./kv-entry.ts";
-import type { UpdateTurns } from "./update-turns.ts";
+import { SLOW_FUNCTION_MS, type TurnsBySpeed, type UpdateTurns } from "./update-turns.ts";
 
 export const UPDATE_ATTEMPTS_MAX = 100;
 const CONFLICT_PAUSE: Backoff = { firstMs: 10, maxMs: 1000 };
@@ -24,7 +25,7 @@ export interface UpdateSteps {
 export interface UpdateDeps {
   readonly context: ClientContext;
   readonly random: () => number;
-  readonly updateTurns: UpdateTurns;
+  readonly updateTurns: TurnsBySpeed;
 }
 
 /**
@@ -37,31 +38,39 @@ export async function update(
   steps: UpdateSteps,
   signal: AbortSignal | undefined,
 ): Promise<StoredEntry> {
-  const attempt = (): Promise<StoredEntry | null> => attemptUpdate(key, steps, signal);
-  let written = await attempt();
-  for (let conflicts = 1; written === null; conflicts += 1) {
+  const { clock } = context;
+  const attempt = (): Promise<Attempt> => attemptUpdate(clock, key, steps, signal);
+  let last = await attempt();
+  for (let conflicts = 1; last.type === "conflict"; conflicts += 1) {
     if (conflicts === UPDATE_ATTEMPTS_MAX) throw tooManyConflicts(key);
     // The pause is drawn from its whole range, so that clients which have collided do not collide again.
     const pauseMs = random() * backoffMs(CONFLICT_PAUSE, conflicts - 1);
     const waiting = linkSignals(signal, context.closed);
-    await abortablePause(context.clock, pauseMs, waiting.signal);
-    written = await updateTurns.inTurn(key, waiting.signal, attempt).finally(waiting.unlink);
+    await abortablePause(clock, pauseMs, waiting.signal);
+    const turns: UpdateTurns = last.computeMs < SLOW_FUNCTION_MS ? updateTurns.quick : updateTurns.slow;
+    last = await turns.inTurn(key, waiting.signal, attempt).finally(waiting.unlink);
   }
-  return written;
+  return last.entry;
 }
 
-/** Returns the entry that was written, or null after a conflict. */
+/** The outcome of one attempt. `computeMs` is the time that the application's function took. */
+type Attempt =
+  | { readonly type: "written"; readonly entry: StoredEntry }
+  | { readonly type: "conflict"; readonly computeMs: number };
+
 async function attemptUpdate(
+  clock: Clock,
   key: string,
   { read, compute, write }: UpdateSteps,
   signal: AbortSignal | undefined,
-): Promise<StoredEntry | null> {
+): Promise<Attempt> {
   const entry = await read();
   const expectation: Expectation = entry === null ? { type: "absent" } : { type: "revision", revision: entry.revision };
+  const startMs = clock.nowMs();
   const value = new Uint8Array(checkedValue(await abortable(Promise.resolve(compute(entry)), signal)));
+  const computeMs = clock.nowMs() - startMs;
   const { done, revision } = await write(expectation, value);
-  if (done) return entryOf(key, revision, value);
-  return null;
+  return done ? { type: "written", entry: entryOf(key, revision, value) } : { type: "conflict", computeMs };
 }
 
 function tooManyConflicts(key: string): GraftError {

@@ -106,6 +106,38 @@ test(
 );
 
 test(
+  "when the function refuses the stored value, the updates that wait for a turn are refused together",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    const buyLast = async (entry: StoredEntry | null) => {
+      await sim.sleep(50);
+      if (entry !== null) throw new Error("sold out");
+      return "sold";
+    };
+    await kv.put("warm-up", "");
+    const startMs = sim.now;
+    const outcomes = await Promise.allSettled(times(100, () => kv.update("item", buyLast)));
+    expect(outcomes.filter(({ status }) => status === "rejected")).toHaveLength(99);
+    expect(sim.now - startMs).toBeLessThan(500);
+  }, "cluster of 1"),
+);
+
+test(
+  "quick updates do not wait behind the turns of slow ones",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const slowly = (entry: StoredEntry | null) => sim.sleep(900).then(() => plusOne(entry));
+    const slow = Promise.all(times(6, () => client.kv.update("n", slowly)));
+    await sim.sleep(1500);
+    const startMs = sim.now;
+    await Promise.all(times(5, () => client.kv.update("n", plusOne)));
+    expect(sim.now - startMs).toBeLessThan(200);
+    await slow;
+    expect(await counterOf(client)).toBe(11);
+  }, "cluster of 1"),
+);
+
+test(
   "a signal ends the wait for a turn at once, and the call behind gets that turn",
   simulated(async (sim) => {
     const client = sim.client();
