@@ -132,9 +132,11 @@ const CASES: Readonly<Record<string, FailoverCase>> = {
  * The cases in which writes reach the followers until the leader falls silent. In "cut-in" they do not, because the
  * leader goes on with heartbeats alone until it steps down.
  */
-const BUSY_CASES = ["pause", "cut-out", "crash-503"];
+const BUSY_CASES = ["pause", "cut-out"];
 /** The cases in which NATS reports the leader's closed connection. */
 const REPORTED_CASES = ["crash", "nats-lost"];
+/** The cases in which a follower's probe finds that the leader has no subscription any more. */
+const PROBED_CASES = ["crash-503", "crash-503-idle"];
 
 export const FAILOVER_CHART: LatencyChart = {
   title: benchText("chart.failover"),
@@ -168,6 +170,9 @@ export function failoverCaveats(options: BenchOptions): CaseTitle[] {
   if (hasHeartbeat && busy.length > 0) caveats.push(benchText("caveat.writes", { cases: busy.join(",") }));
   if ((hasHeartbeat || isGiven(options, "election-timeout")) && reported.length > 0)
     caveats.push(benchText("caveat.reported", { cases: reported.join(",") }));
+  const probed = options.cases.filter((name) => PROBED_CASES.includes(name));
+  if (isGiven(options, "election-timeout") && probed.length > 0)
+    caveats.push(benchText("caveat.probed", { cases: probed.join(",") }));
   return caveats;
 }
 

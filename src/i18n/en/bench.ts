@@ -96,7 +96,9 @@ export const BENCH_EN = {
   "caveat.writes":
     "In --case {cases}, a client writes all the time, and each write resets the followers' election timers. That hides the effect of the heartbeat interval, which failover --case pause-idle shows.",
   "caveat.reported":
-    "In --case {cases}, NATS reports that the leader is gone, so nobody waits for a heartbeat or the election timeout. To see their effect, run failover --case pause-idle, in which nobody writes.",
+    "In --case {cases}, NATS reports that the leader is gone, so the election waits for neither a heartbeat nor the timeout; only the lease follows the timeout. To see their effect, run failover --case pause-idle, in which nobody writes.",
+  "caveat.probed":
+    "In --case {cases}, a follower probes the leader when a heartbeat is late, so the election does not wait for the timeout. To see its effect, run failover --case pause-idle.",
   "caveat.start":
     "Nodes that start campaign at once, and do not wait for the election timeout. To see its effect on an election, run failover --case pause.",
   "sweep.heading": "{title}: {row}, {unit}",

@@ -96,7 +96,9 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "caveat.writes":
     "在 --case {cases} 中，客户端一直在写入，而每次写入都会重置跟随者的选举计时器，这就掩盖了心跳间隔的影响。要看到它的影响，请运行 failover --case pause-idle。",
   "caveat.reported":
-    "在 --case {cases} 中，NATS 会报告领导者已经离开，所以没有节点等待心跳或选举超时。要看到它们的影响，请运行没有写入的 failover --case pause-idle。",
+    "在 --case {cases} 中，NATS 会报告领导者已经离开，所以选举既不等待心跳，也不等待超时，只有租约随超时变化。要看到它们的影响，请运行没有写入的 failover --case pause-idle。",
+  "caveat.probed":
+    "在 --case {cases} 中，心跳迟到时跟随者会探测领导者，所以选举不等待超时。要看到超时的影响，请运行 failover --case pause-idle。",
   "caveat.start": "刚启动的节点会立即参选，不等待选举超时。要看到超时对选举的影响，请运行 failover --case pause。",
   "sweep.heading": "{title}：{row}，{unit}",
   simulated: "模拟",

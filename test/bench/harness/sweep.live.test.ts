@@ -145,6 +145,7 @@ describe("a flag that hardly affects what is measured", () => {
     ["failover --case pause,pause-idle --heartbeat 50,100", /In --case pause, a client writes.*--case pause-idle/],
     ["quick --heartbeat 50", /In --case pause, a client writes.*In --case crash, NATS reports/s],
     ["failover --case crash,pause --election-timeout 150,500", /In --case crash, NATS reports/],
+    ["failover --case crash-503 --election-timeout 150,500", /In --case crash-503, a follower probes/],
     ["election --election-timeout 2000-4000", /campaign at once/],
   ])("is pointed out by %s, and with --json on stderr", async (line, caveat) => {
     expect((await command(line)).out.replace(/\s+/g, " ")).toMatch(caveat);
