@@ -35,6 +35,7 @@ export type { DiskFault, Fault, FaultLink, Filter, LastingClientFault, LinkCondi
 export type {
   CreateApplication,
   ReplicaContext,
+  ServiceOptions,
   SetupContext,
   SimulatedApplication,
   SimulatedCalls,

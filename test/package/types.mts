@@ -75,6 +75,29 @@ export function useServices({ service }: SetupContext, fake: Database): Database
   return service("db", fake);
 }
 
+/** A fake may have a type parameter. */
+export function storeOf<T>(
+  { service }: SetupContext,
+  values: Map<string, T>,
+): { get(key: string): Promise<T | undefined> } {
+  const store = service("store", { get: (key: string) => values.get(key) }, { lateRequests: false });
+  void store.get("a").then((value) => value);
+  return store;
+}
+
+interface Bank {
+  readonly send: () => Promise<string> & { abort(): void };
+  pay(this: { readonly secret: string }): Promise<void>;
+}
+
+/** A service calls each method on its fake, and returns a plain promise. */
+export function useBank({ service }: SetupContext, fake: Bank): Promise<void> {
+  const bank = service("bank", fake);
+  // @ts-expect-error The promise has no such method.
+  bank.send().abort();
+  return bank.pay();
+}
+
 /** A node of either protocol is an `ElectedNode`. */
 export const asElected = (node: RaftNode | GraftNode): ElectedNode => node;
 

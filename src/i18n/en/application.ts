@@ -14,6 +14,8 @@ export const APPLICATION_EN = {
   "outcome.throwsLater": "{event}, with an error after {seconds} s: {text}",
   "note.promises":
     "The methods of a service return promises, even those that are synchronous in the fake. Await each call, and keep a builder or a stream outside the service (docs/reference/simulation.md).",
+  "note.overtaken":
+    "A later call overtook a late request to {service}. If that service is a single connection, which keeps its order, pass lateRequests: false in the third argument of service.",
   "note.raisedDefault":
     "To fit this application, the default of {option} was raised from {fromMs} to {toMs}. If that makes the run too long for the test, pass {option} yourself.",
 
@@ -51,6 +53,7 @@ export const APPLICATION_EN = {
   "event.replyLost": "the reply to {text} is lost on its way to {who}",
   "event.requestLate": "{text} is held up for {seconds} s on its way from {who}",
   "event.serviceDown": "the service {who} is down for {seconds} s",
+  "event.meetsOutage": "{text} from {who} finds the service down",
   "event.jobFails": "a job of {who} passes an error to onError: {text}",
   "event.wokenDead": "a fake wakes a dead process of {who}",
   "event.killed": "{who} is killed",
@@ -108,7 +111,7 @@ export const APPLICATION_EN = {
   "warning.nothingStruck":
     "No fault struck in any seed. Raise seeds, or allow more kinds in faults. The kind service strikes only the calls of a fake that is wrapped with service.",
   "warning.unwrappedFake":
-    "A replica got an object from {source} that is no service, so no fault strikes its async method {method}. Wrap it inside the fake: {line}",
+    "A replica got an object from {source} that is no service, so no fault strikes its async method {method}. Wrap it inside the fake: {line}. If the real method makes no remote call, let it return a promise without declaring it async.",
   "warning.wokenDead":
     "A fake woke {count} dead {count|replica|replicas}, whose work may have hidden a mistake. Wrap the fake with service, and give it a callback in place of a listener or a shared promise.",
   typeScript:

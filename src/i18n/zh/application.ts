@@ -16,6 +16,8 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "outcome.throwsLater": "{event}，{seconds} 秒后抛出 {text}",
   "note.promises":
     "服务的方法都返回 Promise，即使它在替身里是同步的。请 await 每一次调用，并把构建器或流放在服务之外（docs/zh/reference/simulation.md）。",
+  "note.overtaken":
+    "发给 {service} 的一个请求迟到，被之后的调用超过了。如果这个服务是一条保持顺序的连接，请在 service 的第三个参数里传入 lateRequests: false。",
   "note.raisedDefault":
     "为了适应这个应用，{option} 的默认值已从 {fromMs} 调高到 {toMs}。如果运行时间因此超出了测试的预期，请自己传入 {option}。",
 
@@ -48,6 +50,7 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "event.replyLost": "{text} 给 {who} 的应答在途中丢失",
   "event.requestLate": "{who} 的 {text} 在途中滞留 {seconds} 秒",
   "event.serviceDown": "服务 {who} 中断 {seconds} 秒",
+  "event.meetsOutage": "{who} 的 {text} 遇上服务中断",
   "event.jobFails": "{who} 的任务把错误交给 onError：{text}",
   "event.wokenDead": "替身唤醒了 {who} 已终止的进程",
   "event.killed": "{who} 被强制终止",
@@ -103,7 +106,7 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "warning.nothingStruck":
     "所有种子都没有发生故障。请调大 seeds，或在 faults 中允许更多类别。service 类别只作用于用 service 包装过的替身的调用。",
   "warning.unwrappedFake":
-    "实例从 {source} 得到的对象不是服务，所以它的 async 方法 {method} 不会遭遇故障。请在替身里包装它：{line}",
+    "实例从 {source} 得到的对象不是服务，所以它的 async 方法 {method} 不会遭遇故障。请在替身里包装它：{line}。如果真实的方法并不发起远程调用，就让它返回 Promise，但不要声明为 async。",
   "warning.wokenDead":
     "替身唤醒了 {count} 个已终止的实例，它们所做的工作可能掩盖了错误。请用 service 包装替身，并向它传入回调，不要用监听器或共享的 Promise。",
   typeScript:

@@ -91,7 +91,7 @@ export class Callbacks {
     const { loop } = this.#record.environment;
     const arrivalMs = this.#network.callbackArrivalMs(replica);
     const run = async (): Promise<unknown> => {
-      replica.tell("calledBack", { text: `${method}: ${argumentsText(args)}` });
+      replica.tell("calledBack", { text: `${method}: ${argumentsText(args)}`, digest: this.#record.digestOf(args) });
       replica.reach(`is called back by ${method}`);
       for (const value of args) this.#unwrapped.onReceived(value, method, "argument");
       const result = await callback(...args);

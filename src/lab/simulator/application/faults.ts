@@ -168,8 +168,7 @@ const STRIKES: Record<SimulatedFault, (strike: Strike, environment: SimulatedEnv
     if (call === undefined) return;
     call.service.tally.struck += 1;
     const type = rng.pick(SERVICE_FAULTS);
-    // A real client runs no callback, such as the body of a transaction, for a request that has timed out.
-    if (type === "requestLate" && !call.hasCallbacks) {
+    if (type === "requestLate") {
       call.fault = { type, afterTimeoutMs: rng.between(0, LATE_MS_MAX) };
       return environment.sleep(SERVICE_TIMEOUT_MS + call.fault.afterTimeoutMs);
     }

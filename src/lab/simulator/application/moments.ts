@@ -17,7 +17,6 @@ export interface ServiceState {
 /** A call of a service that has not left its replica yet. A fault that strikes it sets `fault`. */
 export interface OutgoingCall {
   readonly service: ServiceState;
-  readonly hasCallbacks: boolean;
   fault?:
     | { readonly type: "requestLost" | "replyLost" }
     | { readonly type: "requestLate"; readonly afterTimeoutMs: number };

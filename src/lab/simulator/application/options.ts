@@ -27,12 +27,12 @@ export interface SimulatedApplication {
 }
 
 /**
- * Whether a method already returns promises. `Result` is that of its last overload, which in many clients takes a
+ * Whether a method already returns plain promises. `Result` is that of its last overload, which in many clients takes a
  * callback and returns nothing. The first test is for `any` and `never`, which would pass as promises.
  */
 type ReturnsPromises<Method, Result> = [Result] extends [Promise<unknown> & string]
   ? false
-  : [Result] extends [Promise<unknown>]
+  : [Result, keyof Result] extends [Promise<unknown>, keyof Promise<unknown>]
     ? true
     : // biome-ignore lint/suspicious/noConfusingVoidType: this is the return type of a method
       [Result, Method] extends [void, (...args: never) => Promise<unknown>]
@@ -43,12 +43,21 @@ type ReturnsPromises<Method, Result> = [Result] extends [Promise<unknown> & stri
  * A fake that `service` has wrapped. Each of its methods returns a promise, and one that already did keeps its type.
  */
 export type SimulatedService<Fake> = {
+  // The second signature holds even where the condition stays open, as for a fake with a type parameter.
   [Key in keyof Fake]: Fake[Key] extends (...args: infer Args) => infer Result
-    ? ReturnsPromises<Fake[Key], Result> extends true
-      ? Fake[Key]
-      : (...args: Args) => Promise<Awaited<Result>>
+    ? (ReturnsPromises<Fake[Key], Result> extends true ? OmitThisParameter<Fake[Key]> : unknown) &
+        ((...args: Args) => Promise<Awaited<Result>>)
     : Fake[Key];
 };
+
+/** The options of `service`. */
+export interface ServiceOptions {
+  /**
+   * Whether a request may arrive after its timeout, and so after later calls. Pass false for a single connection, which
+   * keeps its order. The default is true, except for a service that a fake creates while it serves a replica's call.
+   */
+  readonly lateRequests?: boolean;
+}
 
 /** What the function that creates an application receives. */
 export interface SetupContext {
@@ -57,7 +66,7 @@ export interface SetupContext {
    * appears in the story, and may time out, whether or not it takes effect. A callback that is passed to it freezes
    * and dies with its replica.
    */
-  readonly service: <Fake extends object>(name: string, fake: Fake) => SimulatedService<Fake>;
+  readonly service: <Fake extends object>(name: string, fake: Fake, options?: ServiceOptions) => SimulatedService<Fake>;
 }
 
 /** Creates the application and its outside world for one run. */
@@ -152,6 +161,8 @@ export interface SimulateSettings extends Required<SimulateOptions> {
   readonly isDefault: Readonly<Record<"forMs" | "calmMs", boolean>>;
   /** True if the survey has seen a schedule. */
   readonly hasSchedules?: boolean;
+  /** True if the run repeats a failure, so that its story may be told. */
+  readonly isForStory?: boolean;
 }
 
 /** The settings that decide which work the faults can reach. */

@@ -1,7 +1,7 @@
 /** Folds the polls in a story, which would otherwise take the room of the events that have decided it. */
 import { isFaultEvent, type StoryEvent } from "./story.ts";
 
-const FOLDABLE: readonly StoryEvent["type"][] = ["arrives", "calls", "callFails", "calledBack", "log"];
+const FOLDABLE: readonly StoryEvent["type"][] = ["arrives", "calls", "callFails", "calledBack", "meetsOutage", "log"];
 
 /**
  * Returns the events without those that only repeat an earlier one of their process, with the same outcome. That
@@ -15,9 +15,9 @@ export function foldPolls(events: readonly StoryEvent[]): StoryEvent[] {
   /** For each process, the positions in `folded` of the calls that may still be repeated. */
   const folds = new Map<string, Map<string, number>>();
   for (const event of events) {
-    const { who, type, text, atMs } = event;
-    const call = `${who} ${type} ${text}`;
-    const outcome = event.outcome?.text ?? "";
+    const { who, type, text, digest, atMs } = event;
+    const call = `${who} ${type} ${text} ${digest}`;
+    const outcome = `${event.outcome?.text} ${event.outcome?.digest}`;
     if (isFaultEvent(event)) folds.clear();
     if (!FOLDABLE.includes(type) || outcomes.get(call) !== outcome) folds.delete(who);
     outcomes.set(call, outcome);

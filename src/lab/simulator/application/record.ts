@@ -7,7 +7,7 @@ import { LockKind } from "../../../lib/wire/store-messages.ts";
 import type { Rng } from "../../rng.ts";
 import type { SimulatedEnvironment } from "../environment/environment.ts";
 import type { SimulateSettings } from "./options.ts";
-import type { CallOutcome, FailureReason, StoryEvent } from "./story.ts";
+import { type CallOutcome, digestOf, type FailureReason, type StoryEvent } from "./story.ts";
 import { emptyTally, type Tally } from "./tally.ts";
 
 export interface RunFailure {
@@ -75,19 +75,25 @@ export class RunRecord {
     for (let ms = 0; condition() && ms < limitMs; ms += POLL_MS) await this.environment.sleep(POLL_MS);
   }
 
+  /** A digest of a large value is expensive, so only the runs that repeat a failure get one. */
+  digestOf(value: unknown): string {
+    return this.settings.isForStory ? digestOf(value) : "";
+  }
+
   /** Returns the event, or null if the story is over or full. */
   tell(who: string, type: StoryEvent["type"], { text = "", ...details }: Partial<StoryEvent> = {}): StoryEvent | null {
     if (this.failure !== null || (this.events.length >= EVENTS_MAX && type !== "fails")) return null;
-    const event = { atMs: this.nowMs, who, type, text: text.slice(0, TEXT_LENGTH_MAX), ...details };
+    const digest = details.digest ?? this.digestOf(text);
+    const event = { atMs: this.nowMs, who, type, text: text.slice(0, TEXT_LENGTH_MAX), ...details, digest };
     this.events.push(event);
     return event;
   }
 
   /** Adds to the event of a call how the call has ended. */
-  tellOutcome(event: StoryEvent | null, type: CallOutcome["type"], text: string): void {
+  tellOutcome(event: StoryEvent | null, type: CallOutcome["type"], text: string, value: unknown): void {
     if (event === null || this.failure !== null) return;
     const shown = text.length > OUTCOME_LENGTH_MAX ? `${text.slice(0, OUTCOME_LENGTH_MAX)}…` : text;
-    event.outcome = { type, text: shown, afterMs: this.nowMs - event.atMs };
+    event.outcome = { type, text: shown, digest: this.digestOf(value), afterMs: this.nowMs - event.atMs };
   }
 
   /** Ends the run. */

@@ -35,8 +35,8 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
   readonly scope = scopeOf(this);
   readonly nestedRequests: RequestChain[] = [];
   readonly endListeners = new Set<() => void>();
-  /** When a call last timed out in an outage, for each service that has not answered this process since. */
-  readonly outageTimeouts = new Map<ServiceState, number>();
+  /** When a call last left or timed out in an outage, for each service that has not answered this process since. */
+  readonly outagesMet = new Map<ServiceState, number>();
   isStopping = false;
   readonly #record: RunRecord;
   readonly #supervisor: ReplicaSupervisor | null;
@@ -156,7 +156,7 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
   }
 
   isExplained(error: unknown): boolean {
-    const isInOutage = [...this.outageTimeouts.values()].some((atMs) => this.#record.nowMs < atMs + GIVING_UP_MS);
+    const isInOutage = [...this.outagesMet.values()].some((atMs) => this.#record.nowMs < atMs + GIVING_UP_MS);
     if (isInOutage && mayBeGivingUp(error)) return true;
     return this.isReplica && (this.isStopping || this.#record.tally.faults > 0) && isInterruption(error);
   }

@@ -67,8 +67,9 @@ async function tryPlan(settings: SimulateSettings, seed: number, plan: Applicati
   const first = await runApplication(settings, seed, plan);
   const { tally, failure } = first;
   if (hasLeftSimulation(failure)) return failedOutcome(seed, tally, failure);
+  let told = first;
   if (failure !== null || (seed - settings.seed) % REPEAT_EVERY === 0) {
-    const second = await runApplication(settings, seed, plan);
+    const second = await runApplication({ ...settings, isForStory: failure !== null }, seed, plan);
     if (hasLeftSimulation(second.failure)) return failedOutcome(seed, tally, second.failure);
     const difference = firstDifference(first.events, second.events);
     // A state machine that keeps something outside its state diverges, which says more.
@@ -76,9 +77,10 @@ async function tryPlan(settings: SimulateSettings, seed: number, plan: Applicati
       const cause = (first.failure ?? second.failure)?.cause;
       return failedOutcome(seed, tally, { reason: "notRepeatable", who: "setup", cause }, { difference });
     }
+    if (difference === undefined) told = second;
   }
   if (first.failure === null) return { tally, failed: null };
-  const shown = await withFewestFaults(first, first.failure, seed, plan);
+  const shown = await withFewestFaults(told, first.failure, seed, plan);
   const shownFailure = withWokenDead(shown.failure ?? first.failure, shown.events);
   const story = { events: foldPolls(shown.events), mayLackAwait: mayLackAwait(shown) };
   return failedOutcome(seed, tally, shownFailure, story);

@@ -7,13 +7,15 @@
  * Invariant: the code of a replica runs only through its host, which holds it back during a freeze and drops it after
  * the death.
  */
+import { inspect } from "node:util";
+import { checkedOptions } from "../../../lib/client/calls/arguments.ts";
 import { neverSettled } from "../../../lib/client/simulation-seam.ts";
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import { errorNameOf, errorTextOf, isAssertion } from "./blame.ts";
 import { type AnyFunction, Callbacks, servedCall } from "./callbacks.ts";
 import type { OutgoingCall, ServiceState } from "./moments.ts";
-import { isObject, prototypesOf, remember } from "./objects.ts";
-import type { SimulatedService } from "./options.ts";
+import { isObject, isPlainData, prototypesOf, remember } from "./objects.ts";
+import type { ServiceOptions, SimulatedService } from "./options.ts";
 import type { RunRecord } from "./record.ts";
 import { ReplicaProcess } from "./replica.ts";
 import { currentOwner } from "./sandbox.ts";
@@ -24,20 +26,30 @@ import { UnwrappedFakes } from "./unwrapped-fakes.ts";
 
 type Invoke = (args: unknown[]) => Promise<unknown>;
 
-/** A replica's call of a method of a service. */
-interface ServiceCall extends OutgoingCall {
-  readonly caller: ReplicaProcess;
+/** A method of a service. */
+interface Endpoint {
+  readonly service: ServiceState;
   /** Such as "bank.pay". */
   readonly method: string;
+  readonly lateRequests: boolean;
+  readonly invoke: Invoke;
+}
+
+/** A replica's call of a method of a service. */
+interface ServiceCall extends OutgoingCall, Endpoint {
+  readonly caller: ReplicaProcess;
   /** The method with its arguments, for the story. */
   readonly text: string;
+  readonly digest: string;
   readonly args: unknown[];
-  readonly invoke: Invoke;
   readonly resolve: (result: unknown) => void;
   readonly reject: (error: unknown) => void;
 }
 
 type Outcome = { readonly type: "returns" | "throws"; readonly value: unknown };
+
+/** The story shows a result as deep as the columns in `{ rows: [{ id }] }`. */
+const RESULT_DEPTH = 2;
 
 export class Services {
   /** The number of calls whose method has yet to run or to return. */
@@ -59,16 +71,21 @@ export class Services {
   }
 
   /** @throws GraftError INVALID_OPTION */
-  readonly wrap = <Fake extends object>(name: string, fake: Fake): SimulatedService<Fake> => {
+  readonly wrap = <Fake extends object>(name: string, fake: Fake, options?: ServiceOptions): SimulatedService<Fake> => {
     if (typeof name !== "string" || name === "")
       throw invalidOption("name", name, 'a name for the service, such as "bank"');
     if (!isRecord(fake)) throw invalidOption("fake", fake, "an object with methods");
+    // What a fake creates while it serves a call is usually a connection, on which no call overtakes a late one.
+    const isConnection = currentOwner() === this.#setup && this.pendingCalls > 0;
+    const { lateRequests = !isConnection } = checkedOptions("options", options, ["lateRequests"]);
+    if (typeof lateRequests !== "boolean") throw invalidOption("lateRequests", lateRequests, "true or false");
     const state = this.#states.get(name) ?? { tally: rowOfService(this.#record.tally, name), downUntilMs: -Infinity };
     this.#states.set(name, state);
-    const service = {};
+    const service = Object.defineProperty({}, inspect.custom, { value: () => `[service ${name}]` });
     for (const key of memberNamesOf(fake)) {
       const invoke: Invoke = async (args) => Reflect.apply(fake[key] as AnyFunction, fake, args);
-      const method = (...args: unknown[]): Promise<unknown> => this.#call(state, `${name}.${key}`, invoke, args);
+      const endpoint: Endpoint = { service: state, method: `${name}.${key}`, lateRequests, invoke };
+      const method = (...args: unknown[]): Promise<unknown> => this.#call(endpoint, args);
       const get = (): unknown => {
         const member = fake[key];
         if (typeof member === "function") return method;
@@ -83,16 +100,18 @@ export class Services {
     return service as SimulatedService<Fake>;
   };
 
-  #call(service: ServiceState, method: string, invokeFake: Invoke, given: unknown[]): Promise<unknown> {
+  #call(endpoint: Endpoint, given: unknown[]): Promise<unknown> {
+    const { service, method } = endpoint;
     const caller = callingReplica();
-    if (caller === null) return invokeFake(given);
+    if (caller === null) return endpoint.invoke(given);
     if (!caller.isAlive) return neverSettled();
     service.tally.calls += 1;
     for (const value of given) this.unwrapped.onSent(value);
     const text = `${method}(${argumentsText(given)})`;
-    const { args, invoke, hasCallbacks } = this.#withStandIns(caller, method, invokeFake, given);
+    const digest = this.#record.digestOf(given);
+    const { args, invoke } = this.#withStandIns(caller, endpoint, given);
     return new Promise((resolve, reject) => {
-      const call: ServiceCall = { service, hasCallbacks, caller, method, text, args, invoke, resolve, reject };
+      const call: ServiceCall = { ...endpoint, caller, text, digest, args, invoke, resolve, reject };
       caller.reach(`calls ${method}`, call);
       // A fault for this moment strikes first. A freeze then holds the request back, as it does in a real process that
       // has already checked its signal, whereas a kill does not.
@@ -104,37 +123,42 @@ export class Services {
   /** The methods of a service that is an argument, as in `pool.release(connection)`, are no callbacks. */
   #withStandIns(
     caller: ReplicaProcess,
-    method: string,
-    invoke: Invoke,
+    { method, invoke }: Endpoint,
     args: unknown[],
-  ): Pick<ServiceCall, "args" | "invoke" | "hasCallbacks"> {
+  ): Pick<ServiceCall, "args" | "invoke"> {
     const isOwn = (value: unknown): boolean => !(isObject(value) && this.#services.has(value));
     const source = this.#callbacks.sourceOf(caller, method, args.filter(isOwn));
-    if (source === null) return { args, invoke, hasCallbacks: false };
+    if (source === null) return { args, invoke };
     return {
       args: args.map((value) => (isOwn(value) ? this.#callbacks.withStandIns(value, source) : value)),
       invoke: (passed) => servedCall.run(source, invoke, passed),
-      hasCallbacks: true,
     };
   }
 
   #send(call: ServiceCall): void {
-    const { service, caller, fault } = call;
-    if (this.#record.nowMs < service.downUntilMs) {
-      caller.host.inputAfter(SERVICE_TIMEOUT_MS, () => {
-        caller.outageTimeouts.set(service, this.#record.nowMs);
-        this.#fail(call, timeoutOf(call.method));
-      });
-    } else if (fault?.type === "requestLost") this.#timeOut(call, "requestLost");
-    else if (fault?.type === "requestLate") this.#sendLate(call, SERVICE_TIMEOUT_MS + fault.afterTimeoutMs);
-    else this.#sendInTime(call);
+    const { service, fault } = call;
+    if (this.#record.nowMs < service.downUntilMs) this.#sendIntoOutage(call);
+    else if (fault === undefined || fault.type === "replyLost") this.#sendInTime(call);
+    else if (fault.type === "requestLate" && mayBeLate(call)) this.#sendLate(call, fault.afterTimeoutMs);
+    else this.#timeOut(call, "requestLost");
+  }
+
+  /** The caller may give up from now on, because it may have a shorter timeout of its own. */
+  #sendIntoOutage(call: ServiceCall): void {
+    const { service, caller, text, digest } = call;
+    this.#record.tell(caller.name, "meetsOutage", { text, digest });
+    caller.outagesMet.set(service, this.#record.nowMs);
+    caller.host.inputAfter(SERVICE_TIMEOUT_MS, () => {
+      caller.outagesMet.set(service, this.#record.nowMs);
+      this.#fail(call, timeoutOf(call.method));
+    });
   }
 
   #sendInTime(call: ServiceCall): void {
     const { caller, method } = call;
     const { loop } = this.#record.environment;
     const receive = ({ type, value }: Outcome): void => {
-      caller.outageTimeouts.delete(call.service);
+      caller.outagesMet.delete(call.service);
       if (type === "throws") return this.#fail(call, value);
       this.unwrapped.onReceived(value, method, "result");
       call.resolve(value);
@@ -151,7 +175,8 @@ export class Services {
   }
 
   /** After its timeout the caller may reuse the arguments, but a real request would have left with their old values. */
-  #sendLate(call: ServiceCall, delayMs: number): void {
+  #sendLate(call: ServiceCall, afterTimeoutMs: number): void {
+    const delayMs = SERVICE_TIMEOUT_MS + afterTimeoutMs;
     const sent = call.args.map(remember);
     this.#timeOut(call, "requestLate", delayMs);
     this.pendingCalls += 1;
@@ -163,16 +188,17 @@ export class Services {
 
   /** Runs the method of a request that has arrived, and adds its outcome to the story. */
   #serve(
-    { caller, method, text, invoke }: ServiceCall,
+    { caller, method, text, digest, invoke }: ServiceCall,
     arrival: StoryEvent["type"],
     args: unknown[],
     reply?: (outcome: Outcome) => void,
   ): void {
-    const event = this.#record.tell(caller.name, arrival, { text });
+    const event = this.#record.tell(caller.name, arrival, { text, digest });
     const end = (outcome: Outcome): void => {
       const { type, value } = outcome;
       this.pendingCalls -= 1;
-      this.#record.tellOutcome(event, type, type === "throws" ? errorTextOf(value) : inspectedText(value));
+      const text = type === "throws" ? errorTextOf(value) : inspectedText(value, RESULT_DEPTH);
+      this.#record.tellOutcome(event, type, text, type === "throws" ? text : value);
       // The caller could catch a failed assertion of the fake, or be dead.
       if (type === "throws" && isAssertion(value)) this.#record.fail("error", method, { cause: value });
       reply?.(outcome);
@@ -191,11 +217,17 @@ export class Services {
     caller.host.inputAfter(SERVICE_TIMEOUT_MS, () => this.#fail(call, timeoutOf(call.method)));
   }
 
-  #fail({ caller, text, reject }: ServiceCall, error: unknown): void {
-    caller.tell("callFails", { text: `${text}: ${errorNameOf(error)}` });
+  #fail({ caller, text, digest, reject }: ServiceCall, error: unknown): void {
+    caller.tell("callFails", { text: `${text}: ${errorNameOf(error)}`, digest });
     reject(error);
   }
 }
+
+/**
+ * A late request needs a true copy of its arguments. That also rules out a callback, such as the body of a transaction,
+ * which no real client runs after its timeout.
+ */
+const mayBeLate = ({ lateRequests, args }: ServiceCall): boolean => lateRequests && isPlainData(args);
 
 /** Returns null if the running code belongs to the test or to a fake. */
 function callingReplica(): ReplicaProcess | null {

@@ -1,5 +1,6 @@
 /** Tells a failed run in a few lines: the faults, and what the replicas did around them. */
-import { inspect } from "node:util";
+import { createHash } from "node:crypto";
+import { type InspectOptions, inspect } from "node:util";
 import { APPLICATION_EN } from "../../../i18n/en/application.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { printable } from "../../../i18n/text-width.ts";
@@ -21,6 +22,7 @@ export interface CallOutcome {
   readonly type: "returns" | "throws";
   /** The result or the error. */
   readonly text: string;
+  readonly digest?: string;
   readonly afterMs: number;
 }
 
@@ -30,6 +32,8 @@ export interface StoryEvent {
   readonly type: KeysAfter<"event.">;
   /** The claim, the call or the line of the log. */
   readonly text: string;
+  /** Tells apart the events whose texts are equal only because they were shortened. */
+  readonly digest?: string;
   /** The duration of a fault. */
   readonly forMs?: number;
   readonly holding?: readonly string[];
@@ -70,8 +74,22 @@ const JOB_ERRORS_MAX = 3;
 /** The story says how long a call took from this time on, because the call may have waited for a lock. */
 const SLOW_CALL_MS = 1000;
 
-export const inspectedText = (value: unknown, depth = 1): string =>
-  inspect(value, { depth, breakLength: Infinity, maxArrayLength: 5 });
+/** A value's own code, such as a custom `inspect`, may throw, and that must not change the run. */
+function inspected(value: unknown, options: InspectOptions): string {
+  try {
+    return inspect(value, { breakLength: Infinity, ...options });
+  } catch {
+    return "[unprintable]";
+  }
+}
+
+export const inspectedText = (value: unknown, depth = 1): string => inspected(value, { depth, maxArrayLength: 5 });
+
+/** The custom `inspect` of a Buffer would shorten it. */
+const IN_FULL: InspectOptions = { depth: 8, maxArrayLength: null, maxStringLength: null, customInspect: false };
+
+export const digestOf = (value: unknown): string =>
+  createHash("sha256").update(inspected(value, IN_FULL)).digest("base64");
 
 export const argumentsText = (args: readonly unknown[]): string => args.map((value) => inspectedText(value)).join(", ");
 
@@ -121,11 +139,24 @@ function differenceLines({ difference }: FailedSeed, language: Language): string
   return lines.length === 0 ? [] : [translate("difference"), ...lines];
 }
 
+/** Returns the name of the service in a call such as "db.query(1)". */
+const serviceOf = ({ text }: StoryEvent): string => text.replace(/\.[^.(]*\(.*/s, "");
+
+/** Whether another call of the same replica has reached the service while this request was held up. */
+function isOvertaken(late: StoryEvent, events: readonly StoryEvent[]): boolean {
+  const meanwhile = events.filter(({ atMs }) => atMs > late.atMs && atMs < late.atMs + (late.forMs ?? 0));
+  return meanwhile.some(
+    (call) => call.type === "arrives" && call.who === late.who && serviceOf(call) === serviceOf(late),
+  );
+}
+
 /** Returns what the simulator itself may have added to the failure. */
-function noteLines({ mayLackAwait, raisedDefaults = [] }: FailedSeed, language: Language): string[] {
+function noteLines({ events, mayLackAwait, raisedDefaults = [] }: FailedSeed, language: Language): string[] {
   const translate = applicationTranslator(language);
-  const raised = raisedDefaults.map((values) => translate("note.raisedDefault", { ...values }));
-  return mayLackAwait ? [translate("note.promises"), ...raised] : raised;
+  const notes = raisedDefaults.map((values) => translate("note.raisedDefault", { ...values }));
+  const overtaken = events.find((event) => event.type === "requestLate" && isOvertaken(event, events));
+  if (overtaken) notes.unshift(printable(translate("note.overtaken", { service: serviceOf(overtaken) })));
+  return mayLackAwait ? [translate("note.promises"), ...notes] : notes;
 }
 
 /** `repeat` is what the user passes to run the seed again. */
@@ -212,6 +243,7 @@ function turningPoints(events: readonly StoryEvent[]): StoryEvent[] {
       later.find(({ type }) => type === "loses"),
       later.find(({ type }) => type === "callFails" || type === "crashes"),
       later.find(({ type }) => type === "jobFails"),
+      later.find(({ type }) => type === "meetsOutage"),
       later.find(({ type, text }) => type === "arrivesLate" && text === fault.text),
     ];
   });

@@ -5,6 +5,7 @@ import { type SimulateOptions, simulate } from "../../../../src/index.ts";
 import type { ApplicationFault } from "../../../../src/lab/simulator/application/faults.ts";
 import { ANY_CALL } from "../../../../src/lab/simulator/application/moments.ts";
 import { simulateSettings } from "../../../../src/lab/simulator/application/options.ts";
+import { failureStory } from "../../../../src/lab/simulator/application/story.ts";
 import { runApplication } from "../../../../src/lab/simulator/application/workload.ts";
 
 const play = (create, plan: ApplicationFault[], options?: SimulateOptions, hasSchedules = false) =>
@@ -58,7 +59,7 @@ describe("a late request", () => {
   });
 
   test("carries the values that were sent although the caller has reused them, and unchanged objects themselves", async () => {
-    const handle = new URL("db://connection");
+    const handle = { ids: new Set([1]), at: new Date(0) };
     const received: unknown[] = [];
     const create = ({ service }) => {
       const db = service("db", { write: (...args) => received.push(...args) });
@@ -68,6 +69,52 @@ describe("a late request", () => {
     await play(create, [late]);
     expect(received[0]).toEqual([Buffer.from("row")]);
     expect(received[1]).toBe(handle);
+  });
+
+  test.each([
+    ["an instance of a class", new (class Invoice {})()],
+    ["hidden state", new URLSearchParams("id=1")],
+    ["a function deep inside", { hooks: { onRetry() {} } }],
+    ["an instance in a Map", new Map([[1, new URL("db://a")]])],
+    ["a getter", Object.defineProperty({}, "id", { enumerable: true, get: () => 1 })],
+    ["a property that is not enumerable", Object.defineProperty({}, "id", { value: 1 })],
+    ["a symbol as a key", { [Symbol("or")]: 1 }],
+  ])("is lost instead if a copy of its argument would lose %s", async (_, argument) => {
+    const create = ({ service }) => {
+      const db = service("db", { write() {} });
+      return { replica: () => db.write(argument).catch(() => {}) };
+    };
+    const record = await play(create, [late]);
+    expect([eventsOf(record, "arrivesLate").length, eventsOf(record, "requestLost").length]).toEqual([0, 1]);
+  });
+
+  test.each([
+    ["a pool has created the service", true, undefined, "requestLost"],
+    ["a pool has created the service with lateRequests: true", true, { lateRequests: true }, "requestLate"],
+    ["the service has lateRequests: false", false, { lateRequests: false }, "requestLost"],
+    ["the setup has created the service", false, undefined, "requestLate"],
+  ])("is lost or late as its connection allows if %s", async (_, isPooled, options, type) => {
+    const create = ({ service }) => {
+      const connect = () => service("connection", { query() {} }, options);
+      const single = connect();
+      const pool = service("pool", { connect: () => sleep(1).then(isPooled ? connect : () => single) });
+      return { replica: async () => (await pool.connect()).query().catch(() => {}) };
+    };
+    const record = await play(create, [{ ...late, trigger: { aim: ANY_CALL, skips: 1 } }], { forMs: 2000 });
+    expect(eventsOf(record, type)).toMatchObject([{ text: "connection.query()" }]);
+  });
+
+  test.each([
+    ["db", true],
+    ["cache", false],
+  ])("to db that a call of %s overtakes makes the message name lateRequests: %s", async (next, isNamed) => {
+    const create = ({ service }) => {
+      const services = { db: service("db", { get() {} }), cache: service("cache", { get() {} }) };
+      return { replica: () => services.db.get("a.b(").catch(() => services[next].get()) };
+    };
+    const { events } = await play(create, [late]);
+    const message = failureStory({ seed: 1, reason: "error", who: "check", error: "", events }, "en", "");
+    expect(/late request to db\..*lateRequests: false/.test(message)).toBe(isNamed);
   });
 
   test("is lost instead if it has a callback, so no transaction begins after its timeout", async () => {
@@ -100,6 +147,16 @@ describe("an outage", () => {
     expect(failures).toHaveLength(8);
     expect(eventsOf(record, "arrives").find(({ text }) => text === "db.get()").atMs).toBeGreaterThan(atMs + forMs);
     expect(eventsOf(record, "allStop")[0].atMs).toBeGreaterThan(failures.at(-1).atMs);
+  });
+
+  test("excuses a replica that gives up after a shorter timeout of its own, and the story has its calls", async () => {
+    const create = ({ service }) => {
+      const db = service("db", { get() {} });
+      const giveUp = () => sleep(1000).then(() => Promise.reject(new Error("too slow")));
+      return { replica: () => Promise.race([db.get(), giveUp()]) };
+    };
+    const record = await play(create, [outage]);
+    expect([record.failure, eventsOf(record, "meetsOutage")[0]?.text]).toEqual([null, "db.get()"]);
   });
 
   test("does not begin within 20 s after another one of the same service", async () => {

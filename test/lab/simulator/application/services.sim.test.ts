@@ -231,6 +231,10 @@ test.each([
   expect(run(({ service }) => service(name, fake))).rejects.toMatchObject({ cause: { code: "INVALID_OPTION" } }),
 );
 
+test.each([{ lateRequests: "no" }, { late: false }, "no"])("the options %j of a service are refused", (options) =>
+  expect(run(({ service }) => service("db", {}, options))).rejects.toMatchObject({ cause: { code: "INVALID_OPTION" } }),
+);
+
 describe("a fake that wakes a dead replica", () => {
   const readAfterDeath = (check) => () => {
     const bus = new EventEmitter();

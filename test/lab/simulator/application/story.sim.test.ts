@@ -50,6 +50,26 @@ describe("a story", () => {
     expect(message).toContain("a job of replica-1 passes an error to onError: Error: no template\n");
   });
 
+  test.each([
+    ["deep inside", (count) => ({ a: { b: { c: { count } } } })],
+    ["at the end of a long text", (count) => `${"x".repeat(300)}${count}`],
+    ["at the end of a long array", (count) => [...Array(200).fill(0), count]],
+  ])("folds only equal calls if their results or arguments differ %s", async (_, valueFor) => {
+    let counts: number[] = [];
+    const message = await messageOf({ get: () => valueFor(counts.shift()), put() {} }, async ({ db }) => {
+      counts = [1, 2, 2];
+      while (counts.length > 0) await db.get();
+      for (const count of [1, 2, 2]) await db.put(valueFor(count));
+    });
+    const lines = message.match(/db\.(get|put).*/g) ?? [];
+    expect(lines.map((line) => line.includes("(2 times"))).toEqual([false, true, false, true]);
+  });
+
+  test("shows a service by its name", async () => {
+    const message = await messageOf({ echo: (value) => value }, ({ db }) => db.echo(db));
+    expect(message).toContain("db.echo([service db]) arrives from replica-1, with the result [service db]");
+  });
+
   test("folds a poll into one line", async () => {
     const message = await messageOf({ next: () => null }, async ({ db }) => {
       for (let count = 0; count < 30; count++) await db.next();

@@ -62,6 +62,13 @@ describe("a replica gets no warning for", () => {
   cyclic.cycle = cyclic;
   const revoked = Proxy.revocable({}, {});
   revoked.revoke();
+  const trap = () => expect.unreachable();
+  class Rows extends Array {
+    static override get [Symbol.species]() {
+      return trap();
+    }
+  }
+  const Nameless = Object.defineProperty(class {}, "name", { get: trap });
 
   test.each<[string, () => unknown]>([
     ["data with a cycle and a synchronous method", () => cyclic],
@@ -73,6 +80,12 @@ describe("a replica gets no warning for", () => {
     ["a Buffer, a Map and a Date", () => [Buffer.alloc(1_000_000), new Map(), new Date()]],
     ["a private member", () => ({ _connection: new Connection() })],
     ["a revoked proxy", () => ({ draft: revoked.proxy })],
+    ["the methods of a response", () => ({ ok: true, async json() {}, async text() {} })],
+    ["a method that is an async generator", () => ({ async *stream() {} })],
+    ["a method that returns a promise without being async", () => ({ verify: () => Promise.resolve() })],
+    ["a subclass of Array", () => new Rows()],
+    ["a class whose name is a getter", () => new Nameless()],
+    ["a proxy as its prototype", () => Object.create(new Proxy({}, { getPrototypeOf: trap, ownKeys: trap }))],
     ["a getter", () => Object.defineProperty({}, "broken", { get: () => expect.unreachable() })],
   ])("a result that is or has %s", async (_, result) => {
     expect(await warningsOf(() => ({ get: result }), get)).toEqual([]);
@@ -88,6 +101,11 @@ describe("a replica gets no warning for", () => {
     ],
     ["a member that only the check reads", () => ({ forCheck: new Connection() }), () => {}],
     ["its own object that comes back", () => ({ save: (entity) => entity }), (sdk) => sdk.save(new Connection())],
+    [
+      "its own object that it has sent deep inside a batch",
+      () => ({ last: ({ jobs }) => jobs.at(-1) }),
+      (sdk) => sdk.last({ jobs: Array.from({ length: 500 }, () => new Connection()) }),
+    ],
     [
       "the result of its own callback",
       () => ({ transaction: (work) => work() }),
