@@ -69,6 +69,7 @@ export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
   readonly inject: Inject;
   readonly heal: (id: NodeId) => Promise<void>;
   readonly isDiskFull: (id: NodeId) => Promise<boolean>;
+  readonly watchRestart: (id: NodeId, restart: Promise<void>) => Promise<void>;
   readonly onCrashed: (id: NodeId) => void;
   /** Called when the node's worker is about to exit in the middle of a write. */
   readonly onTorn: (id: NodeId) => void;
@@ -175,6 +176,11 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     if (namesOption) return this.#do({ type: "crash", nodes: [this.id] }, { force: true, ...given });
     if (this.running) this.#hooks.onCrashed(this.id);
     await this.terminate();
+  }
+
+  /** A restart that a fault prevents is repeated when that fault ends. @internal */
+  override restart(): Promise<void> {
+    return this.#hooks.watchRestart(this.id, super.restart());
   }
 
   /** Like `crash`, but lists no fault, so `Cluster.heal` leaves the node down. @internal */

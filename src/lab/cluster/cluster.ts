@@ -522,9 +522,13 @@ export class Cluster {
       inject: (fault: Fault<NodeId>, options?: InjectOptions) => this.inject(fault, options),
       heal: (id: NodeId) => this.#faults.healNode(id),
       isDiskFull: (id: NodeId) => this.#isDiskFull(id),
+      watchRestart: (id: NodeId, restart: Promise<void>) => this.#faults.nodeRestarts(id, restart),
       onCrashed: (id: NodeId) => this.#faults.nodeCrashed(id),
       onTorn: (id: NodeId) => this.#faults.writeTorn(id),
-      onSnapshotInstalled: (id: NodeId, index: Index) => this.#timeline.snapshotInstalled(id, index),
+      onSnapshotInstalled: (id: NodeId, index: Index) => {
+        this.#returned.snapshotInstalled(id);
+        this.#timeline.snapshotInstalled(id, index);
+      },
       onHandlerError: (id: NodeId, error: HandlerError) => {
         this.#handlerStacks.remember(error);
         this.#timeline.handlerThrew(id, error);

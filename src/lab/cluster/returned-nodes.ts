@@ -1,5 +1,6 @@
 /**
- * Finds the nodes that have come back from a fault or a stop, and have then died of the application's state machine.
+ * Finds the nodes that have come back from a fault or a stop, or have caught up from the leader's snapshot, and have
+ * then died of the application's state machine.
  *
  * A snapshot that forgets part of the state shows only in this way. `waitForSync` skips the nodes that are down, so it
  * would otherwise pass without the very node that the test is about.
@@ -13,7 +14,7 @@ import { nodesCutOffBy } from "./faults/quorum.ts";
 const MACHINE_ERRORS: readonly ErrorCode[] = ["APPLY_FAILED", "SNAPSHOT_UNREADABLE", "MACHINE_UNUSABLE"];
 
 export class ReturnedNodes {
-  /** The nodes that were stopped on request, or cut off by a fault that has ended. */
+  /** The nodes that were stopped on request, were cut off by a fault that has ended, or were sent a snapshot. */
   readonly #wereAway = new Set<NodeId>();
   readonly #errors = new Map<NodeId, EventError>();
 
@@ -24,6 +25,10 @@ export class ReturnedNodes {
     const { node, error } = event;
     if (error === null) this.#wereAway.add(node);
     else if (this.#wereAway.has(node) && MACHINE_ERRORS.includes(error.code)) this.#errors.set(node, error);
+  }
+
+  snapshotInstalled(node: NodeId): void {
+    this.#wereAway.add(node);
   }
 
   /** Returns an error that names the node and has the code of its own error, or null if the node has not died. */

@@ -92,6 +92,13 @@ export const SIMULATED_KEYWORDS: readonly string[] = Object.entries(GROUPS)
 export const mayTakeDown = (fault: Fault<NodeId>): boolean =>
   takesDown(fault) || fault.type === "tornWrite" || (fault.type === "disk" && fault.how.type === "failsFsync");
 
+/** Returns whether the fault can make a start of the node fail. Such a start is repeated when the fault ends. */
+export function preventsStart(fault: Fault<NodeId>, id: NodeId): boolean {
+  if (isOfBroker(fault) || fault.type === "broker") return true;
+  const refusesWrites = fault.type === "disk" && (fault.how.type === "full" || fault.how.type === "failsFsync");
+  return isOfNode(fault, id) && (refusesWrites || fault.type === "disconnect" || fault.type === "clog");
+}
+
 /** Returns the fault's own duration or the default for its type. Returns null if the fault does not end by itself. */
 export function lifetimeOf(fault: Fault<NodeId>): number | null {
   if ("forMs" in fault && fault.forMs !== null) return fault.forMs;

@@ -83,6 +83,30 @@ test("a node that dies of the snapshot that it receives after an isolation fails
   await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject({ values: { node: node.id } });
 });
 
+test.each([
+  ["APPLY_FAILED", ""],
+  ["SNAPSHOT_UNREADABLE", 'throw new Error("cannot restore");'],
+])(
+  "a node that has lagged on a lossy link, and dies of a snapshot with %s, fails waitForSync",
+  async (code, restore) => {
+    const { cluster, leader, node, execute, takeSnapshot } = await started({ keepEntries: 0 }, restore);
+    await cluster.link(leader, node.id).drop(0.999_999);
+    for (let count = 0; count < 3; count += 1) await execute("open");
+    await takeSnapshot(leader);
+    await execute("use");
+    await cluster.heal();
+    await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject({ code, values: { node: node.id } });
+  },
+);
+
+test("a node that dies of a command that it has missed during an isolation fails waitForSync", async () => {
+  const { cluster, node, execute } = await started();
+  await node.isolate();
+  await execute(node.id);
+  await cluster.heal();
+  await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject(diedOf("APPLY_FAILED", node.id, "on purpose"));
+});
+
 test("a node that cannot restore its snapshot when its crash ends fails waitForSync", async () => {
   const { cluster, node, takeSnapshot } = await started({}, 'throw new Error("cannot restore");');
   await takeSnapshot(node.id);

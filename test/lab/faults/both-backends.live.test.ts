@@ -77,6 +77,49 @@ const ROWS: readonly Row[] = [
   },
   { before: `disk f stuck; ${BLOCKED}`, fault: "disk f well", effect: RELEASED },
 
+  {
+    title: "the end of a full disk, on which the node could not start after a crash",
+    before: "disk f full; crash f for 3s; wait f stopped with DATA_FOLDER_UNREADABLE",
+    fault: "disk f well",
+    effect: "wait f running; put a 1",
+  },
+  {
+    title: "the end of a full disk, on which a restart has failed",
+    before: "disk f full; power loss f; restart f; expect f stopped with DATA_FOLDER_UNREADABLE",
+    fault: "disk f well",
+    effect: "wait f running; put a 1",
+  },
+  {
+    title: "a full disk whose time is over after a restart has failed",
+    before: "crash f",
+    fault: "disk f full for 4s; restart f",
+    effect: "wait f running within 30s; put a 1",
+  },
+  {
+    title: "a stop after a restart has failed on a full disk",
+    before: "disk f full; crash f; restart f",
+    fault: "stop f",
+    effect: "disk f well; expect f down for 1s",
+  },
+  {
+    title: "a restart of a node whose stop waits for its disk",
+    before: `disk f stuck; ${BLOCKED}; stop f`,
+    fault: "restart f",
+    effect: "disk f well; wait 1s; wait f running",
+  },
+  {
+    title: "a restart of a node that was stopped while it was paused",
+    before: "pause f; stop f",
+    fault: "restart f",
+    effect: "resume f; wait 1s; wait f running",
+  },
+  {
+    title: "a stop of a node that is still starting",
+    before: "crash f for 100ms; wait 100ms",
+    fault: "stop f",
+    effect: "wait 1s; expect f down for 1s",
+  },
+
   { fault: "clients 2", effect: "wait f commit >= 20; clients stop" },
 
   {

@@ -93,3 +93,51 @@ test("node.heal resumes a paused node and restarts a crashed one, each by itself
   await cluster.waitForSync({ timeoutMs: "1m" });
   expect([listed(cluster), crashed.running]).toEqual([[], true]);
 });
+
+test.each([
+  ["a full disk", "DATA_FOLDER_UNREADABLE", (node) => node.disk("full")],
+  ["a disconnect", "NATS_UNREACHABLE", (node) => node.disconnect()],
+])("a node that could not start because of %s runs once endFault has ended that", async (_, code, prevent) => {
+  const { cluster, followers } = await faultBench({ timing: STEADY });
+  const node = cluster.node(followers[0]);
+  await prevent(node);
+  await node.disk("slow", { ms: 1 });
+  await node.crash();
+  const [preventing, harmless, crash] = cluster.faults;
+  await expect(cluster.endFault(crash)).rejects.toMatchObject({ code });
+  await cluster.endFault(harmless);
+
+  await cluster.endFault(preventing);
+  expect((await node.report()).id).toBe(node.id);
+});
+
+test("a node whose restart has failed without a broker runs once the broker is back, unless it was stopped", async () => {
+  const { cluster, followers } = await faultBench({ timing: STEADY });
+  const [wanted, stopped] = followers.map((id) => cluster.node(id));
+  await Promise.all([wanted.stop(), stopped.stop()]);
+  await cluster.broker.stop(FORCE);
+  for (const node of [wanted, stopped])
+    await expect(node.restart()).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
+  await stopped.stop();
+
+  await cluster.endFault(cluster.faults[0]);
+  expect([wanted.running, stopped.running]).toEqual([true, false]);
+});
+
+test("endFault with the entry of a torn write that has struck ends the crash that it has caused", async () => {
+  const { cluster, followers, putMs } = await faultBench({ timing: STEADY });
+  const node = cluster.node(followers[0]);
+  await node.tearNextWrite();
+  const [torn] = cluster.faults;
+  await putMs(5_000);
+  await expect.poll(() => node.running).toBe(false);
+
+  await cluster.endFault(torn);
+  expect([node.running, cluster.faults]).toEqual([true, []]);
+});
+
+test("the leader takes a put and a follower answers a get, beside a paused and a crashed node", async () => {
+  const { cluster, leader, one } = await besideBrokenNodes();
+  const revision = await cluster.node(leader).put("a", "1");
+  expect(await one.get("a")).toMatchObject({ revision });
+});

@@ -40,6 +40,7 @@ import {
 import { FaultList } from "./fault-list.ts";
 import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
 import { LogCopies } from "./log-copies.ts";
+import { PreventedStarts } from "./prevented-starts.ts";
 import { type QuorumShortage, shortageOf } from "./quorum.ts";
 import { FaultRestarts } from "./restarts.ts";
 
@@ -53,16 +54,20 @@ export class FaultInjector {
   readonly #list: FaultList;
   readonly #copies = new LogCopies();
   readonly #restarts: FaultRestarts;
+  readonly #prevented: PreventedStarts;
   readonly #ending = new AbortController();
   /** The work of faults that are being activated or are ending, with those faults. */
   readonly #underWay = new Map<Promise<void>, readonly ActiveFault[]>();
   /** The listed faults whose `#strike` is still to come. */
   readonly #aboutToStrike = new WeakSet<ActiveFault>();
+  /** For each crash that a torn write has turned into, the id of the original fault. */
+  readonly #tornIds = new WeakMap<ActiveFault, number>();
 
   constructor(cluster: FaultyCluster) {
     this.#cluster = cluster;
     this.#list = new FaultList(cluster);
     this.#restarts = new FaultRestarts(cluster, this.#copies, (id) => this.holdsDown(id));
+    this.#prevented = new PreventedStarts(cluster, this.#list, () => void this.#bringBack([]).catch(() => undefined));
   }
 
   get faults(): readonly ActiveFault[] {
@@ -113,8 +118,8 @@ export class FaultInjector {
 
   /** @throws GraftError INVALID_OPTION; the error of a node that failed to restart */
   async endFault(entry: ActiveFault): Promise<void> {
-    const active = this.#list.find(entry);
-    if (active !== null) await this.#awaited([active], this.#end([active]));
+    const active = this.#list.find(entry) ?? this.#list.all.find((crash) => this.#tornIds.get(crash) === entry.id);
+    if (active !== undefined) await this.#awaited([active], this.#end([active]));
   }
 
   /** Ends the matching faults, and waits for their work. It throws only the failures that a retry would not mend. */
@@ -145,12 +150,18 @@ export class FaultInjector {
     }
   }
 
+  /** Called with each restart of a node, whoever has requested it. Settles like `restart`. */
+  nodeRestarts(id: NodeId, restart: Promise<void>): Promise<void> {
+    return this.#prevented.watch(id, restart);
+  }
+
   /**
    * Called whenever a node has started. The node is no longer down or paused, and a new node receives the active
    * faults.
    */
   nodeStarted(id: NodeId): void {
     this.#restarts.isBack(id);
+    this.#prevented.forget(id);
     this.#release(id);
     if (this.#list.all.length > 0) this.#distribute().catch(() => undefined);
   }
@@ -165,9 +176,10 @@ export class FaultInjector {
    */
   writeTorn(id: NodeId): void {
     const torn = this.#list.remove(this.#matching((fault) => fault.type === "tornWrite" && isOfNode(fault, id)));
-    for (const { endsAtMs } of torn) {
+    for (const { id: tornId, endsAtMs } of torn) {
       const leftMs = endsAtMs === null ? null : Math.max(1, endsAtMs - Date.now());
       const crash = this.#begin({ type: "crash", nodes: [id] }, leftMs);
+      this.#tornIds.set(crash, tornId);
       this.#awaited([crash], this.#strike(crash)).catch(() => undefined);
     }
     // The node's next instance must not tear a write too.
@@ -291,7 +303,7 @@ export class FaultInjector {
     const { type } = fault;
     await each(nodesOf(fault), (id) => this.#restarts.falls(id, this.#takeDown(id, type)));
     // If the fault ended while the nodes were still stopping, its end found them running and did not restart them.
-    if (!this.#list.has(active)) await each(nodesOf(fault), (id) => this.#restarts.bringBack(id));
+    if (!this.#list.has(active)) await this.#bringBack(nodesOf(fault));
   }
 
   async #strikeClients(
@@ -407,6 +419,7 @@ export class FaultInjector {
       this.#list.remove([active]);
     }
     await this.#settleBroker();
+    await this.#bringBack([]);
   }
 
   /**
@@ -447,7 +460,19 @@ export class FaultInjector {
       for (const id of returning) this.#restarts.isMissing(id);
       throw error;
     });
-    await each(returning, (id) => this.#restarts.bringBack(id));
+    await this.#bringBack(returning);
+  }
+
+  /** Restarts the `returning` nodes, and those whose start no fault prevents any more. */
+  #bringBack(returning: readonly NodeId[]): Promise<void> {
+    const freed = this.#prevented.takeFreed();
+    // The failed start was meant to end the crash or the stop that came before it.
+    for (const id of freed) this.#release(id);
+    return each([...new Set([...returning, ...freed])], async (id) => {
+      // An attempt that began during the fault may still fail.
+      if (freed.includes(id)) await this.#restarts.settled(id);
+      await this.#prevented.watch(id, this.#restarts.bringBack(id));
+    });
   }
 
   /** Returns null if the node has been removed. */

@@ -4,7 +4,7 @@
  * A node is restarted once, however many callers request it, and only after it has fully stopped. A failed restart is
  * retried on `heal`. If the cause is transient (no NATS, no leader, another membership change), the restart is also
  * retried until it succeeds or the node is requested to stop. For any other cause the node stays down, and that is
- * reported.
+ * reported. If that cause is a fault, its end requests another restart (`prevented-starts.ts`).
  *
  * A disk that is lost, or that the node refuses as damaged, is replaced by an empty one. Replacing a disk is a
  * membership change, so replacements run one at a time.
@@ -68,6 +68,11 @@ export class FaultRestarts {
     });
     this.#underWay.set(id, returning);
     return returning;
+  }
+
+  /** Resolves once the restart that is under way has succeeded or failed. */
+  async settled(id: NodeId): Promise<void> {
+    await this.#underWay.get(id)?.catch(() => undefined);
   }
 
   /** Retries those of `ids` that are missing. Rejects with one of their errors after all were tried. */

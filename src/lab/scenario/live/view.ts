@@ -67,6 +67,7 @@ export class LiveView {
   handle(event: ClusterEvent): void {
     if (event.type === "nodeStarted") this.#started(event.node);
     if (event.type === "nodeStopped") this.#gone(event.node, event.error?.code ?? null);
+    if (event.type === "nodeGivenUp") this.#gone(event.node, event.error.code);
     if (event.type === "stateChange") this.#setRole(event.node, event.to, event.term);
     this.#leases.poll(this.#nodes());
     this.#onChange();

@@ -2,7 +2,7 @@
 
 import { bitFlipIn, fileToCorrupt } from "../../faults/bit-flip.ts";
 import type { Fault } from "../../faults/fault.ts";
-import { mayTakeDown, nodesOf, split, type TypeIn } from "../../faults/kinds-of-fault.ts";
+import { mayTakeDown, nodesOf, preventsStart, split, type TypeIn, takesDown } from "../../faults/kinds-of-fault.ts";
 import { INTERRUPTION_MS, UnsupportedAction } from "../../scenario/backend.ts";
 import type { SimulatedNode } from "../environment/node.ts";
 import { SimulatedClient } from "../workloads/key-client.ts";
@@ -11,7 +11,7 @@ import { beginNetworkFault } from "./network.ts";
 import { SimulatedNodeFaults } from "./node-faults.ts";
 import type { ScenarioRequests } from "./requests.ts";
 
-/** How long a `restart` waits for a node that is still stopping. */
+/** How long the line after a `restart` waits for a node that is still stopping. */
 const STOP_MS_MAX = 10_000;
 const POLL_MS = 5;
 const REPLACE_AGAIN_MS = 2_000;
@@ -107,23 +107,29 @@ export class ScenarioFaults {
       });
   }
 
-  /** Starts the nodes that are down. Waits for those that are still stopping, which would otherwise stay down. */
+  /** Starts the nodes that are down. One that is still stopping is started once it has stopped, however late. */
   async #restart(nodes: readonly SimulatedNode[]): Promise<void> {
     const haveStopped = (): boolean => !nodes.some(({ isStopping }) => isStopping);
     if (!haveStopped()) await this.#environment.pass(STOP_MS_MAX, haveStopped);
-    for (const node of nodes) this.#environment.cluster.start(node);
+    for (const node of nodes)
+      if (node.isStopping) this.#end(node, takesDown);
+      else this.#environment.cluster.start(node);
   }
 
-  /** Ends the matching faults of a node, and brings the node back if they have taken it down. */
+  /** Ends the matching faults of a node, and brings the node back if they have taken it down or prevented its start. */
   #end(node: SimulatedNode, which: (fault: Fault<string>) => boolean): void {
-    if (this.#faultsOf(node).end(which).some(mayTakeDown)) this.#bringBack(node);
+    const faults = this.#faultsOf(node);
+    const hasKeptDown = (fault: Fault<string>): boolean =>
+      mayTakeDown(fault) || (faults.hasFailedToStart && preventsStart(fault, node.name));
+    if (faults.end(which).some(hasKeptDown)) this.#bringBack(node);
   }
 
   /** Starts a node once it has stopped, unless another fault keeps it down. A wiped node is replaced. */
   #bringBack(node: SimulatedNode): void {
-    const { isHeldDown, hasLostDisk } = this.#faultsOf(node);
+    const { isHeldDown, hasLostDisk, hasFailedToStart } = this.#faultsOf(node);
     if (isHeldDown) return;
-    if (node.isStopping) this.#environment.loop.after(POLL_MS, () => this.#bringBack(node));
+    if (node.isStopping || (hasFailedToStart && node.isUp))
+      this.#environment.loop.after(POLL_MS, () => this.#bringBack(node));
     else if (hasLostDisk) void this.#replace(node.name);
     else this.#environment.cluster.start(node);
   }
@@ -179,7 +185,8 @@ export class ScenarioFaults {
 function takeDown(node: SimulatedNode, type: TypeIn<"down">): void {
   switch (type) {
     case "stop":
-      return node.close();
+      // A node that is still starting has no driver to close.
+      return node.driver === null ? node.die("kill") : node.close();
     case "crash":
       return node.die("kill");
     case "powerLoss":

@@ -21,6 +21,8 @@ export class SimulatedNodeFaults {
   #active: readonly Fault<string>[] = [];
   /** The plan that the node's current instance follows. */
   #applied = NO_FAULTS;
+  /** Whether the disk has refused an operation while the latest instance was starting. */
+  #hasRefusedStart = false;
 
   constructor(node: SimulatedNode, timers: FaultTimers) {
     this.#node = node;
@@ -28,6 +30,7 @@ export class SimulatedNodeFaults {
     node.disk.line = this.#syncs;
     node.onOpen = () => {
       this.hasLostDisk = false;
+      this.#hasRefusedStart = false;
       this.#applied = NO_FAULTS;
       this.end((fault) => takesDown(fault) || halts(fault));
     };
@@ -35,6 +38,11 @@ export class SimulatedNodeFaults {
 
   get isHeldDown(): boolean {
     return this.#active.some(takesDown);
+  }
+
+  /** Whether a fault of the disk has made the node's latest start fail. The process may not have exited yet. */
+  get hasFailedToStart(): boolean {
+    return this.#hasRefusedStart && this.#node.driver === null;
   }
 
   /** `fault` must name only this node. The caller takes the node down, if the fault says so. */
@@ -74,8 +82,10 @@ export class SimulatedNodeFaults {
 
   #setDisk(disk: DiskCondition): void {
     this.#node.files.failOperation = ({ type, path, data }) => {
-      if (data !== undefined) return writeError(disk, path, data);
-      return type === "sync" || type === "syncFolder" ? syncError(disk) : null;
+      const errorOfSync = type === "sync" || type === "syncFolder" ? syncError(disk) : null;
+      const error = data === undefined ? errorOfSync : writeError(disk, path, data);
+      this.#hasRefusedStart ||= error !== null && this.#node.driver === null;
+      return error;
     };
     this.#syncs.setDelay(syncDelayMs(disk));
   }
