@@ -41,8 +41,8 @@ test("a pause that is still being injected when the cluster closes leaves no nod
     loseDisk: nothing,
     replace: nothing,
     flipBit: nothing,
-    onBegan: () => undefined,
-    onEnded: () => undefined,
+    onListed: () => undefined,
+    onUnlisted: () => undefined,
     onStaysDown: nothing,
     hasCaughtUp: async () => false,
   });

@@ -147,8 +147,8 @@ test("lost disks are replaced one at a time, and a refused replacement is retrie
       injector.nodeVotes(id);
     },
     flipBit: nobody,
-    onBegan: () => undefined,
-    onEnded: () => undefined,
+    onListed: () => undefined,
+    onUnlisted: () => undefined,
     hasCaughtUp: nobody,
     onStaysDown: nobody,
   });
@@ -186,8 +186,8 @@ test("heal tries once to replace a lost disk, and rejects if there is no leader"
       tries += 1;
       throw new GraftError("TIMED_OUT", "no leader");
     },
-    onBegan: () => undefined,
-    onEnded: () => undefined,
+    onListed: () => undefined,
+    onUnlisted: () => undefined,
     hasCaughtUp: nobody,
     onStaysDown: nobody,
   });

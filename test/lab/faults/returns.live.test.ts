@@ -100,7 +100,7 @@ const withoutNats = () => {
 test("a restart that cannot reach NATS is retried, one attempt at a time, until the node runs", async () => {
   const { node, reported, returns } = withoutNats();
   await expect(returns.bringBack("n1")).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
-  await expect(returns.tryAgain()).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
+  await expect(returns.tryAgain(["n1"])).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
   await vi.advanceTimersByTimeAsync(60_000);
   expect(node).toMatchObject({ running: true, tries: 3 });
   expect(reported).toEqual([]);
@@ -122,7 +122,7 @@ test("the replacement of a lost disk is retried while there is no leader or anot
   node.restart = () => restart().finally(() => (node.dismissals += 1));
   copies.lost("n1");
   await expect(returns.bringBack("n1")).rejects.toMatchObject({ code: "TIMED_OUT" });
-  await expect(returns.tryAgain()).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });
+  await expect(returns.tryAgain(["n1"])).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });
   await vi.advanceTimersByTimeAsync(60_000);
   expect(node).toMatchObject({ running: true, tries: 3 });
   expect(reported).toEqual([]);
@@ -135,7 +135,7 @@ test("a restart that fails with a permanent error is reported, and retried only 
   await vi.advanceTimersByTimeAsync(60_000);
   expect(node).toMatchObject({ running: false, tries: 1 });
   expect(reported).toEqual([["n1", refusal]]);
-  await returns.tryAgain();
+  await returns.tryAgain(["n1"]);
   expect(node.running).toBe(true);
 });
 
