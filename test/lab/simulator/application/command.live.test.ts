@@ -56,7 +56,7 @@ test("a pass prints a table of the services, and a warning for a fake that lacks
   };`);
   const { status, stdout, stderr } = simulate(file, "--threads", "2", "--lang", "en");
   expect([status, stdout]).toEqual([0, expect.stringMatching(/\n\nservice +calls +struck\npool +9 +0\n$/)]);
-  expect(stderr).toMatch(/^Warning: .* return service\("pool\.connect", …\)\n$/);
+  expect(stderr).toMatch(/^Warning: .* return service\("pool\.connect", …\)\. If .* async\.\n$/);
 });
 
 test("connect of the CommonJS build returns a simulated client too", () => {
