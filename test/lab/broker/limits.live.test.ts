@@ -109,7 +109,7 @@ describe("a silent client", () => {
   test("is pinged, and cut off as stale when it does not answer", async () => {
     const broker = await start({ pingIntervalMs: 20, pingsOutMax: 2 });
     const client = await RawClient.connect(broker.port);
-    client.send(CONNECT);
+    // The client sends nothing, because input that arrived after the first ping would start the count again.
     await client.untilClosed();
     expect(client.output).toBe("PING\r\nPING\r\n-ERR 'Stale Connection'\r\n");
     expect(broker.stats()).toMatchObject({ staleConnections: 1, connections: 0 });
