@@ -23,15 +23,20 @@ import { CHARTS, RUNS, TABLES } from "./doc-tables.mjs";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 
+/** @type {(version: string) => number} */
+const majorOf = (version) => Number.parseInt(version.slice(1), 10);
+
 /** The languages, in the order of the texts in `doc-tables.mjs`. */
 const LANGUAGES = [
   {
     file: "reference/benchmarks.md",
     host: ({ node, cpu }) => `The figures are for graft-ts ${version} on Node ${node.slice(1)} and ${cpu}.`,
+    runtime: ({ node }) => `Measured on Node ${majorOf(node)}.`,
   },
   {
     file: "zh/reference/benchmarks.md",
     host: ({ node, cpu }) => `测量对象是 graft-ts ${version}，环境为 Node ${node.slice(1)} 和 ${cpu}。`,
+    runtime: ({ node }) => `在 Node ${majorOf(node)} 上测得。`,
   },
 ];
 
@@ -66,7 +71,7 @@ function resultOf(folder, run) {
 
 /**
  * Returns a table followed by the commands of its runs, or null if a result is missing. `named` holds the runs that the
- * page has named already. The first table also names the host.
+ * page has named already. The first table also names the host, and each of the others its Node.
  * @type {(folder: string, table: import("./doc-tables.mjs").Table, language: number, named: Set<string>) => string | null}
  */
 function render(folder, { head, rows, note }, language, named) {
@@ -77,12 +82,13 @@ function render(folder, { head, rows, note }, language, named) {
     return `| ${label[language]} | ${figures.join(" | ")} |`;
   });
   const [first] = results.values();
-  const host = named.size === 0 ? [LANGUAGES[language].host(first)] : [];
+  const { host, runtime } = LANGUAGES[language];
+  const origin = named.size === 0 ? host(first) : runtime(first);
   const commands = [...results.keys()].filter((run) => !named.has(run)).map((run) => `\`${RUNS[run]}\``);
   for (const run of results.keys()) named.add(run);
   const rule = `|${"---|".repeat(head[language].split(" | ").length)}`;
   const table = [`| ${head[language]} |`, rule, ...lines].join("\n");
-  return [table, ...commands, ...host, ...(note === undefined ? [] : [note(first, language)])].join("\n\n");
+  return [table, ...commands, origin, ...(note === undefined ? [] : [note(first, language)])].join("\n\n");
 }
 
 /** @type {(folder: string, file: string, language: number) => void} */
