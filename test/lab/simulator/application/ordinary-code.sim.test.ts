@@ -156,7 +156,7 @@ test("a story tells the writes of the application, and not those that its jobs m
       throw new Error("a bug");
     }),
   ).catch((error) => error);
-  expect(message.match(/calls .*/g)).toEqual(["calls kv.transact mine"]);
+  expect(message.match(/calls [^,\n]*/g)).toEqual(["calls kv.transact mine"]);
 });
 
 describe("the verdict", () => {
@@ -415,7 +415,9 @@ describe("the real world never gives a pass", () => {
       (error) => error,
     );
     expect(error).toMatchObject(failure("notRepeatable", "setup"));
-    expect(error.message).toMatch(/run 1: .* s replica-1: hello\n.*run 2: .* s replica-1 calls kv.put a\n/);
+    expect(error.message).toMatch(
+      /run 1: .* s replica-1: hello\n.*run 2: .* s replica-1 calls kv.put a, with the result \d+\n/,
+    );
   });
 });
 
