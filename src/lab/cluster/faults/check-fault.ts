@@ -31,7 +31,7 @@ export function checkedFaultOptions<T extends Pick<InjectOptions, "force">>(
 
 /** @throws GraftError INVALID_OPTION, UNKNOWN_NODE */
 export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force: boolean): void {
-  if (isRecord(fault) && isRefused(fault))
+  if (isRecord(fault) && typeof fault.type === "string" && isRefused(fault))
     throw invalidOption("fault", fault.type, "a fault that a live cluster can have, not only a simulated one");
   checkFaultShape(fault);
   // A scenario may cut off a node that has not been added yet.
