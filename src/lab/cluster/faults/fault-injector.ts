@@ -150,7 +150,7 @@ export class FaultInjector {
     }
   }
 
-  /** Called with each restart of a node, whoever has requested it. Settles like `restart`. */
+  /** Called with each restart of a node, including those that a test requests. Settles like `restart`. */
   nodeRestarts(id: NodeId, restart: Promise<void>): Promise<void> {
     return this.#prevented.watch(id, restart);
   }
