@@ -31,12 +31,12 @@ const LANGUAGES = [
   {
     file: "reference/benchmarks.md",
     host: ({ node, cpu }) => `The figures are for graft-ts ${version} on Node ${node.slice(1)} and ${cpu}.`,
-    runtime: ({ node }) => `Measured on Node ${majorOf(node)}.`,
+    runtime: ({ node }) => `Measured with graft-ts ${version} on Node ${majorOf(node)}.`,
   },
   {
     file: "zh/reference/benchmarks.md",
     host: ({ node, cpu }) => `测量对象是 graft-ts ${version}，环境为 Node ${node.slice(1)} 和 ${cpu}。`,
-    runtime: ({ node }) => `在 Node ${majorOf(node)} 上测得。`,
+    runtime: ({ node }) => `用 graft-ts ${version} 在 Node ${majorOf(node)} 上测得。`,
   },
 ];
 
@@ -71,7 +71,7 @@ function resultOf(folder, run) {
 
 /**
  * Returns a table followed by the commands of its runs, or null if a result is missing. `named` holds the runs that the
- * page has named already. The first table also names the host, and each of the others its Node.
+ * page has named already. The first table also names the host, and each of the others its versions.
  * @type {(folder: string, table: import("./doc-tables.mjs").Table, language: number, named: Set<string>) => string | null}
  */
 function render(folder, { head, rows, note }, language, named) {
