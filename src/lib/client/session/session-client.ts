@@ -1,7 +1,8 @@
 /**
  * A client of a cluster's state machine and of its built-in store. Commands for both share one session, and are
  * executed exactly once and in the order of the calls (`pipeline.ts`). Reads have a queue of their own
- * (`read-queue.ts`), which renewals and held reads bypass. All are retried until their deadline.
+ * (`read-queue.ts`), which renewals, held reads and a namespace's reads about claims bypass. All are retried until
+ * their deadline.
  */
 
 import { type Consistency, type Target, WINDOW_MAX } from "../../raft/ports/client-listener.ts";
