@@ -48,7 +48,7 @@ async function started(options: ClusterOptions = {}, restore = "") {
   await cluster.waitForSync(PATIENT);
   const leader = await settledLeader(cluster);
   const [node, other] = cluster.nodeIds.filter((id) => id !== leader).map((id) => cluster.node(id));
-  return { cluster, leader, node, other, execute, takeSnapshot };
+  return { cluster, leader, node, other, execute, takeSnapshot, stateMachine };
 }
 
 const diedOf = (code: string, node: string, reason: string) => ({
@@ -115,6 +115,14 @@ test("a node that cannot restore its snapshot when its crash ends fails waitForS
   await expect.poll(() => cluster.timeline()).toContain("cannot restore");
   const failure = diedOf("SNAPSHOT_UNREADABLE", node.id, "cannot restore");
   await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject(failure);
+});
+
+test("a node that cannot load its state machine when its crash ends fails waitForSync", async () => {
+  const { cluster, node, stateMachine } = await started();
+  await writeFile(stateMachine, 'throw new Error("cannot load");');
+  await node.crash(1).catch(() => undefined);
+  await expect.poll(() => cluster.timeline()).toContain("cannot load");
+  await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject(diedOf("MACHINE_UNUSABLE", node.id, "cannot load"));
 });
 
 test("waitForSync fails at once if the dead nodes leave no leader", async () => {
