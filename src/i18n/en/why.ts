@@ -29,7 +29,7 @@ export const WHY_EN = {
   "why.join": "{first}; {second}",
   "line.nodeHung": "{node} is hung: it has not answered for {time}",
   "line.nodeAnswers": "{node} answers again, after {time}",
-  "line.nodeGivenUp": "{node} will not be restarted: {error}",
+  "line.nodeGivenUp": "{node} stays down: {error}",
   "line.brokerDied": "the NATS server has died and is being restarted: {reason}",
   "timeline.omitted": "({count} earlier {count|entry is|entries are} left out)",
   "timeline.handlerThrew": "{node}: the state machine's handler {handler} threw",

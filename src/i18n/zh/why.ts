@@ -31,7 +31,7 @@ export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "why.join": "{first}；另外，{second}",
   "line.nodeHung": "{node} 没有反应，已有 {time} 未应答",
   "line.nodeAnswers": "{node} 恢复应答，此前无应答 {time}",
-  "line.nodeGivenUp": "不再重启 {node}：{error}",
+  "line.nodeGivenUp": "{node} 未能恢复运行：{error}",
   "line.brokerDied": "NATS 服务器意外退出，正在重新启动：{reason}",
   "timeline.omitted": "（省略了更早的 {count} 条记录）",
   "timeline.handlerThrew": "{node}：状态机的处理函数 {handler} 抛出了异常",

@@ -38,8 +38,8 @@ export type ClusterEvent =
   /** A hung node answers again. */
   | { readonly type: "nodeAnswers"; readonly node: NodeId; readonly hungMs: number }
   /**
-   * The node is not restarted any more. It has died too often (RESTARTS_EXHAUSTED), or it cannot start after a fault
-   * has ended.
+   * The node stays down. It has died too often (RESTARTS_EXHAUSTED), or it cannot start after a fault has ended. If
+   * another fault has prevented that start, the node starts when that fault ends.
    */
   | { readonly type: "nodeGivenUp"; readonly node: NodeId; readonly error: EventError }
   /** `error` is null if the node was closed or crashed on request. */

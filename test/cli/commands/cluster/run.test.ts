@@ -201,7 +201,7 @@ describe("the end of a run", () => {
     } as const;
     fake.emit({ type: "nodeGivenUp", node: "n1", error });
     expect(await ended).toBe(1);
-    expect(fake.stdout.text).toContain("n1 will not be restarted: n1 has crashed more than 3 times within 60000 ms");
+    expect(fake.stdout.text).toContain("n1 stays down: n1 has crashed more than 3 times within 60000 ms");
   });
 
   test("the run ends with 1 if all nodes fail before the start has finished", async () => {
