@@ -69,7 +69,9 @@ test("the preload is named once in the error of each thread of the simulator, an
   const count = ({ message }) => notes.push(message.match(/preloads in the thread simulation/g)?.length);
   pool.on("error", count);
   const task = pool.run({}).catch(count);
-  for (const _ of ["first", "replacement"]) pool.threads[0].emit("error", new Error("boom"));
+  // Node 24 makes the stack of a thread's error read-only.
+  const boom = () => Object.defineProperty(new Error("boom"), "stack", { value: "Error: boom", writable: false });
+  for (const _ of ["first", "replacement"]) pool.threads[0].emit("error", boom());
   await task;
   expect(notes).toEqual([1, 1]);
 });

@@ -45,6 +45,7 @@ export function simulationPool<Task, Result>(threads: number): Piscina<Task, Res
  */
 function notePreloads(error: Error): void {
   const { message } = withPreloads("simulation", { message: error.message, values: {} });
-  if (error.stack !== undefined) error.stack = error.stack.replace(error.message, () => message);
+  // On newer versions of Node, the stack of a thread's error is read-only.
+  Object.defineProperty(error, "stack", { value: error.stack?.replace(error.message, () => message) });
   error.message = message;
 }
