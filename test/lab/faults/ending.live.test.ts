@@ -124,6 +124,20 @@ test("a node whose restart has failed without a broker runs once the broker is b
   expect([wanted.running, stopped.running]).toEqual([true, false]);
 });
 
+test("a node whose restart has failed on a full disk keeps its damaged log once the disk is well", async () => {
+  const { cluster, followers } = await faultBench({ timing: STEADY });
+  await cluster.node(cluster.leader).put("a", "1");
+  await cluster.waitForSync({ timeoutMs: "1m" });
+  const node = cluster.node(followers[0]);
+  await node.crash();
+  await node.disk("full");
+  await expect(node.restart()).rejects.toMatchObject({ code: "DATA_FOLDER_UNREADABLE" });
+  await node.corrupt("log");
+
+  await node.disk("well");
+  await expect(node.restart()).rejects.toMatchObject({ code: "LOG_DAMAGED" });
+});
+
 test("endFault with the entry of a torn write that has struck ends the crash that it has caused", async () => {
   const { cluster, followers, putMs } = await faultBench({ timing: STEADY });
   const node = cluster.node(followers[0]);

@@ -465,7 +465,8 @@ export class FaultInjector {
 
   /** Restarts the `returning` nodes, and those whose start no fault prevents any more. */
   #bringBack(returning: readonly NodeId[]): Promise<void> {
-    const freed = this.#prevented.takeFreed();
+    // `bringBack` would replace a damaged disk, which a failed `restart()` has not asked for.
+    const freed = this.#prevented.takeFreed().filter((id) => !this.#copies.isDamaged(id));
     // The failed start was meant to end the crash or the stop that came before it.
     for (const id of freed) this.#release(id);
     return each([...new Set([...returning, ...freed])], async (id) => {
