@@ -85,6 +85,18 @@ export function storeOf<T>(
   return store;
 }
 
+interface Cache {
+  get(key: string): Promise<string>;
+  get(key: string, callback: (value: string) => void): void;
+}
+
+/** A service returns a promise also from the form of a method that takes a callback. */
+export function useCache({ service }: SetupContext, fake: Cache): Promise<string> {
+  const cache = service("cache", fake);
+  cache.get("a", (value) => value.length) satisfies Promise<void>;
+  return cache.get("a");
+}
+
 interface Bank {
   readonly send: () => Promise<string> & { abort(): void };
   pay(this: { readonly secret: string }): Promise<void>;

@@ -34,7 +34,7 @@ export function isPlainData(value: unknown, seen = new Set<object>()): boolean {
   if (types.isProxy(value)) return false;
   if (seen.has(value)) return true;
   seen.add(value);
-  const className = classNameOf(Object.getPrototypeOf(value));
+  const className = classNameOf(Object.getPrototypeOf(value) ?? Object.prototype);
   if (types.isDate(value) || types.isUint8Array(value)) return ["Date", "Buffer", "Uint8Array"].includes(className);
   if (types.isMap(value) || types.isSet(value))
     return ["Map", "Set"].includes(className) && isPlainData([...value], seen);

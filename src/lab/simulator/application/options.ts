@@ -26,35 +26,43 @@ export interface SimulatedApplication {
   readonly check?: (context: Pick<ReplicaContext, "graft" | "log">) => unknown;
 }
 
-/**
- * Whether a method already returns plain promises. `Result` is that of its last overload, which in many clients takes a
- * callback and returns nothing. The first test is for `any` and `never`, which would pass as promises.
- */
-type ReturnsPromises<Method, Result> = [Result] extends [Promise<unknown> & string]
+/** Whether a method already returns plain promises. The first test is for `any` and `never`, which would pass too. */
+type ReturnsPromises<Result> = [Result] extends [Promise<unknown> & string]
   ? false
   : [Result, keyof Result] extends [Promise<unknown>, keyof Promise<unknown>]
     ? true
-    : // biome-ignore lint/suspicious/noConfusingVoidType: this is the return type of a method
-      [Result, Method] extends [void, (...args: never) => Promise<unknown>]
-      ? true
-      : false;
+    : false;
+
+/**
+ * Whether a method returns promises except in its last overload, which in many clients takes a callback and returns
+ * nothing. `Result` is that of the last overload.
+ */
+type HasCallbackForm<Method, Result> = [Result] extends [Promise<unknown>]
+  ? false
+  : // biome-ignore lint/suspicious/noConfusingVoidType: this is the return type of a method
+    [Result, Method] extends [void, (...args: never) => Promise<unknown>]
+    ? true
+    : false;
 
 /**
  * A fake that `service` has wrapped. Each of its methods returns a promise, and one that already did keeps its type.
  */
 export type SimulatedService<Fake> = {
-  // The second signature holds even where the condition stays open, as for a fake with a type parameter.
+  // A call takes the first signature that fits. The middle one holds even where the conditions stay open, as for a fake
+  // with a type parameter.
   [Key in keyof Fake]: Fake[Key] extends (...args: infer Args) => infer Result
-    ? (ReturnsPromises<Fake[Key], Result> extends true ? OmitThisParameter<Fake[Key]> : unknown) &
-        ((...args: Args) => Promise<Awaited<Result>>)
+    ? (ReturnsPromises<Result> extends true ? OmitThisParameter<Fake[Key]> : unknown) &
+        ((...args: Args) => Promise<Awaited<Result>>) &
+        (HasCallbackForm<Fake[Key], Result> extends true ? OmitThisParameter<Fake[Key]> : unknown)
     : Fake[Key];
 };
 
 /** The options of `service`. */
 export interface ServiceOptions {
   /**
-   * Whether a request may arrive after its timeout, and so after later calls. Pass false for a single connection, which
-   * keeps its order. The default is true, except for a service that a fake creates while it serves a replica's call.
+   * Whether a request may arrive after its timeout, and so after later calls. With false it is lost instead, as on a
+   * single connection. The default is true, except for a service that a replica creates, or that a fake creates while
+   * it serves a replica's call.
    */
   readonly lateRequests?: boolean;
 }

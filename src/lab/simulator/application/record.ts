@@ -89,11 +89,15 @@ export class RunRecord {
     return event;
   }
 
-  /** Adds to the event of a call how the call has ended. */
-  tellOutcome(event: StoryEvent | null, type: CallOutcome["type"], text: string, value: unknown): void {
-    if (event === null || this.failure !== null) return;
+  /**
+   * Adds to the event of a call how the call has ended. The text of a large result is expensive, so only the runs that
+   * repeat a failure call `describe`.
+   */
+  tellOutcome(event: StoryEvent | null, type: CallOutcome["type"], value: unknown, describe: () => string): void {
+    if (event === null || this.failure !== null || !this.settings.isForStory) return;
+    const text = describe();
     const shown = text.length > OUTCOME_LENGTH_MAX ? `${text.slice(0, OUTCOME_LENGTH_MAX)}…` : text;
-    event.outcome = { type, text: shown, digest: this.digestOf(value), afterMs: this.nowMs - event.atMs };
+    event.outcome = { type, text: shown, digest: digestOf(value), afterMs: this.nowMs - event.atMs };
   }
 
   /** Ends the run. */

@@ -98,7 +98,7 @@ export class ReplicaClients {
     if (!hasEnded) this.#writeEvents.set(call, this.#owner.tell("calls", { text }));
     else if (error !== undefined) this.#owner.tell("callFails", { text: `${text}: ${errorNameOf(error)}` });
     else if (isWrite)
-      this.#record.tellOutcome(this.#writeEvents.get(call) ?? null, "returns", inspectedText(result, 0), result);
+      this.#record.tellOutcome(this.#writeEvents.get(call) ?? null, "returns", result, () => inspectedText(result, 0));
     if (hasCode(error, "UNCERTAIN")) this.#record.tally.uncertainWrites += 1;
     if (isWrite) this.#pendingWrites += hasEnded ? -1 : 1;
     if (hasEnded) this.#owner.reach(`has the answer to ${operation}`);

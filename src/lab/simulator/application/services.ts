@@ -75,8 +75,8 @@ export class Services {
     if (typeof name !== "string" || name === "")
       throw invalidOption("name", name, 'a name for the service, such as "bank"');
     if (!isRecord(fake)) throw invalidOption("fake", fake, "an object with methods");
-    // What a fake creates while it serves a call is usually a connection, on which no call overtakes a late one.
-    const isConnection = currentOwner() === this.#setup && this.pendingCalls > 0;
+    // What a replica creates, or a fake on its behalf, is usually a connection, on which no call overtakes a late one.
+    const isConnection = callingReplica() !== null || (currentOwner() === this.#setup && this.pendingCalls > 0);
     const { lateRequests = !isConnection } = checkedOptions("options", options, ["lateRequests"]);
     if (typeof lateRequests !== "boolean") throw invalidOption("lateRequests", lateRequests, "true or false");
     const state = this.#states.get(name) ?? { tally: rowOfService(this.#record.tally, name), downUntilMs: -Infinity };
@@ -197,8 +197,8 @@ export class Services {
     const end = (outcome: Outcome): void => {
       const { type, value } = outcome;
       this.pendingCalls -= 1;
-      const text = type === "throws" ? errorTextOf(value) : inspectedText(value, RESULT_DEPTH);
-      this.#record.tellOutcome(event, type, text, type === "throws" ? text : value);
+      if (type === "throws") this.#record.tellOutcome(event, type, errorTextOf(value), () => errorTextOf(value));
+      else this.#record.tellOutcome(event, type, value, () => inspectedText(value, RESULT_DEPTH));
       // The caller could catch a failed assertion of the fake, or be dead.
       if (type === "throws" && isAssertion(value)) this.#record.fail("error", method, { cause: value });
       reply?.(outcome);

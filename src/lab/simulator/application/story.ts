@@ -37,8 +37,8 @@ export interface StoryEvent {
   /** The duration of a fault. */
   readonly forMs?: number;
   readonly holding?: readonly string[];
-  /** It is set on the event of a call when that call ends. */
-  outcome?: CallOutcome;
+  /** It is set on the event of a call when that call ends, in a run that repeats a failure. */
+  outcome?: CallOutcome | undefined;
   /** The event stands for this many equal ones, of which the last was at `untilMs`. */
   readonly repeats?: { readonly times: number; readonly untilMs: number };
 }
@@ -127,13 +127,16 @@ export function failureHeadline({ seed, reason, who, error }: FailedSeed, langua
 export const storyLine = (event: StoryEvent, language: Language, decimals = 2): string =>
   `${(event.atMs / 1000).toFixed(decimals).padStart(5 + decimals)} s ${eventSentence(event, language)}`;
 
-/** Two runs may differ only by a fraction of a millisecond. */
+/**
+ * Two runs may differ only by a fraction of a millisecond. The outcome of a call is left out, because only the second
+ * run has recorded it.
+ */
 function differenceLines({ difference }: FailedSeed, language: Language): string[] {
   const translate = applicationTranslator(language);
   const lines = (difference ?? []).map((event, at) =>
     translate("difference.run", {
       run: at + 1,
-      event: event ? storyLine(event, language, 6) : translate("difference.end"),
+      event: event ? storyLine({ ...event, outcome: undefined }, language, 6) : translate("difference.end"),
     }),
   );
   return lines.length === 0 ? [] : [translate("difference"), ...lines];

@@ -415,9 +415,7 @@ describe("the real world never gives a pass", () => {
       (error) => error,
     );
     expect(error).toMatchObject(failure("notRepeatable", "setup"));
-    expect(error.message).toMatch(
-      /run 1: .* s replica-1: hello\n.*run 2: .* s replica-1 calls kv.put a, with the result \d+\n/,
-    );
+    expect(error.message).toMatch(/run 1: .* s replica-1: hello\n.*run 2: .* s replica-1 calls kv.put a\n/);
   });
 });
 

@@ -104,6 +104,22 @@ describe("a late request", () => {
     expect(eventsOf(record, type)).toMatchObject([{ text: "connection.query()" }]);
   });
 
+  test("is lost instead on a connection that a replica gets from a pool that is no service", async () => {
+    const create = ({ service }) => {
+      const pool = { connect: async () => service("connection", { query() {} }) };
+      return { replica: async () => (await pool.connect()).query().catch(() => {}) };
+    };
+    expect(eventsOf(await play(create, [late]), "requestLost")).toMatchObject([{ text: "connection.query()" }]);
+  });
+
+  test("may carry an object without a prototype, such as a parsed query", async () => {
+    const create = ({ service }) => {
+      const db = service("db", { write() {} });
+      return { replica: () => db.write(Object.create(null)).catch(() => {}) };
+    };
+    expect(eventsOf(await play(create, [late]), "arrivesLate")).toHaveLength(1);
+  });
+
   test.each([
     ["db", true],
     ["cache", false],

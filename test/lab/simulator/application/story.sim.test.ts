@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { inspect } from "node:util";
 import { describe, expect, test } from "vitest";
 import { type SimulateOptions, simulate } from "../../../../src/index.ts";
 import { foldPolls } from "../../../../src/lab/simulator/application/polls.ts";
@@ -13,6 +14,17 @@ function messageOf(fake, replica, options?: SimulateOptions): Promise<string> {
   const failing = simulate(create, { seeds: 1, replicas: 1, ...(options ?? { forMs: 0, calmMs: 8000 }) });
   return failing.then(String, ({ message }) => message);
 }
+
+test("a simulation that passes spends no time on the text of a service's result", async () => {
+  let texts = 0;
+  const create = ({ service }) => {
+    const db = service("db", { all: () => ({ [inspect.custom]: () => `text ${++texts}` }) });
+    return { replica: () => db.all().catch(() => {}) };
+  };
+  const { services } = await simulate(create, { seeds: 2 });
+  expect(services[0].calls).toBeGreaterThan(0);
+  expect(texts).toBe(0);
+});
 
 describe("a story", () => {
   test("gives the result or the error of each call of a service, as it was when the call ended", async () => {
