@@ -6,7 +6,7 @@ import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import type { RaftNode } from "../../src/lib/node/raft-node.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";
-import { QUICK, testFolder } from "../support/live-cluster.ts";
+import { QUICK, STEADY, testFolder } from "../support/live-cluster.ts";
 import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
 import { ownCluster } from "./own-cluster.ts";
 
@@ -21,7 +21,9 @@ async function votersOf(node: RaftNode): Promise<string[]> {
 }
 
 test("ten replicas shrink to three at once, the leader among them, and its work is drained", async () => {
-  const { nodes, leader } = await ownCluster(10, { thread: "same" });
+  // Ten nodes share one thread, so on a busy host a round of heartbeats takes longer than the usual lease.
+  const timing = { ...STEADY, electionTimeoutMinMs: 8_000, electionTimeoutMaxMs: 16_000, heartbeatMs: 500 };
+  const { nodes, leader } = await ownCluster(10, { thread: "same", timing });
   const staying = nodes.filter((node) => node !== leader).slice(0, 3);
   const errors: unknown[] = [];
   for (const node of nodes) node.on("error", (error) => errors.push(error));
