@@ -53,6 +53,8 @@ test(`seed ${SEED}: nothing acknowledged is lost in ${KILLS} kills of the whole 
     const connections = await Promise.all(Array.from({ length: WRITERS }, () => connected(nats, 800)));
     const writers = connections.map((one, i) => new Writer(one.client, `run-${round}-w${i}-`, 10));
     const writing = Promise.all(writers.map((writer) => writer.run()));
+    // On a busy host, the first writes of a run take longer than the whole time of the load.
+    await expect.poll(() => writers.every(({ acknowledged }) => acknowledged > 1)).toBe(true);
     await pause(LOAD_MS_MIN + chance() * (LOAD_MS_MAX - LOAD_MS_MIN));
     running.child.kill("SIGKILL");
     for (const writer of writers) writer.stop();
