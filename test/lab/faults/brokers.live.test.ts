@@ -64,7 +64,8 @@ describe.each(KINDS)("the broker, %s,", (broker) => {
   test("keeps its connections open while it is paused, and resumes when the pause ends", async () => {
     const { cluster, leader, event, events, until, putMs } = await faultBench({ broker });
     const from = events.length;
-    await cluster.broker.pause("2s", { force: true });
+    // The leader steps down after 0.9 s, and a connection that is silent for 2 s may count as dead.
+    await cluster.broker.pause("1500ms", { force: true });
     await event(becomes(leader, "follower", "lostQuorum"), from);
     await event(({ type }) => type === "faultEnded", from);
     await putMs();
