@@ -99,6 +99,9 @@ test.skipIf(releasedMissing).each(["0.5.0", "0.6.0", "0.7.0"])(
       expect(await schedule.pause()).toEqual({ ignoredBy: [] });
       expect(await schedule.trigger({ wait: true })).toMatchObject({ runner, outcome: "succeeded" });
       await schedule.resume();
+      // A runner that lags would otherwise be stopped between the skipped ticks and the first one after them.
+      const resumedMs = Date.now();
+      await expect.poll(() => ticks.at(-1)).toBeGreaterThan(resumedMs);
       await moreTicks();
     }
     await stopPrevious();
