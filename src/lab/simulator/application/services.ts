@@ -197,8 +197,10 @@ export class Services {
     const end = (outcome: Outcome): void => {
       const { type, value } = outcome;
       this.pendingCalls -= 1;
-      if (type === "throws") this.#record.tellOutcome(event, type, errorTextOf(value), () => errorTextOf(value));
-      else this.#record.tellOutcome(event, type, value, () => inspectedText(value, RESULT_DEPTH));
+      if (type === "throws") {
+        const errorText = errorTextOf(value);
+        this.#record.tellOutcome(event, type, errorText, () => errorText);
+      } else this.#record.tellOutcome(event, type, value, () => inspectedText(value, RESULT_DEPTH));
       // The caller could catch a failed assertion of the fake, or be dead.
       if (type === "throws" && isAssertion(value)) this.#record.fail("error", method, { cause: value });
       reply?.(outcome);
