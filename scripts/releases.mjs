@@ -1,36 +1,31 @@
-// The released versions, oldest first, with what it takes to build each one from the history of this repository.
+// The released versions, oldest first, with what it takes to build each one from the history of this repository. The
+// tests of upgrades, fixtures and exports read this list.
 
-/** `bundledWith` lists the development dependencies that the release needs for its bundles. The others are large. */
+/** `bundledWith` lists the development dependencies that a release needs for its bundles. The others are large. */
+const BUILD = {
+  script: "scripts/build.mjs",
+  bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
+};
+
 export const RELEASES = {
   "0.1.0": { commit: "2ca22b85f79dfc5d6509e544a8729e9c65617fd2", script: ".ci/build.mjs", bundledWith: ["esbuild"] },
-  "0.2.0": {
-    commit: "d01bc5472699188e7e0cad7536325643a466a07b",
-    script: ".ci/build.mjs",
-    bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
-  },
-  "0.3.0": {
-    commit: "93c15a27d9e7019c787c292febdb11f5b24a00b0",
-    script: "scripts/build.mjs",
-    bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
-  },
-  "0.4.0": {
-    commit: "ad1ceb3b19379c9fcaace776ab13f39242db17d2",
-    script: "scripts/build.mjs",
-    bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
-  },
-  "0.5.0": {
-    commit: "849bcbbb16ae4098c826ae0d5c97d2897f28a321",
-    script: "scripts/build.mjs",
-    bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
-  },
-  "0.6.0": {
-    commit: "303142b471f15fa0e410cc4be33fea652d84d31e",
-    script: "scripts/build.mjs",
-    bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
-  },
-  "0.7.0": {
-    commit: "922fae34283542392f9e8433fa7e6cd3dcc77ebd",
-    script: "scripts/build.mjs",
-    bundledWith: ["esbuild", "@jridgewell/sourcemap-codec", "string-width", "uplot"],
-  },
+  "0.2.0": { ...BUILD, commit: "d01bc5472699188e7e0cad7536325643a466a07b", script: ".ci/build.mjs" },
+  "0.3.0": { ...BUILD, commit: "93c15a27d9e7019c787c292febdb11f5b24a00b0" },
+  "0.4.0": { ...BUILD, commit: "ad1ceb3b19379c9fcaace776ab13f39242db17d2" },
+  "0.5.0": { ...BUILD, commit: "849bcbbb16ae4098c826ae0d5c97d2897f28a321" },
+  "0.6.0": { ...BUILD, commit: "303142b471f15fa0e410cc4be33fea652d84d31e" },
+  "0.7.0": { ...BUILD, commit: "922fae34283542392f9e8433fa7e6cd3dcc77ebd" },
+  "0.8.0": { ...BUILD, commit: "c66c80a8a7c016de37012fd76c91e11f4074e9c6" },
 };
+
+/** Returns the version `first` and all later ones. */
+export function releasesSince(first) {
+  const versions = Object.keys(RELEASES);
+  if (!versions.includes(first)) throw new RangeError(`${first} is not one of the releases ${versions.join(", ")}.`);
+  return versions.slice(versions.indexOf(first));
+}
+
+export const LATEST_RELEASE = Object.keys(RELEASES).at(-1);
+
+/** Returns the name of a release's folder in test/released/fixtures, from version 0.2.0 on. */
+export const fixtureFolderOf = (version) => RELEASES[version].commit.slice(0, 8);

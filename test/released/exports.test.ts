@@ -4,9 +4,11 @@
  */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
 import * as client from "../../src/client.ts";
 import * as graft from "../../src/index.ts";
 import * as lab from "../../src/lab/index.ts";
+import { errorCodes, exportedTypes } from "./api-report.mjs";
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
@@ -30,15 +32,9 @@ const TYPES = words(`
 type Names = Record<"values" | "types", Record<string, string>> & { errorCodes: string };
 
 /** The names of the later versions, from their modules and their API reports. */
-const LATER = Object.entries({
-  "0.3.0": "93c15a27",
-  "0.4.0": "ad1ceb3b",
-  "0.5.0": "849bcbbb",
-  "0.6.0": "303142b4",
-  "0.7.0": "922fae34",
-}).map(([version, commit]): [string, Names] => [
+const LATER = releasesSince("0.3.0").map((version): [string, Names] => [
   version,
-  JSON.parse(readFileSync(new URL(`fixtures/${commit}/exports.json`, import.meta.url), "utf8")),
+  JSON.parse(readFileSync(new URL(`fixtures/${fixtureFolderOf(version)}/exports.json`, import.meta.url), "utf8")),
 ]);
 
 const reportOf = (name: string): string =>
@@ -62,12 +58,11 @@ test.each([
     ["graft-ts-lab", version, words(types.lab ?? "")],
   ]),
 ])("the API report %s still has every type of version %s", (report, _version, names) => {
-  const exports = reportOf(report).matchAll(/^export (?:(?:abstract )?class |interface |type |\{ (?:\w+ as )?)(\w+)/gm);
-  const exported = new Set([...exports].map(([, name]) => name));
-  expect(names.filter((name) => !exported.has(name))).toEqual([]);
+  const exported = exportedTypes(reportOf(report));
+  expect(names.filter((name) => !exported.includes(name))).toEqual([]);
 });
 
-test.each(LATER)("every error code of version %s still exists", (_version, { errorCodes }) => {
-  const [codes = ""] = /^export type ErrorCode =.*?";$/ms.exec(reportOf("graft-ts")) ?? [];
-  expect(words(errorCodes).filter((code) => !codes.includes(`"${code}"`))).toEqual([]);
+test.each(LATER)("every error code of version %s still exists", (_version, names) => {
+  const codes = errorCodes(reportOf("graft-ts"));
+  expect(words(names.errorCodes).filter((code) => !codes.includes(code))).toEqual([]);
 });

@@ -1,5 +1,5 @@
 /**
- * The current code reads what versions 0.3.0 to 0.7.0 wrote. The fixtures come from
+ * The current code reads what the versions since 0.3.0 wrote. The fixtures come from
  * `write-level-3-fixtures.mjs` and must never change.
  *
  * Namespaces, their sessions, deletions, evictions, counters and all kinds of claims are both in the
@@ -7,6 +7,7 @@
  */
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
+import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
 import { connect, connectOperator, type Graft, type LockState, type Member, restore } from "../../src/index.ts";
 import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";
 import { realFileSystem } from "../../src/lib/storage/file-system.ts";
@@ -51,7 +52,7 @@ async function expectState(graft: Graft, entries: readonly string[]): Promise<vo
   expect(await graft.kv.increment("counter")).toBe(15);
 }
 
-describe.each(["93c15a27", "ad1ceb3b", "849bcbbb", "303142b4", "922fae34"])("the release %s", (commit) => {
+describe.each(releasesSince("0.3.0").map(fixtureFolderOf))("the release %s", (commit) => {
   const { manifest, dataFolderOf } = fixturesOf<Manifest>(commit);
   const { clusterId, voters } = manifest;
 

@@ -1,5 +1,6 @@
 /** The recordings come from `write-recordings.mjs` and `write-level-3-fixtures.mjs`, and must never change. */
 import { expect, test } from "vitest";
+import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
 import { replay } from "../../src/lab/simulator/search/replay.ts";
 import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { fixturesOf } from "./fixture-files.ts";
@@ -28,12 +29,7 @@ test("what version 0.6.0 recorded of a preferred node that loses transfers repla
   expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
 });
 
-test.each([
-  ["0.4.0", "ad1ceb3b"],
-  ["0.5.0", "849bcbbb"],
-  ["0.6.0", "303142b4"],
-  ["0.7.0", "922fae34"],
-])("what version %s recorded of a leader replays bit for bit", (_, commit) => {
-  const recording = decodeRecording(fixturesOf(commit).unzipped("recording.graft.gz"));
+test.each(releasesSince("0.4.0"))("what version %s recorded of a leader replays bit for bit", (version) => {
+  const recording = decodeRecording(fixturesOf(fixtureFolderOf(version)).unzipped("recording.graft.gz"));
   expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
 });

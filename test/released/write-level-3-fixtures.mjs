@@ -1,19 +1,22 @@
 /**
  * Writes the fixtures of a release with feature level 3: the data folders of a three-node cluster with namespaces,
- * shared locks and counters, a backup, a restored folder, a recording, and a sample of its NATS messages.
+ * shared locks and counters, a backup, a restored folder, a recording, a sample of its NATS messages, and the names
+ * that it exports. DIST_OF_THE_RELEASE must lie in a checkout of the release, because its API reports are read too.
  *
  *     node test/released/write-level-3-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
  *
  * Run it once for each release. Never write the fixtures of a release again with later code.
  */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { errorCodes, exportedTypes } from "./api-report.mjs";
 import { copyFolder, copyZipped, firstOf, hexOf, sampleOfFrames, startTap, until } from "./capture.mjs";
 
 const [dist, target] = process.argv.slice(2);
-const release = await import(pathToFileURL(resolve(dist, "index.js")));
+const load = (entry) => import(pathToFileURL(resolve(dist, `${entry}.js`)));
+const release = await load("index");
 const IDS = ["a", "b", "c"];
 const DAY_MS = 86_400_000;
 const data = mkdtempSync(join(tmpdir(), "graft-fixtures-"));
@@ -140,6 +143,16 @@ await start("joined", { cluster: { name: "fixture" }, join: true });
 await tap.flush();
 
 const manifest = { clusterId, voters, namespaces, listed, clients, status, frames: sampleOfFrames(traffic) };
-writeFileSync(join(target, "manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);
+const writeJson = (name, value) => writeFileSync(join(target, name), `${JSON.stringify(value, null, 2)}\n`);
+writeJson("manifest.json", manifest);
+
+const valuesOf = async (entry) => Object.keys(await load(entry)).join(" ");
+const reportOf = (name) => readFileSync(resolve(dist, `../scripts/api/${name}.api.md`), "utf8");
+const typesOf = (name) => exportedTypes(reportOf(name)).join(" ");
+writeJson("exports.json", {
+  values: { index: await valuesOf("index"), client: await valuesOf("client"), lab: await valuesOf("lab") },
+  types: { index: typesOf("graft-ts"), lab: typesOf("graft-ts-lab") },
+  errorCodes: errorCodes(reportOf("graft-ts")).join(" "),
+});
 rmSync(data, { recursive: true });
 process.exit(0);

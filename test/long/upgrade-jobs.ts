@@ -1,0 +1,83 @@
+/** The tests of schedules and shards of the current client beside replicas of a released version. */
+import { expect, onTestFinished, test } from "vitest";
+import { connect, startCluster } from "../../src/index.ts";
+import { aborted } from "../lib/client/simulated.ts";
+import { type Release, releasedLibrary, releasedMissing, releasedSkipNote } from "./released.ts";
+
+export async function oldAndNew(release: Release) {
+  const cluster = await startCluster({ size: 1, logLevel: "silent" });
+  onTestFinished(() => cluster.close());
+  const logger = { debug() {}, info() {}, warn() {}, error() {} };
+  const options = {
+    servers: (await cluster.access()).nats.servers.join(),
+    cluster: cluster.name,
+    logger,
+    ttlMs: 60_000,
+  };
+  const old = await (await releasedLibrary(release)).connect({ ...options, name: "old" });
+  const current = await connect({ ...options, name: "new" });
+  for (const client of [old, current]) onTestFinished(() => client.close());
+  return { old, current };
+}
+
+export function testSchedulesBeside(releases: readonly Release[]): void {
+  test.skipIf(releasedMissing).each(releases)(
+    `replicas of version %s and new ones hand a schedule back and forth, and obey each other's requests${releasedSkipNote}`,
+    async (release) => {
+      const { old, current } = await oldAndNew(release);
+      const ticks = [];
+      const start = (client, stop = new AbortController()) => {
+        const work = ({ dueAt, triggered }) => triggered || ticks.push(dueAt.getTime());
+        const ended = client.schedule("job", { everyMs: 200, catchUp: "all" }).run(work, { signal: stop.signal });
+        return () => Promise.all([stop.abort(), ended]);
+      };
+      const moreTicks = (before = ticks.length) => expect.poll(() => ticks.length).toBeGreaterThan(before + 2);
+      let stopPrevious = start(old);
+      await moreTicks();
+      for (const [runner, next, operator] of [
+        ["new", current, old],
+        ["old", old, current],
+      ]) {
+        const stopNext = start(next);
+        await moreTicks();
+        await stopPrevious();
+        stopPrevious = stopNext;
+        const schedule = operator.schedule("job");
+        expect(await schedule.pause()).toEqual({ ignoredBy: [] });
+        expect(await schedule.trigger({ wait: true })).toMatchObject({ runner, outcome: "succeeded" });
+        await schedule.resume();
+        // A runner that lags would otherwise be stopped between the skipped ticks and the first one after them.
+        const resumedMs = Date.now();
+        await expect.poll(() => ticks.at(-1)).toBeGreaterThan(resumedMs);
+        await moreTicks();
+      }
+      await stopPrevious();
+      const { skipped } = await current.schedule("job").status();
+      expect(new Set(ticks).size).toBe(ticks.length);
+      expect(ticks.length + skipped).toBe((ticks.at(-1) - ticks[0]) / 200 + 1);
+      expect(await old.schedule("job").history()).toEqual(await current.schedule("job").history());
+    },
+  );
+}
+
+export function testShardsBeside(releases: readonly Release[]): void {
+  test.skipIf(releasedMissing).each(releases)(
+    `a replica of version %s shares its shards with a new one, and takes one that fails there${releasedSkipNote}`,
+    async (release) => {
+      const { old, current } = await oldAndNew(release);
+      const shards = current.shards("group", 6);
+      const owners = async () => (await shards.status()).shards.map(({ owner }) => owner?.client);
+      void old.shards("group", 6).run(({ signal }) => aborted(signal));
+      await expect.poll(owners).toEqual(Array(6).fill("old"));
+      let failing = -1;
+      void shards.run(({ shard, signal }) => {
+        if (failing < 0) failing = shard;
+        return shard === failing ? Promise.reject(new Error("bad")) : aborted(signal);
+      });
+      await expect.poll(async () => (await owners())[failing]).toBe("old");
+      await expect.poll(async () => (await owners()).sort().join()).toBe("new,new,new,old,old,old");
+      await old.close();
+      await expect.poll(owners).toEqual(Array(6).fill("new"));
+    },
+  );
+}
