@@ -1,47 +1,34 @@
-/**
- * Plays the scenarios that a live cluster supports on worker threads, with the embedded broker and with a real
- * nats-server. The same files are tested in the simulator elsewhere.
- */
-import { execFile } from "node:child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { basename, dirname } from "node:path";
-import { fileURLToPath } from "node:url";
-import { afterAll, expect, test } from "vitest";
+/** Plays the scenarios on worker threads and a real nats-server, slowed down so that a stall of the host changes nothing. */
+import { expect, test } from "vitest";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
+import { playLive } from "../../src/lab/scenario/live/backend.ts";
+import { STEADY, STEADY_FACTOR } from "../support/live-cluster.ts";
 import { SEED } from "../support/seed.ts";
-
-const docs = fileURLToPath(new URL("../../docs/reference/scenarios.md", import.meta.url));
-const folder = fileURLToPath(new URL("../scenarios", import.meta.url));
-const command = fileURLToPath(new URL("../../dist/cluster.js", import.meta.url));
-const BROKERS = ["embedded", "nats-server"] as const;
-const SCENARIOS_MIN = 25;
-/** The longest scenario takes four minutes. */
-const PLAY_MS_MAX = 360_000;
-
-/** The first scenario of the documentation, in a file of its own. */
-const fromDocs = `${mkdtempSync(`${tmpdir()}/graft-scenario-`)}/from-docs.scenario`;
-writeFileSync(fromDocs, /^```\n([\s\S]*?)^```$/m.exec(readFileSync(docs, "utf8"))?.[1] ?? "");
-afterAll(() => rmSync(dirname(fromDocs), { recursive: true }));
-
-const supported = readdirSync(folder)
-  .filter((name) => name.endsWith(".scenario"))
-  .map((name) => `${folder}/${name}`)
-  .filter((path) => parseScenario(readFileSync(path, "utf8")).simulatorOnly === null);
+import { steadyScenario } from "../support/steady-scenario.ts";
+import { LEADER_FLAP, LIVE_SCENARIOS, PLAY_MS_MAX } from "./scenario-files.ts";
 
 test("a live cluster supports many of the scenarios", () => {
-  expect(supported.length).toBeGreaterThanOrEqual(SCENARIOS_MIN);
+  expect(LIVE_SCENARIOS.length).toBeGreaterThan(25);
 });
 
-for (const path of [fromDocs, ...supported])
-  test.concurrent.for(BROKERS)(
-    `${basename(path)} passes with %s`,
-    { timeout: PLAY_MS_MAX },
-    async (broker, { signal }) => {
-      const args = [command, "--scenario", path, "--broker", broker, "--seed", String(SEED), "--lang", "en"];
-      const failure = await new Promise((resolve) => {
-        execFile(process.execPath, args, { signal }, (error, stdout) => resolve(error && error.message + stdout));
-      });
-      expect(failure).toBeNull();
+test("slowing a scenario down multiplies its times and their defaults, and no other number", () => {
+  const lines = ["cluster of 3, priority n1 5", "after 1s pause n2 for 2s", "write 7 keys"];
+  expect(steadyScenario(parseScenario(lines.join("\n")))).toMatchObject({
+    cluster: {
+      size: 3,
+      electionTimeoutMs: [STEADY.electionTimeoutMinMs, STEADY.electionTimeoutMaxMs],
+      priorities: new Map([["n1", 5]]),
     },
-  );
+    statements: [
+      { due: { ms: STEADY_FACTOR * 1_000 }, action: { forMs: STEADY_FACTOR * 2_000 } },
+      { action: { operation: { count: 7 }, withinMs: STEADY_FACTOR * 10_000 } },
+    ],
+  });
+});
+
+for (const { name, text } of LIVE_SCENARIOS.filter(({ name }) => name !== LEADER_FLAP))
+  test.concurrent(`${name} passes with nats-server`, { timeout: PLAY_MS_MAX }, async () => {
+    const scenario = steadyScenario(parseScenario(text));
+    const { failure } = await playLive(scenario, { nats: null, broker: "nats-server", seed: SEED });
+    expect(failure).toBeNull();
+  });

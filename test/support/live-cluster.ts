@@ -11,7 +11,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { onTestFinished } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import type { NodeWorkerOptions } from "../../src/lib/node/worker/node-worker.ts";
-import type { Timing } from "../../src/lib/raft/core/types.ts";
+import { DEFAULT_TIMING, type Timing } from "../../src/lib/raft/core/types.ts";
 import { freePort } from "./free-port.ts";
 
 export const QUICK: Timing = {
@@ -21,13 +21,20 @@ export const QUICK: Timing = {
   earlyStartStepMs: 10,
 };
 
-/** For tests that do not disturb the leader. The long timeouts prevent elections on a busy host. */
+/**
+ * Tests that expect a stable leader, term or lease make the default timeouts this many times longer. They then pass on
+ * a host that is busy, or stalls for a second.
+ */
+export const STEADY_FACTOR = 4;
+
 export const STEADY: Timing = {
-  electionTimeoutMinMs: 1_500,
-  electionTimeoutMaxMs: 3_000,
-  heartbeatMs: 100,
-  earlyStartStepMs: 10,
+  ...DEFAULT_TIMING,
+  electionTimeoutMinMs: STEADY_FACTOR * DEFAULT_TIMING.electionTimeoutMinMs,
+  electionTimeoutMaxMs: STEADY_FACTOR * DEFAULT_TIMING.electionTimeoutMaxMs,
 };
+
+/** `STEADY` as the flags of a command. */
+export const STEADY_FLAGS = ["--election-timeout", `${STEADY.electionTimeoutMinMs}-${STEADY.electionTimeoutMaxMs}`];
 
 /**
  * Waits until all running nodes follow one leader, and returns it. On a busy host, a second election may depose

@@ -1,0 +1,23 @@
+/** The scenario files that a live cluster supports. The simulator plays all files elsewhere. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
+
+const FOLDER = join(import.meta.dirname, "../scenarios");
+const MANUAL = join(import.meta.dirname, "../../docs/reference/scenarios.md");
+
+const files = readdirSync(FOLDER)
+  .filter((name) => name.endsWith(".scenario"))
+  .map((name) => ({ name, text: readFileSync(join(FOLDER, name), "utf8") }));
+
+const firstOfManual = /^```\n([\s\S]*?)^```$/m.exec(readFileSync(MANUAL, "utf8"))?.[1] ?? "";
+
+export const LIVE_SCENARIOS = [
+  { name: "from-docs.scenario", text: firstOfManual },
+  ...files.filter(({ text }) => parseScenario(text).simulatorOnly === null),
+];
+
+/** This scenario takes four minutes, and its subject is the default timing. Only the release tier plays it live. */
+export const LEADER_FLAP = "20-leader-flap.scenario";
+
+export const PLAY_MS_MAX = 360_000;
