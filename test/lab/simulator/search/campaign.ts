@@ -1,22 +1,30 @@
+/** Plays seeds on the built simulator, which is much faster than the sources under Vitest. */
 import { availableParallelism } from "node:os";
-import { expect } from "vitest";
+import { afterAll, expect } from "vitest";
 import { seedFailureText } from "../../../../src/cli/commands/simulate/command.ts";
-import { type Campaign, runCampaign } from "../../../../src/lab/simulator/search/campaign.ts";
+import type { SeedsTask } from "../../../../src/lab/simulator/search/campaign.ts";
+import { simulationPool } from "../../../../src/lab/simulator/search/pool.ts";
+import type { Verdict } from "../../../../src/lab/simulator/search/run.ts";
 import { SEED } from "../../../support/seed.ts";
 
-/**
- * With more than one thread the seeds run on the built simulator, which is much faster than the sources under Vitest.
- */
-const THREADS = Math.max(2, availableParallelism());
+/** `npm test` plays this many of the first seeds, and the gate's campaigns go on from there. */
+export const QUICK_SEEDS = { mixed: 3, coordination: 1 };
 
 /**
- * Runs `count` seeds. A violation fails the test with the command that replays it. With no profile,
- * each seed draws its own.
+ * Returns a function that plays `count` seeds. A violation fails the test with the command that replays it. With no
+ * profile, each seed draws its own.
+ *
+ * Call this once in a file, because each new thread spends about 10 s on compiling the simulator.
  */
-export async function expectNoViolation(profile: string | null, count: number, from = SEED): Promise<Campaign> {
-  const seeds = { from, count, nodes: null, profile };
-  const campaign = await runCampaign({ ...seeds, threads: THREADS, onProgress: () => undefined });
-  if (campaign.failed !== null) expect.fail(seedFailureText(campaign.failed, seeds));
-  expect(campaign.seeds).toBe(count);
-  return campaign;
+export function seedPlayer(): (profile: string | null, count: number, from?: number) => Promise<Verdict[]> {
+  const pool = simulationPool<SeedsTask, Verdict[]>(availableParallelism());
+  afterAll(() => pool.destroy());
+  return async (profile, count, from = SEED) => {
+    const tasks = Array.from({ length: count }, (_, at) => ({ from: from + at, count: 1, nodes: null, profile }));
+    const verdicts = (await Promise.all(tasks.map((task) => pool.run(task)))).flat();
+    const failed = verdicts.find(({ violations }) => violations.length > 0);
+    if (failed !== undefined) expect.fail(seedFailureText(failed, { nodes: null, profile }));
+    expect(verdicts).toHaveLength(count);
+    return verdicts;
+  };
 }

@@ -1,9 +1,10 @@
-/**
- * The few seeds of `npm test`. The gate's campaigns are in campaigns.sim.test.ts and coordination-campaign.sim.test.ts.
- */
+/** The few seeds of `npm test`. The gate's campaigns are in campaigns.sim.test.ts. */
 import { test } from "vitest";
-import { expectNoViolation } from "./campaign.ts";
+import { QUICK_SEEDS, seedPlayer } from "./campaign.ts";
 
-test("three seeds find no violation", () => expectNoViolation(null, 3));
+const expectNoViolation = seedPlayer();
 
-test("a seed with locks and watches finds no violation", () => expectNoViolation("coordination", 1));
+test("a few mixed seeds find no violation", () => expectNoViolation(null, QUICK_SEEDS.mixed));
+
+test("a seed with locks and watches finds no violation", () =>
+  expectNoViolation("coordination", QUICK_SEEDS.coordination));
