@@ -10,6 +10,7 @@
 // - `--write-seeds`, `--write-docs`: Deprecated, because every run remembers its hits.
 // - `--model --only NAME [--depth D]`: Searches with the model check and prints the shortest path to the bug.
 // - `--jobs N`: Runs N catchers at a time (one for each core). Chaos runs always run alone.
+// - `--resume`: Leaves out the catchers that have caught their mutants in an earlier run of the same code.
 // - `--check`: Only checks that the mutants fit the code.
 // - `--json`: Prints the results as one line of JSON.
 //
@@ -19,11 +20,11 @@ import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { KINDS } from "./catalogue.mjs";
 
-const SWITCHES = ["mutants", "scenarios", "model", "check", "json", "write-seeds", "write-docs", "help"];
+const SWITCHES = ["mutants", "scenarios", "model", "check", "resume", "json", "write-seeds", "write-docs", "help"];
 const VALUES = ["only", "kind", "seed", "seeds", "faults", "jobs", "duration", "depth", "lang"];
 
 export const USAGE = `npm run test:mutants -- [WORDS] [--only NAME,NAME] [--kind ${KINDS.join(",")}] [--jobs N] [--json]
-  [--seed S] [--seeds N] [--faults PROFILE] [--duration TIME] [--check]
+  [--seed S] [--seeds N] [--faults PROFILE] [--duration TIME] [--check] [--resume]
 npm run test:mutants -- --model --only NAME [--depth D]
 docs/internals/verification.md (简体中文: docs/zh/internals/verification.md)`;
 

@@ -6,6 +6,7 @@ import { rmSync } from "node:fs";
 import { withScratchFolder } from "../../scripts/project.mjs";
 import { MIXED, misfits, readCatalogue } from "./catalogue.mjs";
 import { Catchers } from "./catchers.mjs";
+import { caughtRuns } from "./caught-runs.mjs";
 import { parseOptions, requireOneOf, USAGE, UsageError } from "./options.mjs";
 import { killChildren, lastJsonLine, mapConcurrently, runNode } from "./processes.mjs";
 
@@ -55,14 +56,20 @@ function baselineRunner(catchers, mutants) {
   };
 }
 
-function describe({ name, kind, target, caught, outcome, detail, seed, checker }) {
+function describe({ name, kind, target, caught, outcome, detail, seed, checker }, progress) {
   const verdict = caught ? "caught" : outcome === "passed" ? "SURVIVED" : "INVALID";
   const found = caught && seed !== null ? `seed ${seed}, ${checker}: ` : "";
-  return `${verdict.padEnd(8)} ${name} (${kind}: ${target})\n         ${`${found}${detail}`.slice(0, 200)}`.trimEnd();
+  const finding = `${found}${detail}`.slice(0, 200);
+  return `${verdict.padEnd(8)} ${name} (${kind}: ${target}) [${progress}]\n         ${finding}`.trimEnd();
 }
 
 /** Runs every catcher of every mutant. Returns whether all of them caught their mutant. */
 async function runCatchers(mutants, catchers, options) {
+  const caughtEarlier = caughtRuns([options.seed, options.seeds, options.faults, options.duration]);
+  const all = mutants.flatMap((mutant) => mutant.catchers.map((catcher) => ({ mutant, catcher })));
+  const runs = options.resume ? all.filter((run) => !caughtEarlier.has(run)) : all;
+  let finished = all.length - runs.length;
+  if (finished > 0 && !options.json) print(`${finished} of ${all.length} catchers succeeded in an earlier run.`);
   const runBaseline = baselineRunner(catchers, mutants);
   const runOne = async ({ mutant, catcher }) => {
     const startedMs = performance.now();
@@ -76,10 +83,11 @@ async function runCatchers(mutants, catchers, options) {
     const caught = outcome === "failed";
     const ms = Math.round(performance.now() - startedMs);
     const row = { name: mutant.name, kind, target, caught, outcome, detail, checker, seed, seeds, ms };
-    if (!options.json) print(describe(row));
+    if (caught) caughtEarlier.add({ mutant, catcher });
+    finished += 1;
+    if (!options.json) print(describe(row, `${finished} of ${all.length} after ${Math.round(process.uptime())} s`));
     return row;
   };
-  const runs = mutants.flatMap((mutant) => mutant.catchers.map((catcher) => ({ mutant, catcher })));
   // A chaos run is a live cluster, whose timing must not depend on the other runs.
   const isLive = ({ catcher }) => catcher.kind === "chaos";
   const computed = runs.filter((run) => !isLive(run));

@@ -1,0 +1,32 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { testFolder } from "../support/live-cluster.ts";
+import { caughtRuns } from "./caught-runs.mjs";
+
+const RUN = { mutant: { edits: [{ find: "a", replace: "b" }] }, catcher: { kind: "unit", file: "catcher.ts" } };
+
+async function projectWithCaughtRun(): Promise<string> {
+  const root = await testFolder();
+  for (const folder of ["src", "workers"]) mkdirSync(join(root, folder));
+  for (const file of ["src/a.ts", "catcher.ts"]) writeFileSync(join(root, file), "a");
+  caughtRuns({}, root).add(RUN);
+  return root;
+}
+
+test("a resumed run leaves out a caught mutant, but not another one, or one with other settings", async () => {
+  const root = await projectWithCaughtRun();
+  expect(caughtRuns({}, root).has(RUN)).toBe(true);
+  expect(caughtRuns({}, root).has({ ...RUN, mutant: { edits: [] } })).toBe(false);
+  expect(caughtRuns({ seeds: 9 }, root).has(RUN)).toBe(false);
+});
+
+test.each([
+  ["src/a.ts", false],
+  ["catcher.ts", false],
+  ["another-test.ts", true],
+])("after a change of %s, whether the mutant still counts as caught is %s", async (file, isCaught) => {
+  const root = await projectWithCaughtRun();
+  writeFileSync(join(root, file), "changed");
+  expect(caughtRuns({}, root).has(RUN)).toBe(isCaught);
+});
