@@ -1,10 +1,17 @@
 /**
- * The suffix of a test file chooses its project. `--mode quick` is the selection of `npm test`, and `--mode soak` runs
- * the tests at their full size.
+ * Each test file belongs to one project, which its suffix and the lists below choose. `--mode soak` runs the tests at
+ * their full size.
+ *
+ * | suffix             | projects      | run by                             |
+ * | ------------------ | ------------- | ---------------------------------- |
+ * | `.test.ts`         | `quick-unit`  | `npm test`                         |
+ * | `.sim.test.ts`     | `simulation*` | the gate, or `npm test` if listed  |
+ * | `.live.test.ts`    | `live*`       | the gate, or `npm test` if listed  |
+ * | `.release.test.ts` | `release`     | `.ci/run release`                  |
  */
 import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
-import { defineConfig } from "vitest/config";
+import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { mutantPlugin } from "./test/mutants/plugin.ts";
 import { POLL } from "./test/support/poll.ts";
 
@@ -13,29 +20,69 @@ import { POLL } from "./test/support/poll.ts";
 process.env.GRAFT_NPM_CA_CERTS ??= process.env.NODE_EXTRA_CA_CERTS ?? "";
 delete process.env.NODE_EXTRA_CA_CERTS;
 
-// On newer versions of Node the commands keep a compile cache. It must not land in the temporary folders that
-// tests expect to be empty.
-const env = { NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache") };
-
 const SIMULATION = "test/**/*.sim.test.ts";
 const LIVE = "test/**/*.live.test.ts";
+const RELEASE = "test/**/*.release.test.ts";
 
-const QUICK_SIMULATION = "test/lab/simulator/search/seeds.sim.test.ts";
-const QUICK_LIVE = "test/{docs/walkthrough,e2e/coordination-examples,e2e/failover,e2e/nats-server}.live.test.ts";
+/** `npm test` covers what an application calls, except for three long stories about jobs. */
+const QUICK_SIMULATION =
+  "test/{lib/{client,store}/**/!(stories|many-schedules|last-place),lab/simulator/search/seeds}.sim.test.ts";
+const QUICK_LIVE = "test/{docs/readme,e2e/coordination-examples,e2e/failover,e2e/nats-server}.live.test.ts";
+
+/** These simulations cannot share a process. `simulate` can leave an async hook behind, and the others mock modules. */
+const OWN_PROCESS = [
+  "test/{docs,lab/simulator/application}/*.sim.test.ts",
+  "test/lab/simulator/model/check.sim.test.ts",
+  "test/lab/simulator/search/recorded-runs.sim.test.ts",
+  "test/lib/operations/diagnostics/recorder/flight-recorder.sim.test.ts",
+];
 
 /** These live tests keep every core busy, or measure what a busy neighbour would change. */
-const ALONE = "test/long/{backup-cost,broker-load,live-scenarios,namespace-flood,namespaces,steady,why}.live.test.ts";
+const ALONE = "test/long/{backup-cost,broker-load,live-scenarios,namespaces,why}.live.test.ts";
 
 /** The mutant runner sets this variable. Its runs share dist/, so they must not build. */
 const mutantEdits = process.env.GRAFT_MUTANT_EDITS;
 const globalSetup = mutantEdits === undefined ? ["test/support/build-first.ts"] : [];
 
+/** Loading and compiling the sources takes longer than most files' tests do, so these files share their modules. */
+const sharedProcess = { isolate: false, setupFiles: ["test/support/restore-globals.ts"] };
+
+const simulation = { globalSetup, testTimeout: 1_200_000 };
+
 const live = {
   // Many tests choose a fault or a TTL of one minute, so that it cannot end by itself before this limit does.
   testTimeout: 60_000,
-  env,
+  // On newer versions of Node the commands keep a compile cache. It must not land in the temporary folders that
+  // tests expect to be empty.
+  env: { NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache") },
   globalSetup,
 };
+
+/** The projects run one after another, in this order. */
+const projectsOf = (mode: string): TestProjectInlineConfiguration["test"][] => [
+  {
+    ...sharedProcess,
+    name: "quick-unit",
+    include: ["test/**/*.test.ts"],
+    exclude: [SIMULATION, LIVE, RELEASE],
+    testTimeout: mode === "soak" ? 1_200_000 : 120_000,
+  },
+  { ...simulation, ...sharedProcess, name: "quick-simulation", include: [QUICK_SIMULATION] },
+  { ...live, name: "quick-live", include: [QUICK_LIVE] },
+  {
+    ...simulation,
+    ...sharedProcess,
+    name: "simulation",
+    include: [SIMULATION],
+    exclude: [QUICK_SIMULATION, ...OWN_PROCESS],
+  },
+  { ...simulation, name: "simulation-own-process", include: OWN_PROCESS },
+  { ...live, name: "live", include: [LIVE], exclude: [QUICK_LIVE, ALONE] },
+  // The scenarios of the gate mostly wait, so many of them can run at a time.
+  { ...live, name: "live-alone", include: [ALONE], maxWorkers: 1, maxConcurrency: 7 },
+  // Each scenario has up to seven threads, and a starved one cannot keep the default timing.
+  { ...live, name: "release", include: [RELEASE], maxWorkers: 1, maxConcurrency: 3 },
+];
 
 export default defineConfig(({ mode }) => ({
   root: import.meta.dirname,
@@ -51,57 +98,10 @@ export default defineConfig(({ mode }) => ({
     // The generated code is large plain JavaScript, which Node loads faster by itself.
     server: { deps: { external: [/wire\/generated\/[\w-]+\.js$/] } },
     // Each project loads this file again, with the mode that it is given.
-    projects: [
-      {
-        extends: true,
-        mode,
-        test: {
-          name: "unit",
-          include: ["test/**/*.test.ts"],
-          exclude: [SIMULATION, LIVE],
-          // Loading the sources takes longer than most of these tests do, so the files share their modules.
-          isolate: false,
-          setupFiles: ["test/support/restore-globals.ts"],
-          testTimeout: mode === "soak" ? 1_200_000 : 120_000,
-          sequence: { groupOrder: 1 },
-        },
-      },
-      {
-        extends: true,
-        mode,
-        test: {
-          // A simulation forbids real timers and randomness in its process, so each file has its own.
-          name: "simulation",
-          include: [mode === "quick" ? QUICK_SIMULATION : SIMULATION],
-          globalSetup,
-          testTimeout: 1_200_000,
-          sequence: { groupOrder: 2 },
-        },
-      },
-      {
-        extends: true,
-        mode,
-        test: {
-          ...live,
-          name: "live",
-          include: [mode === "quick" ? QUICK_LIVE : LIVE],
-          exclude: [ALONE],
-          sequence: { groupOrder: 3 },
-        },
-      },
-      {
-        extends: true,
-        mode,
-        test: {
-          ...live,
-          name: "live-alone",
-          include: mode === "quick" ? [] : [ALONE],
-          maxWorkers: 1,
-          // Each scenario has up to seven threads, and a starved one cannot start a node within its time limit.
-          maxConcurrency: 3,
-          sequence: { groupOrder: 4 },
-        },
-      },
-    ],
+    projects: projectsOf(mode).map((test, at) => ({
+      extends: true,
+      mode,
+      test: { ...test, sequence: { groupOrder: at + 1 } },
+    })),
   },
 }));

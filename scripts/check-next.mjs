@@ -67,7 +67,7 @@ const cluster = await startCluster({ size: 1 });
 try {
   const project = join(folder, "project");
   step(`installing graft-ts ${NEXT.join(" ")}`);
-  newProject(project, [join(folder, pack(folder).filename), ...NEXT]);
+  newProject(project, [pack(folder).path, ...NEXT]);
   const [natsUrl] = (await cluster.access()).nats.servers;
   for (const application of APPLICATIONS) {
     step(`the routes ${application.routes.join(", ")} with ${JSON.stringify(application.config)}`);

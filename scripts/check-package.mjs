@@ -18,7 +18,7 @@ const JEST = ["jest@30.5.2", "jest-environment-jsdom@30.5.2"];
 
 /** Returns the path of the tarball. */
 function checkedTarball(folder) {
-  const { filename, size, files } = pack(folder);
+  const { path: tarball, filename, size, files } = pack(folder);
   step(`${filename}: ${size} bytes, ${files.length} files`);
   assert(size < PACKED_BYTES_MAX, `The tarball must be smaller than ${PACKED_BYTES_MAX} bytes.`);
   const paths = files.map(({ path }) => path);
@@ -30,7 +30,7 @@ function checkedTarball(folder) {
   const mapped = paths.filter((path) => path.endsWith(".map")).flatMap((path) => readJson(join(ROOT, path)).sources);
   const dependencies = mapped.filter((source) => source.includes("node_modules"));
   assert.deepEqual(dependencies, [], "The source maps must not cover dependencies.");
-  return join(folder, filename);
+  return tarball;
 }
 
 function installInto(project, tarball) {

@@ -28,7 +28,7 @@ try {
   // The names of users' folders often have a space.
   const project = join(folder, "my project");
   step(["installing graft-ts", ...pinned].join(" "));
-  newProject(project, [join(folder, pack(folder).filename), ...pinned]);
+  newProject(project, [pack(folder).path, ...pinned]);
   assert(
     !existsSync(join(project, "node_modules/graft-ts/node_modules")),
     "The package got other versions of its own.",

@@ -2,9 +2,9 @@
 // registry or npm's cache.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { cpSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "./project.mjs";
+import { ROOT, readJson } from "./project.mjs";
 
 export const TIMEOUT_MS = 180_000;
 
@@ -18,9 +18,18 @@ export function npm(cwd, ...args) {
   return node(cwd, process.env.npm_execpath, ...args);
 }
 
-/** Writes the tarball into `folder`, and returns npm's description of it. */
-export const pack = (folder) =>
-  JSON.parse(npm(ROOT, "pack", "--json", "--ignore-scripts", "--pack-destination", folder))[0];
+/**
+ * Writes the tarball into `folder`, and returns its `path` and npm's description of it. The checks of one `.ci/run`
+ * share one tarball, in the folder that GRAFT_PACKED names.
+ */
+export function pack(folder) {
+  const destination = process.env.GRAFT_PACKED ?? folder;
+  const saved = join(destination, "tarball.json");
+  if (!existsSync(saved))
+    writeFileSync(saved, npm(ROOT, "pack", "--json", "--ignore-scripts", "--pack-destination", destination));
+  const [description] = readJson(saved);
+  return { ...description, path: join(destination, description.filename) };
+}
 
 /** Makes a project with the programs of test/package, and installs `packages` there. */
 export function newProject(project, packages) {

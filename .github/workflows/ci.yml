@@ -6,18 +6,35 @@ on:
   pull_request:
   schedule:
     - cron: "17 1 * * *"
+  workflow_dispatch:
+    inputs:
+      run:
+        description: What to run
+        type: choice
+        options: [gate, release, mutants, soak]
 
 permissions:
   contents: read
 
 jobs:
-  gate:
+  stage:
+    name: ${{ matrix.stage }}
+    strategy:
+      fail-fast: false
+      matrix:
+        # The release tier and the soak at night, the choice of a start by hand, or else the stages of the gate.
+        stage: >-
+          ${{ fromJSON(
+            github.event_name == 'schedule' && '["release","soak"]'
+            || inputs.run && inputs.run != 'gate' && format('["{0}"]', inputs.run)
+            || '["check","package","traces","test","simulations","live"]'
+          ) }}
     runs-on: ubuntu-latest
-    # The gate installs Debian packages, and makes network namespaces.
+    # The stages install Debian packages, and make network namespaces.
     container:
       image: node:20-bookworm
       options: --init --privileged
-    timeout-minutes: ${{ github.event_name == 'schedule' && 330 || 90 }}
+    timeout-minutes: ${{ (matrix.stage == 'soak' || matrix.stage == 'mutants') && 330 || 90 }}
     steps:
       - uses: actions/checkout@v6
         with:
@@ -28,17 +45,15 @@ jobs:
           go-version-file: .ci/nats-server/go.mod
           cache: false
       - run: git config --global --add safe.directory "$PWD"
-      - name: Gate
-        if: github.event_name != 'schedule'
-        run: .ci/run
-      - name: Nightly soak
-        if: github.event_name == 'schedule'
+      - if: matrix.stage != 'soak'
+        run: .ci/run ${{ matrix.stage }}
+      - if: matrix.stage == 'soak'
         run: .ci/install && npm run soak -- --minutes 240
         env:
           GRAFT_CI: "1"
 
   desktop:
-    if: github.event_name != 'schedule'
+    if: github.event_name != 'schedule' && (!inputs.run || inputs.run == 'gate')
     strategy:
       fail-fast: false
       matrix:

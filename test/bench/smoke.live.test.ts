@@ -30,6 +30,7 @@ describe("npm run bench", () => {
   }, async () => {
     const { cases } = await bench("election", "--trials", "1");
     expect(cases.map(({ n }) => n)).toEqual([1, 1]);
+    // The second time is a part of the first, so this holds on a host of any speed.
     expect(cases[0]?.p50).toBeGreaterThan(cases[1]?.p50 ?? 0);
   });
 

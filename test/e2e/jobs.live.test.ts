@@ -42,7 +42,8 @@ describe.concurrent("graft schedule", () => {
     const firstMs = Math.ceil(Date.now() / 5000) * 5000;
     const missed = [0, 1].map((at) => new Date(firstMs + at * 5000).toISOString());
     const ran = () => replicas.flatMap(({ stderr }) => stderr.split("\n")).filter((line) => missed.includes(line));
-    await sleep(10_000); // This is the length of the outage.
+    // The outage must outlast two ticks of the replicas' real clocks, and nothing happens that a test could wait for.
+    await sleep(10_000);
     expect(ran()).toEqual([]);
     own.startNode("n1");
     await Promise.any(

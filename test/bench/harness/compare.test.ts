@@ -1,22 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { compareCases, interval } from "../../../bench/harness/compare.ts";
+import { interval } from "../../../bench/harness/compare.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
 import { rankTest, shareTest } from "../../../bench/harness/significance.ts";
 import type { Better } from "../../../bench/harness/summary.ts";
-import { Rng } from "../../../src/lab/rng.ts";
-import { SEED } from "../../support/seed.ts";
-
-const rng = new Rng(`samples ${SEED}`);
-
-function spreadOf(samples: readonly number[], better: Better = "less") {
-  const record = new BenchRecorder();
-  record.spread("x", "ms", { better }).addAll(samples);
-  return record.recorded;
-}
-
-const compare = ([now], [before]) => [compareCases(now, before)];
-const medianVerdict = (now: number[], before: number[]) => compare(spreadOf(now), spreadOf(before))[0].p50.verdict;
+import { compare, failovers, medianVerdict, rng, spreadOf } from "./samples.ts";
 
 const around = (middle: number, count: number): number[] =>
   Array.from({ length: count }, (_, place) => middle * (0.9 + (0.2 * place) / count));
@@ -41,35 +29,6 @@ describe("a comparison", () => {
 
   test("does not call a tenfold change noise when one outlier keeps the test from confirming it", () => {
     expect(medianVerdict([100, 101, 102, 103], [10, 11, 12, 500])).toBe("tooFew");
-  });
-
-  /** The time to a new leader is about the earlier of two election timeouts. */
-  const failovers = (count: number, minMs: number): number[] =>
-    Array.from({ length: count }, () => minMs * (1 + Math.min(rng.unit(), rng.unit())));
-
-  const TRIALS = 10_000;
-  /**
-   * The most false alarms that chance explains at a rate of 5%: their mean plus five standard deviations, which is 6.1%
-   * of the trials. A rate of exactly 5% exceeds it with about one seed in a million.
-   */
-  const FALSE_ALARMS_MAX = 0.05 * TRIALS + 5 * Math.sqrt(TRIALS * 0.05 * 0.95);
-
-  /** Counts the trials in which `differ` tells two runs of one distribution apart. */
-  function falseAlarms(count: number, differ: (one: number[], other: number[]) => boolean): number {
-    const trials = Array.from({ length: TRIALS }, () => differ(failovers(count, 500), failovers(count, 500)));
-    return trials.filter(Boolean).length;
-  }
-
-  test.each([4, 5, 10, 100])(
-    "calls two runs of %i samples of one distribution different at most one time in twenty, apart from chance",
-    (count) => {
-      const differ = (one, other) => ["better", "worse"].includes(medianVerdict(one, other));
-      expect(falseAlarms(count, differ)).toBeLessThanOrEqual(FALSE_ALARMS_MAX);
-    },
-  );
-
-  test("would exceed that bound if it accepted a significance of 7.6% instead of 5%", () => {
-    expect(falseAlarms(10, (one, other) => rankTest(one, other) <= 0.076)).toBeGreaterThan(FALSE_ALARMS_MAX);
   });
 
   test("reports a doubling with five samples", () => {

@@ -92,7 +92,10 @@ test(
       parents.set(call, storage.getStore());
       return call;
     });
-    onTestFinished(() => void channel.start.unbindStore(storage));
+    onTestFinished(() => {
+      channel.start.unbindStore(storage);
+      storage.disable();
+    });
     await Promise.all([1, 2, 3].map(() => client.locks.request("l", ({ kv }) => kv.get("a").then(() => kv.get("b")))));
     const calls = [...parents.keys()];
     const indexes = [...parents.values()].map((parent) => (parent === undefined ? null : calls.indexOf(parent)));

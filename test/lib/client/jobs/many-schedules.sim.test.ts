@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from "node:async_hooks";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { simulated } from "../simulated.ts";
 import { recordingClient } from "./recording-client.ts";
 import { hang, messagesOf, onOneNode, untilSecond } from "./schedule-replicas.ts";
@@ -316,6 +316,7 @@ test(
   onOneNode(async (sim) => {
     const client = sim.client();
     const tenant = new AsyncLocalStorage();
+    onTestFinished(() => tenant.disable());
     const seen = {};
     for (const name of ["a", "b"])
       void tenant.run(name, () => client.schedule(name, { everyMs: 1000 }).run(() => (seen[name] = tenant.getStore())));
