@@ -47,7 +47,8 @@ const globalSetup = mutantEdits === undefined ? ["test/support/build-first.ts"] 
 /** Loading and compiling the sources takes longer than most files' tests do, so these files share their modules. */
 const sharedProcess = { isolate: false, setupFiles: ["test/support/restore-globals.ts"] };
 
-const simulation = { globalSetup, testTimeout: 1_200_000 };
+// Many simulations make a client warn. A test that expects a warning listens for it, so none need be printed.
+const simulation = { globalSetup, testTimeout: 1_200_000, execArgv: ["--disable-warning=GraftWarning"] };
 
 const live = {
   // Many tests choose a fault or a TTL of one minute, so that it cannot end by itself before this limit does.

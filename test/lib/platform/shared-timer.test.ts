@@ -1,6 +1,6 @@
 /** Many timers on one of Node's: when each fires, and how often Node has to wake up. */
 import { AsyncLocalStorage } from "node:async_hooks";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { SharedTimer } from "../../../src/lib/platform/shared-timer.ts";
 import { useFakeHostTime } from "../../support/fake-timers.ts";
 
@@ -92,6 +92,7 @@ test("a timer beyond Node's maximum delay fires on time, with few wake-ups befor
 test("a callback does not run in the asynchronous context of another caller", async () => {
   vi.useRealTimers();
   const storage = new AsyncLocalStorage<string>();
+  onTestFinished(() => storage.disable());
   const shared = new SharedTimer(() => performance.now());
   const context = new Promise((resolve) => shared.at(performance.now() + 2, () => resolve(storage.getStore())));
   storage.run("other", () => shared.at(0, () => {}));
