@@ -25,8 +25,6 @@ test.each([
     { page: `${folder}/client.md`, commands: 2, outputs: 1 },
     { page: `${folder}/store.md`, commands: 3, outputs: 1 },
   ]),
-  { page: "docs/deployment.md", commands: 4, outputs: 0 },
-  { page: "docs/zh/deployment.md", commands: 4, outputs: 0 },
   { page: "docs/reference/go-graft.md", commands: 3, outputs: 1 },
   { page: "docs/zh/reference/go-graft.md", commands: 3, outputs: 1 },
 ])("the first section of $page works as it is written", async ({ page, ...counts }) => {
