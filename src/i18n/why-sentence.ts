@@ -35,12 +35,39 @@ export class WhyLineFilter {
   }
 }
 
+/** Returns a sentence that stands alone: it names the leader and the term, and then the cause. */
 export function whySentence(translate: Translate, why: Why, refined: boolean): string {
+  const { leader, term } = why;
+  const cause = withEvidence(translate, whyCause(translate, why), why);
+  return translate(refined ? "why.refined" : "why.leads", { leader, term, cause });
+}
+
+/**
+ * Returns the line of `graft node`. Programs read a node's output, so its wording is fixed. It differs from
+ * `whySentence` only in the words between the Chinese clauses.
+ */
+export function whyNodeSentence(translate: Translate, why: Why, refined: boolean): string {
   const { leader, term } = why;
   const cause = [whyCause(translate, why), ...evidenceOf(translate, why)].reduce((first, second) =>
     translate("why.join", { first, second }),
   );
   return translate(refined ? "why.refined" : "why.leads", { leader, term, cause });
+}
+
+/** Returns the sentence that follows a line such as "n2 leads term 2", and gives its cause. */
+export function whyFollowUp(translate: Translate, { why, refined }: WhyUpdate): string {
+  const { leader, term } = why;
+  const cause = whyCause(translate, why);
+  if (refined) return withEvidence(translate, translate("why.updated", { term, cause }), why);
+  const key = why.cause === "firstElection" || why.cause === "unknown" ? why.cause : "because";
+  return withEvidence(translate, translate(`why.elected.${key}`, { leader, cause }), why);
+}
+
+function withEvidence(translate: Translate, cause: string, why: Why): string {
+  const evidence = evidenceOf(translate, why);
+  if (evidence.length === 0) return cause;
+  const list = evidence.reduce((first, second) => translate("why.list", { first, second }));
+  return translate("why.join", { first: cause, second: list });
 }
 
 /** Returns only the cause, without the evidence. */

@@ -128,8 +128,10 @@ describe("faults", () => {
     expect(await did("status")).toMatch(
       new RegExp(`^${why.leader} leads term ${why.term}\n3 of 3 nodes answer\npartition ${leader} \\| .*: heals in`),
     );
-    expect(await did("heal")).toBe("all faults are healed; faults ended: 1");
-    expect(await did("why")).toMatch(new RegExp(`^${why.leader} leads term ${why.term}: ${leader} was cut off`));
+    expect(await did("heal")).toBe("healed 1 fault");
+    expect(await did("why")).toMatch(
+      new RegExp(`^how ${why.leader} became the leader of term ${why.term}\ncause +${leader} was cut off`),
+    );
     expect((await did("why all")).split("\n")).toHaveLength(cluster.whys.length);
   });
 
@@ -157,7 +159,7 @@ describe("faults", () => {
 
   test("a crashed leader stays down until all is healed", async () => {
     const leader = await cluster.waitForLeader();
-    expect(await did("crash leader")).toBe(`${leader} has crashed, until heal`);
+    expect(await did("crash leader")).toBe(`${leader} has crashed; this lasts until you type heal`);
     expect(cluster.node(leader).running).toBe(false);
     expect(await did("status")).toContain(`not answering: ${leader}`);
     await did("heal");
@@ -186,7 +188,7 @@ describe("faults", () => {
     ["clock n2 jump 5m", /^the wall clock of n2 jumps by \+5 m 00 s/, ["clock n2 jump 300000ms"]],
     ["disconnect n3 2s", /^n3 has no connection to NATS for 2\.0 s$/, ["disconnect n3 for 2000ms"]],
     ["stop n2 5s", /^n2 has stopped gracefully for 5\.0 s$/, ["stop n2"]],
-    ["crash n2", /^n2 has crashed, until heal$/, ["crash n2"]],
+    ["crash n2", /^n2 has crashed; this lasts until you type heal$/, ["crash n2"]],
   ])("%s is confirmed, and stays active until heal", async (line, expected, active) => {
     expect(await did(line)).toMatch(expected);
     expect(statements()).toEqual(active);
@@ -200,7 +202,9 @@ describe("faults", () => {
       /^crash n\d n\d would break the quorum: .* end the line with "force"\.$/,
     );
     expect(statements()).toEqual([]);
-    expect(await did("crash followers force")).toMatch(/^n\d has crashed; n\d has crashed, until heal$/);
+    expect(await did("crash followers force")).toMatch(
+      /^n\d has crashed; n\d has crashed; this lasts until you type heal$/,
+    );
     expect(await refused("put a 1")).toMatch(
       /^(there is no leader, and none was elected within|no answer within|the outcome is not known)/,
     );
@@ -213,7 +217,9 @@ describe("faults", () => {
 
   test("heal replaces a wiped disk", async () => {
     await cluster.waitForLeader();
-    expect(await did("wipe follower")).toMatch(/^n\d has crashed, and its disk is lost, until heal$/);
+    expect(await did("wipe follower")).toMatch(
+      /^n\d has crashed, and its disk is lost; this lasts until you type heal$/,
+    );
     await did("heal");
     expect(await did("status")).toContain("3 of 3 nodes answer");
   });

@@ -17,13 +17,15 @@ describe.skipIf(!hasTerminal)(
       const [, first] = await terminal.seen(LEADS);
       terminal.type("partition leader\r");
       await terminal.seen(/no message passes between n\d and n\d, n\d for 1 m 00 s/);
-      const [, next] = await terminal.seen(new RegExp(`((?!${first})n\\d) leads term \\d+: `));
+      const [, next] = await terminal.seen(new RegExp(`((?!${first})n\\d) was elected\\b`));
       expect(next).not.toBe(first);
       terminal.type("heal\r");
-      await terminal.seen(/all faults are healed; faults ended: 1/);
-      await terminal.seen(new RegExp(`${next} leads term \\d+[^\\n]*: ${first} was cut off`));
+      await terminal.seen(/healed 1 fault/);
+      await terminal.seen(new RegExp(`(${next} was elected because|election in term \\d+:) ${first} was cut off`));
       terminal.type("why\r");
-      await terminal.seen(new RegExp(`> why\\n +${next} leads term \\d+: ${first} was cut off`));
+      await terminal.seen(
+        new RegExp(`> why\\n +how ${next} became the leader of term \\d+\\n +cause +${first} was cut off`),
+      );
       terminal.type("quit\r");
       expect(await terminal.exitCode()).toBe(0);
       expect(terminal.text()).toMatch(/cluster stopped after [^\n]*$/);
@@ -31,7 +33,7 @@ describe.skipIf(!hasTerminal)(
 
     test("Ctrl-C clears the line, and closes the cluster gracefully if the line is empty", async () => {
       const terminal = new Terminal(["--size", "1", "--lang", "zh"]);
-      await terminal.seen(/n1 领导任期 \d+/);
+      await terminal.seen(/n1 当选的起因/);
       terminal.type("crash 领");
       await terminal.seen(/> crash 领$/);
       terminal.type(CTRL_C);

@@ -2,6 +2,10 @@
 export const WHY_EN = {
   "why.leads": "{leader} leads term {term}: {cause}",
   "why.refined": "updated reason why {leader} leads term {term}: {cause}",
+  "why.elected.because": "{leader} was elected because {cause}",
+  "why.elected.firstElection": "{leader} was elected because the cluster had no leader yet",
+  "why.elected.unknown": "{leader} was elected, but the cause is not known",
+  "why.updated": "updated cause of the election in term {term}: {cause}",
   "why.cause.firstElection": "the first election",
   "why.cause.crash": "{node} died",
   "why.cause.disconnected": "{node} lost its connection to NATS",
@@ -27,6 +31,7 @@ export const WHY_EN = {
   "why.hint.noResponders": "NATS reported no responders",
   "why.notFinal": "this explanation may still change",
   "why.join": "{first}; {second}",
+  "why.list": "{first}; {second}",
   "line.nodeHung": "{node} is hung: it has not answered for {time}",
   "line.nodeAnswers": "{node} answers again, after {time}",
   "line.nodeGivenUp": "{node} stays down: {error}",

@@ -5,6 +5,10 @@ import type { WHY_EN } from "../en/why.ts";
 export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "why.leads": "{leader} 领导任期 {term}：{cause}",
   "why.refined": "{leader} 领导任期 {term} 的原因已进一步查明：{cause}",
+  "why.elected.because": "{leader} 当选的起因：{cause}",
+  "why.elected.firstElection": "{leader} 当选的起因：集群此前还没有领导者",
+  "why.elected.unknown": "{leader} 当选的起因不明",
+  "why.updated": "任期 {term} 的选举起因已进一步查明：{cause}",
   "why.cause.firstElection": "首次选举",
   "why.cause.crash": "{node} 崩溃",
   "why.cause.disconnected": "{node} 与 NATS 断开",
@@ -29,6 +33,7 @@ export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "why.hint.noResponders": "NATS 报告该主题没有订阅者",
   "why.notFinal": "该结论之后可能更新",
   "why.join": "{first}；另外，{second}",
+  "why.list": "{first}；{second}",
   "line.nodeHung": "{node} 没有反应，已有 {time} 未应答",
   "line.nodeAnswers": "{node} 恢复应答，此前无应答 {time}",
   "line.nodeGivenUp": "{node} 未能恢复运行：{error}",

@@ -26,6 +26,7 @@ import type { PromptCommand } from "./prompt-command.ts";
 import { commandHelpLines, promptHelpLines } from "./prompt-text.ts";
 import { isPromptKeyword } from "./prompt-tokens.ts";
 import type { RunningCluster, RunningClusterNode } from "./running-cluster.ts";
+import { whyLines } from "./why-text.ts";
 
 export interface PromptAnswer {
   readonly ok: boolean;
@@ -209,9 +210,10 @@ export class PromptExecutor {
 
   #why(all: boolean): string[] {
     const translate = this.#translate;
-    const whys = this.#deps.cluster.whys.slice(0, all ? undefined : 1);
-    if (whys.length === 0) return [translate("prompt.noWhy")];
-    return whys.map((why) => whySentence(translate, why, false));
+    const { whys } = this.#deps.cluster;
+    const [latest] = whys;
+    if (latest === undefined) return [translate("prompt.noWhy")];
+    return all ? whys.map((why) => whySentence(translate, why, false)) : whyLines(translate, latest);
   }
 
   async #keyCommand(command: Extract<PromptCommand, { type: "put" | "get" | "delete" }>): Promise<string> {

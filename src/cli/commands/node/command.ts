@@ -14,7 +14,7 @@ import { failureExitCode, failureMessage } from "../../../i18n/error-message.ts"
 import { formatTime } from "../../../i18n/format.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../../i18n/messages.ts";
-import { WhyLineFilter, whySentence } from "../../../i18n/why-sentence.ts";
+import { WhyLineFilter, whyNodeSentence } from "../../../i18n/why-sentence.ts";
 import { tuneGarbageCollection } from "../../../lab/cluster/memory.ts";
 import { CampaignFilter } from "../../../lab/cluster/text/campaign-filter.ts";
 import type { GraftError } from "../../../lib/errors.ts";
@@ -213,7 +213,7 @@ class NodeRun {
       const onWhy: NodeStart["onWhy"] = (event) => {
         const { why, refined } = event;
         if (this.#json || whys.shouldPrint(event))
-          this.#report("why", { why, refined }, (translate) => whySentence(translate, why, refined));
+          this.#report("why", { why, refined }, (translate) => whyNodeSentence(translate, why, refined));
       };
       return await this.#startWithProbes({ signal: controller.signal, onWait, onWhy });
     } catch (error) {

@@ -1,0 +1,94 @@
+/** The texts about one leader change: the answer to `why`, the line of the cluster, and the line of `graft node`. */
+import { expect, test } from "vitest";
+import { translatorFor } from "../../../src/i18n/messages.ts";
+import { whyNodeSentence, whySentence } from "../../../src/i18n/why-sentence.ts";
+import { EventLines } from "../../../src/lab/cluster/text/event-lines.ts";
+import { spansText } from "../../../src/lab/cluster/text/span.ts";
+import { whyLines } from "../../../src/lab/console/why-text.ts";
+import type { Why, WhyEvidence } from "../../../src/lib/operations/diagnostics/leader-change/explain.ts";
+
+const NO_EVIDENCE: WhyEvidence = {
+  silenceMs: null,
+  hint: null,
+  campaign: "electionTimeout",
+  askedMs: 25,
+  steppedDown: null,
+  quorumSilenceMs: null,
+  stops: [],
+  diskOwesMs: null,
+  syncMaxMs: null,
+  reconnects: null,
+  natsEchoMs: null,
+  errorCode: null,
+  missedBy: [],
+};
+const CRASH: Why = {
+  leader: "n2",
+  term: 2,
+  atMs: 0,
+  previous: "n1",
+  cause: "crash",
+  blamed: ["n1"],
+  forMs: null,
+  final: true,
+  evidence: { ...NO_EVIDENCE, silenceMs: 80, hint: "connectionEnded", campaign: "leaderGone", missedBy: ["n2", "n3"] },
+};
+const FIRST: Why = { ...CRASH, term: 1, previous: null, cause: "firstElection", blamed: [], evidence: NO_EVIDENCE };
+const UNKNOWN: Why = { ...CRASH, cause: "unknown", blamed: [], final: false, evidence: NO_EVIDENCE };
+
+const english = translatorFor("en");
+const chinese = translatorFor("zh");
+
+test("`why` gives each fact about a crash a line", () => {
+  expect(whyLines(english, CRASH)).toEqual([
+    "how n2 became the leader of term 2",
+    "cause     n1 died",
+    "signs     n2 had received nothing from n1 for 80 ms",
+    "          NATS reported that the connection had ended",
+    "          n2, n3 reported losing n1",
+    "campaign  n2 asked for votes without waiting for its election timer",
+    "result    n2 had the votes of a majority after 25 ms",
+  ]);
+});
+
+test("`why` shows what the old leader has reported, and says if the cause may still change", () => {
+  const evidence: WhyEvidence = { ...NO_EVIDENCE, steppedDown: "diskFailed", errorCode: "STORAGE_FAILED" };
+  expect(whyLines(english, { ...CRASH, cause: "diskFailed", evidence }).slice(1, 4)).toEqual([
+    "cause       the disk of n1 failed",
+    "old leader  n1 stepped down (disk failed)",
+    "            n1 stopped with the error STORAGE_FAILED",
+  ]);
+  expect(whyLines(english, UNKNOWN).at(-1)).toBe("this explanation may still change");
+});
+
+test("`why` names no old leader and no timeout for the first election", () => {
+  expect(whyLines(english, FIRST).slice(1, -1)).toEqual([
+    "cause     the cluster had no leader yet",
+    "campaign  n2 asked for votes after it had connected",
+  ]);
+});
+
+test.each([
+  [CRASH, false, /^n2 was elected because n1 died; n2 had received nothing .* 80 ms; NATS reported/],
+  [CRASH, true, /^updated cause of the election in term 2: n1 died; /],
+  [FIRST, false, /^n2 was elected because the cluster had no leader yet$/],
+  [UNKNOWN, false, /^n2 was elected, but the cause is not known; this explanation may still change$/],
+])("a cluster prints the new leader once, and then the cause (%#)", (why, refined, expected) => {
+  const lines = new EventLines();
+  const textOf = (event) => spansText(lines.lineFor(event, 0)("en").slice(1), false);
+  expect(textOf({ type: "leaderChange", node: "n2", term: why.term })).toBe(`n2 leads term ${why.term}`);
+  expect(textOf({ type: "why", why, refined })).toMatch(expected);
+});
+
+test("a Chinese sentence introduces its evidence once", () => {
+  expect(whySentence(chinese, CRASH, false)).toBe(
+    "n2 领导任期 2：n1 崩溃；另外，n2 已有 80 ms 没有收到原领导者的消息；NATS 通知该连接已结束",
+  );
+});
+
+test("the line of `graft node` keeps its released wording in both languages", () => {
+  expect([english, chinese].map((translate) => whyNodeSentence(translate, CRASH, false))).toEqual([
+    "n2 leads term 2: n1 died; n2 had received nothing from the previous leader for 80 ms; NATS reported that the connection had ended",
+    "n2 领导任期 2：n1 崩溃；另外，n2 已有 80 ms 没有收到原领导者的消息；另外，NATS 通知该连接已结束",
+  ]);
+});
