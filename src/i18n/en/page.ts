@@ -207,6 +207,7 @@ export const PAGE_EN = {
   "logs.position": "commit {commit}",
   "logs.entry": "Entry {index} of term {term}",
   "logs.term": "The number is the term",
+  "logs.termPrefix": "t1 means term 1",
   "logs.uncommitted": "Not committed",
   "logs.committed": "Committed",
   "logs.applied": "Applied",
@@ -289,6 +290,8 @@ export const PAGE_EN = {
   "inspector.none": "The step shows no such message.",
   "inspector.more": "{count} more {count|is|are} not listed.",
   "inspector.reply": "reply to {name}",
+  "inspector.entry": "entry {index} of term {term}",
+  "inspector.put": "entry {index} of term {term} ({name} = {value})",
   "inspector.arrived": "arrived",
   "inspector.lost": "lost",
   "inspector.held": "held up",
@@ -308,6 +311,10 @@ export const PAGE_EN = {
     "{receiver} refuses, because it is asking for pre-votes too, and has drawn the larger tiebreaker.",
   "decision.lostDisk": "{receiver} refuses, because it has lost its disk, and may not vote until it has joined again.",
   "decision.matches": "{receiver} accepts, because its log matches that of {sender} up to index {index}.",
+  "decision.overwrites":
+    "{receiver} accepts, because its log matches that of {sender} up to index {index}. This message overwrites its {deleted}, which conflicts with the leader's. Any later entries are deleted too.",
+  "decision.unverifiedCommit":
+    "{receiver} commits no further than index {commit}. Unlike the paper's empty AppendEntries, this heartbeat has no prevLogIndex, so it cannot show that the logs match beyond that. {receiver} waits for an AppendEntries that does.",
   "decision.missingEntry": "{receiver} refuses, because it has no entry {index}. Its log ends at index {ownIndex}.",
   "decision.otherEntry": "{receiver} refuses, because its entry {index} is not of term {entryTerm}.",
 

@@ -204,6 +204,7 @@ export const PAGE_ZH = {
   "logs.position": "提交 {commit}",
   "logs.entry": "条目 {index}，任期 {term}",
   "logs.term": "数字是任期",
+  "logs.termPrefix": "t1 表示任期 1",
   "logs.uncommitted": "未提交",
   "logs.committed": "已提交",
   "logs.applied": "已应用",
@@ -286,6 +287,8 @@ export const PAGE_ZH = {
   "inspector.none": "这一步没有显示这样的消息。",
   "inspector.more": "另有 {count} 条未列出。",
   "inspector.reply": "对 {name} 的应答",
+  "inspector.entry": "任期 {term} 的条目 {index}",
+  "inspector.put": "任期 {term} 的条目 {index}（{name} = {value}）",
   "inspector.arrived": "已送达",
   "inspector.lost": "已丢失",
   "inspector.held": "被扣留",
@@ -303,6 +306,10 @@ export const PAGE_ZH = {
   "decision.tieBreak": "{receiver} 拒绝，因为它自己也在发起预投票，而且抽到的随机数更大。",
   "decision.lostDisk": "{receiver} 拒绝，因为它丢失过磁盘，重新加入集群之前不能投票。",
   "decision.matches": "{receiver} 接受，因为直到索引 {index}，它的日志都与 {sender} 的一致。",
+  "decision.overwrites":
+    "{receiver} 接受，因为直到索引 {index}，它的日志都与 {sender} 的一致。这条消息覆盖了它原有的{deleted}，因为该条目与领导者的冲突。其后如有条目，也一并删除。",
+  "decision.unverifiedCommit":
+    "{receiver} 只提交到索引 {commit}。与论文中的空 AppendEntries 不同，这里的心跳不带 prevLogIndex，无法证明两份日志在此之后也一致，所以 {receiver} 要等 AppendEntries 来确认。",
   "decision.missingEntry": "{receiver} 拒绝，因为它没有条目 {index}，它的日志只到索引 {ownIndex}。",
   "decision.otherEntry": "{receiver} 拒绝，因为它的条目 {index} 不属于任期 {entryTerm}。",
 

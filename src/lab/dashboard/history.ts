@@ -9,6 +9,10 @@ import type { Leadership } from "./protocol.ts";
 
 export type TimeRange = readonly [fromMs: number, untilMs: number];
 
+/** Returns the term of an entry, or null if the view does not show it. */
+export const shownTermAt = ({ terms, last }: NodeView, index: number): number | null =>
+  index > last ? null : (terms.findLast(([first]) => first <= index)?.[1] ?? null);
+
 export interface NodeAt {
   readonly id: string;
   readonly isDown: boolean;

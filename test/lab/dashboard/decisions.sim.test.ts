@@ -7,13 +7,15 @@ import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 const lesson = (name: string): string =>
   readFileSync(new URL(`../../../examples/lessons/${name}.scenario`, import.meta.url), "utf8");
 
-async function transitsOf(text: string) {
+async function replayOf(text: string) {
   const scenario = parseScenario(text);
   const source = { name: "story", text, scenario, describeFailure: () => "" };
   const { verdict, replay } = await recordReplay(source, { seed: scenario.cluster.seed ?? 1 });
   expect(verdict.failure).toBeNull();
-  return replay.transits;
+  return replay;
 }
+
+const transitsOf = async (text: string) => (await replayOf(text)).transits;
 
 const START = "cluster of 3, lease none\nwait leader\ntry transfer n1\nwait n1 leader\nwrite a = 1\nwait all applied\n";
 const STORIES = {
@@ -32,6 +34,8 @@ test.each([
   ["figure-8", "preVoteResponse", "staleTerm", { sender: "n5", term: 3 }],
   ["figure-8e", "preVoteResponse", "olderLastTerm", { receiver: "n3", own: { term: 3 }, offered: { term: 2 } }],
   ["split-vote", "voteResponse", "votedForOther", { sender: "n5", receiver: "n3", votedFor: "n2", term: 2 }],
+  ["figure-8", "appendAck", "overwrites", { sender: "n5", offered: { index: 1 }, deleted: { index: 2, term: 1 } }],
+  ["partition", "heartbeatAck", "unverifiedCommit", { sender: "n4", receiver: "n1", commit: 1 }],
   ["write", "appendAck", "matches", { receiver: "n2", offered: { index: 1 } }],
 ])("in the lesson %s, some %s has the reason %s, and so has its request", async (name, kind, reason, facts) => {
   const transits = await transitsOf(lesson(name));
@@ -73,4 +77,19 @@ test("an AppendEntries has the fields of Figure 2, and lists only its first entr
   expect(fields.entries).toMatch(
     new RegExp(`^\\[\\{index ${fields.prevLogIndex + 1}, term \\d\\}(, \\{.*?\\}){3}, … \\+\\d\\]$`),
   );
+});
+
+test("a duplicate of an AppendEntries overwrites nothing, and a heartbeat to an up-to-date node needs no reason", async () => {
+  const transits = await transitsOf(`${START}link n1 > n2 duplicate 100%\nwrite b = 2\nwait all applied\nwait 500ms`);
+  const reasonsOf = (kind: string) =>
+    transits.filter(({ message }) => message.kind === kind).map(({ decision }) => decision?.reason);
+  expect(reasonsOf("appendEntries")).toContain("matches");
+  expect(reasonsOf("appendEntries")).not.toContain("overwrites");
+  expect(reasonsOf("heartbeatAck").slice(-4)).toEqual([undefined, undefined, undefined, undefined]);
+});
+
+test("each put in the logs has its own value, and a long value is cut", async () => {
+  const { entries } = await replayOf(`${START}write a = 2 on n1\nwrite a = "${"值".repeat(40)}"`);
+  const values = entries.filter(({ kind }) => kind === "put").map(({ value }) => value);
+  expect(values).toEqual(["1", "2", `${"值".repeat(14)}…`]);
 });

@@ -247,6 +247,19 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect(await panel.isHidden()).toBe(true);
     });
 
+    test("on a desktop the list of messages hides no node, and names the write that a message overwrites", async () => {
+      const page = await open(LESSONS_FILE, "#figure-8/11", { ...DESKTOP, ...STILL });
+      await shows(page, "#logs [data-node=n1] td:nth-of-type(2) small").toBe("x = 1");
+      await page.getByRole("button", { name: /^Messages/ }).click();
+      await shows(page, "#inspector").toContain("This message overwrites its entry 2 of term 1 (x = 1)");
+      const nodesAboveList = () => {
+        const { top } = document.querySelector("#inspector").getBoundingClientRect();
+        const nodes = [...document.querySelectorAll("#ring .node")];
+        return nodes.filter((node) => node.getBoundingClientRect().bottom <= top).length;
+      };
+      await expect.poll(() => page.evaluate(nodesAboveList)).toBe(5);
+    });
+
     test("a scenario that fails is written up to its failure, and its comments, keys and name stay text", async () => {
       const folder = mkdtempSync(join(tmpdir(), "graft-replay-"));
       onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -1,24 +1,27 @@
 /** Shows the ends of all logs side by side, as in the figures of the Raft paper. */
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
-import type { EntryView, NodeView } from "../../../lib/raft/ports/trace.ts";
-import type { NodeAt } from "../history.ts";
+import type { NodeView } from "../../../lib/raft/ports/trace.ts";
+import { type NodeAt, shownTermAt } from "../history.ts";
+import type { ShownEntry } from "../replay/format.ts";
 import type { View } from "./context.ts";
 import { html, label, rebuild, set, termClass } from "./dom.ts";
 import { shownLeaderOf } from "./model.ts";
 import { roleName, stateClass } from "./ring-nodes.ts";
-import { shownTermAt } from "./steps.ts";
 import { t } from "./text.ts";
 
 export interface LogsSource {
-  entry(index: number, term: number): EntryView | undefined;
+  entry(index: number, term: number): ShownEntry | undefined;
   isAttached(): boolean;
-  /** The highest index that any log will reach. The table ends with one empty column after it. */
+  /** The highest index that any log will reach. */
   lastIndex(): number;
   hasSnapshots(): boolean;
+  /** The legend's note on how a cell shows its term. */
+  readonly termNote: PlainPageKey;
 }
 
 const CELL_PX = 48;
 const HEADING_PX = 110;
+const COLUMNS_MIN = 4;
 
 /**
  * Chooses about `count` indexes: the end of each log, the ends of snapshots that a node lags behind, and then the
@@ -63,11 +66,13 @@ function cellOf(source: LogsSource, view: NodeView | null, leader: NodeView | nu
   const isConflict = leaderTerm !== null && leaderTerm !== term && view.term <= (leader?.term ?? 0);
   const entry = source.entry(index, term);
   const kind = entry === undefined ? "" : t(`entry.${entry.kind}`);
-  const facts = [t("logs.entry", { index, term }), `${kind} ${entry?.name ?? ""}`.trim(), t(`logs.${state}`)];
+  const name = entry?.name ?? "";
+  const assigned = entry?.value === undefined ? "" : ` = ${entry.value}`;
+  const facts = [t("logs.entry", { index, term }), `${kind} ${name}${assigned}`.trim(), t(`logs.${state}`)];
   return {
     classes: `${termClass(term)} ${state}${isConflict ? " conflict" : ""}`,
     term,
-    text: entry?.kind === "put" ? (entry.name.split("/").at(-1) ?? "") : kind,
+    text: entry?.kind === "put" ? `${name.split("/").at(-1)}${assigned}` : kind,
     title: [...facts, isConflict && t("logs.conflict")].filter(Boolean).join(" · "),
   };
 }
@@ -93,12 +98,13 @@ export function logsView(source: LogsSource): View {
     sample("term-1 applied", "logs.applied"),
     sample("term-1 uncommitted conflict", "logs.conflict"),
     snapshotSample,
-    html("li", {}, label("logs.term")),
+    html("li", {}, label(source.termNote)),
   );
   const element = html("div", {}, table, legend);
   let count = 8;
   new ResizeObserver(([entry]) => {
-    if (entry?.contentRect.width) count = Math.max(4, Math.floor((entry.contentRect.width - HEADING_PX) / CELL_PX));
+    if (entry?.contentRect.width)
+      count = Math.max(COLUMNS_MIN, Math.floor((entry.contentRect.width - HEADING_PX) / CELL_PX));
   }).observe(element);
 
   const headingOf = (node: NodeAt) => ({
@@ -115,7 +121,7 @@ export function logsView(source: LogsSource): View {
       const leader = shownLeaderOf(nodes)?.view ?? null;
       const columns = columnsOf(
         nodes.flatMap(({ view }) => view ?? []),
-        Math.min(count, source.lastIndex() + 1),
+        Math.min(count, Math.max(COLUMNS_MIN, source.lastIndex())),
       );
       const rows = nodes.map((node) => ({
         ...headingOf(node),

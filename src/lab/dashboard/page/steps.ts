@@ -1,6 +1,6 @@
 /** Says in a sentence what happened in one trace record. A record that has a sentence is a step of the slow motion. */
 import type { MessageView, NodeView, TraceRecord } from "../../../lib/raft/ports/trace.ts";
-import type { DashboardHistory } from "../history.ts";
+import { type DashboardHistory, shownTermAt } from "../history.ts";
 import { t } from "./text.ts";
 
 export const isHeartbeat = ({ kind }: MessageView): boolean => kind === "heartbeat" || kind === "heartbeatAck";
@@ -28,10 +28,6 @@ function arrivalOf(node: string, message: MessageView): string {
   if (kind === "voteResponse") return t(ok ? "step.voteGranted" : "step.voteRefused", values);
   return t(kind === "appendEntries" && count === 0 ? "step.probe" : `step.${kind}`, values);
 }
-
-/** Returns the term of an entry, or null if the view does not show it. */
-export const shownTermAt = ({ terms, last }: NodeView, index: number): number | null =>
-  index > last ? null : (terms.findLast(([first]) => first <= index)?.[1] ?? null);
 
 function changeOf(node: string, before: NodeView | null, view: NodeView): string | null {
   const { role, term } = view;

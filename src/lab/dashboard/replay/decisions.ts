@@ -7,6 +7,7 @@ import { isUpToDate } from "../../../lib/raft/core/log.ts";
 import type { Body, Message, PreVoteRequest, VoteRequest } from "../../../lib/raft/core/message.ts";
 import type { LogPosition } from "../../../lib/raft/core/types.ts";
 import type { NodeView } from "../../../lib/raft/ports/trace.ts";
+import { shownTermAt } from "../history.ts";
 import type { Decision, DecisionReason } from "./format.ts";
 
 const RESPONSES: readonly Body["type"][] = [
@@ -23,17 +24,34 @@ export const responseIn = (effects: readonly Effect[]): Message | undefined =>
     .flatMap((effect) => (effect.type === "send" ? [effect.message] : effect.type === "persist" ? effect.release : []))
     .find(({ body }) => RESPONSES.includes(body.type));
 
-/** Returns undefined if there is nothing to explain, as for an ordinary heartbeat. */
+/**
+ * Returns undefined if there is nothing to explain, as for an ordinary heartbeat. `before` and `view` are the
+ * receiver's state before and after the step.
+ */
 export function decisionOf(
   request: Message,
   response: Message | undefined,
   receiver: string,
+  before: NodeView,
   view: NodeView,
 ): Decision | undefined {
   const reason = response === undefined ? reasonToIgnore(request, view) : reasonOf(request, response.body, view);
   if (reason === null) return undefined;
-  const { term, votedFor } = view;
-  return { reason, sender: request.from.id, receiver, term, votedFor, own: endOf(view), offered: offerOf(request) };
+  const { term, votedFor, commit } = view;
+  const sender = request.from.id;
+  const decision = { reason, sender, receiver, term, votedFor, commit, own: endOf(view), offered: offerOf(request) };
+  const deleted = reason === "matches" ? firstDeleted(request, before) : null;
+  return deleted === null ? decision : { ...decision, reason: "overwrites", deleted };
+}
+
+/** Returns the first entry of the receiver's log that an entry of the request has replaced. */
+function firstDeleted({ body }: Message, before: NodeView): LogPosition | null {
+  if (body.type !== "appendEntries") return null;
+  for (const { index, term: offeredTerm } of body.entries) {
+    const term = shownTermAt(before, index);
+    if (term !== null && term !== offeredTerm) return { index, term };
+  }
+  return null;
 }
 
 const endOf = ({ last, terms }: NodeView): LogPosition => ({ index: last, term: terms.at(-1)?.[1] ?? 0 });
@@ -51,6 +69,7 @@ function reasonOf({ from, term, body }: Message, response: Body, view: NodeView)
   if (body.type === "preVoteRequest") return preVoteRefusal(body, view);
   if (term < view.term) return "staleTerm";
   if (body.type === "voteRequest") return voteRefusal(body, from.id, view);
+  if (body.type === "heartbeat") return body.commitIndex > view.commit ? "unverifiedCommit" : null;
   if (body.type !== "appendEntries") return null;
   if (response.type === "appendAck") return "matches";
   return body.prev.index > view.last ? "missingEntry" : "otherEntry";

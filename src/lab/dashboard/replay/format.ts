@@ -15,7 +15,7 @@ export interface ScenarioReplay {
   readonly steps: readonly ReplayStep[];
   /** Each change of a node's state, in the order of time. */
   readonly records: readonly TraceRecord[];
-  readonly entries: readonly EntryView[];
+  readonly entries: readonly ShownEntry[];
   readonly transits: readonly Transit[];
   readonly faults: readonly FaultMark[];
   readonly writes: readonly ClientWrite[];
@@ -23,6 +23,11 @@ export interface ScenarioReplay {
   readonly failure: InBothLanguages | null;
   /** True if the run had too many events, so that the replay ends before the scenario does. */
   readonly isCutShort: boolean;
+}
+
+/** An entry of a log. Only a replay knows `value`, which is the beginning of the value of a put. */
+export interface ShownEntry extends EntryView {
+  readonly value?: string;
 }
 
 /** What happened from one caption to the next. */
@@ -59,21 +64,26 @@ export type DecisionReason =
   | "tieBreak"
   | "lostDisk"
   | "matches"
+  | "overwrites"
   | "missingEntry"
-  | "otherEntry";
+  | "otherEntry"
+  | "unverifiedCommit";
 
-/** Why a node has granted, refused or ignored a request, and what it has compared. */
+/** Why a node has handled a request as it did, and what it has compared. */
 export interface Decision {
   readonly reason: DecisionReason;
   /** The ids of the request's sender and receiver. */
   readonly sender: string;
   readonly receiver: string;
-  /** The receiver's term, its vote in that term, and the end of its log. */
+  /** The receiver's term, its vote in that term, its commit index, and the end of its log. */
   readonly term: number;
   readonly votedFor: string | null;
+  readonly commit: number;
   readonly own: LogPosition;
   /** The end of a candidate's log, or the entry that precedes the entries of an AppendEntries. */
   readonly offered: LogPosition;
+  /** The first entry that an AppendEntries has deleted from the receiver's log. */
+  readonly deleted?: LogPosition;
 }
 
 /** The way of one message to one receiver. */

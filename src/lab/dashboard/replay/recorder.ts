@@ -8,22 +8,25 @@
 import type { Effect } from "../../../lib/raft/core/effect.ts";
 import type { Event } from "../../../lib/raft/core/event.ts";
 import type { Message } from "../../../lib/raft/core/message.ts";
+import type { LogPosition } from "../../../lib/raft/core/types.ts";
 import type { EntryView, NodeView, StepTracer, TraceRecord, Viewer } from "../../../lib/raft/ports/trace.ts";
 import type { Fault } from "../../faults/fault.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
 import type { ScenarioObserver } from "../../simulator/scenario/observer.ts";
 import { decisionOf, responseIn } from "./decisions.ts";
 import { FaultLog } from "./faults.ts";
-import { CLIENT_END, type ClientWrite, type Decision } from "./format.ts";
+import { CLIENT_END, type ClientWrite, type Decision, type ShownEntry } from "./format.ts";
 import { TransitLog } from "./transits.ts";
+import { putValueOf, shortened } from "./values.ts";
 
 /** The limit of states, messages and writes together. */
 export const REPLAY_EVENTS_MAX = 40_000;
-const WRITE_LENGTH_MAX = 14;
 
 /** Returns a text that changes with everything in the view except the time that is left of a timer. */
 const stateKeyOf = (view: NodeView): string =>
   JSON.stringify({ ...view, timerMs: view.timerMs !== null, leaseMs: view.leaseMs !== null });
+
+const keyOf = ({ term, index }: LogPosition): string => `${term}.${index}`;
 
 export class ReplayRecorder implements ScenarioObserver {
   readonly records: TraceRecord[] = [];
@@ -31,6 +34,8 @@ export class ReplayRecorder implements ScenarioObserver {
   readonly faults = new FaultLog();
   readonly writes: ClientWrite[] = [];
   readonly #entries = new Map<string, EntryView>();
+  /** The value of each put, under the same key as its entry. */
+  readonly #values = new Map<string, string>();
   /** The node id of each process that has started, by the name of the process. */
   readonly #ids = new Map<string, string>();
   /** The last recorded state of each process that runs. */
@@ -40,8 +45,11 @@ export class ReplayRecorder implements ScenarioObserver {
   #nowMs: () => number = () => 0;
   #micros = 0;
 
-  get entries(): EntryView[] {
-    return [...this.#entries.values()];
+  get entries(): ShownEntry[] {
+    return [...this.#entries].map(([key, entry]) => {
+      const value = this.#values.get(key);
+      return value === undefined ? entry : { ...entry, value };
+    });
   }
 
   get isFull(): boolean {
@@ -86,8 +94,7 @@ export class ReplayRecorder implements ScenarioObserver {
 
   request(request: ScenarioRequest): (answer: ScenarioAnswer) => void {
     if (request.type !== "write" || this.isFull) return () => undefined;
-    const characters = [...`${request.key} = ${request.value.slice(0, 2 * WRITE_LENGTH_MAX)}`];
-    const text = characters.slice(0, WRITE_LENGTH_MAX).join("") + (characters.length > WRITE_LENGTH_MAX ? "…" : "");
+    const text = shortened(`${request.key} = ${request.value}`);
     const write = { text, sentMs: this.tick() };
     const at = this.writes.push(write) - 1;
     // The way of a write is known only if the scenario names the node that receives it.
@@ -114,14 +121,18 @@ export class ReplayRecorder implements ScenarioObserver {
     const hasEffect = before === undefined || stateKeyOf(before.view) !== stateKeyOf(view);
     if (event.type === "receive") {
       const response = responseIn(effects);
-      const decision = decisionOf(event.message, response, name, view);
+      const decision = decisionOf(event.message, response, name, before?.view ?? view, view);
       if (response !== undefined && decision !== undefined) this.#decisions.set(response, decision);
       this.transits.arrived(event.message, name, atMs, { hasEffect, ...(decision && { decision }) });
+    }
+    for (const entry of effects.flatMap((effect) => (effect.type === "persist" ? effect.entries : []))) {
+      const value = putValueOf(entry);
+      if (value !== null) this.#values.set(keyOf(entry), value);
     }
     if (!hasEffect && !hasNewDeadline(before.view, view, atMs - before.atMs)) return;
     this.#latest.set(name, { view, atMs });
     this.records.push({ atMs, node: name, view });
-    if (hasEffect) for (const entry of viewer.entries()) this.#entries.set(`${entry.term}.${entry.index}`, entry);
+    if (hasEffect) for (const entry of viewer.entries()) this.#entries.set(keyOf(entry), entry);
   }
 
   #sent(name: string, message: Message): void {

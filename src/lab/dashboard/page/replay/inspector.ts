@@ -1,6 +1,6 @@
 /**
- * The panel in which the reader looks into the messages of the current step. It covers only the ring, so that the
- * fields can be compared with the logs and the caption.
+ * The panel in which the reader looks into the messages of the current step. It takes its room from the ring, so
+ * that the fields can be compared with the logs and the caption. On a narrow screen it covers the ring.
  */
 import type { Transit } from "../../replay/format.ts";
 import { button, html, label, rebuild, set, setText } from "../dom.ts";
@@ -57,7 +57,9 @@ export function inspectorView(stepper: Stepper): Inspector {
     });
     const note = (text: string): HTMLElement => html("li", { class: "note" }, text);
     if (selected.length === 0) return [note(t("inspector.none"))];
-    const listed = selected.slice(0, MESSAGES_LISTED_MAX).map((transit) => messageCard(transit, stepper.step));
+    const listed = selected
+      .slice(0, MESSAGES_LISTED_MAX)
+      .map((transit) => messageCard(transit, stepper.step, stepper.run));
     const count = selected.length - listed.length;
     return count === 0 ? listed : [...listed, note(t("inspector.more", { count }))];
   }

@@ -25,6 +25,7 @@ const logs = logsView({
   isAttached: () => false,
   lastIndex: () => stepper.run.lastIndex,
   hasSnapshots: () => stepper.run.hasSnapshots,
+  termNote: "logs.termPrefix",
 });
 
 const fragmentOf = ({ name }: ScenarioReplay, index = 0): string =>

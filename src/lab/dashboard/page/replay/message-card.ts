@@ -1,9 +1,11 @@
 /** Describes one message of a step: its way, its fields, and why its receiver has decided as it did. */
+import type { LogPosition } from "../../../../lib/raft/core/types.ts";
 import type { MessageKind } from "../../../../lib/raft/ports/trace.ts";
 import { CLIENT_END, type Decision, type ReplayStep, type Transit, type TransitMessage } from "../../replay/format.ts";
 import { html, svg } from "../dom.ts";
 import { messageShape } from "../ring-messages.ts";
 import { t } from "../text.ts";
+import type { RecordedRun } from "./run.ts";
 
 /** The names that the paper and the thesis use, and whether the message is a reply. */
 const RPCS: Readonly<Record<MessageKind, readonly [name: string, isReply: boolean]>> = {
@@ -40,12 +42,23 @@ export function fateOf(transit: Transit, { untilMs }: ReplayStep): "arrived" | "
   return arrivedMs <= untilMs ? "arrived" : "underWay";
 }
 
-function decisionText({ reason, sender, receiver, term, votedFor, own, offered }: Decision): string {
+/** Names an entry by its index, and by what it writes if that is known. */
+function entryText({ index, term }: LogPosition, run: RecordedRun): string {
+  const { name, value } = run.entry(index, term) ?? {};
+  return name === undefined || value === undefined
+    ? t("inspector.entry", { index, term })
+    : t("inspector.put", { index, term, name, value });
+}
+
+function decisionText(decision: Decision, run: RecordedRun): string {
+  const { reason, sender, receiver, term, votedFor, commit, own, offered, deleted } = decision;
   return t(`decision.${reason}`, {
     sender,
     receiver,
     term,
     votedFor: votedFor ?? "",
+    commit,
+    deleted: deleted === undefined ? "" : entryText(deleted, run),
     ownIndex: own.index,
     ownTerm: own.term,
     index: offered.index,
@@ -53,7 +66,7 @@ function decisionText({ reason, sender, receiver, term, votedFor, own, offered }
   });
 }
 
-export function messageCard(transit: Transit, step: ReplayStep): HTMLElement {
+export function messageCard(transit: Transit, step: ReplayStep, run: RecordedRun): HTMLElement {
   const { message, decision } = transit;
   const fate = fateOf(transit, step);
   // The decision about a request that is still on its way belongs to a later step.
@@ -73,6 +86,6 @@ export function messageCard(transit: Transit, step: ReplayStep): HTMLElement {
       html("small", {}, t(`inspector.${fate}`)),
     ),
     fields.length > 0 && html("dl", { lang: "en" }, ...fields),
-    decision !== undefined && isDecided && html("p", {}, decisionText(decision)),
+    decision !== undefined && isDecided && html("p", {}, decisionText(decision, run)),
   );
 }

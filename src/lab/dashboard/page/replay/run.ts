@@ -1,7 +1,7 @@
 /** Answers what a replay's cluster looked like at any moment of its run. */
-import type { EntryView, NodeView, TraceRecord } from "../../../../lib/raft/ports/trace.ts";
+import type { NodeView, TraceRecord } from "../../../../lib/raft/ports/trace.ts";
 import { DashboardHistory } from "../../history.ts";
-import type { ClientWrite, ScenarioReplay } from "../../replay/format.ts";
+import type { ClientWrite, ScenarioReplay, ShownEntry } from "../../replay/format.ts";
 import { isActiveAt, type Moment } from "../model.ts";
 
 /** Without its pre-votes, a pre-candidate is what the paper would call it: still a follower, or still a candidate. */
@@ -30,7 +30,7 @@ export class RecordedRun {
   readonly hasLeases: boolean;
   readonly #complete: DashboardHistory;
   readonly #plain: DashboardHistory;
-  readonly #entries: ReadonlyMap<string, EntryView>;
+  readonly #entries: ReadonlyMap<string, ShownEntry>;
 
   constructor(replay: ScenarioReplay) {
     this.replay = replay;
@@ -47,7 +47,7 @@ export class RecordedRun {
     return { atMs, isLive: false, nodes, faults: this.replay.faults.filter((fault) => isActiveAt(fault, atMs)) };
   }
 
-  entry(index: number, term: number): EntryView | undefined {
+  entry(index: number, term: number): ShownEntry | undefined {
     return this.#entries.get(`${term}.${index}`);
   }
 
