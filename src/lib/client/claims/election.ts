@@ -66,10 +66,10 @@ export class Election {
 
   /**
    * Campaigns, and calls `work` each time this client is elected. When the work returns or the claim is lost, the
-   * client goes to the end of the queue. It keeps campaigning through any outage, and resolves when `options.signal`
-   * has aborted or the client is closed.
-   * @throws what `work` throws while its signal is not aborted; GraftError INVALID_OPTION,
-   * LIMIT_EXCEEDED, FEATURE_NOT_ENABLED
+   * client goes to the end of the queue. It keeps campaigning while NATS or the cluster is down, and resolves when
+   * `options.signal` has aborted or the client is closed.
+   * @throws what `work` throws while its signal is not aborted; GraftError INVALID_OPTION, LIMIT_EXCEEDED,
+   * FEATURE_NOT_ENABLED; NATS_REFUSED if NATS refuses a permission, even briefly
    * @example
    * await graft.election("mailer").run(({ signal }) => serve(signal), { signal: shutdown, value: "10.0.0.7:8080" });
    */

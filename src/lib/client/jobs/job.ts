@@ -53,7 +53,10 @@ export interface JobOptions<Given> {
    * 3,600,000. The default is 10,000.
    */
   readonly drainMs?: number;
-  /** Receives the error that the work has thrown, and the work's argument. Without `onError`, the error is logged. */
+  /**
+   * Receives the error that the work has thrown, and the work's argument. Without `onError`, the error is logged. In a
+   * tick's last attempt, `attempt` is greater than the schedule's `retries`.
+   */
   readonly onError?: (error: unknown, given: Given) => unknown;
 }
 

@@ -238,8 +238,9 @@ export class Kv extends KvClient {
   }
 
   /**
-   * Yields the state of a prefix or of one key, and then its changes, in order and once each, through any outage. A
-   * reset comes whenever changes are no longer known. The iteration ends when `signal` aborts or the client is closed.
+   * Yields the state of a prefix or of one key, and then its changes, in order and once each. It goes on while NATS
+   * or the cluster is down. A reset comes whenever changes are no longer known. The iteration ends when `signal` aborts
+   * or the client is closed, and throws NATS_REFUSED if NATS refuses a permission.
    * @example
    * for await (const batch of graft.kv.watch({ prefix: "config/", signal })) {
    *   if (batch.type === "reset") replaceAll(batch.entries);
@@ -252,7 +253,7 @@ export class Kv extends KvClient {
 
   /**
    * Returns a read-only map that follows a prefix. It resolves when the map has its first state, and waits for that
-   * through any outage, until `signal` aborts.
+   * while NATS or the cluster is down, until `signal` aborts.
    * @example
    * await using config = await graft.kv.mirror({ prefix: "config/" });
    * const mode = config.get("config/mode")?.string();

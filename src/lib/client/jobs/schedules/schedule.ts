@@ -74,7 +74,7 @@ export interface ScheduleOptions extends ScheduleTimes {
 export interface TriggerOptions extends CallOptions {
   /** The `dueAt` that the work receives, such as that of a failed tick. The default is now. */
   readonly dueAt?: Date | undefined;
-  /** Waits, through any outage, until a replica has ended the run and its retries. */
+  /** Waits until a replica has ended the run and its retries, even while NATS or the cluster is down. */
   readonly wait?: boolean | undefined;
 }
 
@@ -128,10 +128,11 @@ export class Schedule {
 
   /**
    * Runs the schedule together with the other replicas. For each tick that is not skipped, one of them calls `work`, in
-   * the order of the ticks. A tick may be repeated after a failure or an interruption. This call continues through
-   * outages and after `work` throws. It resolves when `options.signal` has aborted or the client is closed.
+   * the order of the ticks. A tick may be repeated after a failure or an interruption. This call continues while
+   * NATS or the cluster is down, and after `work` throws. It resolves when `options.signal` has aborted or the client
+   * is closed.
    * @throws GraftError INVALID_OPTION, FEATURE_NOT_ENABLED, CLIENT_CLOSED; INVALID_VALUE if the schedule's
-   * key holds something else
+   * key holds something else; NATS_REFUSED if NATS refuses a permission, even briefly
    * @example
    * await graft.schedule("sweep", { everyMs: 60_000 }).run(({ signal }) => sweep(signal), { signal: shutdown });
    */

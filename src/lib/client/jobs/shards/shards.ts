@@ -57,9 +57,10 @@ export class Shards<Shard extends string | number = string> {
 
   /**
    * Joins the group, and calls `work` for each shard that this replica owns. Work that returns or throws starts again
-   * after a delay. This call continues through outages. Once `options.signal` has aborted or the client is closed, it
-   * drains the work and then resolves.
-   * @throws GraftError INVALID_OPTION, FEATURE_NOT_ENABLED, CLIENT_CLOSED
+   * after a delay. This call continues while NATS or the cluster is down. Once `options.signal` has aborted or the
+   * client is closed, it drains the work and then resolves.
+   * @throws GraftError INVALID_OPTION, FEATURE_NOT_ENABLED, CLIENT_CLOSED; NATS_REFUSED if NATS refuses a permission,
+   * even briefly
    * @example
    * await graft.shards("users", 30).run(({ shard, signal }) => serve(shard, signal), { signal: shutdown });
    */
