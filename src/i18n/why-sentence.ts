@@ -4,6 +4,7 @@
  */
 
 import type { Why } from "../lib/operations/diagnostics/leader-change/explain.ts";
+import { joinClauses } from "./clauses.ts";
 import { formatSpan } from "./format.ts";
 import type { Translate } from "./messages.ts";
 
@@ -66,8 +67,7 @@ export function whyFollowUp(translate: Translate, { why, refined }: WhyUpdate): 
 function withEvidence(translate: Translate, cause: string, why: Why): string {
   const evidence = evidenceOf(translate, why);
   if (evidence.length === 0) return cause;
-  const list = evidence.reduce((first, second) => translate("why.list", { first, second }));
-  return translate("why.join", { first: cause, second: list });
+  return translate("why.join", { first: cause, second: joinClauses(translate.language, evidence) });
 }
 
 /** Returns only the cause, without the evidence. */

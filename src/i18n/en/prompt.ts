@@ -116,7 +116,6 @@ export const PROMPT_EN = {
 
   "prompt.for": "{what} for {time}",
   "prompt.untilHeal": "{what}; this lasts until you type heal",
-  "prompt.clauses": "{first}; {second}",
   "prompt.sides": " and ",
   "prompt.did.crash": "{node} has crashed",
   "prompt.did.stop": "{node} has stopped gracefully",

@@ -117,7 +117,6 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
 
   "prompt.for": "{what}，持续 {time}",
   "prompt.untilHeal": "{what}；输入 heal 可解除该故障",
-  "prompt.clauses": "{first}；{second}",
   "prompt.sides": " 与 ",
   "prompt.did.crash": "{node} 已崩溃",
   "prompt.did.stop": "{node} 已正常停止",

@@ -3,6 +3,7 @@
  * `leader`.
  */
 
+import { joinClauses } from "../../i18n/clauses.ts";
 import { formatSpan } from "../../i18n/format.ts";
 import type { MessageKey, Translate } from "../../i18n/messages.ts";
 import type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "../faults/fault.ts";
@@ -10,7 +11,7 @@ import { isDoneOnce } from "../faults/kinds-of-fault.ts";
 
 /** `lastsMs` is null for a fault that lasts until it is healed. */
 export function faultAnswer(translate: Translate, fault: Fault<string>, lastsMs: number | null): string {
-  const what = clauses(translate, fault).reduce((first, second) => translate("prompt.clauses", { first, second }));
+  const what = joinClauses(translate.language, clauses(translate, fault));
   if (isDoneOnce(fault)) return what;
   return lastsMs === null
     ? translate("prompt.untilHeal", { what })
