@@ -57,3 +57,18 @@ test("a command that another kind of state machine has answered is uncertain", a
   await expect(client.commands.clear()).rejects.toMatchObject({ code: "UNCERTAIN", message: /defineMachine/ });
   await expect(client.queries.size()).rejects.toMatchObject({ code: "INVALID_REQUEST" });
 });
+
+test("a command and a query each pass their signal on", async () => {
+  const signals = [];
+  const send = async (...args) => {
+    signals.push(args.at(-1).signal);
+    return { index: 1, result: Buffer.from('{"ok":true}') };
+  };
+  const { commands, queries } = machineClient<typeof definition>({ execute: send, query: send });
+  const ofCommand = new AbortController().signal;
+  const ofQuery = new AbortController().signal;
+  await commands.clear(undefined, { signal: ofCommand });
+  await queries.size(undefined, { signal: ofQuery });
+  expect(signals[0]).toBe(ofCommand);
+  expect(signals[1]).toBe(ofQuery);
+});
