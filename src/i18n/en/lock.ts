@@ -13,7 +13,7 @@ export const LOCK_EN = {
     "Exit codes: that of the program, or 1 failure or lost lock, 2 wrong usage, 3 not granted within --wait,\n" +
     "126 program not executable, 127 program not found, 130 stopped while waiting.",
   "elect.summary": "run a program while leading an election",
-  "elect.intro": `Campaigns through any outage, runs a program once elected, and resigns when the program has ended.\n${GUARANTEE}`,
+  "elect.intro": `Campaigns, also during an outage, runs a program once elected, and resigns when the program has ended.\n${GUARANTEE}`,
   "elect.example": "one mailer runs, and the others stand by",
   "elect.exit":
     "Exit codes: that of the program, or 1 failure or lost leadership, 2 wrong usage,\n" +
