@@ -122,7 +122,7 @@ export function assembleDriver(
       return coordinator;
     },
     memory: openMemoryMeter && {
-      openMeter: (onCollection) => openMemoryMeter(onCollection, node.options.memoryLimitBytes),
+      openMeter: (onCollection, logger) => openMemoryMeter(onCollection, logger, node.options.memoryLimitBytes),
       store: node.store,
     },
     tracer: environment.createTracer?.(viewer) ?? tracing,

@@ -4,23 +4,28 @@
  * pod or a slice of systemd.
  */
 import { readFileSync } from "node:fs";
+import { codeOf } from "../errors.ts";
 
 const MOUNT = "/sys/fs/cgroup";
 
-/** Returns the text of a file, or "" if it cannot be read. */
+/** These errors are temporary, and say nothing about whether a limit exists. */
+const SHORTAGES = new Set(["EMFILE", "ENFILE", "ENOMEM"]);
+
+/** Returns the text of a file, or "" if the file is missing or closed to this process. */
 type ReadFile = (path: string) => string;
 
 const readOrEmpty: ReadFile = (path) => {
   try {
     return readFileSync(path, "utf8");
-  } catch {
+  } catch (error) {
+    if (SHORTAGES.has(codeOf(error))) throw error;
     return "";
   }
 };
 
 /**
  * Returns the lowest limit of the process's group and its ancestors. Without one, it is Infinity, or
- * about 2^63 with cgroup v1.
+ * about 2^63 with cgroup v1. Throws while the host lacks the descriptors or the memory to read a file.
  */
 export function cgroupLimitBytes(read: ReadFile = readOrEmpty): number {
   const limits = limitTexts(read).map(Number);

@@ -5,20 +5,19 @@ import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
 import { resourceLimits } from "node:worker_threads";
 import type { OpenMemoryMeter } from "../raft/ports/memory.ts";
 import { cgroupLimitBytes } from "./cgroup-limit.ts";
+import { ProcessMemory } from "./process-memory.ts";
 import { hostNowMs } from "./timers.ts";
 
 const MIB = 2 ** 20;
-/** A container's limit can be changed while it runs, and reading it takes several system calls. */
-const LIMIT_KEPT_MS = 5_000;
 
-export const openMemoryMeter: OpenMemoryMeter = (onCollection, limitBytes) => {
+export const openMemoryMeter: OpenMemoryMeter = (onCollection, log, limitBytes) => {
   const flags = [process.env.NODE_OPTIONS ?? "", ...process.execArgv].join(" ");
   const heapLimitBytes = oldSpaceLimit(
     getHeapStatistics().heap_size_limit,
     resourceLimits.maxYoungGenerationSizeMb,
     flags,
   );
-  let limit = { bytes: 0, untilMs: Number.NEGATIVE_INFINITY };
+  const processMemory = new ProcessMemory(() => limitBytes ?? Math.min(cgroupLimitBytes(), totalmem()), log);
   const observer = new PerformanceObserver((list) => {
     for (const entry of list.getEntries())
       onCollection({
@@ -29,13 +28,7 @@ export const openMemoryMeter: OpenMemoryMeter = (onCollection, limitBytes) => {
   });
   observer.observe({ entryTypes: ["gc"] });
   return {
-    read() {
-      const nowMs = hostNowMs();
-      if (nowMs >= limit.untilMs)
-        limit = { bytes: limitBytes ?? Math.min(cgroupLimitBytes(), totalmem()), untilMs: nowMs + LIMIT_KEPT_MS };
-      const residentBytes = process.memoryUsage.rss();
-      return { heapBytes: oldSpaceBytes(), heapLimitBytes, residentBytes, residentLimitBytes: limit.bytes };
-    },
+    read: () => ({ heapBytes: oldSpaceBytes(), heapLimitBytes, ...processMemory.read(hostNowMs()) }),
     close: () => observer.disconnect(),
   };
 };

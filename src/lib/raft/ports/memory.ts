@@ -1,5 +1,6 @@
 /** The ports of the memory guard: the meter of a node's memory, and the store as the guard sees it. */
 import type { NodeId } from "../core/types.ts";
+import type { Logger } from "./log.ts";
 
 /** The feature level that the memory alarm needs. */
 export const MEMORY_ALARM_LEVEL = 3;
@@ -38,6 +39,7 @@ export interface Collection {
 }
 
 export interface MemoryMeter {
+  /** Never throws. A value that the host refuses to give keeps its last reading. */
   read(): MemoryReading;
   close(): void;
 }
@@ -46,7 +48,11 @@ export interface MemoryMeter {
  * Starts measuring the calling thread. `onCollection` is called soon after each collection. `limitBytes`
  * replaces the process's limit.
  */
-export type OpenMemoryMeter = (onCollection: (collection: Collection) => void, limitBytes?: number) => MemoryMeter;
+export type OpenMemoryMeter = (
+  onCollection: (collection: Collection) => void,
+  log: Logger,
+  limitBytes?: number,
+) => MemoryMeter;
 
 /** An estimate of the memory that some data takes. */
 export interface Footprint {

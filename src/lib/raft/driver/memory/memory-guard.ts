@@ -79,7 +79,7 @@ export class MemoryGuard {
     this.#meter = deps.openMeter((collection) => {
       if (collection.liveBytes !== null) this.#budget.collected(collection.liveBytes, this.#held());
       deps.onCollection(collection);
-    });
+    }, deps.log);
     this.#usage = this.#measure();
   }
 

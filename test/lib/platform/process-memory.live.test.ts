@@ -1,0 +1,55 @@
+/** What a node knows about its memory while the process has no descriptor left. */
+import { execFileSync } from "node:child_process";
+import { closeSync, openSync } from "node:fs";
+import { totalmem } from "node:os";
+import { beforeAll, describe, expect, test, vi } from "vitest";
+import { cgroupLimitBytes } from "../../../src/lib/platform/cgroup-limit.ts";
+import { ProcessMemory } from "../../../src/lib/platform/process-memory.ts";
+import { missingTools, skipNoteFor } from "../../support/tools.ts";
+
+const missing = missingTools("prlimit");
+const HOUR_MS = 3_600_000;
+
+function withoutDescriptors<T>(work: () => T): T {
+  const taken: number[] = [];
+  try {
+    expect(() => {
+      for (;;) taken.push(openSync("/dev/null", "r"));
+    }).toThrow("EMFILE");
+    return work();
+  } finally {
+    for (const descriptor of taken) closeSync(descriptor);
+  }
+}
+
+/** The limit is `container.limitBytes`, and it can be read whenever the real one can. */
+function measured() {
+  const container = { limitBytes: 3000 };
+  const warn = vi.fn();
+  const memory = new ProcessMemory(() => Math.min(cgroupLimitBytes(), container.limitBytes), { warn });
+  return { container, warn, memory };
+}
+
+describe.skipIf(missing !== null)(`without descriptors${skipNoteFor(missing)}`, () => {
+  beforeAll(() => void execFileSync("prlimit", ["--pid", String(process.pid), "--nofile=256:"]));
+
+  test("the last resident size and the last limit are kept, and nothing is logged", () => {
+    const { container, warn, memory } = measured();
+    const before = memory.read(0);
+    expect(before.residentBytes).toBeGreaterThan(0);
+    container.limitBytes = 4000;
+    expect(withoutDescriptors(() => memory.read(HOUR_MS))).toEqual({ ...before, residentLimitBytes: 3000 });
+    expect(memory.read(HOUR_MS + 1).residentLimitBytes).toBe(4000);
+    expect(warn).not.toHaveBeenCalled();
+  });
+
+  test("a process that was never measured warns once, and is measured when descriptors are free again", () => {
+    const { warn, memory } = measured();
+    const unknown = { residentBytes: 0, residentLimitBytes: totalmem() };
+    expect(withoutDescriptors(() => [memory.read(0), memory.read(1)])).toEqual([unknown, unknown]);
+    expect(warn.mock.calls).toEqual([[{ reason: expect.stringContaining("EMFILE") }, expect.stringContaining("heap")]]);
+    const after = memory.read(2);
+    expect(after.residentBytes).toBeGreaterThan(0);
+    expect(after.residentLimitBytes).toBe(3000);
+  });
+});
