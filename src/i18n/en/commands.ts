@@ -220,7 +220,7 @@ export const EN = {
   "line.waitsLostProposer":
     "no cluster yet: {proposer} proposed one and no longer responds; only {proposer} knows whether it was formed, so restart that node with its data",
   "line.waitsAnswers": "no cluster yet: proposed one, and waiting for {from} to accept",
-  "line.waitsCluster": "no cluster to join yet: none with this name was found",
+  "line.waitsCluster": "no cluster to join yet: none named {cluster} was found",
   "line.waitsAdmission": "requested to join the cluster of {members}, and waiting for its leader",
   "line.waitsReplay": "replaying the log: entry {applied} of {committed}",
   "line.waitsCatchUp": "joined the cluster; votes once it has caught up",

@@ -205,7 +205,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "line.waitsLostProposer":
     "集群尚未组成：{proposer} 提议后不再应答，是否已组成只有它知道；请用原来的数据重新启动 {proposer}",
   "line.waitsAnswers": "集群尚未组成：已提议，等待 {from} 同意",
-  "line.waitsCluster": "尚无集群可加入：没有发现同名的集群",
+  "line.waitsCluster": "尚无集群可加入：没有发现名为 {cluster} 的集群",
   "line.waitsAdmission": "已请求加入由 {members} 组成的集群，等待其领导者接纳",
   "line.waitsReplay": "正在重放日志：第 {applied} 条，共 {committed} 条",
   "line.waitsCatchUp": "已加入集群，追上日志后开始投票",

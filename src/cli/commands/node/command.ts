@@ -237,7 +237,7 @@ class NodeRun {
 
   #reportWait(on: FormationWait): void {
     const { type, ...values } = on;
-    this.#report("waiting", { for: type, ...values }, (translate) => waitSentence(translate, on));
+    this.#report("waiting", { for: type, ...values }, (translate) => waitSentence(translate, on, this.#settings.name));
     if (on.type !== "admission" || on.tooManyVoters === undefined || this.#hasWarnedOfVoters) return;
     this.#hasWarnedOfVoters = true;
     this.#printError(translatorFor(this.#language)("node.tooManyVoters", { voters: on.tooManyVoters }));
@@ -335,7 +335,7 @@ async function clusterSizeOf(node: RunningNode): Promise<number | null> {
 const proposerLine = (on: Extract<FormationWait, { type: "proposer" }>) =>
   on.heard ? (on.bound ? "line.waitsBound" : "line.waitsProposer") : "line.waitsLostProposer";
 
-function waitSentence(translate: Translate, on: FormationWait): string {
+function waitSentence(translate: Translate, on: FormationWait, cluster: string): string {
   switch (on.type) {
     case "members":
       return translate("line.waitsMembers", { count: on.known.length, size: on.size, known: on.known.join(", ") });
@@ -346,7 +346,7 @@ function waitSentence(translate: Translate, on: FormationWait): string {
     case "answers":
       return translate("line.waitsAnswers", { from: on.from.join(", ") });
     case "admission":
-      if (on.members.length === 0) return translate("line.waitsCluster");
+      if (on.members.length === 0) return translate("line.waitsCluster", { cluster });
       return translate("line.waitsAdmission", { members: on.members.join(", ") });
     case "catchUp":
       return translate("line.waitsCatchUp");

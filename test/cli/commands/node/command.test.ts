@@ -297,7 +297,7 @@ describe("graft-node", () => {
         /accepted the proposal of n1/,
         /n1 proposed .* restart that node/,
         /waiting for n2, n3 to accept/,
-        /no cluster to join yet/,
+        /no cluster to join yet: none named orders/,
         /requested to join the cluster of n1, n2/,
         /votes once it has caught up/,
       ],
@@ -311,13 +311,13 @@ describe("graft-node", () => {
         /已同意 n1 的提议/,
         /n1 提议后不再应答/,
         /等待 n2, n3/,
-        /尚无集群可加入/,
+        /尚无集群可加入：没有发现名为 orders 的集群/,
         /由 n1, n2 组成的集群/,
         /追上日志后/,
       ],
     ],
   ])("prints what it waits for until the cluster forms, and stops on Ctrl-C (%s)", async (language, texts) => {
-    const environment = new FakeEnvironment("--data", "d/n1", "--lang", language);
+    const environment = new FakeEnvironment("--data", "d/n1", "--name", "orders", "--lang", language);
     environment.waits = WAITS;
     expect(await run(environment)).toBe(0);
     expect(environment.node.closed).toBe(0);
