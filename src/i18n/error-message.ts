@@ -25,9 +25,11 @@ export function operatingErrorMessage(language: Language, { code, message, value
   const key = keyOf(code, values);
   const text = Object.hasOwn(catalog, key) ? fill(catalog[key], printed) : null;
   if (text === null) return firstLine(message);
-  // Only an error of a thread's start has the values for this note.
-  return text + (fill(catalog["error.preloads"], printed) ?? "");
+  return text + NOTES.map((note) => fill(catalog[note], printed) ?? "").join("");
 }
+
+/** Each of these follows the message of any error that has the values for it. */
+const NOTES: readonly MessageKey[] = ["error.preloads", "error.fileOwner"];
 
 /** The command-line flags that correspond to options of the library. */
 const FLAG_OF_OPTION: Readonly<Record<string, string>> = {

@@ -429,6 +429,7 @@ export const EN = {
   "error.threadFailed": "the thread {thread} failed to start: {reason}",
   "error.preloads":
     " (Node.js runs preloads in the thread {thread} too: {preloads}. A preload that must run only once can check isMainThread.)",
+  "error.fileOwner": " {path} belongs to {owner}, and this process runs as {user}.",
   "error.nodeCrashed": "its worker failed: {reason}",
   "error.noSuccessor": "no other voter is responding, so leadership cannot be transferred; nothing was changed.",
   "error.notTakenOver": "no other node took over leadership in time; the leader may not have changed.",

@@ -391,6 +391,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.threadFailed": "线程 {thread} 未能启动：{reason}",
   "error.preloads":
     "（Node.js 在线程 {thread} 中也会运行预加载模块：{preloads}。只应运行一次的预加载模块可以先检查 isMainThread。）",
+  "error.fileOwner": "{path} 属于 {owner}，而本进程以 {user} 的身份运行。",
   "error.nodeCrashed": "工作线程异常：{reason}",
   "error.noSuccessor": "没有其他投票成员应答，无法移交领导权；未作任何改动。",
   "error.notTakenOver": "没有其他节点及时接过领导权；领导者可能没有变。",

@@ -43,7 +43,7 @@ export async function isFolderLocked(folder: string): Promise<boolean> {
   const descriptor = openSync(folder, "r");
   try {
     for (const name of await io("readdir", folder))
-      if (NAME_IN_FOLDER.test(name) && (await isAlive(`/proc/self/fd/${descriptor}/${name}`))) return true;
+      if (NAME_IN_FOLDER.test(name) && (await isAliveIn(folder, `/proc/self/fd/${descriptor}`, name))) return true;
     return false;
   } finally {
     closeSync(descriptor);
@@ -95,7 +95,7 @@ export async function lockFromWithin(folder: string): Promise<FileLock | null> {
     const others = (await io("readdir", folder)).filter((name) => NAME_IN_FOLDER.test(name) && name !== own);
     // A contender that probed our socket between `bind` and `listen` has taken it for dead and removed it.
     const isSeen = async () => server === null || (await inodeOf(join(shortPath, own))) !== null;
-    isAlone = !(await isAnyAlive(shortPath, others)) && (await isSeen());
+    isAlone = !(await isAnyAlive(folder, shortPath, others)) && (await isSeen());
   } finally {
     if (!isAlone) await release();
   }
@@ -103,13 +103,19 @@ export async function lockFromWithin(folder: string): Promise<FileLock | null> {
 }
 
 /** Also removes the sockets of dead holders. This is safe because a name is never reused. */
-async function isAnyAlive(folder: string, names: readonly string[]): Promise<boolean> {
+async function isAnyAlive(folder: string, shortPath: string, names: readonly string[]): Promise<boolean> {
   for (const name of names) {
-    if (await isAlive(join(folder, name))) return true;
-    await io("unlink", join(folder, name)).catch(() => undefined);
+    if (await isAliveIn(folder, shortPath, name)) return true;
+    await io("unlink", join(shortPath, name)).catch(() => undefined);
   }
   return false;
 }
+
+/** Connects through `shortPath`, and adds the socket's real path to an error. */
+const isAliveIn = (folder: string, shortPath: string, name: string): Promise<boolean> =>
+  isAlive(join(shortPath, name)).catch((error: Error) => {
+    throw Object.assign(error, { path: join(folder, name) });
+  });
 
 async function lockByName(path: string): Promise<FileLock | null> {
   const server = await listen(path);

@@ -19,7 +19,7 @@ const CHECK_EVERY_MS = 250;
 const IDLE_SKIPS = 3;
 
 /** Errors that say that a path leads nowhere. Others, such as EACCES or EIO, do not show that the data is gone. */
-const GONE = new Set(["ENOENT", "ENOTDIR", "ELOOP", "ESTALE", "ENOTCONN", "ENODEV"]);
+const GONE = new Set(["ENOENT", "ENOTDIR", "ELOOP", "ENOTCONN", "ENODEV"]);
 
 /**
  * What a path is expected to lead to. The storage never shortens a file, so a smaller size means

@@ -1,19 +1,45 @@
 /** Builds the storage's errors. Each has a code and the values that a translation of its message needs. */
-import { causedError, codeOf, GraftError, isGraftError } from "../errors.ts";
+import { constants } from "node:os";
+import { codeOf, type ErrorCode, type ErrorValues, GraftError, isGraftError, reasonOf } from "../errors.ts";
+import { describeUser, nearestExisting } from "../platform/file-owner.ts";
 import type { Identity } from "../raft/ports/storage.ts";
 
 /**
- * The disk or the user's quota is full, or no more files may be opened. A lack of descriptors is treated like a full
- * disk because it is also temporary and occurs before anything is written: neither `write` nor `fsync` reports it.
+ * The disk is full, or no more files may be opened. A lack of descriptors is treated like a full disk because it is
+ * also temporary and occurs before anything is written: neither `write` nor `fsync` reports it.
  */
-const FULL_CODES = new Set(["ENOSPC", "EDQUOT", "EMFILE", "ENFILE"]);
+const FULL_CODES = new Set(["ENOSPC", "EMFILE", "ENFILE"]);
 
-export const isFull = (error: unknown): boolean => FULL_CODES.has(codeOf(error));
+/** The fields that Node.js adds to the error of a system call. */
+const fieldsOf = (error: unknown): Partial<NodeJS.ErrnoException> => Object(error);
+
+/** Node.js has no name for EDQUOT, and calls it "Unknown system error -122" on Linux. */
+const isOverQuota = (error: unknown): boolean => fieldsOf(error).errno === -constants.errno.EDQUOT;
+
+export const isFull = (error: unknown): boolean => FULL_CODES.has(codeOf(error)) || isOverQuota(error);
+
+/** Wraps an error of the file system. If that is a lack of permission, the error also names both users. */
+export function fileError(code: ErrorCode, what: string, cause: unknown, values: ErrorValues = {}): GraftError {
+  const reason = isOverQuota(cause) ? `EDQUOT: disk quota exceeded, ${fieldsOf(cause).syscall}` : reasonOf(cause);
+  const users = usersOf(cause);
+  const note =
+    users === null ? "" : `; ${users.path} belongs to ${users.owner}, and this process runs as ${users.user}`;
+  return new GraftError(code, `${what}: ${reason}${note}`, { ...values, reason, ...users }, { cause });
+}
+
+/** Returns the file or folder that was refused, its owner, and the user of this process. Windows has no user ids. */
+function usersOf(error: unknown): Record<"path" | "owner" | "user", string> | null {
+  const { code, path } = fieldsOf(error);
+  const uid = process.geteuid?.();
+  if ((code !== "EACCES" && code !== "EPERM") || path === undefined || uid === undefined) return null;
+  const refused = nearestExisting(path);
+  return refused && { path: refused.path, owner: describeUser(refused.status.uid), user: describeUser(uid) };
+}
 
 export const storageFailed = (cause: unknown): GraftError =>
-  causedError("STORAGE_FAILED", "a write to the data folder failed", cause);
+  fileError("STORAGE_FAILED", "a write to the data folder failed", cause);
 
-export const diskFull = (cause: unknown): GraftError => causedError("DISK_FULL", "the disk is full", cause);
+export const diskFull = (cause: unknown): GraftError => fileError("DISK_FULL", "the disk is full", cause);
 
 /** Awaits an operation that allocates disk space. Rejects with DISK_FULL if the disk is full rather than failing. */
 export async function needingSpace<T>(work: Promise<T>): Promise<T> {
@@ -45,7 +71,7 @@ export function otherVersion(folder: string, file: string, what: string): GraftE
 }
 
 export const folderUnreadable = (folder: string, cause: unknown): GraftError =>
-  causedError("DATA_FOLDER_UNREADABLE", folder, cause, { folder });
+  fileError("DATA_FOLDER_UNREADABLE", folder, cause, { folder });
 
 /** `file` is the path that no longer leads to what the node opened: the folder itself, or a file in it. */
 export function folderLost(folder: string, file: string): GraftError {

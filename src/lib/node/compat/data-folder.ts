@@ -16,6 +16,7 @@ import { join } from "node:path";
 import { codeOf, GraftError, isGraftError, reasonOf } from "../../errors.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { File, FileLock, FileSystem } from "../../raft/ports/file-system.ts";
+import { fileError, folderUnreadable } from "../../storage/storage-errors.ts";
 import type { Ballot, BallotStore } from "./ports.ts";
 import { decodeBallot, encodeBallot } from "./state-file.ts";
 
@@ -181,8 +182,8 @@ class SavedFiles {
       await work;
     } catch (cause) {
       if (isGraftError(cause)) throw cause;
-      const values = { file: join(this.#folder, name), reason: reasonOf(cause) };
-      throw new GraftError("STATE_NOT_SAVED", `${values.file} was not saved: ${values.reason}`, values, { cause });
+      const file = join(this.#folder, name);
+      throw fileError("STATE_NOT_SAVED", `${file} was not saved`, cause, { file });
     }
   }
 
@@ -205,9 +206,9 @@ async function reading<T>(folder: string, work: Promise<T>): Promise<T> {
   try {
     return await work;
   } catch (error) {
-    throw isGraftError(error) ? error : unreadable(folder, reasonOf(error), error);
+    throw isGraftError(error) ? error : folderUnreadable(folder, error);
   }
 }
 
-const unreadable = (folder: string, reason: string, cause?: unknown): GraftError =>
-  new GraftError("DATA_FOLDER_UNREADABLE", `${folder}: ${reason}`, { folder, reason }, { cause });
+const unreadable = (folder: string, reason: string): GraftError =>
+  new GraftError("DATA_FOLDER_UNREADABLE", `${folder}: ${reason}`, { folder, reason });
