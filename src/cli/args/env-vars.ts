@@ -18,5 +18,6 @@ export interface EnvVars extends LocaleVars, NatsEnvVars {
   readonly [flag: `GRAFT_${string}`]: string | undefined;
   readonly NATS_URL?: string | undefined;
   readonly NO_COLOR?: string | undefined;
+  readonly SUDO_UID?: string | undefined;
   readonly TERM?: string | undefined;
 }

@@ -59,6 +59,9 @@ export const RESTORE_EN = {
   shortWait: "warning: a client of the old cluster had a TTL of {ttl}, which is longer than --max-ttl.",
   clockBehind:
     "warning: this machine's clock is behind the stored terms and indexes, so tokens may be issued a second time. Check the clock.",
+  ownedByRoot:
+    "warning: the new files belong to root, but {path} belongs to {owner}. If the node runs as that user, run this before you start it:\n" +
+    "  {command}",
   next:
     "Next:\n" +
     "  1. Stop every member of the old cluster, or lock it out of NATS. Old members that return may still be its majority.\n" +

@@ -56,6 +56,8 @@ export const RESTORE_ZH: Readonly<Record<keyof typeof RESTORE_EN, string>> = {
   noLockWait: "集群会立即授予锁，因此旧集群的客户端必须都已停止工作。",
   shortWait: "警告：旧集群有客户端的 TTL 为 {ttl}，比 --max-ttl 更长。",
   clockBehind: "警告：本机时钟落后于已存储的任期和索引，令牌可能被重复发出。请检查时钟。",
+  ownedByRoot:
+    "警告：新文件属于 root，而 {path} 属于 {owner}。如果节点以该用户的身份运行，请在启动前执行：\n  {command}",
   next:
     "接下来：\n" +
     "  1. 停止旧集群的所有成员，或禁止它们连接 NATS。旧成员一旦回来，仍可能构成旧集群的多数。\n" +

@@ -14,6 +14,7 @@ import type { CliCommand } from "../../framework/command.ts";
 import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
 import { thisProcess } from "../../framework/this-process.ts";
 import { ProgressBar } from "../../terminal/progress-bar.ts";
+import { foreignFolderOf, warnOfOwner } from "./owner-warning.ts";
 import {
   type FolderSettings,
   folderSettingsOf,
@@ -52,7 +53,7 @@ export const RESCUE_COMMAND: CliCommand<RescueSettings, RescueEnvironment> = def
     stateMachine: optionalFlag(given, "state-machine", fileName) ?? undefined,
     yes: given.has("yes"),
   }),
-  async perform(run, settings, { stdin, stdout, nowMs }: RescueEnvironment) {
+  async perform(run, settings, { env, stdin, stdout, nowMs }: RescueEnvironment) {
     const canAsk = !run.json && stdin.isTTY === true && stdout.isTTY === true;
     const bar = new ProgressBar(run.stderr, nowMs);
     let label = text("rescue.reading");
@@ -70,6 +71,7 @@ export const RESCUE_COMMAND: CliCommand<RescueSettings, RescueEnvironment> = def
     }).finally(() => bar.clear());
     if (rescued !== null) {
       reportCluster(run, "rescued", rescued, settings);
+      warnOfOwner(run, foreignFolderOf(settings.dataDir), env);
       return 0;
     }
     run.emitJson("notConfirmed", {});

@@ -11,6 +11,7 @@ import { fileName, type GivenValues, optionalFlag, required } from "../../args/a
 import { valueFlag } from "../../args/flags.ts";
 import { UsageError } from "../../args/usage.ts";
 import type { CommandRun } from "../../framework/define-command.ts";
+import { shellCommand } from "./shell-command.ts";
 
 export const restoreTranslator = createTranslator({ en: RESTORE_EN, zh: RESTORE_ZH });
 export const restoreText = textsOf(restoreTranslator);
@@ -55,9 +56,6 @@ export function reportCluster(
   if (maxTtlMs === undefined) run.print(translate("lockWaitAdvice"));
   const machine = made.hasStateMachine ? ["--state-machine", stateMachine] : [];
   const words = ["graft", "node", "--name", cluster, "--id", node, "--data", folder, ...machine];
-  run.print(`\n${translate("next", { command: printable(words.map(shellWord).join(" ")) })}`);
+  run.print(`\n${translate("next", { command: shellCommand(words) })}`);
   run.emitJson(type, made);
 }
-
-const shellWord = (word: string): string =>
-  /^[\w./:@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;

@@ -11,6 +11,7 @@ import { defineCommand } from "../../framework/define-command.ts";
 import { thisProcess } from "../../framework/this-process.ts";
 import { ProgressBar } from "../../terminal/progress-bar.ts";
 import { refuseTerminal } from "./backup-report.ts";
+import { foreignFolderOf, warnOfOwner } from "./owner-warning.ts";
 import { folderSettingsOf, MAX_TTL_FLAG, reportCluster, restoreText as text } from "./restore-report.ts";
 
 export const RESTORE_COMMAND: CliCommand = defineCommand({
@@ -34,16 +35,18 @@ export const RESTORE_COMMAND: CliCommand = defineCommand({
     const [cluster, id] = ["name", "id"].map((option) => optionalFlag(given, option, parseName) ?? undefined);
     return { file, cluster, id, ...folderSettingsOf(given) };
   },
-  async perform(run, { file, ...options }, { nowMs }) {
+  async perform(run, { file, ...options }, { env, nowMs }) {
     const source = sourceOf(file);
     if (refuseTerminal(source, run)) return 2;
     const bar = new ProgressBar(run.stderr, nowMs);
     const label = text("restore.progress")(run.language);
+    const foreign = foreignFolderOf(options.dataDir);
     const restored = await restoreBackup(source, {
       ...options,
       onProgress: ({ bytes, totalBytes }) => bar.show(label, bytes, totalBytes),
     }).finally(() => bar.clear());
     reportCluster(run, "restored", restored, options);
+    warnOfOwner(run, foreign, env);
     return 0;
   },
   processEnvironment: () => thisProcess,

@@ -3,8 +3,7 @@
  * before anything is written.
  */
 
-import { existsSync } from "node:fs";
-import { basename, dirname, resolve } from "node:path";
+import { basename, resolve } from "node:path";
 import { GraftError, isRecord } from "../../errors.ts";
 import {
   type BackupProgress,
@@ -14,6 +13,7 @@ import {
   withProgress,
 } from "../../operations/backup/arguments.ts";
 import { type BackupReader, openBackup } from "../../operations/backup/backup-reader.ts";
+import { nearestExisting } from "../../platform/file-owner.ts";
 import type { InputSource } from "../../platform/input.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
 import type { FileLock, FileSystem } from "../../raft/ports/file-system.ts";
@@ -68,7 +68,8 @@ export async function restoreBackup(
 
   // The copy of a pipe is kept on the data's own volume, because the temporary folder may be
   // small, in memory or read-only.
-  const backup = await openBackup(file, { spoolFolder: nearestExisting(folder), signal: options.signal });
+  const spoolFolder = nearestExisting(folder)?.path ?? folder;
+  const backup = await openBackup(file, { spoolFolder, signal: options.signal });
   const { header } = backup;
   const claimFolder = (): Promise<FileLock> =>
     lockEmptyFolder(fileSystem, folder, finishedName(header.clusterId, header.last));
@@ -93,9 +94,6 @@ export async function restoreBackup(
     await backup.close();
   }
 }
-
-const nearestExisting = (folder: string): string =>
-  existsSync(folder) || dirname(folder) === folder ? folder : nearestExisting(dirname(folder));
 
 /** The backup is read twice: once to verify it, and once to use it. Each pass is half of the progress. */
 function readPass(backup: BackupReader, pass: 0 | 1, options: ProgressOptions): AsyncIterable<Uint8Array> {
