@@ -1,21 +1,26 @@
 /**
  * The real file system under libfiu: the kernel's answer to `pwrite`, `fdatasync` or `open` is replaced in a process
- * that runs the real driver. Invariant: what the node has acknowledged is there when it starts again without faults.
+ * that runs the real driver, or a whole node. `prlimit` takes a node's descriptors away.
+ *
+ * Invariant: what the node has acknowledged is there when it starts again without faults.
  */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { constants, tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { clusterStatus, connect, type Graft } from "../../src/index.ts";
 import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { readFolder } from "../../src/lib/storage/read-folder.ts";
+import { GRAFT, GraftCluster, GraftProcess } from "../support/graft-cluster.ts";
+import { missingTools, skipNoteFor } from "../support/tools.ts";
 
-const EIO = 5;
-const ENOSPC = 28;
+const { EDQUOT, EIO, ENOSPC } = constants.errno;
 const WRITE = "posix/io/rw/pwrite";
 const SYNC = "posix/io/sync/fdatasync";
 const OPEN = "posix/io/oc/open";
@@ -27,6 +32,16 @@ type Line = Readonly<Record<string, unknown>> & { readonly type: string };
 
 const folder = missing ? "" : mkdtempSync(join(tmpdir(), "graft-disk-"));
 const program = join(folder, "disk-node.mjs");
+const control = join(folder, "ctrl");
+
+afterAll(() => {
+  if (!missing) rmSync(folder, { recursive: true, force: true });
+});
+
+function setFault(pid: number | undefined, command: "enable" | "disable", name: string, errno = 0): void {
+  const what = command === "enable" ? `enable name=${name},failinfo=${errno}` : `disable name=${name}`;
+  execFileSync("fiu-ctrl", ["-f", control, "-c", what, String(pid)]);
+}
 
 /** A node on a disk whose faults can be switched on and off. */
 class FaultyNode {
@@ -35,7 +50,7 @@ class FaultyNode {
   #reported: () => void = () => undefined;
 
   constructor(data: string) {
-    this.#child = spawn("fiu-run", ["-x", "-f", join(folder, "ctrl"), process.execPath, program, data]);
+    this.#child = spawn("fiu-run", ["-x", "-f", control, process.execPath, program, data]);
     onTestFinished(() => void this.#child.kill("SIGKILL"));
     if (this.#child.stdout === null) throw new Error("no output");
     createInterface({ input: this.#child.stdout }).on("line", (line) => {
@@ -79,8 +94,7 @@ class FaultyNode {
   }
 
   fault(command: "enable" | "disable", name: string, errno = 0): void {
-    const what = command === "enable" ? `enable name=${name},failinfo=${errno}` : `disable name=${name}`;
-    execFileSync("fiu-ctrl", ["-f", join(folder, "ctrl"), "-c", what, String(this.#child.pid)]);
+    setFault(this.#child.pid, command, name, errno);
   }
 
   get acknowledged(): unknown[] {
@@ -131,8 +145,6 @@ describe.skipIf(missing)("on the real file system", () => {
       target: "node20.15",
     });
   });
-
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   test.each([
     ["EIO on a write", WRITE, EIO],
@@ -203,3 +215,107 @@ describe.skipIf(missing)("on the real file system", () => {
     await expectKept(data, node.acknowledged);
   });
 });
+
+/** Makes the host refuse something to a process, and returns the function that ends the refusal. */
+type Refusal = (pid: number | undefined) => () => void;
+
+const refuseDescriptors: Refusal = (pid) => {
+  const prlimit = (...args: string[]): string =>
+    execFileSync("prlimit", ["--pid", String(pid), ...args], { encoding: "utf8" }).trim();
+  const usual = prlimit("--nofile", "--output=SOFT", "--noheadings");
+  // Only the standard streams fit under this limit. The files that are open stay open.
+  prlimit("--nofile=3:");
+  return () => void prlimit(`--nofile=${usual}:`);
+};
+
+const refuseWrites =
+  (errno: number): Refusal =>
+  (pid) => {
+    setFault(pid, "enable", WRITE, errno);
+    return () => setFault(pid, "disable", WRITE);
+  };
+
+const SNAPSHOT_EVERY = 100;
+/** How long a refusal lasts. An idle node checks its memory and its folder once a second, so each check meets it. */
+const REFUSED_MS = 2_000;
+
+const PROGRAMS = {
+  "graft node": [GRAFT, "node", "--json", "--log-level", "warn"],
+  startNode: [fileURLToPath(new URL("./embedded-node.mjs", import.meta.url))],
+};
+
+/** Starts the only node of `cluster`, which wins each election however busy the host is. */
+async function startWholeNode(cluster: GraftCluster, form: keyof typeof PROGRAMS): Promise<GraftProcess> {
+  const flags = ["--data", join(cluster.folder, "n1"), "--size", "1", "--snapshot-every", String(SNAPSHOT_EVERY)];
+  const args = ["-f", control, process.execPath, ...PROGRAMS[form], ...flags];
+  const node = new GraftProcess(args, { NATS_URL: cluster.url }, ["fiu-run", "-x"]);
+  onTestFinished(async () => void (await node.kill()));
+  await node.prints(/"nodeStarted"/);
+  return node;
+}
+
+/** Writes new keys, and remembers those that the node has acknowledged. */
+class Writer {
+  readonly acknowledged: string[] = [];
+  readonly #kv: Graft["kv"];
+  #written = 0;
+
+  constructor({ kv }: Graft) {
+    this.#kv = kv;
+  }
+
+  /** Writes enough for a snapshot. Rejects if a write fails. */
+  async write(): Promise<void> {
+    const keys = Array.from({ length: SNAPSHOT_EVERY }, () => `key/${this.#written++}`);
+    await Promise.all(keys.map((key) => this.#kv.put(key, "value").then(() => this.acknowledged.push(key))));
+  }
+}
+
+const noPrlimit = missingTools("prlimit");
+
+describe.skipIf(missing || noPrlimit !== null).each(["graft node", "startNode"] as const)(
+  `%s${skipNoteFor(noPrlimit)}`,
+  (form) => {
+    test.each([
+      ["descriptors", "EIO", refuseDescriptors],
+      ["space", "ENOSPC", refuseWrites(ENOSPC)],
+      ["quota", "EDQUOT", refuseWrites(EDQUOT)],
+    ] as const)("outlasts a lack of %s, idle and writing, but stops at %s on a sync", async (_, syncError, refuse) => {
+      const cluster = await GraftCluster.start({ size: 0 });
+      onTestFinished(() => cluster.close());
+      const node = await startWholeNode(cluster, form);
+      const access = { servers: cluster.url, cluster: "graft" };
+      const graft = await connect({ ...access, callTimeoutMs: 60_000 });
+      onTestFinished(() => graft.close());
+      const writer = new Writer(graft);
+      const snapshotIndex = async () => (await clusterStatus(access)).nodes[0]?.detail?.report?.snapshotIndex;
+      const whileRunning = (work: Promise<unknown>) =>
+        Promise.race([work, node.ended.then(({ stdout }) => expect.fail(`the node has stopped:\n${stdout}`))]);
+
+      await graft.kv.put("ready", "value");
+      let allow = refuse(node.child.pid);
+      await sleep(REFUSED_MS);
+      allow();
+      await whileRunning(writer.write());
+
+      allow = refuse(node.child.pid);
+      const writing = writer.write().then(() => writer.write());
+      await node.prints(/the disk is full|the disk has no space/);
+      await sleep(REFUSED_MS);
+      const whileRefused = await snapshotIndex();
+      allow();
+      await whileRunning(writing.then(() => writer.write()));
+      await expect.poll(snapshotIndex).toBeGreaterThan(whileRefused ?? Number.NaN);
+
+      setFault(node.child.pid, "enable", SYNC, constants.errno[syncError]);
+      const unsynced = graft.kv.put("unsynced", "value").catch(() => undefined);
+      await node.prints(/STORAGE_FAILED/);
+      await node.kill();
+
+      await startWholeNode(cluster, form);
+      await unsynced;
+      const { items } = await graft.kv.listKeys("key/", { limit: 1000 });
+      expect(items.map(({ key }) => key).toSorted()).toEqual(writer.acknowledged.toSorted());
+    });
+  },
+);

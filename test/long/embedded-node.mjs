@@ -1,0 +1,18 @@
+// An application with a node in its process, which takes the flags that disk-faults.live.test.ts gives `graft node`.
+// It prints what that test reads of the command's output: the node's start, its log, and the code of its error.
+import { parseArgs } from "node:util";
+import { startNode } from "graft-ts";
+
+const text = { type: "string" };
+const { values } = parseArgs({ options: { data: text, size: text, "snapshot-every": text } });
+const print = (line) => process.stdout.write(`${JSON.stringify(line)}\n`);
+
+const node = await startNode({
+  cluster: { name: "graft", size: Number(values.size) },
+  nats: { servers: process.env.NATS_URL },
+  dataDir: values.data,
+  snapshotEvery: Number(values["snapshot-every"]),
+  onLog: print,
+});
+node.on("error", ({ code, message }) => print({ type: "error", code, message }));
+print({ type: "nodeStarted" });
