@@ -4,6 +4,8 @@
  * A node starts only if the file is valid. If the file changes while the node runs, valid content is used within a
  * second. Invalid content is logged, and the old keys stay in use. Keys never appear in a log or an error.
  *
+ * A failed read is repeated at each poll, because its cause may be temporary, such as a lack of descriptors.
+ *
  * The file is polled when the keys are requested, at most once a second, so there is no watcher to close.
  */
 import { statSync } from "node:fs";
@@ -24,18 +26,23 @@ const ALLOWED = `1 to ${KEYS_MAX} lines of at least ${KEY_BYTES_MIN * 2} hex dig
 export function openClusterKeys(file: string, clock: Clock, log: TransportLog): KeySource {
   let seen = stampOf(file);
   let keys = readKeys(file);
+  let hasFailed = false;
   let polledAtMs = clock.nowMs();
   return () => {
     const nowMs = clock.nowMs();
     if (nowMs - polledAtMs < POLL_INTERVAL_MS) return keys;
     polledAtMs = nowMs;
+    const stamp = stampOf(file);
+    const hasChanged = stamp !== seen;
+    if (!hasChanged && !hasFailed) return keys;
+    seen = stamp;
     try {
-      const stamp = stampOf(file);
-      if (stamp === seen) return keys;
-      seen = stamp;
       keys = readKeys(file);
+      hasFailed = false;
       log("the cluster's keys were read anew", { file, keys: keys.length });
     } catch (error) {
+      hasFailed = true;
+      if (!hasChanged) return keys;
       log("the cluster's keys could not be reloaded, so the previous keys stay in use", {
         file,
         reason: reasonOf(error),

@@ -1,11 +1,15 @@
-/** What a node knows about its memory while the process has no descriptor left. */
+/** The periodic checks of a node, while the process has no descriptor left. */
 import { execFileSync } from "node:child_process";
-import { closeSync, openSync } from "node:fs";
+import { closeSync, openSync, writeFileSync } from "node:fs";
 import { totalmem } from "node:os";
+import { join } from "node:path";
 import { beforeAll, describe, expect, test, vi } from "vitest";
+import { openClusterKeys } from "../../../src/lib/node/transport/cluster-keys.ts";
 import { cgroupLimitBytes } from "../../../src/lib/platform/cgroup-limit.ts";
 import { ProcessMemory } from "../../../src/lib/platform/process-memory.ts";
+import { realClock } from "../../../src/lib/platform/real-clock.ts";
 import { missingTools, skipNoteFor } from "../../support/tools.ts";
+import { scratchFolder } from "../storage/scratch.ts";
 
 const missing = missingTools("prlimit");
 const HOUR_MS = 3_600_000;
@@ -51,5 +55,18 @@ describe.skipIf(missing !== null)(`without descriptors${skipNoteFor(missing)}`, 
     const after = memory.read(2);
     expect(after.residentBytes).toBeGreaterThan(0);
     expect(after.residentLimitBytes).toBe(3000);
+  });
+
+  test("a changed file of cluster keys is reported once, and is read when descriptors are free again", () => {
+    const file = join(scratchFolder(), "keys");
+    const writeKeys = (count: number): void => writeFileSync(file, `${"ab".repeat(32)}\n`.repeat(count));
+    writeKeys(1);
+    let nowMs = 0;
+    const log = vi.fn();
+    const keys = openClusterKeys(file, { ...realClock, nowMs: () => (nowMs += HOUR_MS) }, log);
+    writeKeys(2);
+    expect(withoutDescriptors(() => [keys().length, keys().length])).toEqual([1, 1]);
+    expect(log).toHaveBeenCalledOnce();
+    expect(keys()).toHaveLength(2);
   });
 });
