@@ -163,6 +163,7 @@ describe("the catalogues", () => {
       "error.owner",
       "error.threadFailed",
       "error.preloads",
+      "error.fileOwner",
       "error.nodeCrashed",
       "error.noSuccessor",
       "error.notTakenOver",
