@@ -10,6 +10,8 @@ export const APPLICATION_EN = {
   repeats: "{event} ({times} times until {until} s)",
   "outcome.returns": "{event}, with the result {text}",
   "outcome.returnsLater": "{event}, with the result {text} after {seconds} s",
+  "outcome.revision": "{event}, with the revision {text}",
+  "outcome.revisionLater": "{event}, with the revision {text} after {seconds} s",
   "outcome.throws": "{event}, with the error {text}",
   "outcome.throwsLater": "{event}, with an error after {seconds} s: {text}",
   "note.promises":

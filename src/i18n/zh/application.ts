@@ -12,6 +12,8 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   repeats: "{event}（到 {until} 秒为止共 {times} 次）",
   "outcome.returns": "{event}，返回 {text}",
   "outcome.returnsLater": "{event}，{seconds} 秒后返回 {text}",
+  "outcome.revision": "{event}，返回版本号 {text}",
+  "outcome.revisionLater": "{event}，{seconds} 秒后返回版本号 {text}",
   "outcome.throws": "{event}，抛出 {text}",
   "outcome.throwsLater": "{event}，{seconds} 秒后抛出 {text}",
   "note.promises":

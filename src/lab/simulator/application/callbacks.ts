@@ -95,7 +95,7 @@ export class Callbacks {
       replica.reach(`is called back by ${method}`);
       for (const value of args) this.#unwrapped.onReceived(value, method, "argument");
       const result = await callback(...args);
-      this.#unwrapped.onSent(result);
+      this.#unwrapped.onSent(result, method);
       return result;
     };
     const exchange = (resolve: (result: unknown) => void, reject: (error: unknown) => void): void => {

@@ -6,8 +6,9 @@ import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { LockKind } from "../../../lib/wire/store-messages.ts";
 import type { Rng } from "../../rng.ts";
 import type { SimulatedEnvironment } from "../environment/environment.ts";
+import { digestOf } from "./digest.ts";
 import type { SimulateSettings } from "./options.ts";
-import { type CallOutcome, digestOf, type FailureReason, type StoryEvent } from "./story.ts";
+import type { CallOutcome, FailureReason, StoryEvent } from "./story.ts";
 import { emptyTally, type Tally } from "./tally.ts";
 
 export interface RunFailure {
@@ -93,11 +94,16 @@ export class RunRecord {
    * Adds to the event of a call how the call has ended. The text of a large result is expensive, so only the runs that
    * repeat a failure call `describe`.
    */
-  tellOutcome(event: StoryEvent | null, type: CallOutcome["type"], value: unknown, describe: () => string): void {
+  tellOutcome(
+    event: StoryEvent | null,
+    kind: Pick<CallOutcome, "type" | "isRevision">,
+    value: unknown,
+    describe: () => string,
+  ): void {
     if (event === null || this.failure !== null || !this.settings.isForStory) return;
     const text = describe();
     const shown = text.length > OUTCOME_LENGTH_MAX ? `${text.slice(0, OUTCOME_LENGTH_MAX)}…` : text;
-    event.outcome = { type, text: shown, digest: digestOf(value), afterMs: this.nowMs - event.atMs };
+    event.outcome = { ...kind, text: shown, digest: digestOf(value), afterMs: this.nowMs - event.atMs };
   }
 
   /** Ends the run. */

@@ -33,6 +33,7 @@ type ReplicaClientOptions = Pick<
 >;
 
 const WRITE = /^(machine\.command|kv\.(json\.)?(put|delete|compareAnd|transact|increment|update))/;
+const RETURNS_REVISION = /^kv\.(json\.)?(put|delete)$/;
 const READ = /^(machine\.query|kv\.(json\.)?(get|list|count))/;
 
 /** The calls that ask for work to be run. */
@@ -97,11 +98,17 @@ export class ReplicaClients {
     const text = `${operation} ${target}`.trim();
     if (!hasEnded) this.#writeEvents.set(call, this.#owner.tell("calls", { text }));
     else if (error !== undefined) this.#owner.tell("callFails", { text: `${text}: ${errorNameOf(error)}` });
-    else if (isWrite)
-      this.#record.tellOutcome(this.#writeEvents.get(call) ?? null, "returns", result, () => inspectedText(result, 0));
+    else if (isWrite) this.#tellResult(call);
     if (hasCode(error, "UNCERTAIN")) this.#record.tally.uncertainWrites += 1;
     if (isWrite) this.#pendingWrites += hasEnded ? -1 : 1;
     if (hasEnded) this.#owner.reach(`has the answer to ${operation}`);
+  }
+
+  #tellResult(write: TracedCall): void {
+    const { operation, result } = write;
+    const event = this.#writeEvents.get(write) ?? null;
+    const isRevision = RETURNS_REVISION.test(operation) && result !== null;
+    this.#record.tellOutcome(event, { type: "returns", isRevision }, result, () => inspectedText(result, 0));
   }
 
   /**

@@ -106,7 +106,7 @@ export class Services {
     if (caller === null) return endpoint.invoke(given);
     if (!caller.isAlive) return neverSettled();
     service.tally.calls += 1;
-    for (const value of given) this.unwrapped.onSent(value);
+    for (const value of given) this.unwrapped.onSent(value, method);
     const text = `${method}(${argumentsText(given)})`;
     const digest = this.#record.digestOf(given);
     const { args, invoke } = this.#withStandIns(caller, endpoint, given);
@@ -199,8 +199,8 @@ export class Services {
       this.pendingCalls -= 1;
       if (type === "throws") {
         const errorText = errorTextOf(value);
-        this.#record.tellOutcome(event, type, errorText, () => errorText);
-      } else this.#record.tellOutcome(event, type, value, () => inspectedText(value, RESULT_DEPTH));
+        this.#record.tellOutcome(event, { type }, errorText, () => errorText);
+      } else this.#record.tellOutcome(event, { type }, value, () => inspectedText(value, RESULT_DEPTH));
       // The caller could catch a failed assertion of the fake, or be dead.
       if (type === "throws" && isAssertion(value)) this.#record.fail("error", method, { cause: value });
       reply?.(outcome);

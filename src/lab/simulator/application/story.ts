@@ -1,6 +1,5 @@
 /** Tells a failed run in a few lines: the faults, and what the replicas did around them. */
-import { createHash } from "node:crypto";
-import { type InspectOptions, inspect } from "node:util";
+import { inspect } from "node:util";
 import { APPLICATION_EN } from "../../../i18n/en/application.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { printable } from "../../../i18n/text-width.ts";
@@ -22,6 +21,8 @@ export interface CallOutcome {
   readonly type: "returns" | "throws";
   /** The result or the error. */
   readonly text: string;
+  /** True if the result is a revision of the store, which a reader could take for the key's value. */
+  readonly isRevision?: boolean;
   readonly digest?: string;
   readonly afterMs: number;
 }
@@ -73,23 +74,17 @@ const REACH = 4;
 const JOB_ERRORS_MAX = 3;
 /** The story says how long a call took from this time on, because the call may have waited for a lock. */
 const SLOW_CALL_MS = 1000;
+/** A call that is made this often in a row counts as a poll. One that is made twice may be the duplicate at fault. */
+const POLL_TIMES_MIN = 3;
 
 /** A value's own code, such as a custom `inspect`, may throw, and that must not change the run. */
-function inspected(value: unknown, options: InspectOptions): string {
+export function inspectedText(value: unknown, depth = 1): string {
   try {
-    return inspect(value, { breakLength: Infinity, ...options });
+    return inspect(value, { breakLength: Infinity, depth, maxArrayLength: 5 });
   } catch {
     return "[unprintable]";
   }
 }
-
-export const inspectedText = (value: unknown, depth = 1): string => inspected(value, { depth, maxArrayLength: 5 });
-
-/** The custom `inspect` of a Buffer would shorten it. */
-const IN_FULL: InspectOptions = { depth: 8, maxArrayLength: null, maxStringLength: null, customInspect: false };
-
-export const digestOf = (value: unknown): string =>
-  createHash("sha256").update(inspected(value, IN_FULL)).digest("base64");
 
 export const argumentsText = (args: readonly unknown[]): string => args.map((value) => inspectedText(value)).join(", ");
 
@@ -113,10 +108,11 @@ export function eventSentence(told: StoryEvent, language: Language): string {
   return printable(event.replace(/\s*\n\s*/g, " "));
 }
 
-function withOutcome(event: string, { type, text, afterMs }: CallOutcome, language: Language): string {
+function withOutcome(event: string, { type, text, isRevision, afterMs }: CallOutcome, language: Language): string {
   const translate = applicationTranslator(language);
-  if (afterMs >= SLOW_CALL_MS) return translate(`outcome.${type}Later`, { event, text, seconds: secondsOf(afterMs) });
-  return type === "returns" && text === "undefined" ? event : translate(`outcome.${type}`, { event, text });
+  const kind = isRevision ? "revision" : type;
+  if (afterMs >= SLOW_CALL_MS) return translate(`outcome.${kind}Later`, { event, text, seconds: secondsOf(afterMs) });
+  return type === "returns" && text === "undefined" ? event : translate(`outcome.${kind}`, { event, text });
 }
 
 export function failureHeadline({ seed, reason, who, error }: FailedSeed, language: Language): string {
@@ -186,7 +182,8 @@ export const isOutward = ({ type }: StoryEvent): boolean => ["log", "arrives", "
 
 /**
  * Chooses the turning points, one line of each process that has logged, and then the events of a replica that
- * are nearest to its points.
+ * are nearest to its points. The last calls fill the lines that are left, because the call that breaks a check may
+ * come long after the fault.
  */
 export function toldEvents(events: readonly StoryEvent[], countMax = EVENTS_MAX): StoryEvent[] {
   if (events.length <= countMax) return [...events];
@@ -209,8 +206,17 @@ export function toldEvents(events: readonly StoryEvent[], countMax = EVENTS_MAX)
     if (point.type === "fails") offer(point, -3);
   }
   for (const outward of nearestOutward(events, points)) offer(outward, outward.type === "log" ? -2 : 0);
-  const nearest = [...distances].sort(([, a], [, b]) => a - b).slice(0, countMax);
-  return events.filter((event) => nearest.some(([chosen]) => chosen === event));
+  const nearest = [...distances].sort(([, a], [, b]) => a - b).map(([event]) => event);
+  const chosen = new Set([...new Set([...nearest, ...callsWithoutPolls(events).reverse()])].slice(0, countMax));
+  return events.filter((event) => chosen.has(event));
+}
+
+/** A poll is also left out where it stands alone, as it does between two other calls. */
+function callsWithoutPolls(events: readonly StoryEvent[]): StoryEvent[] {
+  const calls = events.filter(({ type }) => ["arrives", "arrivesLate", "calls", "calledBack"].includes(type));
+  const keyOf = ({ text, digest, outcome }: StoryEvent): string => `${text} ${digest} ${outcome?.digest}`;
+  const polls = new Set(calls.filter(({ repeats }) => (repeats?.times ?? 1) >= POLL_TIMES_MIN).map(keyOf));
+  return calls.filter((call) => !polls.has(keyOf(call)));
 }
 
 /**

@@ -18,18 +18,42 @@ interface Part {
   readonly keys: readonly string[];
 }
 
-/** Every result is searched, so the search of a large one ends after this many objects. */
+type Member = readonly [key: string, value: unknown];
+
+/** The search of a large result ends after this many objects. */
 const RECEIVED_PARTS_MAX = 100;
-/** Any item of a batch may come back alone, so more of what a replica sends is searched. */
-const SENT_PARTS_MAX = 1000;
+/** The members that are inspected in a run for each method, in each direction. */
+const BUDGET_MEMBERS = 10_000;
+/** This many members of each value are not charged, so that the answers of an idle queue never use up its budget. */
+const FREE_MEMBERS = 20;
 
 /** These methods of a response only read a body that has already arrived. */
 const BODY_READERS = ["json", "text", "arrayBuffer", "blob", "bytes", "formData"];
+
+/** How many more members may be inspected for each method. */
+class Budgets {
+  readonly #left = new Map<string, number>();
+
+  leftFor(method: string): number {
+    return this.#left.get(method) ?? BUDGET_MEMBERS;
+  }
+
+  charge(method: string, members: number): void {
+    if (members > FREE_MEMBERS) this.#left.set(method, this.leftFor(method) - (members - FREE_MEMBERS));
+  }
+}
 
 export class UnwrappedFakes {
   readonly #found = new Map<object, UnwrappedFake>();
   readonly #ignored = new WeakSet<object>();
   readonly #wrapped = new WeakSet<object>();
+  readonly #sentBudgets = new Budgets();
+  readonly #receivedBudgets = new Budgets();
+  /**
+   * False once an argument was too large for its budget. Any method may hand a part of that argument back, where it
+   * would look like a fake, so the search is then over for this run.
+   */
+  #knowsAllSent = true;
 
   get all(): UnwrappedFake[] {
     return [...this.#found.values()];
@@ -42,33 +66,47 @@ export class UnwrappedFakes {
     this.#ignored.add(service);
   }
 
-  /** What a replica sends is no fake, even if a service hands it back. */
-  onSent(value: unknown): void {
-    const parts = new Set(isObject(value) ? [value] : []);
+  /** What a replica sends is no fake, even if a service hands it back. Any item of a batch may come back alone. */
+  onSent(value: unknown, method: string): void {
+    if (!isObject(value) || !this.#knowsAllSent) return;
+    const membersMax = FREE_MEMBERS + this.#sentBudgets.leftFor(method);
+    const parts = new Set([value]);
+    let inspected = 0;
     for (const object of parts) {
       this.#ignored.add(object);
       if (isOpaque(object)) continue;
-      for (const [, member] of publicMembersOf(object, SENT_PARTS_MAX))
-        if (isObject(member) && parts.size <= SENT_PARTS_MAX) parts.add(member);
+      const members = publicMembersOf(object, membersMax + 1);
+      inspected += members.length;
+      if (inspected > membersMax) {
+        this.#knowsAllSent = false;
+        return;
+      }
+      for (const [, member] of members) if (isObject(member)) parts.add(member);
     }
+    this.#sentBudgets.charge(method, inspected);
   }
 
   /** `source` is the member or the method that the value comes from, such as "pool.connect". */
   onReceived(value: unknown, source: string, way: Way): void {
-    const parts: Part[] = isObject(value) ? [{ object: value, keys: [] }] : [];
+    if (!isObject(value) || !this.#knowsAllSent || this.#receivedBudgets.leftFor(source) <= 0) return;
+    const parts: Part[] = [{ object: value, keys: [] }];
+    let inspected = 0;
     for (const { object, keys } of parts) {
       if (this.#ignored.has(object) || isOpaque(object)) continue;
-      const method = asyncMethodOf(object);
+      const members = publicMembersOf(object);
+      inspected += members.length;
+      const method = asyncMethodAmong([...members, ...inheritedMembersOf(object)]);
       if (method !== undefined) {
         this.#found.set(object, { source, method, line: lineToWrite(source, keys, way) });
         continue;
       }
-      for (const [key, member] of publicMembersOf(object)) {
+      for (const [key, member] of members) {
         // A row or a cursor may refer to the fake that has made it.
         if (isObject(member) && !this.#wrapped.has(member) && parts.length < RECEIVED_PARTS_MAX)
           parts.push({ object: member, keys: [...keys, key] });
       }
     }
+    this.#receivedBudgets.charge(source, inspected);
   }
 }
 
@@ -88,17 +126,19 @@ function isBuiltIn(prototype: object): boolean {
   return typeof type === "function" && ownValueOf(type, "prototype") === prototype;
 }
 
+const inheritedMembersOf = (object: object): Member[] =>
+  prototypesOf(object)
+    .filter((prototype) => !isBuiltIn(prototype))
+    .flatMap((prototype) => publicMembersOf(prototype));
+
 /** An async generator does not count, because a service would turn its iterator into a promise. */
-function asyncMethodOf(object: object): string | undefined {
-  const owners = [object, ...prototypesOf(object).filter((prototype) => !isBuiltIn(prototype))];
-  return owners
-    .flatMap((owner) => publicMembersOf(owner))
+const asyncMethodAmong = (members: readonly Member[]): string | undefined =>
+  members
     .filter(([key]) => !BODY_READERS.includes(key))
     .find(([, member]) => types.isAsyncFunction(member) && !types.isGeneratorFunction(member))?.[0];
-}
 
 /** A name that begins with an underscore counts as private. */
-function publicMembersOf(object: object, itemsMax = RECEIVED_PARTS_MAX): (readonly [key: string, member: unknown])[] {
+function publicMembersOf(object: object, itemsMax = RECEIVED_PARTS_MAX): Member[] {
   const keys = Array.isArray(object)
     ? Array.from({ length: Math.min(object.length, itemsMax) }, (_, index) => String(index))
     : Object.getOwnPropertyNames(object);

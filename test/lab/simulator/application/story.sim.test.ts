@@ -52,6 +52,32 @@ describe("a story", () => {
     for (const done of [true, false]) expect(message).toContain(`kv.compareAndSet a, with the result { done: ${done}`);
   });
 
+  test("calls the result of a put or a delete the revision, but not that of another write", async () => {
+    const message = await messageOf(null, async ({ graft: { kv } }) => {
+      await kv.put("a", "");
+      await kv.delete("a");
+      await kv.delete("absent");
+      await kv.increment("count", 7);
+    });
+    expect(message).toMatch(/kv\.put a, with the revision (\d+)\n.*kv\.delete a, with the revision \1\n/);
+    expect(message).toContain("kv.delete absent, with the result null\n");
+    expect(message).toContain("kv.increment count, with the result 7\n");
+  });
+
+  test("fills its free lines with the last calls that are no polls", async () => {
+    const message = await messageOf({ next: () => null, save() {} }, async ({ db }) => {
+      for (let count = 0; count < 5; count++) await db.next();
+      for (let count = 0; count < 30; count++) {
+        await db.save(count);
+        await db.next();
+      }
+      await db.save("twice");
+      await db.save("twice");
+    });
+    expect(message.split("\n")).toHaveLength(25);
+    expect(message).toMatch(/db\.save\(28\).*\n.*db\.save\(29\).*\n.*db\.save\('twice'\).*\(2 times/);
+  });
+
   test("shows an error that a job has passed to onError, however much else has happened", async () => {
     let runs = 0;
     const message = await messageOf(null, ({ graft, signal }) => {
@@ -65,6 +91,7 @@ describe("a story", () => {
   test.each([
     ["deep inside", (count) => ({ a: { b: { c: { count } } } })],
     ["at the end of a long text", (count) => `${"x".repeat(300)}${count}`],
+    ["in the last of many bytes", (count) => Buffer.alloc(1000).fill(count, 999)],
     ["at the end of a long array", (count) => [...Array(200).fill(0), count]],
   ])("folds only equal calls if their results or arguments differ %s", async (_, valueFor) => {
     let counts: number[] = [];

@@ -1,6 +1,7 @@
 import { Readable } from "node:stream";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { simulate } from "../../../../src/index.ts";
+import { UnwrappedFakes } from "../../../../src/lab/simulator/application/unwrapped-fakes.ts";
 
 /** `fakeOf` returns the fake of the service "sdk", and `use` is what two replicas do with that service. */
 async function warningsOf(fakeOf, use) {
@@ -122,5 +123,46 @@ describe("a replica gets no warning for", () => {
     ],
   ])("%s", async (_, fakeOf, use) => {
     expect(await warningsOf(fakeOf, use)).toEqual([]);
+  });
+});
+
+describe("the budget of a method", () => {
+  const prices = Object.fromEntries(Array.from({ length: 2000 }, (_, n) => [`article-${n}`, n]));
+  const repeat = (times: number, call: () => unknown) => Promise.all(Array.from({ length: times }, call));
+
+  test.each<[string, (fakes: UnwrappedFakes, value: object) => void]>([
+    ["result", (fakes, value) => fakes.onReceived(value, "shop.all", "result")],
+    ["argument", (fakes, value) => fakes.onSent(value, "shop.save")],
+  ])("ends the search of a large %s after about 10,000 members", (_, pass) => {
+    const fakes = new UnwrappedFakes();
+    const reads = vi.spyOn(Object, "getOwnPropertyDescriptor");
+    onTestFinished(() => reads.mockRestore());
+    for (let call = 0; call < 50; call++) pass(fakes, prices);
+    expect(reads.mock.calls.filter(([object]) => object === prices).length).toBe(6 * 2000);
+  });
+
+  test("is not used up by the answers of an idle queue", () => {
+    const fakes = new UnwrappedFakes();
+    for (let poll = 0; poll < 11_000; poll++) fakes.onReceived({ messages: [] }, "queue.receive", "result");
+    fakes.onReceived({ messages: [new Connection()] }, "queue.receive", "result");
+    expect(fakes.all).toMatchObject([{ source: "queue.receive" }]);
+  });
+
+  test("that large results have used up leaves the other methods their warnings", async () => {
+    const fake = { all: () => prices, get: () => new Connection() };
+    const use = (sdk) => repeat(6, () => sdk.all()).then(() => sdk.get());
+    expect(await warningsOf(() => fake, use)).toEqual([expect.stringContaining("sdk.get")]);
+  });
+
+  test("that large arguments have used up keeps the earlier warnings, and causes no false one", async () => {
+    const saved: unknown[] = [];
+    const fake = { get: () => new Connection(), save: ({ entity }) => saved.push(entity), load: () => saved.at(-1) };
+    async function use(sdk) {
+      await sdk.get();
+      await repeat(6, () => sdk.save({ prices }));
+      await sdk.save({ prices, entity: new Connection() });
+      await sdk.load();
+    }
+    expect(await warningsOf(() => fake, use)).toEqual([expect.stringContaining("sdk.get")]);
   });
 });

@@ -1,0 +1,59 @@
+import { createHash } from "node:crypto";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { digestOf } from "../../../../src/lab/simulator/application/digest.ts";
+
+const SIZE = 100_000;
+const bytesEndingWith = (last: number): Uint8Array => new Uint8Array(SIZE).fill(last, -1);
+
+class Upload {
+  readonly body: unknown;
+
+  constructor(body: unknown) {
+    this.body = body;
+  }
+}
+
+const LARGE_VALUES: [string, (last: number) => unknown][] = [
+  ["a Buffer", (last) => Buffer.from(bytesEndingWith(last))],
+  ["an ArrayBuffer", (last) => bytesEndingWith(last).buffer],
+  ["a DataView", (last) => new DataView(bytesEndingWith(last).buffer)],
+  ["a string", (last) => `${"\n".repeat(SIZE)}${last}`],
+  ["bytes in an object in an array", (last) => [{ body: bytesEndingWith(last) }]],
+  ["bytes in an instance of a class", (last) => new Upload(bytesEndingWith(last))],
+  ["bytes in a Map", (last) => new Map([["body", bytesEndingWith(last)]])],
+];
+
+test.each(LARGE_VALUES)("the digest of %s hashes each byte once, unformatted", (_, valueFor) => {
+  const update = vi.spyOn(Object.getPrototypeOf(createHash("sha256")), "update");
+  onTestFinished(() => update.mockRestore());
+  digestOf(valueFor(1));
+  const hashed = update.mock.calls.reduce((sum, [data]) => sum + Object(data).length, 0);
+  expect(hashed).toBeGreaterThanOrEqual(SIZE);
+  expect(hashed).toBeLessThan(SIZE + 1000);
+});
+
+test.each<[string, (last: number) => unknown]>([
+  ...LARGE_VALUES,
+  ["a view of a part of a buffer", (last) => Uint8Array.of(1, 2).subarray(last - 1, last)],
+  ["a Date", (last) => new Date(last)],
+  ["a Set", (last) => new Set([last])],
+  ["a key", (last) => ({ [last]: null })],
+  ["a proxy", (last) => new Proxy({ last }, {})],
+  ["a number and its text", (last) => (last === 1 ? 1 : "1")],
+  ["the nesting of arrays", (last) => (last === 1 ? [[1], [2, 3]] : [[1, 2], [3]])],
+])("the digest of %s is equal for equal values, and differs for others", (_, valueFor) => {
+  expect(digestOf(valueFor(1))).toBe(digestOf(valueFor(1)));
+  expect(digestOf(valueFor(1))).not.toBe(digestOf(valueFor(2)));
+});
+
+test("a digest runs no getter, and ends despite a cycle, a revoked proxy or a detached buffer", () => {
+  const get = vi.fn();
+  const cyclic = Object.defineProperty({ self: {} }, "lazy", { get, enumerable: true });
+  cyclic.self = cyclic;
+  const { proxy, revoke } = Proxy.revocable({}, {});
+  revoke();
+  const detached = new ArrayBuffer(8);
+  structuredClone(detached, { transfer: [detached] });
+  expect(new Set([cyclic, proxy, detached].map(digestOf)).size).toBe(3);
+  expect(get).not.toHaveBeenCalled();
+});
