@@ -110,6 +110,23 @@ export function useBank({ service }: SetupContext, fake: Bank): Promise<void> {
   return bank.pay();
 }
 
+/** The members and the constructor that `vi.fn` and `jest.fn` add to a function. */
+type Mocked<Method> = Method & { new (...args: unknown[]): object; mock: { calls: unknown[] }; mockClear(): void };
+
+/** A method of a service is no mock, even if that of its fake is one. */
+export function useMailer(
+  { service }: SetupContext,
+  send: Mocked<(to: string) => Promise<number>>,
+  transaction: Mocked<Database["transaction"]>,
+): Promise<number> {
+  const mailer = service("mailer", { send });
+  const wrapper: typeof mailer = { send: (to) => mailer.send(to) };
+  // @ts-expect-error Only the fake's method has this member.
+  void mailer.send.mock;
+  // A generic method keeps its whole type.
+  return service("db", { transaction }).transaction(() => wrapper.send("ann"));
+}
+
 /** A node of either protocol is an `ElectedNode`. */
 export const asElected = (node: RaftNode | GraftNode): ElectedNode => node;
 

@@ -45,13 +45,23 @@ type HasCallbackForm<Method, Result> = [Result] extends [Promise<unknown>]
     : false;
 
 /**
+ * The type of a method, kept for its generics and overloads. A mock function also has members such as `mock`, which a
+ * service's method lacks, so its type is dropped if the one `Signature` describes all its calls.
+ */
+type KeptType<Method, Signature> = [keyof Method] extends [never]
+  ? OmitThisParameter<Method>
+  : Signature & Pick<Method, keyof Method> & (new (...args: unknown[]) => never) extends Method
+    ? unknown
+    : OmitThisParameter<Method>;
+
+/**
  * A fake that `service` has wrapped. Each of its methods returns a promise, and one that already did keeps its type.
  */
 export type SimulatedService<Fake> = {
   // A call takes the first signature that fits. The middle one holds even where the conditions stay open, as for a fake
   // with a type parameter.
   [Key in keyof Fake]: Fake[Key] extends (...args: infer Args) => infer Result
-    ? (ReturnsPromises<Result> extends true ? OmitThisParameter<Fake[Key]> : unknown) &
+    ? (ReturnsPromises<Result> extends true ? KeptType<Fake[Key], (...args: Args) => Result> : unknown) &
         ((...args: Args) => Promise<Awaited<Result>>) &
         (HasCallbackForm<Fake[Key], Result> extends true ? OmitThisParameter<Fake[Key]> : unknown)
     : Fake[Key];
