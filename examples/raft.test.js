@@ -31,6 +31,12 @@ const idsOf = (nodes) => nodes.map(({ id }) => id);
 const termOf = async (node) => (await node.report()).term;
 const lastEntryOf = async (node) => (await node.log()).entries.at(-1);
 
+/** Resolves when the node next asks the others to elect it. */
+const campaignOf = (cluster, { id }) =>
+  new Promise((resolve) =>
+    cluster.observe(({ node, to }) => node === id && ["preCandidate", "candidate"].includes(to) && resolve()),
+  );
+
 /** Returns what this node has applied, without asking any other node. */
 const colorAt = async (node) => (await node.get("color", "stale")).string();
 
@@ -65,11 +71,11 @@ test("nobody is elected without a quorum, and one returning node is enough for a
 test("a follower that was cut off catches up, and does not unseat the leader", async (t) => {
   const { cluster, leader, followers } = await start(t);
   const term = await termOf(leader);
-  const campaigns = new Promise((resolve) => cluster.observe(({ to }) => to === "preCandidate" && resolve()));
+  const campaign = campaignOf(cluster, followers[0]);
 
   await followers[0].isolate();
   await leader.put("color", "green");
-  await campaigns;
+  await campaign;
   assert.equal(await colorAt(followers[0]), "red");
 
   await cluster.heal();
@@ -113,9 +119,10 @@ test("a new leader backs up over the wrong logs of two nodes", async (t) => {
   const [partition] = cluster.faults;
   await Promise.allSettled(writesAt(leader, 50, "wrong"));
   const second = await successorOf(cluster, leader, misled);
-  await Promise.all(writesAt(second, 60, "green"));
-  const { entries, commitIndex } = await misled.log();
-  assert.ok(entries.at(-1).index >= commitIndex + 50);
+  await Promise.all(writesAt(second, 40, "green"));
+  // The wrong logs are longer than the right one, so only the terms of their entries show that they are wrong.
+  const right = await lastEntryOf(second);
+  for (const node of [leader, misled]) assert.ok((await lastEntryOf(node)).index > right.index);
 
   // The third leader knows nothing about the others' logs, so it has to search back from the end of its own.
   await second.crash({ force: true });
@@ -130,14 +137,20 @@ test("a new leader backs up over the wrong logs of two nodes", async (t) => {
 });
 
 test("a node that lacks a committed entry is not elected", async (t) => {
-  const { cluster, leader, followers } = await start(t);
+  // A node that has just started campaigns after this time for each node with a lower id.
+  const { cluster, leader, followers } = await start(t, { timing: { ...timing, earlyStartStepMs: 1500 } });
   const [behind, upToDate] = followers;
+  const campaign = campaignOf(cluster, behind);
   await behind.isolate();
   const index = await leader.put("color", "green");
   assert.ok((await lastEntryOf(behind)).index < index);
 
+  // Whoever campaigns first usually wins, so the other node returns only when this one is already asking for its vote.
+  await upToDate.crash();
   await leader.crash();
   await behind.heal();
+  await campaign;
+  await upToDate.heal();
 
   assert.equal(await cluster.waitForLeader({ not: leader.id }), upToDate.id);
   assert.equal((await upToDate.get("color")).string(), "green");
@@ -158,18 +171,21 @@ test("a follower that lags behind the leader's log receives a snapshot", async (
 test("a deposed leader that still believes that it leads answers no read", async (t) => {
   const { cluster, leader } = await start(t);
   await leader.isolate();
-  await leader.pause();
+  await leader.clock({ rate: 0.1, force: true }); // or it would soon step down by itself
+  const drift = cluster.faults.at(-1);
   await (await successorOf(cluster, leader)).put("color", "green");
+  assert.equal((await leader.report()).role, "leader");
 
-  const read = leader.get("color"); // waits for the paused node
+  const read = leader.get("color"); // waits for a majority until the node steps down
   const refused = assert.rejects(read, { code: "NOT_LEADER" });
-  await leader.resume();
+  await cluster.endFault(drift);
 
   await refused;
   assert.equal(await colorAt(leader), "red"); // this is what it would have answered
 });
 
-test("a committed write survives a crash of all nodes", async (t) => {
+// This test cannot show a missing sync. A crash ends only the node's thread, so the operating system keeps all writes.
+test("when all nodes start again, they recover a committed write from their logs", async (t) => {
   const { cluster, leader, followers } = await start(t);
   const nodes = [leader, ...followers];
   await leader.put("color", "green");
