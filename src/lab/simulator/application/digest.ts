@@ -16,21 +16,23 @@ export function digestOf(value: unknown): string {
   const hash = createHash("sha256");
   /** Each object is hashed once, and its number stands for it wherever it occurs. */
   const objects = new Map<object, { readonly number: number; readonly depth: number }>();
-  const add = (member: unknown, depth: number): void => {
-    if (isObject(member)) {
-      const known = objects.get(member) ?? { number: objects.size, depth };
-      objects.set(member, known);
-      hash.update(`object ${known.number};`);
-    } else if (typeof member === "string") hash.update(`string ${member.length};`).update(member, "utf16le");
-    else hash.update(`${inspect(member, SURFACE)};`);
+  const textOf = (member: unknown, depth: number): string => {
+    if (typeof member === "string") return `string ${member.length} ${member}`;
+    if (typeof member === "function") return inspect(member, SURFACE);
+    if (!isObject(member)) return `${typeof member} ${String(member)}`;
+    const known = objects.get(member) ?? { number: objects.size, depth };
+    objects.set(member, known);
+    return `object ${known.number}`;
   };
+  const add = (parts: readonly unknown[], depth: number): void =>
+    void hash.update(`${parts.length}:${parts.map((part) => textOf(part, depth)).join()};`, "utf16le");
   try {
-    add(value, 0);
+    add([value], 0);
     for (const [object, { depth }] of objects) {
       if (depth > DEPTH_MAX) break;
       const bytes = bytesOf(object);
-      if (bytes !== null) hash.update(`bytes ${bytes.length};`).update(bytes);
-      else for (const part of partsOf(object)) add(part, depth + 1);
+      if (bytes === null) add(partsOf(object), depth + 1);
+      else hash.update(`bytes ${bytes.length};`).update(bytes);
     }
   } catch {
     // A buffer may be detached, and `inspect` may run a getter that throws. Neither may change the run.
@@ -43,13 +45,14 @@ function bytesOf(object: object): Uint8Array | null {
   return types.isAnyArrayBuffer(object) ? new Uint8Array(object) : null;
 }
 
-/** Returns a description of the object, and then its keys and values. It runs no getter of a member. */
+/** Returns a description of the object, and then its members. An array's keys are left out, which is far quicker. */
 function partsOf(object: object): unknown[] {
   if (types.isProxy(object)) return [inspect(object, IN_FULL)];
+  if (Array.isArray(object)) return ["Array", ...Object.values(object)];
   const className = classNameOf(Object.getPrototypeOf(object));
-  const description = ["Object", "Array"].includes(className) ? className : inspect(object, SURFACE);
-  const keys = Reflect.ownKeys(object).filter((key) => Object.prototype.propertyIsEnumerable.call(object, key));
-  const members = keys.map((key) => [key, ownValueOf(object, key)]);
-  const entries: unknown[][] = types.isMap(object) || types.isSet(object) ? [...object.entries()] : [];
-  return [description, members.length, entries.length, ...members.flat(), ...entries.flat()];
+  const parts: unknown[] = [className === "Object" ? className : inspect(object, SURFACE)];
+  for (const key of [...Object.keys(object), ...Object.getOwnPropertySymbols(object)])
+    parts.push(key, ownValueOf(object, key));
+  if (types.isMap(object) || types.isSet(object)) for (const entry of object.entries()) parts.push(...entry);
+  return parts;
 }
