@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { isPortFree } from "../support/free-port.ts";
+import { STEADY } from "../support/live-cluster.ts";
 import { Running, runCluster, runUntilLeader } from "./run-cluster.ts";
 
 const leads = (line: { type: string }): boolean => line.type === "leaderChange";
@@ -129,7 +130,13 @@ describe("a cluster that cannot start prints one line and exits with 1", () => {
 
   test("if --size predates a member's removal, while without --size it starts and reports the removed node", async () => {
     const data = mkdtempSync(join(tmpdir(), "graft-data-"));
-    const cluster = await startCluster({ size: 3, dataDir: data, logLevel: "silent", onLog: () => undefined });
+    const cluster = await startCluster({
+      size: 3,
+      timing: STEADY,
+      dataDir: data,
+      logLevel: "silent",
+      onLog: () => undefined,
+    });
     await cluster.waitForLeader();
     await cluster.remove("n2");
     await cluster.close();

@@ -3,9 +3,9 @@ import { expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
 import { GRAFT, GraftProcess } from "../support/graft-cluster.ts";
-import { STEADY, testFolder } from "../support/live-cluster.ts";
+import { STEADY, STEADY_FACTOR, testFolder } from "../support/live-cluster.ts";
 
-test("with timeouts of 3 s, node.client and graft lock triple their TTL, and a short --ttl gets one warning", async () => {
+test("with longer timeouts, node.client and graft lock scale their TTL, and a short --ttl gets one warning", async () => {
   const broker = await startBroker({ port: 0 });
   onTestFinished(() => broker.close());
   const place = { cluster: { name: "graft", size: 1 }, nats: { servers: broker.url }, dataDir: await testFolder() };
@@ -17,6 +17,7 @@ test("with timeouts of 3 s, node.client and graft lock triple their TTL, and a s
     const { stdout, stderr } = await new GraftProcess(args, { NATS_URL: broker.url }).ended;
     return { ttls: stdout.match(/(?<="ttlMs":)\d+/g)?.sort(), warnings: stderr.match(/GRAFT_SHORT_TTL/g)?.length ?? 0 };
   };
-  expect(await listUnderLock()).toEqual({ ttls: ["15000", "30000"], warnings: 0 });
-  expect(await listUnderLock("--ttl", "5s")).toEqual({ ttls: ["15000", "5000"], warnings: 1 });
+  const [ofClient, ofLock] = [5_000, 10_000].map((defaultMs) => String(STEADY_FACTOR * defaultMs));
+  expect(await listUnderLock()).toEqual({ ttls: [ofClient, ofLock].sort(), warnings: 0 });
+  expect(await listUnderLock("--ttl", "5s")).toEqual({ ttls: [ofClient, "5000"].sort(), warnings: 1 });
 });

@@ -3,12 +3,10 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
-import { settledLeader } from "../support/live-cluster.ts";
-
-const TIMING = { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 1500, heartbeatMs: 100 };
+import { STEADY, settledLeader } from "../support/live-cluster.ts";
 
 async function cluster(options = {}): Promise<Cluster> {
-  const running = await startCluster({ size: 3, timing: TIMING, logLevel: "silent", ...options });
+  const running = await startCluster({ size: 3, timing: STEADY, logLevel: "silent", ...options });
   onTestFinished(() => running.close());
   return running;
 }
@@ -43,7 +41,7 @@ describe("the lease", () => {
     expect(holders(running)).toEqual([id]);
     expect((await running.node(id).report()).term).toBe(fencingToken);
     const seen = new Set<string>();
-    const untilMs = performance.now() + 3 * TIMING.electionTimeoutMinMs;
+    const untilMs = performance.now() + 3 * STEADY.electionTimeoutMinMs;
     while (performance.now() < untilMs) {
       for (const holder of holders(running)) seen.add(holder);
       await new Promise(setImmediate);
@@ -92,7 +90,7 @@ describe("the lease", () => {
     await running.node(id).transferLeadership(target);
     await lost;
     await next;
-    expect(performance.now() - askedMs).toBeGreaterThan(TIMING.electionTimeoutMinMs * 0.6);
+    expect(performance.now() - askedMs).toBeGreaterThan(STEADY.electionTimeoutMinMs * 0.6);
     expect(holders(running)).toEqual([target]);
   });
 

@@ -6,12 +6,10 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
+import { STEADY_FLAGS } from "../support/live-cluster.ts";
 import { type Finished, type Line, Running } from "./run-cluster.ts";
 
 const QUICK = ["--election-timeout", "150-300", "--heartbeat", "30", "--log-level", "silent"];
-
-/** Where a test counts on who leads: no stall of a busy machine is as long as this. */
-const PATIENT = ["--election-timeout", "5000-10000"];
 
 async function house() {
   const broker = await startBroker();
@@ -118,7 +116,7 @@ describe("graft-members", () => {
 
   test("shows a silent member, removes it, and transfers leadership", async () => {
     const { start, members } = await house();
-    const nodes = new Map(["n1", "n2", "n3", "n4"].map((id) => [id, start(id, "--size", "4", ...PATIENT)]));
+    const nodes = new Map(["n1", "n2", "n3", "n4"].map((id) => [id, start(id, "--size", "4", ...STEADY_FLAGS)]));
     const [reported] = await Promise.all([...nodes.values()].map((node) => node.line(follows)));
     const leader = String(reported?.node);
     const [victim = "", successor = "", ...others] = [...nodes.keys()].filter((id) => id !== leader);

@@ -14,19 +14,19 @@ import { DEFAULT_TIMING, type NodeId, type Timing } from "../../src/lib/raft/cor
 import type { Driver } from "../../src/lib/raft/driver/driver.ts";
 import type { Announcement } from "../../src/lib/raft/driver/driver-deps.ts";
 import type { Logger } from "../../src/lib/raft/ports/log.ts";
-import { testFolder, workerOptions } from "../support/live-cluster.ts";
+import { STEADY, testFolder, workerOptions } from "../support/live-cluster.ts";
 
 const PAUSES = 10;
 const HEARTBEAT_MS = 20;
-/** The leader must never be silent for this long, even on a busy machine. */
+/** The leader must never be silent for this long, even if the host stalls. `STEADY` would make the pauses too long. */
 const SHORT: Timing = {
   ...DEFAULT_TIMING,
-  electionTimeoutMinMs: 500,
-  electionTimeoutMaxMs: 550,
+  electionTimeoutMinMs: 1_200,
+  electionTimeoutMaxMs: 1_250,
   heartbeatMs: HEARTBEAT_MS,
 };
 /** A busy machine must not make those who are not frozen campaign. */
-const LONG: Timing = { ...SHORT, electionTimeoutMinMs: 1_500, electionTimeoutMaxMs: 3_000 };
+const LONG: Timing = { ...STEADY, heartbeatMs: HEARTBEAT_MS };
 const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
 /** The thread stands still, with its sockets open. */

@@ -58,6 +58,7 @@ async function started(options: ClusterOptions): Promise<Started> {
   });
   const cluster = await startCluster({
     size: 3,
+    timing: STEADY,
     logLevel: "silent",
     ...options,
     onEvent: (event) => {
@@ -72,7 +73,7 @@ async function started(options: ClusterOptions): Promise<Started> {
 describe("a cluster that records", () => {
   test("writes a node's recording on request, and the recording replays bit for bit", async () => {
     const dataDir = testFolder();
-    const { cluster } = await started({ dataDir, record: true, timing: STEADY });
+    const { cluster } = await started({ dataDir, record: true });
     const leader = await settledLeader(cluster);
     await cluster.node(leader).transferLeadership();
     await cluster.waitForLeader();

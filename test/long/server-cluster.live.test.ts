@@ -11,15 +11,14 @@ import { newFormation } from "../../src/lab/cluster/formation.ts";
 import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { type OpenNode, openNode } from "../../src/lib/node/open-node.ts";
-import { DEFAULT_TIMING } from "../../src/lib/raft/core/types.ts";
 import type { Driver } from "../../src/lib/raft/driver/driver.ts";
 import type { Announcement } from "../../src/lib/raft/driver/driver-deps.ts";
 import type { NodeReport } from "../../src/lib/raft/driver/report.ts";
 import { SAMPLED_SERVERS } from "../conformance/servers.ts";
+import { STEADY } from "../support/live-cluster.ts";
 import { ServerCluster } from "./server-routes.ts";
 
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
-const TIMING = { ...DEFAULT_TIMING, electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 100 };
 const AWAY_MS = 10_000;
 
 const nothing = (): void => {};
@@ -58,7 +57,7 @@ class Five {
       clusterName: "routes",
       folder,
       natsServers: [url],
-      timing: TIMING,
+      timing: STEADY,
       snapshotEvery: 100_000,
       priority: 0,
       log: QUIET,

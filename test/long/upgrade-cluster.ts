@@ -15,7 +15,7 @@ import {
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { FEATURE_LEVEL_MAX } from "../../src/lib/raft/core/types.ts";
 import { eventually } from "../support/eventually.ts";
-import { testFolder } from "../support/live-cluster.ts";
+import { STEADY, testFolder } from "../support/live-cluster.ts";
 import { withNewKeys } from "../support/nats-keys.ts";
 import { libraryUrl, releasedLibrary, type Version } from "./released.ts";
 
@@ -123,6 +123,7 @@ export class MixedCluster {
   readonly #hasUsers: boolean;
   readonly #nodes = new Map<string, NodeProcess>();
   readonly #processes: NodeProcess[] = [];
+  #nodeOptions: Partial<RaftNodeOptions> = {};
 
   /** Starts the nats-server, and no node yet. Without `configuration`, the server asks for no credentials. */
   static async open(configuration?: URL): Promise<MixedCluster> {
@@ -134,6 +135,13 @@ export class MixedCluster {
       await Promise.all(cluster.#processes.map((node) => node.kill()));
       await server.close();
     });
+    return cluster;
+  }
+
+  /** Like `open`, for a test that expects a stable leader: every node gets the timing `STEADY`. */
+  static async openSteady(): Promise<MixedCluster> {
+    const cluster = await MixedCluster.open();
+    cluster.#nodeOptions = { timing: STEADY };
     return cluster;
   }
 
@@ -179,6 +187,7 @@ export class MixedCluster {
       nats: this.login(id),
       dataDir: this.dataDir(id),
       snapshotEvery: 200,
+      ...this.#nodeOptions,
       ...options,
     };
     const node = new NodeProcess(version, await libraryUrl(version), all, execArgv);

@@ -17,7 +17,7 @@ describe.skipIf(releasedMissing)(`a feature level above 1${releasedSkipNote}`, {
   beforeAll(() => distOf("0.1.0"), 180_000);
 
   test("can be postponed, and once it is raised no released node takes part", async () => {
-    const cluster = await MixedCluster.open();
+    const cluster = await MixedCluster.openSteady();
     await Promise.all(IDS.map((id) => cluster.start(id, "current", id === "c" ? { featureLevel: 1 } : {})));
     const client = await cluster.releasedClient();
     await client.put("before", VALUE);

@@ -58,7 +58,7 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.1.0${releasedSkipNot
   beforeAll(() => distOf("0.1.0"), 180_000);
 
   test("fails no call, loses no write, and enables new features at its end", { timeout: 180_000 }, async () => {
-    const cluster = await MixedCluster.open();
+    const cluster = await MixedCluster.openSteady();
     await Promise.all(IDS.map((id) => cluster.start(id, "0.1.0")));
     // This client opens its session now and is idle until the end, so only the released version's
     // snapshots have the session.

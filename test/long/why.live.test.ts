@@ -7,6 +7,7 @@ import { expect, test } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import type { WhyCause } from "../../src/lib/operations/diagnostics/leader-change/explain.ts";
 import { leaderOf, Sabotage } from "../lib/operations/diagnostics/leader-change/saboteur.ts";
+import { PAST_STEADY_TIMEOUT_MS } from "../support/live-cluster.ts";
 import { repeats } from "../support/repeats.ts";
 import { SEED } from "../support/seed.ts";
 
@@ -31,7 +32,7 @@ interface Trial {
 }
 
 function trial(roll: () => number): Trial {
-  const ms = 900 + Math.floor(roll() * 2_000);
+  const ms = PAST_STEADY_TIMEOUT_MS + Math.floor(roll() * 2_000);
   const all: readonly Trial[] = [
     { harm: `pause ${ms}`, cause: "paused" },
     { harm: `block ${ms}`, cause: "eventLoopBlocked" },
@@ -63,7 +64,7 @@ function trial(roll: () => number): Trial {
 async function inject(cluster: Cluster, sabotage: Sabotage, leader: string, harm: string): Promise<void> {
   const node = cluster.node(leader);
   const others = cluster.nodeIds.filter((id) => id !== leader);
-  const forMs = 2_500;
+  const forMs = PAST_STEADY_TIMEOUT_MS;
   if (harm === "@pause") await node.pause(forMs);
   if (harm === "@isolate") await node.isolate(forMs);
   if (harm === "@cutFrom") await cluster.inject({ type: "partition", sides: [[leader], others] }, { forMs });
@@ -71,7 +72,7 @@ async function inject(cluster: Cluster, sabotage: Sabotage, leader: string, harm
   if (harm === "@clog") await node.clog(forMs);
   if (harm === "@stuck") await node.disk("stuck", { forMs });
   if (harm === "@failsFsync") await node.disk("failsFsync", { forMs });
-  if (harm === "@slowLoop") await node.slow({ busyMs: 1_200, everyMs: 1_250 }, { forMs });
+  if (harm === "@slowLoop") await node.slow({ busyMs: forMs, everyMs: forMs + 50 }, { forMs });
   if (harm === "@torn") await node.tearNextWrite({ forMs });
   if (harm === "@crash") await cluster.inject({ type: "crash", nodes: [leader] }, { forMs });
   if (/stuck|fails|torn/.test(harm)) await sabotage.write();

@@ -33,6 +33,9 @@ export const STEADY: Timing = {
   electionTimeoutMaxMs: STEADY_FACTOR * DEFAULT_TIMING.electionTimeoutMaxMs,
 };
 
+/** A fault of this duration outlasts the election timeout of `STEADY`, even if a stall delays the timer. */
+export const PAST_STEADY_TIMEOUT_MS = STEADY.electionTimeoutMaxMs + 1_500;
+
 /** `STEADY` as the flags of a command. */
 export const STEADY_FLAGS = ["--election-timeout", `${STEADY.electionTimeoutMinMs}-${STEADY.electionTimeoutMaxMs}`];
 

@@ -1,11 +1,12 @@
 /** The chaos level `greedy` on a live cluster. */
 import { expect, onTestFinished, test } from "vitest";
 import { runChaos, startCluster } from "../../../src/lab/index.ts";
+import { STEADY } from "../../support/live-cluster.ts";
 
 test("the level `greedy` injects only greedy clients, and reports a new term as a violation", {
   timeout: 120_000,
 }, async () => {
-  const cluster = await startCluster({ size: 3, logLevel: "silent" });
+  const cluster = await startCluster({ size: 3, timing: STEADY, logLevel: "silent" });
   onTestFinished(() => cluster.close());
   const end = new AbortController();
   const report = await runChaos(cluster, {

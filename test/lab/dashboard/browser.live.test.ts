@@ -15,6 +15,7 @@ import { type OperatorChannel, openOperatorChannel } from "../../../src/lib/oper
 import { requestStatus } from "../../../src/lib/operations/operator/status.ts";
 import { Running } from "../../e2e/run-cluster.ts";
 import { storedRun, storedState } from "../../lib/operations/jobs/records.ts";
+import { STEADY_FACTOR, STEADY_FLAGS } from "../../support/live-cluster.ts";
 import { expectAccessible } from "./accessibility.ts";
 
 const MARKUP = '<img src=x onerror="document.title=1">';
@@ -45,8 +46,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       browser = await launchChromium();
     });
     beforeEach(async () => {
-      // With these timeouts, a busy machine causes no election of its own.
-      cluster = await startDashboardCluster("--size", "3", "--election-timeout", "1200ms-1500ms");
+      cluster = await startDashboardCluster("--size", "3", ...STEADY_FLAGS);
       onTestFinished(() => cluster.stop());
       graft = await connect({ servers: cluster.nats, cluster: "graft", name: "tester" });
       operator = await openOperatorChannel({ servers: cluster.nats, cluster: "graft" });
@@ -267,7 +267,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await page.getByLabel("Filter by prefix").fill("");
       await graft.locks.request(MARKUP, async ({ fencingToken }) => {
         await shows("#locks code, #locks li").toBe(`${MARKUP}|tester holds token ${fencingToken}`);
-        await shows("#leases").toMatch(/tester[\d.]+ m?s \/ 7\.5 s/);
+        await shows("#leases").toMatch(new RegExp(`tester[\\d.]+ m?s / ${STEADY_FACTOR * 5}\\.0 s`));
         await expectAccessible(page);
       });
       await tab("Events");

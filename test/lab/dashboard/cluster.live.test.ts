@@ -5,10 +5,11 @@ import { LabObserver } from "../../../src/lab/dashboard/lab-observer.ts";
 import { LabSession } from "../../../src/lab/dashboard/lab-session.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { Running } from "../../e2e/run-cluster.ts";
+import { STEADY_FLAGS } from "../../support/live-cluster.ts";
 import { followDashboard } from "./stream.ts";
 
 test("a first visitor can replay the first election, and `graft dashboard` shows the same cluster", async () => {
-  const cluster = new Running(["--size", "3", "--json", "--dashboard", "0"]);
+  const cluster = new Running(["--size", "3", "--json", "--dashboard", "0", ...STEADY_FLAGS]);
   onTestFinished(() => void cluster.child.kill("SIGINT"));
   const { nats } = await cluster.line(({ type }) => type === "clusterStarted");
   const attached = new Running(["dashboard", "--nats", String(nats), "--json"], {}, "graft");

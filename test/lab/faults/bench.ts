@@ -8,10 +8,11 @@ import { connectKv } from "../../../src/lib/client/session/connect.ts";
 import type { NodeId } from "../../../src/lib/raft/core/types.ts";
 import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
 import { eventually } from "../../support/eventually.ts";
-import { settledLeader } from "../../support/live-cluster.ts";
+import { STEADY, settledLeader } from "../../support/live-cluster.ts";
 import { POLL } from "../../support/poll.ts";
 
-const TIMING = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 900, heartbeatMs: 50 };
+/** For tests that inject a fault at once, and then wait for the election timeout that it causes. */
+export const SHORT_TIMEOUTS = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 900, heartbeatMs: 50 };
 
 export interface Bench {
   readonly cluster: Cluster;
@@ -38,7 +39,7 @@ export async function faultBench(options: Partial<ClusterOptions> = {}): Promise
   const checks = new Set<() => void>();
   const cluster = await startCluster({
     size: 3,
-    timing: TIMING,
+    timing: STEADY,
     onLog: (line) => logs.push(line),
     onEvent: (event) => {
       events.push(event);

@@ -2,14 +2,14 @@
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { connectKv } from "../../../src/lib/client/session/connect.ts";
-import { becomes, ended, faultBench, leads, nobody } from "./bench.ts";
+import { becomes, ended, faultBench, leads, nobody, SHORT_TIMEOUTS } from "./bench.ts";
 
 const noServer = spawnSync("nats-server", ["--version"]).error !== undefined;
 const KINDS = noServer ? (["embedded"] as const) : (["embedded", "nats-server"] as const);
 
 describe.each(KINDS)("the broker, %s,", (broker) => {
   test("makes the leader step down when it is stopped, and serves the cluster again after heal", async () => {
-    const { cluster, leader, event, events, until, putMs } = await faultBench({ broker });
+    const { cluster, leader, event, events, until, putMs } = await faultBench({ broker, timing: SHORT_TIMEOUTS });
     let from = events.length;
     await expect(cluster.broker.stop("60s")).rejects.toMatchObject({ code: "FAULT_BREAKS_QUORUM" });
     await cluster.broker.stop("60s", { force: true });
@@ -22,14 +22,14 @@ describe.each(KINDS)("the broker, %s,", (broker) => {
   });
 
   test("is reconnected to by every node after a restart", async () => {
-    const { cluster, until, putMs } = await faultBench({ broker });
+    const { cluster, until, putMs } = await faultBench({ broker, timing: SHORT_TIMEOUTS });
     await cluster.broker.restart("50ms");
     for (const id of cluster.nodeIds) await until(id, ({ connected, traffic }) => connected && traffic.reconnects > 0);
     await putMs();
   });
 
   test("comes back on heal before its restart delay is over", async () => {
-    const { cluster, leader, event, events, putMs } = await faultBench({ broker });
+    const { cluster, leader, event, events, putMs } = await faultBench({ broker, timing: SHORT_TIMEOUTS });
     const from = events.length;
     const isRestarted = cluster.broker.restart("10s");
     await event(becomes(leader, "follower", "disconnected"), from);
@@ -41,7 +41,7 @@ describe.each(KINDS)("the broker, %s,", (broker) => {
   });
 
   test("stays stopped or paused until the longest of its overlapping faults ends", async () => {
-    const { cluster, event, events } = await faultBench({ broker });
+    const { cluster, event, events } = await faultBench({ broker, timing: SHORT_TIMEOUTS });
     await cluster.broker.stop("60s", { force: true });
     await cluster.broker.stop(1);
     await cluster.broker.restart(0);
@@ -62,7 +62,7 @@ describe.each(KINDS)("the broker, %s,", (broker) => {
   });
 
   test("keeps its connections open while it is paused, and resumes when the pause ends", async () => {
-    const { cluster, leader, event, events, until, putMs } = await faultBench({ broker });
+    const { cluster, leader, event, events, until, putMs } = await faultBench({ broker, timing: SHORT_TIMEOUTS });
     const from = events.length;
     // The leader steps down after 0.9 s, and a connection that is silent for 2 s may count as dead.
     await cluster.broker.pause("1500ms", { force: true });

@@ -1,7 +1,6 @@
 /** Clock drift and wall clock jumps, in isolation and in a real worker. */
 import { describe, expect, test } from "vitest";
 import { FaultyClock } from "../../../src/lab/faults/faulty-clock.ts";
-import { STEADY } from "../../support/live-cluster.ts";
 import { faultBench, nobody } from "./bench.ts";
 
 const TRUE = { clockRate: 1, wallAheadMs: 0 };
@@ -78,7 +77,7 @@ test("a worker whose clock runs twice as fast gains uptime faster than the other
 });
 
 test("a leader whose wall clock jumps ahead loses its lease, and a lease is granted again later", async () => {
-  const { cluster, leader } = await faultBench({ timing: STEADY });
+  const { cluster, leader } = await faultBench();
   const lost = cluster
     .node(leader)
     .lead(({ signal }) => new Promise((resolve) => signal.addEventListener("abort", resolve)));

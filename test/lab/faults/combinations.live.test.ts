@@ -2,8 +2,7 @@
 import { expect, test } from "vitest";
 import { faultText } from "../../../src/lab/faults/write-fault.ts";
 import { playLive } from "../../../src/lab/scenario/live/backend.ts";
-import { STEADY } from "../../support/live-cluster.ts";
-import { ended, faultBench, nobody } from "./bench.ts";
+import { ended, faultBench, nobody, SHORT_TIMEOUTS } from "./bench.ts";
 import { COMBINATIONS, combinationScenario } from "./combinations.ts";
 
 /**
@@ -17,7 +16,7 @@ test.each(UNTIMED)("%s", async (_, lines) => {
 });
 
 test("a hidden fault leaves the list with an event, and faults of other kinds and nodes stay", async () => {
-  const { cluster, events } = await faultBench({ timing: STEADY });
+  const { cluster, events } = await faultBench();
   await cluster.inject({ type: "disk", nodes: ["n1", "n2"], how: { type: "slow", ms: 1 } });
   await cluster.node("n1").disk("full");
   await cluster.node("n1").disk("slow", { ms: 2 });
@@ -27,7 +26,7 @@ test("a hidden fault leaves the list with an event, and faults of other kinds an
 });
 
 test("a lasting slow disk is listed and acts again after a spike", async () => {
-  const { cluster, event, putMs } = await faultBench({ size: 1, timing: STEADY });
+  const { cluster, event, putMs } = await faultBench({ size: 1 });
   await cluster.node("n1").disk("slow", { ms: 200, forMs: null });
   const [lasting] = cluster.faults;
   await cluster.node("n1").disk("slow", { ms: 1, forMs: 50 });
@@ -47,7 +46,7 @@ test.each([
   ['disk("well")', (cluster) => cluster.node("n1").disk("well")],
   ["endFault", (cluster, entries) => Promise.all(entries.map((entry) => cluster.endFault(entry)))],
 ])("%s ends a hidden fault too", async (_, end) => {
-  const { cluster, putMs } = await faultBench({ size: 1, timing: STEADY });
+  const { cluster, putMs } = await faultBench({ size: 1 });
   await cluster.node("n1").disk("slow", { ms: "1h" });
   const [hidden] = cluster.faults;
   await cluster.node("n1").disk("slow", { ms: 1 });
@@ -57,7 +56,7 @@ test.each([
 });
 
 test("a crash without options is listed, outlasts a shorter one, and leaves the list when the node restarts", async () => {
-  const { cluster, followers, event } = await faultBench({ timing: STEADY });
+  const { cluster, followers, event } = await faultBench();
   const node = cluster.node(followers[0] ?? nobody());
   await node.crash();
   await node.crash(1);
@@ -69,7 +68,7 @@ test("a crash without options is listed, outlasts a shorter one, and leaves the 
 });
 
 test("a broker restart is listed until heal ends it, and its call then resolves", async () => {
-  const { cluster, putMs } = await faultBench();
+  const { cluster, putMs } = await faultBench({ timing: SHORT_TIMEOUTS });
   const restarted = cluster.broker.restart("1h");
   expect(cluster.faults).toMatchObject([{ fault: { type: "broker" } }]);
   await cluster.heal();
@@ -79,7 +78,7 @@ test("a broker restart is listed until heal ends it, and its call then resolves"
 });
 
 test("heal ends a busy period of the event loop that is under way", async () => {
-  const { cluster, followers, event } = await faultBench({ timing: STEADY, hungAfterMs: 200 });
+  const { cluster, followers, event } = await faultBench({ hungAfterMs: 200 });
   const node = cluster.node(followers[0] ?? nobody());
   await node.slow({ busyMs: "1m", everyMs: "1m" });
   await event((one) => one.type === "nodeHung" && one.node === node.id);

@@ -14,7 +14,7 @@ import { faultText } from "../../../src/lab/faults/write-fault.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
-import { STEADY, testFolder, workerOptions } from "../../support/live-cluster.ts";
+import { testFolder, workerOptions } from "../../support/live-cluster.ts";
 import { ended, faultBench, nobody } from "./bench.ts";
 
 const BROKEN = { code: "FAULT_BREAKS_QUORUM" };
@@ -197,7 +197,7 @@ test("heal tries once to replace a lost disk, and rejects if there is no leader"
 });
 
 test("removing a node ends the faults that affected only that node", async () => {
-  const { cluster, followers } = await faultBench({ timing: STEADY });
+  const { cluster, followers } = await faultBench();
   const [one = nobody(), other = nobody()] = followers;
   await cluster.inject({ type: "crash", nodes: [one] });
   await cluster.links(one, other).drop(0.01);

@@ -2,8 +2,7 @@
 import { expect, test } from "vitest";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { playLive } from "../../../src/lab/scenario/live/backend.ts";
-import { STEADY } from "../../support/live-cluster.ts";
-import { becomes, faultBench, leads, nobody } from "./bench.ts";
+import { becomes, faultBench, leads, nobody, SHORT_TIMEOUTS } from "./bench.ts";
 
 const stopped = (node: string) => (event: { type: string; node?: string }) =>
   event.type === "nodeStopped" && event.node === node;
@@ -20,7 +19,7 @@ test("slow disks delay a write by their sync time, until they are healed", async
 });
 
 test("a leader whose disk is stuck steps down, and catches up after the disk is healed", async () => {
-  const { cluster, client, leader, event, events, until, putMs } = await faultBench();
+  const { cluster, client, leader, event, events, until, putMs } = await faultBench({ timing: SHORT_TIMEOUTS });
   const from = events.length;
   await cluster.node(leader).disk("stuck");
   const put = client.put("a", new Uint8Array(1)).catch(() => undefined);
@@ -34,7 +33,7 @@ test("a leader whose disk is stuck steps down, and catches up after the disk is 
 });
 
 test("a leader whose disk stays slow hands over, and the leader change names its disk", async () => {
-  const { cluster, leader, event, events, putMs } = await faultBench({ timing: STEADY });
+  const { cluster, leader, event, events, putMs } = await faultBench();
   const from = events.length;
   await cluster.node(leader).disk("slow", { ms: 400 });
   while (cluster.leader === leader) await putMs();
@@ -56,7 +55,7 @@ test("a follower whose disk is full stops appending, and catches up once there i
 });
 
 test("a leadership transfer to a node whose disk is full fails with that reason", async () => {
-  const { cluster, leader, followers, until, putMs } = await faultBench({ timing: STEADY });
+  const { cluster, leader, followers, until, putMs } = await faultBench();
   const [one = nobody()] = followers;
   await cluster.node(one).disk("full");
   await putMs(10_000);
@@ -69,7 +68,7 @@ test("a leadership transfer to a node whose disk is full fails with that reason"
 });
 
 test("a leader whose disk is full is replaced, and catches up once there is space", async () => {
-  const { cluster, leader, event, events, until, putMs } = await faultBench();
+  const { cluster, leader, event, events, until, putMs } = await faultBench({ timing: SHORT_TIMEOUTS });
   const from = events.length;
   await cluster.node(leader).disk("full");
   const put = putMs(10_000);
@@ -134,7 +133,7 @@ test("in a scenario, a node that is stopped by a torn write can be restarted", a
 });
 
 test("a torn write that is injected into a stopped node affects only its next run", async () => {
-  const { cluster, followers, until } = await faultBench({ timing: STEADY });
+  const { cluster, followers, until } = await faultBench();
   const [one = nobody()] = followers;
   const node = cluster.node(one);
   await cluster.inject({ type: "crash", nodes: [one] });

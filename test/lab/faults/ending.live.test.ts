@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/lab/cluster/cluster.ts";
 import { faultText } from "../../../src/lab/faults/write-fault.ts";
-import { STEADY } from "../../support/live-cluster.ts";
 import { faultBench } from "./bench.ts";
 
 const FORCE = { force: true };
@@ -11,7 +10,7 @@ const listed = (cluster: Cluster) => cluster.faults.map(({ fault }) => faultText
 
 /** The leader of five nodes keeps a majority with one follower paused and one crashed. */
 async function besideBrokenNodes() {
-  const bench = await faultBench({ size: 5, timing: STEADY });
+  const bench = await faultBench({ size: 5 });
   const [paused, crashed, one, other] = bench.followers.map((id) => bench.cluster.node(id));
   await paused.pause();
   await crashed.crash();
@@ -98,7 +97,7 @@ test.each([
   ["a full disk", "DATA_FOLDER_UNREADABLE", (node) => node.disk("full")],
   ["a disconnect", "NATS_UNREACHABLE", (node) => node.disconnect()],
 ])("a node that could not start because of %s runs once endFault has ended that", async (_, code, prevent) => {
-  const { cluster, followers } = await faultBench({ timing: STEADY });
+  const { cluster, followers } = await faultBench();
   const node = cluster.node(followers[0]);
   await prevent(node);
   await node.disk("slow", { ms: 1 });
@@ -112,7 +111,7 @@ test.each([
 });
 
 test("a node whose restart has failed without a broker runs once the broker is back, unless it was stopped", async () => {
-  const { cluster, followers } = await faultBench({ timing: STEADY });
+  const { cluster, followers } = await faultBench();
   const [wanted, stopped] = followers.map((id) => cluster.node(id));
   await Promise.all([wanted.stop(), stopped.stop()]);
   await cluster.broker.stop(FORCE);
@@ -125,7 +124,7 @@ test("a node whose restart has failed without a broker runs once the broker is b
 });
 
 test("a node whose restart has failed on a full disk keeps its damaged log once the disk is well", async () => {
-  const { cluster, followers } = await faultBench({ timing: STEADY });
+  const { cluster, followers } = await faultBench();
   await cluster.node(cluster.leader).put("a", "1");
   await cluster.waitForSync({ timeoutMs: "1m" });
   const node = cluster.node(followers[0]);
@@ -139,7 +138,7 @@ test("a node whose restart has failed on a full disk keeps its damaged log once 
 });
 
 test("endFault with the entry of a torn write that has struck ends the crash that it has caused", async () => {
-  const { cluster, followers, putMs } = await faultBench({ timing: STEADY });
+  const { cluster, followers, putMs } = await faultBench();
   const node = cluster.node(followers[0]);
   await node.tearNextWrite();
   const [torn] = cluster.faults;

@@ -2,8 +2,8 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { STEADY, testFolder } from "../../support/live-cluster.ts";
-import { type Bench, becomes, faultBench, leads, nobody } from "./bench.ts";
+import { PAST_STEADY_TIMEOUT_MS, testFolder } from "../../support/live-cluster.ts";
+import { type Bench, becomes, faultBench, leads, nobody, SHORT_TIMEOUTS } from "./bench.ts";
 
 const LASTING = { forMs: "60s" } as const;
 
@@ -19,7 +19,7 @@ async function growth(bench: Bench, value: (node: string) => Promise<number>, no
 }
 
 test("a partitioned leader steps down, the majority elects another, and the old leader follows after heal", async () => {
-  const { cluster, leader, followers, event, events, until, putMs } = await faultBench();
+  const { cluster, leader, followers, event, events, until, putMs } = await faultBench({ timing: SHORT_TIMEOUTS });
   const from = events.length;
   await cluster.partition([leader], followers);
   expect(await event(leads, from)).toMatchObject({ node: expect.not.stringMatching(leader) });
@@ -33,11 +33,11 @@ test("a partitioned leader steps down, the majority elects another, and the old 
 });
 
 test("an isolated follower does not raise the term, and follows the same leader when the isolation ends", async () => {
-  const { cluster, leader, followers, event, events, until } = await faultBench({ timing: STEADY });
+  const { cluster, leader, followers, event, events, until } = await faultBench();
   const [one = nobody()] = followers;
   const { term } = await cluster.node(leader).report();
   const from = events.length;
-  await cluster.node(one).isolate("5s");
+  await cluster.node(one).isolate(PAST_STEADY_TIMEOUT_MS);
   await event(becomes(one, "preCandidate"), from);
   await until(one, (report) => report.role === "follower" && report.leader === leader && report.term === term);
   expect(cluster.faults).toEqual([]);
@@ -45,7 +45,7 @@ test("an isolated follower does not raise the term, and follows the same leader 
 });
 
 test("cutting the link between the leader and one follower changes neither leader nor term", async () => {
-  const { cluster, leader, followers, event, events, putMs, until } = await faultBench({ timing: STEADY });
+  const { cluster, leader, followers, event, events, putMs, until } = await faultBench();
   const [one = nobody()] = followers;
   const { term } = await cluster.node(leader).report();
   const from = events.length;
@@ -58,7 +58,7 @@ test("cutting the link between the leader and one follower changes neither leade
 });
 
 test("a leader that can send but receives nothing steps down", async () => {
-  const { cluster, leader, event, events } = await faultBench();
+  const { cluster, leader, event, events } = await faultBench({ timing: SHORT_TIMEOUTS });
   const from = events.length;
   await cluster.link(null, leader).cut({ ...LASTING, force: true });
   await event(becomes(leader, "follower", "lostQuorum"), from);
@@ -67,7 +67,7 @@ test("a leader that can send but receives nothing steps down", async () => {
 });
 
 test("a link that drops every message cuts a follower off until it is healed", async () => {
-  const { cluster, leader, followers, event, events, until } = await faultBench({ timing: STEADY });
+  const { cluster, leader, followers, event, events, until } = await faultBench();
   const [one = nobody()] = followers;
   const from = events.length;
   await cluster.link(leader, one).drop(1, LASTING);
@@ -90,7 +90,7 @@ describe.each(["delay", "reorder"] as const)("%s", (how) => {
 });
 
 test("a duplicating link delivers extra heartbeats until it is healed", async () => {
-  const bench = await faultBench({ timing: STEADY });
+  const bench = await faultBench();
   const { cluster, leader, followers } = bench;
   const [one = nobody()] = followers;
   const heartbeats = async (node: string): Promise<number> => (await cluster.node(node).report()).heartbeats;
@@ -108,7 +108,7 @@ test("a duplicating link delivers extra heartbeats until it is healed", async ()
 test("corrupted frames are counted as unauthenticated, and none is after heal", async () => {
   const clusterKeyFile = join(await testFolder(), "key");
   await writeFile(clusterKeyFile, `${"5a".repeat(32)}\n`);
-  const bench = await faultBench({ clusterKeyFile, timing: STEADY });
+  const bench = await faultBench({ clusterKeyFile });
   const { cluster, leader, followers, until } = bench;
   const [one = nobody()] = followers;
   await cluster.link(leader, one).corrupt(1, LASTING);
@@ -129,7 +129,7 @@ test("corrupting a link is refused without a cluster key, unless it is forced", 
 });
 
 test("blocking AppendEntries stops replication while heartbeats still arrive", async () => {
-  const { cluster, leader, followers, until, putMs } = await faultBench({ timing: STEADY });
+  const { cluster, leader, followers, until, putMs } = await faultBench();
   const [one = nobody()] = followers;
   const { lastIndex, commitIndex, term } = await cluster.node(leader).report();
   await until(one, (report) => report.commitIndex === commitIndex && report.lastIndex === lastIndex);

@@ -1,13 +1,13 @@
 /** Real workers that are paused, slowed, crashed or disconnected from NATS. */
 import { expect, test } from "vitest";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
-import { becomes, ended, faultBench, leads, nobody } from "./bench.ts";
+import { becomes, ended, faultBench, leads, nobody, SHORT_TIMEOUTS } from "./bench.ts";
 
 /** A fault must outlast the election that it causes, even if the votes split. */
 const LONGER_THAN_AN_ELECTION = "5s";
 
 test("a paused leader is replaced, and follows the new leader when the pause ends", async () => {
-  const { cluster, leader, event, events, until } = await faultBench();
+  const { cluster, leader, event, events, until } = await faultBench({ timing: SHORT_TIMEOUTS });
   const from = events.length;
   await cluster.node(leader).pause(LONGER_THAN_AN_ELECTION);
   let answered = false;
@@ -74,7 +74,7 @@ test("a slow event loop makes a node answer late, and healing ends the fault", a
 });
 
 test("a disconnected leader says that it lost NATS, is replaced, and comes back by itself", async () => {
-  const { cluster, leader, event, events, until } = await faultBench();
+  const { cluster, leader, event, events, until } = await faultBench({ timing: SHORT_TIMEOUTS });
   const from = events.length;
   await cluster.node(leader).disconnect(LONGER_THAN_AN_ELECTION);
   await event(becomes(leader, "follower", "disconnected"), from);
@@ -92,7 +92,7 @@ test("the broker announces a disconnected leader, so the followers need not wait
 });
 
 test("a leader with a clogged connection is replaced, and follows the new leader when the clog ends", async () => {
-  const { cluster, leader, event, events, until } = await faultBench();
+  const { cluster, leader, event, events, until } = await faultBench({ timing: SHORT_TIMEOUTS });
   const from = events.length;
   await cluster.node(leader).clog(LONGER_THAN_AN_ELECTION);
   expect(await event(leads, from)).toMatchObject({ node: expect.not.stringMatching(leader) });
@@ -141,7 +141,7 @@ test("restarting a running node stops it and starts it again", async () => {
 });
 
 test("a node that stops before it could subscribe to join requests logs nothing about them", async () => {
-  const { cluster, followers, event, events, logs } = await faultBench();
+  const { cluster, followers, event, events, logs } = await faultBench({ timing: SHORT_TIMEOUTS });
   const [one = nobody()] = followers;
   await cluster.node(one).crash();
   const from = events.length;

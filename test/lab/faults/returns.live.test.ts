@@ -3,13 +3,12 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { LogCopies } from "../../../src/lab/cluster/faults/log-copies.ts";
 import { FaultRestarts } from "../../../src/lab/cluster/faults/restarts.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { STEADY } from "../../support/live-cluster.ts";
 import { ended, faultBench, nobody } from "./bench.ts";
 
 test.each(["crash", "wipe"] as const)(
   "a node that cannot reach NATS when its %s is over comes back once it can",
   async (type) => {
-    const { cluster, followers, event, events } = await faultBench({ timing: STEADY });
+    const { cluster, followers, event, events } = await faultBench();
     const [one = nobody()] = followers;
     const from = events.length;
     await cluster.node(one).disconnect("2s");
@@ -23,7 +22,7 @@ test.each(["crash", "wipe"] as const)(
 );
 
 test("a node whose wipe expires while it is still stopping comes back as a new incarnation", async () => {
-  const { cluster, followers } = await faultBench({ timing: STEADY });
+  const { cluster, followers } = await faultBench();
   const [one = nobody()] = followers;
   const { incarnation } = await cluster.node(one).report();
   await cluster.inject({ type: "wipe", nodes: [one] }, { forMs: 1 });
@@ -34,7 +33,7 @@ test("a node whose wipe expires while it is still stopping comes back as a new i
 });
 
 test("heal waits for the restart of a node whose fault has just expired", async () => {
-  const { cluster, followers, event } = await faultBench({ timing: STEADY });
+  const { cluster, followers, event } = await faultBench();
   const [one = nobody()] = followers;
   await cluster.inject({ type: "crash", nodes: [one] }, { forMs: 300 });
   await event(ended("crash"));
@@ -43,7 +42,7 @@ test("heal waits for the restart of a node whose fault has just expired", async 
 });
 
 test("a node that is crashed before its start is reported stays down", async () => {
-  const { cluster, followers } = await faultBench({ timing: STEADY });
+  const { cluster, followers } = await faultBench();
   const [one = nobody()] = followers;
   const node = cluster.node(one);
   await node.crash();

@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { textWidth } from "../../../../src/i18n/text-width.ts";
 import { startCluster } from "../../../../src/lab/cluster/cluster.ts";
 import { imposeConditions } from "../../../../src/lab/timing/live.ts";
-import { STEADY } from "../../../support/live-cluster.ts";
+import { STEADY, STEADY_FACTOR } from "../../../support/live-cluster.ts";
 
 const run = (line: string, ...more: string[]): Promise<{ code: unknown; stdout: string }> =>
   new Promise((resolve) => {
@@ -117,10 +117,10 @@ test(
     expect(measured.pause.ms).toBeGreaterThanOrEqual(300);
     expect(measured.rtt.coveredMs).toBeGreaterThan(9 * 500);
     expect(current.setting).toEqual({
-      electionTimeoutMinMs: 1500,
-      electionTimeoutMaxMs: 3000,
+      electionTimeoutMinMs: STEADY.electionTimeoutMinMs,
+      electionTimeoutMaxMs: STEADY.electionTimeoutMaxMs,
       heartbeatMs: 100,
-      leaseMs: 900,
+      leaseMs: STEADY_FACTOR * 300,
     });
     expect(await cluster.node("n1").report()).toMatchObject({ lastIndex });
   },

@@ -1,7 +1,7 @@
 /** Harm is done to the leader of a real cluster; the record names it, from measurements alone. */
 import { expect, test } from "vitest";
 import type { ClusterEvent } from "../../../../../src/lab/cluster/events.ts";
-import { STEADY, settledLeader } from "../../../../support/live-cluster.ts";
+import { PAST_STEADY_TIMEOUT_MS, settledLeader } from "../../../../support/live-cluster.ts";
 import { leaderOf, Sabotage } from "./saboteur.ts";
 
 test("the first election has the cause firstElection, and blames no node", async () => {
@@ -11,13 +11,12 @@ test("the first election has the cause firstElection, and blames no node", async
 });
 
 test.each([
-  ["pause 4500", "paused", 4_300],
-  ["block 4500", "eventLoopBlocked", 4_300],
+  [`pause ${PAST_STEADY_TIMEOUT_MS}`, "paused", PAST_STEADY_TIMEOUT_MS - 200],
+  [`block ${PAST_STEADY_TIMEOUT_MS}`, "eventLoopBlocked", PAST_STEADY_TIMEOUT_MS - 200],
   ["disconnect", "disconnected", null],
   ["throw", "crash", null],
 ])('a leader that suffers the fault "%s" loses leadership with the cause %s', async (harm, cause, leastMs) => {
-  // A busy machine takes it from nobody before.
-  const sabotage = new Sabotage({ timing: STEADY });
+  const sabotage = new Sabotage();
   const cluster = await sabotage.cluster;
   const { leader, term } = await sabotage.harmLeader(harm);
   const why = await sabotage.why(term);
@@ -27,7 +26,7 @@ test.each([
 });
 
 test("a crash, a hand-over, a removal and a stop are told apart", async () => {
-  const sabotage = new Sabotage({ size: 5, timing: STEADY });
+  const sabotage = new Sabotage({ size: 5 });
   const cluster = await sabotage.cluster;
   await settledLeader(cluster);
   const first = await leaderOf(cluster);
@@ -50,7 +49,7 @@ test("a crash, a hand-over, a removal and a stop are told apart", async () => {
 });
 
 test("a healthy leader is not blamed when the majority crashes", async () => {
-  const sabotage = new Sabotage({ timing: STEADY });
+  const sabotage = new Sabotage();
   const cluster = await sabotage.cluster;
   await settledLeader(cluster);
   const { leader, term } = await leaderOf(cluster);
@@ -65,7 +64,7 @@ test("a healthy leader is not blamed when the majority crashes", async () => {
 });
 
 test("a node of higher priority is handed leadership, and the record says so", async () => {
-  const sabotage = new Sabotage({ priorities: { n3: 1 }, timing: STEADY });
+  const sabotage = new Sabotage({ priorities: { n3: 1 } });
   const cluster = await sabotage.cluster;
   const { leader, term } = await leaderOf(cluster);
   if (leader === "n3") await cluster.node("n3").transferLeadership("n1");
@@ -74,10 +73,10 @@ test("a node of higher priority is handed leadership, and the record says so", a
 });
 
 test("a leader that spends its election timeout on a client's read is called overloaded", async () => {
-  const sabotage = new Sabotage({ timing: STEADY });
+  const sabotage = new Sabotage();
   await settledLeader(await sabotage.cluster);
   const { leader, term } = await leaderOf(await sabotage.cluster);
-  await sabotage.read(`${leader} overload 4500`);
+  await sabotage.read(`${leader} overload ${PAST_STEADY_TIMEOUT_MS}`);
   const why = await sabotage.why(term);
   expect(why, JSON.stringify(why)).toMatchObject({ cause: "overloaded", blamed: [leader] });
 });

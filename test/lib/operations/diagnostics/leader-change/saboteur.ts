@@ -6,9 +6,8 @@ import type { ClusterEvent } from "../../../../../src/lab/cluster/events.ts";
 import { connectClient } from "../../../../../src/lib/client/session/connect.ts";
 import type { CommandClient } from "../../../../../src/lib/client/session/session-client.ts";
 import type { Why } from "../../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
+import { STEADY } from "../../../../support/live-cluster.ts";
 import { POLL } from "../../../../support/poll.ts";
-
-export const TIMING = { electionTimeoutMinMs: 300, electionTimeoutMaxMs: 600, heartbeatMs: 60 };
 
 type Is<E extends ClusterEvent> = (event: ClusterEvent) => event is E;
 
@@ -23,7 +22,7 @@ export class Sabotage {
     const stateMachine = fileURLToPath(new URL("machines/saboteur.mjs", import.meta.url));
     this.cluster = startCluster({
       size: 3,
-      timing: TIMING,
+      timing: STEADY,
       stateMachine,
       logLevel: "silent",
       ...options,
