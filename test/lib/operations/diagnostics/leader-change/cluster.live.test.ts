@@ -66,6 +66,7 @@ test("a healthy leader is not blamed when the majority crashes", async () => {
 test("a node of higher priority is handed leadership, and the record says so", async () => {
   const sabotage = new Sabotage({ priorities: { n3: 1 } });
   const cluster = await sabotage.cluster;
+  await settledLeader(cluster);
   const { leader, term } = await leaderOf(cluster);
   if (leader === "n3") await cluster.node("n3").transferLeadership("n1");
   const from = leader === "n3" ? term + 1 : term;
