@@ -15,7 +15,7 @@ import { type PromptAnswer, PromptExecutor } from "../../src/lab/console/prompt-
 import { parsePromptLine } from "../../src/lab/console/prompt-grammar.ts";
 import type { RunningCluster } from "../../src/lab/console/running-cluster.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
-import { settledLeader } from "../support/live-cluster.ts";
+import { STEADY, settledLeader } from "../support/live-cluster.ts";
 
 /** The time limit of a put or a get. */
 const CALL_MS = 1_500;
@@ -30,8 +30,7 @@ let quits = 0;
 beforeAll(async () => {
   cluster = await startCluster({
     size: 3,
-    // Nobody is to lose leadership but by what is typed, on a busy machine either.
-    timing: { electionTimeoutMinMs: 1_000, electionTimeoutMaxMs: 2_000, heartbeatMs: 100 },
+    timing: STEADY,
     logLevel: "silent",
     onEvent: (event) => faults.observe(event, performance.now()),
   });

@@ -1,5 +1,6 @@
 /** The prompt of the built program, on a terminal, driven by key presses. */
 import { describe, expect, test } from "vitest";
+import { STEADY_FLAGS } from "../support/live-cluster.ts";
 import { hasTerminal, Terminal, THREE_NODES_COMMITTED } from "./run-terminal.ts";
 
 const CTRL_C = "\x03";
@@ -11,7 +12,7 @@ describe.skipIf(!hasTerminal)(
   () => {
     test("a user partitions the leader, sees a new leader, heals, and reads the cause with `why`", async () => {
       // With this timeout, a stall of a busy host neither starts an election nor is named as its cause.
-      const terminal = new Terminal(["--size", "3", "--election-timeout", "2000-4000"]);
+      const terminal = new Terminal(["--size", "3", ...STEADY_FLAGS]);
       // A follower that has never heard from the leader cannot report that it fell silent.
       await terminal.seen(THREE_NODES_COMMITTED);
       const [, first] = await terminal.seen(LEADS);
