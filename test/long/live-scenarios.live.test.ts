@@ -1,4 +1,4 @@
-/** Plays the scenarios on worker threads and a real nats-server, slowed down so that a stall of the host changes nothing. */
+/** Plays the scenarios on worker threads and a real nats-server, so slowly that a stall of the host changes nothing. */
 import { expect, test } from "vitest";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 import { playLive } from "../../src/lab/scenario/live/backend.ts";
@@ -26,9 +26,23 @@ test("slowing a scenario down multiplies its times and their defaults, and no ot
   });
 });
 
+let previousStart: Promise<void> = Promise.resolve();
+
+/**
+ * Waits until no other cluster is starting, and returns the function that lets the next one start. A start keeps the
+ * cores busy, and nats-server gives each login only 2 s.
+ */
+function turnToStart(): Promise<() => void> {
+  return new Promise((giveTurn) => {
+    previousStart = previousStart.then(() => new Promise((endTurn) => giveTurn(() => endTurn())));
+  });
+}
+
 for (const { name, text } of LIVE_SCENARIOS.filter(({ name }) => name !== LEADER_FLAP))
   test.concurrent(`${name} passes with nats-server`, { timeout: PLAY_MS_MAX }, async () => {
     const scenario = steadyScenario(parseScenario(text));
-    const { failure } = await playLive(scenario, { nats: null, broker: "nats-server", seed: SEED });
+    const endTurn = await turnToStart();
+    const options = { nats: null, broker: "nats-server", seed: SEED, onStatement: endTurn } as const;
+    const { failure } = await playLive(scenario, options).finally(endTurn);
     expect(failure).toBeNull();
   });
