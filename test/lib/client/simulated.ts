@@ -13,7 +13,8 @@ import type { NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
 
 export const TTL_MS = 2000;
 
-interface ClientOptions extends Partial<Pick<GraftOverDeps, "cluster" | "namespace" | "logger" | "onUnnoticed">> {
+interface ClientOptions
+  extends Partial<Pick<GraftOverDeps, "cluster" | "namespace" | "maxRuns" | "logger" | "onUnnoticed">> {
   ttlMs?: number | undefined;
   callTimeoutMs?: number;
   releaseOnDisconnect?: boolean;

@@ -1,10 +1,11 @@
-/** The option `signal` of the calls of `kv` and `limits`, on a simulated cluster. */
+/** The option `signal` of the client's calls, on a simulated cluster. */
 import { getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 import type { Kv } from "../../../../src/lib/client/kv/kv.ts";
-import { type Client, hold, present, simulated } from "../simulated.ts";
+import { aborted, type Client, hold, present, simulated } from "../simulated.ts";
 
 const ABSENT = { type: "absent" } as const;
+const ANYTHING = { "~standard": { validate: (value: unknown) => ({ value }) } };
 
 const writes = (client: Client, kv: Kv, signal: AbortSignal): Promise<unknown>[] => [
   kv.put("a", "1", { signal }),
@@ -18,6 +19,8 @@ const writes = (client: Client, kv: Kv, signal: AbortSignal): Promise<unknown>[]
   kv.transact({ write: [{ delete: "b" }] }, { signal }),
   kv.increment("n", 1, { signal }),
   kv.deletePrefix("p/", { signal }),
+  kv.json("j/", ANYTHING).put("a", 1, { signal }),
+  kv.json("j/", ANYTHING).delete("a", { signal }),
   client.limits.set({ watchers: 99 }, { signal }),
 ];
 
@@ -28,7 +31,18 @@ const reads = (client: Client, kv: Kv, signal: AbortSignal): Promise<unknown>[] 
   kv.count({ signal }),
   kv.update("u", () => "1", { signal }),
   kv.mirror({ signal }),
+  kv.json("j/", ANYTHING).get("a", { signal }),
+  kv.json("j/", ANYTHING).list({ signal }),
+  kv.json("j/", ANYTHING).update("u", () => 1, { signal }),
+  kv.json("j/", ANYTHING).mirror({ signal }),
   client.limits.get({ signal }),
+  client.locks.query({ signal }),
+  client.shards("group", 1).owners({ signal }),
+  client.shards("group", 1).status({ signal }),
+  // Each call of a schedule begins with a read.
+  ...(["status", "history", "trigger", "pause", "resume", "cancel", "remove"] as const).map((call) =>
+    client.schedule(call, { cron: "@daily" })[call]({ signal }),
+  ),
 ];
 
 const reasonsOf = async (calls: Promise<unknown>[]): Promise<unknown[]> =>
@@ -100,4 +114,26 @@ test(
     await Promise.all([...puts, last, client.close()]);
     expect((await sim.client().kv.listKeys()).items).toHaveLength(20);
   }),
+);
+
+test(
+  "an abort ends the wait for a lock, a once and a triggered run with its reason, and ends an observer",
+  simulated(async (sim) => {
+    const client = sim.client();
+    await client.locks.acquire("job");
+    void client.once("job", ({ signal }) => aborted(signal));
+    const stop = new AbortController();
+    const { signal } = stop;
+    const leaders = client.election("job").observe({ signal });
+    await leaders.next();
+    const last = leaders.next();
+    const reasons = reasonsOf([
+      client.locks.acquire("job", { signal }),
+      client.once("job", () => {}, { signal }),
+      client.schedule("job", { cron: "@daily" }).trigger({ wait: true, signal }),
+    ]);
+    await sim.sleep(200);
+    stop.abort("stop");
+    expect([await reasons, (await last).done]).toEqual([["stop", "stop", "stop"], true]);
+  }, "cluster of 1"),
 );

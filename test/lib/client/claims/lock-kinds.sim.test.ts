@@ -1,8 +1,9 @@
 /**
  * `locks.acquire`, locks on several names and semaphores with different limits, and all of these below feature level 3.
  */
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { LockOptions } from "../../../../src/index.ts";
+import { StoreState } from "../../../../src/lib/store/state.ts";
 import { aborted, hold, present, simulated, TTL_MS } from "../simulated.ts";
 
 const onOneNode = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 1");
@@ -129,6 +130,48 @@ test(
     present(holders[0]).release();
     await holders[0]?.outcome;
     expect(await client.locks.query()).toMatchObject([{ limit: 3, holderCount: 3, waiterCount: 1 }]);
+  }),
+);
+
+test(
+  "a semaphore counts as shared if its limit is above 1",
+  onOneNode(async (sim) => {
+    const { locks } = sim.client();
+    const grants = [await locks.acquire("a", { limit: 1 }), await locks.acquire("b", { limit: 2 })];
+    expect(grants.map(({ mode }) => mode)).toEqual(["exclusive", "shared"]);
+    expect(await locks.query()).toMatchObject(grants.map(({ mode }) => ({ holders: [{ mode }] })));
+  }),
+);
+
+test(
+  "a query lists 100 holders and 100 waiters of a lock, and counts all of them",
+  onOneNode(async (sim) => {
+    const client = sim.client();
+    for (let at = 0; at < 203; at++) hold(client, "a", { mode: at < 101 ? "shared" : "exclusive" });
+    const [lock] = await client.locks.query();
+    expect(lock).toMatchObject({ limit: 10_000, holderCount: 101, waiterCount: 102 });
+    expect([lock.holders.length, lock.waiters.length]).toEqual([100, 100]);
+  }),
+);
+
+test(
+  "a query returns all locks in the order of their names, although they fill several pages",
+  onOneNode(async (sim) => {
+    const { locks } = sim.client();
+    const names = Array.from({ length: 320 }, (_, at) => String(at).padStart(1000, "0"));
+    for (let end = names.length; end > 0; end -= 64) await locks.acquire(names.slice(end - 64, end));
+    expect((await locks.query()).map(({ name }) => name)).toEqual(names);
+  }),
+);
+
+test(
+  "a query reports pausedMs while the store grants no locks",
+  onOneNode(async (sim) => {
+    const { locks } = sim.client();
+    await locks.acquire("a");
+    const pause = vi.spyOn(StoreState.prototype, "pausedMs", "get").mockReturnValue(7000);
+    onTestFinished(() => pause.mockRestore());
+    expect(await locks.query()).toMatchObject([{ name: "a", pausedMs: 7000 }]);
   }),
 );
 

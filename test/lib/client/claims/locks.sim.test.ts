@@ -1,5 +1,6 @@
 /** Locks, elections and `once`. The numbered tests are faults that other systems have shipped. */
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { ClientClaim } from "../../../../src/lib/client/claims/claim.ts";
 import { aborted, deferred, hold, present, simulated, TTL_MS } from "../simulated.ts";
 
 test(
@@ -451,5 +452,47 @@ test(
     void client.close();
     expect(await sim.client().once("report", () => expect(first?.aborted).toBe(true))).toEqual({ ran: true });
     expect(await code).toBe("LOCK_LOST");
+  }, "cluster of 1"),
+);
+
+test(
+  "a lock, an election and a once of one name are separate, and an observer sees the leader's token and an empty value",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const election = client.election("job");
+    const grants = [];
+    const work = (grant) => grants.push(grant) && aborted(grant.signal);
+    void client.locks.request("job", work);
+    await sim.until(() => grants.length === 1, 500);
+    void election.run(work);
+    await sim.until(() => grants.length === 2, 500);
+    void client.once("job", work);
+    await sim.until(() => grants.length === 3, 500);
+    expect([election, ...grants].map(({ name }) => name)).toEqual(Array(4).fill("job"));
+    const { value: leader } = await election.observe().next();
+    expect(leader).toEqual({ value: "", client: "c1", fencingToken: grants[1].fencingToken });
+    expect(await client.locks.query()).toMatchObject([{ holders: [{ fencingToken: grants[0].fencingToken }] }]);
+  }, "cluster of 1"),
+);
+
+test(
+  "once: a name is kept for one day by default",
+  simulated(async (sim) => {
+    const complete = vi.spyOn(ClientClaim.prototype, "complete");
+    onTestFinished(() => complete.mockRestore());
+    await sim.client().once("report", () => {});
+    expect(complete.mock.calls).toEqual([[24 * 3_600_000]]);
+  }, "cluster of 1"),
+);
+
+test(
+  "the end of an await using block closes the client and frees its lock",
+  simulated(async (sim) => {
+    const client = sim.client();
+    {
+      await using used = client;
+      await used.locks.acquire("job", { drainMs: 0 });
+    }
+    expect([client.state, await sim.client().locks.query()]).toEqual(["closed", []]);
   }, "cluster of 1"),
 );

@@ -40,6 +40,18 @@ for (const maxStarts of [undefined, 1])
   );
 
 test(
+  "close waits 10 s by default for a tick and for a shard whose work hangs",
+  onOneNode(async (sim) => {
+    const clients = [sim.client(), sim.client()];
+    void clients[0].schedule("job", EVERY_2_S).run(hang);
+    void clients[1].shards("group", 1).run(hang);
+    await untilSecond(sim, 3);
+    const seconds = clients.map((client) => client.close().then(() => Math.round(sim.now / 1000)));
+    expect(await Promise.all(seconds)).toEqual([13, 13]);
+  }),
+);
+
+test(
   "a shutdown does not count towards maxStarts, even while the start is being stored",
   onOneNode(async (sim) => {
     const options = { ...EVERY_2_S, maxStarts: 1 };

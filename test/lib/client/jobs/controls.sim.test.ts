@@ -1,6 +1,7 @@
 /** An operator's client reads and controls a schedule that others run. */
 import { expect, test } from "vitest";
 import { aborted, follow } from "../simulated.ts";
+import { recordingClient } from "./recording-client.ts";
 import { BEGAN_MS, EVERY_2_S, hang, KEY, onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
 
 const NIGHTLY = { cron: "0 3 * * *" };
@@ -227,5 +228,79 @@ test(
     for (const second of [4.1, 6.1, 8.1, 10.1]) await untilSecond(sim, second).then(() => all[0].schedule.remove());
     await sim.sleep(1000);
     expect(all.flatMap(({ ticks }) => ticks).sort((a, b) => a - b)).toEqual([2, 4, 6, 8, 10]);
+  }),
+);
+
+/** Matches a date less than 50 ms from that second of the simulation. */
+const about = (second: number) =>
+  expect.toSatisfy((date: Date) => Math.abs(date.getTime() - BEGAN_MS - second * 1000) < 50, `about second ${second}`);
+
+test(
+  "the status follows a tick that runs and fails, and then its rerun",
+  onOneNode(async (sim) => {
+    const { schedule } = replica(sim, { everyMs: 5000 }, async ({ triggered }) => {
+      await sim.sleep(1000);
+      if (!triggered) throw new Error("bad");
+    });
+    const dueAt = new Date(BEGAN_MS + 5000);
+    const before = {
+      name: "job",
+      everyMs: 5000,
+      lastRun: null,
+      nextAt: dueAt,
+      skipped: 0,
+      paused: false,
+      lastSuccessAt: null,
+      failedTick: null,
+      pendingTriggers: 0,
+    };
+    const running = {
+      dueAt,
+      startedAt: about(5),
+      endedAt: null,
+      runner: "c1",
+      outcome: "running",
+      attempt: 1,
+      error: null,
+      triggered: false,
+      interrupted: false,
+      isInFuture: false,
+    };
+    const failed = { ...running, endedAt: about(6), outcome: "failed", error: "bad" };
+    const rerun = { ...running, startedAt: about(7), endedAt: about(8), outcome: "succeeded", triggered: true };
+    const after = { ...before, nextAt: new Date(BEGAN_MS + 10_000) };
+    const statusAt = (second: number) => untilSecond(sim, second).then(() => schedule.status());
+    expect(await statusAt(4)).toEqual(before);
+    expect(await statusAt(5.5)).toEqual({ ...before, lastRun: running });
+    expect(await statusAt(7)).toEqual({ ...after, lastRun: failed, failedTick: dueAt });
+    expect(await schedule.trigger({ dueAt })).toBeUndefined();
+    expect(await statusAt(7.5)).toMatchObject({ failedTick: dueAt, pendingTriggers: 1 });
+    expect(await statusAt(9)).toEqual({ ...after, lastRun: rerun, lastSuccessAt: about(8) });
+    expect(await schedule.history()).toEqual([rerun, failed]);
+  }),
+);
+
+test(
+  "a trigger is due now by default, and its retries wait twice as long each time, up to 30 times retryDelayMs",
+  onOneNode(async (sim) => {
+    const startsMs: number[] = [];
+    const { schedule } = replica(sim, { ...NIGHTLY, retries: 6, retryDelayMs: 200 }, () => {
+      startsMs.push(sim.now);
+      throw new Error("bad");
+    });
+    await untilSecond(sim, 3);
+    expect(await schedule.trigger({ wait: true })).toMatchObject({ dueAt: about(3), outcome: "failed", attempt: 7 });
+    const delays = startsMs.slice(1).map((ms, at) => Math.round((ms - startsMs[at]) / 200));
+    expect(delays).toEqual([1, 2, 4, 8, 16, 30]);
+  }),
+);
+
+test(
+  "pause names a replica of version 0.4.0, whose claim has no value",
+  onOneNode(async (sim) => {
+    const old = sim.client();
+    void old.election(KEY).run(({ signal }) => aborted(signal));
+    await sim.until(() => old.stats().claims === 1);
+    expect(await recordingClient(sim).schedule("job", NIGHTLY).pause()).toEqual({ ignoredBy: [old.name] });
   }),
 );

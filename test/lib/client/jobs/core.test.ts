@@ -266,3 +266,20 @@ test("new times on a clock that is behind bring no completed tick back", () => {
   driver.restart({ cron: "@hourly" });
   expect(driver.runUntil(at("1T07:30"))).toEqual([at("1T07:00")]);
 });
+
+test.each([
+  ["latest", 3],
+  ["all", 10],
+])(
+  "under catchUp %s, a tick that is interrupted while later ones fall due gets %i starts by default",
+  (catchUp, starts) => {
+    const driver = new Driver({ everyMs: MINUTE_MS }, { catchUp });
+    const ticks = Array.from({ length: 12 }, () => {
+      driver.nowMs += MINUTE_MS;
+      const { run } = driver.check();
+      driver.end("interrupted");
+      return run.dueMs;
+    });
+    expect(ticks.filter((dueMs) => dueMs === ticks[0])).toHaveLength(starts);
+  },
+);

@@ -368,6 +368,33 @@ test(
 );
 
 test(
+  "cron is read in timeZone, and by default in UTC",
+  onOneNode(async (sim) => {
+    const client = sim.client();
+    const cron = "0 3 * * *";
+    const statuses = [undefined, "Asia/Shanghai"].map((timeZone) =>
+      client.schedule("job", { cron, timeZone }).status(),
+    );
+    expect(await Promise.all(statuses)).toMatchObject([
+      { cron, timeZone: "UTC", nextAt: new Date("2023-11-15T03:00Z") },
+      { cron, timeZone: "Asia/Shanghai", nextAt: new Date("2023-11-16T03:00+08:00") },
+    ]);
+  }),
+);
+
+test(
+  "a client has at most maxRuns runs under way, and the others follow",
+  onOneNode(async (sim) => {
+    const client = sim.client({ maxRuns: 2 });
+    const seconds: number[] = [];
+    const work = () => seconds.push(Math.floor(sim.now / 1000)) && sim.sleep(1000);
+    for (const name of "abcde") void client.schedule(name, { everyMs: 5000 }).run(work);
+    await untilSecond(sim, 9);
+    expect(seconds).toEqual([5, 5, 6, 6, 7]);
+  }),
+);
+
+test(
   "a full store is logged, and the schedule begins once there is room",
   simulated(async (sim) => {
     const { limits } = sim.client();

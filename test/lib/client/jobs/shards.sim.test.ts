@@ -4,7 +4,7 @@ import type { ShardGrant } from "../../../../src/client.ts";
 import { repeats } from "../../../support/repeats.ts";
 import { aborted, type Simulation, simulated } from "../simulated.ts";
 import { recordingClient } from "./recording-client.ts";
-import { hang, messagesOf, onOneNode } from "./schedule-replicas.ts";
+import { BEGAN_MS, hang, messagesOf, onOneNode } from "./schedule-replicas.ts";
 
 type Work = (grant: ShardGrant<string | number>) => unknown;
 
@@ -157,6 +157,35 @@ test(
 );
 
 const fail = () => Promise.reject(new Error("fetch failed", { cause: new Error("no route") }));
+
+test(
+  "the status shows each shard's owner with its token, and the count and time of its failures",
+  onOneNode(async (sim) => {
+    const tokens = new Map<unknown, number>();
+    const failedMs: number[] = [];
+    const { shards } = replica(sim, ["good", "bad"], ({ name, shard, signal, fencingToken }) => {
+      tokens.set(`${name} ${shard}`, fencingToken);
+      return shard === "bad" ? failedMs.push(sim.now) && fail() : aborted(signal);
+    });
+    await sim.until(() => failedMs.length === 2);
+    await sim.sleep(500);
+    const ownerOf = (shard: string) => ({ client: "c1", fencingToken: tokens.get(`group ${shard}`) });
+    const at = new Date(BEGAN_MS + failedMs[1]);
+    expect(await shards.status()).toEqual({
+      name: "group",
+      shards: [
+        { shard: "good", owner: ownerOf("good"), failure: null },
+        {
+          shard: "bad",
+          owner: ownerOf("bad"),
+          failure: { client: "c1", failures: 2, error: "fetch failed: no route", at },
+        },
+      ],
+      unserved: [],
+      failing: ["bad"],
+    });
+  }),
+);
 
 for (const lifeMs of [500, 3000])
   test(

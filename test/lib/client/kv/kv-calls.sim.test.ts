@@ -196,3 +196,36 @@ test(
     expect(await textOf(client, "n")).toBe("1");
   }),
 );
+
+test(
+  "count and a page of a list keep to their prefix, and a page has 1000 keys by default",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const { kv } = client;
+    await fill(client, 1100);
+    const revision = await kv.put("q", "");
+    expect([await kv.count({ prefix: "p/" }), await kv.count()]).toEqual([1100, 1101]);
+    const first = await kv.listKeys("p/");
+    const second = await kv.list("p/", { after: present(first.next) });
+    expect([first.items.length, second.items.length, second.next]).toEqual([1000, 100, null]);
+    expect([first.revision, second.revision]).toEqual([revision, revision]);
+  }, "cluster of 1"),
+);
+
+test(
+  "a leader without a majority answers each kind of read only if it is stale, which is not the default",
+  simulated(async (sim) => {
+    const { kv } = sim.client({ callTimeoutMs: 300 });
+    const typed = kv.json("", { "~standard": { validate: (value: unknown) => ({ value }) } });
+    await kv.put("a", "1");
+    const leader = await sim.leader();
+    for (const node of sim.nodes) if (node !== leader) node.die("kill");
+    const outcomes = async (options?: { consistency: "stale" }) => {
+      const reads = [kv.get("a", options), kv.list(options), kv.listKeys("a", options), kv.count(options)];
+      const settled = await Promise.allSettled([...reads, typed.get("a", options), typed.list(options)]);
+      return settled.map(({ status }) => status);
+    };
+    expect(await outcomes({ consistency: "stale" })).toEqual(Array(6).fill("fulfilled"));
+    expect(await outcomes()).toEqual(Array(6).fill("rejected"));
+  }),
+);

@@ -173,6 +173,27 @@ test(
   }, "cluster of 1"),
 );
 
+test(
+  "limits begin with their defaults, and set changes only the given ones and returns all",
+  simulated(async (sim) => {
+    const { limits } = sim.client();
+    const defaults = {
+      storeBytes: 2 ** 30,
+      leaseTtlMs: 600_000,
+      transactionOperations: 128,
+      leases: 20_000,
+      ephemeralKeys: 10_000,
+      holders: 50_000,
+      waiters: 50_000,
+      watchers: 10_000,
+      usedBytes: 0,
+    };
+    expect(await limits.get()).toEqual(defaults);
+    await limits.set({ holders: 7 });
+    expect(await limits.set({ waiters: 8 })).toEqual({ ...defaults, holders: 7, waiters: 8 });
+  }, "cluster of 1"),
+);
+
 const untyped = (value: unknown) => value as never;
 const work = () => {};
 

@@ -1,7 +1,8 @@
 /** The options of conditional writes. Each is honoured, or the call is refused and changes nothing. */
 import { describe, expect, test } from "vitest";
 import type { Kv } from "../../../../src/lib/client/kv/kv.ts";
-import { type Client, simulated } from "../simulated.ts";
+import type { KvCondition } from "../../../../src/lib/client/kv/transactions.ts";
+import { type Client, present, simulated } from "../simulated.ts";
 
 const ABSENT = { type: "absent" } as const;
 
@@ -20,6 +21,61 @@ describe.each<[string, (client: Client, use: (kv: Kv) => Promise<void>) => Promi
         expect(await kv.compareAndSet("ttl", ABSENT, "second", { ttlMs: 60_000 })).toEqual({ done: false, revision });
         await kv.compareAndSet("ephemeral", ABSENT, "x", { ephemeral: true });
         await kv.compareAndSet("permanent", ABSENT, "x", {});
+      });
+      expect(await keys()).toEqual(["ephemeral", "permanent", "ttl"]);
+      await sim.sleep(2000);
+      expect(await keys()).toEqual(["ephemeral", "permanent"]);
+      await client.close();
+      expect(await keys()).toEqual(["permanent"]);
+    }, "cluster of 1"),
+  );
+
+  test(
+    "compareAndSet and compareAndDelete check a value or a revision, and report the key's revision",
+    simulated(async (sim) => {
+      await withKv(sim.client(), async (kv) => {
+        for (const options of [{}, { ttlMs: 60_000 }])
+          for (const type of ["value", "revision"] as const) {
+            const expecting = (value: string, revision: number) =>
+              type === "value" ? { type, value } : { type, revision };
+            const first = await kv.put("key", "1");
+            const old = expecting("1", first);
+            const written = await kv.compareAndSet("key", old, "2", options);
+            const { revision } = present(await kv.get("key"));
+            expect(written).toEqual({ done: true, revision });
+            expect(await kv.compareAndSet("key", old, "3", options)).toEqual({ done: false, revision });
+            expect(await kv.compareAndDelete("key", old)).toEqual({ done: false, revision });
+            expect(await kv.compareAndDelete("key", expecting("2", revision))).toEqual({ done: true, revision });
+            expect(await kv.compareAndSet("key", old, "3", options)).toEqual({ done: false, revision: null });
+          }
+      });
+    }, "cluster of 1"),
+  );
+
+  test(
+    "a transaction needs all of its conditions, and each of its puts has its own lifetime",
+    simulated(async (sim) => {
+      const client = sim.client();
+      const other = sim.client();
+      const keys = async () => (await other.kv.listKeys()).items.map(({ key }) => key);
+      await withKv(client, async (kv) => {
+        const revision = await kv.put("old", "1");
+        const write = [
+          { delete: "old" },
+          { put: "ephemeral", value: "x", ephemeral: true },
+          { put: "permanent", value: "x" },
+          { put: "ttl", value: "x", ttlMs: 1000 },
+        ];
+        const holding: KvCondition[] = [
+          { key: "old", value: "1" },
+          { key: "old", revision },
+          { key: "ttl", absent: true },
+        ];
+        for (const failing of [{ value: "2" }, { revision: revision + 1 }, { absent: true }] as const)
+          expect((await kv.transact({ expect: [...holding, { key: "old", ...failing }], write })).done).toBe(false);
+        expect(await keys()).toEqual(["old"]);
+        const outcome = await kv.transact({ expect: holding, write });
+        expect(outcome).toEqual({ done: true, revision: (await kv.get("permanent"))?.revision });
       });
       expect(await keys()).toEqual(["ephemeral", "permanent", "ttl"]);
       await sim.sleep(2000);

@@ -71,9 +71,13 @@ describe("a mirror", () => {
       mirror.on("change", (changes) =>
         events.push(changes.map(({ key, previous, entry }) => `${key} ${previous?.string()} ${entry?.string()}`)),
       );
+      const removed = vi.fn();
+      mirror.on("change", removed).off("change", removed);
       await kv.transact({ write: [{ delete: "c/a" }, { put: "c/b", value: "2" }] });
       await sim.until(() => events.length > 0);
       expect(events).toEqual([["c/a 1 undefined", "c/b undefined 2"]]);
+      expect(removed).not.toHaveBeenCalled();
+      expect(mirror.get("c/b")).toEqual(await kv.get("c/b"));
       for (const method of ["set", "delete", "clear"])
         expect(() => Reflect.get(mirror, method).call(mirror, "c/b")).toThrow("read-only");
       await mirror[Symbol.asyncDispose]();
@@ -270,4 +274,56 @@ test(
     checked.resolve();
     await sim.until(() => mirror.size === 1 && mirror.ageMs < 2 * HOLD_MS);
   }),
+);
+
+test(
+  "typed writes keep to ttlMs, ephemeral and revision, and return what they have written or deleted",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const typed = client.kv.json("p/", sync);
+    const other = sim.client().kv.json("p/", sync);
+    const keys = async () => (await other.list()).items.map(({ key }) => key);
+    const revision = await typed.put("a", { n: "1" });
+    expect(await typed.delete("a", { revision: revision + 1 })).toBeNull();
+    expect(await typed.delete("a", { revision })).toBe(revision);
+    for (const [key, options] of Object.entries({ ttl: { ttlMs: 1000 }, ephemeral: { ephemeral: true } })) {
+      await typed.put(`put ${key}`, { n: "1" }, options);
+      expect(await typed.update(`update ${key}`, () => ({ n: "2" }), options)).toEqual(
+        await typed.get(`update ${key}`),
+      );
+    }
+    await sim.sleep(2000);
+    expect(await keys()).toEqual(["put ephemeral", "update ephemeral"]);
+    await client.close();
+    expect(await keys()).toEqual([]);
+  }, "cluster of 1"),
+);
+
+test(
+  "a typed list, mirror and watch select by prefix or key, and the watch resumes from a cursor and ends with its signal",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    const typed = kv.json("p/", sync);
+    const { revision } = await kv.transact({
+      write: ["p/a", "p/ab", "p/b"].map((put) => ({ put, value: '{"n":"1"}' })),
+    });
+    expect(await typed.list({ prefix: "a" })).toMatchObject({ items: [{ key: "a" }, { key: "ab" }], revision });
+    expect([...(await typed.mirror({ prefix: "b" })).keys()]).toEqual(["b"]);
+    expect([...(await typed.mirror({ key: "a" })).keys()]).toEqual(["a"]);
+    const { value: reset } = await typed.watch({ key: "a" }).next();
+    expect(reset).toMatchObject({ type: "reset", entries: [{ key: "a", revision, value: 1 }] });
+    const spoiled = await kv.put("p/a", "{");
+    const deleted = await kv.transact({ write: [{ delete: "p/a" }, { delete: "p/ab" }] });
+    const stop = new AbortController();
+    const resumed = typed.watch({ key: "a", after: reset?.cursor, signal: stop.signal });
+    expect((await resumed.next()).value).toMatchObject({
+      changes: [
+        { type: "invalid", key: "a", revision: spoiled },
+        { type: "delete", key: "a", revision: deleted.revision, cause: "deleted" },
+      ],
+    });
+    const last = resumed.next();
+    stop.abort();
+    expect((await last).done).toBe(true);
+  }, "cluster of 1"),
 );
