@@ -81,7 +81,7 @@ class Terminals {
       await this.#typeInto(terminal, line);
       return "";
     }
-    if (line.startsWith("graft status")) await this.#waitForNodes(line);
+    if (line.startsWith("graft status") && !line.includes("--json")) await this.#waitForNodes(line);
     // Without a terminal, the command cannot ask for confirmation.
     const output = await this.#start(line.replace("graft rescue", "graft rescue --yes")).succeeds();
     if (line.includes("--signal reload")) await this.#commandIn("1").prints("Reloaded server configuration");
