@@ -12,6 +12,8 @@ export const APPLICATION_EN = {
   "outcome.returnsLater": "{event}, with the result {text} after {seconds} s",
   "outcome.revision": "{event}, with the revision {text}",
   "outcome.revisionLater": "{event}, with the revision {text} after {seconds} s",
+  "outcome.removedRevision": "{event}, which removes the revision {text}",
+  "outcome.removedRevisionLater": "{event}, which removes the revision {text} after {seconds} s",
   "outcome.throws": "{event}, with the error {text}",
   "outcome.throwsLater": "{event}, with an error after {seconds} s: {text}",
   "note.promises":

@@ -14,6 +14,8 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "outcome.returnsLater": "{event}，{seconds} 秒后返回 {text}",
   "outcome.revision": "{event}，返回版本号 {text}",
   "outcome.revisionLater": "{event}，{seconds} 秒后返回版本号 {text}",
+  "outcome.removedRevision": "{event}，删除了版本号为 {text} 的值",
+  "outcome.removedRevisionLater": "{event}，{seconds} 秒后删除了版本号为 {text} 的值",
   "outcome.throws": "{event}，抛出 {text}",
   "outcome.throwsLater": "{event}，{seconds} 秒后抛出 {text}",
   "note.promises":

@@ -6,7 +6,7 @@ import { classNameOf, isObject, ownValueOf } from "./objects.ts";
 /** The members of objects that lie deeper than this are left out. */
 const DEPTH_MAX = 8;
 
-/** Shows the class of an object and what is no member of it, such as the time of a Date or the stack of an error. */
+/** Shows the class of an object and what is no member of it, such as the source of a RegExp or the stack of an error. */
 const SURFACE: InspectOptions = { depth: 0, maxArrayLength: 0, maxStringLength: 0, customInspect: false };
 /** Only `inspect` can look into a proxy without running its traps. */
 const IN_FULL: InspectOptions = { depth: DEPTH_MAX, maxArrayLength: null, maxStringLength: null, customInspect: false };
@@ -49,10 +49,18 @@ function bytesOf(object: object): Uint8Array | null {
 function partsOf(object: object): unknown[] {
   if (types.isProxy(object)) return [inspect(object, IN_FULL)];
   if (Array.isArray(object)) return ["Array", ...Object.values(object)];
-  const className = classNameOf(Object.getPrototypeOf(object));
-  const parts: unknown[] = [className === "Object" ? className : inspect(object, SURFACE)];
+  const parts: unknown[] = [descriptionOf(object)];
   for (const key of [...Object.keys(object), ...Object.getOwnPropertySymbols(object)])
     parts.push(key, ownValueOf(object, key));
   if (types.isMap(object) || types.isSet(object)) for (const entry of object.entries()) parts.push(...entry);
+  // These members of an error are not enumerable.
+  if (types.isNativeError(object)) parts.push(ownValueOf(object, "cause"), ownValueOf(object, "errors"));
   return parts;
+}
+
+/** `inspect` is slow, so it describes only built-in objects that rows rarely hold. */
+function descriptionOf(object: object): string {
+  if (types.isDate(object)) return `Date ${Date.prototype.getTime.call(object)}`;
+  const isOrdinary = Object.prototype.toString.call(object) === "[object Object]";
+  return isOrdinary ? classNameOf(Object.getPrototypeOf(object)) : inspect(object, SURFACE);
 }

@@ -96,7 +96,7 @@ export class RunRecord {
    */
   tellOutcome(
     event: StoryEvent | null,
-    kind: Pick<CallOutcome, "type" | "isRevision">,
+    kind: Pick<CallOutcome, "type" | "meaning">,
     value: unknown,
     describe: () => string,
   ): void {

@@ -15,7 +15,7 @@ import { errorNameOf, errorTextOf, isMistakeDespiteAbort } from "./blame.ts";
 import { WRITE_STEP } from "./moments.ts";
 import type { RunRecord } from "./record.ts";
 import { scopeOf } from "./sandbox.ts";
-import { claimLabel, inspectedText, type StoryEvent } from "./story.ts";
+import { type CallOutcome, claimLabel, inspectedText, type StoryEvent } from "./story.ts";
 import { ALL_LOCKS, rowOfWork, type WorkName, workIdOf, workUnder } from "./tally.ts";
 
 /** What the clients need of their process. */
@@ -33,8 +33,15 @@ type ReplicaClientOptions = Pick<
 >;
 
 const WRITE = /^(machine\.command|kv\.(json\.)?(put|delete|compareAnd|transact|increment|update))/;
-const RETURNS_REVISION = /^kv\.(json\.)?(put|delete)$/;
 const READ = /^(machine\.query|kv\.(json\.)?(get|list|count))/;
+
+/** The calls that return a revision. */
+const MEANINGS: Readonly<Record<string, CallOutcome["meaning"]>> = {
+  "kv.put": "revision",
+  "kv.json.put": "revision",
+  "kv.delete": "removedRevision",
+  "kv.json.delete": "removedRevision",
+};
 
 /** The calls that ask for work to be run. */
 const WORK_KINDS: Readonly<Record<string, WorkName["kind"]>> = {
@@ -107,8 +114,10 @@ export class ReplicaClients {
   #tellResult(write: TracedCall): void {
     const { operation, result } = write;
     const event = this.#writeEvents.get(write) ?? null;
-    const isRevision = RETURNS_REVISION.test(operation) && result !== null;
-    this.#record.tellOutcome(event, { type: "returns", isRevision }, result, () => inspectedText(result, 0));
+    const meaning = result === null ? undefined : MEANINGS[operation];
+    this.#record.tellOutcome(event, { type: "returns", ...(meaning && { meaning }) }, result, () =>
+      inspectedText(result, 0),
+    );
   }
 
   /**

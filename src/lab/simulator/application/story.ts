@@ -21,8 +21,8 @@ export interface CallOutcome {
   readonly type: "returns" | "throws";
   /** The result or the error. */
   readonly text: string;
-  /** True if the result is a revision of the store, which a reader could take for the key's value. */
-  readonly isRevision?: boolean;
+  /** Set if the result is a revision of the store, which a reader could take for the key's value. */
+  readonly meaning?: "revision" | "removedRevision";
   readonly digest?: string;
   readonly afterMs: number;
 }
@@ -108,9 +108,9 @@ export function eventSentence(told: StoryEvent, language: Language): string {
   return printable(event.replace(/\s*\n\s*/g, " "));
 }
 
-function withOutcome(event: string, { type, text, isRevision, afterMs }: CallOutcome, language: Language): string {
+function withOutcome(event: string, { type, text, meaning, afterMs }: CallOutcome, language: Language): string {
   const translate = applicationTranslator(language);
-  const kind = isRevision ? "revision" : type;
+  const kind = meaning ?? type;
   if (afterMs >= SLOW_CALL_MS) return translate(`outcome.${kind}Later`, { event, text, seconds: secondsOf(afterMs) });
   return type === "returns" && text === "undefined" ? event : translate(`outcome.${kind}`, { event, text });
 }

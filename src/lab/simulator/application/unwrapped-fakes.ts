@@ -47,11 +47,13 @@ export class UnwrappedFakes {
   readonly #found = new Map<object, UnwrappedFake>();
   readonly #ignored = new WeakSet<object>();
   readonly #wrapped = new WeakSet<object>();
+  /** The members that the fakes had when they were wrapped. */
+  readonly #ownParts = new WeakSet<object>();
   readonly #sentBudgets = new Budgets();
   readonly #receivedBudgets = new Budgets();
   /**
    * False once an argument was too large for its budget. Any method may hand a part of that argument back, where it
-   * would look like a fake, so the search is then over for this run.
+   * would look like a fake, so only `#ownParts` are examined for the rest of the run.
    */
   #knowsAllSent = true;
 
@@ -64,6 +66,8 @@ export class UnwrappedFakes {
     this.#found.delete(fake);
     this.#wrapped.add(fake);
     this.#ignored.add(service);
+    if (isOpaque(fake)) return;
+    for (const [, member] of publicMembersOf(fake)) if (isObject(member)) this.#ownParts.add(member);
   }
 
   /** What a replica sends is no fake, even if a service hands it back. Any item of a batch may come back alone. */
@@ -75,23 +79,27 @@ export class UnwrappedFakes {
     for (const object of parts) {
       this.#ignored.add(object);
       if (isOpaque(object)) continue;
-      const members = publicMembersOf(object, membersMax + 1);
+      // An array's numbers and strings, such as those of a vector, are skipped quickly and are not charged.
+      const members = Array.isArray(object)
+        ? Object.values(object).filter(isObject)
+        : publicMembersOf(object).map(([, member]) => member);
       inspected += members.length;
       if (inspected > membersMax) {
         this.#knowsAllSent = false;
         return;
       }
-      for (const [, member] of members) if (isObject(member)) parts.add(member);
+      for (const member of members) if (isObject(member)) parts.add(member);
     }
     this.#sentBudgets.charge(method, inspected);
   }
 
   /** `source` is the member or the method that the value comes from, such as "pool.connect". */
   onReceived(value: unknown, source: string, way: Way): void {
-    if (!isObject(value) || !this.#knowsAllSent || this.#receivedBudgets.leftFor(source) <= 0) return;
+    if (!isObject(value) || this.#receivedBudgets.leftFor(source) <= 0) return;
     const parts: Part[] = [{ object: value, keys: [] }];
     let inspected = 0;
     for (const { object, keys } of parts) {
+      if (!this.#knowsAllSent && !this.#ownParts.has(object)) continue;
       if (this.#ignored.has(object) || isOpaque(object)) continue;
       const members = publicMembersOf(object);
       inspected += members.length;
@@ -138,9 +146,9 @@ const asyncMethodAmong = (members: readonly Member[]): string | undefined =>
     .find(([, member]) => types.isAsyncFunction(member) && !types.isGeneratorFunction(member))?.[0];
 
 /** A name that begins with an underscore counts as private. */
-function publicMembersOf(object: object, itemsMax = RECEIVED_PARTS_MAX): Member[] {
+function publicMembersOf(object: object): Member[] {
   const keys = Array.isArray(object)
-    ? Array.from({ length: Math.min(object.length, itemsMax) }, (_, index) => String(index))
+    ? Array.from({ length: Math.min(object.length, RECEIVED_PARTS_MAX) }, (_, index) => String(index))
     : Object.getOwnPropertyNames(object);
   return keys.filter((key) => !key.startsWith("_")).map((key) => [key, ownValueOf(object, key)]);
 }

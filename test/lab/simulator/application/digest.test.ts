@@ -36,14 +36,18 @@ test.each<[string, (last: number) => unknown]>([
   ...LARGE_VALUES,
   ["a view of a part of a buffer", (last) => Uint8Array.of(1, 2).subarray(last - 1, last)],
   ["a Date", (last) => new Date(last)],
+  ["an error's cause", (last) => new Error("bad", { cause: { status: last } })],
+  ["a RegExp", (last) => new RegExp(`${last}`)],
   ["a Set", (last) => new Set([last])],
   ["a key", (last) => ({ [last]: null })],
   ["a proxy", (last) => new Proxy({ last }, {})],
   ["a number and its text", (last) => (last === 1 ? 1 : "1")],
   ["the nesting of arrays", (last) => (last === 1 ? [[1], [2, 3]] : [[1, 2], [3]])],
 ])("the digest of %s is equal for equal values, and differs for others", (_, valueFor) => {
-  expect(digestOf(valueFor(1))).toBe(digestOf(valueFor(1)));
-  expect(digestOf(valueFor(1))).not.toBe(digestOf(valueFor(2)));
+  // One call makes all three, so that errors have the same stack.
+  const [first, same, other] = [1, 1, 2].map(valueFor).map(digestOf);
+  expect(same).toBe(first);
+  expect(other).not.toBe(first);
 });
 
 test("a digest runs no getter, and ends despite a cycle, a revoked proxy or a detached buffer", () => {

@@ -59,7 +59,7 @@ describe("a story", () => {
       await kv.delete("absent");
       await kv.increment("count", 7);
     });
-    expect(message).toMatch(/kv\.put a, with the revision (\d+)\n.*kv\.delete a, with the revision \1\n/);
+    expect(message).toMatch(/kv\.put a, with the revision (\d+)\n.*kv\.delete a, which removes the revision \1\n/);
     expect(message).toContain("kv.delete absent, with the result null\n");
     expect(message).toContain("kv.increment count, with the result 7\n");
   });

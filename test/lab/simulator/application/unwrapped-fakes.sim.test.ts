@@ -165,4 +165,26 @@ describe("the budget of a method", () => {
     }
     expect(await warningsOf(() => fake, use)).toEqual([expect.stringContaining("sdk.get")]);
   });
+
+  test("that large arguments have used up leaves a fake's own members their warnings, but not what it was sent", async () => {
+    const create = () => ({
+      charges: new Connection(),
+      saved: [],
+      save({ entity }) {
+        this.saved.push(entity);
+      },
+    });
+    async function use(sdk) {
+      await repeat(7, () => sdk.save({ prices, entity: new Connection() }));
+      return [sdk.saved, sdk.charges];
+    }
+    expect(await warningsOf(create, use)).toEqual([expect.stringContaining("sdk.charges")]);
+  });
+
+  test("is not used up by arrays of numbers", () => {
+    const fakes = new UnwrappedFakes();
+    fakes.onSent({ vector: Array(20_000).fill(0.5) }, "index.add");
+    fakes.onReceived(new Connection(), "pool.connect", "result");
+    expect(fakes.all).toMatchObject([{ source: "pool.connect" }]);
+  });
 });
