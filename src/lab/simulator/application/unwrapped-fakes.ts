@@ -79,10 +79,7 @@ export class UnwrappedFakes {
     for (const object of parts) {
       this.#ignored.add(object);
       if (isOpaque(object)) continue;
-      // An array's numbers and strings, such as those of a vector, are skipped quickly and are not charged.
-      const members = Array.isArray(object)
-        ? Object.values(object).filter(isObject)
-        : publicMembersOf(object).map(([, member]) => member);
+      const members = sentMembersOf(object);
       inspected += members.length;
       if (inspected > membersMax) {
         this.#knowsAllSent = false;
@@ -151,6 +148,13 @@ function publicMembersOf(object: object): Member[] {
     ? Array.from({ length: Math.min(object.length, RECEIVED_PARTS_MAX) }, (_, index) => String(index))
     : Object.getOwnPropertyNames(object);
   return keys.filter((key) => !key.startsWith("_")).map((key) => [key, ownValueOf(object, key)]);
+}
+
+/** An array without an object among its first items is taken for a vector of numbers or strings, and is skipped. */
+function sentMembersOf(object: object): unknown[] {
+  const members = publicMembersOf(object).map(([, member]) => member);
+  if (!Array.isArray(object)) return members;
+  return members.some(isObject) ? Object.values(object) : [];
 }
 
 /** Returns the code that wraps the fake. It is written inside the fake that hands that one out. */

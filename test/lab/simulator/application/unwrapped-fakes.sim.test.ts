@@ -181,9 +181,12 @@ describe("the budget of a method", () => {
     expect(await warningsOf(create, use)).toEqual([expect.stringContaining("sdk.charges")]);
   });
 
-  test("is not used up by arrays of numbers", () => {
+  test("is not used up by an array of numbers, of which only the first 100 are read", () => {
     const fakes = new UnwrappedFakes();
-    fakes.onSent({ vector: Array(20_000).fill(0.5) }, "index.add");
+    const get = vi.fn();
+    const vector = Object.defineProperty(Array(20_000).fill(0.5), 100, { get, enumerable: true });
+    fakes.onSent({ vector }, "index.add");
+    expect(get).not.toHaveBeenCalled();
     fakes.onReceived(new Connection(), "pool.connect", "result");
     expect(fakes.all).toMatchObject([{ source: "pool.connect" }]);
   });
