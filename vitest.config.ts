@@ -90,6 +90,8 @@ export default defineConfig(({ mode }) => ({
   plugins: mutantEdits === undefined ? [] : [mutantPlugin(JSON.parse(mutantEdits))],
   test: {
     hookTimeout: 300_000,
+    // The report lists each test that takes longer than this.
+    slowTestThreshold: 10_000,
     expect: { poll: POLL },
     maxWorkers: availableParallelism(),
     setupFiles: ["test/support/seed-properties.ts"],
