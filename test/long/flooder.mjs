@@ -1,5 +1,5 @@
 /**
- * The application of namespace-flood.release.test.ts that asks for too much. The parent names a flood or a limit over IPC,
+ * The application of the test namespace-flood that asks for too much. The parent names a flood or a limit over IPC,
  * and gets the outcomes of the calls: "ok", the code of an error, or the limit that refused one.
  */
 import { setTimeout as sleep } from "node:timers/promises";

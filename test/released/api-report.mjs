@@ -5,7 +5,7 @@ export function exportedTypes(report) {
   return [...new Set([...exports].map(([, name]) => name))].sort();
 }
 
-export function errorCodes(report) {
-  const [union = ""] = /^export type ErrorCode =.*?";$/ms.exec(report) ?? [];
-  return [...union.matchAll(/^(?:\| )?"(\w+)"/gm)].map(([, code]) => code);
-}
+/** Returns the declaration of `ErrorCode`, with the comments that name the reasons of each code. */
+export const errorCodeType = (report) => /^export type ErrorCode =.*?";$/ms.exec(report)?.[0] ?? "";
+
+export const errorCodes = (report) => [...errorCodeType(report).matchAll(/^(?:\| )?"(\w+)"/gm)].map(([, code]) => code);

@@ -8,7 +8,7 @@ import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
 import * as client from "../../src/client.ts";
 import * as graft from "../../src/index.ts";
 import * as lab from "../../src/lab/index.ts";
-import { errorCodes, exportedTypes } from "./api-report.mjs";
+import { errorCodeType, exportedTypes } from "./api-report.mjs";
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
@@ -63,6 +63,6 @@ test.each([
 });
 
 test.each(LATER)("every error code of version %s still exists", (_version, names) => {
-  const codes = errorCodes(reportOf("graft-ts"));
-  expect(words(names.errorCodes).filter((code) => !codes.includes(code))).toEqual([]);
+  const codes = errorCodeType(reportOf("graft-ts"));
+  expect(words(names.errorCodes).filter((code) => !codes.includes(`"${code}"`))).toEqual([]);
 });

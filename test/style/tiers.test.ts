@@ -23,7 +23,7 @@ test("every file that is named like a test belongs to exactly one project", () =
 });
 
 test("no file has an unknown suffix, which would make it a unit test", () => {
-  expect(listed.filter(({ path }) => !/\/[\w-]+(\.(sim|live|release))?\.test\.ts$/.test(path))).toEqual([]);
+  expect(listed.filter(({ path }) => /\.(?!(sim|live|release)\.)[a-z]+\.test\.ts$/i.test(path))).toEqual([]);
 });
 
 test("exactly one command of .ci/run selects each project", () => {

@@ -20,7 +20,8 @@ export class Program {
   constructor(path: string, args: readonly string[], env: NodeJS.ProcessEnv = {}, interpreter = process.execPath) {
     const file = fileURLToPath(new URL(`../../${path}`, import.meta.url));
     const child = spawn(interpreter, [file, ...args], {
-      env: { ...process.env, ...env },
+      // No test reads the warnings, and those about short TTLs and skipped ticks are expected.
+      env: { ...process.env, NODE_OPTIONS: "--disable-warning=GraftWarning", ...env },
       stdio: ["ignore", "pipe", "inherit"],
     });
     this.#child = child;

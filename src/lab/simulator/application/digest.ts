@@ -6,7 +6,7 @@ import { classNameOf, isObject, ownValueOf } from "./objects.ts";
 /** The members of objects that lie deeper than this are left out. */
 const DEPTH_MAX = 8;
 
-/** Shows the class of an object and what is no member of it, such as the source of a RegExp or the stack of an error. */
+/** Shows an object's class and what is no member of it, such as the source of a RegExp or the stack of an error. */
 const SURFACE: InspectOptions = { depth: 0, maxArrayLength: 0, maxStringLength: 0, customInspect: false };
 /** Only `inspect` can look into a proxy without running its traps. */
 const IN_FULL: InspectOptions = { depth: DEPTH_MAX, maxArrayLength: null, maxStringLength: null, customInspect: false };
