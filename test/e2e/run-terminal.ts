@@ -41,7 +41,10 @@ export class Terminal {
       this.#written += text;
       for (const check of [...this.#waits]) check();
     });
-    this.#finished = once(this.#child, "close");
+    // A stall of the host can be imitated by stopping all processes for a moment. `script` then notices that its child
+    // was stopped, and stops itself until it gets this signal.
+    const resume = setInterval(() => this.#child.kill("SIGCONT"), 500);
+    this.#finished = once(this.#child, "close").finally(() => clearInterval(resume));
   }
 
   type(keys: string): void {
