@@ -150,11 +150,14 @@ function publicMembersOf(object: object): Member[] {
   return keys.filter((key) => !key.startsWith("_")).map((key) => [key, ownValueOf(object, key)]);
 }
 
-/** An array without an object among its first items is taken for a vector of numbers or strings, and is skipped. */
+/**
+ * Of an array, only the objects count. One without an object among its first items is taken for a vector of numbers or
+ * strings, and is skipped.
+ */
 function sentMembersOf(object: object): unknown[] {
   const members = publicMembersOf(object).map(([, member]) => member);
   if (!Array.isArray(object)) return members;
-  return members.some(isObject) ? Object.values(object) : [];
+  return members.some(isObject) ? Object.values(object).filter(isObject) : [];
 }
 
 /** Returns the code that wraps the fake. It is written inside the fake that hands that one out. */

@@ -181,6 +181,14 @@ describe("the budget of a method", () => {
     expect(await warningsOf(create, use)).toEqual([expect.stringContaining("sdk.charges")]);
   });
 
+  test("is not used up by the numbers of rows that also hold a date", () => {
+    const fakes = new UnwrappedFakes();
+    const rows = Array.from({ length: 2000 }, () => [1, 2, 3, 4, 5, 6, new Date(0)]);
+    fakes.onSent(rows, "db.query");
+    fakes.onReceived(new Connection(), "db.connect", "result");
+    expect(fakes.all).toMatchObject([{ source: "db.connect" }]);
+  });
+
   test("is not used up by an array of numbers, of which only the first 100 are read", () => {
     const fakes = new UnwrappedFakes();
     const get = vi.fn();
