@@ -14,6 +14,7 @@ import { join } from "node:path";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { mutantPlugin } from "./test/mutants/plugin.ts";
 import { POLL } from "./test/support/poll.ts";
+import { SkippedTests } from "./test/support/skipped-tests.ts";
 
 // Node reads these certificates at every start, which takes 0.1 s, and the tests start thousands of
 // processes that use none.
@@ -90,6 +91,7 @@ export default defineConfig(({ mode }) => ({
   plugins: mutantEdits === undefined ? [] : [mutantPlugin(JSON.parse(mutantEdits))],
   test: {
     hookTimeout: 300_000,
+    reporters: ["default", new SkippedTests()],
     // The report lists each test that takes longer than this.
     slowTestThreshold: 10_000,
     expect: { poll: POLL },

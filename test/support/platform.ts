@@ -3,11 +3,9 @@ import { onTestFinished, type TestContext } from "vitest";
 
 const NOBODY = 65_534;
 
-/** Skips the running test on Windows, and prints a line that says what it needs. */
-export function skipOnWindows({ task, skip }: Pick<TestContext, "task" | "skip">, need: string): void {
-  if (process.platform !== "win32") return;
-  process.stdout.write(`Skipped on Windows, because it needs ${need}: ${task.name}\n`);
-  skip();
+/** Skips the running test on Windows, with a note that says what it needs. */
+export function skipOnWindows({ skip }: Pick<TestContext, "skip">, need: string): void {
+  if (process.platform === "win32") skip(`needs ${need}`);
 }
 
 /** Permissions do not bind root. If root runs the test, the process acts as the user nobody until the test ends. */
