@@ -189,13 +189,25 @@ describe("the budget of a method", () => {
     expect(fakes.all).toMatchObject([{ source: "db.connect" }]);
   });
 
-  test("is not used up by an array of numbers, of which only the first 100 are read", () => {
+  test.each([
+    ["alone", []],
+    ["after a date", [new Date(0)]],
+  ])("is not used up by a vector %s, of which only 100 numbers are read", (_, start) => {
     const fakes = new UnwrappedFakes();
-    const get = vi.fn();
-    const vector = Object.defineProperty(Array(20_000).fill(0.5), 100, { get, enumerable: true });
+    const vector = [...start, ...Array(20_000).fill(0.5)];
+    const reads = vi.spyOn(Object, "getOwnPropertyDescriptor");
+    onTestFinished(() => reads.mockRestore());
     fakes.onSent({ vector }, "index.add");
-    expect(get).not.toHaveBeenCalled();
+    expect(reads.mock.calls.filter(([object]) => object === vector).length).toBe(start.length + 100);
     fakes.onReceived(new Connection(), "pool.connect", "result");
     expect(fakes.all).toMatchObject([{ source: "pool.connect" }]);
+  });
+
+  test("lets any object of a long sent array come back, if fewer than 100 numbers precede it in a row", () => {
+    const fakes = new UnwrappedFakes();
+    const items = Array.from({ length: 5 }, () => [...Array(99).fill(0.5), new Connection()]).flat();
+    fakes.onSent(items, "queue.send");
+    fakes.onReceived(items.at(-1), "queue.receive", "result");
+    expect(fakes.all).toEqual([]);
   });
 });
