@@ -22,6 +22,7 @@ export class ScheduleChecker {
   readonly #completions = new Map<number, StoredRun>();
   readonly #report: (checker: string, what: string) => void;
   #control = NO_CONTROL;
+  #controlRevision = 0;
   #lastRun: StoredRun | null = null;
 
   constructor(report: (checker: string, what: string) => void) {
@@ -29,17 +30,23 @@ export class ScheduleChecker {
   }
 
   /** This and `sawRun` receive the changes of the store in their order. */
-  sawControl(control: ScheduleControl): void {
+  sawControl(control: ScheduleControl, revision: number): void {
     this.#control = control;
+    this.#controlRevision = revision;
   }
 
-  sawRun(run: StoredRun): void {
+  /**
+   * After a reset of the watch, the observer has missed changes, so the run may have begun before the pause. It has
+   * certainly begun in the pause only if its claim is newer than the control.
+   */
+  sawRun(run: StoredRun, { isReset }: { readonly isReset: boolean }): void {
     const earlier = this.#lastRun;
     const { paused, cancel } = this.#control;
     this.#lastRun = run;
     this.sawInHistory(run);
     if (earlier === null || run.token === earlier.token) return;
-    if (paused && run.trigger === undefined)
+    const isAfterControl = !isReset || (run.token ?? 0) > this.#controlRevision;
+    if (paused && isAfterControl && run.trigger === undefined)
       this.#report("pause", `${run.runner} began the tick ${run.dueMs} in a pause`);
     if (earlier.token === cancel && earlier.dueMs === run.dueMs)
       this.#report("cancel", `${run.runner} repeated the cancelled tick ${run.dueMs}`);

@@ -57,8 +57,22 @@ test.each<[string, Step[], string[]]>([
       const run = { dueMs, token, runner: "a", startedMs: 0, endedMs: 0, attempt: 1, error: null };
       const outcome = end === "died" ? "running" : end === "failed" ? end : "succeeded";
       checker.attempts.push({ ...run, triggered: false, isFinished: end === "done" });
-      checker.sawRun({ ...run, outcome, isFinal: end !== "died" });
-    } else checker.sawControl({ ...NO_CONTROL, ...step });
+      checker.sawRun({ ...run, outcome, isFinal: end !== "died" }, { isReset: false });
+    } else checker.sawControl({ ...NO_CONTROL, ...step }, token);
   checker.check(1);
+  expect(found).toEqual(expected);
+});
+
+test.each([
+  ["accepts a tick in a reset whose claim is older than the pause", { token: 9, isReset: true }, []],
+  ["rejects a tick in a reset whose claim is newer than the pause", { token: 11, isReset: true }, ["pause"]],
+  ["rejects a tick that is stored after the pause, though its claim is older", { token: 9, isReset: false }, ["pause"]],
+])("the checker %s", (_, { token, isReset }, expected) => {
+  const found: string[] = [];
+  const checker = new ScheduleChecker((name) => found.push(name));
+  const run = { runner: "a", startedMs: 0, endedMs: 0, attempt: 1, error: null, outcome: "succeeded", isFinal: true };
+  checker.sawRun({ ...run, dueMs: 1, token: 1 }, { isReset: false });
+  checker.sawControl({ ...NO_CONTROL, paused: true }, 10);
+  checker.sawRun({ ...run, dueMs: 2, token }, { isReset });
   expect(found).toEqual(expected);
 });
