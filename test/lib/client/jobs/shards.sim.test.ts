@@ -354,6 +354,22 @@ test(
 );
 
 test(
+  "a host that keeps dying after 3 s takes shards only until its first death is known",
+  onOneNode(async (sim) => {
+    const healthy = replica(sim, 12);
+    await sim.sleep(2000);
+    const tookShards = [];
+    for (let life = 0; life < 4; life++) {
+      const { client, startedMs } = replica(sim, 12);
+      await sim.sleep(3000).then(client.kill);
+      await sim.until(() => healthy.owned.size === 12, 30_000);
+      tookShards.push(startedMs.length > 0);
+    }
+    expect(tookShards).toEqual([true, false, false, false]);
+  }),
+);
+
+test(
   "during a deployment, a host in a crash loop takes no shards from the new replicas, which share them evenly",
   onOneNode(async (sim) => {
     const old = [1, 2, 3].map(() => replica(sim, 12));
