@@ -22,31 +22,33 @@ export class ScheduleChecker {
   readonly #completions = new Map<number, StoredRun>();
   readonly #report: (checker: string, what: string) => void;
   #control = NO_CONTROL;
-  #controlRevision = 0;
+  /** The next run that is seen may have begun before the pause, if its token is less than this. */
+  #excusedToken = 0;
   #lastRun: StoredRun | null = null;
 
   constructor(report: (checker: string, what: string) => void) {
     this.#report = report;
   }
 
-  /** This and `sawRun` receive the changes of the store in their order. */
-  sawControl(control: ScheduleControl, revision: number): void {
+  /**
+   * This and `sawRun` receive the changes of the store in their order, except in a reset of the watch. For a reset,
+   * `resetRevision` is the control's revision. If the reset brings a new pause, its run may be older than that pause.
+   */
+  sawControl(control: ScheduleControl, resetRevision = 0): void {
+    const isKnownPause = this.#control.paused && this.#control.pausedMs === control.pausedMs;
+    this.#excusedToken = isKnownPause ? 0 : resetRevision;
     this.#control = control;
-    this.#controlRevision = revision;
   }
 
-  /**
-   * After a reset of the watch, the observer has missed changes, so the run may have begun before the pause. It has
-   * certainly begun in the pause only if its claim is newer than the control.
-   */
-  sawRun(run: StoredRun, { isReset }: { readonly isReset: boolean }): void {
+  sawRun(run: StoredRun): void {
     const earlier = this.#lastRun;
     const { paused, cancel } = this.#control;
+    const isExcused = (run.token ?? 0) < this.#excusedToken;
+    this.#excusedToken = 0;
     this.#lastRun = run;
     this.sawInHistory(run);
     if (earlier === null || run.token === earlier.token) return;
-    const isAfterControl = !isReset || (run.token ?? 0) > this.#controlRevision;
-    if (paused && isAfterControl && run.trigger === undefined)
+    if (paused && !isExcused && run.trigger === undefined)
       this.#report("pause", `${run.runner} began the tick ${run.dueMs} in a pause`);
     if (earlier.token === cancel && earlier.dueMs === run.dueMs)
       this.#report("cancel", `${run.runner} repeated the cancelled tick ${run.dueMs}`);

@@ -57,22 +57,28 @@ test.each<[string, Step[], string[]]>([
       const run = { dueMs, token, runner: "a", startedMs: 0, endedMs: 0, attempt: 1, error: null };
       const outcome = end === "died" ? "running" : end === "failed" ? end : "succeeded";
       checker.attempts.push({ ...run, triggered: false, isFinished: end === "done" });
-      checker.sawRun({ ...run, outcome, isFinal: end !== "died" }, { isReset: false });
-    } else checker.sawControl({ ...NO_CONTROL, ...step }, token);
+      checker.sawRun({ ...run, outcome, isFinal: end !== "died" });
+    } else checker.sawControl({ ...NO_CONTROL, ...step });
   checker.check(1);
   expect(found).toEqual(expected);
 });
 
+const pauseAt = (pausedMs: number, resetRevision?: number) => (checker: ScheduleChecker) =>
+  checker.sawControl({ ...NO_CONTROL, paused: true, pausedMs }, resetRevision);
+const tickWith = (token: number) => (checker: ScheduleChecker) => {
+  const run = { runner: "a", startedMs: 0, endedMs: 0, attempt: 1, error: null, isFinal: true };
+  checker.sawRun({ ...run, outcome: "succeeded", dueMs: token, token });
+};
+
 test.each([
-  ["accepts a tick in a reset whose claim is older than the pause", { token: 9, isReset: true }, []],
-  ["rejects a tick in a reset whose claim is newer than the pause", { token: 11, isReset: true }, ["pause"]],
-  ["rejects a tick that is stored after the pause, though its claim is older", { token: 9, isReset: false }, ["pause"]],
-])("the checker %s", (_, { token, isReset }, expected) => {
+  ["a new pause, and a tick with an older claim", [pauseAt(1, 10), tickWith(9)], []],
+  ["another pause than the known one, and a tick with an older claim", [pauseAt(1), pauseAt(2, 10), tickWith(9)], []],
+  ["a new pause, and a tick with a newer claim", [pauseAt(1, 10), tickWith(11)], ["pause"]],
+  ["the known pause, and a tick with an older claim", [pauseAt(1), pauseAt(1, 10), tickWith(9)], ["pause"]],
+  ["a new pause, after which a tick with an older claim begins", [pauseAt(1, 10), tickWith(1), tickWith(9)], ["pause"]],
+])("the checker judges a reset with %s", (_, steps, expected) => {
   const found: string[] = [];
   const checker = new ScheduleChecker((name) => found.push(name));
-  const run = { runner: "a", startedMs: 0, endedMs: 0, attempt: 1, error: null, outcome: "succeeded", isFinal: true };
-  checker.sawRun({ ...run, dueMs: 1, token: 1 }, { isReset: false });
-  checker.sawControl({ ...NO_CONTROL, paused: true }, 10);
-  checker.sawRun({ ...run, dueMs: 2, token }, { isReset });
+  for (const step of [tickWith(1), ...steps]) step(checker);
   expect(found).toEqual(expected);
 });

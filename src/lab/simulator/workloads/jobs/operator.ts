@@ -55,9 +55,9 @@ export async function observe({ environment, ticks }: JobsWorkload): Promise<voi
     for (const entry of isReset ? batch.entries : batch.changes.filter((one) => one.type === "put")) {
       const { key, revision } = entry;
       const run = key.startsWith(SCHEDULES_PREFIX) ? scheduleStateOf(entry).lastRun : null;
-      if (run !== null) ticks.sawRun(run, { isReset });
+      if (run !== null) ticks.sawRun(run);
       if (key.startsWith(CONTROLS_PREFIX))
-        ticks.sawControl(undamaged(key, parseScheduleControl(entry.string())), revision);
+        ticks.sawControl(undamaged(key, parseScheduleControl(entry.string())), isReset ? revision : 0);
     }
   }
 }
