@@ -33,6 +33,7 @@ export class ScheduleChecker {
   /**
    * This and `sawRun` receive the changes of the store in their order, except in a reset of the watch. For a reset,
    * `resetRevision` is the control's revision. If the reset brings a new pause, its run may be older than that pause.
+   * So a tick that was claimed before a pause and began after it passes, if the observer has missed both changes.
    */
   sawControl(control: ScheduleControl, resetRevision = 0): void {
     const isKnownPause = this.#control.paused && this.#control.pausedMs === control.pausedMs;
