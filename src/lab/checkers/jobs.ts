@@ -22,8 +22,8 @@ export class ScheduleChecker {
   readonly #completions = new Map<number, StoredRun>();
   readonly #report: (checker: string, what: string) => void;
   #control = NO_CONTROL;
-  /** The next run that is seen may have begun before the pause, if its token is less than this. */
-  #excusedToken = 0;
+  /** During a pause, a new run that began at this revision or later has begun in the pause. */
+  #pauseRevision = 0;
   #lastRun: StoredRun | null = null;
 
   constructor(report: (checker: string, what: string) => void) {
@@ -31,25 +31,26 @@ export class ScheduleChecker {
   }
 
   /**
-   * This and `sawRun` receive the changes of the store in their order, except in a reset of the watch. For a reset,
-   * `resetRevision` is the control's revision. If the reset brings a new pause, its run may be older than that pause.
-   * So a tick that was claimed before a pause and began after it passes, if the observer has missed both changes.
+   * This and `sawRun` receive the changes of the store in their order. A reset of the watch skips changes, and gives
+   * the latest control and then the latest run, whichever is older.
    */
-  sawControl(control: ScheduleControl, resetRevision = 0): void {
+  sawControl(control: ScheduleControl, revision: number): void {
+    // If this pause was seen before, every run that has not been seen yet is newer than it.
     const isKnownPause = this.#control.paused && this.#control.pausedMs === control.pausedMs;
-    this.#excusedToken = isKnownPause ? 0 : resetRevision;
+    this.#pauseRevision = isKnownPause ? 0 : revision;
     this.#control = control;
   }
 
-  sawRun(run: StoredRun): void {
+  sawRun(run: StoredRun, revision: number): void {
     const earlier = this.#lastRun;
     const { paused, cancel } = this.#control;
-    const isExcused = (run.token ?? 0) < this.#excusedToken;
-    this.#excusedToken = 0;
     this.#lastRun = run;
     this.sawInHistory(run);
     if (earlier === null || run.token === earlier.token) return;
-    if (paused && !isExcused && run.trigger === undefined)
+    // Nothing writes the state between the start and the end of a run. If a reset has skipped the start of a run that
+    // has ended, only its claim can be dated, so a start between the pause and that end goes unnoticed.
+    const startRevision = run.endedMs === null ? revision : (run.token ?? 0);
+    if (paused && startRevision >= this.#pauseRevision && run.trigger === undefined)
       this.#report("pause", `${run.runner} began the tick ${run.dueMs} in a pause`);
     if (earlier.token === cancel && earlier.dueMs === run.dueMs)
       this.#report("cancel", `${run.runner} repeated the cancelled tick ${run.dueMs}`);

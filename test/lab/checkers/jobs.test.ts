@@ -57,28 +57,30 @@ test.each<[string, Step[], string[]]>([
       const run = { dueMs, token, runner: "a", startedMs: 0, endedMs: 0, attempt: 1, error: null };
       const outcome = end === "died" ? "running" : end === "failed" ? end : "succeeded";
       checker.attempts.push({ ...run, triggered: false, isFinished: end === "done" });
-      checker.sawRun({ ...run, outcome, isFinal: end !== "died" });
-    } else checker.sawControl({ ...NO_CONTROL, ...step });
+      checker.sawRun({ ...run, outcome, isFinal: end !== "died" }, token);
+    } else checker.sawControl({ ...NO_CONTROL, ...step }, token);
   checker.check(1);
   expect(found).toEqual(expected);
 });
 
-const pauseAt = (pausedMs: number, resetRevision?: number) => (checker: ScheduleChecker) =>
-  checker.sawControl({ ...NO_CONTROL, paused: true, pausedMs }, resetRevision);
-const tickWith = (token: number) => (checker: ScheduleChecker) => {
-  const run = { runner: "a", startedMs: 0, endedMs: 0, attempt: 1, error: null, isFinal: true };
-  checker.sawRun({ ...run, outcome: "succeeded", dueMs: token, token });
-};
+const RUN = { dueMs: 1, runner: "a", startedMs: 0, attempt: 1, error: null };
+const pause = (pausedMs, revision) => (checker) =>
+  checker.sawControl({ ...NO_CONTROL, paused: true, pausedMs }, revision);
+const running = (token, revision) => (checker) =>
+  checker.sawRun({ ...RUN, token, outcome: "running", endedMs: null }, revision);
+const ended = (token, revision) => (checker) =>
+  checker.sawRun({ ...RUN, token, outcome: "succeeded", endedMs: 0 }, revision);
 
 test.each([
-  ["a new pause, and a tick with an older claim", [pauseAt(1, 10), tickWith(9)], []],
-  ["another pause than the known one, and a tick with an older claim", [pauseAt(1), pauseAt(2, 10), tickWith(9)], []],
-  ["a new pause, and a tick with a newer claim", [pauseAt(1, 10), tickWith(11)], ["pause"]],
-  ["the known pause, and a tick with an older claim", [pauseAt(1), pauseAt(1, 10), tickWith(9)], ["pause"]],
-  ["a new pause, after which a tick with an older claim begins", [pauseAt(1, 10), tickWith(1), tickWith(9)], ["pause"]],
+  ["a tick that began before the pause", [pause(1, 10), running(8, 9)], []],
+  ["a tick that was claimed before the pause, and began after it", [pause(1, 10), running(9, 11)], ["pause"]],
+  ["an ended tick that was claimed before the pause", [pause(1, 10), ended(8, 12)], []],
+  ["an ended tick that was claimed after the pause", [pause(1, 10), ended(11, 13)], ["pause"]],
+  ["an ended tick that is new since the pause was seen", [pause(1, 10), pause(1, 10), ended(9, 12)], ["pause"]],
+  ["an ended tick that was claimed between two pauses", [pause(1, 5), pause(2, 10), ended(8, 12)], []],
 ])("the checker judges a reset with %s", (_, steps, expected) => {
   const found: string[] = [];
   const checker = new ScheduleChecker((name) => found.push(name));
-  for (const step of [tickWith(1), ...steps]) step(checker);
+  for (const step of [ended(1, 3), ...steps]) step(checker);
   expect(found).toEqual(expected);
 });

@@ -50,14 +50,12 @@ export async function observe({ environment, ticks }: JobsWorkload): Promise<voi
         if (history.type === "reset") for (const run of history.entries) ticks.sawInHistory(JSON.parse(run.string()));
         break;
       }
-    const isReset = batch.type === "reset";
-    // A reset is sorted by key, so its control comes before its state.
-    for (const entry of isReset ? batch.entries : batch.changes.filter((one) => one.type === "put")) {
+    for (const entry of batch.type === "reset" ? batch.entries : batch.changes.filter((one) => one.type === "put")) {
       const { key, revision } = entry;
       const run = key.startsWith(SCHEDULES_PREFIX) ? scheduleStateOf(entry).lastRun : null;
-      if (run !== null) ticks.sawRun(run);
+      if (run !== null) ticks.sawRun(run, revision);
       if (key.startsWith(CONTROLS_PREFIX))
-        ticks.sawControl(undamaged(key, parseScheduleControl(entry.string())), isReset ? revision : 0);
+        ticks.sawControl(undamaged(key, parseScheduleControl(entry.string())), revision);
     }
   }
 }
