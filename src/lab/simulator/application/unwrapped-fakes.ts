@@ -26,8 +26,8 @@ const RECEIVED_PARTS_MAX = 100;
 const BUDGET_MEMBERS = 10_000;
 /** This many members of each value are not charged, so that the answers of an idle queue never use up its budget. */
 const FREE_MEMBERS = 20;
-/** The primitives of a sent array are not charged. This many in a row are taken for a vector, and end its search. */
-const VECTOR_ITEMS = 100;
+/** The primitives of a sent array are not charged. To bound the work, its search ends after this many in a row. */
+const PRIMITIVES_IN_ROW_MAX = 100;
 
 /** These methods of a response only read a body that has already arrived. */
 const BODY_READERS = ["json", "text", "arrayBuffer", "blob", "bytes", "formData"];
@@ -152,12 +152,12 @@ function publicMembersOf(object: object): Member[] {
   return keys.filter((key) => !key.startsWith("_")).map((key) => [key, ownValueOf(object, key)]);
 }
 
-/** Of an array, only the objects before its first vector count. */
+/** Returns the members to search. For an array, these are its objects, up to the first long run of primitives. */
 function sentMembersOf(object: object): unknown[] {
   if (!Array.isArray(object)) return publicMembersOf(object).map(([, member]) => member);
   const objects: object[] = [];
   let primitivesInRow = 0;
-  for (let index = 0; index < object.length && primitivesInRow < VECTOR_ITEMS; index++) {
+  for (let index = 0; index < object.length && primitivesInRow < PRIMITIVES_IN_ROW_MAX; index++) {
     const item = ownValueOf(object, index);
     if (isObject(item)) objects.push(item);
     primitivesInRow = isObject(item) ? 0 : primitivesInRow + 1;

@@ -190,9 +190,9 @@ describe("the budget of a method", () => {
   });
 
   test.each([
-    ["alone", []],
-    ["after a date", [new Date(0)]],
-  ])("is not used up by a vector %s, of which only 100 numbers are read", (_, start) => {
+    ["an array of numbers", []],
+    ["an array of a date and numbers", [new Date(0)]],
+  ])("is not used up by %s, of which only 100 numbers are read", (_, start) => {
     const fakes = new UnwrappedFakes();
     const vector = [...start, ...Array(20_000).fill(0.5)];
     const reads = vi.spyOn(Object, "getOwnPropertyDescriptor");
