@@ -22,7 +22,10 @@ export class ScheduleChecker {
   readonly #completions = new Map<number, StoredRun>();
   readonly #report: (checker: string, what: string) => void;
   #control = NO_CONTROL;
-  /** During a pause, a new run that began at this revision or later has begun in the pause. */
+  /**
+   * During a pause, a new run that began at this revision or later has begun in the pause. After a reset, it can be
+   * the revision of a trigger or a cancellation that followed the pause.
+   */
   #pauseRevision = 0;
   #lastRun: StoredRun | null = null;
 
