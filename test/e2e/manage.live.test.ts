@@ -160,7 +160,10 @@ describe("on larger or older clusters", () => {
       await eventually(async () => expect((await clusterStatus(as("admin"))).state).toBe("healthy"));
       expect((await run("admin", "status")).stdout).toContain("Namespaces do not work: NATS does not let n");
       await run("admin", "namespaces create shop");
-      expect((await clusterStatus(as("admin"))).alarms).toMatchObject([{ type: "permissions" }]);
+      // After a change of leader, the former leader has the alarm too for a few seconds.
+      await eventually(async () =>
+        expect((await clusterStatus(as("admin"))).alarms).toMatchObject([{ type: "permissions" }]),
+      );
     },
   );
 });
