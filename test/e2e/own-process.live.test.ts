@@ -6,6 +6,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
+import { eventually } from "../support/eventually.ts";
 import { STEADY_FLAGS } from "../support/live-cluster.ts";
 import { type Finished, type Line, Running } from "./run-cluster.ts";
 
@@ -36,6 +37,14 @@ async function house() {
 
 const follows = ({ type }: Line): boolean => type === "leaderChange";
 const started = ({ type }: Line): boolean => type === "nodeStarted";
+
+/** Waits until all nodes follow one leader, because a second election may depose the first leader at once. */
+const commonLeader = (nodes: readonly Running[]): Promise<string> =>
+  eventually(() => {
+    const leaders = new Set(nodes.map(({ lines }) => lines.findLast(follows)?.node));
+    expect([...leaders]).toEqual([expect.any(String)]);
+    return String([...leaders][0]);
+  });
 
 describe("three processes", () => {
   test("form a cluster, survive kill -9 of the leader, and take it back when it restarts without a size", async () => {
@@ -117,8 +126,7 @@ describe("graft-members", () => {
   test("shows a silent member, removes it, and transfers leadership", async () => {
     const { start, members } = await house();
     const nodes = new Map(["n1", "n2", "n3", "n4"].map((id) => [id, start(id, "--size", "4", ...STEADY_FLAGS)]));
-    const [reported] = await Promise.all([...nodes.values()].map((node) => node.line(follows)));
-    const leader = String(reported?.node);
+    const leader = await commonLeader([...nodes.values()]);
     const [victim = "", successor = "", ...others] = [...nodes.keys()].filter((id) => id !== leader);
     nodes.get(victim)?.child.kill("SIGKILL");
     await nodes.get(victim)?.finished();
