@@ -1,10 +1,11 @@
 /** Nodes that are started with `startNode`, over an embedded broker that ends with the test. */
 import { join } from "node:path";
-import { onTestFinished } from "vitest";
+import { expect, onTestFinished } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import type { RaftNode } from "../../src/lib/node/raft-node.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
 import type { RaftNodeOptions } from "../../src/lib/node/start-raft-node.ts";
+import { eventually } from "../support/eventually.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
 
 /** Starts a new cluster of `size` nodes, named "zy". */
@@ -22,8 +23,16 @@ export async function ownCluster(size: number, options: Partial<RaftNodeOptions>
   return { url: broker.url, nodes, leader: await leaseHolder(nodes) };
 }
 
-/** Resolves to the first of `nodes` that holds the lease. */
+/**
+ * Waits until all `nodes` follow one leader, and resolves to the node that holds the lease. A lease alone is not
+ * enough: it needs only a majority, while another node may already campaign for the next term.
+ */
 export async function leaseHolder(nodes: readonly RaftNode[]): Promise<RaftNode> {
+  await eventually(() => {
+    const [{ leader, term }] = nodes;
+    expect(leader).not.toBeNull();
+    for (const node of nodes) expect([node.leader, node.term]).toEqual([leader, term]);
+  });
   const found = new AbortController();
   const leader = await Promise.any(nodes.map((node) => node.lead(() => node, { signal: found.signal })));
   found.abort();

@@ -541,7 +541,6 @@ test("unsupervised nodes agree on the cause of a leader change", async () => {
   const { start } = await bench();
   const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { timing: STEADY })));
   const { id: first } = await leaseHolder(nodes);
-  await Promise.all(nodes.map(leaderOf));
   const others = nodes.filter(({ id }) => id !== first);
   // What one of them saw besides may reach the other after it has made its record: then both say the same of it.
   const agreed = new Promise<void>((resolve) => {

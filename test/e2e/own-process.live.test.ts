@@ -50,9 +50,7 @@ describe("three processes", () => {
   test("form a cluster, survive kill -9 of the leader, and take it back when it restarts without a size", async () => {
     const { start, kv } = await house();
     const nodes = new Map(["n1", "n2", "n3"].map((id) => [id, start(id, "--size", "3")]));
-    const leaders = await Promise.all([...nodes.values()].map((node) => node.line(follows)));
-    const [first] = leaders;
-    const leader = String(first?.node);
+    const leader = await commonLeader([...nodes.values()]);
     const client = await kv();
     await client.put("key", new Uint8Array([1]));
     nodes.get(leader)?.child.kill("SIGKILL");

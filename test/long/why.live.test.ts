@@ -7,7 +7,7 @@ import { expect, test } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import type { WhyCause } from "../../src/lib/operations/diagnostics/leader-change/explain.ts";
 import { leaderOf, Sabotage } from "../lib/operations/diagnostics/leader-change/saboteur.ts";
-import { PAST_STEADY_TIMEOUT_MS } from "../support/live-cluster.ts";
+import { PAST_STEADY_TIMEOUT_MS, settledLeader } from "../support/live-cluster.ts";
 import { repeats } from "../support/repeats.ts";
 import { SEED } from "../support/seed.ts";
 
@@ -84,6 +84,7 @@ test(
     const roll = seededRandom(SEED);
     const sabotage = new Sabotage({ size: 3, restart: { max: 1_000, withinMs: 60_000 } });
     const cluster = await sabotage.cluster;
+    await settledLeader(cluster);
     const misses: string[] = [];
     const wronged: string[] = [];
     for (let nth = 1; nth <= COUNT; nth += 1) {

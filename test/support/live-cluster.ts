@@ -40,8 +40,9 @@ export const PAST_STEADY_TIMEOUT_MS = STEADY.electionTimeoutMaxMs + 1_500;
 export const STEADY_FLAGS = ["--election-timeout", `${STEADY.electionTimeoutMinMs}-${STEADY.electionTimeoutMaxMs}`];
 
 /**
- * Waits until all running nodes follow one leader, and returns it. On a busy host, a second election may depose
- * the first leader at once.
+ * Waits until all running nodes follow one leader, and returns it. On a busy host, a node may win a PreVote just before
+ * it hears from the first leader, and its new term then deposes that leader. `STEADY` does not prevent this, because
+ * the first PreVotes and their retries do not wait for an election timeout.
  */
 export async function settledLeader(cluster: Cluster): Promise<string> {
   for (;;) {

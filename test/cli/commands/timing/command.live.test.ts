@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { textWidth } from "../../../../src/i18n/text-width.ts";
 import { startCluster } from "../../../../src/lab/cluster/cluster.ts";
 import { imposeConditions } from "../../../../src/lab/timing/live.ts";
-import { STEADY, STEADY_FACTOR } from "../../../support/live-cluster.ts";
+import { STEADY, STEADY_FACTOR, settledLeader } from "../../../support/live-cluster.ts";
 
 const run = (line: string, ...more: string[]): Promise<{ code: unknown; stdout: string }> =>
   new Promise((resolve) => {
@@ -90,7 +90,7 @@ test.each(["--heartbeat 50,75", "--lease 200,250"])("every setting of %s is simu
 async function measurable(size: number) {
   const cluster = await startCluster({ size, timing: STEADY, logLevel: "silent" });
   onTestFinished(() => cluster.close());
-  await cluster.waitForLeader();
+  await settledLeader(cluster);
   const { servers } = (await cluster.access()).nats;
   const measure = async (...more: string[]) => {
     const line = `dist/graft.js timing --measure --nats ${servers} ${SMALL} --election-timeout 3s --live-trials 0 --json`;

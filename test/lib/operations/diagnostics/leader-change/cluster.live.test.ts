@@ -6,7 +6,7 @@ import { leaderOf, Sabotage } from "./saboteur.ts";
 
 test("the first election has the cause firstElection, and blames no node", async () => {
   const sabotage = new Sabotage();
-  const { leader, term } = await leaderOf(await sabotage.cluster);
+  const { node: leader, term } = await sabotage.event((event) => event.type === "leaderChange");
   expect(await sabotage.why(0)).toMatchObject({ cause: "firstElection", leader, term, previous: null, blamed: [] });
 });
 

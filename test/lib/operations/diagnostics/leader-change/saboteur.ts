@@ -6,7 +6,7 @@ import type { ClusterEvent } from "../../../../../src/lab/cluster/events.ts";
 import { connectClient } from "../../../../../src/lib/client/session/connect.ts";
 import type { CommandClient } from "../../../../../src/lib/client/session/session-client.ts";
 import type { Why } from "../../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
-import { STEADY } from "../../../../support/live-cluster.ts";
+import { STEADY, settledLeader } from "../../../../support/live-cluster.ts";
 import { POLL } from "../../../../support/poll.ts";
 
 type Is<E extends ClusterEvent> = (event: ClusterEvent) => event is E;
@@ -43,6 +43,7 @@ export class Sabotage {
     const cluster = await this.cluster;
     const { client, close } = await connectClient({ cluster: "graft", name: "saboteur", servers: [this.#nats] });
     this.#closes.push(close);
+    await settledLeader(cluster);
     for (;;) {
       const lead = await leaderOf(cluster);
       // Not a stale read: who lost the election would answer that, too, until it hears of it.
