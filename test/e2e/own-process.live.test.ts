@@ -39,23 +39,28 @@ const follows = ({ type }: Line): boolean => type === "leaderChange";
 const started = ({ type }: Line): boolean => type === "nodeStarted";
 
 /** Waits until all nodes follow one leader, because a second election may depose the first leader at once. */
-const commonLeader = (nodes: readonly Running[]): Promise<string> =>
-  eventually(() => {
-    const leaders = new Set(nodes.map(({ lines }) => lines.findLast(follows)?.node));
-    expect([...leaders]).toEqual([expect.any(String)]);
-    return String([...leaders][0]);
+async function commonLeader(nodes: readonly Running[]): Promise<{ leader: string; term: number }> {
+  // Unlike the poll, this rejects with the error of a process that ends.
+  await Promise.all(nodes.map((node) => node.line(follows)));
+  return eventually(() => {
+    const latest = nodes.map(({ lines }) => lines.findLast(follows));
+    const { node, term } = latest[0] ?? expect.fail("no node has reported a leader");
+    for (const line of latest) expect(line).toMatchObject({ node, term });
+    return { leader: String(node), term: Number(term) };
   });
+}
 
 describe("three processes", () => {
   test("form a cluster, survive kill -9 of the leader, and take it back when it restarts without a size", async () => {
     const { start, kv } = await house();
     const nodes = new Map(["n1", "n2", "n3"].map((id) => [id, start(id, "--size", "3")]));
-    const leader = await commonLeader([...nodes.values()]);
+    const { leader, term } = await commonLeader([...nodes.values()]);
     const client = await kv();
     await client.put("key", new Uint8Array([1]));
     nodes.get(leader)?.child.kill("SIGKILL");
     const others = [...nodes].filter(([id]) => id !== leader).map(([, node]) => node);
-    await Promise.all(others.map((node) => node.line((line) => follows(line) && line.node !== leader)));
+    const namesSuccessor = (line: Line): boolean => follows(line) && line.node !== leader && Number(line.term) > term;
+    await Promise.all(others.map((node) => node.line(namesSuccessor)));
     await client.put("key", new Uint8Array([2]));
     const back = start(leader);
     await back.line(follows);
@@ -124,7 +129,7 @@ describe("graft-members", () => {
   test("shows a silent member, removes it, and transfers leadership", async () => {
     const { start, members } = await house();
     const nodes = new Map(["n1", "n2", "n3", "n4"].map((id) => [id, start(id, "--size", "4", ...STEADY_FLAGS)]));
-    const leader = await commonLeader([...nodes.values()]);
+    const { leader } = await commonLeader([...nodes.values()]);
     const [victim = "", successor = "", ...others] = [...nodes.keys()].filter((id) => id !== leader);
     nodes.get(victim)?.child.kill("SIGKILL");
     await nodes.get(victim)?.finished();
