@@ -1,6 +1,7 @@
 /** Builds the driver of a formed node, and connects it to the transport, the listeners and the diagnostics. */
 
 import { DelayMonitor } from "../operations/diagnostics/delays.ts";
+import { DiskLagMonitor } from "../operations/diagnostics/disk-lag.ts";
 import { divergenceAlarm } from "../operations/diagnostics/divergence/alarm.ts";
 import { comparedState } from "../operations/diagnostics/divergence/compared-state.ts";
 import { DivergenceMonitor } from "../operations/diagnostics/divergence/monitor.ts";
@@ -80,6 +81,8 @@ export function assembleDriver(
   });
   const tracing = new Tracing(state, viewer);
   environment.onTracing?.(tracing);
+  const diskLag = new DiskLagMonitor(state);
+  node.inspector.diskLag = diskLag;
   const slowness = new SlownessMonitor({
     state,
     log,
@@ -128,6 +131,7 @@ export function assembleDriver(
     tracer: environment.createTracer?.(viewer) ?? tracing,
     afterDrain: (nowMs, isDiskFull) => {
       slowness.poll(nowMs, isDiskFull);
+      diskLag.poll(nowMs);
       node.inspector.delays?.poll(nowMs);
     },
     snapshotEvery,

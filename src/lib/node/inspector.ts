@@ -4,6 +4,7 @@
  */
 
 import type { DelayMonitor } from "../operations/diagnostics/delays.ts";
+import { type DiskLagMonitor, knownCommitIndex } from "../operations/diagnostics/disk-lag.ts";
 import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import { NodeMetrics } from "../operations/diagnostics/metrics/node-metrics.ts";
@@ -57,6 +58,7 @@ export class NodeInspector {
   coordinator: StoreCoordinator | null = null;
   listener: Pick<NatsClientListener, "load" | "commandWaitMs" | "readWaitMs" | "useOfLease"> | null = null;
   delays: DelayMonitor | null = null;
+  diskLag: DiskLagMonitor | null = null;
   waitingFor: FormationWait | null = null;
   readonly #deps: InspectorDeps;
   readonly #alarmSources: (() => readonly Alarm[])[] = [];
@@ -100,7 +102,7 @@ export class NodeInspector {
     const own = ownAlarms(report, namespaces, this.#deps.store.memoryAlarm);
     const alarms = [...own, ...this.#alarmSources.flatMap((source) => source())];
     const memory = running.memory();
-    const notReady = whyNotReady(running.state, report, alarms);
+    const notReady = whyNotReady(running.state, report, alarms, this.diskLag?.isLagging);
     return { ...known, notReady, report, waitingFor: null, alarms, ...(memory && { memory }) };
   }
 }
@@ -113,6 +115,7 @@ export function whyNotReady(
   state: ServerState,
   { role, leader, lastContactMs }: Pick<NodeReport, "role" | "leader" | "lastContactMs">,
   alarms: readonly Alarm[] = [],
+  isDiskLagging = false,
 ): NotReadyReason | null {
   if (role === "stopped") return "stopped";
   if (!state.connected) return "disconnected";
@@ -124,14 +127,13 @@ export function whyNotReady(
   // A new leader's commit index may be far too low until it has committed an entry of its own term (§8).
   if (termAt(state.log, state.appliedIndex) !== state.term) return "catchingUp";
   if (role === "leader") return null;
+  if (isDiskLagging) return "catchingUp";
   // The core excuses a lag that the disk causes, but a full disk will not catch up by itself.
   const isStuck = applyLagOf(state) > 0 && alarms.some(({ type }) => type === "diskFull");
   return state.applyLag?.isReplaying === false && !isStuck ? null : "catchingUp";
 }
 
-/** A follower that lacks entries has a low commit index of its own, so the leader's counts if the follower knows it. */
-const applyLagOf = ({ commitIndex, appliedIndex, applyLag }: ServerState): number =>
-  Math.max(commitIndex, applyLag?.targetIndex ?? 0) - appliedIndex;
+const applyLagOf = (state: ServerState): number => knownCommitIndex(state) - state.appliedIndex;
 
 function namespacesOf({ namespaces }: Store, refusedSubject: string | null): NamespacesStatus {
   const shareOf = ({ bytes, quotaBytes }: StoreUsage): number => (quotaBytes === 0 ? 0 : bytes / quotaBytes);

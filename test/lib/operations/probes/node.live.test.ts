@@ -2,13 +2,14 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { startCluster } from "../../../../src/index.ts";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { startNode } from "../../../../src/lib/node/start-node.ts";
 import { clusterStatus } from "../../../../src/lib/operations/operator/status.ts";
 import { createProbes } from "../../../../src/lib/operations/probes/probes.ts";
 import { ownCluster } from "../../../e2e/own-cluster.ts";
 import { eventually } from "../../../support/eventually.ts";
-import { nobodysAddress, STEADY, testFolder } from "../../../support/live-cluster.ts";
+import { nobodysAddress, STEADY, settledLeader, testFolder } from "../../../support/live-cluster.ts";
 
 const valuesIn = (text: string): Record<string, number> =>
   Object.fromEntries([...text.matchAll(/^graft_(\S+) (\S+)$/gm)].map(([, name, value]) => [name, Number(value)]));
@@ -91,4 +92,20 @@ test("a worker that hangs is not live, and its metrics say so", async () => {
   await writeFile(release, "");
   await eventually(async () => expect(await node.health()).toMatchObject({ live: true, ready: true }));
   expect(valuesIn(await node.metrics()).event_loop_delay_seconds_sum).toBeGreaterThan(1);
+});
+
+test("a follower whose disk holds back a committed entry is catching up, until it has stored the entry", async () => {
+  const cluster = await startCluster({ size: 3, timing: STEADY });
+  onTestFinished(() => cluster.close());
+  const leader = await settledLeader(cluster);
+  const follower = cluster.nodeIds.find((id) => id !== leader);
+  const { servers } = (await cluster.access()).nats;
+  const status = () => clusterStatus({ cluster: "graft", servers });
+  const { kv } = await cluster.connect();
+  await expect.poll(status).toMatchObject({ state: "healthy" });
+  await cluster.node(follower).disk("stuck");
+  await kv.put("a", "1");
+  await expect.poll(async () => (await status()).nodes.find(({ id }) => id === follower).problem).toBe("catchingUp");
+  await cluster.heal();
+  await expect.poll(status).toMatchObject({ state: "healthy" });
 });

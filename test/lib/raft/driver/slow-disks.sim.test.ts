@@ -1,6 +1,7 @@
 /** Whole clusters with the default timeouts on slow disks, in virtual time. */
 import { describe, expect, test } from "vitest";
 import { whyNotReady } from "../../../../src/lib/node/inspector.ts";
+import { DiskLagMonitor } from "../../../../src/lib/operations/diagnostics/disk-lag.ts";
 import { nextBetween } from "../../../../src/lib/raft/core/random.ts";
 import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 import { type Instance, NetworkRig } from "./network-rig.ts";
@@ -47,6 +48,37 @@ async function running(size = 3, options = {}) {
   return started;
 }
 
+/** `unready` keeps the load up for a time, and lists each sample of 100 ms in which a node was not ready. */
+async function probed() {
+  const started = await running();
+  const { nodes, clock, load } = started;
+  const monitors = nodes.map(({ state }) => new DiskLagMonitor(state));
+  const unready = (forMs: number) => {
+    const found: string[] = [];
+    load(forMs, () => {
+      for (const [at, { id, state, driver }] of nodes.entries()) {
+        monitors[at].poll(clock.nowMs());
+        const reason = whyNotReady(state, driver.report(), [], monitors[at].isLagging);
+        if (reason !== null) found.push(`${id} ${reason}`);
+      }
+    });
+    return found;
+  };
+  return { ...started, unready };
+}
+
+test("a follower is not ready while it has lacked a committed entry on disk for over 5 s", async () => {
+  const { syncMs, unready, leaders } = await probed();
+  syncMs[2] = 20_000;
+  expect(unready(5_000)).toEqual([]);
+  unready(500);
+  expect(unready(50_000)).toEqual(Array(500).fill("n3 catchingUp"));
+  syncMs[2] = 1;
+  unready(6_000);
+  expect(unready(5_000)).toEqual([]);
+  expect(leaders()).toEqual(["n1"]);
+});
+
 describe("when all disks are slow", () => {
   test.each([1_200, 5_000])("the leader stays and reads are quick, with syncs of %d ms", async (ms) => {
     const { syncMs, load, leaders } = await running();
@@ -68,14 +100,14 @@ describe("when all disks are slow", () => {
     expect(leaders()).toEqual(["n1"]);
   });
 
-  test("every node stays ready", async () => {
-    const { syncMs, load, nodes } = await running();
-    const reasons = new Set();
-    syncMs.splice(0, 3, 1_200, 1_200, 5_000);
-    load(20_000, () => {
-      for (const { state, driver } of nodes) reasons.add(whyNotReady(state, driver.report()));
-    });
-    expect([...reasons]).toEqual([null]);
+  test.each([
+    [1_200, 1_200, 2_900],
+    [5_000, 5_000, 5_000],
+    [12_000, 11_000, 12_500],
+  ])("every node stays ready with syncs of %d, %d and %d ms", async (...times) => {
+    const { syncMs, unready } = await probed();
+    syncMs.splice(0, 3, ...times);
+    expect(unready(200_000)).toEqual([]);
   });
 
   test("a requested transfer succeeds under load", async () => {
