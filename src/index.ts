@@ -91,6 +91,7 @@ export {
 export type { NatsPermissions } from "./lib/operations/nats-config/permissions.ts";
 export type { OperatorOptions } from "./lib/operations/operator/channel.ts";
 export type { ClusterState, ClusterStatus, MemberStatus } from "./lib/operations/operator/cluster-status.ts";
+export type { MissingQuorum } from "./lib/operations/operator/missing-quorum.ts";
 export type {
   Alarm,
   NamespacesStatus,

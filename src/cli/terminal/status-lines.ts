@@ -14,18 +14,31 @@ import { MEMORY_ALARM_LEVEL, MEMORY_WARNING_PERCENT } from "../../lib/raft/ports
 import { formatSize } from "../args/limit-values.ts";
 
 const COLUMNS = ["node", "role", "term", "applied", "lag", "version", "disk", "state"] as const;
+const LACKS = ["down", "dataLost", "cannotStore"] as const;
 /** `graft namespaces` shows the rest. */
 const NAMESPACES_MAX = 5;
 
 export function statusLines(status: ClusterStatus, language: Language): string[] {
-  const { cluster, state, leader, term, nodes } = status;
+  const { nodes } = status;
   const translate = statusTranslator(language);
-  const verdict = translate(`state.${state}`, { cluster, leader: leader ?? "", term: term ?? "" });
   const header = COLUMNS.map((column) => translate(`column.${column}`));
   const table = nodes.length === 0 ? [] : tableLines([header, ...nodes.map((node) => cellsOf(node, language))]);
-  const sections = [[verdict], table, notesOf(status, language)].filter((lines) => lines.length > 0);
+  const sections = [verdictOf(status, language), table, notesOf(status, language)].filter((lines) => lines.length > 0);
   // The notes quote text that came over the network.
   return sections.flatMap((lines, at) => (at === 0 ? lines : ["", ...lines])).map(printable);
+}
+
+/** If nothing can be committed, the verdict also names the missing voters and the way out. */
+function verdictOf({ cluster, state, leader, term, missingQuorum }: ClusterStatus, language: Language): string[] {
+  const translate = statusTranslator(language);
+  const values = { cluster, leader: leader ?? "", term: term ?? "" };
+  if (missingQuorum === undefined) return [translate(`state.${state}`, values)];
+  const lacks = LACKS.filter((lack) => missingQuorum[lack].length > 0);
+  const lines = lacks.map((lack) => translate(`missing.${lack}`, { nodes: missingQuorum[lack].join(", ") }));
+  if (missingQuorum.isChangeStuck)
+    return [translate("missing.stuckChange", values), ...lines, translate("missing.stuckChangeAdvice")];
+  const verdict = lacks.every((lack) => lack === "down") ? "state.noQuorum" : "missing.majority";
+  return [translate(verdict, values), ...lines, translate("missing.majorityAdvice")];
 }
 
 function cellsOf(

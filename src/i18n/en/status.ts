@@ -20,6 +20,17 @@ export const STATUS_EN = {
   "state.noCluster":
     "There is no cluster named {cluster} on this NATS server, or all its nodes are down. Check --name and --nats.",
 
+  "missing.majority": "The cluster {cluster} cannot accept writes: too few of its voters can store them.",
+  "missing.stuckChange":
+    "The cluster {cluster} cannot accept writes: a change of members is stuck. It needs a majority of both the old and the new voters.",
+  "missing.down": "No answer: {nodes}. Start each on its own data folder.",
+  "missing.dataLost": "Running without the member's data folder, and so unable to vote: {nodes}. Put each folder back.",
+  "missing.cannotStore": "Full or hung disk: {nodes}. Free some space, or repair the volume.",
+  "missing.majorityAdvice":
+    'If a majority is lost for good, use graft rescue: see "Rescue from a survivor" in docs/recovery.md.',
+  "missing.stuckChangeAdvice":
+    'If that is impossible, use graft rescue: see "A change of members is stuck" in docs/recovery.md.',
+
   "column.node": "node",
   "column.role": "role",
   "column.term": "term",

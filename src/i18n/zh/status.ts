@@ -17,6 +17,14 @@ export const STATUS_ZH = {
   "state.noAnswer": "集群 {cluster} 没有节点按时应答。节点可能已冻结、过载，或没有回复的权限。",
   "state.noCluster": "此 NATS 服务器上没有名为 {cluster} 的集群，或者它的节点已全部停止。请检查 --name 和 --nats。",
 
+  "missing.majority": "集群 {cluster} 无法接受写入：能保存数据的投票成员太少。",
+  "missing.stuckChange": "集群 {cluster} 无法接受写入：成员变更卡住了。变更需要新旧两组投票成员各自的多数派。",
+  "missing.down": "没有应答：{nodes}。请用各自原来的数据目录启动。",
+  "missing.dataLost": "正在运行，但没有该成员原来的数据目录，因此不能投票：{nodes}。请放回原来的目录。",
+  "missing.cannotStore": "磁盘已满或卡死：{nodes}。请释放空间或修复存储卷。",
+  "missing.majorityAdvice": "如果多数派已永久丢失，请使用 graft rescue，见 docs/zh/recovery.md 的“用幸存节点抢救”。",
+  "missing.stuckChangeAdvice": "如果无法做到，请使用 graft rescue，见 docs/zh/recovery.md 的“成员变更卡住了”。",
+
   "column.node": "节点",
   "column.role": "角色",
   "column.term": "任期",

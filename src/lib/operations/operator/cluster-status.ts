@@ -10,6 +10,7 @@ import type { NodeReport } from "../../raft/driver/report.ts";
 import type { MemberReport, MembersReport } from "../../raft/ports/members.ts";
 import type { Why } from "../diagnostics/leader-change/explain.ts";
 import type { JobTotals } from "../jobs/report.ts";
+import { type MissingQuorum, missingQuorum } from "./missing-quorum.ts";
 import { type Alarm, distinctAlarms, type NodeStatus, type NotReadyReason } from "./node-status.ts";
 
 /**
@@ -45,6 +46,8 @@ export interface ClusterStatus {
   readonly cluster: string;
   readonly clusterId: string | null;
   readonly state: ClusterState;
+  /** Present if too few voters work for anything to be committed. That can also be so in the state `degraded`. */
+  readonly missingQuorum?: MissingQuorum;
   readonly leader: NodeId | null;
   readonly term: Term | null;
   /** The members and all other nodes that answered, sorted by id. */
@@ -95,10 +98,12 @@ export function judgeCluster(cluster: string, answers: Answers): ClusterStatus {
     return alarms.length === 0 && nodes.every(({ problem }) => problem === null) ? "healthy" : "degraded";
   };
   const term = members?.term ?? newest?.term ?? null;
+  const missing = newest && missingQuorum(newest, statuses, idsOf(nodes.filter(({ problem }) => problem === "down")));
   return {
     cluster,
     clusterId: newest?.clusterId ?? null,
     state: stateOf(),
+    ...(missing && { missingQuorum: missing }),
     leader,
     term,
     nodes,

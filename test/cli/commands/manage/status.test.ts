@@ -9,7 +9,7 @@ import { judged, statusOf } from "../../../lib/operations/operator/statuses.ts";
 import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines } from "../../fake-environment.ts";
 
 const healthyAt = (appliedIndex: number) => judged(["n1", "n2", "n3"].map((id) => statusOf(id, { appliedIndex })));
-const alarms = [{ type: "diskFull", node: "n2", message: "", values: {} }] as const;
+const alarms = [{ type: "diskSlow", node: "n2", message: "", values: { syncMs: 200 } }] as const;
 const DEGRADED = judged([statusOf("n1"), statusOf("n2", { appliedIndex: 7 }, { alarms })]);
 
 function start(options: FakeEnvironmentOptions, ...answers: (ClusterStatus | Error)[]) {
@@ -35,10 +35,18 @@ test("the table shows every member, and the exit code is 3 unless the cluster is
     "n3    -         -     -        -    -        -     no answer",
     "",
     "Store: size 900B of 1GiB, keys 3, leases 1, locks held 2",
-    "ALARM: the disk of n2 is full. Free some space there.",
+    "ALARM: the disk of n2 is slow: a sync has taken 200 ms. Check whether its volume is throttled or shared.",
     "",
   ]);
   expect(await start({}, healthyAt(10)).exitCode).toBe(0);
+});
+
+test("a full disk beside a dead node is reported as the reason why nothing can be written", async () => {
+  const full = statusOf("n2", {}, { alarms: [{ type: "diskFull", node: "n2", message: "", values: {} }] });
+  const { fake, exitCode } = start({}, judged([statusOf("n1"), full]));
+  expect(await exitCode).toBe(3);
+  expect(fake.stdout.text).toMatch(/^The cluster graft cannot accept writes.*\nNo answer: n3.*\nFull or hung disk: n2/);
+  expect(fake.stdout.text).toContain("ALARM: the disk of n2 is full. Free some space there.");
 });
 
 const memoryAt = (budgetPercent: number) => ({
