@@ -255,7 +255,7 @@ describe("a cluster refuses, without any effect,", () => {
     const leader = await cluster.waitForLeader();
     const followers = cluster.nodeIds.filter((id) => id !== leader);
     await Promise.all(followers.map((id) => cluster.node(id).crash()));
-    const first = cluster.node(leader).changeMembers({ type: "remove", id: followers[0] ?? "" }, 1000);
+    const first = cluster.node(leader).changeMembers({ type: "add", member: { id: "n4", incarnation: "new" } }, 1000);
     const doubt = expect(first).rejects.toMatchObject({ code: "UNCERTAIN" });
     const second = cluster.node(leader).changeMembers({ type: "remove", id: followers[1] ?? "" });
     await expect(second).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });

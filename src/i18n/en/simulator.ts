@@ -12,6 +12,7 @@ export const SIMULATOR_EN = {
   stop: "{node} is stopped",
   propose: "{node} receives {count} {count|command|commands} to append",
   readIndex: "{node} receives {count} read {count|request|requests}",
+  repeatConfiguration: "{node} checks which voters can store an entry, before a removal",
   changeMembers: "{node} receives a request to {change} the member {member}",
   applied: "{node} has applied all entries up to {index}",
   snapshotSaved: "{node} has saved a snapshot up to {position}",

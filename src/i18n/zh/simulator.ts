@@ -14,6 +14,7 @@ export const SIMULATOR_ZH: Readonly<Record<keyof typeof SIMULATOR_EN, string>> =
   stop: "{node} 停止",
   propose: "{node} 被要求追加 {count} 条命令",
   readIndex: "{node} 收到 {count} 个读请求",
+  repeatConfiguration: "{node} 在移除成员之前，检查哪些投票成员能保存条目",
   changeMembers: "{node} 被要求变更成员：{change} {member}",
   applied: "{node} 已应用到第 {index} 条",
   snapshotSaved: "{node} 已保存到 {position} 为止的快照",

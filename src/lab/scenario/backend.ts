@@ -81,7 +81,10 @@ export const DONE: ScenarioAnswer = { type: "done", value: null };
 export const refusedAnswer = (code: string): ScenarioAnswer => ({ type: "refused", code });
 
 /** A single operation. `writeMany` is split into writes before it reaches a backend. */
-export type ScenarioRequest = Exclude<ScenarioOperation, { readonly type: "writeMany" }>;
+export type ScenarioRequest = Exclude<ScenarioOperation, { readonly type: "writeMany" }> & {
+  /** The time within which a removal should be done or refused. */
+  readonly timeoutMs?: number;
+};
 
 export interface Finding {
   readonly checker: string;

@@ -249,8 +249,12 @@ class Play {
 
   async #operate({ operation, how, code, withinMs }: Operate): Promise<void> {
     if (operation.type === "writeMany") return this.#writeMany(operation, how, withinMs);
+    // After `begin` or `try`, a request goes on although the scenario has stopped waiting.
+    const limit = operation.type === "remove" && (how === "must" || how === "fail") ? { timeoutMs: withinMs } : {};
     const pending =
-      operation.type === "byClient" ? this.#sendByClient(operation) : this.#send(this.#resolved(operation));
+      operation.type === "byClient"
+        ? this.#sendByClient(operation)
+        : this.#send({ ...this.#resolved(operation), ...limit });
     if (how === "begin") return;
     const answer = await this.#answerOf([pending], withinMs).then(([first = null]) => first);
     if (how === "try") return;

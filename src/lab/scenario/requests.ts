@@ -8,7 +8,7 @@ export interface RequestTarget {
   snapshot(node: string): Promise<ScenarioAnswer>;
   /** With null, the leader chooses its successor. */
   transfer(to: string | null): Promise<ScenarioAnswer>;
-  remove(node: string): Promise<ScenarioAnswer>;
+  remove(node: string, timeoutMs?: number): Promise<ScenarioAnswer>;
   /** Adds the node as a member, and starts it first if necessary. */
   admit(node: string): Promise<ScenarioAnswer>;
 }
@@ -28,7 +28,7 @@ export function dispatchRequest(target: RequestTarget, request: ScenarioRequest)
     case "transfer":
       return target.transfer(request.node);
     case "remove":
-      return target.remove(request.node);
+      return target.remove(request.node, request.timeoutMs);
     case "add":
     case "replace":
       return target.admit(request.node);

@@ -297,9 +297,9 @@ export class OpenNode {
     };
     return {
       list: async () => driver().membersReport(),
-      remove: async (id) => {
+      remove: async (id, timeoutMs) => {
         if (!this.#isSelfManaged) throw supervised(cluster);
-        await driver().changeMembers({ type: "remove", id });
+        await driver().changeMembers({ type: "remove", id }, timeoutMs);
       },
       lead: async (id) => driver().transferLeadership(id),
     };

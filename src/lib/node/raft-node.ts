@@ -26,6 +26,7 @@ import type { StateHash } from "../raft/driver/apply/state-hash.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { Consistency } from "../raft/ports/client-listener.ts";
 import type { FormationRequest } from "../raft/ports/formation.ts";
+import { REMOVAL_TIMEOUT_MS } from "../raft/ports/members.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { signalOf } from "./arguments.ts";
 import type { GraftNodeEvents } from "./compat/graft-node.ts";
@@ -72,12 +73,11 @@ export interface RaftNodeEvents extends GraftNodeEvents {
 export interface CloseOptions {
   /** Also remove this node from the cluster, so that it does not count towards the majority. Default false. */
   readonly leave?: boolean;
-  /** How long to wait for that removal after the drain, in ms from 1 to 3,600,000. Default 10,000. */
+  /** How long to wait for that removal after the drain, in ms from 1 to 3,600,000. Default 20,000. */
   readonly timeoutMs?: number;
 }
 
 const WHYS_MAX = 32;
-const LEAVE_MS = 10_000;
 
 export interface RaftNodeDeps {
   readonly id: NodeId;
@@ -245,7 +245,7 @@ export class RaftNode {
 
   /**
    * Changes the members of the cluster that this node leads. A leader that removes itself drains its `lead()` work
-   * first. `timeoutMs` (default 60,000) counts from the end of that drain.
+   * first. That drain does not count towards `timeoutMs` (default 60,000).
    * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS or
    * INVALID_OPTION if nothing was changed; UNCERTAIN or NODE_STOPPED if the change may still commit
    * @example await node.changeMembers({ type: "remove", id: "n3" });
@@ -410,7 +410,8 @@ export class RaftNode {
  */
 function checkedClose(options: CloseOptions | undefined): Required<CloseOptions> {
   checkOptionNames("close", options, ["leave", "timeoutMs"], ["leave"]);
-  const { leave = false, timeoutMs = LEAVE_MS } = typeof options === "object" && options !== null ? options : {};
+  const { leave = false, timeoutMs = REMOVAL_TIMEOUT_MS } =
+    typeof options === "object" && options !== null ? options : {};
   if (typeof leave !== "boolean") throw invalidOption("leave", leave, "true, false");
   if (typeof timeoutMs !== "number" || !(timeoutMs >= 1 && timeoutMs <= WAIT_MS_MAX))
     throw invalidOption("timeoutMs", timeoutMs, `ms from 1 to ${WAIT_MS_MAX}`);

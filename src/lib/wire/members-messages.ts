@@ -3,7 +3,7 @@
  * send them.
  *
  *     request    {"type":"list"}, or an empty message
- *                {"type":"remove","id":"n1"}
+ *                {"type":"remove","id":"n1","timeoutMs":20000}, where the timeout is optional
  *                {"type":"lead","id":"n2"}, where the id is optional
  *     answer     {"type":"members","cluster":...,"term":...,
  *                 "members":[{"id":...,"role":...,"silentMs":...,"behind":...}]}
@@ -38,6 +38,9 @@ export type MembersAnswer =
 /** No valid request is this large. */
 const REQUEST_BYTES_MAX = 1024;
 
+/** The leader keeps no request for longer than this. */
+export const REMOVAL_TIMEOUT_MS_MAX = 3_600_000;
+
 const LIST: MembersRequest = { type: "list" };
 
 export const encodeMembersMessage = (message: MembersRequest | MembersAnswer): Uint8Array =>
@@ -47,9 +50,12 @@ export function requestFrom(bytes: Uint8Array): MembersRequest | null {
   if (bytes.length === 0) return LIST;
   const message = objectIn(bytes, REQUEST_BYTES_MAX);
   if (message === null) return null;
-  const { type, id = null } = message;
+  const { type, id = null, timeoutMs } = message;
   if (type === "list") return LIST;
-  if (type === "remove" && isName(id)) return { type, id };
+  if (type === "remove" && isName(id)) {
+    if (timeoutMs === undefined) return { type, id };
+    return isCount(timeoutMs) ? { type, id, timeoutMs: Math.min(timeoutMs, REMOVAL_TIMEOUT_MS_MAX) } : null;
+  }
   return type === "lead" && (id === null || isName(id)) ? { type, id } : null;
 }
 

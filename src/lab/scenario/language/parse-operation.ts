@@ -1,7 +1,8 @@
 /**
  * Parses requests to the cluster: writes, reads and membership changes. By default, a request must succeed within ten
- * seconds, and the next line waits for it.
+ * seconds, or twenty if it removes a voter, and the next line waits for it.
  */
+import { REMOVAL_TIMEOUT_MS } from "../../../lib/raft/ports/members.ts";
 import type { TokenCursor } from "./cursor.ts";
 import { type Names, needCount, needNewValue, needNode, needText, needTime, takeNode } from "./keywords.ts";
 import { takeClientOperation } from "./parse-client.ts";
@@ -97,6 +98,7 @@ export function takeOperate(cursor: TokenCursor, names: Names): Operate | null {
   if (operation === null) return how === null ? null : cursor.fail();
   const fails = how === null && cursor.take("fails");
   const code = fails && cursor.take("with") ? needText(cursor, "code") : null;
-  const withinMs = how !== "begin" && cursor.take("within") ? needTime(cursor) : OPERATION_MS;
+  const defaultMs = operation.type === "remove" || operation.type === "replace" ? REMOVAL_TIMEOUT_MS : OPERATION_MS;
+  const withinMs = how !== "begin" && cursor.take("within") ? needTime(cursor) : defaultMs;
   return { type: "operate", operation, how: how ?? (fails ? "fail" : "must"), code, withinMs };
 }

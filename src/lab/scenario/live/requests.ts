@@ -60,12 +60,12 @@ export class LiveRequests implements RequestTarget {
     return DONE;
   }
 
-  remove(id: NodeId): Promise<ScenarioAnswer> {
-    return this.#change({ type: "remove", id });
+  remove(id: NodeId, timeoutMs?: number): Promise<ScenarioAnswer> {
+    return this.#change({ type: "remove", id }, timeoutMs);
   }
 
-  async #change(change: MemberChange): Promise<ScenarioAnswer> {
-    await changeThroughLeader(this.#deps.cluster, change, CHANGE_MS);
+  async #change(change: MemberChange, timeoutMs = CHANGE_MS): Promise<ScenarioAnswer> {
+    await changeThroughLeader(this.#deps.cluster, change, timeoutMs);
     return DONE;
   }
 

@@ -92,8 +92,8 @@ export class ScenarioRequests implements RequestTarget {
     return this.#atLeader(({ driver }) => driver?.transferLeadership(to));
   }
 
-  remove(id: string): Promise<ScenarioAnswer> {
-    return this.#atLeader(({ driver }) => driver?.changeMembers({ type: "remove", id }));
+  remove(id: string, timeoutMs?: number): Promise<ScenarioAnswer> {
+    return this.#atLeader(({ driver }) => driver?.changeMembers({ type: "remove", id }, timeoutMs));
   }
 
   async admit(id: string): Promise<ScenarioAnswer> {

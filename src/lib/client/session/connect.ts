@@ -10,6 +10,7 @@ import { proposals, reads } from "../../nats/subjects.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import { warnOfIgnored } from "../../platform/unknown-options.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
+import { REMOVAL_TIMEOUT_MS } from "../../raft/ports/members.ts";
 import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { isClientResponse } from "../../wire/client-batches.ts";
@@ -111,15 +112,12 @@ export function kvOver(deps: ClientDeps): ClientConnection<KvClient> {
   return { client: new KvClient(storeClientOf(client)), close };
 }
 
-/**
- * The default time limit of the members client. A membership change takes two commits, and may have to wait for an
- * election.
- */
+/** The default time limit of `list` and `lead`, which may have to wait for an election. */
 const MEMBERS_TIMEOUT_MS = 10_000;
 
 /**
  * Connects an administration client, which lists and changes the members of a cluster. `callTimeoutMs` defaults to
- * 10,000.
+ * 10,000, and for `remove` to 20,000.
  * @throws GraftError NATS_UNREACHABLE, NATS_REFUSED, INVALID_OPTION
  * @example
  * const { client, close } = await connectMembers({ servers: "nats://localhost:4222", cluster: "app", name: "admin" });
@@ -129,8 +127,13 @@ const MEMBERS_TIMEOUT_MS = 10_000;
 export async function connectMembers(
   options: Omit<ClientConnectionOptions, "concurrency">,
 ): Promise<ClientConnection<MembersClient>> {
-  const { link, cluster, callTimeoutMs: timeoutMs = MEMBERS_TIMEOUT_MS } = await openLink(options);
-  const client = new MembersClient({ link, cluster, timeoutMs });
+  const { link, cluster, callTimeoutMs } = await openLink(options);
+  const client = new MembersClient({
+    link,
+    cluster,
+    timeoutMs: callTimeoutMs ?? MEMBERS_TIMEOUT_MS,
+    removalTimeoutMs: callTimeoutMs ?? REMOVAL_TIMEOUT_MS,
+  });
   return {
     client,
     async close() {

@@ -16,7 +16,13 @@ import { withResolvers } from "../../platform/with-resolvers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { MembersReport, MembersRequest } from "../../raft/ports/members.ts";
 import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
-import { answerFrom, encodeMembersMessage, type MembersAnswer, membersErrorOf } from "../../wire/members-messages.ts";
+import {
+  answerFrom,
+  encodeMembersMessage,
+  type MembersAnswer,
+  membersErrorOf,
+  REMOVAL_TIMEOUT_MS_MAX,
+} from "../../wire/members-messages.ts";
 import { isName } from "../../wire/names.ts";
 import { MembersInbox } from "./members-inbox.ts";
 
@@ -37,6 +43,8 @@ export interface MembersClientOptions {
   readonly cluster: string;
   /** The time limit of each call. The time that the leader spends draining its `lead()` work does not count. */
   readonly timeoutMs: number;
+  /** The time limit of `remove`. Default: `timeoutMs`. */
+  readonly removalTimeoutMs?: number;
 }
 
 /**
@@ -81,8 +89,8 @@ export class MembersClient {
    * Removes the node `id` permanently, and resolves when the change is committed. The node needs an empty data folder
    * to rejoin.
    * @throws GraftError NO_LEADER, NATS_REFUSED, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS, CHANGE_UNDER_WAY,
-   * CLUSTER_SUPERVISED, INVALID_OPTION or CLIENT_CLOSED if nothing was changed; UNCERTAIN if the change may still
-   * commit
+   * CLUSTER_SUPERVISED, TIMED_OUT, INVALID_OPTION or CLIENT_CLOSED if nothing was changed; UNCERTAIN if the change may
+   * still commit
    */
   async remove(id: NodeId): Promise<void> {
     if (!isName(id)) throw invalidOption("id", id, "1 to 64 letters, digits, _ or -");
@@ -108,9 +116,15 @@ export class MembersClient {
     for (const call of this.#calls) call.fail(call.mayBeDone ? uncertain(clientClosed().message) : clientClosed());
   }
 
+  #timeoutOf({ type }: MembersRequest): number {
+    const { timeoutMs, removalTimeoutMs = timeoutMs } = this.#options;
+    return type === "remove" ? removalTimeoutMs : timeoutMs;
+  }
+
   async #request(request: MembersRequest): Promise<Done> {
     if (this.#isClosed) throw clientClosed();
-    const { link, cluster, timeoutMs } = this.#options;
+    const { link, cluster } = this.#options;
+    const timeoutMs = this.#timeoutOf(request);
     const call = new Call(hostNowMs() + timeoutMs);
     const newInbox = await this.#inbox.choose(Math.min(LIST_WAIT_MS, timeoutMs / 4));
     if (this.#isClosed) throw clientClosed();
@@ -123,7 +137,7 @@ export class MembersClient {
     this.#calls.add(call);
     try {
       for (;;) {
-        const isSent = link.publish(members(cluster), encodeMembersMessage(request), inbox);
+        const isSent = link.publish(members(cluster), encodeMembersMessage(withTimeLeft(request, call)), inbox);
         call.mayBeDone = request.type !== "list" && (isSent || call.isInDoubt);
         const answer = isSent ? await this.#answerTo(request, call, newInbox()) : "retry";
         if (typeof answer === "object") return answer;
@@ -151,7 +165,8 @@ export class MembersClient {
   async #answerTo(request: MembersRequest, call: Call, inbox: string): Promise<Done | "retry" | "late"> {
     const next = call.next();
     if (request.type === "list") return within(next, Math.min(call.leftMs, LIST_WAIT_MS));
-    const { link, cluster, timeoutMs } = this.#options;
+    const { link, cluster } = this.#options;
+    const timeoutMs = this.#timeoutOf(request);
     const onReport = (frame: LinkFrame): void => {
       const report = frame.isNoResponders ? null : answerFrom(frame.bytes);
       if (report?.type === "members" && typeof report.drainLeftMs === "number")
@@ -232,6 +247,12 @@ class Call {
     this.isInDoubt = true;
     this.#retry();
   }
+}
+
+/** The leader waits for the remaining voters until shortly before the caller gives up, so it must know when that is. */
+function withTimeLeft(request: MembersRequest, { leftMs }: Call): MembersRequest {
+  if (request.type !== "remove") return request;
+  return { ...request, timeoutMs: Math.max(1, Math.min(Math.ceil(leftMs), REMOVAL_TIMEOUT_MS_MAX)) };
 }
 
 const LAST_ATTEMPT = {

@@ -14,11 +14,13 @@ import { changeRefused } from "../../raft/driver/requests/pending-conf-changes.t
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { DepartureHost } from "../../raft/ports/departure-host.ts";
 import type { FormationMessage, FormedBody } from "../../raft/ports/formation.ts";
+import type { Logger } from "../../raft/ports/log.ts";
+import { REMOVAL_TIMEOUT_MS } from "../../raft/ports/members.ts";
 
 /** The interval between two requests. The leader turns a request down while another change is under way. */
 const REQUEST_PERIOD_MS = 100;
-/** How long the leader waits for a removal to commit, in order to announce it. */
-const REMOVAL_MS = 10_000;
+/** After a refusal the leader ignores the member for this long, because more of its requests may be in transit. */
+const AFTER_REFUSAL_MS = 1_000;
 
 export interface DepartureDeps {
   readonly self: Member;
@@ -26,6 +28,8 @@ export interface DepartureDeps {
   /** Whether one program runs all nodes and decides who the members are. */
   readonly isSupervised: boolean;
   readonly clock: Clock;
+  /** Receives the reason of a refusal, which the answer to the member does not hold. */
+  readonly log?: Logger;
   /** Returns null until the node runs. */
   host(): DepartureHost | null;
   /** Publishes the committed members, with `extra` added. */
@@ -36,6 +40,8 @@ export class Departures {
   readonly #deps: DepartureDeps;
   /** Settles this node's own departure, and takes null on success. The field is null while the node is not leaving. */
   #settle: ((error: GraftError | null) => void) | null = null;
+  /** For each member, until when the leader ignores its repeated requests. Infinity while its removal is pending. */
+  readonly #ignoredUntilMs = new Map<NodeId, number>();
   #isClosed = false;
 
   constructor(deps: DepartureDeps) {
@@ -94,7 +100,7 @@ export class Departures {
         timer = clock.at(Math.min(nowMs + REQUEST_PERIOD_MS, deadlineMs), request);
         const leader = host.leader();
         hasRequested ||= leader !== null;
-        if (leader === self.id) this.#removeSelf(host);
+        if (leader === self.id) this.#removeSelf(host, Math.ceil(deadlineMs - nowMs));
         // Without a leader nothing is requested, but the members still answer if this node has been removed.
         else this.#deps.announce(leader === null ? {} : { isLeaving: true });
       };
@@ -102,28 +108,41 @@ export class Departures {
     });
   }
 
-  #removeSelf(host: DepartureHost): void {
-    host.removeMember(this.#deps.self, REMOVAL_MS).then(
-      () => {
-        this.#deps.announce({});
-        this.confirm();
-      },
-      (error: unknown) => {
-        if (isFinalRefusal(error)) this.#settle?.(error);
-      },
-    );
+  #removeSelf(host: DepartureHost, timeoutMs: number): void {
+    this.#remove(host, this.#deps.self, timeoutMs, (refusal) => {
+      if (refusal === null) this.#deps.announce({});
+      this.#settle?.(refusal);
+    });
   }
 
-  /** The member repeats its request, so only success and a final refusal are announced. */
+  /** The request does not say how long the member waits, so the leader assumes the default. */
   #dismiss(member: Member): void {
-    const { self, isSupervised } = this.#deps;
+    const { self, isSupervised, log } = this.#deps;
     const host = this.#deps.host();
     if (host === null || host.leader() !== self.id) return;
     if (isSupervised) return this.#deps.announce({ mustStay: member.id });
-    host.removeMember(member, REMOVAL_MS).then(
-      () => this.#deps.announce({}),
+    this.#remove(host, member, REMOVAL_TIMEOUT_MS, (refusal) => {
+      if (refusal === null) return this.#deps.announce({});
+      log?.warn({ code: refusal.code, member: member.id }, `${member.id} may not leave: ${refusal.message}`);
+      this.#deps.announce({ mustStay: member.id });
+    });
+  }
+
+  /** The member repeats its request, so `done` is called only on success, with null, and on a final refusal. */
+  #remove(host: DepartureHost, member: Member, timeoutMs: number, done: (refusal: GraftError | null) => void): void {
+    const { clock } = this.#deps;
+    if (clock.nowMs() < (this.#ignoredUntilMs.get(member.id) ?? Number.NEGATIVE_INFINITY)) return;
+    this.#ignoredUntilMs.set(member.id, Number.POSITIVE_INFINITY);
+    host.removeMember(member, timeoutMs).then(
+      () => {
+        this.#ignoredUntilMs.delete(member.id);
+        done(null);
+      },
       (error: unknown) => {
-        if (isFinalRefusal(error)) this.#deps.announce({ mustStay: member.id });
+        this.#ignoredUntilMs.delete(member.id);
+        if (!isFinalRefusal(error)) return;
+        this.#ignoredUntilMs.set(member.id, clock.nowMs() + AFTER_REFUSAL_MS);
+        done(error);
       },
     );
   }

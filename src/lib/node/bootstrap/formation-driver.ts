@@ -53,7 +53,7 @@ export interface FormationDeps extends FormationRequest {
   readonly store: FormationStore;
   readonly transport: FormationTransport;
   readonly clock: Clock;
-  /** Receives the warning about a join that makes too many voters. */
+  /** Receives the warnings about a join that makes too many voters, and about a member that may not leave. */
   readonly log?: Logger;
   /** Returns 16 random bytes in hex. */
   readonly makeId: () => string;

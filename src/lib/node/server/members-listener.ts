@@ -77,7 +77,7 @@ export class MembersListener implements ClientListener {
   async #execute(request: MembersRequest): Promise<MembersAnswer> {
     const { host } = this.#options;
     if (request.type === "list") return { type: "members", ...(await host.list()) };
-    await (request.type === "remove" ? host.remove(request.id) : host.lead(request.id));
+    await (request.type === "remove" ? host.remove(request.id, request.timeoutMs) : host.lead(request.id));
     return { type: "done" };
   }
 }

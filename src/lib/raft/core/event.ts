@@ -46,6 +46,8 @@ export type Event =
   /** Linearizable reads. Each is answered with the index that must be applied first, or is refused. */
   | { readonly type: "readIndex"; readonly requestIds: readonly number[] }
   | { readonly type: "changeMembers"; readonly requestId: number; readonly change: MemberChange }
+  /** Append the present configuration again, if a change could begin now. This precedes the removal of a voter. */
+  | { readonly type: "repeatConfiguration" }
   /** The state machine has applied all entries up to `index`. */
   | { readonly type: "applied"; readonly index: Index }
   /** A snapshot of this server's own state machine is durable, so the log can be compacted (§7). */

@@ -8,7 +8,8 @@
  *   leader appends the new configuration alone only after the joint one is committed.
  * - A new member starts in `learners` and becomes a voter once it has caught up, so it never delays a commit.
  * - A responsive voter is removed only if a majority of the remaining voters responds. Otherwise neither this change
- *   nor any later one could be committed.
+ *   nor any later one could be committed. A response does not prove that a voter can store an entry, so the driver
+ *   checks that before it submits a removal (`driver/requests/removal-checks.ts`).
  * - A leader that is not in the new `voters` steps down when that configuration is committed.
  */
 
@@ -37,12 +38,29 @@ export function changeMembers(turn: Turn, requestId: number, change: MemberChang
   answer(turn, requestId, { type: "accepted", index, term: state.term });
 }
 
-export function refusalOf(state: ServerState, leader: Leader, change: MemberChange, nowMs: number): Refusal | null {
-  const configuration = configurationIn(state);
+/**
+ * Appends an entry that changes nothing, and shows which voters can store a configuration. A no-op is smaller, and may
+ * still fit on a full disk.
+ */
+export function repeatConfiguration(turn: Turn): void {
+  const { state } = turn;
+  const { role } = state;
+  if (role.name !== "leader" || refusalOfAnyChange(state, role) !== null) return;
+  appendConfiguration(turn, role, configurationIn(state));
+}
+
+function refusalOfAnyChange(state: ServerState, leader: Leader): Refusal | null {
   if (state.commitIndex < leader.firstIndex) return "noOwnCommitYet";
   if (isChangingSettings(state)) return "changingSettings";
   if (!isSettled(state)) return "changeUnderWay";
   if (leader.transfer !== null) return "transferring";
+  return null;
+}
+
+export function refusalOf(state: ServerState, leader: Leader, change: MemberChange, nowMs: number): Refusal | null {
+  const general = refusalOfAnyChange(state, leader);
+  if (general !== null) return general;
+  const configuration = configurationIn(state);
   const members = allMembers(configuration);
   if (change.type === "add" && members.some((member) => sameMember(member, change.member))) return "alreadyMember";
   if (change.type === "remove" && !members.some(({ id }) => id === change.id)) return "unknownMember";
@@ -56,7 +74,8 @@ export function refusalOf(state: ServerState, leader: Leader, change: MemberChan
  */
 const DOWN_AFTER_MS_MIN = 1_000;
 
-const downAfterMs = ({ timing }: ServerState): number => Math.max(timing.electionTimeoutMaxMs, DOWN_AFTER_MS_MIN);
+export const downAfterMs = ({ timing }: ServerState): number =>
+  Math.max(timing.electionTimeoutMaxMs, DOWN_AFTER_MS_MIN);
 
 /** Returns true if `id` is a responsive voter without which no majority of the remaining voters would respond. */
 function isNeeded(state: ServerState, leader: Leader, id: NodeId, nowMs: number): boolean {
@@ -91,8 +110,8 @@ const isSettled = (state: ServerState): boolean =>
   !isJoint(configurationIn(state)) && configurationIndex(state.log) <= state.commitIndex;
 
 /**
- * Returns true if the uncommitted configuration changes a setting, such as the feature level, and leaves the members as
- * they are.
+ * Returns true if the uncommitted configuration leaves the members as they are. It changes a setting, such as the
+ * feature level, or repeats the previous configuration.
  */
 function isChangingSettings({ log, commitIndex }: ServerState): boolean {
   const index = configurationIndex(log);

@@ -45,7 +45,7 @@ import { measureSync, ownSyncMs } from "./extensions/sync-time.ts";
 import { becomeFollower, recordLeaderContact } from "./follower.ts";
 import { advanceLeader, countHeartbeatAck, wakeLeader } from "./leader.ts";
 import { confirmWrites, slice } from "./log.ts";
-import { changeMembers } from "./membership.ts";
+import { changeMembers, repeatConfiguration } from "./membership.ts";
 import type { Heartbeat, HeartbeatAck, Message } from "./message.ts";
 import { propose } from "./propose.ts";
 import { memberOf, rank } from "./quorum.ts";
@@ -141,6 +141,8 @@ function handle(turn: Turn, event: Event): void {
       return installSnapshot(turn, event.snapshot);
     case "changeMembers":
       return changeMembers(turn, event.requestId, event.change);
+    case "repeatConfiguration":
+      return repeatConfiguration(turn);
     case "suspended":
       return suspended(state);
     case "persistFailed":

@@ -67,6 +67,7 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
   const handovers = new Handovers(deps, {
     nextRequestId,
     push: hooks.push,
+    isDiskFull: () => diskSpace.full,
     onTransfer: (by) => leaderChanges?.transferRequested(by),
   });
 

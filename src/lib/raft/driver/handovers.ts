@@ -3,7 +3,7 @@
  *
  * A request that ends this node's leadership first drains the application's work (`work-drain.ts`), and
  * only then reaches the core. A request that the core would refuse is refused before the drain, so it
- * does not interrupt the work.
+ * does not interrupt the work. So is a removal that the remaining voters cannot bear (`requests/removal-checks.ts`).
  */
 
 import { GraftError } from "../../errors.ts";
@@ -12,7 +12,7 @@ import type { Event, MemberChange } from "../core/event.ts";
 import { canServe } from "../core/extensions/apply-lag.ts";
 import { successorOf } from "../core/extensions/succession.ts";
 import { reportedSyncMs } from "../core/extensions/sync-time.ts";
-import { idOf, refusalOf } from "../core/membership.ts";
+import { idOf } from "../core/membership.ts";
 import type { Message } from "../core/message.ts";
 import { allMembers } from "../core/quorum.ts";
 import { configurationIn, knownLeader, type ServerState } from "../core/state.ts";
@@ -23,8 +23,9 @@ import { backoffMs } from "../ports/backoff.ts";
 import type { DepartureHost } from "../ports/departure-host.ts";
 import type { TransferBy } from "../ports/leader-change.ts";
 import type { DriverDeps } from "./driver-deps.ts";
-import { changeRefused, PendingConfChanges, problemOf, TRANSIENT_REFUSALS } from "./requests/pending-conf-changes.ts";
+import { changeRefused, PendingConfChanges, problemOf, problemOfTime } from "./requests/pending-conf-changes.ts";
 import { notTakenOver, PendingTransfers, transferRefused } from "./requests/pending-transfers.ts";
+import { RemovalChecks } from "./requests/removal-checks.ts";
 import { pollUntil, WorkDrain } from "./work-drain.ts";
 
 /**
@@ -44,6 +45,7 @@ const OFFER_NOT_TAKEN = "a node with a higher priority or a faster disk did not 
 
 export interface HandoverHooks {
   nextRequestId(): number;
+  isDiskFull(): boolean;
   /** Queues an event for the core. */
   push(event: Event): void;
   /** Called just before a transfer is queued for the core. */
@@ -55,6 +57,7 @@ export class Handovers implements DepartureHost {
   readonly #hooks: HandoverHooks;
   readonly #transfers: PendingTransfers;
   readonly #changes: PendingConfChanges;
+  readonly #removalChecks: RemovalChecks;
   /** Null if no application is attached, as in the simulator. */
   readonly #drain: WorkDrain | null;
   /** The leader's `offerAtMs` at the last offer. It distinguishes a new offer from one that was already handled. */
@@ -70,6 +73,12 @@ export class Handovers implements DepartureHost {
     this.#changes = new PendingConfChanges(clock, hooks.nextRequestId, (requestId, change) =>
       hooks.push({ type: "changeMembers", requestId, change }),
     );
+    this.#removalChecks = new RemovalChecks({
+      state: deps.state,
+      clock,
+      isDiskFull: hooks.isDiskFull,
+      repeatConfiguration: () => hooks.push({ type: "repeatConfiguration" }),
+    });
     this.#drain = observer.work === undefined ? null : new WorkDrain(deps, observer.work);
   }
 
@@ -89,18 +98,30 @@ export class Handovers implements DepartureHost {
     return this.#drain === null ? this.#beginTransfer(to, by) : this.#drainAndTransfer(this.#drain, to, by);
   }
 
-  /** See `Driver.changeMembers`. `timeoutMs` counts from the end of the drain. */
-  changeMembers(change: MemberChange, timeoutMs: number): Promise<void> {
+  /** See `Driver.changeMembers`. The time of a drain does not count towards `timeoutMs`. */
+  async changeMembers(change: MemberChange, timeoutMs: number): Promise<void> {
     const { state, clock } = this.#deps;
-    const begin = (): Promise<void> =>
+    const problem = problemOf(change) ?? problemOfTime(timeoutMs);
+    if (problem !== null) throw problem;
+    if (this.#removalChecks.isBusy) throw changeRefused("changeUnderWay", change);
+    let spentMs = 0;
+    const check = async (): Promise<void> => {
+      const fromMs = clock.nowMs();
+      await this.#removalChecks.run(change, timeoutMs - spentMs);
+      spentMs += Math.round(clock.nowMs() - fromMs);
+    };
+    const submit = (): Promise<void> =>
       state.role.name === "stopped"
         ? Promise.reject(changeRefused("notLeader", change))
-        : this.#changes.open(change, timeoutMs);
-    if (this.#drain === null || problemOf(change) !== null || idOf(change) !== state.self.id) return begin();
-    const refusal = state.role.name === "leader" ? refusalOf(state, state.role, change, clock.nowMs()) : "notLeader";
-    // Some refusals end with the next commit, and `PendingConfChanges` waits for that.
-    if (refusal !== null && !TRANSIENT_REFUSALS.has(refusal)) return Promise.reject(changeRefused(refusal, change));
-    return this.#drain.before(begin);
+        : this.#changes.open(change, timeoutMs, spentMs);
+    if (!configurationIn(state).voters.some(({ id }) => id === idOf(change))) return submit();
+    await check();
+    if (this.#drain === null || idOf(change) !== state.self.id) return submit();
+    return this.#drain.before(async (hasWaited) => {
+      // A voter may have failed while the work was returning.
+      if (hasWaited) await check();
+      return submit();
+    });
   }
 
   leader(): NodeId | null {
@@ -140,6 +161,7 @@ export class Handovers implements DepartureHost {
   poll(): void {
     const { state, clock } = this.#deps;
     this.#changes.poll(state);
+    this.#removalChecks.poll();
     const { role } = state;
     if (role.name !== "leader" || role.offeredTo === undefined || role.offerAtMs === this.#lastOfferAtMs) return;
     this.#lastOfferAtMs = role.offerAtMs;
@@ -154,6 +176,7 @@ export class Handovers implements DepartureHost {
   close(): void {
     this.#transfers.close();
     this.#changes.close(this.#deps.state);
+    this.#removalChecks.poll();
   }
 
   async #drainAndTransfer(drain: WorkDrain, to: NodeId | null, by: TransferBy): Promise<void> {

@@ -51,12 +51,13 @@ export class WorkDrain {
    * Drains, then calls `handOver`, and lets work start again when that has settled. Without work to wait for,
    * `handOver` is called synchronously. The wait ends early if the node loses leadership.
    */
-  async before<T>(handOver: () => Promise<T>): Promise<T> {
+  async before<T>(handOver: (hasWaited: boolean) => Promise<T>): Promise<T> {
     this.#handovers += 1;
     try {
       if (this.#handovers === 1) this.#begin();
+      const hasWaited = this.#waiting !== null;
       if (this.#waiting !== null) await this.#waiting.done;
-      return await handOver();
+      return await handOver(hasWaited);
     } finally {
       this.#handovers -= 1;
       if (this.#handovers === 0) this.#work.setDraining(false);

@@ -5,6 +5,12 @@
  */
 import type { NodeId, Term } from "../core/types.ts";
 
+/**
+ * The default time limit of a removal that is requested over NATS. A removal takes three commits, or four if the leader
+ * drains its work, and may have to wait for an election.
+ */
+export const REMOVAL_TIMEOUT_MS = 20_000;
+
 /** One member, as the leader sees it. */
 export interface MemberReport {
   readonly id: NodeId;
@@ -49,7 +55,8 @@ export interface MembersReport {
 
 export type MembersRequest =
   | { readonly type: "list" }
-  | { readonly type: "remove"; readonly id: NodeId }
+  /** `timeoutMs` is how long the sender will wait. Versions before 0.10 neither send nor read it. */
+  | { readonly type: "remove"; readonly id: NodeId; readonly timeoutMs?: number }
   /** Transfers leadership to `id`, or to the leader's choice of successor if `id` is null. */
   | { readonly type: "lead"; readonly id: NodeId | null };
 
@@ -61,7 +68,7 @@ export interface MembersHost {
    * Resolves once the change is committed.
    * @throws GraftError with the same codes as a node's `changeMembers`.
    */
-  remove(id: NodeId): Promise<void>;
+  remove(id: NodeId, timeoutMs?: number): Promise<void>;
   /**
    * Resolves once this node is no longer the leader.
    * @throws GraftError with the same codes as a node's `transferLeadership`.

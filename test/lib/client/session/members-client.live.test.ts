@@ -133,6 +133,14 @@ test("an unanswered change is sent once and fails with UNCERTAIN", async () => {
   expect(removals).toEqual(["n3"]);
 });
 
+test("a removal tells the leader how long the client will still wait", async () => {
+  let leftMs: number | undefined;
+  await node("n1", { remove: async (_, timeoutMs) => void (leftMs = timeoutMs) });
+  await (await client(200_000)).remove("n2");
+  expect(leftMs).toBeGreaterThan(140_000);
+  expect(leftMs).toBeLessThanOrEqual(200_000);
+});
+
 test("a change succeeds with an infinite timeout", async () => {
   await node("n1", { remove: () => pause(50) });
   expect(await codeOf((await client(Number.POSITIVE_INFINITY)).remove("n3"))).toBe("done");

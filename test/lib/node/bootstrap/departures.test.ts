@@ -59,9 +59,20 @@ test("a request is repeated while another change is under way, and is uncertain 
     requests += 1;
     throw new GraftError("CHANGE_UNDER_WAY", "later");
   });
-  clock.pass(1_000);
+  for (let ms = 0; ms < 1_000; ms += 100) {
+    await Promise.resolve();
+    clock.pass(100);
+  }
   await expect(left).rejects.toMatchObject({ code: "UNCERTAIN" });
   expect([requests, clock.alarms]).toEqual([10, 0]);
+});
+
+test("repeated requests start no second removal while the first is pending", async () => {
+  let requests = 0;
+  const { left, clock } = leave(() => new Promise(() => (requests += 1)));
+  clock.pass(1_000);
+  await expect(left).rejects.toMatchObject({ code: "UNCERTAIN" });
+  expect(requests).toBe(1);
 });
 
 test("a former incarnation cannot remove the member that has its id", async () => {

@@ -177,12 +177,42 @@ describe("a hand-over by priority", () => {
 describe("a removal", () => {
   const isJoint = (rig: Rig): boolean => rig.driver.formation().configuration.outgoing.length > 0;
 
-  test("of the leader waits for the work, and its timeout starts after the drain", async () => {
+  /** The leader and these followers store the whole log. */
+  function store(rig: Rig, ...ids: string[]): void {
+    rig.clock.settle();
+    rig.sync();
+    for (const id of ids) rig.acknowledge(id, 1, rig.driver.report().lastIndex);
+  }
+
+  test("of the leader beside a hung disk does not interrupt the work", async () => {
+    const { rig, work, pass } = await workingLeader();
+    const outcome = outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }, 100));
+    store(rig, "n2");
+    await pass(100);
+    expect([await outcome, work.drains]).toEqual(["TOO_FEW_VOTERS", 0]);
+  });
+
+  test("of the leader is refused if a disk begins to hang during the drain", async () => {
+    const { rig, work, pass } = await workingLeader();
+    const outcome = outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }, 100));
+    store(rig, "n2", "n3");
+    await pass(DRAIN_MS / 2);
+    work.running = false;
+    await pass(10);
+    store(rig, "n2");
+    await pass(100);
+    expect([await outcome, work.isDraining, isJoint(rig)]).toEqual(["TOO_FEW_VOTERS", false, false]);
+  });
+
+  test("of the leader waits for the work, and the drain does not count towards its timeout", async () => {
     const { rig, work, pass } = await workingLeader();
     void outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }, 100));
+    store(rig, "n2", "n3");
     await pass(DRAIN_MS / 2);
     expect([work.isDraining, isJoint(rig)]).toEqual([true, false]);
     work.running = false;
+    await pass(10);
+    store(rig, "n2", "n3");
     await pass(10);
     expect([work.isDraining, isJoint(rig)]).toEqual([true, true]);
   });
@@ -197,6 +227,7 @@ describe("a removal", () => {
   test("of a follower does not interrupt the work", async () => {
     const { rig, work, pass } = await workingLeader();
     void outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n3" }));
+    store(rig, "n2");
     await pass(10);
     expect([work.drains, isJoint(rig)]).toEqual([0, true]);
   });

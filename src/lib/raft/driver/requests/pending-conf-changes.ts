@@ -35,6 +35,10 @@ interface Waiting {
 /** These refusals end with the next commit, so the change is submitted again. */
 export const TRANSIENT_REFUSALS: ReadonlySet<Refusal> = new Set(["noOwnCommitYet", "changingSettings"] as const);
 
+/** Returns true if this node leads and no transient refusal applies any longer. */
+export const mayRetry = ({ role, commitIndex, log }: ServerState): boolean =>
+  role.name === "leader" && commitIndex >= Math.max(role.firstIndex, configurationIndex(log));
+
 export class PendingConfChanges {
   readonly #clock: Clock;
   readonly #waiting = new Map<number, Waiting>();
@@ -48,13 +52,11 @@ export class PendingConfChanges {
     this.#submit = submit;
   }
 
-  /** Submits a change. Rejects with INVALID_OPTION if the change is malformed or `timeoutMs` is not a number. */
-  open(change: MemberChange, timeoutMs: number): Promise<void> {
-    const problem = problemOf(change) ?? problemOfTime(timeoutMs);
-    if (problem !== null) return Promise.reject(problem);
+  /** Submits a well-formed change, whose request has already used `spentMs` of its timeout. */
+  open(change: MemberChange, timeoutMs: number, spentMs: number): Promise<void> {
     const requestId = this.#nextRequestId();
     return new Promise<void>((resolve, reject) => {
-      const atMs = this.#clock.nowMs() + timeoutMs;
+      const atMs = this.#clock.nowMs() + timeoutMs - spentMs;
       const timer = this.#clock.at(atMs, () => this.#giveUp(requestId, timeoutMs));
       this.#waiting.set(requestId, { change, timer, index: null, isDeferred: false, resolve, reject });
       this.#submit(requestId, change);
@@ -65,18 +67,23 @@ export class PendingConfChanges {
   answer(requestId: number, answer: Answer): void {
     const waiting = this.#waiting.get(requestId);
     if (waiting === undefined) return;
-    if (answer.type === "accepted") waiting.index = answer.index;
+    if (answer.type === "accepted") this.#accepted(waiting, answer.index);
     else if (answer.type === "refused" && TRANSIENT_REFUSALS.has(answer.refusal)) waiting.isDeferred = true;
     else if (answer.type === "refused") this.#take(requestId)?.reject(changeRefused(answer.refusal, waiting.change));
+  }
+
+  /** Refuses the deferred changes, because a removal among them was checked against the members before this change. */
+  #accepted(waiting: Waiting, index: Index): void {
+    waiting.index = index;
+    for (const [requestId, { isDeferred, change }] of this.#waiting)
+      if (isDeferred) this.#take(requestId)?.reject(changeRefused("changeUnderWay", change));
   }
 
   /** Resubmits deferred changes and settles finished ones. It is called after the core's state has changed. */
   poll(state: ServerState): void {
     if (this.#waiting.size === 0) return;
-    const { role, commitIndex } = state;
-    const mayRetry = role.name === "leader" && commitIndex >= Math.max(role.firstIndex, configurationIndex(state.log));
     for (const [requestId, waiting] of [...this.#waiting]) {
-      if (waiting.isDeferred && mayRetry) {
+      if (waiting.isDeferred && mayRetry(state)) {
         waiting.isDeferred = false;
         this.#submit(requestId, waiting.change);
       }
@@ -146,7 +153,7 @@ export function problemOf(change: MemberChange): GraftError | null {
 }
 
 /** Rejects NaN too. Every comparison with NaN is false, so such a timer would block all timers queued behind it. */
-const problemOfTime = (timeoutMs: unknown): GraftError | null =>
+export const problemOfTime = (timeoutMs: unknown): GraftError | null =>
   typeof timeoutMs === "number" && !Number.isNaN(timeoutMs)
     ? null
     : invalidOption("timeoutMs", timeoutMs, "ms", { value: String(timeoutMs) });
@@ -154,7 +161,7 @@ const problemOfTime = (timeoutMs: unknown): GraftError | null =>
 const uncertain = (reason: string): GraftError =>
   new GraftError("UNCERTAIN", `the membership change may yet commit: ${reason}`, { reason });
 
-const tooEarly = (timeoutMs: number): GraftError =>
+export const tooEarly = (timeoutMs: number): GraftError =>
   new GraftError("TIMED_OUT", `the leader has committed nothing within ${timeoutMs} ms: nothing was changed`, {
     timeoutMs,
   });
@@ -172,7 +179,7 @@ export function changeRefused(refusal: Refusal, change: MemberChange): GraftErro
     case "lastVoter":
       return new GraftError("LAST_VOTER", `${node} is the last voter and cannot be removed`, { node });
     case "tooFewAnswer":
-      return new GraftError("TOO_FEW_VOTERS", `without ${node}, too few responsive voters would remain`, { node });
+      return new GraftError("TOO_FEW_VOTERS", `without ${node}, too few working voters would remain`, { node });
     case "changeUnderWay":
     case "transferring":
       return new GraftError("CHANGE_UNDER_WAY", "another membership change or a leadership transfer is in progress");

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { MemberChange } from "../../../../../src/lib/raft/core/event.ts";
+import { PendingConfChanges } from "../../../../../src/lib/raft/driver/requests/pending-conf-changes.ts";
 import {
   follower,
   heartbeatAck,
@@ -12,6 +13,7 @@ import {
   TIMING,
   utf8,
 } from "../rig.ts";
+import { VirtualClock } from "../virtual-clock.ts";
 
 const add = (id: string): MemberChange => ({ type: "add", member: member(id) });
 const remove = (id: string): MemberChange => ({ type: "remove", id });
@@ -40,6 +42,16 @@ async function results(...outcomes: Outcome[]): Promise<(string | null)[]> {
 }
 
 const lastIndex = ({ state }: Rig): number => state.log.base.index + state.log.entries.length;
+
+/** Requests a removal and lets it pass its check, so that the joint configuration is in the log. */
+async function checkedRemoval(rig: Rig, id: string, timeoutMs?: number): Promise<Outcome> {
+  const outcome = request(rig, remove(id), timeoutMs);
+  rig.sync();
+  for (const voter of ["n2", "n3"]) rig.acknowledge(voter, 1, lastIndex(rig));
+  await settled();
+  rig.clock.settle();
+  return outcome;
+}
 
 describe("adding a member", () => {
   test("completes only when the final configuration is committed, not at the learner or joint stage", async () => {
@@ -73,7 +85,7 @@ describe("adding a member", () => {
 describe("removing a member", () => {
   test("completes when the final configuration is committed, not at the joint stage", async () => {
     const rig = await readyLeader();
-    const outcome = request(rig, remove("n3"));
+    const outcome = await checkedRemoval(rig, "n3");
     rig.sync();
     expect(await results(outcome)).toEqual([null]);
     rig.acknowledge("n2", 1, lastIndex(rig));
@@ -85,7 +97,7 @@ describe("removing a member", () => {
 
   test("completes when the leader removes itself and steps down", async () => {
     const rig = await readyLeader();
-    const outcome = request(rig, remove("n1"));
+    const outcome = await checkedRemoval(rig, "n1");
     rig.sync();
     for (const id of ["n2", "n3"]) rig.acknowledge(id, 1, lastIndex(rig));
     rig.sync();
@@ -186,10 +198,25 @@ describe("a new leader that has not yet committed in its term", () => {
   });
 });
 
+test("a deferred removal is refused when another change overtakes it", async () => {
+  let lastId = 0;
+  const changes = new PendingConfChanges(
+    new VirtualClock(),
+    () => ++lastId,
+    () => undefined,
+  );
+  const codes: string[] = [];
+  for (const id of ["n2", "n3"]) changes.open(remove(id), 1_000, 0).catch(({ code }) => codes.push(`${id} ${code}`));
+  changes.answer(1, { type: "refused", refusal: "changingSettings" });
+  changes.answer(2, { type: "accepted", index: 3, term: 1 });
+  await settled();
+  expect(codes).toEqual(["n2 CHANGE_UNDER_WAY"]);
+});
+
 describe("a change that is in the log", () => {
   test("fails with UNCERTAIN when leadership is lost", async () => {
     const rig = await readyLeader();
-    const outcome = request(rig, remove("n3"));
+    const outcome = await checkedRemoval(rig, "n3");
     rig.receiveHeartbeat("n2", 2);
     rig.sync();
     rig.sync();
@@ -198,10 +225,10 @@ describe("a change that is in the log", () => {
 
   test("fails with UNCERTAIN when the node closes or the timeout expires", async () => {
     const closed = await readyLeader();
-    const first = request(closed, remove("n3"));
+    const first = await checkedRemoval(closed, "n3");
     await closed.driver.close();
     const late = await readyLeader();
-    const second = request(late, remove("n3"), TIMING.heartbeatMs);
+    const second = await checkedRemoval(late, "n3", TIMING.heartbeatMs);
     late.clock.pass(TIMING.heartbeatMs);
     expect(await results(first, second)).toEqual(["UNCERTAIN", "UNCERTAIN"]);
     expect(closed.clock.alarms).toBe(0);
@@ -213,7 +240,7 @@ describe("a linearizable read through a node that was removed", () => {
 
   test("is refused at once by a former leader that knows of its removal", async () => {
     const rig = await readyLeader();
-    request(rig, remove("n1"));
+    await checkedRemoval(rig, "n1");
     for (let stage = 0; stage < 2; stage++) {
       rig.sync();
       for (const id of ["n2", "n3"]) rig.acknowledge(id, 1, lastIndex(rig));

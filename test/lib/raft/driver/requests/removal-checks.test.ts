@@ -1,0 +1,104 @@
+/** n1 leads three voters, and checks whether it can do without n2. Time is virtual. */
+import { expect, test } from "vitest";
+import { heartbeatAck, member, readyLeader, statusOf, utf8 } from "../rig.ts";
+
+const TIMEOUT_MS = 10_000;
+
+/** `stores` holds, for each follower that answers, how much of the log it has stored. */
+async function cluster() {
+  const rig = await readyLeader();
+  const all = () => rig.driver.report().lastIndex;
+  const stores: Record<string, () => number> = { n2: all, n3: all };
+  const status = statusOf({});
+  const pass = async (ms: number) => {
+    for (let leftMs = ms; leftMs > 0; leftMs -= 20) {
+      rig.storage.sync();
+      for (const [id, stored] of Object.entries(stores))
+        rig.receive(id, 1, { ...heartbeatAck(rig.state.role.round, stored()), status });
+      for (let turns = 0; turns < 10; turns += 1) await Promise.resolve();
+      rig.clock.pass(20);
+    }
+  };
+  /** Returns the error's fields, the time of the answer, and the voters afterwards. */
+  const outcomeOf = async (change: object = { type: "remove", id: "n2" }) => {
+    let outcome = null;
+    let tookMs = 0;
+    rig.driver.changeMembers(change, TIMEOUT_MS).then(
+      () => (outcome = { code: "done" }),
+      ({ code, message, values }) => (outcome = { code, message, ...values }),
+    );
+    for (; outcome === null; tookMs += 20) await pass(20);
+    return { ...outcome, seconds: Math.round(tookMs / 1000), voters: rig.driver.report().voters.length };
+  };
+  await pass(100);
+  return { rig, stores, status, pass, outcomeOf };
+}
+
+const REFUSED = { code: "TOO_FEW_VOTERS", node: "n2", nodes: "n3", voters: 3 };
+
+test("a voter that has just died is named after a second, and at once from then on", async () => {
+  const { stores, outcomeOf } = await cluster();
+  delete stores.n3;
+  expect(await outcomeOf()).toMatchObject({ ...REFUSED, reason: "silent", seconds: 1 });
+  expect(await outcomeOf()).toMatchObject({ ...REFUSED, reason: "silent", seconds: 0 });
+});
+
+test("a voter that answers and stores nothing is named shortly before the timeout", async () => {
+  const { stores, outcomeOf } = await cluster();
+  stores.n3 = () => 1;
+  const outcome = await outcomeOf();
+  expect(outcome).toMatchObject({ ...REFUSED, reason: "notStored", seconds: 9 });
+  expect(outcome.message).not.toMatch(/try again/i);
+});
+
+test("a voter that is still catching up at the timeout is a reason to try again", async () => {
+  const { rig, stores, outcomeOf } = await cluster();
+  for (let count = 0; count < 50; count++)
+    rig.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("a") });
+  rig.clock.settle();
+  const fromMs = rig.clock.nowMs();
+  stores.n3 = () => 1 + Math.floor((rig.clock.nowMs() - fromMs) / 1000);
+  const message = expect.stringContaining("Try again");
+  expect(await outcomeOf()).toMatchObject({ ...REFUSED, reason: "catchingUp", seconds: 9, message });
+});
+
+test("a voter that stores entries counts while it is replaying", async () => {
+  const { status, outcomeOf } = await cluster();
+  status.isReplaying = true;
+  expect(await outcomeOf()).toMatchObject({ code: "done", voters: 2, seconds: 0 });
+});
+
+test("a leader with a full disk does not count itself, although the entry fits its reserve", async () => {
+  const { rig, outcomeOf } = await cluster();
+  rig.storage.recheckSpace = () => undefined;
+  rig.storage.full = true;
+  expect(await outcomeOf()).toMatchObject({ ...REFUSED, nodes: "n1" });
+});
+
+test("the replacement of a voter is checked like its removal", async () => {
+  const { stores, outcomeOf } = await cluster();
+  stores.n3 = () => 1;
+  expect(await outcomeOf({ type: "add", member: { ...member("n2"), incarnation: "new" } })).toMatchObject(REFUSED);
+});
+
+test("a waiting check lets another change pass, and ends with CHANGE_UNDER_WAY", async () => {
+  const { rig, stores, pass, outcomeOf } = await cluster();
+  stores.n3 = () => 1;
+  const codes: string[] = [];
+  rig.driver.changeMembers({ type: "remove", id: "n2" }).catch(({ code }) => codes.push(code));
+  await pass(100);
+  expect(await outcomeOf({ type: "remove", id: "n3" })).toMatchObject({ code: "done", voters: 2 });
+  expect(codes).toEqual(["CHANGE_UNDER_WAY"]);
+});
+
+test("a check ends with NOT_LEADER when the node is deposed or closed, and leaves no timer", async () => {
+  for (const end of [(rig) => rig.receiveHeartbeat("n2", 2), (rig) => void rig.driver.close()]) {
+    const { rig } = await cluster();
+    const removed = rig.driver.changeMembers({ type: "remove", id: "n2" });
+    rig.clock.settle();
+    end(rig);
+    await expect(removed).rejects.toMatchObject({ code: "NOT_LEADER" });
+    await rig.driver.close();
+    expect(rig.clock.alarms).toBe(0);
+  }
+});
