@@ -25,11 +25,11 @@ export class SimulatedCluster {
   /** The nodes that have a new disk and whose new incarnation is not a voter yet. */
   readonly #replaced = new Set<SimulatedNode>();
   /**
-   * The nodes that have not answered a request to change the members, each with the name of the instance (one start of
-   * the node) that was asked. A request stays pending for as long as that instance lives, because a suspended instance
+   * The unanswered requests to change the members, each with the node and the name of the instance (one start of the
+   * node) that was asked. A request stays pending for as long as that instance lives, because a suspended instance
    * may start the change when it resumes.
    */
-  readonly #pendingChanges = new Map<SimulatedNode, string>();
+  readonly #pendingChanges = new Set<{ readonly node: SimulatedNode; readonly instance: string }>();
   /** The settings with which the nodes form the cluster themselves, or null if the operator forms it. */
   #selfFormed: { readonly size: number; readonly leaseMs: number } | null = null;
   /** The nodes that have run since the previous check. Only they need checking, which is usually one node. */
@@ -161,15 +161,13 @@ export class SimulatedCluster {
   }
 
   /** Requests the change from the leader, if there is one. The leader may refuse. */
-  change(change: MemberChange): void {
+  change(change: MemberChange, timeoutMs?: number): void {
     const { leader } = this;
     if (leader === null) return;
-    const { instance } = leader;
-    this.#pendingChanges.set(leader, instance);
-    const answered = (): void => {
-      if (this.#pendingChanges.get(leader) === instance) this.#pendingChanges.delete(leader);
-    };
-    leader.host?.input(() => void leader.driver?.changeMembers(change).then(answered, answered));
+    const request = { node: leader, instance: leader.instance };
+    this.#pendingChanges.add(request);
+    const answered = (): void => void this.#pendingChanges.delete(request);
+    leader.host?.input(() => void leader.driver?.changeMembers(change, timeoutMs).then(answered, answered));
   }
 
   /** Returns the latest committed configuration. */
@@ -191,7 +189,7 @@ export class SimulatedCluster {
   canSpareADisk(): boolean {
     const { voters, outgoing, learners } = this.configuration();
     if (outgoing.length > 0 || learners.length > 0 || voters.length < 3 || this.#replaced.size > 0) return false;
-    if (this.nodes.some((node) => node.isDamaged || this.#pendingChanges.get(node) === node.instance)) return false;
+    if (this.nodes.some((node) => node.isDamaged) || this.#hasPendingChange) return false;
     const running = this.voters();
     if (running.length < voters.length) return false;
     const { lastIndex } = this.#surroundings.checkers.ledger;
@@ -228,6 +226,18 @@ export class SimulatedCluster {
 
   get term(): number {
     return Math.max(...this.nodes.map(({ state }) => state?.term ?? 0));
+  }
+
+  /** Whether the members may still change without a further request. */
+  get isChanging(): boolean {
+    const { outgoing, learners } = this.configuration();
+    const { lastIndex } = this.#surroundings.checkers.ledger;
+    if (outgoing.length > 0 || learners.length > 0 || this.isReplacing || this.#hasPendingChange) return true;
+    return this.nodes.some(({ state }) => (state?.log.configurations.at(-1)?.index ?? 0) > lastIndex);
+  }
+
+  get #hasPendingChange(): boolean {
+    return [...this.#pendingChanges].some(({ node, instance }) => node.instance === instance);
   }
 
   get isReplacing(): boolean {

@@ -2,15 +2,13 @@
 import { CALL_TIMEOUT_MS } from "../../../lib/client/session/session-client.ts";
 import type { Delays } from "../../checkers/progress.ts";
 import type { Rng } from "../../rng.ts";
-import { unstickDisk } from "../environment/disk.ts";
 import type { SimulatedEnvironment, Site } from "../environment/environment.ts";
-import { cutLink, latencyOf } from "../environment/link-conditions.ts";
+import { latencyOf } from "../environment/link-conditions.ts";
 import type { SimulatedNode } from "../environment/node.ts";
-
-const MINORITY_FAULTS = ["down", "isolated", "partitioned", "deaf", "mute", "stuck disk"] as const;
+import { drawMinority, FaultyMinority, type MinorityPlan } from "./minority.ts";
 
 /** A time in which one thing is slow. What was slow before is fast again. */
-export interface Episode {
+export interface Episode extends MinorityPlan {
   /**
    * `ms` is added to each sync, or to each round trip to NATS. A throttled CPU stands still for `ms` of every 100 ms.
    */
@@ -19,9 +17,6 @@ export interface Episode {
   readonly ms: number;
   /** A spike ends before anything can settle. */
   readonly isSpike?: boolean;
-  /** What has happened to the largest possible minority. With `hitsLeader`, the leader belongs to it. */
-  readonly minority?: (typeof MINORITY_FAULTS)[number];
-  readonly hitsLeader?: boolean;
 }
 
 export interface EpisodeSite extends Site {
@@ -85,9 +80,7 @@ export function patientTimeoutMs({ episodes, syncMs }: EpisodeSite): number {
 export function drawEpisode(rng: Rng, maySlow: boolean): Episode {
   const slowed = rng.pick(KINDS.slice(0, -1))(rng);
   if (maySlow && rng.chance(0.15)) return { ...slowed, ms: Math.min(60, Math.round(slowed.ms)) };
-  return rng.chance(0.7)
-    ? { ...FULL_SPEED, minority: rng.pick(MINORITY_FAULTS), hitsLeader: rng.chance(0.3) }
-    : FULL_SPEED;
+  return rng.chance(0.7) ? { ...FULL_SPEED, ...drawMinority(rng) } : FULL_SPEED;
 }
 
 export function drawDegradation(seed: number, rng: Rng): Episode[] {
@@ -98,11 +91,17 @@ export function drawDegradation(seed: number, rng: Rng): Episode[] {
   return [first, ...spikes, last].map((episode) => ({ ...episode, ms: Math.round(episode.ms) }));
 }
 
-/** Returns the function that ends the episode's faults. Disks and links keep their speed until the next episode. */
+interface RunningEpisode {
+  /** Resolves when the episode's removal, if any, has had its answer or its time. */
+  readonly operatorDone: Promise<void>;
+  /** Ends the episode's faults. Disks and links keep their speed until the next episode. */
+  end(): void;
+}
+
 export function beginEpisode(
   deps: { environment: SimulatedEnvironment; setup: EpisodeSite },
   episode: Episode,
-): () => void {
+): RunningEpisode {
   const { cluster, conditions, loop, rng } = deps.environment;
   const { nodes, leader } = cluster;
   const { slow, of, ms } = episode;
@@ -123,44 +122,11 @@ export function beginEpisode(
     conditions.extraHopMs.set(node.id, (deps.setup.distanceMs + (slowPart === "link" ? ms : 0)) / 2);
     if (slowPart === "cpu") loop.after(rng.unit() * PERIOD_MS, () => throttle(node));
   }
-  if (episode.minority) void failMinority(deps.environment, episode, () => isOver);
-  return () => {
-    isOver = true;
+  const minority = episode.minority && new FaultyMinority(deps.environment, episode);
+  return {
+    operatorDone: minority?.begin(deps.setup.timing.electionTimeoutMaxMs, () => isOver) ?? Promise.resolve(),
+    end: () => {
+      isOver = true;
+    },
   };
-}
-
-/**
- * Prefers the nodes that are down already. The fault also ends if a change of members leaves the
- * others without a majority.
- */
-async function failMinority(environment: SimulatedEnvironment, episode: Episode, isOver: () => boolean): Promise<void> {
-  const { cluster, conditions, rng, trace } = environment;
-  const { minority: fault, hitsLeader } = episode;
-  // A node that was started in this event must open its folder before it can be killed.
-  await environment.sleep(0);
-  const rank = (node: SimulatedNode): number => (hitsLeader && node.isLeader ? -1 : Number(node.isUp));
-  const victims: SimulatedNode[] = [];
-  for (const node of rng.shuffled(cluster.voters()).sort((a, b) => rank(a) - rank(b)))
-    if (cluster.worksWithout([...victims, node])) victims.push(node);
-  // A partitioned node still reaches the clients.
-  const peers =
-    fault === "partitioned" ? cluster.nodes.flatMap((node) => (victims.includes(node) ? [] : node.id)) : [null];
-  for (const node of victims) {
-    trace.write(`${node.id} stays ${fault}`);
-    node.staysDown = fault === "down";
-    if (fault === "down") node.die("kill");
-    else if (fault === "stuck disk") node.disk.stuck = [];
-    else
-      for (const peer of peers) {
-        if (fault !== "mute") conditions.begin(cutLink(peer, node.id));
-        if (fault !== "deaf") conditions.begin(cutLink(node.id, peer));
-      }
-  }
-  while (!isOver() && cluster.worksWithout(victims)) await environment.sleep(PERIOD_MS);
-  trace.write("the minority is repaired");
-  conditions.clear();
-  for (const node of victims) {
-    unstickDisk(node.disk);
-    node.staysDown = false;
-  }
 }

@@ -29,11 +29,11 @@ export async function checkLiveness(
     environment.trace.write(`episode ${JSON.stringify(episode)}`);
     if (episode.slow !== "nothing") count(`slow ${episode.slow}`);
     if (episode.minority) count(`minority ${episode.minority}`);
-    const end = beginEpisode(deps, episode);
+    const { operatorDone, end } = beginEpisode(deps, episode);
     let isOver = false;
     const checking = episode.isSpike
       ? environment.sleep(200 + episode.ms)
-      : liveness.check(episode, setup.episodes[at - 1]);
+      : operatorDone.then(() => liveness.check(episode, setup.episodes[at - 1]));
     void checking.then(() => {
       isOver = true;
     });

@@ -56,6 +56,18 @@ test("a leader that stays down is replaced, and returns only after the bystander
   expect(steps).toEqual(["stays down", "bystander is served", "minority is repaired", "#2 starts"]);
 });
 
+test.each(["at once", "later", "under a new leader"] as const)(
+  "after a removal %s, the bystander is served before a stuck disk is repaired",
+  async (removal) => {
+    const lines: string[] = [];
+    const options = { seed: 1, nodes: 3, profile: "degraded", onLine: (line: string) => lines.push(line) };
+    const episodes = [{ ...FULL_SPEED, minority: "stuck disk", removal }] as const;
+    expect((await simulate(options, { mayFail: true, episodes })).violations).toEqual([]);
+    const steps = new Set(lines.join("\n").match(/operator removes|bystander is served|minority is repaired/g));
+    expect([...steps]).toEqual(["operator removes", "bystander is served", "minority is repaired"]);
+  },
+);
+
 test("a delay that the bounds do not know of violates `progress`", async () => {
   const changes = { mayFail: true, episodes: [FULL_SPEED], cpuFactor: 2000 };
   const { violations } = await simulate({ seed: 1, nodes: 3, profile: "degraded" }, changes);

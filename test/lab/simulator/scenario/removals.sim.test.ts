@@ -1,0 +1,83 @@
+/** Removals beside a fault, by the cluster's size, the fault and the operator's action. n1 leads, and n2 is sound. */
+import { describe, expect, test } from "vitest";
+import { parseScenario } from "../../../../src/lab/scenario/language/parse.ts";
+import { simulateScenario } from "../../../../src/lab/simulator/scenario/backend.ts";
+
+const lead = (id: string) => `transfer ${id}; wait leader = ${id}`;
+
+/** Every story must end with a successful write. */
+async function play(size: number, story: string) {
+  const start = `cluster of ${size}; wait leader; write a = 1; wait all applied; ${lead("n1")}; wait 1200ms`;
+  const text = `${start}; ${story}; wait 1200ms; write z = 1`.replaceAll("; ", "\n");
+  expect((await simulateScenario(parseScenario(text), { seed: 1 })).failure).toBeNull();
+}
+
+/** X stands for the faulty node, and `repair` ends the fault. */
+const FAULTS = [
+  { name: "is dead", fault: "power loss X", repair: "restart X", isSilent: true },
+  { name: "has stopped gracefully", fault: "stop X", repair: "restart X", isSilent: true },
+  { name: "is frozen", fault: "pause X for 1h", repair: "resume X", isSilent: true },
+  { name: "is cut off", fault: "isolate X", repair: "heal", isSilent: true },
+  { name: "gets no entries", fault: "block AppendEntries to X", repair: "heal", isSilent: false },
+  { name: "has a hung disk", fault: "disk X stuck", repair: "disk X well", isSilent: false },
+  { name: "has a full disk", fault: "disk X full", repair: "disk X well", isSilent: false },
+];
+
+const MOMENTS = [
+  ["at once", "wait 1ms"],
+  ["later", "write b = 1; wait 2s"],
+  ["under a new leader", `wait 2s; ${lead("n2")}; wait 200ms; ${lead("n1")}`],
+];
+
+const refused = (id: string, time = "5s") =>
+  `remove ${id} fails with TOO_FEW_VOTERS within ${time}; expect ${id} voter`;
+
+describe.each(FAULTS)("beside a minority that $name", ({ fault, repair, isSilent }) => {
+  const each = (line: string, ids: string[]) => ids.map((id) => line.replace("X", id)).join("; ");
+
+  describe.each(MOMENTS)("%s", (_, moment) => {
+    describe.each([
+      [3, ["n3"]],
+      [5, ["n4", "n5"]],
+    ])("among %d voters", (size, faulty) => {
+      const before = `${each(fault, faulty)}; ${moment}`;
+      test("the removal of a sound follower is refused", () => play(size, `${before}; ${refused("n2")}`));
+      test("the removal of the leader is refused", () => play(size, `${before}; ${refused("n1")}`));
+      test("the faulty nodes can be removed", () => play(size, `${before}; ${each("remove X within 1s", faulty)}`));
+    });
+
+    test("one sound voter of four can be removed, but not a second", () =>
+      play(4, `${each(fault, ["n4"])}; ${moment}; remove n3 within 1s; ${refused("n2")}`));
+  });
+
+  const broken = each(fault, ["n3"]);
+  const repaired = `${each(repair, ["n3"])}; wait leader within 30s; wait 3s`;
+
+  test("a request that times out changes nothing, and succeeds when it is repeated after the repair", () =>
+    play(
+      3,
+      `${broken}; ${refused("n2", "500ms")}; ${refused("n2", "500ms")}; ${repaired}; expect n2 voter; remove n2`,
+    ));
+
+  test(`a waiting request ${isSilent ? "has ended after two seconds" : "succeeds once the node is repaired"}`, () =>
+    play(3, `${broken}; try remove n2 within 2s; ${repaired}; expect n2 ${isSilent ? "voter" : "not member"}`));
+
+  test("a waiting request ends when the faulty node is removed instead", () =>
+    play(3, `${broken}; try remove n2 within 300ms; remove n3 within 1s; expect n2 voter for 2s`));
+
+  test.each([100, 300, 500])("a change that the fault interrupts after %d ms leaves a cluster that recovers", (ms) =>
+    play(3, `link all > all delay 100ms; begin remove n2; wait ${ms}ms; ${broken}; wait 3s; ${repaired}`),
+  );
+});
+
+describe.each([
+  ["distant links", "link all > all delay 100ms"],
+  ["one much slower disk", "disk n3 slow 2s"],
+  ["one much slower disk, just after an election", `${lead("n2")}; wait 200ms; disk n3 slow 2s; ${lead("n1")}`],
+  ["slow disks under load", "disk all slow 2s; clients 2; wait 3s"],
+  ["a node that is replaying", "write 500 keys; stop n3; write 500 keys; restart n3; wait 150ms"],
+])("with %s", (_, setUp) => {
+  test.each(["n1", "n2"])("%s is removed within the default timeout", (id) =>
+    play(3, `${setUp}; remove ${id}; expect ${id} not member; disk all well; wait leader`),
+  );
+});
