@@ -97,10 +97,15 @@ function rereading<T>(read: (last?: T) => T): () => T {
   };
 }
 
+/** Returns the first seed of a user in the text of a file, or null if it has none or the seed is mistyped. */
+export function seedIn(text: string, isSeed: SeedCheck): string | null {
+  const [seed] = SEED.exec(text) ?? [];
+  return seed !== undefined && isSeed(seed) ? seed : null;
+}
+
 function readSeed(file: string, isSeed: SeedCheck): Uint8Array {
-  const [seed] = SEED.exec(readSecretFile("nkeyFile", file)) ?? [];
-  if (seed === undefined || !isSeed(seed))
-    throw invalidOption("nkeyFile", file, "a file with the seed of a user's nkey");
+  const seed = seedIn(readSecretFile("nkeyFile", file), isSeed);
+  if (seed === null) throw invalidOption("nkeyFile", file, "a file with the seed of a user's nkey");
   return Buffer.from(seed);
 }
 

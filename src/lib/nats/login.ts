@@ -2,7 +2,7 @@
  * Logs in to one NATS server. The `nats` client speaks the protocol over a socket from `socket.ts` and ends with that
  * socket: it does not dial, ping or reconnect.
  */
-import { type ConnectionOptions, credsAuthenticator, type NatsConnection, nkeyAuthenticator, nkeys } from "nats";
+import { type ConnectionOptions, credsAuthenticator, type NatsConnection, nkeyAuthenticator } from "nats";
 import { codeOf, reasonOf } from "../errors.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { WAIT_MS_MAX } from "../raft/core/types.ts";
@@ -11,6 +11,7 @@ import { connectOver, unwrittenBytesOf } from "./adapter.ts";
 import { readSecrets } from "./credentials.ts";
 import { isTlsCode, LoginRefused, serverErrorIn, tlsReason } from "./diagnosis.ts";
 import type { Dialed } from "./dialer.ts";
+import { isSeed } from "./nkeys.ts";
 import type { NatsAddress, NatsOptions } from "./options.ts";
 import { type GreetedSocket, listenForRefusal, openSocket, type ServerAddress, type SocketTls } from "./socket.ts";
 import { withTimeout } from "./staggered-race.ts";
@@ -123,14 +124,5 @@ async function logIn(
   } finally {
     socket.off("data", onData).off("error", onError);
     signal.removeEventListener("abort", abort);
-  }
-}
-
-function isSeed(text: string): boolean {
-  try {
-    nkeys.fromSeed(Buffer.from(text)).clear();
-    return true;
-  } catch {
-    return false;
   }
 }

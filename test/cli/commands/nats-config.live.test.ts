@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { NATS_CONFIG_COMMAND } from "../../../src/cli/commands/nats-config.ts";
+import { NATS_CONFIG_COMMAND } from "../../../src/cli/commands/nats-config/command.ts";
 import { runCommand } from "../../../src/cli/framework/command.ts";
 import { startNatsServer } from "../../../src/lab/broker/nats-server.ts";
 import { connectNats } from "../../../src/lib/nats/connection.ts";

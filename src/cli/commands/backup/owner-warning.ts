@@ -8,8 +8,8 @@ import { printable } from "../../../i18n/text-width.ts";
 import { describeUser, nearestExisting } from "../../../lib/platform/file-owner.ts";
 import type { EnvVars } from "../../args/env-vars.ts";
 import type { CommandRun } from "../../framework/define-command.ts";
+import { shellCommand } from "../../terminal/shell-command.ts";
 import { restoreTranslator } from "./restore-report.ts";
-import { shellCommand } from "./shell-command.ts";
 
 const ROOT = 0;
 const WRITABLE_BY_ALL = 0o002;

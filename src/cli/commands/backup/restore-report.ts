@@ -11,7 +11,7 @@ import { fileName, type GivenValues, optionalFlag, required } from "../../args/a
 import { valueFlag } from "../../args/flags.ts";
 import { UsageError } from "../../args/usage.ts";
 import type { CommandRun } from "../../framework/define-command.ts";
-import { shellCommand } from "./shell-command.ts";
+import { shellCommand } from "../../terminal/shell-command.ts";
 
 export const restoreTranslator = createTranslator({ en: RESTORE_EN, zh: RESTORE_ZH });
 export const restoreText = textsOf(restoreTranslator);

@@ -43,6 +43,9 @@ export interface NatsConfig {
   readonly users: readonly NatsUser[];
 }
 
+export const DEFAULT_NODES: readonly string[] = ["n1", "n2", "n3"];
+export const DEFAULT_CLIENTS: readonly NamespaceAccess[] = [{ namespace: "default", user: "client" }];
+
 /** The most nodes, and the most entries of `clients`. */
 const NATS_USERS_MAX = 10_000;
 
@@ -68,8 +71,8 @@ export function natsConfig(options?: NatsConfigOptions): NatsConfig {
   const given = optionalOptions("options", options, "an object");
   const {
     cluster = "graft",
-    nodes = ["n1", "n2", "n3"],
-    clients = [{ namespace: "default", user: "client" }],
+    nodes = DEFAULT_NODES,
+    clients = DEFAULT_CLIENTS,
     operator = "admin",
     login = "nkey",
   } = checkedStoreOptions("natsConfig", given, ["cluster", "nodes", "clients", "operator", "login"]);

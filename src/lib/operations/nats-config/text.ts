@@ -30,14 +30,41 @@ const CREDENTIALS = {
   ],
 };
 
+/** Returns a configuration that takes the key or password of each user from a variable. */
 export function configurationText(cluster: string, users: readonly WrittenUser[], login: "nkey" | "password"): string {
-  const lines = [
-    `# The accounts and users of a nats-server for the cluster "${cluster}". \`graft nats-config\` has printed them.`,
-    "#",
+  const head = [
     ...CREDENTIALS[login],
     "# Set the variables in the server's environment, or define them above this text, where a reload can change them.",
     "#",
     ...users.map(({ variable }) => `#   ${variable}`),
+  ];
+  const loginLines = ({ name, variable }: WrittenUser): string[] =>
+    login === "nkey" ? [`nkey: $${variable}`] : [`user: "${name}"`, `password: $${variable}`];
+  const entries = users.flatMap((user) => userLines(user, loginLines(user)));
+  return fileText(cluster, head, entries);
+}
+
+/** Returns a complete configuration. `publicKeys` has a key for the name of each user, and `command` is one line. */
+export function configurationWithKeys(
+  cluster: string,
+  users: readonly WrittenUser[],
+  publicKeys: ReadonlyMap<string, string>,
+  command: string,
+): string {
+  const head = [
+    "# To change the users, start from the command that made this text. A user that it does not name cannot log in.",
+    "#",
+    `#   ${command}`,
+  ];
+  const entries = users.flatMap((user) => userLines(user, [`# ${user.name}`, `nkey: ${publicKeys.get(user.name)}`]));
+  return fileText(cluster, head, entries);
+}
+
+function fileText(cluster: string, head: readonly string[], entries: readonly string[]): string {
+  const lines = [
+    `# The accounts and users of a nats-server for the cluster "${cluster}". \`graft nats-config\` has printed them.`,
+    "#",
+    ...head,
     "",
     "accounts {",
     "  SYS {",
@@ -47,7 +74,7 @@ export function configurationText(cluster: string, users: readonly WrittenUser[]
     "    # The nodes learn when a connection of this account ends. No user may publish to this subject.",
     '    imports: [ { stream: { account: SYS, subject: "$SYS.ACCOUNT.GRAFT.DISCONNECT" }, to: "graft.disconnect" } ]',
     "    users: [",
-    ...users.flatMap((user) => userLines(user, login)).map((line) => `      ${line}`),
+    ...entries.map((line) => `      ${line}`),
     "    ]",
     "  }",
     "}",
@@ -56,9 +83,9 @@ export function configurationText(cluster: string, users: readonly WrittenUser[]
   return `${lines.join("\n")}\n`;
 }
 
-const userLines = ({ name, variable, publish, subscribe }: WrittenUser, login: string): string[] => [
+const userLines = ({ publish, subscribe }: NatsPermissions, login: readonly string[]): string[] => [
   "{",
-  ...(login === "nkey" ? [`  nkey: $${variable}`] : [`  user: "${name}"`, `  password: $${variable}`]),
+  ...login.map((line) => `  ${line}`),
   "  permissions: {",
   ...[...listLines("publish", publish), ...listLines("subscribe", subscribe)].map((line) => `    ${line}`),
   "  }",

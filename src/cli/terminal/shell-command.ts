@@ -1,5 +1,5 @@
 /** Formats a command for the user to paste into a shell. */
-import { printable } from "../../../i18n/text-width.ts";
+import { printable } from "../../i18n/text-width.ts";
 
 /** The shell reads each word back as it is, and the text holds no control character. */
 export const shellCommand = (words: readonly string[]): string => words.map(shellWord).join(" ");

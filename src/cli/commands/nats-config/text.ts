@@ -1,0 +1,6 @@
+/** The messages of `graft nats-config`. */
+import { NATS_CONFIG_EN } from "../../../i18n/en/nats-config.ts";
+import { createTranslator, textsOf } from "../../../i18n/messages.ts";
+import { NATS_CONFIG_ZH } from "../../../i18n/zh/nats-config.ts";
+
+export const text = textsOf(createTranslator({ en: NATS_CONFIG_EN, zh: NATS_CONFIG_ZH }));
