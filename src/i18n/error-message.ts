@@ -29,7 +29,7 @@ export function operatingErrorMessage(language: Language, { code, message, value
 }
 
 /** Each of these follows the message of any error that has the values for it. */
-const NOTES: readonly MessageKey[] = ["error.preloads", "error.fileOwner"];
+const NOTES: readonly MessageKey[] = ["error.preloads", "error.fileOwner", "error.reconnectRefused"];
 
 /** The command-line flags that correspond to options of the library. */
 const FLAG_OF_OPTION: Readonly<Record<string, string>> = {
@@ -109,6 +109,7 @@ function keyOf(code: ErrorCode, { reason, limit, operation, counter, namespace, 
   if (code === "NATS_REFUSED" && namespace !== undefined) return "error.namespacePermission";
   if (code === "NATS_REFUSED" && operation !== undefined)
     return String(reason).includes("Permissions Violation") ? "error.natsPermission" : "error.natsOperation";
+  if (code === "NATS_REFUSED" && String(reason).includes("Authorization Violation")) return "error.loginRefused";
   return BY_REASON.get(`${code} ${reason}`) ?? `error.${code}`;
 }
 

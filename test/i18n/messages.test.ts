@@ -152,6 +152,8 @@ describe("the catalogues", () => {
     for (const key of named) expect(keys).toContain(key);
     const unknown = keys.filter((key) => /^(cause|role|error)\./.test(key) && !named.includes(key));
     expect(unknown).toEqual([
+      "error.loginRefused",
+      "error.reconnectRefused",
       "error.natsPermission",
       "error.namespacePermission",
       "error.natsOperation",
@@ -241,7 +243,8 @@ describe("an operating error", () => {
 });
 
 test.each([
-  [CONNECTION, "'Authorization Violation'", /refused the connection/, /拒绝了连接/],
+  [CONNECTION, "'Authorization Violation'", /refused the login.*--nkey/, /拒绝了登录.*--nkey/],
+  [CONNECTION, "'maximum connections exceeded'", /refused the connection/, /拒绝了连接/],
   [
     "a request",
     'Permissions Violation for Publish to "graft.a.read"',

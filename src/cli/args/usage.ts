@@ -70,6 +70,8 @@ export interface CommandForm {
 export interface CommandSyntax {
   readonly flags?: readonly Flag[];
   readonly subcommands?: readonly CommandForm[];
+  /** What to do instead, for each subcommand that people guess but that does not exist. */
+  readonly guesses?: ReadonlyMap<string, Text>;
 }
 
 /** Thrown only inside the parser. `parseCommandLine` catches it. */
@@ -102,10 +104,13 @@ export function problemSentence(translate: Translate, problem: UsageProblem, syn
       return problem.describe(translate);
     case "noCommand":
       return translate("command.noCommand", { commands });
-    case "unknownCommand":
+    case "unknownCommand": {
+      const advice = syntax.guesses?.get(problem.value);
+      if (advice !== undefined) return translateText(translate, advice);
       return problem.suggestion === null
         ? translate("command.unknownCommand", { value: typed(problem.value), commands })
         : translate("command.unknownCommandSuggest", { value: typed(problem.value), suggestion: problem.suggestion });
+    }
     case "notOfCommand":
       return translate("command.notOfCommand", { option: `--${problem.option}`, command: problem.command });
     case "badArguments": {

@@ -15,7 +15,7 @@ import { type GivenValues, parseCommandLine } from "../args/arguments.ts";
 import type { EnvVars } from "../args/env-vars.ts";
 import { COMMON_FLAGS } from "../args/flags.ts";
 import { type HelpPage, helpText } from "../args/help.ts";
-import { UsageError } from "../args/usage.ts";
+import { type CommandSyntax, UsageError } from "../args/usage.ts";
 import type { CommandEnvironment } from "../environment.ts";
 import { objectLine } from "../terminal/json-lines.ts";
 import { type CliCommand, type CommandRequest, type ExitCode, reportFailure } from "./command.ts";
@@ -61,6 +61,7 @@ export interface CommandDefinition<Settings, Environment extends CommandEnvironm
   /** The command's line in `graft --help`. A command with a `mode` has none. */
   readonly summary?: Text;
   readonly examples: NonNullable<HelpPage["examples"]>;
+  readonly guesses?: NonNullable<CommandSyntax["guesses"]>;
   /** The subcommand that runs if none is typed. */
   readonly defaultSubcommand?: string;
   /** For each flag that only some subcommands accept, the names of those subcommands. */

@@ -255,6 +255,8 @@ export const EN = {
     "Everything after -- is an argument, even if it begins with a dash.\n" +
     "Exit codes: 0 success, 1 failure, 2 wrong usage or a bad file, 3 key not found or revision conflict.",
 
+  "members.howToJoin":
+    "a node adds itself: start it on an empty folder with graft node --data DIR --join. If NATS has permissions, first give its id a user with graft nats-config --nodes.",
   "members.help.intro": "Shows and changes the members of a running cluster.",
   "members.help.command.list": "show the members and their state",
   "members.help.command.remove": "remove a member permanently",
@@ -286,10 +288,13 @@ export const EN = {
   "error.INVALID_OPTION": 'the setting {option} cannot be "{value}"; allowed: {allowed}.',
   "error.NATS_UNREACHABLE": "no NATS server answers at {servers}; start one there, or correct --nats.",
   "error.NATS_REFUSED": "the NATS server at {servers} refused the connection: {reason}.",
+  "error.loginRefused":
+    "the NATS server at {servers} refused the login: {reason}. Give credentials that it knows, with --nkey, --creds, --user and --password, or --token.",
+  "error.reconnectRefused": " NATS refused to let the client connect again: {refusal}.",
   "error.natsPermission":
     "the NATS user lacks a permission at {servers}: {reason}. Check the user and --name; graft nats-config prints what each user needs.",
   "error.namespacePermission":
-    "the NATS user lacks a permission for the namespace {namespace} at {servers}: {reason}. If the user belongs to another namespace, name it with --namespace; graft nats-config prints what each user needs.",
+    "the NATS user lacks a permission for the namespace {namespace} at {servers}: {reason}. Check the kind of user: the operator and the nodes are not clients, and a reader cannot write. If the user belongs to another namespace, name it with --namespace; graft nats-config prints what each user needs.",
   "error.natsOperation": "the NATS server at {servers} accepted the connection, but refused an operation: {reason}.",
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS at {servers} accepts messages of at most {allowedBytes} bytes, but a node sends up to {neededBytes}; raise its max_payload.",

@@ -238,6 +238,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "kv.help.exit":
     "-- 之后的每个词都是参数，即使以短横线开头。\n退出码：0 成功，1 失败，2 用法或文件有误，3 未找到或版本冲突。",
 
+  "members.howToJoin":
+    "节点是自行加入的：请用 graft node --data DIR --join 在空目录上启动它。如果 NATS 设置了权限，请先用 graft nats-config --nodes 为它的 id 添加用户。",
   "members.help.intro": "查看和变更运行中集群的成员。",
   "members.help.command.list": "列出成员及其状况",
   "members.help.command.remove": "永久移除一个成员",
@@ -268,10 +270,13 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.INVALID_OPTION": "设置 {option} 不能是“{value}”，应为 {allowed}。",
   "error.NATS_UNREACHABLE": "{servers} 上没有 NATS 服务器应答；请先启动它，或改正 --nats。",
   "error.NATS_REFUSED": "NATS 服务器 {servers} 拒绝了连接：{reason}。",
+  "error.loginRefused":
+    "NATS 服务器 {servers} 拒绝了登录：{reason}。请用 --nkey、--creds、--user 加 --password，或 --token 提供服务器认可的凭据。",
+  "error.reconnectRefused": "NATS 拒绝了客户端的重连：{refusal}。",
   "error.natsPermission":
     "该 NATS 用户在 {servers} 上缺少权限：{reason}。请检查用户和 --name；graft nats-config 会输出每个用户所需的权限。",
   "error.namespacePermission":
-    "该 NATS 用户在 {servers} 上缺少命名空间 {namespace} 的权限：{reason}。如果该用户属于别的命名空间，请用 --namespace 指定；graft nats-config 会输出每个用户所需的权限。",
+    "该 NATS 用户在 {servers} 上缺少命名空间 {namespace} 的权限：{reason}。请检查用户的类别：运维用户和节点用户不是客户端，只读用户不能写入。如果该用户属于别的命名空间，请用 --namespace 指定；graft nats-config 会输出每个用户所需的权限。",
   "error.natsOperation": "NATS 服务器 {servers} 接受了连接，但拒绝了一项操作：{reason}。",
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS 服务器 {servers} 的单条消息上限为 {allowedBytes} 字节，而节点最多要发送 {neededBytes} 字节；请调大其 max_payload。",

@@ -18,9 +18,10 @@ export function natsRefused(servers: readonly string[], what: string, reason: st
   return new GraftError("NATS_REFUSED", `NATS at ${shown} refused ${what}: ${reason}`, values);
 }
 
-/** A client that is refused has more often named the wrong namespace, or none, than its user lacks a permission. */
+/** A client that is refused has usually named the wrong namespace, or logged in as the wrong kind of user. */
 export function refusedInNamespace(refusal: GraftError, namespace: string): GraftError {
   if (!String(refusal.values.reason).includes("Permissions Violation")) return refusal;
   const advice = `The client uses the namespace ${namespace}; if its user belongs to another, pass the option namespace`;
-  return new GraftError("NATS_REFUSED", `${refusal.message}. ${advice}`, { ...refusal.values, namespace });
+  const kinds = "The operator and the nodes are not clients, and a reader cannot write";
+  return new GraftError("NATS_REFUSED", `${refusal.message}. ${advice}. ${kinds}`, { ...refusal.values, namespace });
 }

@@ -32,6 +32,18 @@ describe.skipIf(executable === null)("on a server with permissions", { timeout: 
     });
   });
 
+  test("a command without a key names the options, and one with the operator's key names the kind of user", async () => {
+    const { as } = await clusterUnder(EXAMPLE, executable);
+    expect(await new GraftProcess(["status", "--nats", as("admin").servers]).ended).toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/refused the login: 'Authorization Violation'.*--nkey, --creds, --user/),
+    });
+    expect(await graft(as("admin"), "kv", "get", "a")).toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining("kind of user: the operator"),
+    });
+  });
+
   test.for([
     ["a client cannot read the replies about members", EXAMPLE, false],
     ["the members are still listed under the permissions of version 0.1, through _INBOX", RELEASED, true],

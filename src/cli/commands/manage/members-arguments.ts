@@ -1,5 +1,6 @@
 /** The subcommands and flags of `graft-members`. */
 
+import type { Text } from "../../../i18n/messages.ts";
 import type { MembersRequest } from "../../../lib/raft/driver/members-report.ts";
 import { parseName } from "../../args/arguments.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
@@ -16,6 +17,10 @@ export const MEMBERS_SYNTAX = {
     { name: "remove", synopsis: "remove ID", help: "members.help.command.remove" },
     { name: "lead", synopsis: "lead [ID]", help: "members.help.command.lead" },
   ],
+  guesses: new Map<string, Text>([
+    ["add", "members.howToJoin"],
+    ["join", "members.howToJoin"],
+  ]),
   flags: clientFlags("10s"),
   examples: [["lead n2", "example.members"]],
   exit: "members.help.exit",

@@ -50,6 +50,8 @@ export interface Failure {
   readonly nodes?: string;
   /** For FEATURE_NOT_ENABLED: the named command that those nodes lack. Absent if they lack the feature level. */
   readonly command?: string;
+  /** Why NATS refused the last reconnect. */
+  readonly refusal?: string;
   /** The size of a result that was larger than the read accepted. */
   readonly resultBytes?: number;
 }
@@ -207,6 +209,12 @@ function leaderTooOld(leader: string | null | undefined): Failure {
   return { ...failing("FEATURE_NOT_ENABLED", reason, false, true), nodes };
 }
 
+function disconnected({ wasSent, refusal }: Extract<Reply, { kind: "disconnected" }>): Failure {
+  const lost = "the connection to NATS was lost";
+  if (refusal === undefined) return failing("TIMED_OUT", lost, wasSent);
+  return { ...failing("TIMED_OUT", `${lost}, and the server refused a new login: ${refusal}`, wasSent), refusal };
+}
+
 function unanswered(reply: Exclude<Reply, { kind: "reply" }>, namespace: string | undefined): Failure {
   switch (reply.kind) {
     case "noResponders":
@@ -216,7 +224,7 @@ function unanswered(reply: Exclude<Reply, { kind: "reply" }>, namespace: string 
     case "leaderChanged":
       return LEADER_CHANGED;
     case "disconnected":
-      return failing("TIMED_OUT", "the connection to NATS was lost", reply.wasSent);
+      return disconnected(reply);
     case "closed":
       return failing("CLIENT_CLOSED", "the client was closed", reply.wasSent, true);
   }
@@ -266,7 +274,8 @@ export function errorOf(
   const reason = "cluster" in named ? `${failure.reason} (cluster ${cluster})` : failure.reason;
   const lacking = { ...(nodes === undefined ? {} : { nodes }), ...(command === undefined ? {} : { command }) };
   const scope = (code === "UNKNOWN_NAMESPACE" || code === "NO_LEADER") && namespace !== undefined ? { namespace } : {};
-  const last = new GraftError(code, reason, { reason, ...named, ...lacking, ...scope });
+  const refused = failure.refusal === undefined ? {} : { refusal: failure.refusal };
+  const last = new GraftError(code, reason, { reason, ...named, ...lacking, ...scope, ...refused });
   return inDoubt ? uncertain(reason, named, { cause: last }) : last;
 }
 

@@ -142,6 +142,8 @@ export class Requester {
   readonly #refusals: PermissionRefusals;
   /** The error for all further requests, once the connection is closed for good or can never be served. */
   #endedBy: GraftError | null = null;
+  /** The outcome of a request while the link is down. It names the reason once a reconnect has been refused. */
+  #notSent: RequestOutcome = NOT_SENT;
   #isClosed = false;
 
   constructor({
@@ -181,7 +183,13 @@ export class Requester {
         this.#endedBy = error;
         this.#notifyLeaderWaiters();
       },
-      onUp: () => this.#discoverListener(),
+      onKeptOut: (refusal) => {
+        this.#notSent = { kind: "disconnected", wasSent: false, refusal };
+      },
+      onUp: () => {
+        this.#notSent = NOT_SENT;
+        this.#discoverListener();
+      },
       onPublicationRefused: (subject, reason) => this.#onPublicationRefused(subject, reason),
     });
     this.#discoverListener();
@@ -233,7 +241,7 @@ export class Requester {
   submit(subject: string, bytes: Uint8Array, timeoutMs: number, settle: Settle, options?: RequestOptions): void {
     if (this.#isClosed) return settle(CLOSED);
     if (this.#endedBy !== null) throw this.#endedBy;
-    if (!this.#link.isUp) return settle(NOT_SENT);
+    if (!this.#link.isUp) return settle(this.#notSent);
     if (!this.#refusals.isEmpty) this.#checkRefusals(subject);
     if (bytes.length > this.#link.payloadBytesMax) throw tooLarge(bytes.length, this.#link.payloadBytesMax);
     const deadlineMs = this.#clock.nowMs() + timeoutMs;
@@ -351,7 +359,8 @@ export class Requester {
     const sent = { subject, to, all: [...all], left: all.length };
     // The message is registered before it is published, so no reply can arrive first.
     this.#sent.set(token, sent);
-    if (!this.#link.publish(addressOf(sent), bytes, this.#inbox + token)) this.#settleMessage(token, sent, NOT_SENT);
+    if (!this.#link.publish(addressOf(sent), bytes, this.#inbox + token))
+      this.#settleMessage(token, sent, this.#notSent);
   }
 
   /**
@@ -407,7 +416,7 @@ export class Requester {
     request.settle(outcome);
   }
 
-  #settleAll(outcome: RequestOutcome, unsent = NOT_SENT): void {
+  #settleAll(outcome: RequestOutcome, unsent = this.#notSent): void {
     const held = this.#held?.splice(0) ?? [];
     const waiting = [...held, ...this.#batches.values()].flatMap(({ all }) => unsettled(all));
     this.#batches.clear();

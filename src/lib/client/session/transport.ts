@@ -15,8 +15,8 @@ export type RequestOutcome =
   | { readonly kind: "timedOut" }
   /** Another node listens now. The previous listener may have received the request. */
   | { readonly kind: "leaderChanged" }
-  /** If `wasSent` is false, no node received the request. */
-  | { readonly kind: "disconnected"; readonly wasSent: boolean }
+  /** If `wasSent` is false, no node received the request. `refusal` is why the last reconnect was refused. */
+  | { readonly kind: "disconnected"; readonly wasSent: boolean; readonly refusal?: string }
   /** The caller closed the requester. If `wasSent` is false, no node received the request. */
   | { readonly kind: "closed"; readonly wasSent: boolean };
 

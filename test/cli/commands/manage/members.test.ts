@@ -86,6 +86,12 @@ test.each([
   expect(err).toContain(text);
 });
 
+test.each(["add", "join"])("the guessed command %s is answered with how a node joins", async (value) => {
+  const { exitCode, err, out } = await run([value, "n4", "--json"]);
+  expect([exitCode, jsonLines(out)]).toMatchObject([2, [{ values: { problem: "unknownCommand", value } }]]);
+  expect(err).toContain("graft node --data DIR --join");
+});
+
 test.each([
   [[]],
   [["lst"]],
