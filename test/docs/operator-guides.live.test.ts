@@ -1,8 +1,8 @@
 /**
  * Types the commands of the operator's guides in order, in one folder, against a real nats-server.
  *
- * - A `js` block whose first line is `// NAME` is saved under that name.
- * - A line with the comment `# terminal N` runs until that terminal gets `^C`. Any other line must exit with code 0.
+ * - A line with the comment `# terminal N` runs until that terminal gets `^C`, or its node is removed.
+ * - A line with the comment `# is refused` must fail at the login. Any other line must exit with code 0.
  * - `graft status` is repeated until it shows every running node as ready, as the guides tell the reader to do.
  * - A `text` block must be one of the outputs of the `sh` block before it.
  *
@@ -12,15 +12,21 @@ import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
+import { failureMessage } from "../../src/i18n/error-message.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
+import { type ConnectOptions, connect } from "../../src/lib/client/connect.ts";
 import { SAMPLED_SERVERS } from "../conformance/servers.ts";
 import { freePort } from "../support/free-port.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
 import { missingTools, skipNoteFor } from "../support/tools.ts";
-import { FURTHER_TASKS, NOT_TYPED, STEPS, sectionAt } from "./operator-steps.ts";
+import { CHANGES, FURTHER_TASKS, NOT_TYPED, STEPS, sectionAt, TURN_ON_TLS } from "./operator-steps.ts";
 import { ROOT } from "./pages.ts";
+
+/** Limits the load of the writing client. */
+const WRITE_PAUSE_MS = 50;
 
 /** A shell command in a process group of its own, which is killed when the test ends. */
 class Command {
@@ -48,6 +54,12 @@ class Command {
 
   async succeeds(): Promise<string> {
     expect(await this.exited, `${this.line}\n${this.output}`).toBe(0);
+    return this.output;
+  }
+
+  async fails(reason: string): Promise<string> {
+    expect(await this.exited, `${this.line}\n${this.output}`).toBe(1);
+    expect(this.output).toContain(reason);
     return this.output;
   }
 
@@ -82,10 +94,33 @@ class Terminals {
       return "";
     }
     if (line.startsWith("graft status") && !line.includes("--json")) await this.#waitForNodes(line);
+    if (comment === "is refused") return this.#start(line).fails("refused the login");
+    if (line.includes("--signal reload")) return this.#reload(line);
     // Without a terminal, the command cannot ask for confirmation.
     const output = await this.#start(line.replace("graft rescue", "graft rescue --yes")).succeeds();
-    if (line.includes("--signal reload")) await this.#commandIn("1").prints("Reloaded server configuration");
+    const [, removed] = /^graft members remove (\S+)/.exec(line) ?? [];
+    if (removed !== undefined) await this.#waitForRemoved(removed);
     return output;
+  }
+
+  async restart(terminal: string): Promise<void> {
+    const { line } = this.#commandIn(terminal);
+    await this.#typeInto(terminal, "^C");
+    await this.#typeInto(terminal, line.replace(/^exec /, ""));
+  }
+
+  async #reload(line: string): Promise<string> {
+    const server = this.#commandIn("1");
+    const printedBefore = server.output.length;
+    const output = await this.#start(line).succeeds();
+    await expect.poll(() => server.output.slice(printedBefore)).toContain("Reloaded server configuration");
+    return output;
+  }
+
+  async #waitForRemoved(id: string): Promise<void> {
+    const [terminal = ""] = [...this.#running].find(([, { line }]) => line.includes(`--data data/${id} `)) ?? [];
+    await this.#commandIn(terminal).fails(`${id} was removed`);
+    this.#running.delete(terminal);
   }
 
   #commandIn(terminal: string): Command {
@@ -137,6 +172,55 @@ function environmentIn(folder: string, natsServer: string, port: number): NodeJS
   };
 }
 
+/** Returns a reader in an empty folder. `follow` types the sections at the given links. */
+async function newReader(natsServer: string) {
+  const folder = await testFolder();
+  const port = await freePort();
+  const secondPort = await freePort();
+  const terminals = new Terminals(folder, environmentIn(folder, natsServer, port));
+  const adapted = (line: string): string =>
+    line.replace(/\b422[23]\b/g, (found) => String(found === "4222" ? port : secondPort));
+
+  async function follow(...links: string[]): Promise<void> {
+    const blocks = links.filter((link) => !NOT_TYPED.includes(link)).flatMap((link) => sectionAt(link).blocks);
+    let outputs: string[] = [];
+    for (const { language, code } of blocks) {
+      if (language === "text") expect(outputs).toContain(code.trimEnd());
+      if (language !== "sh") continue;
+      outputs = [];
+      const lines = code.replaceAll("\\\n", "").trimEnd().split("\n");
+      for (const line of lines) outputs.push((await terminals.type(adapted(line))).trimEnd());
+    }
+  }
+
+  const loginOf = (user: string): ConnectOptions => ({
+    cluster: "graft",
+    servers: `nats://127.0.0.1:${port}`,
+    nkeyFile: join(folder, `${user}.nk`),
+  });
+  return { folder, terminals, follow, loginOf };
+}
+
+/** Runs `tasks` while a client holds a lock and counts. The client must keep the lock, and no write may fail. */
+async function underWritingHolder(login: ConnectOptions, tasks: () => Promise<void>): Promise<void> {
+  const graft = await connect({ ...login, ttlMs: 30_000, callTimeoutMs: 30_000 });
+  onTestFinished(() => graft.close());
+  await graft.locks.request("holder", async ({ signal }) => {
+    let count = await graft.kv.increment("count");
+    let isDone = false;
+    const write = async (): Promise<void> => {
+      while (!isDone) {
+        await sleep(WRITE_PAUSE_MS);
+        count += 1;
+        expect(await graft.kv.increment("count")).toBe(count);
+      }
+    };
+    await Promise.all([write(), tasks().finally(() => (isDone = true))]);
+    expect(signal.aborted).toBe(false);
+  });
+  await graft.close();
+}
+
 const noTools = missingTools("bash", "gzip", "openssl");
 
 for (const { name, executable } of SAMPLED_SERVERS) {
@@ -144,29 +228,44 @@ for (const { name, executable } of SAMPLED_SERVERS) {
     `the guides lead from an empty folder to a restore, and their further tasks work, on ${name}${skipNoteFor(noTools)}`,
     { timeout: 300_000 },
     async () => {
-      const folder = await testFolder();
-      const port = await freePort();
-      const secondPort = await freePort();
-      const terminals = new Terminals(folder, environmentIn(folder, executable ?? "", port));
-      const adapted = (line: string): string =>
-        line
-          .replace(/\b422[23]\b/g, (found) => String(found === "4222" ? port : secondPort))
-          .replace("/opt/graft/", () => `"${ROOT}"`);
-
-      const links = [...STEPS, ...FURTHER_TASKS].filter((link) => !NOT_TYPED.includes(link));
-      let outputs: string[] = [];
-      for (const { language, code } of links.flatMap((link) => sectionAt(link).blocks)) {
-        const [, file] = /^\/\/ (\S+)\n/.exec(code) ?? [];
-        if (file !== undefined) writeFileSync(join(folder, file), code);
-        if (language === "text") expect(outputs).toContain(code.trimEnd());
-        if (language !== "sh") continue;
-        outputs = [];
-        for (const line of code.trimEnd().split("\n")) outputs.push((await terminals.type(adapted(line))).trimEnd());
-      }
+      const { terminals, follow } = await newReader(executable ?? "");
+      await follow(...STEPS, ...FURTHER_TASKS);
 
       // The first key has outlasted the restore and the rescue, and its user has outlasted the reload.
       expect(await terminals.type("graft kv get greeting --nkey client.nk")).toMatch(/^hello$/m);
       await expect(terminals.type("graft kv get greeting")).rejects.toThrow(/Authorization Violation/i);
+    },
+  );
+
+  test.skipIf(executable === null || noTools !== null)(
+    `a client keeps its lock and writes while the size, the users and the credentials change, on ${name}${skipNoteFor(noTools)}`,
+    { timeout: 400_000 },
+    async () => {
+      const { folder, terminals, follow, loginOf } = await newReader(executable ?? "");
+      await follow(...STEPS.slice(0, STEPS.indexOf("deployment.md#write-a-key") + 1));
+      await underWritingHolder(loginOf("client"), async () => {
+        await follow(CHANGES.head, CHANGES.grow, CHANGES.shrink, CHANGES.addUser);
+        const batch = await connect({ ...loginOf("batch"), callTimeoutMs: 5000 });
+        onTestFinished(() => batch.close());
+        await batch.kv.put("batch", "before");
+        await follow(CHANGES.revokeUser);
+        const error = await batch.kv.put("batch", "after").catch((thrown: unknown) => thrown);
+        expect(error).toMatchObject({ code: "TIMED_OUT", message: expect.stringContaining("Authorization Violation") });
+        expect(failureMessage("zh", error)).toMatch(/拒绝.*Authorization Violation/);
+        await batch.close();
+        await follow(CHANGES.replaceKeys, CHANGES.restart);
+      });
+
+      await follow(TURN_ON_TLS);
+      await underWritingHolder({ ...loginOf("client"), tls: { caFile: join(folder, "trusted.pem") } }, async () => {
+        await follow(CHANGES.renewCertificate, CHANGES.replaceCa);
+        await expect(terminals.type("graft members list --nkey admin.nk --tlsca ca1.pem")).rejects.toThrow(
+          /signed by nobody/,
+        );
+        // Only a reconnect shows that the running nodes and the client trust the new CA.
+        await terminals.restart("1");
+        await terminals.type("graft status --nkey admin.nk --tlsca trusted.pem");
+      });
     },
   );
 }

@@ -1,13 +1,15 @@
 /** Checks that `operator-guides.live.test.ts`, which reads the English pages, covers the commands of both languages. */
 import { expect, test } from "vitest";
-import { FURTHER_TASKS, GUIDES, NOT_TYPED, STEPS, sectionsOf } from "./operator-steps.ts";
+import { CHANGES, FURTHER_TASKS, GUIDES, NOT_TYPED, STEPS, sectionsOf, TURN_ON_TLS } from "./operator-steps.ts";
 import { codeBlocksOf, read } from "./pages.ts";
 
 test("every section with commands is typed by the live test, or is listed as an exception", () => {
   const withCommands = GUIDES.flatMap(sectionsOf).filter(({ blocks }) =>
     blocks.some(({ language }) => language === "sh"),
   );
-  expect(new Set(withCommands.map(({ link }) => link))).toEqual(new Set([...STEPS, ...FURTHER_TASKS, ...NOT_TYPED]));
+  expect(new Set(withCommands.map(({ link }) => link))).toEqual(
+    new Set([...STEPS, ...FURTHER_TASKS, ...Object.values(CHANGES), TURN_ON_TLS, ...NOT_TYPED]),
+  );
 });
 
 test.each(GUIDES)("%s has the same code in both languages, apart from the words of its comments", (page) => {

@@ -1,7 +1,15 @@
 /** Finds the sections of the operator's guides, in the order in which `operator-guides.live.test.ts` types them. */
 import { anchorsOf, type CodeBlock, codeBlocksOf, localLinksOf, read } from "./pages.ts";
 
-export const GUIDES = ["deployment.md", "nats.md", "security.md", "backup.md", "recovery.md", "upgrading.md"];
+export const GUIDES = [
+  "deployment.md",
+  "nats.md",
+  "security.md",
+  "backup.md",
+  "recovery.md",
+  "changing.md",
+  "upgrading.md",
+];
 
 export interface Section {
   /** The page and the anchor of the heading, as in a link from a guide. */
@@ -38,12 +46,26 @@ export const FURTHER_TASKS = [
   "backup.md#verify-a-backup-or-a-data-folder",
   "backup.md#export-only-the-keys",
   "upgrading.md#check-the-feature-level",
-  "deployment.md#restart-all-nodes-without-an-outage",
   "upgrading.md#upgrade-a-running-cluster",
   "recovery.md#try-a-backup-beside-the-running-cluster",
   "recovery.md#rescue-from-a-survivor",
   "security.md#sign-the-nodes-messages",
 ];
+
+/** A client must keep its lock and go on writing during these tasks. */
+export const CHANGES = {
+  head: "changing.md#before-you-change-the-configuration",
+  grow: "changing.md#grow-from-three-nodes-to-five",
+  shrink: "changing.md#shrink-to-three-nodes",
+  addUser: "changing.md#add-a-user",
+  revokeUser: "changing.md#revoke-a-user",
+  replaceKeys: "changing.md#replace-an-nkey",
+  restart: "changing.md#restart-all-nodes-without-an-outage",
+  renewCertificate: "changing.md#renew-the-servers-certificate",
+  replaceCa: "changing.md#replace-the-ca",
+};
+
+export const TURN_ON_TLS = "nats.md#turn-on-tls";
 
 /** These sections need root, containers or several hosts. `npm run check:package` tests an installation. */
 export const NOT_TYPED = [
