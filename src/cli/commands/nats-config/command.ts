@@ -17,7 +17,7 @@ import { type CommandRun, defineCommand, type TypedCommand } from "../../framewo
 import { thisProcess } from "../../framework/this-process.ts";
 import { shellCommand } from "../../terminal/shell-command.ts";
 import { KeyFolderError, providePublicKeys } from "./key-folder.ts";
-import { text } from "./text.ts";
+import { natsConfigText as text } from "./text.ts";
 
 interface Settings {
   readonly options: Required<NatsConfigOptions>;

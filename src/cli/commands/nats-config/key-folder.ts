@@ -21,7 +21,7 @@ import { codeOf, reasonOf } from "../../../lib/errors.ts";
 import { seedIn } from "../../../lib/nats/credentials.ts";
 import { isSeed, newSeed, publicKeyIn, publicKeyOf } from "../../../lib/nats/nkeys.ts";
 import { readTextFile, unreadableReason } from "../../../lib/platform/text-file.ts";
-import { text } from "./text.ts";
+import { natsConfigText as text } from "./text.ts";
 
 type Message = (language: Language) => string;
 type Notify = (message: Message) => void;

@@ -3,4 +3,4 @@ import { NATS_CONFIG_EN } from "../../../i18n/en/nats-config.ts";
 import { createTranslator, textsOf } from "../../../i18n/messages.ts";
 import { NATS_CONFIG_ZH } from "../../../i18n/zh/nats-config.ts";
 
-export const text = textsOf(createTranslator({ en: NATS_CONFIG_EN, zh: NATS_CONFIG_ZH }));
+export const natsConfigText = textsOf(createTranslator({ en: NATS_CONFIG_EN, zh: NATS_CONFIG_ZH }));
