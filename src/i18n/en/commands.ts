@@ -261,6 +261,7 @@ export const EN = {
   "members.help.command.list": "show the members and their state",
   "members.help.command.remove": "remove a member permanently",
   "members.help.command.lead": "transfer leadership to ID, or to the most suitable voter",
+  "members.help.timeout": "give up after this time; without it, remove waits for 20s",
   "members.help.exit":
     "To add a node, start it with graft node --join. A removed member needs an empty folder to rejoin.\n" +
     "Exit codes: 0 success, 1 failure, 2 wrong usage.",
@@ -268,6 +269,7 @@ export const EN = {
   "members.silent": "{role}, silent for {time}",
   "members.replaying": "{role}, replaying its log, {count} {count|entry|entries} to go",
   "members.behind": "{role}, {count} {count|entry|entries} behind",
+  "members.removing": "removing {node}: waiting for the remaining voters",
   "members.removed": "{node} is no longer a member",
   "members.handedOver": "leadership was transferred",
 
@@ -362,6 +364,12 @@ export const EN = {
   "error.FAULT_BREAKS_QUORUM":
     "{fault} would break the quorum: it would leave {left} working together, but {needed} {needed|node is|nodes are} needed. Nothing was changed; force the fault to inject it anyway.",
   "error.LAST_VOTER": "{node} is the last voter and cannot be removed. Nothing was changed.",
+  "error.votersSilent":
+    "without {node}, too few working voters would be left: there is no answer from {nodes}. Nothing was changed. First restart, replace or remove the voters that are down.",
+  "error.votersNotStoring":
+    "without {node}, too few working voters would be left: {nodes} did not store a new entry in time. Nothing was changed. First repair a hung or full disk, or allow a slow one a longer timeout.",
+  "error.votersCatchingUp":
+    "without {node}, too few working voters would be left: {nodes} must first catch up with the log. Nothing was changed. Try again later.",
   "error.TOO_FEW_VOTERS":
     "without {node}, too few responding voters would be left for a quorum. Nothing was changed. First restart, replace or remove the voters that are down.",
   "error.CLUSTER_SUPERVISED":

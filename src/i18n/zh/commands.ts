@@ -244,12 +244,14 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "members.help.command.list": "列出成员及其状况",
   "members.help.command.remove": "永久移除一个成员",
   "members.help.command.lead": "移交领导权：给 ID，或给最合适的成员",
+  "members.help.timeout": "最多等待多久；不指定时 remove 等待 20s",
   "members.help.exit":
     "节点自行加入：graft node --join。被移除的节点要回来，需要一个空目录。\n退出码：0 成功，1 失败，2 用法有误。",
   "members.learner": "学习者",
   "members.silent": "{role}，已有 {time} 没有应答",
   "members.replaying": "{role}，正在重放日志，还剩 {count} 条",
   "members.behind": "{role}，落后 {count} 条日志",
+  "members.removing": "正在移除 {node}：等待其余投票成员",
   "members.removed": "{node} 已不再是成员",
   "members.handedOver": "领导权已移交",
 
@@ -339,6 +341,12 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.FAULT_BREAKS_QUORUM":
     "{fault} 会让集群失去多数派：届时能协同工作的只有 {left}，而至少需要 {needed} 个节点。未作任何改动；确需如此，请强制执行。",
   "error.LAST_VOTER": "{node} 是最后一个有投票权的成员，移除它集群便不复存在；未作任何改动。",
+  "error.votersSilent":
+    "移除 {node} 之后，正常工作的投票成员太少：{nodes} 没有应答。未作任何改动。请先重启、替换或移除已停止的成员。",
+  "error.votersNotStoring":
+    "移除 {node} 之后，正常工作的投票成员太少：{nodes} 未能及时保存新条目。未作任何改动。请先修复卡死或已满的磁盘；如果磁盘只是慢，请加大超时。",
+  "error.votersCatchingUp":
+    "移除 {node} 之后，正常工作的投票成员太少：{nodes} 还在追赶日志。未作任何改动，请稍后再试。",
   "error.TOO_FEW_VOTERS":
     "移除 {node} 之后，有应答的投票成员太少，集群将无法继续工作；未作任何改动。请先让停止的成员恢复，或者先替换、移除它们。",
   "error.CLUSTER_SUPERVISED":

@@ -246,8 +246,8 @@ export class RaftNode {
   /**
    * Changes the members of the cluster that this node leads. A leader that removes itself drains its `lead()` work
    * first. That drain does not count towards `timeoutMs` (default 60,000).
-   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS or
-   * INVALID_OPTION if nothing was changed; UNCERTAIN or NODE_STOPPED if the change may still commit
+   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS,
+   * TIMED_OUT or INVALID_OPTION if nothing was changed; UNCERTAIN or NODE_STOPPED if the change may still commit
    * @example await node.changeMembers({ type: "remove", id: "n3" });
    */
   changeMembers(change: MemberChange, timeoutMs?: number): Promise<void> {

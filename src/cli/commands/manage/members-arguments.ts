@@ -2,6 +2,7 @@
 
 import type { Text } from "../../../i18n/messages.ts";
 import type { MembersRequest } from "../../../lib/raft/driver/members-report.ts";
+import { REMOVAL_TIMEOUT_MS } from "../../../lib/raft/ports/members.ts";
 import { parseName } from "../../args/arguments.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
 import type { TypedCommand } from "../../framework/define-command.ts";
@@ -22,10 +23,17 @@ export const MEMBERS_SYNTAX = {
     ["join", "members.howToJoin"],
   ]),
   flags: clientFlags("10s"),
+  flagHelp: { timeout: "members.help.timeout" },
   examples: [["lead n2", "example.members"]],
   exit: "members.help.exit",
-  settingsOf: (typed: TypedCommand): MembersSettings => ({ ...targetOf(typed), request: requestOf(typed) }),
+  settingsOf,
 } as const;
+
+function settingsOf(typed: TypedCommand): MembersSettings {
+  const settings = { ...targetOf(typed), request: requestOf(typed) };
+  const waitsLonger = settings.request.type === "remove" && !typed.given.has("timeout");
+  return waitsLonger ? { ...settings, timeoutMs: REMOVAL_TIMEOUT_MS } : settings;
+}
 
 function requestOf({ command, operands, badArguments }: TypedCommand): MembersRequest {
   const [operand, ...more] = operands;

@@ -11,6 +11,7 @@ import type { CommandEnvironment } from "../../environment.ts";
 import type { ExitCode } from "../../framework/command.ts";
 import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
 import { thisProcess } from "../../framework/this-process.ts";
+import { ProgressBar } from "../../terminal/progress-bar.ts";
 import { MEMBERS_SYNTAX, type MembersSettings } from "./members-arguments.ts";
 
 /** The subset of the membership client that the command needs. */
@@ -51,19 +52,25 @@ async function connectAndPerform(
 ): Promise<ExitCode> {
   const connection = await environment.connect(connectionOptions(settings));
   try {
-    return await perform(run, connection.client, settings);
+    return await perform(run, connection.client, settings, new ProgressBar(run.stderr, environment.nowMs));
   } finally {
     await connection.close();
   }
 }
 
-async function perform(run: CommandRun, client: MembersOperations, { request }: MembersSettings): Promise<ExitCode> {
+async function perform(
+  run: CommandRun,
+  client: MembersOperations,
+  { request }: MembersSettings,
+  progress: ProgressBar,
+): Promise<ExitCode> {
   if (request.type === "list") {
     list(run, await client.list());
     return 0;
   }
   const { type, id } = request;
-  await (type === "remove" ? client.remove(id) : client.lead(id));
+  if (type === "remove") progress.showText(run.translate("members.removing", { node: id }), "…");
+  await (type === "remove" ? client.remove(id) : client.lead(id)).finally(() => progress.clear());
   run.emitJson(type, { id });
   const text = type === "remove" ? run.translate("members.removed", { node: id }) : run.translate("members.handedOver");
   run.print(text);

@@ -168,8 +168,8 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
    * Changes the members of the cluster that this node leads. A change adds a running node, removes a member, or
    * replaces a member (an `add` of its id with another incarnation). Resolves once the change is committed and an added
    * member votes. `timeoutMs` defaults to 60,000. `Cluster.add`, `remove` and `replace` also start and stop the nodes.
-   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS or
-   * INVALID_OPTION if nothing was changed; UNCERTAIN or NODE_STOPPED if the change may still commit
+   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS,
+   * TIMED_OUT or INVALID_OPTION if nothing was changed; UNCERTAIN or NODE_STOPPED if the change may still commit
    * @example await cluster.node(leader).changeMembers({ type: "remove", id: "n3" });
    */
   async changeMembers(change: MemberChange, timeoutMs = 60_000): Promise<void> {

@@ -419,9 +419,9 @@ export class Driver {
    * Adds, removes or replaces a member. An added member starts as a learner and becomes a voter once it has caught up.
    * An `add` of an existing id with another incarnation replaces that member. Resolves once the change is committed and
    * an added member is a voter.
-   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS or
-   * INVALID_OPTION if nothing was changed; UNCERTAIN if leadership was lost or `timeoutMs` (default 60,000) elapsed, in
-   * which case the change may still commit.
+   * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS,
+   * TIMED_OUT or INVALID_OPTION if nothing was changed; UNCERTAIN if leadership was lost or `timeoutMs` (default 60,000)
+   * elapsed, in which case the change may still commit.
    */
   changeMembers(change: MemberChange, timeoutMs = CHANGE_MEMBERS_MS): Promise<void> {
     if (this.#stopping !== null) return Promise.reject(notLeader(this.#deps.identity.nodeId));

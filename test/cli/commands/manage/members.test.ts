@@ -116,3 +116,20 @@ test.each(["en", "zh"])("the help in %s names every command and option", async (
   for (const { name } of MEMBERS_COMMAND.flags ?? []) expect(out).toContain(`--${name}`);
   expect(out).not.toMatch(/\.help|\{/);
 });
+
+test.each(["silent", "notStored", "catchingUp"])("a refusal with the reason %s names the nodes", async (reason) => {
+  const remove = () => Promise.reject(new GraftError("TOO_FEW_VOTERS", "", { node: "n2", nodes: "n4, n5", reason }));
+  for (const language of ["en", "zh"]) {
+    const { err } = await run(["remove", "n2", "--lang", language], { remove });
+    expect(err).toContain("n4, n5");
+    expect(/try again|再试/i.test(err)).toBe(reason === "catchingUp");
+  }
+});
+
+test.each([
+  ["list", 10_000],
+  ["remove n2", 20_000],
+  ["remove n2 --timeout 10s", 10_000],
+])("%s waits for %d ms", async (line, callTimeoutMs) => {
+  expect((await run(line.split(" "))).targets).toMatchObject([{ callTimeoutMs }]);
+});

@@ -134,11 +134,11 @@ test("an unanswered change is sent once and fails with UNCERTAIN", async () => {
 });
 
 test("a removal tells the leader how long the client will still wait", async () => {
-  let leftMs: number | undefined;
-  await node("n1", { remove: async (_, timeoutMs) => void (leftMs = timeoutMs) });
+  const timeouts: unknown[] = [];
+  await node("n1", { remove: async (_, timeoutMs) => void timeouts.push(timeoutMs) });
   await (await client(200_000)).remove("n2");
-  expect(leftMs).toBeGreaterThan(140_000);
-  expect(leftMs).toBeLessThanOrEqual(200_000);
+  expect(timeouts[0]).toBeGreaterThan(140_000);
+  expect(timeouts[0]).toBeLessThanOrEqual(200_000);
 });
 
 test("a change succeeds with an infinite timeout", async () => {
