@@ -35,6 +35,8 @@ function verdictOf({ cluster, state, leader, term, missingQuorum }: ClusterStatu
   if (missingQuorum === undefined) return [translate(`state.${state}`, values)];
   const lacks = LACKS.filter((lack) => missingQuorum[lack].length > 0);
   const lines = lacks.map((lack) => translate(`missing.${lack}`, { nodes: missingQuorum[lack].join(", ") }));
+  if (missingQuorum.stalled.length > 0)
+    return [translate("missing.stalled", { cluster, nodes: missingQuorum.stalled.join(", ") }), ...lines];
   if (missingQuorum.isChangeStuck)
     return [translate("missing.stuckChange", values), ...lines, translate("missing.stuckChangeAdvice")];
   const verdict = lacks.every((lack) => lack === "down") ? "state.noQuorum" : "missing.majority";

@@ -367,7 +367,7 @@ export const EN = {
   "error.votersSilent":
     "without {node}, too few working voters would be left: there is no answer from {nodes}. Nothing was changed. First restart, replace or remove the voters that are down.",
   "error.votersNotStoring":
-    "without {node}, too few working voters would be left: {nodes} did not store a new entry in time. Nothing was changed. First repair a hung or full disk, or allow a slow one a longer timeout.",
+    "without {node}, too few working voters would be left: {nodes} did not store a new entry in time. Nothing was changed. First repair a hung, full or slow disk, because every write would wait for it.",
   "error.votersCatchingUp":
     "without {node}, too few working voters would be left: {nodes} must first catch up with the log. Nothing was changed. Try again later.",
   "error.TOO_FEW_VOTERS":

@@ -23,6 +23,8 @@ export const STATUS_EN = {
   "missing.majority": "The cluster {cluster} cannot accept writes: too few of its voters can store them.",
   "missing.stuckChange":
     "The cluster {cluster} cannot accept writes: a change of members is stuck. It needs a majority of both the old and the new voters.",
+  "missing.stalled":
+    'In the cluster {cluster}, a change of members and all writes wait for a slow or hung disk on {nodes}. If that lasts, see "A change of members is stuck" in docs/recovery.md.',
   "missing.down": "No answer: {nodes}. Start each on its own data folder.",
   "missing.dataLost": "Running without the member's data folder, and so unable to vote: {nodes}. Put each folder back.",
   "missing.cannotStore": "Full or hung disk: {nodes}. Free some space, or repair the volume.",

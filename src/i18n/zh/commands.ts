@@ -344,7 +344,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.votersSilent":
     "移除 {node} 之后，正常工作的投票成员太少：{nodes} 没有应答。未作任何改动。请先重启、替换或移除已停止的成员。",
   "error.votersNotStoring":
-    "移除 {node} 之后，正常工作的投票成员太少：{nodes} 未能及时保存新条目。未作任何改动。请先修复卡死或已满的磁盘；如果磁盘只是慢，请加大超时。",
+    "移除 {node} 之后，正常工作的投票成员太少：{nodes} 未能及时保存新条目。未作任何改动。请先修复卡死、已满或过慢的磁盘，否则每次写入都要等它。",
   "error.votersCatchingUp":
     "移除 {node} 之后，正常工作的投票成员太少：{nodes} 还在追赶日志。未作任何改动，请稍后再试。",
   "error.TOO_FEW_VOTERS":

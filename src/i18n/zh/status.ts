@@ -19,6 +19,8 @@ export const STATUS_ZH = {
 
   "missing.majority": "集群 {cluster} 无法接受写入：能保存数据的投票成员太少。",
   "missing.stuckChange": "集群 {cluster} 无法接受写入：成员变更卡住了。变更需要新旧两组投票成员各自的多数派。",
+  "missing.stalled":
+    "集群 {cluster} 的成员变更和所有写入都在等待 {nodes} 上缓慢或卡死的磁盘。如果一直如此，请看 docs/zh/recovery.md 的“成员变更卡住了”。",
   "missing.down": "没有应答：{nodes}。请用各自原来的数据目录启动。",
   "missing.dataLost": "正在运行，但没有该成员原来的数据目录，因此不能投票：{nodes}。请放回原来的目录。",
   "missing.cannotStore": "磁盘已满或卡死：{nodes}。请释放空间或修复存储卷。",

@@ -16,6 +16,7 @@ import { SimulatedProcess } from "../environment/process.ts";
 import type { ScenarioEnvironment } from "./environment.ts";
 
 const CALL_TIMEOUT_MS = 9_000;
+const CHANGE_MS = 60_000;
 const CONNECTIONS_MAX = 8;
 const POLL_MS = 5;
 
@@ -92,8 +93,18 @@ export class ScenarioRequests implements RequestTarget {
     return this.#atLeader(({ driver }) => driver?.transferLeadership(to));
   }
 
-  remove(id: string, timeoutMs?: number): Promise<ScenarioAnswer> {
-    return this.#atLeader(({ driver }) => driver?.changeMembers({ type: "remove", id }, timeoutMs));
+  /** If the leader is deposed before it has changed anything, the next one is asked, as on a live cluster. */
+  async remove(id: string, timeoutMs = CHANGE_MS): Promise<ScenarioAnswer> {
+    const { cluster, loop } = this.#environment;
+    const deadlineMs = loop.nowMs + timeoutMs;
+    for (;;) {
+      const leftMs = deadlineMs - loop.nowMs;
+      const answer = await this.#atLeader(({ driver }) => driver?.changeMembers({ type: "remove", id }, leftMs));
+      if (answer.type !== "refused" || answer.code !== "NOT_LEADER") return answer;
+      do await this.#environment.sleep(POLL_MS);
+      while (cluster.leader === null && loop.nowMs < deadlineMs);
+      if (loop.nowMs >= deadlineMs) return answer;
+    }
   }
 
   async admit(id: string): Promise<ScenarioAnswer> {

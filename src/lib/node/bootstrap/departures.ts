@@ -10,7 +10,6 @@
 import { GraftError, isGraftError } from "../../errors.ts";
 import { type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
 import { supervised } from "../../raft/driver/driver-errors.ts";
-import { changeRefused } from "../../raft/driver/requests/pending-conf-changes.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { DepartureHost } from "../../raft/ports/departure-host.ts";
 import type { FormationMessage, FormedBody } from "../../raft/ports/formation.ts";
@@ -63,10 +62,7 @@ export class Departures {
   receive({ from }: FormationMessage, { isLeaving, mustStay, isClosed }: FormedBody): void {
     const { self, clusterName } = this.#deps;
     if (isLeaving === true && !sameMember(from, self)) this.#dismiss(from);
-    if (mustStay === self.id)
-      this.#settle?.(
-        isClosed ? supervised(clusterName) : changeRefused("tooFewAnswer", { type: "remove", id: self.id }),
-      );
+    if (mustStay === self.id) this.#settle?.(isClosed ? supervised(clusterName) : stillNeeded(self.id));
   }
 
   /** Called when the members have committed this node's removal. Returns whether the node had requested to leave. */
@@ -155,6 +151,11 @@ export class Departures {
 
 const isFinalRefusal = (error: unknown): error is GraftError =>
   isGraftError(error) && (error.code === "LAST_VOTER" || error.code === "TOO_FEW_VOTERS");
+
+function stillNeeded(node: NodeId): GraftError {
+  const advice = "The leader's log or `graft status` names those that are missing";
+  return new GraftError("TOO_FEW_VOTERS", `without ${node}, too few working voters would remain. ${advice}`, { node });
+}
 
 function noLeader(node: NodeId, timeoutMs: number): GraftError {
   const reason = `no leader within ${timeoutMs} ms`;

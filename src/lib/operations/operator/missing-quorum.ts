@@ -15,6 +15,8 @@ export interface MissingQuorum {
   readonly dataLost: readonly NodeId[];
   /** The voters whose disk is full or hangs. */
   readonly cannotStore: readonly NodeId[];
+  /** The voters whose syncs hold a change up for over 5 s each. The change may still complete by itself. */
+  readonly stalled: readonly NodeId[];
 }
 
 type Lack = Exclude<keyof MissingQuorum, "isChangeStuck">;
@@ -29,24 +31,25 @@ export function missingQuorum(
   down: readonly NodeId[],
 ): MissingQuorum | null {
   const sides = [newest.voters, newest.outgoing].filter((side) => side.length > 0);
-  const failing = (isBadDisk: (alarm: Alarm) => boolean): MissingQuorum | null => {
-    const lack = (voter: Member): Lack | null =>
-      down.includes(voter.id) ? "down" : lackOf(voter, statuses, isBadDisk);
-    const short = sides.filter((side) => side.filter((voter) => lack(voter) === null).length < majority(side.length));
-    if (short.length === 0) return null;
-    const idsWith = (kind: Lack): NodeId[] => [
-      ...new Set(short.flat().flatMap((voter) => (lack(voter) === kind ? voter.id : []))),
-    ];
-    return {
-      isChangeStuck: short.length < sides.length,
-      down: idsWith("down"),
-      dataLost: idsWith("dataLost"),
-      cannotStore: idsWith("cannotStore"),
-    };
+  const lack = (voter: Member): Lack | null => (down.includes(voter.id) ? "down" : lackOf(voter, statuses));
+  const shortOf = (works: (voter: Member) => boolean): (readonly Member[])[] =>
+    sides.filter((side) => side.filter(works).length < majority(side.length));
+  const broken = shortOf((voter) => lack(voter) === null || lack(voter) === "stalled");
+  const waiting = shortOf((voter) => lack(voter) === null);
+  // If every set of voters waits for a stalled disk, the cluster is just slow, and no change is the cause.
+  const isStalledChange = broken.length === 0 && waiting.length === 1 && sides.length === 2;
+  const short = isStalledChange ? waiting : broken;
+  if (short.length === 0) return null;
+  const idsWith = (kind: Lack): NodeId[] => [
+    ...new Set(short.flat().flatMap((voter) => (lack(voter) === kind ? voter.id : []))),
+  ];
+  return {
+    isChangeStuck: short.length < sides.length,
+    down: idsWith("down"),
+    dataLost: idsWith("dataLost"),
+    cannotStore: idsWith("cannotStore"),
+    stalled: isStalledChange ? idsWith("stalled") : [],
   };
-  // If both sets of voters have stalled disks, the cluster is just slow, and the change is not the cause.
-  const early = failing((alarm) => isBroken(alarm) || isStalled(alarm));
-  return early?.isChangeStuck ? early : failing(isBroken);
 }
 
 const isBroken = ({ type }: Alarm): boolean => type === "diskFull" || type === "diskHung";
@@ -54,11 +57,12 @@ const isBroken = ({ type }: Alarm): boolean => type === "diskFull" || type === "
 const isStalled = ({ type, values }: Alarm): boolean => type === "diskSlow" && Number(values.syncMs) > STALLED_SYNC_MS;
 
 /** A voter that runs and sends no status, as version 0.1 does, counts as working. */
-function lackOf(voter: Member, statuses: readonly NodeStatus[], isBadDisk: (alarm: Alarm) => boolean): Lack | null {
+function lackOf(voter: Member, statuses: readonly NodeStatus[]): Lack | null {
   const answers = statuses.filter(({ id }) => id === voter.id);
   const own = answers.find(({ report }) => report !== null && sameMember(report, voter));
-  if (own !== undefined) return own.alarms.some(isBadDisk) ? "cannotStore" : null;
-  return answers.some(hasOtherFolder) ? "dataLost" : null;
+  if (own === undefined) return answers.some(hasOtherFolder) ? "dataLost" : null;
+  if (own.alarms.some(isBroken)) return "cannotStore";
+  return own.alarms.some(isStalled) ? "stalled" : null;
 }
 
 /** A node without a report may also be starting on its own folder, or be a founder that waits for the proposer. */

@@ -74,6 +74,7 @@ describe.each([
   ["distant links", "link all > all delay 100ms"],
   ["one much slower disk", "disk n3 slow 2s"],
   ["one much slower disk, just after an election", `${lead("n2")}; wait 200ms; disk n3 slow 2s; ${lead("n1")}`],
+  ["a much slower disk on the leader", "disk n1 slow 2s"],
   ["slow disks under load", "disk all slow 2s; clients 2; wait 3s"],
   ["a node that is replaying", "write 500 keys; stop n3; write 500 keys; restart n3; wait 150ms"],
 ])("with %s", (_, setUp) => {
@@ -81,3 +82,9 @@ describe.each([
     play(3, `${setUp}; remove ${id}; expect ${id} not member; disk all well; wait leader`),
   );
 });
+
+test("a removal succeeds if a disk returns half a second before the timeout", () =>
+  play(3, "disk n3 stuck for 4500ms; remove n2 within 5s"));
+
+test("a removal goes on under the next leader if a transfer overtakes its check", () =>
+  play(3, "begin remove n3; try transfer n2; wait n3 not member"));

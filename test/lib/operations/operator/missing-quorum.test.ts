@@ -19,11 +19,6 @@ test.each([
     [...changing, withAlarm("n3", "diskFull")],
     { isChangeStuck: true, cannotStore: ["n3"] },
   ],
-  [
-    "a change needs a stalled disk",
-    [...changing, withAlarm("n3", "diskSlow", 6000)],
-    { isChangeStuck: true, cannotStore: ["n3"] },
-  ],
   ["two folders are lost", [statusOf("n1"), empty("n2"), empty("n3")], { dataLost: ["n2", "n3"] }],
   [
     "a node is dead and a disk hangs",
@@ -32,7 +27,14 @@ test.each([
   ],
 ])("when %s, the status names the nodes and a section of the manual", (_, statuses, missing) => {
   const status = judged(statuses);
-  expect(status.missingQuorum).toEqual({ isChangeStuck: false, down: [], dataLost: [], cannotStore: [], ...missing });
+  expect(status.missingQuorum).toEqual({
+    isChangeStuck: false,
+    down: [],
+    dataLost: [],
+    cannotStore: [],
+    stalled: [],
+    ...missing,
+  });
   expect(statusLines(status, "en")[0]).toContain("cannot accept writes: ");
   for (const language of ["en", "zh"] as const) {
     const [verdict] = statusLines(status, language).join("\n").split("\n\n");
@@ -50,4 +52,12 @@ test.each([
   ["two nodes are starting", [statusOf("n1"), waiting("n2", null), waiting("n3", { type: "proposer" })]],
 ])("when %s, no voter is called missing", (_, statuses) => {
   expect(judged(statuses)).not.toHaveProperty("missingQuorum");
+});
+
+test("a change that waits for a very slow disk is reported without the advice to rescue", () => {
+  const status = judged([...changing, withAlarm("n3", "diskSlow", 6000)]);
+  expect(status.missingQuorum).toMatchObject({ cannotStore: [], stalled: ["n3"] });
+  const text = statusLines(status, "en").join("\n");
+  expect(text).toMatch(/wait for a slow or hung disk on n3.*recovery.md/);
+  expect(text).not.toMatch(/rescue|cannot accept/);
 });

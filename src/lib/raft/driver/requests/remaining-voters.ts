@@ -22,7 +22,7 @@ const FIRST_ANSWER_MS = 2_500;
 const PROBLEMS = {
   silent: (nodes: string) => `there is no answer from ${nodes}. First restart, replace or remove what is down`,
   notStored: (nodes: string) =>
-    `${nodes} did not store a new entry in time. First repair a hung or full disk, or allow a slow one a longer timeout`,
+    `${nodes} did not store a new entry in time. First repair a hung, full or slow disk, because every write would wait for it`,
   catchingUp: (nodes: string) => `${nodes} must first catch up with the log. Try again later`,
 } as const;
 

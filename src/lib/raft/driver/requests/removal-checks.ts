@@ -23,7 +23,7 @@ import { changeRefused, mayRetry, TRANSIENT_REFUSALS, tooEarly } from "./pending
 import { RemainingVoters } from "./remaining-voters.ts";
 
 /** A check gives up this much before the request's timeout, so that the refusal still reaches a remote caller. */
-const answerMarginMs = (timeoutMs: number): number => Math.min(1_000, timeoutMs / 5);
+const answerMarginMs = (timeoutMs: number): number => Math.min(400, timeoutMs / 5);
 
 type Stage =
   /** The leader must first commit its no-op, or a configuration that it has already appended. */

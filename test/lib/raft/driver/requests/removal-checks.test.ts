@@ -28,7 +28,7 @@ async function cluster() {
       ({ code, message, values }) => (outcome = { code, message, ...values }),
     );
     for (; outcome === null; tookMs += 20) await pass(20);
-    return { ...outcome, seconds: Math.round(tookMs / 1000), voters: rig.driver.report().voters.length };
+    return { ...outcome, seconds: Math.floor((tookMs + 100) / 1000), voters: rig.driver.report().voters.length };
   };
   await pass(100);
   return { rig, stores, status, pass, outcomeOf };
