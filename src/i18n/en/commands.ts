@@ -292,11 +292,11 @@ export const EN = {
   "error.NATS_REFUSED": "the NATS server at {servers} refused the connection: {reason}.",
   "error.loginRefused":
     "the NATS server at {servers} refused the login: {reason}. Give credentials that it knows, with --nkey, --creds, --user and --password, or --token.",
-  "error.reconnectRefused": " NATS refused to let the client connect again: {refusal}.",
+  "error.reconnectRefused": " An attempt to log in to NATS again failed: {refusal}.",
   "error.natsPermission":
     "the NATS user lacks a permission at {servers}: {reason}. Check the user and --name; graft nats-config prints what each user needs.",
   "error.namespacePermission":
-    "the NATS user lacks a permission for the namespace {namespace} at {servers}: {reason}. Check the kind of user: the operator and the nodes are not clients, and a reader cannot write. If the user belongs to another namespace, name it with --namespace; graft nats-config prints what each user needs.",
+    "the NATS user lacks a permission for the namespace {namespace} at {servers}: {reason}. Check --name, and the kind of user: the operator and the nodes are not clients, and a reader cannot write. If the user belongs to another namespace, name it with --namespace; graft nats-config prints what each user needs.",
   "error.natsOperation": "the NATS server at {servers} accepted the connection, but refused an operation: {reason}.",
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS at {servers} accepts messages of at most {allowedBytes} bytes, but a node sends up to {neededBytes}; raise its max_payload.",

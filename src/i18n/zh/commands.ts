@@ -274,11 +274,11 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.NATS_REFUSED": "NATS 服务器 {servers} 拒绝了连接：{reason}。",
   "error.loginRefused":
     "NATS 服务器 {servers} 拒绝了登录：{reason}。请用 --nkey、--creds、--user 加 --password，或 --token 提供服务器认可的凭据。",
-  "error.reconnectRefused": "NATS 拒绝了客户端的重连：{refusal}。",
+  "error.reconnectRefused": "客户端曾尝试重新登录 NATS，但失败了：{refusal}。",
   "error.natsPermission":
     "该 NATS 用户在 {servers} 上缺少权限：{reason}。请检查用户和 --name；graft nats-config 会输出每个用户所需的权限。",
   "error.namespacePermission":
-    "该 NATS 用户在 {servers} 上缺少命名空间 {namespace} 的权限：{reason}。请检查用户的类别：运维用户和节点用户不是客户端，只读用户不能写入。如果该用户属于别的命名空间，请用 --namespace 指定；graft nats-config 会输出每个用户所需的权限。",
+    "该 NATS 用户在 {servers} 上缺少命名空间 {namespace} 的权限：{reason}。请检查 --name 和用户的类别：运维用户和节点用户不是客户端，只读用户不能写入。如果该用户属于别的命名空间，请用 --namespace 指定；graft nats-config 会输出每个用户所需的权限。",
   "error.natsOperation": "NATS 服务器 {servers} 接受了连接，但拒绝了一项操作：{reason}。",
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS 服务器 {servers} 的单条消息上限为 {allowedBytes} 字节，而节点最多要发送 {neededBytes} 字节；请调大其 max_payload。",

@@ -212,7 +212,7 @@ function leaderTooOld(leader: string | null | undefined): Failure {
 function disconnected({ wasSent, refusal }: Extract<Reply, { kind: "disconnected" }>): Failure {
   const lost = "the connection to NATS was lost";
   if (refusal === undefined) return failing("TIMED_OUT", lost, wasSent);
-  return { ...failing("TIMED_OUT", `${lost}, and the server refused a new login: ${refusal}`, wasSent), refusal };
+  return { ...failing("TIMED_OUT", `${lost}, and an attempt to log in again failed: ${refusal}`, wasSent), refusal };
 }
 
 function unanswered(reply: Exclude<Reply, { kind: "reply" }>, namespace: string | undefined): Failure {
