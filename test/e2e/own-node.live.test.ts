@@ -375,6 +375,16 @@ describe("an unsupervised node", () => {
     },
   );
 
+  test("fails to restart with NODE_REMOVED if it founded the cluster alone, and was removed while down", async () => {
+    const { start } = await bench();
+    const options = { thread: "same", timing: STEADY } as const;
+    const founder = await start("n1", { ...options, cluster: { name: "zy", size: 1 } });
+    const others = [await start("n2", { ...options, join: true }), await start("n3", { ...options, join: true })];
+    await founder.close();
+    await (await leaseHolder(others)).changeMembers({ type: "remove", id: "n1" });
+    await expect(start("n1", { ...options, join: true })).rejects.toMatchObject({ code: "NODE_REMOVED" });
+  });
+
   test("fails with NODE_REMOVED if it is removed before it becomes a voter, and again at the next start", async () => {
     const { start, url } = await bench();
     const one = await start("n1", { thread: "same", timing: STEADY, cluster: { name: "zy", size: 1 } });
@@ -413,10 +423,6 @@ describe("an unsupervised node", () => {
     const connection = await connect({ servers: url });
     onTestFinished(() => connection.close());
     const publish = connection.publish.bind(connection);
-    let isMute = false;
-    connection.publish = (subject, ...rest) => {
-      if (!isMute || !subject.startsWith("graft.zy.from.")) publish(subject, ...rest);
-    };
     const options = { thread: "same", timing: STEADY, cluster } as const;
     const [one, two] = await Promise.all([
       start("n1", { ...options, priority: 1 }),
@@ -424,7 +430,15 @@ describe("an unsupervised node", () => {
     ]);
     await one.lead(() => undefined);
     await kvOf(one).put("key", bytes("value")); // so that it may change the members
-    isMute = true;
+    // n2 passes the leader's check, and falls silent once it has the joint configuration.
+    connection.publish = (subject, data, ...rest) => {
+      if (!subject.startsWith("graft.zy.from.")) return publish(subject, data, ...rest);
+      const copy = Buffer.from(data);
+      two.report().then(
+        ({ outgoing }) => outgoing.length === 0 && publish(subject, copy, ...rest),
+        () => undefined,
+      );
+    };
     one.changeMembers({ type: "remove", id: "n2" }).catch(() => undefined);
     await expect.poll(async () => (await two.report()).outgoing).toHaveLength(2);
     await Promise.all([one.close(), two.close()]);

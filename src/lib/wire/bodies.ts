@@ -5,7 +5,14 @@
  * case. An absent field has the zero value of its type, as in proto3. A chunk must lie within its snapshot, and no
  * entry or snapshot may have a later term than the leader that sends it.
  */
-import type { AppendEntries, Body, Heartbeat, HeartbeatAck, InstallSnapshot } from "../raft/core/message.ts";
+import type {
+  AppendEntries,
+  Body,
+  Heartbeat,
+  HeartbeatAck,
+  InstallSnapshot,
+  VoteResponse,
+} from "../raft/core/message.ts";
 import type { Term } from "../raft/core/types.ts";
 import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { configurationFrom, wireConfiguration } from "./configurations.ts";
@@ -37,7 +44,12 @@ export function putBody(wire: WireEnvelope, body: Body): void {
       };
       return;
     case "voteResponse":
-      wire.voteResponse = { granted: body.granted, onTime: !body.early, waivesLease: body.waivesLease === true };
+      wire.voteResponse = {
+        granted: body.granted,
+        onTime: !body.early,
+        waivesLease: body.waivesLease === true,
+        candidate: body.candidate === undefined ? "" : checkedName(body.candidate, "candidate"),
+      };
       return;
     case "heartbeat":
       wire.heartbeat = {
@@ -139,7 +151,7 @@ function bodyFrom({ type, fields }: WireBody, term: Term): Body | DecodeProblem 
     case "voteRequest":
       return { type, last: { index: fields.lastLogIndex, term: fields.lastLogTerm }, transfer: fields.transfer };
     case "voteResponse":
-      return { type, granted: fields.granted, early: !fields.onTime, ...(fields.waivesLease && { waivesLease: true }) };
+      return voteResponse(fields);
     case "heartbeat":
       return heartbeat(fields);
     case "heartbeatAck":
@@ -164,6 +176,22 @@ function bodyFrom({ type, fields }: WireBody, term: Term): Body | DecodeProblem 
 }
 
 /** An empty string stands for an absent field. */
+function voteResponse({
+  granted,
+  onTime,
+  waivesLease,
+  candidate,
+}: Fields<"voteResponse">): VoteResponse | DecodeProblem {
+  if (candidate !== "" && !isName(candidate)) return "outOfRange";
+  return {
+    type: "voteResponse",
+    granted,
+    early: !onTime,
+    ...(waivesLease && { waivesLease }),
+    ...(candidate === "" ? {} : { candidate }),
+  };
+}
+
 function heartbeat({ round, commitIndex, successor, connection }: Fields<"heartbeat">): Heartbeat | DecodeProblem {
   if ((successor !== "" && !isName(successor)) || (connection !== "" && !isConnection(connection))) return "outOfRange";
   return {

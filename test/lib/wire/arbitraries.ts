@@ -92,6 +92,7 @@ const freeBody: fc.Arbitrary<Body> = fc.oneof(
       granted: fc.boolean(),
       early: fc.boolean(),
       waivesLease: fc.constant(true as const),
+      candidate: fc.constant("0a1b"),
     },
     { requiredKeys: ["type", "granted", "early"] },
   ),

@@ -95,6 +95,8 @@ export interface CommittedMembership {
    * knows the latest one.
    */
   readonly index: Index;
+  /** The last configuration in the log. A node that has just started does not know yet whether it is committed. */
+  readonly latest?: Configuration;
   readonly configuration: Configuration;
 }
 
@@ -224,14 +226,14 @@ function settle(state: FormationState, context: FormationContext, effects: Forma
 function handleMessage(
   state: FormationState,
   message: FormationMessage,
-  { nowMs }: FormationContext,
+  { nowMs, membership }: FormationContext,
   effects: FormationEffect[],
 ): void {
   const { self, status, peers } = state;
   if (sameMember(message.from, self)) return;
   if (message.from.id === self.id && status.type !== "formed") return end(state, { type: "duplicateId" }, effects);
   answer(state, message, effects);
-  if (status.type === "formed") return handleAsMember(state, status.formation, message, effects);
+  if (status.type === "formed") return handleAsMember(state, status.formation, membership?.latest, message, effects);
   const known = peers.get(message.from.id);
   if (message.body.type === "abandoned") {
     // If the proposal stayed among the recent messages, this node would accept it again as soon as it is released.
@@ -249,11 +251,12 @@ function handleMessage(
 function handleAsMember(
   state: FormationState,
   { clusterId, configuration }: Formation,
+  latest: Configuration | undefined,
   { from, body }: FormationMessage,
   effects: FormationEffect[],
 ): void {
   if (body.type !== "formed" || body.clusterId !== clusterId || state.aim === "answer") return;
-  if (!includesMember(membersOf(configuration), from)) return;
+  if (![configuration, latest ?? configuration].some((known) => includesMember(membersOf(known), from))) return;
   noteMembership(state, body.changeIndex, body);
   const { memberAtIndex, self } = state;
   if (memberAtIndex !== null && body.changeIndex > memberAtIndex && !includesMember(body, self))

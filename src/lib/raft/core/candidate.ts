@@ -203,6 +203,8 @@ export function countPreVote(turn: Turn, message: Message, response: PreVoteResp
 export function countVote(turn: Turn, message: Message, response: VoteResponse): void {
   const role = candidacyOf(turn.state.role);
   if (role === null) return;
+  // A replaced server that still runs shares its address with its replacement, and receives the votes for it too.
+  if (response.candidate !== undefined && response.candidate !== turn.state.self.incarnation) return;
   const wasRefused = role.refused.size > 0;
   recordVote(turn, role, message, response.granted);
   if (!wasRefused && role.refused.size > 0) role.electionDeadlineMs = retryDeadlineMs(turn, role.electionDeadlineMs);

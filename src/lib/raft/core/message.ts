@@ -57,6 +57,8 @@ export interface VoteResponse {
    * (`extensions/lease-waiver.ts`).
    */
   readonly waivesLease?: true;
+  /** The incarnation that has been granted the vote. Absent in a refusal, and before version 0.10. */
+  readonly candidate?: string;
 }
 
 /**

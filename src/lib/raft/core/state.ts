@@ -275,6 +275,7 @@ export function initialState(options: ServerOptions): ServerState {
     batchEntries: options.batchEntries ?? BATCH_ENTRIES_MAX,
     sizesWindows: true,
     remembersLostTransfers: true,
+    namesCandidates: true,
     snapshot,
     commitIndex: appliedIndex,
     verifiedIndex: 0,

@@ -10,6 +10,7 @@
 import { yieldToRival } from "./candidate.ts";
 import { isEarly } from "./extensions/lease.ts";
 import { recordLeaseEnd, waiverOf } from "./extensions/lease-waiver.ts";
+import { replaysVersion09 } from "./extensions/old-recordings.ts";
 import { probeLeader } from "./extensions/probe.ts";
 import { diskIsStalled } from "./extensions/sync-time.ts";
 import { becomeFollower, drawElectionDeadlineMs, enterTerm } from "./follower.ts";
@@ -119,7 +120,8 @@ export function answerVote(turn: Turn, message: Message, request: VoteRequest): 
     isVoteAvailable(state, message.from) && mayVote(state) && isUpToDate(request.last, lastPosition(state.log));
   if (granted) grantVote(turn, message.from);
   const early = isEarly(state, turn.nowMs);
-  sendAfterHardState(turn, message.from.id, { type: "voteResponse", granted, early, ...waiverOf(state) });
+  const named = granted && !replaysVersion09(state) ? { candidate: message.from.incarnation } : {};
+  sendAfterHardState(turn, message.from.id, { type: "voteResponse", granted, early, ...named, ...waiverOf(state) });
 }
 
 /**

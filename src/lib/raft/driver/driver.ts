@@ -420,8 +420,8 @@ export class Driver {
    * An `add` of an existing id with another incarnation replaces that member. Resolves once the change is committed and
    * an added member is a voter.
    * @throws GraftError NOT_LEADER, CHANGE_UNDER_WAY, ALREADY_MEMBER, UNKNOWN_NODE, LAST_VOTER, TOO_FEW_VOTERS,
-   * TIMED_OUT or INVALID_OPTION if nothing was changed; UNCERTAIN if leadership was lost or `timeoutMs` (default 60,000)
-   * elapsed, in which case the change may still commit.
+   * TIMED_OUT or INVALID_OPTION if nothing was changed; UNCERTAIN if leadership was lost or `timeoutMs`
+   * (default 60,000) elapsed, in which case the change may still commit.
    */
   changeMembers(change: MemberChange, timeoutMs = CHANGE_MEMBERS_MS): Promise<void> {
     if (this.#stopping !== null) return Promise.reject(notLeader(this.#deps.identity.nodeId));
@@ -439,10 +439,10 @@ export class Driver {
     return { ...report, ...this.#parts.handovers.drainReport };
   }
 
-  /** The latest committed configuration and the index of its log entry. */
-  get membership(): { readonly index: Index; readonly configuration: Configuration } {
+  /** The latest committed configuration with the index of its log entry, and the last configuration in the log. */
+  get membership(): { readonly index: Index; readonly configuration: Configuration; readonly latest: Configuration } {
     const { log, commitIndex } = this.#deps.state;
-    return changeAt(log, commitIndex);
+    return { ...changeAt(log, commitIndex), latest: configurationIn(this.#deps.state) };
   }
 
   /**

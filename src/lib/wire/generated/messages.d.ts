@@ -732,6 +732,9 @@ export namespace graft {
                 /** VoteResponse waivesLease. */
                 waivesLease: boolean;
 
+                /** VoteResponse candidate. */
+                candidate: string;
+
                 /**
                  * Encodes the specified VoteResponse message. Does not implicitly {@link graft.raft.v1.VoteResponse.verify|verify} messages.
                  * @param message VoteResponse message or plain object to encode
@@ -764,6 +767,9 @@ export namespace graft {
 
                     /** VoteResponse waivesLease */
                     waivesLease?: (boolean|null);
+
+                    /** VoteResponse candidate */
+                    candidate?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -1828,6 +1828,7 @@ export const graft = $root.graft = (() => {
                  * @property {boolean|null} [granted] VoteResponse granted
                  * @property {boolean|null} [onTime] VoteResponse onTime
                  * @property {boolean|null} [waivesLease] VoteResponse waivesLease
+                 * @property {string|null} [candidate] VoteResponse candidate
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -1884,6 +1885,14 @@ export const graft = $root.graft = (() => {
                 VoteResponse.prototype.waivesLease = false;
 
                 /**
+                 * VoteResponse candidate.
+                 * @member {string} candidate
+                 * @memberof graft.raft.v1.VoteResponse
+                 * @instance
+                 */
+                VoteResponse.prototype.candidate = "";
+
+                /**
                  * Encodes the specified VoteResponse message. Does not implicitly {@link graft.raft.v1.VoteResponse.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.VoteResponse
@@ -1905,6 +1914,8 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 2, wireType 0 =*/16).bool(message.onTime);
                     if (message.waivesLease != null && $Object.hasOwnProperty.call(message, "waivesLease") && message.waivesLease !== false)
                         writer.uint32(/* id 3, wireType 0 =*/24).bool(message.waivesLease);
+                    if (message.candidate != null && $Object.hasOwnProperty.call(message, "candidate") && message.candidate !== "")
+                        writer.uint32(/* id 4, wireType 2 =*/34).string(message.candidate);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -1974,6 +1985,15 @@ export const graft = $root.graft = (() => {
                                     message.waivesLease = value;
                                 else
                                     delete message.waivesLease;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.candidate = value;
+                                else
+                                    delete message.candidate;
                                 continue;
                             }
                         }

@@ -14,6 +14,8 @@
  * - Its send windows count entries until the follower has stored them, and do not probe.
  *
  * A server of version 0.6 or earlier keeps its priority after it has lost the election of a transfer.
+ *
+ * A server of version 0.9 or earlier does not name the candidate in its vote.
  */
 import type { Preferences } from "../types.ts";
 
@@ -25,6 +27,8 @@ export const replaysVersion01 = (state: { readonly preferences: Preferences }): 
 export const replaysVersion03 = (state: { readonly disk?: object }): boolean => state.disk === undefined;
 
 export const replaysVersion06 = (state: RecordingMarks): boolean => state.remembersLostTransfers === undefined;
+
+export const replaysVersion09 = (state: RecordingMarks): boolean => state.namesCandidates === undefined;
 
 /**
  * Marks a recorded state that has no preferences. The property is not enumerable, so the state's hash stays the same.
@@ -38,4 +42,5 @@ export interface RecordingMarks {
   /** No code reads this. Version 0.2 needs it to replay a newer recording with send windows that adapt. */
   readonly sizesWindows?: true;
   readonly remembersLostTransfers?: true;
+  readonly namesCandidates?: true;
 }
