@@ -51,12 +51,18 @@ const sharedProcess = { isolate: false, setupFiles: ["test/support/restore-globa
 // Many simulations make a client warn. A test that expects a warning listens for it, so none need be printed.
 const simulation = { globalSetup, testTimeout: 1_200_000, execArgv: ["--disable-warning=GraftWarning"] };
 
+const RECORD_WARNINGS = join(import.meta.dirname, "test/support/record-warnings.cjs");
+
 const live = {
   // Many tests choose a fault or a TTL of one minute, so that it cannot end by itself before this limit does.
   testTimeout: 60_000,
-  // On newer versions of Node the commands keep a compile cache. It must not land in the temporary folders that
-  // tests expect to be empty.
-  env: { NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache") },
+  env: {
+    // On newer versions of Node the commands keep a compile cache. It must not land in the temporary folders that
+    // tests expect to be empty.
+    NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache"),
+    NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} --require ${JSON.stringify(RECORD_WARNINGS)}`,
+  },
+  setupFiles: ["test/support/fail-on-warnings.ts"],
   globalSetup,
 };
 

@@ -66,7 +66,7 @@ await answers();
 
 const dueMs = Math.ceil((Date.now() + SETTLE_MS) / MINUTE_MS) * MINUTE_MS;
 progress(`waiting for ${new Date(dueMs).toISOString()}`);
-await sleep(dueMs - 500 - Date.now());
+await sleep(Math.max(0, dueMs - 500 - Date.now()));
 const beforeTickMs = sum(children, cpuMsOf);
 let lateMs = [];
 while (lateMs.length < count && Date.now() < dueMs + MINUTE_MS) {

@@ -15,7 +15,7 @@ test("a node whose heap fills up refuses growth, can be backed up, and accepts w
   const cluster = await GraftCluster.start({ size: 0 });
   onTestFinished(() => cluster.close());
   const args = ["node", "--data", join(cluster.folder, "n1"), "--size", "1", "--listen", "127.0.0.1:0"];
-  const node = cluster.spawn(args, { NODE_OPTIONS: "--max-old-space-size=48" });
+  const node = cluster.spawn(args, { NODE_OPTIONS: `${process.env.NODE_OPTIONS} --max-old-space-size=48` });
   const [address] = await node.prints(/(?<=http:\/\/)[\d.:]+/);
   const graft = await connect({ servers: cluster.url, cluster: "graft", callTimeoutMs: 60_000 });
   onTestFinished(() => graft.close());

@@ -21,7 +21,7 @@ export class Program {
     const file = fileURLToPath(new URL(`../../${path}`, import.meta.url));
     const child = spawn(interpreter, [file, ...args], {
       // No test reads the warnings, and those about short TTLs and skipped ticks are expected.
-      env: { ...process.env, NODE_OPTIONS: "--disable-warning=GraftWarning", ...env },
+      env: { ...process.env, NODE_OPTIONS: `${process.env.NODE_OPTIONS} --disable-warning=GraftWarning`, ...env },
       stdio: ["ignore", "pipe", "inherit"],
     });
     this.#child = child;

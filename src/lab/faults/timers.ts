@@ -7,7 +7,7 @@ export type FaultTimers = Pick<Clock, "nowMs" | "at">;
 export const realFaultTimers: FaultTimers = {
   nowMs: () => performance.now(),
   at(atMs, callback) {
-    const timer = setTimeout(callback, atMs - performance.now()).unref();
+    const timer = setTimeout(callback, Math.max(0, atMs - performance.now())).unref();
     return { cancel: () => clearTimeout(timer) };
   },
 };

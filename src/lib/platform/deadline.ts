@@ -25,6 +25,6 @@ export async function within<T>(promise: Promise<T>, waitMs: number, clock?: Clo
 
 function startTimer(waitMs: number, callback: () => void, clock: Clock | undefined): Timer {
   if (clock !== undefined) return clock.at(clock.nowMs() + waitMs, callback);
-  const handle = setTimeout(callback, Math.min(waitMs, NODE_MS_MAX));
+  const handle = setTimeout(callback, Math.min(Math.max(0, waitMs), NODE_MS_MAX));
   return { cancel: () => clearTimeout(handle) };
 }

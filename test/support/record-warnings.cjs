@@ -1,0 +1,12 @@
+/**
+ * Preloaded into each process and thread of a live test. It appends the warnings of Node.js to the file that
+ * `fail-on-warnings.ts` reads. Unlike `--redirect-warnings`, it leaves stderr as a user would see it.
+ */
+const { appendFileSync } = require("node:fs");
+
+process.on("warning", (warning) => {
+  const file = process.env.TEST_WARNINGS_FILE;
+  // The package's own warnings are a GraftWarning, or an error that had no listener.
+  const isFromNode = warning.name.endsWith("Warning") && warning.name !== "GraftWarning";
+  if (file !== undefined && isFromNode) appendFileSync(file, `${process.argv.join(" ")}\n${warning.stack}\n`);
+});
