@@ -180,6 +180,27 @@ describe("the option stateMachine", () => {
     await expect(starting).rejects.toMatchObject({ code: "MACHINE_UNUSABLE", values });
   });
 
+  test.each([
+    ["machine.mts", 'import "./rules.js";'],
+    ["machine.mts", 'import "./rules";'],
+    ["machine.mts", 'import "./";'],
+    ["machine.mts", 'import "./prices.json";'],
+    ["machine.cts", 'require("./rules");'],
+  ])("advises tsx for %s with %s", async (name, text) => {
+    const folder = await testFolder();
+    await written(join(folder, "rules.ts"), "");
+    await written(join(folder, "prices.json"), "{}");
+    const stateMachine = await written(join(folder, name), text);
+    await expect(startNode({ ...(await node(await brokerUrl())), stateMachine })).rejects.toThrow("--import tsx");
+  });
+
+  test("does not advise tsx for a TypeScript file that does not exist", async () => {
+    const stateMachine = join(await testFolder(), "mistyped.ts");
+    const starting = startNode({ ...(await node(await brokerUrl())), stateMachine });
+    const message = expect.not.stringContaining("To load TypeScript");
+    await expect(starting).rejects.toMatchObject({ code: "MACHINE_UNUSABLE", message });
+  });
+
   test.each(["node", "cluster"])("is available as --state-machine in graft-%s", async (program) => {
     const servers = await brokerUrl();
     const flags = ["--size", "1", "--nats", servers, "--data", join(await testFolder(), "n1"), "--json"];

@@ -8,13 +8,13 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { codeOf, GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
+import { GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
 import { PRIVATE_FILE } from "../platform/permissions.ts";
 import type { StateMachine, StateMachineFactory } from "../raft/ports/state-machine.ts";
 import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
 import { MARKERS, type MachineKind, markedKind } from "../store/machine/folder-marker.ts";
 import { type HandlerErrorListener, reportingDefinition, reportingMachine } from "./handler-errors.ts";
-import { isTypeScript, registerTsx, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
+import { isTypeScript, needsLoader, registerTsx, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
 
 export const MODULE_ALLOWED =
   "the path or file: URL of a module that exports createStateMachine, or the result of defineMachine as its default";
@@ -61,8 +61,7 @@ async function importModule(url: string): Promise<Readonly<Record<string, unknow
     if (isTypeScript(url)) await registerTsx();
     return await import(url);
   } catch (cause) {
-    const isAboutTypes = /^ERR_(UNKNOWN_FILE_EXTENSION|\w*TYPESCRIPT\w*|\w*TYPE_STRIPPING)$/.test(codeOf(cause));
-    const advice = isTypeScript(url) && (isAboutTypes || cause instanceof SyntaxError) ? `. ${TYPESCRIPT_ADVICE}` : "";
+    const advice = needsLoader(url, cause) ? `. ${TYPESCRIPT_ADVICE}` : "";
     throw unusable(url, `${reasonOf(cause)}${advice}`, cause);
   }
 }
