@@ -1,6 +1,8 @@
 /** The ticks of cron expressions and intervals. */
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type ScheduleTimes, timetableOf } from "../../../../src/lib/client/jobs/timetable.ts";
+import { repeats } from "../../../support/repeats.ts";
 
 test.each([
   ["in UTC by default", "0 3 * * *", undefined, "01-01T00:00", ["01-01T03:00", "01-02T03:00"]],
@@ -20,6 +22,20 @@ test.each([
     ["11-06T05:30", "11-07T05:30", "11-08T06:30"],
   ],
   ["once for each time of a list", "30 2,14 * * *", "Europe/Berlin", "10-31T00:00", ["10-31T00:30", "10-31T13:30"]],
+  [
+    "once when a skipped time moves onto another",
+    "0 2,3 * * *",
+    "America/New_York",
+    "03-14T00:00",
+    ["03-14T07:00", "03-15T06:00"],
+  ],
+  [
+    "without the skipped time of a step",
+    "0 */2 * * *",
+    "America/New_York",
+    "03-14T04:00",
+    ["03-14T05:00", "03-14T08:00"],
+  ],
   [
     "every hour through a repeated hour",
     "0 * * * *",
@@ -145,3 +161,41 @@ test.each([
   const { values } = await (async () => timetableOf({ cron }))().catch((error) => error);
   expect(firstTicks({ cron: cron.replace(values.part, values.instead) })).toEqual(firstTicks({ cron: plain }));
 });
+
+test.each([
+  ["America/New_York", "2027-03-14T07:00Z"],
+  ["America/New_York", "2027-11-07T06:00Z"],
+  ["Europe/Berlin", "2027-03-28T01:00Z"],
+  ["Europe/Berlin", "2027-10-31T01:00Z"],
+  // These clocks change at midnight.
+  ["America/Santiago", "2024-04-07T03:00Z"],
+  ["America/Santiago", "2024-09-08T04:00Z"],
+  // These change by half an hour, by two hours, and by a day.
+  ["Australia/Lord_Howe", "2024-04-06T15:00Z"],
+  ["Australia/Lord_Howe", "2024-10-05T15:30Z"],
+  ["Antarctica/Troll", "2024-03-31T01:00Z"],
+  ["Antarctica/Troll", "2024-10-27T01:00Z"],
+  ["Pacific/Apia", "2011-12-30T10:00Z"],
+])(
+  "around the change of the clocks in %s at %s, counting and searching backwards agree with stepping",
+  (timeZone, change) => {
+    const listOf = (...values: number[]) => fc.subarray(values, { minLength: 1 }).map(String);
+    const minutes = fc.oneof(listOf(0, 15, 30, 45, 59), fc.constantFrom("*/20", "10-12"));
+    const hours = fc.oneof(listOf(0, 1, 2, 3, 4, 23), fc.constantFrom("*", "*/2", "1-3"));
+    const days = fc.constantFrom("*", "SAT", "SUN");
+    const steps = fc.oneof(fc.integer({ min: -24, max: 24 }), fc.integer({ min: -320, max: 320 }));
+    const time = fc
+      .tuple(steps, fc.constantFrom(-1, 0, 1))
+      .map(([step, ms]) => Date.parse(change) + step * 300_000 + ms);
+    const property = fc.property(minutes, hours, days, time, time, (minute, hour, day, oneMs, otherMs) => {
+      const { after, latest, count } = timetableOf({ cron: `${minute} ${hour} * * ${day}`, timeZone });
+      const fromMs = Math.min(oneMs, otherMs);
+      const untilMs = Math.max(oneMs, otherMs);
+      const ticks: number[] = [];
+      for (let ms = after(fromMs); ms <= untilMs; ms = after(ms)) ticks.push(ms);
+      expect(count(fromMs, untilMs)).toBe(ticks.length);
+      if (ticks.length > 0) expect(latest(untilMs)).toBe(ticks.at(-1));
+    });
+    fc.assert(property, { numRuns: repeats(100, 2000) });
+  },
+);

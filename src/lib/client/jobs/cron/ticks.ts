@@ -82,14 +82,14 @@ export const tickBefore = (rule: CronRule, ms: number): number =>
 export function countTicks(rule: CronRule, fromMs: number, untilMs: number): number {
   const pattern = new CronPattern(rule.pattern, undefined, syntaxOf(rule));
   const count = (from: number, until: number): number => {
-    const first = offsetAt(rule, from);
-    const last = offsetAt(rule, until);
-    // Count in local time if the offset is steady. A fixed time of day can always be counted that way, because it is
-    // due once even on a day whose clocks skip or repeat it.
-    if (pattern.isFixedTime || (first === last && until - from <= STEADY_OFFSET_MS))
-      return countLocalTicks(pattern, from + first, until + last);
-    if (until - from <= 1) return countLocalTicks(pattern, from + last, until + last);
-    const middle = Math.floor((from + until) / 2);
+    const firstMs = tickAfter(rule, from);
+    if (firstMs > until) return 0;
+    // The first tick is searched for, because a change of the clocks can move it or leave out the times before it.
+    // From a tick on, each matching local time is due once, for as long as the offset is steady.
+    const offset = offsetAt(rule, firstMs);
+    if (until - firstMs <= STEADY_OFFSET_MS && offsetAt(rule, until) === offset)
+      return 1 + countLocalTicks(pattern, firstMs + offset, until + offset);
+    const middle = Math.floor((firstMs + until) / 2);
     return count(from, middle) + count(middle, until);
   };
   return count(fromMs, untilMs);
