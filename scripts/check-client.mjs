@@ -1,5 +1,5 @@
 // Part of check-package.mjs: runs a program that is only a client as a bundle of esbuild and of
-// webpack, and on Bun and Deno.
+// webpack, and on Bun and Deno, with and without TLS.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { readFileSync, statSync } from "node:fs";
@@ -9,6 +9,7 @@ import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { build } from "esbuild";
 import { ROOT, withScratchFolder } from "./project.mjs";
+import { missingTlsTools, withTlsCluster } from "./tls-cluster.mjs";
 
 const CLIENT_BYTES_MAX = 650_000;
 const PROGRAM = "client-program.mjs";
@@ -72,11 +73,22 @@ export async function checkClient(project, step) {
     }
     step("graft-ts/client, bundled by webpack");
     await withWebpackBundle(project, (file) => works(process.execPath, file));
-    step("Bun");
-    await works(join(project, "node_modules/.bin/bun"), "--no-install", PROGRAM);
-    step("Deno");
+    const bun = [join(project, "node_modules/.bin/bun"), "--no-install"];
     const permissions = ["--allow-net=127.0.0.1", "--allow-env", "--allow-sys"];
-    await works(join(project, "node_modules/.bin/deno"), "run", "--cached-only", ...permissions, PROGRAM);
+    const deno = [join(project, "node_modules/.bin/deno"), "run", "--cached-only", ...permissions];
+    step("Bun");
+    await works(...bun, PROGRAM);
+    step("Deno");
+    await works(...deno, PROGRAM);
+    const missing = missingTlsTools().join(", ");
+    assert(missing === "" || process.env.GRAFT_CI !== "1", `The gate needs ${missing}.`);
+    if (missing !== "") return step(`Skipped: Bun and Deno over TLS (no ${missing} on PATH)`);
+    await withTlsCluster(async (url, caFile) => {
+      step("Bun over TLS");
+      await works(...bun, PROGRAM, url, caFile);
+      step("Deno over TLS");
+      await works(...deno, `--allow-read=${caFile}`, PROGRAM, url, caFile);
+    });
   } finally {
     await cluster.close();
   }

@@ -113,7 +113,9 @@ function dial({ ip, port }: ServerAddress): Socket {
     if (operations.length > 0) socket.emit("data", operations);
     return true;
   }
-  const socket = connect({ host: ip, port, noDelay: true, onread: { buffer: () => buffer.space, callback } });
+  // Deno cannot start TLS on a socket that has `onread`.
+  const reading = "deno" in process.versions ? {} : { onread: { buffer: () => buffer.space, callback } };
+  const socket = connect({ host: ip, port, noDelay: true, ...reading });
   // Errors are handled where the socket is awaited. This listener keeps an error between two waits
   // from ending the process.
   return socket.on("error", () => {});
