@@ -126,6 +126,7 @@ const PACKAGES: Record<string, string[]> = {
   piscina: ["src/lab/simulator/"],
   comlink: [...lib("node/"), "src/lab/cluster/", "workers/"],
   pino: [...lib("node/"), "workers/"],
+  "pino-std-serializers": lib("node/json-log.ts"),
   uplot: ["src/lab/dashboard/page/"],
   "string-width": ["src/i18n/"],
 };

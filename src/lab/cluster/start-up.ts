@@ -6,7 +6,8 @@
 import { randomBytes } from "node:crypto";
 import { withoutCredentials } from "../../lib/errors.ts";
 import { warnOfIneffectiveOptions } from "../../lib/node/ineffective-options.ts";
-import { jsonLog, toStderr } from "../../lib/node/json-log.ts";
+import { jsonLog } from "../../lib/node/json-log.ts";
+import { toStderr } from "../../lib/node/stderr-log.ts";
 import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import {

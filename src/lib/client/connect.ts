@@ -5,6 +5,7 @@ import { hostname } from "node:os";
 import { type GraftError, invalidOption } from "../errors.ts";
 import { adoptNats, connectNats, type NatsLink, type NatsOptions } from "../nats/connection.ts";
 import { realClock } from "../platform/real-clock.ts";
+import { emitWarning } from "../platform/stderr.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
@@ -82,7 +83,7 @@ const RANDOM_RANGE = 2 ** 47;
 export const secureRandom = (): number => randomInt(RANDOM_RANGE) / RANDOM_RANGE;
 
 export const warnOfShortTtl = (message: string): void =>
-  process.emitWarning(message, { type: "GraftWarning", code: "GRAFT_SHORT_TTL" });
+  emitWarning(message, { type: "GraftWarning", code: "GRAFT_SHORT_TTL" });
 
 /**
  * Connects to a cluster, for its key-value store, locks and elections. Without `signal`, NATS must be up, but the
@@ -124,7 +125,7 @@ export async function connectWith(options: ConnectOptions, assemble: typeof graf
     name,
     ...checkedClientSettings(options),
     onShortTtl: warnOfShortTtl,
-    onUnnoticed: ({ message, code }: GraftError) => process.emitWarning(message, { type: "GraftWarning", code }),
+    onUnnoticed: ({ message, code }: GraftError) => emitWarning(message, { type: "GraftWarning", code }),
     ...(callTimeoutMs === undefined ? {} : { callTimeoutMs }),
   };
   checkInboxOwner(cluster, settings.namespace, nats.inboxPrefix);

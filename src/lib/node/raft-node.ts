@@ -17,6 +17,7 @@ import { nodeHealth, nodeMetrics, ProbedNode } from "../operations/probes/probes
 import type { Health, NodeSample } from "../operations/probes/sample.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../platform/listeners.ts";
 import { closedForCaller } from "../platform/running-jobs.ts";
+import { emitWarning } from "../platform/stderr.ts";
 import { explainTimeout, namingCluster } from "../platform/timeouts.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import type { Cause, RoleName, RoleStatus } from "../raft/core/effect.ts";
@@ -380,7 +381,7 @@ export class RaftNode {
     // A worker that dies has not announced that it no longer leads.
     const { role, term } = this.#status;
     if (role !== "stopped") this.hear(this.#status, { role: "stopped", term, leader: null }, "closed");
-    if (error !== null && this.#listeners.error.count === 0) process.emitWarning(error);
+    if (error !== null && this.#listeners.error.count === 0) emitWarning(error);
     else if (error !== null) this.#listeners.error.emit(error);
     this.#listeners.stopped.emit({ error });
     // The client's open connection would keep the process alive after the node has stopped by itself.

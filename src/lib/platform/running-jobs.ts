@@ -6,6 +6,7 @@
  */
 import { reasonOf } from "../errors.ts";
 import { awaitersAmong, type FrameName, newFrameName } from "./call-chain.ts";
+import { emitWarning } from "./stderr.ts";
 
 export interface RunningJob {
   readonly frame: FrameName;
@@ -27,7 +28,7 @@ export async function closedForCaller(closed: Promise<void>, jobs: readonly Runn
   for (const caller of callers) caller.onYield();
   await Promise.race([closed, Promise.all(jobs.map(({ yielded }) => yielded))]);
   closed.catch((error: unknown) =>
-    process.emitWarning(`close has failed after the work that called it returned: ${reasonOf(error)}`, "GraftWarning"),
+    emitWarning(`close has failed after the work that called it returned: ${reasonOf(error)}`, "GraftWarning"),
   );
 }
 

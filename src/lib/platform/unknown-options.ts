@@ -3,6 +3,7 @@
  * the caller asked for, and otherwise causes a warning, because a program may pass a larger configuration object.
  */
 import { invalidOption, isRecord, shownValue } from "../errors.ts";
+import { emitWarning } from "./stderr.ts";
 
 /**
  * Emits a process warning for each key of `given` that is not in `known`, so that a misspelt
@@ -15,7 +16,7 @@ export function warnOfUnknown(prefix: string, given: object, known: object): voi
 
 /** For a mistake that does not prevent a start. */
 export function warnOfIgnored(option: string, advice: string): void {
-  process.emitWarning(`the option ${option} is ignored: ${advice}`, { type: "GraftWarning", code: "INVALID_OPTION" });
+  emitWarning(`the option ${option} is ignored: ${advice}`, { type: "GraftWarning", code: "INVALID_OPTION" });
 }
 
 /**

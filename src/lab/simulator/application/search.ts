@@ -1,6 +1,7 @@
 /** Searches the seeds of an application for a failure, and reduces that failure to the faults that it needs. */
 import { stripVTControlCharacters } from "node:util";
 import { GraftError, reasonOf } from "../../../lib/errors.ts";
+import { emitWarning } from "../../../lib/platform/stderr.ts";
 import { fewerFaults } from "../search/shrink.ts";
 import { drawApplicationFaults } from "./fault-plan.ts";
 import type { ApplicationFault } from "./faults.ts";
@@ -41,7 +42,7 @@ export async function searchSeeds(create: CreateApplication, options?: SimulateO
   const report = reportOfTally(sum, settings, "en");
   // Most tests never read the report. One that has turned the faults off knows that they strike nothing.
   for (const warning of hasFaults(settings) ? firstLines(report.warnings, "en") : [])
-    process.emitWarning(warning, { type: "GraftWarning", code: "GRAFT_SIMULATION" });
+    emitWarning(warning, { type: "GraftWarning", code: "GRAFT_SIMULATION" });
   return report;
 }
 

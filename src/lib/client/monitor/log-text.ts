@@ -1,5 +1,6 @@
 /** Turns errors and log lines into plain text, for records and for an application that has no logger. */
 import { reasonOf } from "../../errors.ts";
+import { emitWarning } from "../../platform/stderr.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 
 const ERROR_CHARACTERS_MAX = 500;
@@ -27,8 +28,8 @@ export function errorText(error: unknown): string {
 export const logText = ({ err, ...values }: { readonly err?: unknown }, message: string): string =>
   `${message}${err === undefined ? "" : `: ${errorText(err)}`} ${JSON.stringify(values)}`;
 
-const emitWarning = (values: { readonly err?: unknown }, message: string): void =>
-  process.emitWarning(logText(values, message), {
+const warn = (values: { readonly err?: unknown }, message: string): void =>
+  emitWarning(logText(values, message), {
     type: "GraftWarning",
     ...(values.err instanceof Error && { detail: stacksOf(values.err) }),
   });
@@ -38,4 +39,4 @@ const stacksOf = ({ stack, cause }: Error, depth = 0): string =>
   cause instanceof Error && depth < CAUSES_MAX ? `${stack}\nCaused by: ${stacksOf(cause, depth + 1)}` : `${stack}`;
 
 /** Stands in for a missing logger, because nothing else would show that a job fails. */
-export const WARNINGS: Logger = { debug: () => {}, info: () => {}, warn: emitWarning, error: emitWarning };
+export const WARNINGS: Logger = { debug: () => {}, info: () => {}, warn, error: warn };

@@ -2,6 +2,7 @@
 
 import { type ErrorCode, type GraftError, isGraftError, reasonOf } from "../../errors.ts";
 import { Listeners, type ListenersOf } from "../../platform/listeners.ts";
+import { emitWarning } from "../../platform/stderr.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
@@ -118,9 +119,7 @@ export class ClientMonitor {
     this.#current = stateFor(this.reachability.problem);
     this.reachability.onChange = () => this.#followReachability();
     activity.route.onSingleReplies = () =>
-      this.#log === null
-        ? process.emitWarning(SINGLE_REPLIES, "GraftWarning")
-        : this.#log.write("warn", {}, SINGLE_REPLIES);
+      this.#log === null ? emitWarning(SINGLE_REPLIES, "GraftWarning") : this.#log.write("warn", {}, SINGLE_REPLIES);
   }
 
   /** False while only the first reply to a request reaches the client. */
@@ -144,7 +143,7 @@ export class ClientMonitor {
   readonly onListenerError = (error: unknown): void => {
     const message = "a listener of the client has thrown";
     if (this.#log !== null) return this.#log.write("error", { err: error }, message);
-    if (!this.#hasWarnedOfListener) process.emitWarning(`${message}: ${reasonOf(error)}`, "GraftWarning");
+    if (!this.#hasWarnedOfListener) emitWarning(`${message}: ${reasonOf(error)}`, "GraftWarning");
     this.#hasWarnedOfListener = true;
   };
 
@@ -153,7 +152,7 @@ export class ClientMonitor {
     const message =
       "an update may drop stored fields that its schema does not know; use a schema that keeps unknown fields";
     if (this.#log !== null) return this.#log.write("warn", { key }, message);
-    if (!this.#hasWarnedOfFields) process.emitWarning(`${JSON.stringify(key)}: ${message}`, "GraftWarning");
+    if (!this.#hasWarnedOfFields) emitWarning(`${JSON.stringify(key)}: ${message}`, "GraftWarning");
     this.#hasWarnedOfFields = true;
   }
 
@@ -163,7 +162,7 @@ export class ClientMonitor {
       "the work of an election keeps returning at once, and each return makes the next candidate the leader; " +
       'to stay the leader, wait for the signal of the work, as in: if (!signal.aborted) await events.once(signal, "abort")';
     if (this.#log !== null) return this.#log.write("warn", { election }, message);
-    process.emitWarning(`${JSON.stringify(election)}: ${message}`, { type: "GraftWarning", code: "GRAFT_SHORT_TERMS" });
+    emitWarning(`${JSON.stringify(election)}: ${message}`, { type: "GraftWarning", code: "GRAFT_SHORT_TERMS" });
   }
 
   ttlTooShort(values: ShortTtl): void {

@@ -8,6 +8,7 @@ import { connectNats, type NatsOptions } from "../../nats/connection.ts";
 import { NATS_ACCESS_OPTIONS } from "../../nats/option-checks.ts";
 import { proposals, reads } from "../../nats/subjects.ts";
 import { realClock } from "../../platform/real-clock.ts";
+import { emitWarning } from "../../platform/stderr.ts";
 import { warnOfIgnored } from "../../platform/unknown-options.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { REMOVAL_TIMEOUT_MS } from "../../raft/ports/members.ts";
@@ -179,7 +180,7 @@ export function checkClientOptions(
   // This is a warning instead of an error, because a program may pass a larger configuration object.
   const unknown = Object.keys(options).filter((option) => !Object.hasOwn(known, option));
   if (unknown.length > 0)
-    process.emitWarning(`graft-ts ignores unknown client options: ${unknown.join(", ")}`, {
+    emitWarning(`graft-ts ignores unknown client options: ${unknown.join(", ")}`, {
       code: "GRAFT_UNKNOWN_OPTION",
       detail: `The options are ${Object.keys(known).join(", ")}.`,
     });

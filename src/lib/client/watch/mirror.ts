@@ -6,6 +6,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { type GraftError, reasonOf } from "../../errors.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../platform/listeners.ts";
+import { emitWarning } from "../../platform/stderr.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import { checkedOptions } from "../calls/arguments.ts";
 import { abortable } from "../calls/signals.ts";
@@ -206,7 +207,7 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
     const [first] = errors;
     if (first === undefined || this.#listeners.error.count > 0) return;
     const others = errors.length > 1 ? ` (and ${errors.length - 1} more)` : "";
-    process.emitWarning(`a mirror reports: ${reasonOf(first)}${others}`, { type: "GraftWarning", code: first.code });
+    emitWarning(`a mirror reports: ${reasonOf(first)}${others}`, { type: "GraftWarning", code: first.code });
   }
 }
 

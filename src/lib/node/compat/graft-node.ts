@@ -14,6 +14,7 @@ import { checkNatsOption, warnOfUnknownNats } from "../../nats/option-checks.ts"
 import type { NatsOptions } from "../../nats/options.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../platform/listeners.ts";
 import { realClock } from "../../platform/real-clock.ts";
+import { emitWarning } from "../../platform/stderr.ts";
 import { warnOfUnknown } from "../../platform/unknown-options.ts";
 import type { Cause, RoleName, RoleStatus } from "../../raft/core/effect.ts";
 import {
@@ -282,7 +283,7 @@ export class GraftNode {
   }
 
   #emitError(error: GraftError): void {
-    if (this.#listeners.error.count === 0) process.emitWarning(error);
+    if (this.#listeners.error.count === 0) emitWarning(error);
     else this.#listeners.error.emit(error);
   }
 }

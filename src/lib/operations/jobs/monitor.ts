@@ -3,6 +3,7 @@
  * the thread handle other input between them. The result of a long survey is reused for a while.
  */
 import { GraftError } from "../../errors.ts";
+import { emitWarning } from "../../platform/stderr.ts";
 import { type Clock, nextTurn, type WallClock } from "../../raft/ports/clock.ts";
 import type { Store } from "../../store/store.ts";
 import type { Reading } from "./reading.ts";
@@ -80,7 +81,7 @@ export class JobMonitor {
    * this is the previous report, or null before the first survey has ended.
    */
   latest(): JobsReport | null {
-    this.#report.refresh().catch((error: Error) => process.emitWarning(error));
+    this.#report.refresh().catch((error: Error) => emitWarning(error));
     return this.#report.latest;
   }
 

@@ -5,6 +5,7 @@
  */
 import { type ErrorCode, isGraftError } from "../../errors.ts";
 import { within } from "../../platform/deadline.ts";
+import { emitWarning } from "../../platform/stderr.ts";
 import type { NotReadyReason } from "../operator/node-status.ts";
 import type { Health, NodeSample } from "./sample.ts";
 
@@ -146,7 +147,7 @@ export class NodeProbes implements Probes {
       send(isWell ? 200 : 503, "application/json", `${JSON.stringify(health)}\n`);
     };
     // The application may have answered the request itself meanwhile. That must not end its process.
-    answer().catch((error: Error) => process.emitWarning(error));
+    answer().catch((error: Error) => emitWarning(error));
   };
 }
 

@@ -1,0 +1,28 @@
+/** The logger of the main thread. */
+import { pino } from "pino";
+import { expect, test } from "vitest";
+import { GraftError } from "../../../src/lib/errors.ts";
+import { jsonLog } from "../../../src/lib/node/json-log.ts";
+
+const base = { cluster: "graft", node: "n1" };
+
+test.each([
+  ["no error", undefined],
+  ["an error with a cause", new GraftError("APPLY_FAILED", "failed", { index: 7 }, { cause: new TypeError("bad") })],
+  ["several errors", new AggregateError([new Error("one"), new Error("two")])],
+  ["a thrown string", "text"],
+])("a line with %s equals that of pino", (_, err) => {
+  const lines: object[] = [];
+  const write = (line: string): void => void lines.push({ ...JSON.parse(line), time: 0 });
+  for (const log of [jsonLog(base, "warn", write), pino({ base }, { write })]) log.error({ err, term: 3 }, "stopped");
+  expect(lines[0]).toEqual(lines[1]);
+});
+
+test.each([
+  ["is frozen", Object.freeze(new Error("bad"))],
+  ["holds a bigint", Object.assign(new Error("bad"), { amount: 1n })],
+])("an error that %s is logged with its message and its stack", (_, err) => {
+  const lines: object[] = [];
+  jsonLog(base, "warn", (line) => lines.push(JSON.parse(line))).warn({ err }, "failed");
+  expect(lines).toMatchObject([{ err: { message: "bad", stack: err.stack } }]);
+});
