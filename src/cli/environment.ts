@@ -20,8 +20,10 @@ export interface Output {
 
 /** Implemented by `process.stdout` and `process.stderr`. */
 export interface OutputStream extends Output {
+  /** The length of the text that the reader has not taken yet. */
+  readonly writableLength?: number;
   on(event: "error", listener: (error: NodeJS.ErrnoException) => void): unknown;
-  on(event: "resize", listener: () => void): unknown;
+  on(event: "resize" | "drain", listener: () => void): unknown;
 }
 
 /** Implemented by `process.stdin`. In raw mode each key arrives as it is pressed, including Ctrl-C. */

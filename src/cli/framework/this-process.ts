@@ -5,20 +5,27 @@
  * `process.exit`, because workers may still keep the process alive after a second Ctrl-C.
  */
 
+import { Socket } from "node:net";
 import type { CancellableTimers } from "../../lab/dashboard/cancellable-timers.ts";
 import { firstGarbledArgument } from "../inherited/encoding.ts";
 import { detectNohup } from "../inherited/nohup.ts";
-import { StopSignals } from "../terminal/stop-signals.ts";
+import { STOP_SIGNALS, StopSignals } from "../terminal/stop-signals.ts";
 
 const ignoresHangup = detectNohup();
 let wasInterrupted = false;
 let passesOnInterrupt = false;
+let noteStopSignal = (): void => {};
+const stopSignalled = new Promise<void>((resolve) => {
+  noteStopSignal = resolve;
+});
 
 /** Replaces the signal's default action with `listener`, which is not called for a SIGHUP under `nohup`. */
 export function onSignal(signal: NodeJS.Signals, listener: () => void): () => void {
   const handle = (): void => {
     wasInterrupted ||= signal === "SIGINT";
-    if (signal !== "SIGHUP" || !ignoresHangup?.()) listener();
+    if (signal === "SIGHUP" && ignoresHangup?.()) return;
+    if (STOP_SIGNALS.some((stop) => stop === signal)) noteStopSignal();
+    listener();
   };
   process.on(signal, handle);
   return () => process.off(signal, handle);
@@ -84,13 +91,17 @@ export function stopSignal(): AbortSignal {
   return controller.signal;
 }
 
-/** Resolves even if the stream is broken. */
+const STALLED_READER_MS = 1000;
+
+/** Resolves even if the stream is broken. After a stop signal, it also resolves if the reader has stalled. */
 const flushed = (stream: NodeJS.WriteStream): Promise<void> =>
   new Promise((resolve) => {
     stream.write("", () => resolve());
+    // A pipe is a socket, whose timeout starts again whenever a part of a write has been taken. A file has no reader.
+    if (stream instanceof Socket) void stopSignalled.then(() => stream.setTimeout(STALLED_READER_MS, resolve));
   });
 
-/** A command that a signal has cut short waits only this long for a reader that has stalled. */
+/** The output of a command that a signal has cut short is incomplete anyway, so even a slow reader gets no longer. */
 const INTERRUPTED_FLUSH_MS = 1000;
 
 export async function exitWith(exitCode: number): Promise<never> {

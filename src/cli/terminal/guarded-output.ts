@@ -7,16 +7,21 @@
  */
 import type { Output, OutputStream } from "../environment.ts";
 
+/** A command that can wait for its reader buffers this much first, so that a slow script still gets a whole burst. */
+export const OUTPUT_BACKLOG_MAX = 32 * 1024 * 1024;
+
 export class GuardedOutput implements Output {
   readonly #stream: OutputStream;
   #error: NodeJS.ErrnoException | null = null;
   #onBroken = () => {};
+  #endWait = (): void => {};
   /** Text to put before the next write. */
   #prefix = "";
 
   constructor(stream: OutputStream) {
     this.#stream = stream;
     stream.on("error", (error: NodeJS.ErrnoException) => this.#break(error));
+    stream.on("drain", () => this.#endWait());
   }
 
   get isTTY(): boolean {
@@ -56,6 +61,19 @@ export class GuardedOutput implements Output {
   }
 
   /**
+   * If the buffer is full, waits until the reader has emptied it, the stream breaks, or `signal` aborts. Only one
+   * caller may wait at a time.
+   */
+  async waitForReader(signal: AbortSignal): Promise<void> {
+    if ((this.#stream.writableLength ?? 0) < OUTPUT_BACKLOG_MAX || this.isBroken || signal.aborted) return;
+    await new Promise<void>((resolve) => {
+      this.#endWait = () => resolve();
+      signal.addEventListener("abort", this.#endWait);
+    });
+    signal.removeEventListener("abort", this.#endWait);
+  }
+
+  /**
    * Resumes writing, because a full disk may have space again. A newline ends any line that was only partly written.
    */
   tryAgain(): void {
@@ -71,5 +89,6 @@ export class GuardedOutput implements Output {
     if (this.#error !== null) return;
     this.#error = error;
     this.#onBroken();
+    this.#endWait();
   }
 }

@@ -10,6 +10,8 @@
  */
 import type { StoppableEnvironment } from "../environment.ts";
 
+export const STOP_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+
 const ECHO_MS = 100;
 
 export class StopSignals {
@@ -37,7 +39,7 @@ export class StopSignals {
     });
     this.#onSignal = onSignal;
     const listener = () => this.interrupt();
-    this.#release = (["SIGINT", "SIGTERM", "SIGHUP"] as const).map((signal) => environment.onSignal(signal, listener));
+    this.#release = STOP_SIGNALS.map((signal) => environment.onSignal(signal, listener));
   }
 
   /** Requests a graceful stop without a signal, for example because the time is up. */

@@ -25,6 +25,8 @@ test("an interrupted command exits although nobody reads its output, and any oth
   const exit = vi.spyOn(process, "exit").mockImplementation((() => undefined) as never);
   vi.spyOn(process, "kill").mockReturnValue(true);
   vi.spyOn(process.stdout, "write").mockReturnValue(false);
+  // The test above has sent this process a signal. The live tests cover the timeout that follows one.
+  for (const stream of [process.stdout, process.stderr]) vi.spyOn(stream, "setTimeout").mockReturnValue(stream);
   void exitWith(0);
   void exitWith(130);
   await vi.advanceTimersByTimeAsync(60_000);

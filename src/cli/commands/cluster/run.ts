@@ -18,7 +18,9 @@ import { endChaos, runReportedChaos } from "../../../lab/console/prompt-chaos.ts
 import { SEED_MAX } from "../../../lab/console/prompt-command.ts";
 import type { RunningCluster } from "../../../lab/console/running-cluster.ts";
 import type { ConsoleView, WatchedEvent } from "../../../lab/console/view.ts";
+import { droppedLinesWarning } from "../../../lib/node/json-log.ts";
 import type { LogLevel } from "../../../lib/node/worker/protocol.ts";
+import { LogLimit } from "../../../lib/platform/log-limit.ts";
 import type { ClusterCommandEnvironment } from "../../environment.ts";
 import type { ExitCode } from "../../framework/command.ts";
 import { Prompt } from "../../terminal/prompt.ts";
@@ -33,6 +35,7 @@ export class ClusterRun {
   readonly #settings: ClusterCommandSettings;
   readonly #language: Language;
   readonly #stops: StopSignals;
+  readonly #logLimit: LogLimit;
   #tally = EMPTY_TALLY;
   /** The events that are held back, or null once they have been released. */
   #held: { readonly event: WatchedEvent; readonly atMs: number }[] | null = [];
@@ -51,6 +54,10 @@ export class ClusterRun {
     this.#settings = settings;
     this.#language = language;
     this.#stops = new StopSignals(environment, () => this.#stopping());
+    this.#logLimit = new LogLimit(
+      environment.stderr,
+      droppedLinesWarning((line) => view.log(line)),
+    );
   }
 
   /** Stops the run gracefully, for example because the output has no reader. */
@@ -175,7 +182,9 @@ export class ClusterRun {
       ...(record ? { record: dataDir === null ? { folder: "." } : true } : {}),
       logLevel,
       onEvent: (event) => this.#observe(event),
-      onLog: (line) => this.#view.log(line),
+      onLog: (line) => {
+        if (this.#logLimit.admit()) this.#view.log(line);
+      },
     };
   }
 

@@ -23,12 +23,13 @@ export async function watchKeys(
   // A watch would wait for ever for a cluster whose name is mistyped. A read fails after `--timeout`.
   await store.get("-", "linearizable");
   const controller = new AbortController();
+  const { signal } = controller;
   const stop = (): void => controller.abort();
   const stops = new StopSignals(environment, stop);
   const cancel = durationMs === null ? null : environment.timers.after(durationMs, stop);
   run.stdout.whenBroken(stop);
   try {
-    for await (const batch of store.watch({ prefix, after, signal: controller.signal })) printBatch(run, prefix, batch);
+    for await (const batch of store.watch({ prefix, after, signal })) await printBatch(run, prefix, batch, signal);
     return 0;
   } finally {
     cancel?.();
@@ -36,11 +37,15 @@ export async function watchKeys(
   }
 }
 
-function printBatch(run: CommandRun, prefix: string, batch: WatchBatch): void {
+/** `signal` ends only the waits for the reader, so a batch is always printed whole. */
+async function printBatch(run: CommandRun, prefix: string, batch: WatchBatch, signal: AbortSignal): Promise<void> {
   if (batch.type === "reset") {
     run.emitJson("reset", { prefix, count: batch.entries.length });
     run.print("reset");
-    for (const entry of batch.entries) printPut(run, entry);
+    for (const entry of batch.entries) {
+      printPut(run, entry);
+      await run.stdout.waitForReader(signal);
+    }
   } else {
     for (const change of batch.changes) {
       if (change.type === "put") printPut(run, change);
@@ -52,6 +57,7 @@ function printBatch(run: CommandRun, prefix: string, batch: WatchBatch): void {
     }
   }
   run.emitJson("cursor", { cursor: batch.cursor });
+  await run.stdout.waitForReader(signal);
 }
 
 function printPut(run: CommandRun, item: KvStoreItem): void {

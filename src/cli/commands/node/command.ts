@@ -4,7 +4,7 @@
  * The exit code is 0 for success, 1 for failure, 2 for wrong usage, and 130 for an immediate stop. Each event is
  * printed as one line. With `--json`, each line is an object that begins with `at`, `type` and `time`, and the last
  * object is `nodeStopped`. The node is closed on every path. However, a full disk under the output does not take the
- * node out of its cluster.
+ * node out of its cluster, and neither does a reader that stalls.
  *
  * The reader of the output, such as a logger in a pipe, may exit. The node then stops with a failure, so that a service
  * manager restarts both. After a stop request this is not a failure, because Ctrl-C ends every process of a pipeline.
@@ -24,6 +24,7 @@ import type { FormationWait } from "../../../lib/node/worker/protocol.ts";
 import { isFirstPreVote } from "../../../lib/operations/diagnostics/first-pre-vote.ts";
 import type { Why } from "../../../lib/operations/diagnostics/leader-change/explain.ts";
 import type { Probes } from "../../../lib/operations/probes/probes.ts";
+import { LogLimit } from "../../../lib/platform/log-limit.ts";
 import type { Cause, RoleName } from "../../../lib/raft/core/effect.ts";
 import type { NodeReport } from "../../../lib/raft/driver/report.ts";
 import type { StoppableEnvironment, WallClockSource } from "../../environment.ts";
@@ -113,6 +114,8 @@ class NodeRun {
   readonly #json: boolean;
   readonly #stdout: GuardedOutput;
   readonly #stderr: GuardedOutput;
+  /** Null once the run is ending, because its last lines are never dropped. */
+  #limit: LogLimit | null;
   #hasWarnedOfOutput = false;
   #hasWarnedOfVoters = false;
   #node: RunningNode | null = null;
@@ -131,6 +134,7 @@ class NodeRun {
     this.#json = json;
     this.#stdout = stdout;
     this.#stderr = stderr;
+    this.#limit = new LogLimit(environment.stdout, (count) => this.#reportDropped(count));
   }
 
   async exitCode(): Promise<ExitCode> {
@@ -142,6 +146,7 @@ class NodeRun {
       if (stops.stoppedForLackOfReader) this.#printError(translatorFor(this.#language)("node.noReader"));
       return succeeded && !stops.stoppedForLackOfReader ? 0 : 1;
     } catch (error) {
+      this.#liftLimit();
       if (this.#json) this.#object("error", failureFields(error));
       this.#printError(failureMessage(this.#language, error));
       return failureExitCode(error);
@@ -154,6 +159,7 @@ class NodeRun {
   /** Reports an immediate stop. No data is lost, because a node may be killed at any time. */
   #killed(): ExitCode {
     const { id, term } = this.#node ?? { id: this.#settings.id, term: 0 };
+    this.#liftLimit();
     this.#report("nodeStopped", { node: id, term, failed: false, killed: true }, (translate) =>
       translate("line.nodeKilled"),
     );
@@ -169,6 +175,16 @@ class NodeRun {
     this.#printError(translatorFor(this.#language)("node.outputCut", { message: failure.message }));
   }
 
+  #reportDropped(count: number): void {
+    this.#report("linesDropped", { count }, (translate) => translate("line.dropped", { count }));
+  }
+
+  #liftLimit(): void {
+    const limit = this.#limit;
+    this.#limit = null;
+    limit?.reportDropped();
+  }
+
   #printError(text: string): void {
     this.#stderr.write(`${this.#program}: ${text}\n`);
   }
@@ -181,6 +197,7 @@ class NodeRun {
     const node = await this.#start(stops);
     if (node === null) {
       cancel();
+      this.#liftLimit();
       this.#report("nodeStopped", { node: this.#settings.id, term: 0, failed: false }, (translate) =>
         translate("line.startCancelled"),
       );
@@ -196,6 +213,7 @@ class NodeRun {
     cancel();
     await node.close();
     const error = await stopped;
+    this.#liftLimit();
     this.#report("nodeStopped", { node: node.id, term: node.term, failed: error !== null }, (translate) =>
       translate("line.nodeStopped", { node: node.id }),
     );
@@ -316,7 +334,9 @@ class NodeRun {
 
   /** A line is made when it is written, so the times in the output never go back. */
   #write(line: () => string): void {
-    const write = (): void => void this.#stdout.write(line());
+    const write = (): void => {
+      if (this.#limit === null || this.#limit.admit()) this.#stdout.write(line());
+    };
     if (this.#heldLines === null) write();
     else this.#heldLines.push(write);
   }

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import type { Why } from "../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
+import { LOG_BACKLOG_MAX } from "../../../../src/lib/platform/log-limit.ts";
 import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 import { runClusterCommand } from "../../commands.ts";
 import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines } from "../../fake-environment.ts";
@@ -393,4 +394,12 @@ test("the lines of a run read as sentences, without colours", async () => {
       "",
     ].join("\n"),
   );
+});
+
+test("log lines for a stalled reader are dropped, and their count is logged when it has caught up", async () => {
+  const { fake } = await started();
+  Object.assign(fake.stderr, { writableLength: LOG_BACKLOG_MAX });
+  fake.startOptions?.onLog?.("{}");
+  fake.stderr.emit("drain");
+  expect(jsonLines(fake.stderr.text)).toMatchObject([{ level: 40, dropped: 1 }]);
 });

@@ -1,8 +1,10 @@
 import { Readable } from "node:stream";
+import { setImmediate } from "node:timers/promises";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { KV_COMMAND } from "../../../../src/cli/commands/kv/command.ts";
 import type { KvCommandEnvironment, KvStore, KvTarget } from "../../../../src/cli/commands/kv/environment.ts";
+import { OUTPUT_BACKLOG_MAX } from "../../../../src/cli/terminal/guarded-output.ts";
 import { GraftError, invalidValue } from "../../../../src/lib/errors.ts";
 import { NamedStream } from "../../../../src/lib/platform/named-stream.ts";
 import { runKvCommand } from "../../commands.ts";
@@ -316,3 +318,20 @@ test.each(["en", "zh"])(
     expect(out).not.toMatch(/kv\.help|\{/);
   },
 );
+
+test("while its buffer is full, watch waits after each entry of a reset and after each batch", async () => {
+  const stdout = Object.assign(new BinaryStream(), { writableLength: OUTPUT_BACKLOG_MAX });
+  const put = (key: string) => ({ type: "put", key, revision: 1, value: bytes("v") });
+  async function* watch() {
+    yield { type: "changes", changes: [put("a")], cursor: "1" };
+    yield { type: "reset", entries: [put("b"), put("c")], cursor: "2" };
+  }
+  const connect = async () => ({ client: { ...storeWith(bytes(""), []), watch }, close: async () => {} });
+  const ended = run(["watch"], { stdout, connect: connect as never, onSignal: () => () => {} });
+  for (const printed of ["put\ta\tv\n", "reset\nput\tb\tv\n", "put\tc\tv\n", ""]) {
+    await setImmediate();
+    expect(stdout.take()).toBe(printed);
+    stdout.emit("drain");
+  }
+  expect((await ended).exitCode).toBe(0);
+});

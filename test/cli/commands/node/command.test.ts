@@ -5,10 +5,12 @@ import type { NodeCommandEnvironment, NodeStart, RunningNode } from "../../../..
 import { NODE_COMMAND } from "../../../../src/cli/commands/node/command.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import type { FormationWait } from "../../../../src/lib/node/worker/protocol.ts";
+import { LOG_BACKLOG_MAX } from "../../../../src/lib/platform/log-limit.ts";
 import { runNodeCommand } from "../../commands.ts";
 
 class Screen extends EventEmitter {
   text = "";
+  writableLength = 0;
 
   write(text: string): void {
     this.text += text;
@@ -95,6 +97,24 @@ const act = (node: FakeNode): void => {
 };
 
 describe("graft-node", () => {
+  test("drops and counts the lines for a stalled reader, but never its last line", async () => {
+    const environment = new FakeEnvironment(...GOOD, "--json");
+    const { stdout } = environment;
+    await run(environment, (node) => {
+      for (const backlog of [LOG_BACKLOG_MAX, LOG_BACKLOG_MAX, LOG_BACKLOG_MAX - 1, LOG_BACKLOG_MAX]) {
+        stdout.writableLength = backlog;
+        node.emit("leaderChange", { leader: "n1", term: 3, cause: "electionWon" });
+      }
+    });
+    expect(stdout.lines.map((line) => JSON.parse(line))).toMatchObject([
+      { type: "nodeStarted" },
+      { type: "linesDropped", count: 2 },
+      { type: "leaderChange" },
+      { type: "linesDropped", count: 1 },
+      { type: "nodeStopped" },
+    ]);
+  });
+
   test.each([
     [[], 2],
     [["--json"], 40],
