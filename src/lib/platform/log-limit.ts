@@ -3,19 +3,19 @@
 export const LOG_BACKLOG_MAX = 4 * 1024 * 1024;
 
 /** The part of a writable stream that shows how far its reader is behind. */
-export interface Backlog {
+interface LogStream {
   readonly writableLength?: number;
   on(event: "drain", listener: () => void): unknown;
 }
 
 export class LogLimit {
-  readonly #stream: Backlog;
+  readonly #stream: LogStream;
   readonly #onDropped: (count: number) => void;
   #dropped = 0;
   #isListening = false;
 
   /** `onDropped` is called before the next line that is admitted, or when the reader has caught up. */
-  constructor(stream: Backlog, onDropped: (count: number) => void) {
+  constructor(stream: LogStream, onDropped: (count: number) => void) {
     this.#stream = stream;
     this.#onDropped = onDropped;
   }
