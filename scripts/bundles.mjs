@@ -85,6 +85,9 @@ if (directory !== undefined) process.env.NODE_COMPILE_CACHE ??= directory;
 await import("./src/cli/bin/${command}.ts");
 `;
 
+/** The option `inject` puts these files into every launcher. */
+const INJECTED = ["bundled-globals.ts", "host-time.ts"].map((name) => join(PLATFORM, name));
+
 const launchers = {
   name: "launchers",
   setup(bundler) {
@@ -92,6 +95,14 @@ const launchers = {
     bundler.onLoad({ filter: /./, namespace: "launcher" }, ({ path }) => ({
       contents: launcher(path),
       resolveDir: ROOT,
+    }));
+    // On Node 24, an import of node:util loads all of its lazy exports. One of them opens a descriptor, which
+    // would then count as inherited.
+    bundler.onResolve({ filter: /^node:util$/ }, ({ path, importer }) =>
+      INJECTED.includes(importer) ? { path, namespace: "required" } : undefined,
+    );
+    bundler.onLoad({ filter: /./, namespace: "required" }, () => ({
+      contents: 'export const { promisify, TextDecoder, TextEncoder } = require("node:util");',
     }));
   },
 };
