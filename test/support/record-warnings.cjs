@@ -8,5 +8,8 @@ process.on("warning", (warning) => {
   const file = process.env.TEST_WARNINGS_FILE;
   // The package's own warnings are a GraftWarning, or an error that had no listener.
   const isFromNode = warning.name.endsWith("Warning") && warning.name !== "GraftWarning";
-  if (file !== undefined && isFromNode) appendFileSync(file, `${process.argv.join(" ")}\n${warning.stack}\n`);
+  // Tests use the fake timers of node:test on purpose, and those are experimental before Node 23.
+  const isExpected = warning.message.startsWith("The MockTimers API");
+  if (file !== undefined && isFromNode && !isExpected)
+    appendFileSync(file, `${process.argv.join(" ")}\n${warning.stack}\n`);
 });
