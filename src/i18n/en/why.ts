@@ -31,7 +31,6 @@ export const WHY_EN = {
   "why.hint.noResponders": "NATS reported no responders",
   "why.notFinal": "this explanation may still change",
   "why.join": "{first}; {second}",
-  "line.dropped": "{count} {count|line was|lines were} dropped, because the output was read too slowly",
   "line.nodeHung": "{node} is hung: it has not answered for {time}",
   "line.nodeAnswers": "{node} answers again, after {time}",
   "line.nodeGivenUp": "{node} stays down: {error}",

@@ -33,7 +33,6 @@ export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "why.hint.noResponders": "NATS 报告该主题没有订阅者",
   "why.notFinal": "该结论之后可能更新",
   "why.join": "{first}；另外，{second}",
-  "line.dropped": "输出读取得太慢，已丢弃 {count} 行",
   "line.nodeHung": "{node} 没有反应，已有 {time} 未应答",
   "line.nodeAnswers": "{node} 恢复应答，此前无应答 {time}",
   "line.nodeGivenUp": "{node} 未能恢复运行：{error}",

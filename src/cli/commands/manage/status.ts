@@ -92,7 +92,8 @@ interface Round {
  * A terminal is redrawn, a pipe gets the status whenever more than its numbers change, and `--json` gets every round.
  */
 async function watch(run: CommandRun, source: StatusSource, environment: StatusEnvironment): Promise<ExitCode> {
-  const stops = new StopSignals(environment, () => undefined);
+  const signalled = new AbortController();
+  const stops = new StopSignals(environment, () => signalled.abort());
   run.stdout.whenBroken(() => stops.requestStop());
   const screen = run.stdout.isTTY && !run.json ? new Screen(run.stdout, false) : null;
   const stopped = stops.stop.then(() => null);
@@ -111,6 +112,7 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
       if (screen !== null) screen.draw(lines.slice(0, rows - 1).map((line) => clipSpans([span(line)], columns - 1)));
       else if (round.essence !== last?.essence) run.print(`${lines.join("\n")}\n`);
       last = round;
+      await run.stdout.waitForReader(signalled.signal);
       if ((await Promise.race([due, stopped])) === null) break;
     }
   } finally {
