@@ -2,8 +2,8 @@
  * A logger for the main thread that writes the same lines of JSON as pino does in the workers. It takes only pino's
  * serializer of errors, because pino itself cannot load in a program that esbuild has bundled to an ES module.
  */
-import serializers from "pino-std-serializers";
-import { reasonOf } from "../errors.ts";
+import serializers, { type SerializedError } from "pino-std-serializers";
+import { isGraftError } from "../errors.ts";
 import { hostWallMs } from "../platform/timers.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
@@ -21,14 +21,22 @@ export function jsonLog(base: object, level: LogLevel, write: (line: string) => 
   return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
 }
 
-function lineOf(fields: { readonly msg: string; readonly err?: Error }): string {
+function lineOf(fields: { readonly msg: string; readonly err?: unknown }): string {
   const { err } = fields;
+  if (!(err instanceof Error)) return JSON.stringify({ ...fields, err: typeof err === "string" ? err : undefined });
   try {
-    return JSON.stringify({ ...fields, err: err && serializers.err(err) });
+    return JSON.stringify({ ...fields, err: errorFields(serializers.err(err)) });
   } catch {
-    // An error of the application may be frozen, or hold a cycle or a bigint.
-    return JSON.stringify({ ...fields, err: { message: reasonOf(err), stack: err?.stack } });
+    // An error of the application may be frozen, and the serializer marks each error that it visits.
+    return JSON.stringify({ ...fields, err: { message: err.message, stack: err.stack } });
   }
+}
+
+/** The other properties of an application's error may hold its secrets, or all the output of a child process. */
+function errorFields(error: SerializedError): object {
+  if (isGraftError(error.raw)) return error;
+  const { type, message, stack, code, aggregateErrors } = error;
+  return { type, message, stack, code, aggregateErrors: aggregateErrors?.map(errorFields) };
 }
 
 /** Returns a function that logs how many lines a `LogLimit` has dropped. */

@@ -26,3 +26,22 @@ test.each([
   jsonLog(base, "warn", (line) => lines.push(JSON.parse(line))).warn({ err }, "failed");
   expect(lines).toMatchObject([{ err: { message: "bad", stack: err.stack } }]);
 });
+
+test("an application's error is logged with its code and its cause, but without its other properties", () => {
+  const lines: string[] = [];
+  const err = Object.assign(new Error("outer", { cause: new Error("inner") }), {
+    code: "E1",
+    input: "secret",
+    amount: 1n,
+  });
+  const log = jsonLog(base, "warn", (line) => lines.push(line));
+  for (const each of [
+    err,
+    new AggregateError([err]),
+    new GraftError("APPLY_FAILED", "failed", {}, { cause: err }),
+    { ...err },
+  ])
+    log.warn({ err: each }, "failed");
+  expect(JSON.parse(lines[0]).err).toMatchObject({ type: "Error", code: "E1", message: "outer: inner" });
+  expect(lines.join()).not.toContain("secret");
+});
