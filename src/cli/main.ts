@@ -42,7 +42,12 @@ const reportOptions = (args: readonly string[]): string[] =>
   args.filter((arg, index) => /^--(json$|lang(=|$))/.test(arg) || args[index - 1] === "--lang");
 
 async function runHere({ command, program, args }: Selection): Promise<never> {
-  return exitWith(await runCommand(command, { ...(await command.processEnvironment()), args }, program));
+  const environment = { ...(await command.processEnvironment()), args };
+  let cutNotice = "";
+  const exitCode = await runCommand(command, environment, program, (translate) => {
+    cutNotice = `${program}: ${translate("output.cut")}\n`;
+  });
+  return exitWith(exitCode, cutNotice);
 }
 
 /** Runs `graft` in this process, and exits with its exit code. */

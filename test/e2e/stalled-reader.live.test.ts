@@ -37,9 +37,11 @@ async function stalled(...args: readonly string[]): Promise<GraftProcess> {
 const valuesIn = ({ stdout }: GraftProcess): number => stdout.split(VALUE).length - 1;
 
 test("SIGTERM ends a watch whose reader has stalled", async () => {
-  const { child } = await stalled("kv", "watch", "large/");
+  const watch = await stalled("kv", "watch", "large/");
+  const { child } = watch;
   child.kill("SIGTERM");
   expect(await once(child, "exit")).toEqual([0, null]);
+  await expect.poll(() => watch.stderr).toContain("the output is incomplete");
 });
 
 test("after SIGTERM, a reader that needs several seconds still gets all that the watch has buffered", async () => {

@@ -62,6 +62,7 @@ export async function runCommand<Settings, Environment extends CommandEnvironmen
   command: CliCommand<Settings, Environment>,
   environment: NoInfer<Environment>,
   program: string = command.name,
+  onLanguage?: (translate: Translate) => void,
 ): Promise<ExitCode> {
   const stdout = new GuardedOutput(environment.stdout);
   const stderr = new GuardedOutput(environment.stderr);
@@ -71,6 +72,7 @@ export async function runCommand<Settings, Environment extends CommandEnvironmen
     return 0;
   }
   const translate = translatorFor(invocation.language);
+  onLanguage?.(translate);
   switch (invocation.type) {
     case "help":
       stdout.write(command.help(translate, program));

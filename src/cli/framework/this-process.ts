@@ -104,11 +104,13 @@ const flushed = (stream: NodeJS.WriteStream): Promise<void> =>
 /** The output of a command that a signal has cut short is incomplete anyway, so even a slow reader gets no longer. */
 const INTERRUPTED_FLUSH_MS = 1000;
 
-export async function exitWith(exitCode: number): Promise<never> {
+/** `cutNotice` goes to the standard error if a part of the output is left unread. */
+export async function exitWith(exitCode: number, cutNotice = ""): Promise<never> {
   await new Promise<unknown>((resolve) => {
     void Promise.all([flushed(process.stdout), flushed(process.stderr)]).then(resolve);
     if (exitCode === 130) setTimeout(resolve, INTERRUPTED_FLUSH_MS);
   });
+  if (process.stdout.writableLength > 0) process.stderr.write(cutNotice);
   if (exitCode === 130 && wasInterrupted && passesOnInterrupt) dieOf("SIGINT");
   process.exit(exitCode);
 }

@@ -11,6 +11,8 @@ import type { Output, OutputStream } from "../environment.ts";
 export const OUTPUT_BACKLOG_MAX = 32 * 1024 * 1024;
 
 export class GuardedOutput implements Output {
+  /** True if the command was stopped while it waited for the reader, and so has not printed all that happened. */
+  wasWaitAborted = false;
   readonly #stream: OutputStream;
   #error: NodeJS.ErrnoException | null = null;
   #onBroken = () => {};
@@ -71,6 +73,7 @@ export class GuardedOutput implements Output {
       signal.addEventListener("abort", this.#endWait);
     });
     signal.removeEventListener("abort", this.#endWait);
+    this.wasWaitAborted = signal.aborted && !this.isBroken;
   }
 
   /**

@@ -210,6 +210,8 @@ export const EN = {
   "node.tooManyVoters":
     "warning: with this node the cluster will have {voters} {voters|voter|voters}, and more than 7 are not recommended. A stopped node counts towards the majority until it is removed, so run graft-members remove ID for each node before you scale down.",
   "line.followsLeader": "{leader} leads term {term}",
+  "output.watchBehind": "the watch ended while it waited for a slow reader, so the latest changes may be missing.",
+  "output.cut": "the output is incomplete, because it was not read in time after the signal.",
   "line.dropped": "{count} {count|line was|lines were} dropped, because the output was read too slowly",
   "line.nodeKilled": "stopped at once",
   "line.startCancelled": "stopped before a cluster was formed",

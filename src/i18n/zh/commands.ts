@@ -195,6 +195,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "node.tooManyVoters":
     "警告：该节点加入后，集群将有 {voters} 个投票成员，而建议不超过 7 个。已停止的节点在被移除之前仍计入多数派所需的总数，所以缩容之前，请先对每个要下线的节点执行 graft-members remove ID。",
   "line.followsLeader": "{leader} 是任期 {term} 的领导者",
+  "output.watchBehind": "监听结束时仍在等待较慢的读取方，因此可能缺少最近的变更。",
+  "output.cut": "收到信号后输出未被及时读取，因此输出不完整。",
   "line.dropped": "输出读取得太慢，已丢弃 {count} 行",
   "line.nodeKilled": "已立即终止",
   "line.startCancelled": "集群组成之前已停止",

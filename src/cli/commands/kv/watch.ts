@@ -30,6 +30,7 @@ export async function watchKeys(
   run.stdout.whenBroken(stop);
   try {
     for await (const batch of store.watch({ prefix, after, signal })) await printBatch(run, prefix, batch, signal);
+    if (run.stdout.wasWaitAborted) run.printError(run.translate("output.watchBehind"));
     return 0;
   } finally {
     cancel?.();

@@ -335,3 +335,17 @@ test("while its buffer is full, watch waits after each entry of a reset and afte
   }
   expect((await ended).exitCode).toBe(0);
 });
+
+test("a watch whose duration ends while it waits for its reader says that changes may be missing", async () => {
+  const stdout = Object.assign(new BinaryStream(), { writableLength: OUTPUT_BACKLOG_MAX });
+  async function* watch() {
+    yield { type: "changes", changes: [], cursor: "1" };
+  }
+  const connect = async () => ({ client: { ...storeWith(bytes(""), []), watch }, close: async () => {} });
+  const after = (_: number, end: () => void) => {
+    void setImmediate().then(end);
+    return () => {};
+  };
+  const environment = { stdout, connect, timers: { after }, onSignal: () => () => {} };
+  expect((await run(["watch", "--duration", "1s"], environment as never)).err).toContain("may be missing");
+});
