@@ -251,7 +251,7 @@ for (const { name, executable } of SAMPLED_SERVERS) {
         await follow(CHANGES.revokeUser);
         const error = await batch.kv.put("batch", "after").catch((thrown: unknown) => thrown);
         expect(error).toMatchObject({ code: "TIMED_OUT", message: expect.stringContaining("Authorization Violation") });
-        expect(failureMessage("zh", error)).toMatch(/拒绝.*Authorization Violation/);
+        expect(failureMessage("zh", error)).toMatch(/重新登录.*Authorization Violation/);
         await batch.close();
         await follow(CHANGES.replaceKeys, CHANGES.restart);
       });
