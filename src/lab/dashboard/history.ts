@@ -18,6 +18,8 @@ export interface NodeAt {
   readonly isDown: boolean;
   /** The node is down only because its first start is still under way. */
   readonly isStarting: boolean;
+  /** Only a replay sets this. It goes on showing a removed node, whereas the dashboard drops it. */
+  readonly isRemoved?: boolean;
   /** The last known state, which for a node that is down is what its disk holds. Null if none is known. */
   readonly view: NodeView | null;
   /** When `view` was recorded. */

@@ -5,6 +5,7 @@ import { type NodeAt, shownTermAt } from "../history.ts";
 import type { ShownEntry } from "../replay/format.ts";
 import type { View } from "./context.ts";
 import { html, label, rebuild, set, termClass } from "./dom.ts";
+import { quorumText } from "./members-text.ts";
 import { shownLeaderOf } from "./model.ts";
 import { roleName, stateClass } from "./ring-nodes.ts";
 import { t } from "./text.ts";
@@ -15,11 +16,14 @@ export interface LogsSource {
   /** The highest index that any log will reach. */
   lastIndex(): number;
   hasSnapshots(): boolean;
+  /** Whether the cells need room to name a change of the members. */
+  hasWideCells?(): boolean;
   /** The legend's note on how a cell shows its term. */
   readonly termNote: PlainPageKey;
 }
 
 const CELL_PX = 48;
+const WIDE_CELL_PX = 64;
 const HEADING_PX = 110;
 const COLUMNS_MIN = 4;
 
@@ -53,6 +57,20 @@ interface Cell {
   readonly title?: string;
 }
 
+/** Returns the few words that fit into an entry's cell, and the longer text of its tooltip. */
+function wordsOf(entry: ShownEntry | undefined): { readonly text: string; readonly detail: string } {
+  if (entry === undefined) return { text: "", detail: "" };
+  const { name, value, configuration } = entry;
+  const kind = t(`entry.${entry.kind}`);
+  if (configuration !== undefined) {
+    const { type, node = "" } = configuration.change;
+    return { text: t(`entry.members.${type}`, { node }), detail: `${kind} · ${quorumText(configuration)}` };
+  }
+  const assigned = value === undefined ? "" : ` = ${value}`;
+  const text = entry.kind === "put" ? `${name.split("/").at(-1)}${assigned}` : kind;
+  return { text, detail: `${kind} ${name}${assigned}`.trim() };
+}
+
 function cellOf(source: LogsSource, view: NodeView | null, leader: NodeView | null, index: number | null): Cell {
   if (index === null) return { classes: "gap" };
   if (view?.isPartial) return { classes: "unknown" };
@@ -64,15 +82,12 @@ function cellOf(source: LogsSource, view: NodeView | null, leader: NodeView | nu
   // Beyond the leader's log, an entry of an older term can never be committed either.
   const leaderTerm = leader === null ? null : index > leader.last ? leader.term : shownTermAt(leader, index);
   const isConflict = leaderTerm !== null && leaderTerm !== term && view.term <= (leader?.term ?? 0);
-  const entry = source.entry(index, term);
-  const kind = entry === undefined ? "" : t(`entry.${entry.kind}`);
-  const name = entry?.name ?? "";
-  const assigned = entry?.value === undefined ? "" : ` = ${entry.value}`;
-  const facts = [t("logs.entry", { index, term }), `${kind} ${name}${assigned}`.trim(), t(`logs.${state}`)];
+  const { text, detail } = wordsOf(source.entry(index, term));
+  const facts = [t("logs.entry", { index, term }), detail, t(`logs.${state}`)];
   return {
     classes: `${termClass(term)} ${state}${isConflict ? " conflict" : ""}`,
     term,
-    text: entry?.kind === "put" ? `${name.split("/").at(-1)}${assigned}` : kind,
+    text,
     title: [...facts, isConflict && t("logs.conflict")].filter(Boolean).join(" · "),
   };
 }
@@ -101,10 +116,9 @@ export function logsView(source: LogsSource): View {
     html("li", {}, label(source.termNote)),
   );
   const element = html("div", {}, table, legend);
-  let count = 8;
+  let cellsPx = 8 * CELL_PX;
   new ResizeObserver(([entry]) => {
-    if (entry?.contentRect.width)
-      count = Math.max(COLUMNS_MIN, Math.floor((entry.contentRect.width - HEADING_PX) / CELL_PX));
+    if (entry?.contentRect.width) cellsPx = entry.contentRect.width - HEADING_PX;
   }).observe(element);
 
   const headingOf = (node: NodeAt) => ({
@@ -119,9 +133,10 @@ export function logsView(source: LogsSource): View {
     show({ nodes }) {
       set(snapshotSample, { hidden: !source.hasSnapshots() });
       const leader = shownLeaderOf(nodes)?.view ?? null;
+      const count = Math.floor(cellsPx / (source.hasWideCells?.() ? WIDE_CELL_PX : CELL_PX));
       const columns = columnsOf(
         nodes.flatMap(({ view }) => view ?? []),
-        Math.min(count, Math.max(COLUMNS_MIN, source.lastIndex())),
+        Math.max(COLUMNS_MIN, Math.min(count, source.lastIndex())),
       );
       const rows = nodes.map((node) => ({
         ...headingOf(node),

@@ -1,5 +1,5 @@
 /** Draws the messages on their way. Each family has a shape of its own, so colour is never the only difference. */
-import type { TransitMessage } from "../replay/format.ts";
+import type { ShownRequest, TransitMessage } from "../replay/format.ts";
 import { KeyedChildren, rebuild, set, svg } from "./dom.ts";
 import { ARC_RADIUS, between, type Layout, translate } from "./geometry.ts";
 import { entriesOf } from "./steps.ts";
@@ -22,7 +22,7 @@ const FAMILIES: Readonly<Record<TransitMessage["kind"], Family>> = {
   appendRefusal: "append",
   installSnapshot: "snapshot",
   snapshotAck: "snapshot",
-  write: "client",
+  client: "client",
 };
 
 const SHAPES: Readonly<Record<Family, string>> = {
@@ -42,9 +42,12 @@ export function messageShape({ kind, ok }: Pick<TransitMessage, "kind" | "ok">):
   return shape;
 }
 
+export const requestText = ({ type, text }: ShownRequest): string =>
+  type === "write" ? text : t(`replay.request.${type}`, { text });
+
 export function messageLabel(message: TransitMessage): string {
-  const { kind, ok, index, count } = message;
-  if (kind === "write") return message.text ?? "";
+  const { kind, ok, index, count, request } = message;
+  if (request !== undefined) return requestText(request);
   if (kind === "preVoteRequest") return t("message.preVote");
   if (kind === "voteRequest") return t("message.vote");
   if (kind === "installSnapshot") return t("message.snapshot");

@@ -10,18 +10,22 @@ import { t } from "./text.ts";
 const ID_LENGTH_FITTING = 5;
 const ID_LENGTH_MAX = 11;
 
-export function roleName({ isDown, isStarting, view }: NodeAt, isAttached: boolean): string {
+export function roleName({ isDown, isStarting, isRemoved, view }: NodeAt, isAttached: boolean): string {
+  if (isRemoved) return t("role.removed");
   if (isStarting) return t("role.starting");
   if (isDown || view === null) return t(isAttached ? "role.silent" : "role.stopped");
   return t(view.role === "follower" && !view.isVoter ? "role.learner" : `role.${view.role}`);
 }
 
-export const stateClass = ({ isDown, isStarting, view }: NodeAt): string =>
-  isStarting ? "starting" : isDown ? "down" : (view?.role ?? "");
+export function stateClass({ isDown, isStarting, isRemoved, view }: NodeAt): string {
+  if (isRemoved) return "removed";
+  if (isStarting) return "starting";
+  return isDown ? "down" : (view?.role ?? "");
+}
 
 /** Returns what is left at `atMs` of the node's lease if it leads, or else of its election timer. */
-export function timeLeftMs({ view, viewAtMs, isDown }: NodeAt, atMs: number): number | null {
-  const recordedMs = isDown ? null : view?.role === "leader" ? view.leaseMs : (view?.timerMs ?? null);
+export function timeLeftMs({ view, viewAtMs, isDown, isRemoved }: NodeAt, atMs: number): number | null {
+  const recordedMs = isDown || isRemoved ? null : view?.role === "leader" ? view.leaseMs : (view?.timerMs ?? null);
   return recordedMs === null ? null : Math.max(0, recordedMs - (atMs - viewAtMs));
 }
 
@@ -35,9 +39,10 @@ function faultName({ id, view, isDown }: NodeAt, faults: readonly FaultMark[]): 
 }
 
 function detailOf(node: NodeAt, { nodes, atMs }: Moment): string {
-  const { view, isDown } = node;
-  if (view === null || isDown) return "";
-  const votes = { count: view.votes.length, size: nodes.filter((one) => one.view?.isVoter !== false).length };
+  const { view, isDown, isRemoved } = node;
+  if (view === null || isDown || isRemoved) return "";
+  const voters = nodes.filter((one) => !one.isRemoved && one.view?.isVoter !== false);
+  const votes = { count: view.votes.length, size: voters.length };
   if (view.role === "leader")
     return view.fullLeaseMs > 0 ? t(timeLeftMs(node, atMs) ? "ring.lease" : "ring.noLease") : "";
   if (view.role === "candidate") return t("ring.votes", votes);

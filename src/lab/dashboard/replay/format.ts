@@ -18,16 +18,39 @@ export interface ScenarioReplay {
   readonly entries: readonly ShownEntry[];
   readonly transits: readonly Transit[];
   readonly faults: readonly FaultMark[];
-  readonly writes: readonly ClientWrite[];
+  readonly requests: readonly SentRequest[];
+  /** The members under the first leader, and after each change. */
+  readonly memberships: readonly Membership[];
   /** Why the scenario failed, or null if it passed. */
   readonly failure: InBothLanguages | null;
   /** True if the run had too many events, so that the replay ends before the scenario does. */
   readonly isCutShort: boolean;
 }
 
-/** An entry of a log. Only a replay knows `value`, which is the beginning of the value of a put. */
+/** The members of a configuration. `outgoing` holds the old voters of a joint one, and is empty otherwise. */
+export interface MemberIds {
+  readonly voters: readonly string[];
+  readonly outgoing: readonly string[];
+  readonly learners: readonly string[];
+}
+
+/** The latest configuration in the leader's log from `atMs` on, and the nodes whose removal is committed. */
+export interface Membership extends MemberIds {
+  readonly atMs: number;
+  readonly removed: readonly string[];
+}
+
+/** What a configuration does to the members. `node` is the one that becomes a learner or a voter, or is removed. */
+export interface ConfigurationChange {
+  readonly type: "learner" | "joint" | "voter" | "removed" | "same";
+  readonly node?: string;
+}
+
+/** An entry of a log, with what only a replay knows about it. */
 export interface ShownEntry extends EntryView {
+  /** The beginning of the value of a put. */
   readonly value?: string;
+  readonly configuration?: MemberIds & { readonly change: ConfigurationChange };
 }
 
 /** What happened from one caption to the next. */
@@ -41,12 +64,11 @@ export interface ReplayStep {
 /** The end of a transit that is not a node. */
 export const CLIENT_END = "(client)";
 
-/** A Raft message, or a client's write. The answer to a write has `ok`. */
+/** A Raft message, or a client's request. The answer to a request has `ok`. */
 export interface TransitMessage extends Omit<MessageView, "kind" | "to"> {
-  readonly kind: MessageKind | "write";
+  readonly kind: MessageKind | "client";
   readonly to: string;
-  /** The key and the value of a write. */
-  readonly text?: string;
+  readonly request?: ShownRequest;
   /** The arguments or results of a Raft message, under their names in the paper. */
   readonly fields?: MessageFields;
 }
@@ -101,11 +123,20 @@ export interface Transit {
   readonly decision?: Decision;
 }
 
-export interface ClientWrite {
-  /** The key and the value, such as `x = 1`. */
+export interface ShownRequest {
+  readonly type: "write" | "read" | "staleRead" | "add" | "remove" | "replace";
+  /** The key and the value of a write, such as `x = 1`, the key of a read, or the id of a member. */
   readonly text: string;
+}
+
+export interface SentRequest extends ShownRequest {
   readonly sentMs: number;
-  readonly answer?: { readonly atMs: number; readonly type: "done" | "refused" | "unknown" };
+  readonly answer?: {
+    readonly atMs: number;
+    readonly type: "done" | "refused" | "unknown";
+    /** What a read has returned, which is null for an absent key. */
+    readonly value?: string | null;
+  };
 }
 
 /** The id of the element that holds the list of replays as JSON. */

@@ -65,7 +65,10 @@ export async function recordReplay(
   const verdict = await simulateScenario(scenario, {
     ...options,
     observer: recorder,
-    onNext: ({ line }) => divider.reach(line),
+    onNext: ({ line, action }) => {
+      divider.reach(line);
+      recorder.showsRequests = action.type === "operate" && action.isExpectation !== true;
+    },
   });
   const { failure } = verdict;
   const steps = divider.finish(failure === null);
@@ -83,7 +86,8 @@ export async function recordReplay(
     entries: recorder.entries,
     transits: recorder.transits.all.filter(hasKnownFate).map((transit) => withoutBriefHold(transit, steps)),
     faults: recorder.faults.marks,
-    writes: recorder.writes,
+    requests: recorder.requests,
+    memberships: recorder.memberships.all,
     failure: failure && { en: describeFailure("en", failure), zh: describeFailure("zh", failure) },
     isCutShort: recorder.isFull,
   };

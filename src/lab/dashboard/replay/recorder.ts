@@ -8,6 +8,7 @@
 import type { Effect } from "../../../lib/raft/core/effect.ts";
 import type { Event } from "../../../lib/raft/core/event.ts";
 import type { Message } from "../../../lib/raft/core/message.ts";
+import type { ServerState } from "../../../lib/raft/core/state.ts";
 import type { LogPosition } from "../../../lib/raft/core/types.ts";
 import type { EntryView, NodeView, StepTracer, TraceRecord, Viewer } from "../../../lib/raft/ports/trace.ts";
 import type { Fault } from "../../faults/fault.ts";
@@ -15,11 +16,13 @@ import type { ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts"
 import type { ScenarioObserver } from "../../simulator/scenario/observer.ts";
 import { decisionOf, responseIn } from "./decisions.ts";
 import { FaultLog } from "./faults.ts";
-import { CLIENT_END, type ClientWrite, type Decision, type ShownEntry } from "./format.ts";
+import { CLIENT_END, type Decision, type SentRequest, type ShownEntry } from "./format.ts";
+import { MembershipLog, shownConfiguration } from "./members.ts";
+import { receiverOf, shownRequest } from "./requests.ts";
 import { TransitLog } from "./transits.ts";
 import { putValueOf, shortened } from "./values.ts";
 
-/** The limit of states, messages and writes together. */
+/** The limit of states, messages and requests together. */
 export const REPLAY_EVENTS_MAX = 40_000;
 
 /** Returns a text that changes with everything in the view except the time that is left of a timer. */
@@ -32,10 +35,13 @@ export class ReplayRecorder implements ScenarioObserver {
   readonly records: TraceRecord[] = [];
   readonly transits = new TransitLog();
   readonly faults = new FaultLog();
-  readonly writes: ClientWrite[] = [];
+  readonly requests: SentRequest[] = [];
+  readonly memberships = new MembershipLog();
+  /** False while an expectation runs, because its reads are no part of the story. */
+  showsRequests = true;
   readonly #entries = new Map<string, EntryView>();
-  /** The value of each put, under the same key as its entry. */
-  readonly #values = new Map<string, string>();
+  /** What a node's view does not say about an entry, under the same key as that entry. */
+  readonly #details = new Map<string, Pick<ShownEntry, "value" | "configuration">>();
   /** The node id of each process that has started, by the name of the process. */
   readonly #ids = new Map<string, string>();
   /** The last recorded state of each process that runs. */
@@ -46,14 +52,11 @@ export class ReplayRecorder implements ScenarioObserver {
   #micros = 0;
 
   get entries(): ShownEntry[] {
-    return [...this.#entries].map(([key, entry]) => {
-      const value = this.#values.get(key);
-      return value === undefined ? entry : { ...entry, value };
-    });
+    return [...this.#entries].map(([key, entry]) => ({ ...entry, ...this.#details.get(key) }));
   }
 
   get isFull(): boolean {
-    return this.records.length + this.transits.all.length + this.writes.length >= REPLAY_EVENTS_MAX;
+    return this.records.length + this.transits.all.length + this.requests.length >= REPLAY_EVENTS_MAX;
   }
 
   /** Returns the time for a new event. Once the recorder is full, that time no longer follows the run. */
@@ -66,11 +69,11 @@ export class ReplayRecorder implements ScenarioObserver {
     this.#nowMs = nowMs;
   }
 
-  nodeStarted(name: string, id: string, viewer: Viewer): StepTracer {
+  nodeStarted(name: string, id: string, viewer: Viewer, state: () => ServerState | null): StepTracer {
     this.#ids.set(name, id);
     if (!this.isFull) this.faults.nodeStarted(name, this.tick());
     return {
-      stepped: (event, effects) => this.#stepped(name, viewer, event, effects),
+      stepped: (event, effects) => this.#stepped(name, viewer, state(), event, effects),
       sent: (message) => this.#sent(name, message),
     };
   }
@@ -93,27 +96,27 @@ export class ReplayRecorder implements ScenarioObserver {
   }
 
   request(request: ScenarioRequest): (answer: ScenarioAnswer) => void {
-    if (request.type !== "write" || this.isFull) return () => undefined;
-    const text = shortened(`${request.key} = ${request.value}`);
-    const write = { text, sentMs: this.tick() };
-    const at = this.writes.push(write) - 1;
-    // The way of a write is known only if the scenario names the node that receives it.
-    const { on: node } = request;
-    const message = { kind: "write", term: 0, index: 0, text } as const;
+    const shown = shownRequest(request);
+    if (shown === null || !this.showsRequests || this.isFull) return () => undefined;
+    const sent = { ...shown, sentMs: this.tick() };
+    const at = this.requests.push(sent) - 1;
+    const node = receiverOf(request);
+    const message = { kind: "client", term: 0, index: 0, request: shown } as const;
     if (node !== null) {
       const arrivedMs = this.#latest.has(node) ? this.tick() : null;
-      this.transits.add({ ...message, from: CLIENT_END, to: node }, write.sentMs, arrivedMs);
+      this.transits.add({ ...message, from: CLIENT_END, to: node }, sent.sentMs, arrivedMs);
     }
-    return ({ type }) => {
+    return (answer) => {
       if (this.isFull) return;
-      const ok = type === "done";
+      const ok = answer.type === "done";
       if (node !== null && this.#latest.has(node))
         this.transits.add({ ...message, from: node, to: CLIENT_END, ok }, this.tick(), this.tick());
-      this.writes[at] = { ...write, answer: { atMs: this.tick(), type } };
+      const result = ok && request.type === "read" && { value: answer.value && shortened(answer.value) };
+      this.requests[at] = { ...sent, answer: { atMs: this.tick(), type: answer.type, ...result } };
     };
   }
 
-  #stepped(name: string, viewer: Viewer, event: Event, effects: readonly Effect[]): void {
+  #stepped(name: string, viewer: Viewer, state: ServerState | null, event: Event, effects: readonly Effect[]): void {
     if (this.isFull) return;
     const atMs = this.tick();
     const view = viewer.view();
@@ -125,14 +128,27 @@ export class ReplayRecorder implements ScenarioObserver {
       if (response !== undefined && decision !== undefined) this.#decisions.set(response, decision);
       this.transits.arrived(event.message, name, atMs, { hasEffect, ...(decision && { decision }) });
     }
-    for (const entry of effects.flatMap((effect) => (effect.type === "persist" ? effect.entries : []))) {
-      const value = putValueOf(entry);
-      if (value !== null) this.#values.set(keyOf(entry), value);
+    if (state !== null) {
+      this.#noteDetails(effects, state);
+      // A leader that commits its own removal steps down in the same step.
+      const hasLed = view.role === "leader" || (before?.view.role === "leader" && before.view.term === view.term);
+      // A node of a rival cluster, or a copy of a node, has a name that differs from its id.
+      if (hasEffect && hasLed && name === state.self.id) this.memberships.update(state, atMs);
     }
     if (!hasEffect && !hasNewDeadline(before.view, view, atMs - before.atMs)) return;
     this.#latest.set(name, { view, atMs });
     this.records.push({ atMs, node: name, view });
     if (hasEffect) for (const entry of viewer.entries()) this.#entries.set(keyOf(entry), entry);
+  }
+
+  #noteDetails(effects: readonly Effect[], { log }: ServerState): void {
+    for (const entry of effects.flatMap((effect) => (effect.type === "persist" ? effect.entries : []))) {
+      const value = putValueOf(entry);
+      if (value !== null) this.#details.set(keyOf(entry), { value });
+      // The leader has the entry first. A new node would not know the configuration before it.
+      if (entry.type === "configuration" && !this.#details.has(keyOf(entry)))
+        this.#details.set(keyOf(entry), { configuration: shownConfiguration(entry, log) });
+    }
   }
 
   #sent(name: string, message: Message): void {

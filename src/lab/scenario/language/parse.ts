@@ -113,7 +113,7 @@ function wait(cursor: TokenCursor, names: Names): Action {
 /** `expect term = 4`, `expect leader = n1 for 10s`, `expect n2 applied within 5s`, `expect read k = v` */
 function expect(cursor: TokenCursor, names: Names): Action {
   if (cursor.takeAll("no", "acknowledged", "write", "lost")) return { type: "audit" };
-  if (cursor.next.text === "read") return takeOperate(cursor, names) ?? cursor.fail();
+  if (cursor.next.text === "read") return { ...(takeOperate(cursor, names) ?? cursor.fail()), isExpectation: true };
   const condition = needCondition(cursor, names);
   const withinMs = takeTimeAfter(cursor, "within");
   if (withinMs !== null) return { type: "wait", condition, withinMs };

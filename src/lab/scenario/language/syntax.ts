@@ -93,6 +93,8 @@ export interface Operate {
   /** The expected error code of a failure, or null for any. */
   readonly code: string | null;
   readonly withinMs: number;
+  /** Set for `expect read`, which a replay does not show. */
+  readonly isExpectation?: true;
 }
 
 export type ScenarioOperation =

@@ -27,8 +27,8 @@ import type { Trace } from "./trace.ts";
 
 /** An observer of every step of every node. `name` identifies a process, because two processes may share an `id`. */
 export interface InstanceObserver {
-  /** Called for each instance before its first step. */
-  nodeStarted(name: string, id: string, viewer: Viewer): StepTracer;
+  /** Called for each instance before its first step. `state` returns the core's state, which must only be read. */
+  nodeStarted(name: string, id: string, viewer: Viewer, state: () => ServerState | null): StepTracer;
   nodeEnded(name: string): void;
 }
 
@@ -130,7 +130,7 @@ export function environmentOf(
     randomHex: () => rng.hex(),
     randomSeed: () => rng.bits(),
     watchStorage: (storage) => observedStorage(storage, name, checkers),
-    createTracer: (viewer) => observer?.nodeStarted(machine.name, machine.id, viewer),
+    createTracer: (viewer) => observer?.nodeStarted(machine.name, machine.id, viewer, () => instance.state),
     onState: (state) => {
       instance.state = state;
       checkers.restartMemory.starts(name, state);

@@ -2,34 +2,35 @@
  * The page of a replay file. It shows the ring, the logs and the caption of one step of a simulated scenario, and makes
  * no request. The fragment of its address names the replay and the step, as in `#figure-8/3`.
  */
-import { REPLAYS_ELEMENT, type ScenarioReplay } from "../../replay/format.ts";
-import { html, icon, named, rebuild, set, setText } from "../dom.ts";
+import { REPLAYS_ELEMENT } from "../../replay/format.ts";
+import { html, icon, set, setText } from "../dom.ts";
 import { chooseLanguage, switchesView } from "../header.ts";
 import { logsView } from "../logs.ts";
+import { quorumText } from "../members-text.ts";
 import { language } from "../text.ts";
 import { captionView, messageChoiceView } from "./caption.ts";
 import { inspectorView } from "./inspector.ts";
+import { fragmentOf, lessonListView } from "./lesson-list.ts";
 import { replayRingView } from "./ring.ts";
 import { Stepper } from "./stepper.ts";
 import { stepTimelineView } from "./timeline.ts";
 
 const stepper = new Stepper(JSON.parse(document.getElementById(REPLAYS_ELEMENT)?.textContent ?? ""));
 const title = html("span");
-const list = named(html("nav", { id: "lessons", hidden: stepper.replays.length === 1 }), "lesson.label");
+const list = lessonListView(stepper);
 const inspector = inspectorView(stepper);
 const ring = replayRingView(stepper, inspector);
 const timeline = stepTimelineView(stepper);
 const caption = captionView(stepper, timeline.element);
+const quorum = html("p", { id: "quorum" });
 const logs = logsView({
   entry: (index, term) => stepper.run.entry(index, term),
   isAttached: () => false,
   lastIndex: () => stepper.run.lastIndex,
   hasSnapshots: () => stepper.run.hasSnapshots,
+  hasWideCells: () => stepper.run.changesMembers,
   termNote: "logs.termPrefix",
 });
-
-const fragmentOf = ({ name }: ScenarioReplay, index = 0): string =>
-  `#${encodeURIComponent(name)}${index === 0 ? "" : `/${index + 1}`}`;
 
 function followAddress(): void {
   const [fragment, step] = location.hash.split("/");
@@ -43,12 +44,13 @@ function showHeader(): void {
   if (location.hash !== fragment) history.replaceState(null, "", fragment);
   setText(title, replay.title[language]);
   document.title = `${replay.title[language]} · graft-ts`;
-  rebuild(list, null, () => stepper.replays.map((one) => html("a", { href: fragmentOf(one) }, one.title[language])));
-  for (const [at, link] of [...list.children].entries())
-    set(link, { "aria-current": stepper.replays[at] === replay && "page" });
-  // On a phone, the list is wider than its place.
-  const current = list.querySelector<HTMLElement>("[aria-current]");
-  if (current !== null) list.scrollLeft = current.offsetLeft - (list.clientWidth - current.offsetWidth) / 2;
+  list.show();
+}
+
+function showQuorum(atMs: number): void {
+  const { run } = stepper;
+  const membership = run.changesMembers ? run.membershipAt(atMs) : undefined;
+  setText(set(quorum, { hidden: membership === undefined }), membership === undefined ? "" : quorumText(membership));
 }
 
 let frameRequest = 0;
@@ -58,6 +60,7 @@ function draw(): void {
   cancelAnimationFrame(frameRequest);
   const frame = stepper.frame();
   for (const view of [caption, timeline, inspector]) view.show(frame);
+  showQuorum(frame.moment.atMs);
   logs.show(frame.moment);
   ring.show(frame);
   if (frame.played < 1) frameRequest = requestAnimationFrame(draw);
@@ -89,9 +92,14 @@ addEventListener("hashchange", () => {
 for (const type of ["click", "change"]) addEventListener(type, update);
 
 chooseLanguage(document.documentElement.lang);
-const logsCard = html("section", { id: "logs-card", class: "card" }, logs.element, messageChoiceView(stepper));
+const logsCard = html(
+  "section",
+  { id: "logs-card", class: "card" },
+  html("div", {}, quorum, logs.element),
+  messageChoiceView(stepper),
+);
 document.body.append(
-  html("header", {}, html("h1", {}, icon("logo"), title), list, switchesView()),
+  html("header", {}, html("h1", {}, icon("logo"), title), list.element, switchesView()),
   html("main", {}, ring.element, logsCard, caption.element),
 );
 followAddress();

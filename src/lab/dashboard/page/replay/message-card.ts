@@ -3,7 +3,7 @@ import type { LogPosition } from "../../../../lib/raft/core/types.ts";
 import type { MessageKind } from "../../../../lib/raft/ports/trace.ts";
 import { CLIENT_END, type Decision, type ReplayStep, type Transit, type TransitMessage } from "../../replay/format.ts";
 import { html, svg } from "../dom.ts";
-import { messageShape } from "../ring-messages.ts";
+import { messageLabel, messageShape } from "../ring-messages.ts";
 import { t } from "../text.ts";
 import type { RecordedRun } from "./run.ts";
 
@@ -28,8 +28,9 @@ const RPCS: Readonly<Record<MessageKind, readonly [name: string, isReply: boolea
 const endName = (end: string): string => (end === CLIENT_END ? t("replay.client") : end);
 
 /** Returns a text such as `n5 → n2 RequestVote`. */
-export function messageTitle({ kind, from, to, text = "", ok }: TransitMessage): string {
-  const [name, isReply] = kind === "write" ? [text, ok !== undefined] : RPCS[kind];
+export function messageTitle(message: TransitMessage): string {
+  const { kind, from, to, ok } = message;
+  const [name, isReply] = kind === "client" ? [messageLabel(message), ok !== undefined] : RPCS[kind];
   return `${endName(from)} → ${endName(to)} ${isReply ? t("inspector.reply", { name }) : name}`;
 }
 

@@ -129,7 +129,7 @@ export function replayRingView(stepper: Stepper, inspector: Inspector): ReplayVi
       for (const layer of [drawing, motion]) set(layer, { viewBox: layout.viewBox });
       links.show(moment, layout, false);
       nodes.show(moment, layout, { active: null, isAttached: false });
-      client.show(run.writesUpTo(moment.atMs), moment.atMs, layout);
+      client.show(run.requestsUpTo(moment.atMs), moment.atMs, layout);
       arcs.animate(moment, layout, true);
       const places = new Map([...layout.places, [CLIENT_END, clientPlace(layout)]]);
       messages.draw({ ...layout, places }, drawnMessages(placed));

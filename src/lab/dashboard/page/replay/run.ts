@@ -1,7 +1,7 @@
 /** Answers what a replay's cluster looked like at any moment of its run. */
 import type { NodeView, TraceRecord } from "../../../../lib/raft/ports/trace.ts";
 import { DashboardHistory } from "../../history.ts";
-import type { ClientWrite, ScenarioReplay, ShownEntry } from "../../replay/format.ts";
+import type { Membership, ScenarioReplay, SentRequest, ShownEntry } from "../../replay/format.ts";
 import { isActiveAt, type Moment } from "../model.ts";
 
 /** Without its pre-votes, a pre-candidate is what the paper would call it: still a follower, or still a candidate. */
@@ -28,6 +28,7 @@ export class RecordedRun {
   readonly lastIndex: number;
   readonly hasSnapshots: boolean;
   readonly hasLeases: boolean;
+  readonly changesMembers: boolean;
   readonly #complete: DashboardHistory;
   readonly #plain: DashboardHistory;
   readonly #entries: ReadonlyMap<string, ShownEntry>;
@@ -37,23 +38,31 @@ export class RecordedRun {
     this.lastIndex = replay.records.reduce((last, { view }) => Math.max(last, view?.last ?? 0), 0);
     this.hasSnapshots = replay.records.some(({ view }) => view !== undefined && view.base > 0);
     this.hasLeases = replay.records.some(({ view }) => view !== undefined && view.fullLeaseMs > 0);
+    this.changesMembers = replay.memberships.length > 1;
     this.#complete = historyOf(replay.records);
     this.#plain = historyOf(withoutPreCandidates(replay.records));
     this.#entries = new Map(replay.entries.map((entry) => [`${entry.term}.${entry.index}`, entry]));
   }
 
   momentAt(atMs: number, withPreVotes: boolean): Moment {
-    const nodes = (withPreVotes ? this.#complete : this.#plain).nodesAt(atMs);
+    const removed = this.membershipAt(atMs)?.removed ?? [];
+    const history = withPreVotes ? this.#complete : this.#plain;
+    const nodes = history.nodesAt(atMs).map((node) => ({ ...node, isRemoved: removed.includes(node.id) }));
     return { atMs, isLive: false, nodes, faults: this.replay.faults.filter((fault) => isActiveAt(fault, atMs)) };
+  }
+
+  /** Returns undefined before the first leader. */
+  membershipAt(atMs: number): Membership | undefined {
+    return this.replay.memberships.findLast((membership) => membership.atMs <= atMs);
   }
 
   entry(index: number, term: number): ShownEntry | undefined {
     return this.#entries.get(`${term}.${index}`);
   }
 
-  /** Returns the writes that were sent from the first step up to `atMs`. */
-  writesUpTo(atMs: number): ClientWrite[] {
-    const { writes, steps } = this.replay;
-    return writes.filter(({ sentMs }) => sentMs > (steps[0]?.fromMs ?? 0) && sentMs <= atMs);
+  /** Returns the requests that were sent from the first step up to `atMs`. */
+  requestsUpTo(atMs: number): SentRequest[] {
+    const { requests, steps } = this.replay;
+    return requests.filter(({ sentMs }) => sentMs > (steps[0]?.fromMs ?? 0) && sentMs <= atMs);
   }
 }

@@ -83,7 +83,10 @@ const flightTimeOf = ({ state, fromShare, untilShare }: Leg): number =>
 const isOptional = ({ message, heldMs }: Transit): boolean =>
   message.kind.startsWith("preVote") && heldMs === undefined;
 
-/** A heartbeat that only resets timers is shown on request, and in a step that would otherwise show no message. */
+/**
+ * A heartbeat that only resets timers is shown on request, in a step that would otherwise show no message, and beside a
+ * linearizable read, which waits for it.
+ */
 function shownLegs(transits: readonly Transit[], step: ReplayStep, choice: MessageChoice): Leg[] {
   const legsWhere = (isShown: (transit: Transit) => boolean): Leg[] =>
     transits
@@ -96,7 +99,8 @@ function shownLegs(transits: readonly Transit[], step: ReplayStep, choice: Messa
   const isIdleHeartbeat = ({ message, sentMs }: Transit): boolean =>
     message.kind.startsWith("heartbeat") && !effectiveTimes.has(sentMs);
   const essential = legsWhere((transit) => isChosen(transit) && !isIdleHeartbeat(transit));
-  return choice.withHeartbeats || essential.length === 0 ? legsWhere(isChosen) : essential;
+  const hasRead = essential.some(({ message }) => message.request?.type === "read");
+  return choice.withHeartbeats || hasRead || essential.length === 0 ? legsWhere(isChosen) : essential;
 }
 
 export class StepSchedule {
