@@ -5,7 +5,17 @@ import { join } from "node:path";
 import { ROOT, withScratchFolder } from "./project.mjs";
 
 /** The files of examples/lessons, in the order in which a student should take them. */
-export const LESSONS = ["election", "write", "split-vote", "partition", "figure-8", "figure-8e"];
+export const LESSONS = [
+  "election",
+  "write",
+  "split-vote",
+  "partition",
+  "figure-8",
+  "figure-8e",
+  "members",
+  "snapshots",
+  "reads",
+];
 
 /** The page's path in dist/. */
 export const LESSONS_PAGE = join("dashboard", "lessons.html");

@@ -20,8 +20,9 @@ const WHOLE_SCREEN = { ...PHONE, viewport: { width: 390, height: 844 } };
 const STILL = { reducedMotion: "reduce" } as const;
 
 /**
- * What each step rests on. A node is its role's initial (D if it is down), its term, and the terms of its entries, with
- * `?` after those that it has not committed. The messages that wait on the links follow, with `!` if they are held.
+ * What each step rests on. A node is its role's initial (D if it is down, R if it is removed), its term, and the terms
+ * of its entries, with `?` after those that it has not committed. Only the latest four indexes count, because a phone
+ * shows no more. The messages that wait on the links follow, with `!` if they are held.
  */
 const PICTURES = {
   election: [
@@ -83,15 +84,53 @@ const PICTURES = {
     "D3:113 L4:1134 F4:1134 F4:1134 F4:1134 |",
     "D3:113 L4:1134 F4:1134 F4:1134 F4:1134 |",
   ],
+  members: [
+    "L1:1 F1:1 F1:1 |",
+    "L1:11 F1:11? F1:11? F0: | 1 appendEntries!",
+    "L1:11 F1:11? F1:11? F1:11 |",
+    "L1:111? F1:11 F1:11 F1:11 | 3 appendEntries!",
+    "L1:111? F1:111? F1:11 F1:11 | 2 appendEntries!",
+    "L1:1111? F1:111? F1:11 F1:111? | 3 appendEntries!",
+    "L1:1111 F1:1111 F1:1111 F1:1111 |",
+    "L1:1111 R1:111 F1:1111 F1:1111 |",
+    "L1:1111 R1:11 D1:111 F1:1111 |",
+    "L1:1111 R1:11 D1:111 F1:1111 |",
+    "L1:1111 R1:11 D1:111 F1:1111 |",
+  ],
+  snapshots: [
+    "L1:1 F1:1 D1:1 |",
+    "L1:111 F1:111 D1:1 |",
+    "L1: F1:111 D1:1 |",
+    "L1: F1: D1:1 |",
+    "L1:1 F1:1 D1:1 |",
+    "L1:1 F1:1 F1:1? | 1 installSnapshot",
+    "L1:1 F1:1 F1: | 1 snapshotAck",
+    "L1:1 F1:1 F1:1 |",
+    "L1:1 F1:1 F1:1 |",
+  ],
+  reads: [
+    "L1:11 F1:11 F1:11 |",
+    "L1:11 F1:11 F1:11 | 2 heartbeat",
+    "L1:11 F1:11 F1:11 |",
+    "L1:11 L2:112 F2:112? |",
+    "L1:11 L2:1122 F2:1122? |",
+    "L1:11 L2:1122 F2:1122? |",
+    "L1:11 L2:1122 F2:1122? |",
+    "F1:11 L2:1122 F2:1122 |",
+    "F1:11 L2:1122 F2:1122 |",
+    "F1:11 L2:1122 F2:1122 |",
+  ],
 };
 
 /** Runs in the page. */
 function describePicture(): string {
   const all = (selector: string) => [...document.querySelectorAll(selector)];
+  const columnOf = (entry: Element) => entry.closest("td").cellIndex;
+  const lastColumn = Math.max(...all("#logs .entry:has(b)").map(columnOf));
   const nodes = all("#ring .node").map((node) => {
-    const entries = all(`#logs [data-node=${node.getAttribute("data-node")}] .entry:has(b)`).map(
-      (entry) => entry.querySelector("b").textContent + (entry.matches(".uncommitted") ? "?" : ""),
-    );
+    const entries = all(`#logs [data-node=${node.getAttribute("data-node")}] .entry:has(b)`)
+      .filter((entry) => columnOf(entry) > lastColumn - 4)
+      .map((entry) => entry.querySelector("b").textContent + (entry.matches(".uncommitted") ? "?" : ""));
     const term = node.querySelector(".term").textContent.replace(/\D/g, "");
     return `${node.classList[1][0].toUpperCase()}${term}:${entries.join("")}`;
   });
@@ -199,6 +238,32 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await expectAccessible(page);
       await page.locator("#language").click();
       await shows(page, "#step-position").toBe("第 8 步，共 12 步");
+    });
+
+    test("on a phone, a menu offers every lesson, and follows the reader to the next one and back", async () => {
+      const page = await open(LESSONS_FILE, "", { ...PHONE, ...STILL, locale: "en-US" });
+      const menu = page.getByRole("combobox", { name: "Lessons" });
+      expect(await menu.locator("option").count()).toBe(Object.keys(PICTURES).length);
+      await menu.selectOption("8. Snapshots");
+      await page.getByRole("button", { name: "Step 9 of 9" }).tap();
+      await tapNext(page);
+      await expect.poll(() => menu.inputValue()).toBe("9. Reads");
+      await page.getByRole("button", { name: "Step 7 of 10" }).tap();
+      await shows(page, "#client").toMatch(/stale read x → 1.*read x no answer/);
+      await page.goBack();
+      await expect.poll(() => menu.inputValue()).toBe("1. An election");
+    });
+
+    test("a change of the members shows who votes, in words that fit a phone", async () => {
+      const page = await open(LESSONS_FILE, "#members/5", { ...PHONE, ...STILL, locale: "en-US" });
+      await shows(page, "#quorum").toBe("Majorities: 2 of n1 n2 n3, and 3 of n1 n2 n3 n4");
+      await page.getByRole("button", { name: "Step 8 of 11" }).tap();
+      await shows(page, "#quorum").toBe("Majority: 2 of n1 n3 n4");
+      await shows(page, "#ring [data-node=n2] .role").toBe("Removed");
+      const cells = page.locator("#logs [data-node=n1] .entry small");
+      expect(await cells.allTextContents()).toEqual(["n4 votes", "same", "joint", "n2 out"]);
+      expect(await cells.evaluateAll((all) => all.some((cell) => cell.scrollWidth > cell.clientWidth))).toBe(false);
+      await expectAccessible(page);
     });
 
     const listed = (page: Page) =>

@@ -64,6 +64,7 @@ test.each([
   ["election", ["n2"]],
   ["split-vote", ["n2", "n5", "n5"]],
   ["partition", ["n4"]],
+  ["reads", ["n2"]],
 ])("in the lesson %s, the timers that run out are those that the captions name", async (name, nodes) => {
   const { records, steps } = (await record(read(`examples/lessons/${name}.scenario`))).replay;
   const roles = new Map<string, string>();
@@ -82,6 +83,21 @@ test("in the lesson split-vote, the second campaign comes before an election tim
   expect(third - second).toBeLessThan(scenario.cluster.electionTimeoutMs[0]);
   expect(text).toContain("retryDeadlineMs");
   expect(read("src/lib/raft/core/candidate.ts")).toContain("function retryDeadlineMs(");
+});
+
+// A scenario cannot expect the answer to a read that an earlier line has sent.
+test("in the lesson reads, each read is answered in the step whose caption says so", async () => {
+  const { requests, steps } = (await record(read("examples/lessons/reads.scenario"))).replay;
+  const stepAt = (atMs: number) => steps.findLastIndex(({ fromMs }) => fromMs < atMs) + 1;
+  const reads = requests
+    .filter(({ type }) => type !== "write")
+    .map(({ type, sentMs, answer }) => [type, stepAt(sentMs), stepAt(answer.atMs), answer.value ?? answer.type]);
+  expect(reads).toEqual([
+    ["read", 2, 3, "1"],
+    ["staleRead", 6, 6, "1"],
+    ["read", 7, 8, "refused"],
+    ["read", 9, 9, "2"],
+  ]);
 });
 
 describe("captions", () => {
@@ -161,19 +177,44 @@ describe("a replay", () => {
     );
     const pictures = frames.map(String).filter((one, at, all) => one !== "" && one !== all[at - 1]);
     expect(pictures).toEqual([
-      "write to n1 moving",
+      "client to n1 moving",
       "appendEntries to n2 moving,appendEntries to n3 lost",
       "appendEntries to n2 moving",
       "appendAck to n1 moving",
-      "write to (client) moving",
+      "client to (client) moving",
     ]);
   });
 
   test("shows a write to a crashed node as lost, and no answer from that node", async () => {
     const { replay } = await record(`${START}# a\ncrash n1\ntry write x = 1 on n1\nwait 10ms`);
-    const writes = replay.transits.filter(({ message }) => message.kind === "write");
+    const writes = replay.transits.filter(({ message }) => message.kind === "client");
     expect(writes.map(({ message, arrivedMs }) => [message.to, arrivedMs])).toEqual([["n1", undefined]]);
-    expect(replay.writes).toMatchObject([{ answer: { type: "refused" } }]);
+    expect(replay.requests).toMatchObject([{ answer: { type: "refused" } }]);
+  });
+
+  test("shows a read with its value, and leaves out the reads of expectations", async () => {
+    const { replay } = await record(
+      `${START}# a\nget x\nput x 1\nafter 1ms expect read x = 1\nexpect no acknowledged write lost\nread x from n1 stale`,
+    );
+    expect(replay.requests.map(({ type, answer }) => [type, answer.value])).toEqual([
+      ["read", null],
+      ["write", undefined],
+      ["staleRead", "1"],
+    ]);
+  });
+
+  test.each([
+    ["add n4", "learner n4, joint, voter n4", []],
+    ["remove n2", "same, joint, removed n2", ["n2"]],
+    ["remove n1", "same, joint, removed n1", ["n1"]],
+    ["remove n2\nrestart n1 n3\nwait leader", "same, joint, removed n2", ["n2"]],
+    ["wipe n3\nreplace n3", "same, joint, learner n3, joint, voter n3", []],
+  ])("names the configurations and the removed nodes after %j", async (statements, changes, removed) => {
+    const { verdict, replay, momentsAtRest } = await record(`${START}# a\n${statements}`);
+    expect(verdict.failure).toBeNull();
+    const shown = replay.entries.flatMap(({ configuration }) => configuration?.change ?? []);
+    expect(shown.map((change) => Object.values(change).join(" ")).join(", ")).toBe(changes);
+    expect(momentsAtRest[0].nodes.filter(({ isRemoved }) => isRemoved).map(({ id }) => id)).toEqual(removed);
   });
 
   test("shows a heartbeat that repairs a log, with the answer that asks for the entries, and hides the others", async () => {
