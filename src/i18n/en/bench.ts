@@ -185,7 +185,7 @@ export const BENCH_EN = {
   "example.network": "your timeouts on a slower network",
   "example.peers": "graft-ts beside etcd, with a chart",
   "all.intro":
-    "Runs a benchmark on this host, which should be otherwise idle. The defaults take up to six minutes.\nSee docs/reference/running-benchmarks.md.",
+    "Runs a benchmark on this host, which should be otherwise idle. The defaults take up to six minutes.\nWithout a name, it runs quick. See docs/reference/running-benchmarks.md.",
   "all.exit": "Exit codes: 0 measured, or interrupted with the results so far, 1 failure, 2 wrong usage.",
   exit: "Exit codes: 0 measured, 1 failure, 2 wrong usage, 130 interrupted, with the results so far.",
 } as const;

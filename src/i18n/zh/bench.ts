@@ -183,7 +183,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "example.network": "在较慢的网络上测你的超时配置",
   "example.peers": "与 etcd 对比，并画出图表",
   "all.intro":
-    "在本机运行一项基准测试，其间主机应保持空闲。使用默认值时最多约需六分钟。\n详见 docs/zh/reference/running-benchmarks.md。",
+    "在本机运行一项基准测试，其间主机应保持空闲。使用默认值时最多约需六分钟。\n不写名称时运行 quick。详见 docs/zh/reference/running-benchmarks.md。",
   "all.exit": "退出码：0 测量完成或被中断（仍会给出已有的结果），1 失败，2 用法错误。",
   exit: "退出码：0 测量完成，1 失败，2 用法错误，130 被中断（仍会给出已有的结果）。",
 };

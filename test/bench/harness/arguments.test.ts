@@ -65,7 +65,6 @@ describe("the command line of the benchmarks", () => {
   });
 
   test.each([
-    [[], "the commands are election"],
     [["failver"], 'there is no command "failver"; did you mean failover?'],
     [["zzz"], 'there is no command "zzz"; the commands are election'],
     [["__proto__"], 'there is no command "__proto__"'],
@@ -122,4 +121,9 @@ describe("the command line of the benchmarks", () => {
         .filter((name) => !Object.hasOwn(BENCHES, name)),
     ).toEqual([]);
   });
+});
+
+test("a command line without the name of a benchmark runs quick", () => {
+  expect(requestOf()).toEqual(requestOf("quick"));
+  expect(requestOf("--trials", "2")).toEqual(requestOf("quick", "--trials", "2"));
 });
