@@ -13,6 +13,7 @@ import { ChaosControl } from "../../src/lab/console/prompt-chaos.ts";
 import type { PromptCommand } from "../../src/lab/console/prompt-command.ts";
 import { type PromptAnswer, PromptExecutor } from "../../src/lab/console/prompt-executor.ts";
 import { parsePromptLine } from "../../src/lab/console/prompt-grammar.ts";
+import { problemLines } from "../../src/lab/console/prompt-text.ts";
 import type { RunningCluster } from "../../src/lab/console/running-cluster.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import { STEADY, settledLeader } from "../support/live-cluster.ts";
@@ -155,6 +156,26 @@ describe("faults", () => {
     await did(`crash ${follower}`);
     expect(await executor.execute(commandOf(`log ${follower}`))).toEqual(refusal("is down"));
   });
+
+  test.each(["partition n1,n2 n3", "partition all", "partition leader followers", "partition n1 | all"])(
+    "`%s` is refused with an example that works",
+    async (line) => {
+      const example = "partition n1 n2 | n3";
+      expect(await refused(line)).toContain(`For example: ${example}`);
+      await did(example);
+    },
+  );
+
+  test.each(["drop 2%", "loss", "latency", "duplicate", "reorder"])(
+    "`%s` is answered with two commands that work",
+    async (line) => {
+      const parsed = parsePromptLine(line, cluster.nodeIds);
+      if (parsed.type !== "problem") throw new Error(`${line} was accepted`);
+      const lines = problemLines(translatorFor("en"), parsed.problem, cluster.nodeIds);
+      expect(lines).toHaveLength(2);
+      for (const text of lines) await did(text.replace(/^.*: /, ""));
+    },
+  );
 
   test("a crashed leader stays down until all is healed", async () => {
     const leader = await cluster.waitForLeader();

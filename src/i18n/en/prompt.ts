@@ -16,6 +16,10 @@ export const PROMPT_EN = {
   "prompt.commands": "commands: {commands}",
   "prompt.simulatedOnly":
     "{keyword} needs virtual time, so it works in npm run simulate -- --scenario FILE but not on a live cluster.",
+  "prompt.needsLink": "use the command link. For all links: {example}",
+  "prompt.oneLink": "For one link: {example}",
+  "prompt.needsSides": 'put "|" between the sides, and each node on one side only.',
+  "prompt.tooFewToPartition": "a partition needs at least two nodes; type add to add one.",
   "prompt.expected": "expected {expected}, but found {found}.",
   "prompt.expectedEnd": "expected {expected}, but the line ends here.",
   "prompt.node": "a node ({nodes})",

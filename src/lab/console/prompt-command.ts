@@ -44,6 +44,8 @@ export type PromptProblem =
   | { readonly type: "unknownCommand"; readonly column: number; readonly keyword: string }
   /** `keyword` is the command whose arguments are wrong. */
   | { readonly type: "notUnderstood"; readonly keyword: string; readonly problem: SyntaxProblem }
+  /** The line names a condition of a link, such as `drop 2%`, without the command `link`. */
+  | { readonly type: "needsLink"; readonly column: number; readonly condition: string }
   | { readonly type: "simulatedOnly"; readonly column: number; readonly keyword: string };
 
 export type ParsedLine =

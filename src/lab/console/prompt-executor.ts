@@ -23,7 +23,7 @@ import type { SeenFault } from "./fault-watch.ts";
 import { logLines, stateLines } from "./inspection-text.ts";
 import type { ChaosControl } from "./prompt-chaos.ts";
 import type { PromptCommand } from "./prompt-command.ts";
-import { commandHelpLines, promptHelpLines } from "./prompt-text.ts";
+import { commandHelpLines, promptHelpLines, sidesLines } from "./prompt-text.ts";
 import { isPromptKeyword } from "./prompt-tokens.ts";
 import type { RunningCluster, RunningClusterNode } from "./running-cluster.ts";
 import { whyLines } from "./why-text.ts";
@@ -301,6 +301,8 @@ export class PromptExecutor {
       const { fault = "", left = "", needed = "" } = error.values;
       return [translate("prompt.breaksQuorum", { fault, left, needed })];
     }
+    if (isGraftError(error) && error.code === "INVALID_OPTION" && error.values.option === "sides")
+      return sidesLines(translate, this.#deps.cluster.nodeIds);
     return [failureMessage(this.#deps.language, error)];
   }
 

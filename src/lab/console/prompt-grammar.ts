@@ -14,6 +14,7 @@ import { Names, NODE_ID, needNode, needNumber, takeLifetime, takeNode } from "..
 import { takeFault, takeFaultEnding } from "../scenario/language/parse-fault.ts";
 import { failAt, type KeyCommand, needKeyCommand } from "../scenario/language/parse-key.ts";
 import { type ParsedLine, type PromptCommand, SEED_MAX } from "./prompt-command.ts";
+import { guessedCondition } from "./prompt-guesses.ts";
 import { isPromptKeyword, LIVE_FAULT_KEYWORDS, PROMPT_KEYWORDS, type PromptKeyword } from "./prompt-tokens.ts";
 
 /** Accepts only the nodes that exist, so that a mistyped id is reported at its column. */
@@ -37,6 +38,8 @@ export function parsePromptLine(line: string, nodeIds: readonly string[]): Parse
   const column = gap.length + 1;
   const keyword = ALIASES[typed] ?? typed;
   if (keyword === "" || keyword.startsWith("#")) return { type: "nothing" };
+  const condition = guessedCondition(line, isLinkCondition);
+  if (condition !== null) return { type: "problem", problem: { type: "needsLink", column, condition } };
   if (SIMULATED_KEYWORDS.includes(keyword))
     return { type: "problem", problem: { type: "simulatedOnly", column, keyword } };
   if (!isPromptKeyword(keyword)) return { type: "problem", problem: { type: "unknownCommand", column, keyword } };
@@ -48,7 +51,14 @@ export function parsePromptLine(line: string, nodeIds: readonly string[]): Parse
   }
 }
 
-const ALIASES: Readonly<Record<string, string>> = Object.assign(Object.create(null), { exit: "quit", "?": "help" });
+const isLinkCondition = (text: string): boolean => parsePromptLine(`link all > all ${text}`, []).type === "command";
+
+const ALIASES: Readonly<Record<string, string>> = Object.assign(Object.create(null), {
+  exit: "quit",
+  "?": "help",
+  退出: "quit",
+  帮助: "help",
+});
 
 /** @throws ParseError */
 function commandOf(keyword: PromptKeyword, line: string, names: Names): PromptCommand {

@@ -28,6 +28,8 @@ export function problemLines(translate: Translate, problem: PromptProblem, nodeI
   switch (problem.type) {
     case "unknownCommand":
       return unknownLines(translate, problem.keyword);
+    case "needsLink":
+      return linkLines(translate, problem.condition, nodeIds);
     case "simulatedOnly":
       return [translate("prompt.simulatedOnly", { keyword: problem.keyword })];
     case "notUnderstood": {
@@ -50,6 +52,23 @@ function unknownLines(translate: Translate, keyword: string): string[] {
   if (suggestion === null || !isPromptKeyword(suggestion))
     return [sentence, translate("prompt.commands", { commands: PROMPT_KEYWORDS.join(" ") })];
   return [`${sentence} ${translate("scenario.suggest", { suggestion })}`, exampleLine(translate, suggestion)];
+}
+
+function linkLines(translate: Translate, condition: string, [from, to]: readonly string[]): string[] {
+  const allLinks = translate("prompt.needsLink", { example: `link all > all ${condition}` });
+  if (to === undefined) return [allLinks];
+  return [allLinks, translate("prompt.oneLink", { example: `link ${from} > ${to} ${condition}` })];
+}
+
+/** Explains how the sides of a partition are written, with an example that separates the last node from the others. */
+export function sidesLines(translate: Translate, nodeIds: readonly string[]): string[] {
+  if (nodeIds.length < 2) return [translate("prompt.tooFewToPartition")];
+  const example = `partition ${nodeIds.slice(0, -1).join(" ")} | ${nodeIds.at(-1)}`;
+  // Neither of two nodes is a majority.
+  return [
+    translate("prompt.needsSides"),
+    translate("prompt.example", { example: nodeIds.length === 2 ? `${example} force` : example }),
+  ];
 }
 
 const exampleLine = (translate: Translate, keyword: string): string =>

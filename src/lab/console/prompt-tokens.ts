@@ -68,8 +68,6 @@ export const SYNONYMS: Readonly<Record<string, PromptKeyword>> = {
   freeze: "pause",
   thaw: "resume",
   split: "partition",
-  drop: "link",
-  delay: "link",
   set: "put",
   write: "put",
   read: "get",

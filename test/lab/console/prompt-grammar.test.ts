@@ -12,6 +12,7 @@ import {
   formsOf,
   problemLines,
   promptHelpLines,
+  sidesLines,
 } from "../../../src/lab/console/prompt-text.ts";
 import {
   exampleOf,
@@ -94,6 +95,9 @@ describe("a line at the prompt", () => {
     ["why all", { type: "why", all: true }],
     ["help", { type: "help", about: null }],
     ["? pause", { type: "help", about: "pause" }],
+    ["帮助", { type: "help", about: null }],
+    ["帮助　pause", { type: "help", about: "pause" }],
+    ["退出", { type: "quit" }],
     ["exit", { type: "quit" }],
     ["  quit  # enough", { type: "quit" }],
   ])("%s is parsed into its command", (line, meant) => expect(command(line)).toEqual(meant));
@@ -137,6 +141,8 @@ describe("an invalid line is reported with its column and what was expected", ()
     ["put a", "6: expected a value, but the line ends here."],
     ["get a b", '7: expected the end of the line, but found "b".'],
     ["heal n2", "6: expected the end of the line"],
+    ["drop held any", "1: drop needs virtual time"],
+    ["duplicate held any", "1: duplicate needs virtual time"],
     ["hold any", "1: hold needs virtual time"],
     ["crash n1 force 3s", "16: expected the end of the line"],
     ["__proto__", '1: there is no command "__proto__".'],
@@ -211,6 +217,31 @@ describe("an invalid line is reported with its column and what was expected", ()
       }),
       { numRuns: repeats(100, 1_000) },
     );
+  });
+});
+
+describe("a first guess", () => {
+  test.each([
+    ["drop 2%", "drop 2%"],
+    ["drop n1>n2 10%", "drop 10%"],
+    ["drop 130%", "drop 2%"],
+    ["loss", "drop 2%"],
+    ["packet loss 5%", "drop 5%"],
+    ["丢包５％", "drop 5%"],
+    ["latency", "delay 50ms"],
+    ["Latency n2 80ms for 5s", "delay 80ms"],
+    ["delay 20ms..80ms", "delay 20ms..80ms"],
+    ["duplicate 10%", "duplicate 10%"],
+    ["reorder 10%", "reorder 50ms"],
+  ])("%s is answered with the command link and %s", (line, condition) => {
+    for (const language of LANGUAGES) expect(errorText(line, language)).toContain(`link all > all ${condition}`);
+  });
+
+  test("at a partition gets an example that suits the size of the cluster", () => {
+    const translate = translatorFor("en");
+    expect(sidesLines(translate, ["n2", "n3", "n4", "n5"]).at(-1)).toMatch(/: partition n2 n3 n4 \| n5$/);
+    expect(sidesLines(translate, ["n1", "n2"]).at(-1)).toMatch(/: partition n1 \| n2 force$/);
+    expect(sidesLines(translate, ["n1"]).at(-1)).toContain("at least two nodes");
   });
 });
 
