@@ -35,7 +35,7 @@ export async function ping(context: ClientContext, options?: PingOptions): Promi
   }
 }
 
-/** Waits through any outage until the cluster has a leader. */
+/** Waits until a leader answers. Retries after a temporary error, and rejects with any other. */
 export async function untilReachable(
   context: ClientContext,
 

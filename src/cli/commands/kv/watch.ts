@@ -1,5 +1,6 @@
 /**
- * `graft kv watch`: prints the keys of a prefix and then their changes, through any outage, until it is stopped.
+ * `graft kv watch`: prints the keys of a prefix and then their changes, until it is stopped. Once the watch has begun,
+ * it waits while the cluster is unreachable, but fails if NATS refuses one of its subjects.
  *
  * The lines begin with `reset`, `put` or `delete` in every language, because scripts read them.
  */

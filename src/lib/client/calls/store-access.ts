@@ -142,17 +142,16 @@ export class StoreAccess {
   }
 
   /**
-   * Sends a query that is answered at once, and repeats it through any outage. Rejects with the reason of
-   * `signal` when that aborts.
+   * Sends a query that is answered at once, and retries it after a temporary error. Rejects with any other error, such
+   * as NATS_REFUSED, and with the reason of `signal` when that aborts.
    */
   read(query: StoreQuery, signal: AbortSignal): Promise<QueryResult> {
     return this.persist(() => this.query(query, { signal }), signal);
   }
 
   /**
-   * Sends a query that the leader may hold, and repeats it through any outage. Rejects with the reason of
-   * `signal` when that aborts. A watcher gives up its place at each answer, so one that `hadPlace` waits for a
-   * free place instead of failing.
+   * Sends a query that the leader may hold, and retries or rejects as `read` does. A watcher gives up its place at each
+   * answer, so one that `hadPlace` waits for a free place instead of failing.
    */
   async wait(query: StoreQuery, signal: AbortSignal, hadPlace = false): Promise<QueryResult> {
     for (;;) {
@@ -166,8 +165,8 @@ export class StoreAccess {
   }
 
   /**
-   * Opens a stream, through any outage, and passes each of its results to `onResult`. Resolves when the stream has
-   * ended, which is after `HOLD_MS` at the latest. Rejects with the reason of `signal` when that aborts.
+   * Opens a stream, and passes each of its results to `onResult`. Resolves when the stream has ended, which is after
+   * `HOLD_MS` at the latest. Retries or rejects as `read` does.
    *
    * A push proves nothing about the present, because its sender may have been deposed. So every result has the
    * `sentAtMs` of the request, after which a quorum has confirmed the leader.

@@ -33,7 +33,8 @@ import { type LossReason, lockLost } from "./lock-lost.ts";
 type Outcome = "held" | "refused" | "gone";
 
 /**
- * Waits for a claim, through any outage once it is queued. Returns null if it is refused.
+ * Requests a claim and waits until it is granted. Returns null if the cluster refuses it. Once the claim is queued, the
+ * wait goes on while the cluster is unreachable, but an error such as NATS_REFUSED ends it.
  * @throws GraftError NO_LEADER or TIMED_OUT if the claim could not be queued; the reason of `signal` or `stop`
  */
 export async function acquire(

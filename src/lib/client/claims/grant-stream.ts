@@ -59,8 +59,9 @@ export class GrantStream {
   }
 
   /**
-   * Waits through any outage until a claim is granted or gone. `queuedVersion` is the version of the lease in the
-   * answer that queued it. Resolves with null if no pushes will come, and rejects with the reason of `signal`.
+   * Waits until a claim is granted or gone. `queuedVersion` is the version of the lease in the answer that queued it.
+   * Resolves with null if no pushes will come. Rejects with the reason of `signal`, or if the stream fails with an
+   * error that is not temporary.
    */
   wait(claim: number, queuedVersion: number, signal: AbortSignal): Promise<ClaimNews | null> {
     let stopListening = (): void => {};

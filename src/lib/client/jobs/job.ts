@@ -123,8 +123,8 @@ export class JobTask {
   }
 
   /**
-   * Repeats `call` through any outage, and while a limit of the cluster refuses it. `onLimit` is called at each such
-   * refusal. Once `signal` has aborted, rejects with its reason.
+   * Retries `call` after a temporary error, LEASE_EXPIRED or LIMIT_EXCEEDED, and calls `onLimit` at each
+   * LIMIT_EXCEEDED. Rejects with any other error, and with the reason of `signal` once that has aborted.
    */
   async persist<T>(call: () => Promise<T>, signal: AbortSignal = this.stop, onLimit?: () => void): Promise<T> {
     const { store, clock } = this.deps.context;
@@ -197,8 +197,8 @@ export class JobRun<Given> extends JobTask {
   }
 
   /**
-   * Waits for the claim through any outage. Returns null if `signal` aborts, or if `ifAvailable` is set and the claim
-   * is taken.
+   * Waits for the claim, and requests it again after the errors that `persist` retries. Returns null if `signal`
+   * aborts, or if `ifAvailable` is set and the claim is taken.
    */
   acquire(name: string, signal: AbortSignal, ifAvailable = false): Promise<ClientClaim | null> {
     const request = { kind: LockKind.ELECTION, name, value: CLAIM_VALUE, ifAvailable };

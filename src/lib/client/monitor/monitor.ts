@@ -94,7 +94,7 @@ export class ClientMonitor {
   readonly reachability: Reachability;
   readonly timing: ClusterTiming;
   readonly counts = { calls: 0, claims: 0, claimsLost: 0, watches: 0 };
-  /** The application has made a call that waits through any outage. */
+  /** The application has called `run`, `watch` or `observe`, which wait for a leader without a timeout. */
   hasEndlessCall = false;
   readonly listeners: ListenersOf<GraftEvents>;
   readonly simulator: Pick<MonitorDeps, "onClaim" | "onDroppedError" | "onHandledError" | "isHalted">;

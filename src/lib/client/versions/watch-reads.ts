@@ -33,7 +33,7 @@ export class WatchReads {
   }
 
   /**
-   * Reads one page without waiting for a change, through any outage. `previous` belongs to an
+   * Reads one page without waiting for a change, and retries while the cluster is unreachable. `previous` belongs to an
    * earlier page of the same watch.
    */
   async page(keys: KeySelection, watch: Watch, previous: PageTime | null, signal: AbortSignal): Promise<WatchPage> {

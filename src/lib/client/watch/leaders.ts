@@ -11,7 +11,10 @@ export const UNKNOWN_TOKEN = Number.MAX_SAFE_INTEGER;
 
 const tokenOf = (leader: Leader): number => leader?.token ?? 0;
 
-/** Yields the current leader and then each new one, through any outage. Throws the reason of `signal`. */
+/**
+ * Yields the current leader and then each new one, and waits while the cluster is unreachable. Throws the reason of
+ * `signal`, or an error that is not temporary.
+ */
 export async function* leadersOf(name: string, store: StoreAccess, signal: AbortSignal): AsyncGenerator<Leader, never> {
   let { leader: known } = await store.read({ observeElection: { name, knownToken: UNKNOWN_TOKEN } }, signal);
   yield known;

@@ -51,7 +51,7 @@ export class ScheduleControls extends ScheduleRecord {
     return trigger.id;
   }
 
-  /** Waits for the final run of a trigger, through any outage. */
+  /** Waits for the final run of a trigger. Retries its reads after a temporary error, and rejects with any other. */
   async runOfTrigger(id: string): Promise<ScheduleRun> {
     const { kv, context, wallMs } = this.deps;
     const isWanted = (run: StoredRun | null): boolean => run?.trigger === id && runStateOf(run).type === "final";
