@@ -61,6 +61,8 @@ for (const kind of SERVER_KINDS) {
         Array.from({ length: 100 }, (_, i) => String(i)),
       );
       expect(seen.reduce((sum, count) => sum + count)).toBe(100);
+      // The server picks a member at random, so one of two gets no request with a chance of 2^-99.
+      expect(seen).not.toContain(0);
     });
 
     test("a request without subscribers fails with 503 at once", async () => {
