@@ -40,6 +40,7 @@ const COLUMN_PIXELS = 7;
 const CURVE_PLOT: Plot = { left: 70, right: CHART_WIDTH - 40, top: 80, bottom: 420 };
 /** The ticks and the name of the x axis take this much space below the plot. */
 const X_AXIS_HEIGHT = 64;
+const LEGEND = { strokeRight: MARGIN + 26, textLeft: MARGIN + 34 };
 const BAR = { left: 420, top: 50, rowHeight: 30, thickness: 16, nameColumns: 62 };
 /** The ranges of neighbouring lines stand this many pixels apart, so that they do not hide each other. */
 const RANGE_SHIFT = { each: 5, total: 40 };
@@ -149,6 +150,28 @@ const strokeOf = (curve: number): SvgAttributes => ({
   "stroke-dasharray": DASHES[Math.floor(curve / COLORS.length) % DASHES.length] ?? "none",
 });
 
+function drawLegend({ curves, marks = [] }: CurvePicture, top: number, translate: BenchTranslate): Drawing {
+  const elements: string[] = [];
+  let y = top;
+  const addText = (left: number, text: string): void => {
+    for (const line of wrapped(text, (CHART_WIDTH - MARGIN - left) / COLUMN_PIXELS)) {
+      elements.push(svgText(left, y + 4, line));
+      y += ROW_HEIGHT;
+    }
+  };
+  for (const [at, { group, name }] of curves.entries()) {
+    if (group !== undefined && group !== curves[at - 1]?.group) addText(MARGIN, group);
+    const ends = [MARGIN, LEGEND.strokeRight].map((x): SvgPoint => [x, y]);
+    elements.push(svgLine(ends, colorOf(at), strokeOf(at)));
+    addText(LEGEND.textLeft, name);
+  }
+  if (marks.length > 0) {
+    elements.push(svgDot([(MARGIN + LEGEND.strokeRight) / 2, y], CHART_COLORS.black));
+    addText(LEGEND.textLeft, translate("chart.published"));
+  }
+  return { elements, bottom: y + 4 };
+}
+
 function drawCurves(picture: CurvePicture, translate: BenchTranslate): Drawing {
   const plot = CURVE_PLOT;
   const axes = axesOf(picture);
@@ -175,36 +198,19 @@ function drawCurves(picture: CurvePicture, translate: BenchTranslate): Drawing {
     return [...ranges, svgLine(dots, color, strokeOf(curve)), ...dots.map((dot) => svgDot(dot, color))];
   };
 
-  const legendY = (row: number): number => plot.bottom + X_AXIS_HEIGHT + row * ROW_HEIGHT;
-  const legendText = (row: number, name: string): string => svgText(MARGIN + 34, legendY(row) + 4, name);
-  const legend = curves.flatMap(({ name }, row) => [
-    svgLine(
-      [
-        [MARGIN, legendY(row)],
-        [MARGIN + 26, legendY(row)],
-      ],
-      colorOf(row),
-      strokeOf(row),
-    ),
-    legendText(row, name),
-  ]);
+  const legend = drawLegend(picture, plot.bottom + X_AXIS_HEIGHT, translate);
   const published = marks.flatMap(({ name, x, y }) => {
     const [dotX, dotY] = pixelOf(x, y);
     return [svgDot([dotX, dotY], CHART_COLORS.black), svgText(dotX, dotY - 7, name, { ...CENTERED, "font-size": 10 })];
   });
-  if (marks.length > 0)
-    legend.push(
-      svgDot([MARGIN + 13, legendY(curves.length)], CHART_COLORS.black),
-      legendText(curves.length, translate("chart.published")),
-    );
   return {
     elements: [
       ...drawXAxis(plot, axes.x, isDistribution ? picture.unit : picture.xName),
       ...drawYAxis(plot, axes.y, isDistribution ? translate("axis.share") : picture.yName),
       ...curves.flatMap(isDistribution ? drawSteps : drawLine),
       ...published,
-      ...legend,
+      ...legend.elements,
     ],
-    bottom: legendY(curves.length + Math.sign(marks.length)) + 4,
+    bottom: legend.bottom,
   };
 }

@@ -1,11 +1,13 @@
 /**
  * Chooses the chart of a benchmark of elections or heartbeats: distributions for a few settings, and a trend for more.
  */
+import { isHeartbeatCapped } from "../../src/cli/commands/timing/report.ts";
+import { usedHeartbeatMs } from "../../src/lab/timing/conditions.ts";
 import type { CaseTitle } from "./label.ts";
 import type { BenchTranslate } from "./messages.ts";
 import { type Curve, distributionOf, type Picture } from "./picture.ts";
 import type { Recorded } from "./record.ts";
-import { flagTextsOf, type SettingValues, type SweptFlag, withDefaults } from "./setting.ts";
+import { differingFlagsOf, flagTextsOf, type SettingValues, type SweptFlag, withDefaults } from "./setting.ts";
 import type { Spread } from "./summary.ts";
 import { type SweepPlan, valuesOfCombination } from "./sweep-plan.ts";
 import { supportsPercentile } from "./table.ts";
@@ -17,6 +19,11 @@ export interface LatencyChart {
 }
 
 type Sampled = Recorded & Spread;
+
+/** The results of one curve, with its entry in the legend. */
+interface Series extends Omit<Curve, "points"> {
+  readonly results: readonly Sampled[];
+}
 
 /** More distributions than this are hard to tell apart. */
 const DISTRIBUTIONS_MAX = { settings: 4, curves: 8 };
@@ -40,7 +47,7 @@ export function sweepPicture(
   const title = chart.title(translate.language);
   const settings = combinations.map(valuesOfCombination);
   const valuesOf = (flag: SweptFlag): string[] => [
-    ...new Set(settings.toSorted((a, b) => amountOf(flag, a) - amountOf(flag, b)).map((one) => flagTextsOf(one)[flag])),
+    ...new Set(settings.toSorted((a, b) => amountOf(flag, a) - amountOf(flag, b)).map((one) => askedTextOf(flag, one))),
   ];
   // The flag with the most values goes on the x axis, and each combination of the others is a line.
   const [xFlag] = varied.toSorted((a, b) => valuesOf(b).length - valuesOf(a).length);
@@ -53,23 +60,26 @@ export function sweepPicture(
   const xOf = (setting: SettingValues): number =>
     ranges?.indexOf(flagTextsOf(setting)[xFlag]) ?? amountOf(xFlag, setting);
   const tail = (["p99", "p90"] as const).find((name) => sampled.every(({ n }) => supportsPercentile(n, name))) ?? "max";
-  const nameOf = curveNames(
-    sampled,
-    varied.filter((flag) => flag !== xFlag),
-    translate,
+  const tickOf = (setting: SettingValues): string =>
+    xFlag === "heartbeat" ? String(xOf(setting)) : flagTextsOf(setting)[xFlag];
+  const lineFlags = varied.filter((flag) => flag !== xFlag);
+  const byX = (a: Sampled, b: Sampled): number => xOf(settingOf(a)) - xOf(settingOf(b));
+  const lines = groupsOf(sampled, (one) => {
+    const { title, row } = labelOf(one, translate);
+    return [title, row, ...lineFlags.map((flag) => askedTextOf(flag, settingOf(one)))].join("\n");
+  }).map((line) => line.toSorted(byX));
+  const curves = seriesOf(lines, lineFlags, translate).map(
+    ({ results, ...entry }): Curve => ({
+      ...entry,
+      points: results.map((one) => [xOf(settingOf(one)), one.p50, one[tail]]),
+    }),
   );
-  const curves = [...new Set(sampled.map(nameOf))].map((name): Curve => {
-    const points = sampled.flatMap((one) =>
-      nameOf(one) === name && one.setting !== undefined ? [[xOf(one.setting), one.p50, one[tail]] as const] : [],
-    );
-    return { name, points: points.toSorted(([a], [b]) => a - b) };
-  });
   return {
     type: "lines",
     title,
     xName: translate(`axis.${xFlag}`),
     yName: translate(`axis.${tail}`),
-    xTicks: [...new Map(settings.map((one) => [xOf(one), flagTextsOf(one)[xFlag]]))].sort(([a], [b]) => a - b),
+    xTicks: [...new Map(settings.map((one) => [xOf(one), tickOf(one)]))].sort(([a], [b]) => a - b),
     curves,
   };
 }
@@ -80,33 +90,65 @@ function distributionPicture(
   flags: readonly SweptFlag[],
   translate: BenchTranslate,
 ): Picture | null {
-  const nameOf = curveNames(sampled, flags, translate);
-  const curves = sampled.map((one) => distributionOf(`${nameOf(one)}, n = ${one.n}`, one.samples ?? []));
+  const lines = sampled.map((one) => [one]);
+  const curves = seriesOf(lines, flags, translate).flatMap(({ results, name, ...heading }) =>
+    results.map(({ n, samples = [] }) => ({ ...heading, ...distributionOf(`${name}, n = ${n}`, samples) })),
+  );
   return curves.length === 0 ? null : { type: "distribution", title, unit: "ms", curves };
 }
 
 /**
- * Returns a function that names a curve by its case, by its measurement if there are several, and
- * by its values of `flags`.
+ * Names each line by its case, by its measurement if there are several, and by its values of `flags`. If a case has
+ * several lines, the titles of the cases become headings.
  */
-function curveNames(
-  sampled: readonly Sampled[],
-  flags: readonly SweptFlag[],
-  translate: BenchTranslate,
-): (one: Sampled) => string {
-  const hasManyRows = new Set(sampled.map(({ label }) => label?.(translate).row)).size > 1;
-  return ({ name, label, setting }) => {
-    const { title = name, row = "" } = label?.(translate) ?? {};
-    const values = setting === undefined ? [] : flags.map((flag) => `--${flag} ${flagTextsOf(setting)[flag]}`);
-    return [hasManyRows ? translate("histogram", { group: title, row }) : title, ...values].join(" ");
-  };
+function seriesOf(lines: readonly Sampled[][], flags: readonly SweptFlag[], translate: BenchTranslate): Series[] {
+  const sampled = lines.flat();
+  const hasManyRows = new Set(sampled.map((one) => labelOf(one, translate).row)).size > 1;
+  const shownFlags = withCappedHeartbeat(flags, sampled.map(settingOf));
+  const cases = groupsOf(lines, ([first]) => labelOf(first, translate).title);
+  return cases.flat().map((results) => {
+    const { title, row } = labelOf(results[0], translate);
+    const values = shownFlags.map((flag) => flagOfLine(flag, results));
+    const details = hasManyRows ? [row, ...values] : values;
+    if (cases.length < lines.length && details.length > 0) return { group: title, name: details.join(" "), results };
+    const subject = hasManyRows ? translate("histogram", { group: title, row }) : title;
+    return { name: [subject, ...values].join(" "), results };
+  });
+}
+
+/** Adds the heartbeat if one is capped. A heartbeat that all settings share stands in the notes of the chart. */
+function withCappedHeartbeat(flags: readonly SweptFlag[], settings: readonly SettingValues[]): readonly SweptFlag[] {
+  const isNeeded =
+    settings.map(withDefaults).some(isHeartbeatCapped) && differingFlagsOf(settings).includes("heartbeat");
+  return isNeeded && !flags.includes("heartbeat") ? [...flags, "heartbeat"] : flags;
+}
+
+/** Returns the flag with its value, or with one value for each dot if they differ. */
+function flagOfLine(flag: SweptFlag, results: readonly Sampled[]): string {
+  const texts = results.map((one) => flagTextsOf(settingOf(one))[flag]);
+  return `--${flag} ${new Set(texts).size === 1 ? texts[0] : texts.join(", ")}`;
+}
+
+const labelOf = (one: Sampled | undefined, translate: BenchTranslate): { title: string; row: string } =>
+  one?.label?.(translate) ?? { title: one?.name ?? "", row: "" };
+
+/** Only the results of a sweep have a setting. The others all get the same one. */
+const settingOf = ({ setting }: Sampled): SettingValues => setting ?? { nodes: 0 };
+
+/** Returns the value before any cap, so that one heartbeat stays one line under different leases. */
+const askedTextOf = (flag: SweptFlag, setting: SettingValues): string =>
+  flag === "heartbeat" ? String(withDefaults(setting).heartbeatMs) : flagTextsOf(setting)[flag];
+
+function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
+  const keys = items.map(keyOf);
+  return [...new Set(keys)].map((key) => items.filter((_, at) => keys[at] === key));
 }
 
 function amountOf(flag: SweptFlag, setting: SettingValues): number {
   const all = withDefaults(setting);
   const amounts = {
     "election-timeout": all.electionTimeoutMinMs + all.electionTimeoutMaxMs,
-    heartbeat: all.heartbeatMs,
+    heartbeat: usedHeartbeatMs(all),
     nodes: all.nodes,
     rtt: all.rttMs,
     loss: all.loss,

@@ -3,6 +3,8 @@ import type { AxisTick } from "./axis.ts";
 import type { Recorded } from "./record.ts";
 
 export interface Curve {
+  /** A heading in the legend, which consecutive curves share. */
+  readonly group?: string;
   readonly name: string;
   /** With `upTo`, a line has a range at that point, such as from a median up to a p99. */
   readonly points: readonly (readonly [x: number, y: number, upTo?: number])[];

@@ -63,6 +63,11 @@ describe("a chart", () => {
     expect(png.length).toBeGreaterThan(5_000);
   });
 
+  test("wraps a name that is too long for one line of the legend", () => {
+    const curves = [distributionOf("word ".repeat(30), [1])];
+    expect(draw({ type: "distribution", title: "Long", unit: "ms", curves }).match(/>word/g)).toHaveLength(2);
+  });
+
   test("keeps a name as text, and has finite coordinates even if all samples are 0", () => {
     const svg = draw({ type: "distribution", title: "a & b", unit: "ms", curves: [distributionOf("<b>", [0, 0])] });
     expect(svg).not.toMatch(/<b>|a & b|NaN|Infinity/);

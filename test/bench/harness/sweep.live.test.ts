@@ -126,6 +126,35 @@ test("a heartbeat that the lease caps is printed with its real interval", async 
   expect(written("csv")).toMatch(/,heartbeat,heartbeat-asked,.*,50,50,.*,100,150,/s);
 });
 
+describe("the chart of a sweep", () => {
+  const TIMEOUTS = "--election-timeout 500-1000,1000-2000";
+  const texts = (): string[] => [...written("svg").matchAll(/>([^<]+)<\/text>/g)].map(([, text]) => text);
+
+  test("puts a capped heartbeat at the interval that was used", async () => {
+    await bench(`${TIMEOUTS} --heartbeat 50,100,150 --out DIR`);
+    const xs = [...written("svg").matchAll(/<circle cx="([\d.]+)"/g)].map(([, x]) => Number(x));
+    expect(xs[2]).toBe(xs[1]);
+    expect(xs[5]).toBeGreaterThan(xs[4]);
+    expect(texts().slice(2, 5)).toEqual(["50", "100", "150"]);
+  });
+
+  test.each([
+    [`${TIMEOUTS} --heartbeat 150,50,80`, "--election-timeout 500-1000 --heartbeat 50, 80, 100 (150)"],
+    [`${TIMEOUTS},600-1200 --heartbeat 50,150`, "--heartbeat 100 (150), 120 (150), 150"],
+    [`${TIMEOUTS},600-1200 --heartbeat 150 --nodes 3,5`, "--nodes 3 --heartbeat 100 (150), 120 (150), 150"],
+    [`${TIMEOUTS} --heartbeat 150 --nodes 3,5,7`, "--election-timeout 500-1000 --heartbeat 100 (150)"],
+    [`${TIMEOUTS} --heartbeat 150 --trials 4`, "--election-timeout 500-1000 --heartbeat 100 (150), n = 4"],
+  ])("with %s shows the capped heartbeat in its legend", async (flags, entry) => {
+    await bench(`${flags} --out DIR`);
+    expect(texts()).toContain(entry);
+  });
+
+  test.each([SIX, "--nodes 3,5", "--nodes 3,4,5,6,7"])("with %s names its case once", async (flags) => {
+    await bench(`${flags} --out DIR`);
+    expect(texts().filter((text) => text.includes(benchText("failover.pause")("en")))).toHaveLength(1);
+  });
+});
+
 test("a default heartbeat that the lease caps is not said to have been asked for", async () => {
   const { out } = await bench("--election-timeout 300-600");
   expect(out).toMatch(/--heartbeat 60 \(100\).*capped/s);

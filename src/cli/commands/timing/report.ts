@@ -57,12 +57,12 @@ export function timingFlagsOf({
   return `--election-timeout ${minMs}ms-${maxMs}ms --heartbeat ${heartbeatMs}ms${lease}`;
 }
 
-const isCapped = (setting: TimingSetting): boolean => usedHeartbeatMs(setting) < setting.heartbeatMs;
+export const isHeartbeatCapped = (setting: TimingSetting): boolean => usedHeartbeatMs(setting) < setting.heartbeatMs;
 
 /** Like `timingFlagsOf`, but adds the real interval of a heartbeat that the lease caps. */
 export function usedFlagsOf(translate: TimingTranslate, setting: TimingSetting): string {
   const flags = timingFlagsOf(setting);
-  return isCapped(setting) ? translate("capped.flags", { flags, ms: usedHeartbeatMs(setting) }) : flags;
+  return isHeartbeatCapped(setting) ? translate("capped.flags", { flags, ms: usedHeartbeatMs(setting) }) : flags;
 }
 
 /**
@@ -70,11 +70,11 @@ export function usedFlagsOf(translate: TimingTranslate, setting: TimingSetting):
  * cap follows in brackets.
  */
 export const heartbeatCell = (setting: TimingSetting): string =>
-  isCapped(setting) ? `${usedHeartbeatMs(setting)} (${setting.heartbeatMs})` : String(setting.heartbeatMs);
+  isHeartbeatCapped(setting) ? `${usedHeartbeatMs(setting)} (${setting.heartbeatMs})` : String(setting.heartbeatMs);
 
 /** Returns the sentence that explains the brackets of `heartbeatCell`, if any of the settings has them. */
 export const cappedHeartbeatNote = (translate: TimingTranslate, settings: readonly TimingSetting[]): string[] =>
-  settings.some(isCapped) ? [translate("capped.note")] : [];
+  settings.some(isHeartbeatCapped) ? [translate("capped.note")] : [];
 
 /** Returns a text such as "1 in 2 m". A rate would suggest more than one short observation can show. */
 export const whileWatched = (
@@ -170,7 +170,7 @@ function adviceOn(translate: TimingTranslate, heading: string, result: TimingRes
   const costs = [
     translate("cost.failover", { ms: whole(result.pause.p50) }),
     translate("cost.clients", { ttl: formatSpan(ttlMs), timeout: formatSpan(callTimeoutMs) }),
-    ...(isCapped(setting) ? [translate("capped.advice", { ms: result.usedHeartbeatMs })] : []),
+    ...(isHeartbeatCapped(setting) ? [translate("capped.advice", { ms: result.usedHeartbeatMs })] : []),
     ...(result.isStable ? [] : [translate("cost.lease", { share: leasePercent(result) })]),
     ...(ttlMs > LEASE_TTL_MS ? [translate("clients.longer", { ttlMs })] : []),
   ];
