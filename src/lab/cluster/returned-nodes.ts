@@ -36,6 +36,9 @@ export class ReturnedNodes {
     const error = this.#errors.get(node);
     if (error === undefined) return null;
     const message = `${node} was brought back, and has then stopped with an error of the state machine: ${error.message}`;
-    return new GraftError(error.code, message, { ...error.values, node });
+    const { stack } = error;
+    // Test runners show the code at which a cause was thrown.
+    const options = stack === undefined ? {} : { cause: Object.assign(new Error(error.message), { stack }) };
+    return new GraftError(error.code, message, { ...error.values, node }, options);
   }
 }

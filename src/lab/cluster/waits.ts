@@ -157,9 +157,10 @@ export class ClusterWaits {
     return this.#withTimeline(new GraftError("TIMED_OUT", message, { timeoutMs, cluster }));
   }
 
-  #withTimeline({ code, message, values }: GraftError): GraftError {
+  #withTimeline({ code, message, values, cause }: GraftError): GraftError {
     const lines = this.#deps.timeline.text("en", LAST_ENTRIES);
-    return new GraftError(code, `${message}\nThe end of cluster.timeline():\n${lines}`, values);
+    const text = withoutFrameSyntax(`${message}\nThe end of cluster.timeline():\n${lines}`);
+    return new GraftError(code, text, values, cause === undefined ? {} : { cause });
   }
 
   async #describe(node: ClusterNode): Promise<string> {
@@ -175,6 +176,12 @@ export class ClusterWaits {
     return `${id} ${isPaused ? "is paused" : "does not answer"}${last ? `, and was ${last.role} in term ${last.term}` : ""}`;
   }
 }
+
+/**
+ * Begins the frames of quoted stacks with "in". Test runners take every line that begins with "at" for a frame of the
+ * error itself, even in its message, and show the code of the first one.
+ */
+const withoutFrameSyntax = (message: string): string => message.replace(/^( +)at (?=.*(:\d+|\)$))/gm, "$1in ");
 
 async function untilApplied(node: ClusterNode, index: Index, keepsWaiting: () => boolean): Promise<void> {
   for (; node.running && keepsWaiting(); await sleep(POLL_MS)) {

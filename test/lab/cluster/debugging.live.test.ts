@@ -44,6 +44,17 @@ test("waitForSync passes on equal states, and names the nodes and the likely cau
   });
 });
 
+test("the frames of STATE_DIVERGED lead to the test, and not to an earlier rejection", async () => {
+  const cluster = await started(TYPED, { timing: STEADY });
+  const { commands } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
+  await commands.broken().catch(() => undefined);
+  await commands.add();
+  const error = await cluster.waitForSync(PATIENT).catch((thrown) => thrown);
+  expect(error).toMatchObject({ code: "STATE_DIVERGED", message: expect.stringContaining("machine.mjs:4:") });
+  expect(error.stack).not.toMatch(/^\s*at .*machine\.mjs/m);
+  expect(error.stack).toMatch(/^\s*at .*debugging\.live\.test/m);
+});
+
 test("the first typed command works although a member crashed as soon as the cluster had started", async () => {
   const cluster = await started(TYPED, { timing: STEADY });
   await cluster.node(cluster.leader ?? "n1").crash();

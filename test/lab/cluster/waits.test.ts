@@ -1,5 +1,6 @@
-/** A test runner that gives up during a wait must find that wait in the timeline. */
-import { expect, test } from "vitest";
+/** What a test runner shows of a wait that is pending or has failed. */
+import { describe, expect, test } from "vitest";
+import { ReturnedNodes } from "../../../src/lab/cluster/returned-nodes.ts";
 import { RunTimeline } from "../../../src/lab/cluster/text/run-timeline.ts";
 import { ClusterWaits } from "../../../src/lab/cluster/waits.ts";
 
@@ -18,4 +19,39 @@ test("waitForSync stays in the timeline while the nodes hash their states", asyn
   finishHashing();
   await synced;
   expect(timeline.text("en")).toBe("");
+});
+
+describe("after a handler has rejected a command", () => {
+  const FRAME = "withdraw (file:///bank.mjs:4:9)";
+  const FATAL_STACK = "Error: a bug\n    at apply (file:///bank.mjs:9:1)";
+
+  /** The cluster has no leader, and its node has died after a snapshot. */
+  function failingWaits() {
+    const timeline = new RunTimeline();
+    timeline.handlerThrew("n1", { handler: "withdraw", stack: `Error: no funds\n    at ${FRAME}` });
+    const returned = new ReturnedNodes();
+    returned.snapshotInstalled("n1");
+    const error = { code: "APPLY_FAILED", message: "a bug", stack: FATAL_STACK };
+    returned.observe({ type: "nodeStopped", node: "n1", error });
+    const node = { id: "n1", running: false, report: async () => null };
+    const nodes = { ids: ["n1"], all: [node], get: () => node };
+    const leaders = { leader: null, wait: async () => null };
+    const ending = new AbortController().signal;
+    return new ClusterWaits({ timeline, nodes, leaders, returned, faults: () => [], ending });
+  }
+
+  test.each([
+    ["TIMED_OUT", "forLeader"],
+    ["APPLY_FAILED", "forSync"],
+  ])("%s quotes the handler's stack, but has only frames of its own", async (code, wait) => {
+    const error = await failingWaits()
+      [wait]({ timeoutMs: 1 })
+      .catch((thrown) => thrown);
+    expect(error).toMatchObject({ code, message: expect.stringContaining(FRAME) });
+    expect(error.stack).not.toMatch(/^\s*at .*bank/m);
+  });
+
+  test("the cause of APPLY_FAILED has the stack of the exception that stopped the node", async () => {
+    await expect(failingWaits().forSync({ timeoutMs: 1 })).rejects.toMatchObject({ cause: { stack: FATAL_STACK } });
+  });
 });
