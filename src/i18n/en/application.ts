@@ -104,6 +104,8 @@ export const APPLICATION_EN = {
   "work.locks": "locks",
   more: "… and {count} more",
   crashes: "Replicas crashed {crashes} {crashes|time|times} ({causes}). If that is not intended, catch these errors.",
+  searchStopped:
+    "The search for fakes that lack a service stopped at {methods}, where there was too much data, so it may have missed some. Run once with less data to find them.",
   warning: "Warning: {warning}",
   "warning.noTick": 'The work of {work} never ran. Pass startAt: "{startAt}" to reach its next tick.',
   "warning.neverRan": "The work of {work} never ran. Raise forMs if it needs more time to begin.",

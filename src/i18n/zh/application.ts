@@ -100,6 +100,8 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "work.locks": "锁",
   more: "……另有 {count} 项",
   crashes: "实例崩溃了 {crashes} 次（{causes}）。如果这不是有意的，请捕获这些错误。",
+  searchStopped:
+    "由于数据太多，对未用 service 包装的替身的查找在 {methods} 处中止，可能有遗漏。请减少数据量再运行一次，以便查全。",
   warning: "警告：{warning}",
   "warning.noTick": '“{work}”的工作从未运行。传入 startAt: "{startAt}" 即可覆盖它的下一个触发点。',
   "warning.neverRan": "“{work}”的工作从未运行。如果它需要更长时间才能开始，请调大 forMs。",

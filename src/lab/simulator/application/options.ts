@@ -165,6 +165,11 @@ export interface SimulateReport {
   readonly services: readonly SimulatedCalls[];
   /** Names the work that never ran or was never struck, and the fakes that lack a `service`, each with the remedy. */
   readonly warnings: readonly string[];
+  /**
+   * The methods, such as `db.insert`, whose values used up the budget of the search for fakes that lack a `service`.
+   * `warnings` may then miss such a fake. The field is absent if the search never stopped.
+   */
+  readonly searchStoppedAt?: readonly string[];
 }
 
 const SIMULATED_FAULTS: readonly SimulatedFault[] = ["kill", "freeze", "cut", "deploy", "nodes", "nats", "service"];

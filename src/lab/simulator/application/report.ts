@@ -9,6 +9,7 @@ import type { Tally, UnwrappedFake, WorkName, WorkTally } from "./tally.ts";
 /** The table and the warnings each print at most this many lines. The report itself has all of them. */
 const LINES_MAX = 20;
 const NAME_COLUMNS_MAX = 60;
+const METHODS_NAMED_MAX = 5;
 /** The replicas need a moment to store a new schedule before its first tick. */
 const LEAD_MS_MIN = 2000;
 const LEAD_MS_MAX = 10_000;
@@ -32,6 +33,7 @@ export function reportOfTally(tally: Tally, window: FaultWindow, language: Langu
     work: work.map(({ kind, name, runs, struck }) => ({ kind, name, runs, struck })),
     services: Array.from(tally.services.values(), (row) => ({ ...row })),
     warnings,
+    ...(tally.searchStoppedAt.size > 0 && { searchStoppedAt: [...tally.searchStoppedAt] }),
   };
 }
 
@@ -55,6 +57,11 @@ export function passLines(report: SimulateReport, language: Language): string[] 
   if (crashes > 0) {
     const causes = Object.entries(report.crashCauses).map(([cause, count]) => `${cause} ${count}`);
     lines.push("", printable(translate("crashes", { crashes, causes: causes.join(", ") })));
+  }
+  if (report.searchStoppedAt !== undefined) {
+    const methods = report.searchStoppedAt.slice(0, METHODS_NAMED_MAX).map(nameLabel);
+    if (report.searchStoppedAt.length > methods.length) methods.push("…");
+    lines.push("", translate("searchStopped", { methods: methods.join(", ") }));
   }
   return lines;
 }

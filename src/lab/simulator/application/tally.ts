@@ -46,6 +46,8 @@ export interface Tally {
   readonly services: Map<string, ServiceTally>;
   /** The first one of each source. */
   readonly unwrappedFakes: Map<string, UnwrappedFake>;
+  /** The methods at which the search for unwrapped fakes has used up a budget. */
+  readonly searchStoppedAt: Set<string>;
 }
 
 /** Names may be random, and each seed would then add its own. */
@@ -63,6 +65,7 @@ export const emptyTally = (): Tally => ({
   work: new Map(),
   services: new Map(),
   unwrappedFakes: new Map(),
+  searchStoppedAt: new Set(),
 });
 
 export const workIdOf = ({ kind, name }: WorkName): string => `${kind} ${name}`;
@@ -101,6 +104,10 @@ export function addUnwrappedFakes({ unwrappedFakes }: Tally, fakes: Iterable<Unw
     if (!unwrappedFakes.has(fake.source) && unwrappedFakes.size < NAMES_MAX) unwrappedFakes.set(fake.source, fake);
 }
 
+export function addSearchStops({ searchStoppedAt }: Tally, methods: Iterable<string>): void {
+  for (const method of methods) if (searchStoppedAt.size < NAMES_MAX) searchStoppedAt.add(method);
+}
+
 /** Counts one fault for each work that any of its victims is running. */
 export function countStrike(tally: Tally, victims: readonly { readonly runningWork: readonly string[] }[]): void {
   for (const id of new Set(victims.flatMap(({ runningWork }) => runningWork))) {
@@ -129,4 +136,5 @@ export function addToTally(sum: Tally, added: Tally): void {
     row.struck += struck;
   }
   addUnwrappedFakes(sum, added.unwrappedFakes.values());
+  addSearchStops(sum, added.searchStoppedAt);
 }

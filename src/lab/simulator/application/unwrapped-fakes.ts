@@ -58,9 +58,15 @@ export class UnwrappedFakes {
    * would look like a fake, so only `#ownParts` are examined for the rest of the run.
    */
   #knowsAllSent = true;
+  readonly #stoppedAt = new Set<string>();
 
   get all(): UnwrappedFake[] {
     return [...this.#found.values()];
+  }
+
+  /** The methods with a value that was not searched, because their budget was used up. */
+  get stoppedAt(): string[] {
+    return [...this.#stoppedAt];
   }
 
   /** A replica may wrap a fake after it has received it. */
@@ -85,6 +91,7 @@ export class UnwrappedFakes {
       inspected += members.length;
       if (inspected > membersMax) {
         this.#knowsAllSent = false;
+        this.#stoppedAt.add(method);
         return;
       }
       for (const member of members) if (isObject(member)) parts.add(member);
@@ -94,7 +101,11 @@ export class UnwrappedFakes {
 
   /** `source` is the member or the method that the value comes from, such as "pool.connect". */
   onReceived(value: unknown, source: string, way: Way): void {
-    if (!isObject(value) || this.#receivedBudgets.leftFor(source) <= 0) return;
+    if (!isObject(value)) return;
+    if (this.#receivedBudgets.leftFor(source) <= 0) {
+      this.#stoppedAt.add(source);
+      return;
+    }
     const parts: Part[] = [{ object: value, keys: [] }];
     let inspected = 0;
     for (const { object, keys } of parts) {

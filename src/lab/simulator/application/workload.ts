@@ -25,7 +25,7 @@ import { Replicas } from "./replicas.ts";
 import { inSandbox } from "./sandbox.ts";
 import { SERVICE_TIMEOUT_MS } from "./service-network.ts";
 import { Services } from "./services.ts";
-import { addUnwrappedFakes, type WorkTally } from "./tally.ts";
+import { addSearchStops, addUnwrappedFakes, type WorkTally } from "./tally.ts";
 
 /** What the project's own tests can add to an application. */
 export interface ScriptedApplication extends SimulatedApplication {
@@ -164,6 +164,7 @@ async function playSeed(record: RunRecord, plan: ApplicationFault[]): Promise<vo
   await replicas.stopAll();
   await record.waitWhile(SERVICE_TIMEOUT_MS, () => services.pendingCalls > 0);
   addUnwrappedFakes(record.tally, services.unwrapped.all);
+  addSearchStops(record.tally, services.unwrapped.stoppedAt);
   while (environment.cluster.leader === null) await environment.sleep(100);
   await inTest(record, new ReplicaProcess("check", record), async ({ graft, log }) => {
     await noteNextTicks(record, graft);

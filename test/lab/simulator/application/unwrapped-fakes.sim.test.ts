@@ -1,16 +1,19 @@
 import { Readable } from "node:stream";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { simulate } from "../../../../src/index.ts";
+import { passLines } from "../../../../src/lab/simulator/application/report.ts";
 import { UnwrappedFakes } from "../../../../src/lab/simulator/application/unwrapped-fakes.ts";
 
 /** `fakeOf` returns the fake of the service "sdk", and `use` is what two replicas do with that service. */
-async function warningsOf(fakeOf, use) {
+function reportOf(fakeOf, use) {
   const create = ({ service }) => {
     const sdk = service("sdk", fakeOf(service));
     return { replica: () => use(sdk, service), check: () => void sdk.forCheck };
   };
-  return (await simulate(create, { seeds: 2, replicas: 2, forMs: 0, calmMs: 2000 })).warnings;
+  return simulate(create, { seeds: 2, replicas: 2, forMs: 0, calmMs: 2000 });
 }
+
+const warningsOf = async (fakeOf, use) => (await reportOf(fakeOf, use)).warnings;
 
 class Connection {
   async query() {}
@@ -139,6 +142,17 @@ describe("the budget of a method", () => {
     onTestFinished(() => reads.mockRestore());
     for (let call = 0; call < 50; call++) pass(fakes, prices);
     expect(reads.mock.calls.filter(([object]) => object === prices).length).toBe(6 * 2000);
+  });
+
+  test.each([
+    ["arguments", (sdk) => sdk.save(prices), "sdk.save"],
+    ["results", (sdk) => sdk.all(), "sdk.all"],
+  ])("that large %s have used up is reported and printed, without a warning", async (_, call, method) => {
+    const create = () => ({ save() {}, all: () => prices });
+    const report = await reportOf(create, (sdk) => repeat(7, () => call(sdk)));
+    expect(report).toMatchObject({ searchStoppedAt: [method], warnings: [] });
+    for (const language of ["en", "zh"] as const) expect(passLines(report, language).at(-1)).toContain(method);
+    expect(await reportOf(create, call)).not.toHaveProperty("searchStoppedAt");
   });
 
   test("is not used up by the answers of an idle queue", () => {
