@@ -55,9 +55,16 @@ test("after SIGTERM, a reader that needs several seconds still gets all that the
   expect([watch.code, valuesIn(watch)]).toEqual([0, KEYS]);
 });
 
+test("after SIGTERM, the watch waits for a parent that needs seconds for one block of its socket", async () => {
+  const watch = await stalled("kv", "watch", "large/");
+  setTimeout(() => watch.child.stdout.resume(), 2500);
+  await watch.kill("SIGTERM");
+  expect([watch.code, valuesIn(watch)]).toEqual([0, KEYS]);
+});
+
 test("without a signal, a list and a backup wait for a reader that pauses for seconds", async () => {
   const commands = await Promise.all([stalled("kv", "list", "large/", "--json"), stalled("backup", "-")]);
-  await sleep(3000);
+  await sleep(9000);
   for (const command of commands) {
     expect(command.child.exitCode).toBeNull();
     command.child.stdout.resume();

@@ -91,14 +91,23 @@ export function stopSignal(): AbortSignal {
   return controller.signal;
 }
 
-const STALLED_READER_MS = 1000;
+/** A parent in Node.js reads through a Unix socket, which takes more only after about 200 KiB have been read. */
+const STALLED_READER_MS = 4000;
+
+/**
+ * A socket's timeout starts again if a part of the write was taken since its last check, however long ago. The short
+ * timeout makes that check, so that a reader which stalled before the signal is not waited for twice.
+ */
+function whenStalled(socket: Socket, callback: () => void): void {
+  socket.setTimeout(1, () => socket.setTimeout(STALLED_READER_MS, callback));
+}
 
 /** Resolves even if the stream is broken. After a stop signal, it also resolves if the reader has stalled. */
 const flushed = (stream: NodeJS.WriteStream): Promise<void> =>
   new Promise((resolve) => {
     stream.write("", () => resolve());
-    // A pipe is a socket, whose timeout starts again whenever a part of a write has been taken. A file has no reader.
-    if (stream instanceof Socket) void stopSignalled.then(() => stream.setTimeout(STALLED_READER_MS, resolve));
+    // A pipe is a socket. A file has no reader.
+    if (stream instanceof Socket) void stopSignalled.then(() => whenStalled(stream, resolve));
   });
 
 /** The output of a command that a signal has cut short is incomplete anyway, so even a slow reader gets no longer. */
