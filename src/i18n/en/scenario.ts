@@ -55,6 +55,7 @@ export const SCENARIO_EN = {
   "scenario.failed.notTrue": "The condition was false.",
   "scenario.failed.notInTime": "The condition did not become true within {seconds} s.",
   "scenario.failed.noAnswer": "Expected: success within {seconds} s. Actual: no answer.",
+  "scenario.failed.noRefusal": "Expected: failure with {code} within {seconds} s. Actual: no answer.",
   "scenario.failed.answer": "Expected: success. Actual: {answer}.",
   "scenario.failed.noFailure": "Expected: failure. Actual: {answer}.",
   "scenario.failed.otherFailure": "Expected: failure with {code}. Actual: {answer}.",

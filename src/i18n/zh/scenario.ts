@@ -53,6 +53,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.failed.notTrue": "这一条此刻不成立。",
   "scenario.failed.notInTime": "等了 {seconds} 秒，这一条仍不成立。",
   "scenario.failed.noAnswer": "预期：{seconds} 秒内成功。实际：没有答复。",
+  "scenario.failed.noRefusal": "预期：{seconds} 秒内以 {code} 失败。实际：没有答复。",
   "scenario.failed.answer": "预期：成功。实际：{answer}。",
   "scenario.failed.noFailure": "预期：失败。实际：{answer}。",
   "scenario.failed.otherFailure": "预期：以 {code} 失败。实际：{answer}。",

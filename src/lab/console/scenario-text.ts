@@ -103,7 +103,12 @@ function reasonLines(translate: Translate, failure: ScenarioFailure): string[] {
   }
 }
 
-function answerLine(translate: Translate, { answer, withinMs }: Extract<ScenarioFailure, { type: "answer" }>): string {
+function answerLine(
+  translate: Translate,
+  { answer, withinMs, code }: Extract<ScenarioFailure, { type: "answer" }>,
+): string {
+  if (code !== undefined)
+    return translate("scenario.failed.noRefusal", { code: shown(code), seconds: seconds(withinMs) });
   if (answer === null) return translate("scenario.failed.noAnswer", { seconds: seconds(withinMs) });
   return translate("scenario.failed.answer", { answer: answerText(translate, answer) });
 }

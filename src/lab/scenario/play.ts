@@ -39,8 +39,13 @@ export type ScenarioFailure = {
 } & (
   | ({ readonly type: "notTrue" } & ActualState)
   | ({ readonly type: "notInTime"; readonly withinMs: number } & ActualState)
-  /** `answer` is null if none arrived in time. */
-  | { readonly type: "answer"; readonly withinMs: number; readonly answer: ScenarioAnswer | null }
+  /** `answer` is null if none arrived in time. `code` is present if the request should have failed with it. */
+  | {
+      readonly type: "answer";
+      readonly withinMs: number;
+      readonly answer: ScenarioAnswer | null;
+      readonly code?: string;
+    }
   /** The request should have failed, with `code` unless that is null. */
   | { readonly type: "noFailure"; readonly code: string | null; readonly answer: ScenarioAnswer }
   | {
@@ -258,7 +263,7 @@ class Play {
     if (how === "begin") return;
     const answer = await this.#answerOf([pending], withinMs).then(([first = null]) => first);
     if (how === "try") return;
-    if (how === "fail") return failed(answer, code);
+    if (how === "fail") return failed(answer, code, withinMs);
     if (answer?.type !== "done") throw new Failed({ type: "answer", withinMs, answer });
     if (operation.type === "read" && operation.value !== undefined && operation.value !== answer.value)
       throw new Failed({ type: "value", key: operation.key, expected: [operation.value], value: answer.value });
@@ -398,11 +403,13 @@ const QUERY_MS = 10_000;
 const AUDIT_MS = 30_000;
 const RESTART_MS = 10_000;
 
-function failed(answer: ScenarioAnswer | null, code: string | null): void {
-  if (answer === null && code === null) return;
-  const isRight = answer !== null && answer.type !== "done" && (code === null || answer.code === code);
-  if (isRight) return;
-  throw new Failed(answer === null ? { type: "answer", withinMs: 0, answer } : { type: "noFailure", code, answer });
+function failed(answer: ScenarioAnswer | null, code: string | null, withinMs: number): void {
+  if (answer === null) {
+    if (code !== null) throw new Failed({ type: "answer", withinMs, answer, code });
+    return;
+  }
+  const isRight = answer.type !== "done" && (code === null || answer.code === code);
+  if (!isRight) throw new Failed({ type: "noFailure", code, answer });
 }
 
 function problemOf(error: unknown): Problem {

@@ -97,13 +97,15 @@ export class ScenarioRequests implements RequestTarget {
   async remove(id: string, timeoutMs = CHANGE_MS): Promise<ScenarioAnswer> {
     const { cluster, loop } = this.#environment;
     const deadlineMs = loop.nowMs + timeoutMs;
+    // The refusal must come while the scenario still waits for it.
+    const lastTryMs = deadlineMs - 2 * POLL_MS;
     for (;;) {
       const leftMs = deadlineMs - loop.nowMs;
       const answer = await this.#atLeader(({ driver }) => driver?.changeMembers({ type: "remove", id }, leftMs));
       if (answer.type !== "refused" || answer.code !== "NOT_LEADER") return answer;
       do await this.#environment.sleep(POLL_MS);
-      while (cluster.leader === null && loop.nowMs < deadlineMs);
-      if (loop.nowMs >= deadlineMs) return answer;
+      while (cluster.leader === null && loop.nowMs < lastTryMs);
+      if (loop.nowMs >= lastTryMs) return answer;
     }
   }
 

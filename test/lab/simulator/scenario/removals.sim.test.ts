@@ -88,3 +88,12 @@ test("a removal succeeds if a disk returns half a second before the timeout", ()
 
 test("a removal goes on under the next leader if a transfer overtakes its check", () =>
   play(3, "begin remove n3; try transfer n2; wait n3 not member"));
+
+test("a removal that finds no next leader is refused before its line's time is up", () =>
+  play(3, "crash n2 n3; remove n3 fails with NOT_LEADER; restart n2 n3; wait leader; expect n3 voter"));
+
+test("a request that should be refused, and gets no answer, is reported with its code and its time", async () => {
+  const text = "cluster of 3\nwait leader\npause all\nwrite a = 1 fails with OVERLOADED within 1s";
+  const { failure } = await simulateScenario(parseScenario(text), { seed: 1 });
+  expect(failure).toMatchObject({ type: "answer", answer: null, code: "OVERLOADED", withinMs: 1000 });
+});
