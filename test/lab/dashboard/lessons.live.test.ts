@@ -112,7 +112,8 @@ const PICTURES = {
     "L1:11 F1:11 F1:11 |",
     "L1:11 F1:11 F1:11 | 2 heartbeat",
     "L1:11 F1:11 F1:11 |",
-    "L1:11 L2:112 F2:112? |",
+    "L1:11 L2:112? F2:11 | 1 appendEntries!",
+    "L1:11 L2:112 F2:112 |",
     "L1:11 L2:1122 F2:1122? |",
     "L1:11 L2:1122 F2:1122? |",
     "L1:11 L2:1122 F2:1122? |",
@@ -248,7 +249,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await page.getByRole("button", { name: "Step 9 of 9" }).tap();
       await tapNext(page);
       await expect.poll(() => menu.inputValue()).toBe("9. Reads");
-      await page.getByRole("button", { name: "Step 7 of 10" }).tap();
+      await page.getByRole("button", { name: "Step 8 of 11" }).tap();
       await shows(page, "#client").toMatch(/stale read x → 1.*read x no answer/);
       await page.goBack();
       await expect.poll(() => menu.inputValue()).toBe("1. An election");

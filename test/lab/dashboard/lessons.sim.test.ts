@@ -94,9 +94,10 @@ test("in the lesson reads, each read is answered in the step whose caption says 
     .map(({ type, sentMs, answer }) => [type, stepAt(sentMs), stepAt(answer.atMs), answer.value ?? answer.type]);
   expect(reads).toEqual([
     ["read", 2, 3, "1"],
-    ["staleRead", 6, 6, "1"],
-    ["read", 7, 8, "refused"],
-    ["read", 9, 9, "2"],
+    ["read", 4, 5, "1"],
+    ["staleRead", 7, 7, "1"],
+    ["read", 8, 9, "refused"],
+    ["read", 10, 10, "2"],
   ]);
 });
 
