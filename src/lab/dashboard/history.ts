@@ -46,7 +46,7 @@ function countUpTo(records: readonly TraceRecord[], atMs: number): number {
   return low;
 }
 
-const byName = new Intl.Collator("en", { numeric: true }).compare;
+export const byName = new Intl.Collator("en", { numeric: true }).compare;
 
 export class DashboardHistory {
   #byNode = new Map<string, TraceRecord[]>();

@@ -206,6 +206,7 @@ describe("a replay", () => {
 
   test.each([
     ["add n4", "learner n4, joint, voter n4", []],
+    ["partition n1 | n2 n3\nbegin add n4\nwait 4s\nexpect leader != n1", "learner n4", []],
     ["remove n2", "same, joint, removed n2", ["n2"]],
     ["remove n1", "same, joint, removed n1", ["n1"]],
     ["remove n2\nrestart n1 n3\nwait leader", "same, joint, removed n2", ["n2"]],

@@ -4,9 +4,10 @@ import { configurationAt, type Log } from "../../../lib/raft/core/log.ts";
 import { allMembers } from "../../../lib/raft/core/quorum.ts";
 import { configurationIn, type ServerState } from "../../../lib/raft/core/state.ts";
 import { type Configuration, isJoint, type Member, sameMember } from "../../../lib/raft/core/types.ts";
+import { byName } from "../history.ts";
 import type { ConfigurationChange, MemberIds, Membership, ShownEntry } from "./format.ts";
 
-const idsOf = (members: readonly Member[]): string[] => members.map(({ id }) => id);
+const idsOf = (members: readonly Member[]): string[] => members.map(({ id }) => id).sort(byName);
 
 const memberIdsOf = ({ voters, outgoing, learners }: Configuration): MemberIds => ({
   voters: idsOf(voters),
@@ -43,7 +44,7 @@ export const shownConfiguration = (
 /** Records the members as the latest leader has them. A removed node cannot be asked, because it may never be told. */
 export class MembershipLog {
   readonly all: Membership[] = [];
-  /** The ids that have been members at any time. */
+  /** The ids that have been in a committed configuration. */
   readonly #known = new Set<string>();
   #term = 0;
   #latest = "";
@@ -57,7 +58,7 @@ export class MembershipLog {
     const removedBefore = this.all.at(-1)?.removed ?? [];
     const committed = idsOf(allMembers(configurationAt(state.log, state.commitIndex)));
     const present = [...idsOf(allMembers(configuration)), ...committed.filter((id) => !removedBefore.includes(id))];
-    for (const id of present) this.#known.add(id);
+    for (const id of committed) this.#known.add(id);
     const members = { ...memberIdsOf(configuration), removed: [...this.#known].filter((id) => !present.includes(id)) };
     const text = JSON.stringify(members);
     if (text !== this.#latest) this.all.push({ atMs, ...members });
