@@ -22,7 +22,8 @@ const SWEEP = "failover --case pause --election-timeout 150-300,500-1000 --nodes
 /** Maps the name of each run, which is also the folder of its results, to its arguments. */
 export const RUNS = {
   fleet: `${DEPLOYED} --case fleet-puts,fleet-locks,lock,fan-out`,
-  deployed: `${DEPLOYED} --trials 1 --case puts,gets,memory,latency,lock-latency,large,kill,stop,term,hand-over`,
+  deployed: `${DEPLOYED} --trials 1 --case puts,gets,memory,latency,lock-latency,large,hand-over`,
+  signals: "deployed --peers etcd,jetstream --runs 3 --trials 1 --case kill,stop,term",
   idle: "deployed --peers etcd,jetstream --seconds 3 --case idle",
   neighbours: "neighbours --lines 100mbit --case reads,writes,watches,resumes,burst,locks",
   degraded: "degraded",
@@ -75,11 +76,14 @@ const WITHOUT_FLOOR = [
   ["right after the start", ["puts/s, 256 concurrent, without warm-up", "每秒写入，256 个并发，未预热"]],
   ["concurrent gets", ["gets/s, 256 concurrent", "每秒读取，256 个并发"]],
   ["16 clients", ["hand-overs/s of one lock, 16 clients", "一把锁的每秒交接，16 个客户端"], ["etcd"]],
+  ["lead(), p50", ["planned hand-over of `lead()`, ms", "`lead()` 的计划内交接（毫秒）"], []],
+  ["largest member", ["largest member after load, MiB", "负载之后最大成员的内存（MiB）"]],
+];
+
+const SIGNALS = [
   ["kill -9, p50", ["writer's wait at `kill -9`, ms", "`kill -9` 时写入方的等待（毫秒）"]],
   ["SIGSTOP, p50", ["writer's wait at SIGSTOP, ms", "SIGSTOP 时写入方的等待（毫秒）"]],
   ["SIGTERM, p50", ["writer's wait at SIGTERM, ms", "SIGTERM 时写入方的等待（毫秒）"]],
-  ["lead(), p50", ["planned hand-over of `lead()`, ms", "`lead()` 的计划内交接（毫秒）"], []],
-  ["largest member", ["largest member after load, MiB", "负载之后最大成员的内存（MiB）"]],
 ];
 
 const IDLE = [
@@ -214,6 +218,10 @@ export const TABLES = {
       "规模 | 每秒写入 | 最大节点的内存（MiB） | 跟随者重启（毫秒） | 丢失租约的次数",
     ],
     rows: [growth(1_000_000, "keys", "个键"), ...[100, 1000].map((size) => growth(size, "clients", "个客户端"))],
+  },
+  signals: {
+    head: ["measure | graft-ts | etcd | JetStream", "指标 | graft-ts | etcd | JetStream"],
+    rows: SIGNALS.map(([title, label]) => row(label, "signals", rates(title, "graft-ts", ...STORES))),
   },
   failover: {
     head: ["fault | new leader | first write | lease", "故障 | 新领导者 | 首次写入 | 租约"],
