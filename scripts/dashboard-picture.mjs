@@ -1,4 +1,5 @@
-// Makes docs/images/dashboard.webp: the dashboard of a real cluster, in the replay of an election during a partition.
+// Makes the manual's pictures of the dashboard: a real cluster, in the replay of an election during a partition.
+// The Chinese one needs a Chinese font, such as Debian's fonts-noto-cjk.
 //   npm run picture
 import { launchChromium } from "./chromium.mjs";
 import { startDashboardCluster } from "./dashboard-cluster.mjs";
@@ -32,6 +33,10 @@ try {
   await page.goto(cluster.url);
   await stage(page);
   await savePicture(page, "docs/images/dashboard.webp");
+  await page.locator("#language").click();
+  await page.mouse.move(0, 0);
+  await page.locator("#why", { hasText: "任期" }).waitFor();
+  await savePicture(page, "docs/images/dashboard.zh-CN.webp");
 } finally {
   await Promise.all([browser.close(), cluster.stop()]);
 }
