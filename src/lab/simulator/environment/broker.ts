@@ -154,9 +154,9 @@ export class SimulatedBroker implements LinkServer {
     });
   }
 
-  /** Called when a client's subscription reaches the broker. */
+  /** Called when a client's subscription reaches the broker, which may have noticed the client's death before. */
   subscribe(subscription: SimulatedSubscription): void {
-    this.#subscriptions.add(subscription);
+    if (this.#links.has(subscription.link)) this.#subscriptions.add(subscription);
   }
 
   unsubscribe(subscription: SimulatedSubscription): void {

@@ -225,6 +225,20 @@ describe("the simulated NATS", () => {
     expect(answers).toEqual([true]);
   });
 
+  test("a subscription that is still on its way when its process is killed does not outlive the connection", async () => {
+    const { loop, connect } = network();
+    const asking = connect("a");
+    const killed = connect("b");
+    const answers: boolean[] = [];
+    asking.subscribe("inbox", ({ isNoResponders }) => answers.push(isNoResponders), nothing);
+    killed.subscribe("q", nothing, nothing, "group");
+    killed.abandon(0, false);
+    await loop.run(10);
+    asking.publish("q", bytes("x"), "inbox");
+    await loop.run(100);
+    expect(answers).toEqual([true]);
+  });
+
   test("a cut link drops messages, and a client notices a lost connection, reconnects and subscribes again", async () => {
     const { loop, connect, conditions } = network();
     const a = connect("a");
