@@ -96,6 +96,7 @@ const rates = (title, ...names) => names.map((name) => [`${title}: ${name}`, "ra
 
 /** @type {(title: string) => Row["run"]} */
 function runOf(title) {
+  if (SIGNALS.some(([signal]) => signal === title)) return "signals";
   if (title.includes("idle")) return "idle";
   return title.includes("64 connections") || title.includes("16 clients") ? "fleet" : "deployed";
 }
@@ -220,8 +221,8 @@ export const TABLES = {
     rows: [growth(1_000_000, "keys", "个键"), ...[100, 1000].map((size) => growth(size, "clients", "个客户端"))],
   },
   signals: {
-    head: ["measure | graft-ts | etcd | JetStream", "指标 | graft-ts | etcd | JetStream"],
-    rows: SIGNALS.map(([title, label]) => row(label, "signals", rates(title, "graft-ts", ...STORES))),
+    head: ["measure | graft-ts | etcd | JetStream | redlock", "指标 | graft-ts | etcd | JetStream | redlock"],
+    rows: SIGNALS.map(deployedRow),
   },
   failover: {
     head: ["fault | new leader | first write | lease", "故障 | 新领导者 | 首次写入 | 租约"],

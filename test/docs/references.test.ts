@@ -77,7 +77,5 @@ test.each(["docs/internals/architecture.md", "docs/zh/internals/architecture.md"
 test.each(["README.md", "README.zh-CN.md"])("%s quotes its figures from docs/reference/benchmarks.md", (page) => {
   const rows = matchesOf(read(page), /^\| [^|]+ ((?:\| [\d.–]+ ){4}\|)$/gm).flat();
   expect(rows.length).toBeGreaterThan(2);
-  // The table of failovers has no column for redlock.
-  const measured = rows.map((figures) => figures.replace(/ – \|$/, ""));
-  expect(measured.filter((figures) => !read("docs/reference/benchmarks.md").includes(figures))).toEqual([]);
+  expect(rows.filter((figures) => !read("docs/reference/benchmarks.md").includes(figures))).toEqual([]);
 });
