@@ -17,6 +17,7 @@ export const RELEASES = {
   "0.7.0": { ...BUILD, commit: "922fae34283542392f9e8433fa7e6cd3dcc77ebd" },
   "0.8.0": { ...BUILD, commit: "c66c80a8a7c016de37012fd76c91e11f4074e9c6" },
   "0.9.0": { ...BUILD, commit: "065570be1a602868d667ff8a4d68cad9cf29ad3c" },
+  "0.10.0": { ...BUILD, commit: "86faeaa78ebc0829cd3a62bf44993948c9ea5cff" },
 };
 
 /** Returns the version `first` and all later ones. */

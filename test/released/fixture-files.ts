@@ -26,7 +26,7 @@ export function fixturesOf<Manifest>(commit: string) {
   /** Returns a copy that is removed after the test. */
   async function dataFolderOf(id: string): Promise<string> {
     const folder = join(await testFolder(), id);
-    mkdirSync(folder);
+    mkdirSync(folder, { recursive: true });
     for (const file of readdirSync(join(root, id)))
       writeFileSync(join(folder, basename(file, ".gz")), unzipped(id, file));
     return folder;

@@ -1,7 +1,8 @@
 /**
  * Writes the fixtures of a release with feature level 3: the data folders of a three-node cluster with namespaces,
- * shared locks and counters, a backup, a restored folder, a recording, a sample of its NATS messages, and the names
- * that it exports. DIST_OF_THE_RELEASE must lie in a checkout of the release, because its API reports are read too.
+ * shared locks and counters, a backup, a restored folder, a recording, the removal of a member, a sample of its NATS
+ * messages, and the names that it exports. DIST_OF_THE_RELEASE must lie in a checkout of the release, because its API
+ * reports are read too.
  *
  *     node test/released/write-level-3-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
  *
@@ -138,11 +139,22 @@ await release.restore(file, { dataDir: join(data, "restored"), maxTtlMs: 0 });
 copyFolder(join(data, "restored"), join(target, "restored"));
 
 // A restored cluster has no old log, so it sends a snapshot to a node that joins.
-await start("restored", { cluster: { name: "fixture" } });
-await start("joined", { cluster: { name: "fixture" }, join: true });
-await tap.flush();
+const restored = await start("restored", { cluster: { name: "fixture" } });
+const joined = await start("joined", { cluster: { name: "fixture" }, join: true });
 
-const manifest = { clusterId, voters, namespaces, listed, clients, status, frames: sampleOfFrames(traffic) };
+// The removal of a voter leaves its check in the leader's log and in its recording.
+joined.on("error", () => undefined);
+const { client: members } = await release.connectMembers(access);
+await members.remove("joined");
+await tap.flush();
+const isRemoval = ({ subject, hex }) => subject.endsWith(".members") && hex.includes(hexOf('"remove"'));
+const removal = traffic.findLast(isRemoval).hex;
+copyZipped(await restored.dumpRecording(join(data, "removal.graft")), join(target, "removal.graft"));
+await restored.close();
+copyFolder(join(data, "restored"), join(target, "after-removal/restored"));
+
+const frames = sampleOfFrames(traffic);
+const manifest = { clusterId, voters, namespaces, listed, clients, status, removal, frames };
 const writeJson = (name, value) => writeFileSync(join(target, name), `${JSON.stringify(value, null, 2)}\n`);
 writeJson("manifest.json", manifest);
 
