@@ -100,6 +100,7 @@ export type {
   StoreUsage,
 } from "./lib/operations/operator/node-status.ts";
 export { clusterStatus } from "./lib/operations/operator/status.ts";
+export type { OtherCluster } from "./lib/operations/operator/strangers.ts";
 export { createProbes, type ProbeRequest, type ProbeResponse, type Probes } from "./lib/operations/probes/probes.ts";
 export type { Health } from "./lib/operations/probes/sample.ts";
 export type { Cause, RoleName } from "./lib/raft/core/effect.ts";

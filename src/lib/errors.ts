@@ -53,14 +53,16 @@ export type ErrorCode =
   /** A cluster of this name already runs on these NATS servers. Nothing was started. Choose another name. */
   | "CLUSTER_EXISTS"
   /**
-   * A restore or a rescue has replaced this node's cluster, and the successor is running, so the node has stopped. Move
-   * its folder away, and let it `join` with an empty one.
+   * A restore or a rescue has replaced this node's cluster, so the node has stopped, and refuses its folder from now
+   * on. Move the folder away, and let the node `join` with an empty one. If the other cluster was a stray copy, stop
+   * it and delete `values.file`.
    */
   | "CLUSTER_SUPERSEDED"
   /**
    * This node's cluster was made by a restore or a rescue, and the nodes in `values.nodes` still run the cluster
    * that it replaces. Nothing was started. Stop those nodes or lock them out. If this is a copy for a test,
-   * restore it under another name.
+   * restore it under another name. If `values.reason` is "secondRestore", those nodes were restored from the same
+   * cluster as this folder, and the refusal is final: let the node `join` them with an empty folder.
    */
   | "OLD_CLUSTER_RUNNING"
   /** A restore needs an empty folder, and this one holds `values.file`. Nothing was changed. Use another folder. */

@@ -159,7 +159,12 @@ describe.skipIf(natsServerMissing || process.platform !== "linux")("on Linux wit
       await write(0);
       const byCommand = await runCommand();
       expect(byCommand.info).toMatchObject({ type: "backup" });
-      const download = new Download({ channel, clusterId: clusterId ?? "", node: leader ?? "", timeoutMs: 10_000 });
+      const download = new Download({
+        channel,
+        clusterId: clusterId ?? "",
+        node: { id: leader ?? "" },
+        timeoutMs: 10_000,
+      });
       const copy = async (): Promise<void> => {
         for await (const _ of download.chunks(await download.open()));
       };

@@ -8,7 +8,12 @@ import { translatorFor } from "../../i18n/messages.ts";
 import { alarmText, statusTranslator } from "../../i18n/status-messages.ts";
 import { printable, tableLines } from "../../i18n/text-width.ts";
 import { whySentence } from "../../i18n/why-sentence.ts";
-import { type ClusterStatus, latestAnswer, type MemberStatus } from "../../lib/operations/operator/cluster-status.ts";
+import {
+  type ClusterStatus,
+  isNonMember,
+  latestAnswer,
+  type MemberStatus,
+} from "../../lib/operations/operator/cluster-status.ts";
 import type { NodeStatus, StoreUsage } from "../../lib/operations/operator/node-status.ts";
 import { MEMORY_ALARM_LEVEL, MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
 import { formatSize } from "../args/limit-values.ts";
@@ -23,7 +28,8 @@ export function statusLines(status: ClusterStatus, language: Language): string[]
   const translate = statusTranslator(language);
   const header = COLUMNS.map((column) => translate(`column.${column}`));
   const table = nodes.length === 0 ? [] : tableLines([header, ...nodes.map((node) => cellsOf(node, language))]);
-  const sections = [verdictOf(status, language), table, notesOf(status, language)].filter((lines) => lines.length > 0);
+  const verdict = [...verdictOf(status, language), ...strangerLines(status, language)];
+  const sections = [verdict, table, notesOf(status, language)].filter((lines) => lines.length > 0);
   // The notes quote text that came over the network.
   return sections.flatMap((lines, at) => (at === 0 ? lines : ["", ...lines])).map(printable);
 }
@@ -43,6 +49,23 @@ function verdictOf({ cluster, state, leader, term, missingQuorum }: ClusterStatu
   return [translate(verdict, values), ...lines, translate("missing.majorityAdvice")];
 }
 
+/** Without a quorum it is not known which nodes are the stray ones, so the operator is not told to stop any. */
+function strangerLines({ state, clusterId, nodes, otherClusters = [] }: ClusterStatus, language: Language): string[] {
+  const translate = statusTranslator(language);
+  const hasQuorum = state !== "noQuorum";
+  const lines = otherClusters.map((other) =>
+    translate(hasQuorum && !other.hasQuorum ? "stranger.cluster" : "stranger.undecided", {
+      clusterId: clusterId ?? "",
+      otherId: other.clusterId,
+      nodes: other.nodes.join(", "),
+    }),
+  );
+  // A leader that removes itself is no member either, and steps down by itself.
+  const former = nodes.filter(({ problem, role }) => problem === "notMember" && role !== "leader");
+  if (!hasQuorum || former.length === 0) return lines;
+  return [...lines, translate("stranger.former", { nodes: former.map(({ id }) => id).join(", ") })];
+}
+
 function cellsOf(
   { id, role, term, appliedIndex, lag, version, detail, problem }: MemberStatus,
   language: Language,
@@ -54,7 +77,8 @@ function cellsOf(
 }
 
 function notesOf(status: ClusterStatus, language: Language): string[] {
-  const { nodes, alarms, lastLeaderChange: why } = status;
+  const { alarms, lastLeaderChange: why } = status;
+  const nodes = status.nodes.filter((node) => node.detail === null || !isNonMember(node));
   const translate = statusTranslator(language);
   const notes: string[] = [];
   const latest = latestAnswer(status);

@@ -314,7 +314,9 @@ export const EN = {
   "error.NODE_REMOVED":
     "{node} was removed from the cluster {cluster}, so it does not run any more. To add it again, start it with --join and an empty folder instead of {folder}.",
   "error.CLUSTER_SUPERSEDED":
-    "a restore or a rescue has replaced the cluster {cluster} of {node}, and {successor} runs the new one, so {node} does not run any more. To add it to the new cluster, start it with --join and an empty folder instead of {folder}.",
+    "a restore or a rescue has replaced the cluster {cluster} of {node}, and {successor} was seen running the new one, so {node} does not run any more. To add it to the new cluster, start it with --join and an empty folder instead of {folder}. If the other cluster was a stray copy, stop it and delete {file}.",
+  "error.secondRestore":
+    "the cluster {cluster} has already been restored or rescued, and was seen running on {nodes}, so {node} does not start on {folder}. Only one node needs the data: start the others with --join and an empty folder. To replace that cluster instead, and lose its writes, stop it, and then restore again or delete {file}.",
   "error.OLD_CLUSTER_RUNNING":
     "the cluster {cluster} that this one replaces is still running ({nodes}); nothing was started. Stop those nodes or lock them out. If this is a copy for a test, restore it with another --name.",
   "error.DATA_FOLDER_NOT_EMPTY":

@@ -33,6 +33,13 @@ export const STATUS_EN = {
   "missing.stuckChangeAdvice":
     'If that is impossible, use graft rescue: see "A change of members is stuck" in docs/recovery.md.',
 
+  "stranger.cluster":
+    "Left over from another cluster of this name ({otherId}), which has no quorum: {nodes}. Stop each such process, and keep it from starting again. Members with the same ids must keep running.",
+  "stranger.undecided":
+    "Two clusters answer under this name. This status describes {clusterId}, and the other one, {otherId}, runs on {nodes}. Stop the one that you do not want, because clients may write to either.",
+  "stranger.former":
+    "Running on the data folder of a removed or replaced member: {nodes}. Stop each such process, and keep it from starting again. Members with the same ids must keep running.",
+
   "column.node": "node",
   "column.role": "role",
   "column.term": "term",

@@ -296,7 +296,9 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.NODE_REMOVED":
     "{node} 已被移出集群 {cluster}，不再运行。要重新加入，请不要沿用 {folder}，换一个空目录，加上 --join 启动。",
   "error.CLUSTER_SUPERSEDED":
-    "{node} 所在的集群 {cluster} 已被恢复或抢救出的新集群取代，{successor} 正在运行新集群，因此 {node} 不再运行。要加入新集群，请改用空目录（而不是 {folder}）并加上 --join 启动。",
+    "{node} 所在的集群 {cluster} 已被恢复或抢救出的新集群取代，已发现 {successor} 在运行新集群，因此 {node} 不再运行。要加入新集群，请改用空目录（而不是 {folder}）并加上 --join 启动。如果那个集群只是误启动的副本，请先停止它，再删除 {file}。",
+  "error.secondRestore":
+    "集群 {cluster} 已经恢复或抢救过，并且已发现它在 {nodes} 上运行，因此 {node} 不会用 {folder} 启动。只需在一个节点上恢复数据，其余节点请用空目录加上 --join 启动。如果确实要取代那个集群并放弃它的写入，请先停止它，再重新恢复或删除 {file}。",
   "error.OLD_CLUSTER_RUNNING":
     "被取代的旧集群 {cluster} 仍在运行（{nodes}），本节点没有启动。请先停止这些节点，或禁止它们连接。如果这只是测试用的副本，请换一个 --name 重新恢复。",
   "error.DATA_FOLDER_NOT_EMPTY": "目录 {folder} 不是空的，其中有 {file}。没有做任何改动。请恢复到空目录。",

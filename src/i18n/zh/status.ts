@@ -27,6 +27,13 @@ export const STATUS_ZH = {
   "missing.majorityAdvice": "如果多数派已永久丢失，请使用 graft rescue，见 docs/zh/recovery.md 的“用幸存节点抢救”。",
   "missing.stuckChangeAdvice": "如果无法做到，请使用 graft rescue，见 docs/zh/recovery.md 的“成员变更卡住了”。",
 
+  "stranger.cluster":
+    "以下节点是另一个同名集群（{otherId}）遗留的，该集群已没有多数派：{nodes}。请停止这些进程，并防止它们再次启动。id 相同的成员应继续运行。",
+  "stranger.undecided":
+    "有两个集群以此名称应答。这里显示的是 {clusterId} 的状态；另一个集群 {otherId} 运行在 {nodes} 上。客户端可能写入其中任何一个，请停止不需要的那个。",
+  "stranger.former":
+    "以下节点运行在已被移除或替换的成员的数据目录上：{nodes}。请停止这些进程，并防止它们再次启动。id 相同的成员应继续运行。",
+
   "column.node": "节点",
   "column.role": "角色",
   "column.term": "任期",

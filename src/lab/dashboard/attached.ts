@@ -147,7 +147,7 @@ class RemoteObserver {
     };
     this.#send("trace", Buffer.from(JSON.stringify(query)), (bytes, atMs) => {
       const reply = traceFrom(bytes);
-      if (reply === null) return;
+      if (reply === null || this.poller.isFromNonMember(reply)) return;
       this.#tracedAtMs = atMs;
       this.#timing = reply.timing;
       this.#nodes.addTrace(reply, atMs);
@@ -164,7 +164,8 @@ class RemoteObserver {
     });
     if (this.feed.leaderships.at(-1)?.why !== null) return;
     this.#send("status", EMPTY, (bytes) => {
-      const why = statusFrom(bytes)?.lastLeaderChange;
+      const status = statusFrom(bytes);
+      const why = status === null || this.poller.isFromNonMember(status) ? null : status.lastLeaderChange;
       if (why?.evidence) this.feed.explain(why, this.#timing.heartbeatMs);
     });
   }

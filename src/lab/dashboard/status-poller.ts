@@ -5,7 +5,9 @@
 import { alarmText } from "../../i18n/status-messages.ts";
 import { hasCode } from "../../lib/client/calls/store-access.ts";
 import type { OperatorChannel } from "../../lib/operations/operator/channel.ts";
+import { isNonMember, type MemberStatus } from "../../lib/operations/operator/cluster-status.ts";
 import { requestJobs } from "../../lib/operations/operator/jobs.ts";
+import type { NodeStatus } from "../../lib/operations/operator/node-status.ts";
 import { requestStatus } from "../../lib/operations/operator/status.ts";
 import { type Feed, inBothLanguages } from "./feed.ts";
 import type { ObserverEnvironment } from "./lab-observer.ts";
@@ -24,6 +26,7 @@ export class StatusPoller {
   #stopPolling: (() => void) | null = null;
   #isPolling = false;
   #refusedUntilMs = 0;
+  #nodes: readonly MemberStatus[] = [];
 
   constructor(feed: Feed, environment: ObserverEnvironment, channel: () => Promise<OperatorChannel>) {
     this.#feed = feed;
@@ -37,6 +40,17 @@ export class StatusPoller {
     if (isWatched) void this.#poll();
   }
 
+  /**
+   * Whether the latest status shows that the sender of a reply is no member, although it may have a member's id. Two
+   * processes of one id cannot be told apart if both run a version before 0.11.
+   */
+  isFromNonMember({ id, incarnation }: Pick<NodeStatus, "id" | "incarnation">): boolean {
+    const senders = this.#nodes.filter(
+      (node) => node.id === id && node.detail && node.detail.incarnation === incarnation,
+    );
+    return senders.length > 0 && senders.every(isNonMember);
+  }
+
   async #poll(): Promise<void> {
     const { filter } = this;
     if (this.#isPolling || this.#environment.nowMs() < this.#refusedUntilMs) return;
@@ -44,6 +58,7 @@ export class StatusPoller {
     try {
       const channel = await this.#channel();
       const status = await requestStatus(channel);
+      this.#nodes = status.nodes;
       const alarms = status.alarms.map((alarm) => inBothLanguages((language) => alarmText(alarm, language)));
       this.#feed.set({ type: "alarms", alarms });
       this.#feed.set({ type: "jobs", filter, view: await requestJobs(channel, status, { filter }, JOBS_TIMEOUT_MS) });

@@ -2,9 +2,11 @@
  * Reads the delays of a running cluster from its nodes. It only sends the operator's requests `status` and `delays`.
  */
 import { isGraftError } from "../../lib/errors.ts";
+import { addresseeOf } from "../../lib/operations/operator/addressing.ts";
 import type { OperatorChannel } from "../../lib/operations/operator/channel.ts";
-import type { ClusterStatus } from "../../lib/operations/operator/cluster-status.ts";
+import { type ClusterStatus, isNonMember } from "../../lib/operations/operator/cluster-status.ts";
 import { delaysFrom, type NodeDelays } from "../../lib/operations/operator/node-delays.ts";
+import type { NodeStatus } from "../../lib/operations/operator/node-status.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { TimingSetting } from "./conditions.ts";
 
@@ -34,18 +36,19 @@ export async function readDelays(
   status: ClusterStatus,
   timeoutMs: number,
 ): Promise<ClusterDelays> {
-  const members = status.nodes.filter(({ problem }) => problem !== "otherCluster" && problem !== "notMember");
+  const members = status.nodes.filter((node) => !isNonMember(node));
   const reports = new Map<NodeId, NodeDelays>();
-  const request = async (id: NodeId): Promise<void> => {
+  const request = async (node: NodeStatus): Promise<void> => {
     try {
       const isAnswer = (bytes: Uint8Array): boolean => delaysFrom(bytes) !== null;
-      const delays = delaysFrom(await channel.request("delays", id, new Uint8Array(), timeoutMs, isAnswer));
-      if (delays !== null) reports.set(id, delays);
+      const reply = await channel.request("delays", addresseeOf(node), new Uint8Array(), timeoutMs, isAnswer);
+      const delays = delaysFrom(reply);
+      if (delays !== null) reports.set(node.id, delays);
     } catch (error) {
       if (!isGraftError(error) || !NO_REPORT.includes(error.code)) throw error;
     }
   };
-  await Promise.all(members.filter(({ detail }) => detail?.report).map(({ id }) => request(id)));
+  await Promise.all(members.map(({ detail }) => detail?.report && request(detail)));
   const worst = (name: DelayName): WorstDelay | null => {
     const all = [...reports].flatMap(([node, { [`${name}Ms` as const]: ms, coveredMs }]) =>
       ms === null ? [] : { ms: Math.ceil(ms), node, coveredMs: Math.round(coveredMs) },

@@ -33,6 +33,7 @@ import type { StoreCoordinator } from "./server/coordinator/coordinator.ts";
 
 export interface InspectorDeps {
   readonly id: NodeId;
+  readonly incarnation: string;
   readonly version: string;
   readonly link: Pick<NatsLink, "isUp">;
   readonly store: Store;
@@ -89,11 +90,11 @@ export class NodeInspector {
   }
 
   status(): NodeStatus {
-    const { id, version, link } = this.#deps;
+    const { id, incarnation, version, link } = this.#deps;
     const { running } = this;
     const store = usageOf(this.#deps.store.state);
     const namespaces = namespacesOf(this.#deps.store, this.listener?.load().namespacesRefused ?? null);
-    const known = { id, version, store, namespaces, lastLeaderChange: this.#lastLeaderChange };
+    const known = { id, incarnation, version, store, namespaces, lastLeaderChange: this.#lastLeaderChange };
     if (running === null) {
       const notReady = link.isUp ? "forming" : "disconnected";
       return { ...known, notReady, report: null, waitingFor: this.waitingFor, alarms: [] };

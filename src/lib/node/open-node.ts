@@ -15,6 +15,7 @@ import { listenToOperator } from "../operations/operator/listener.ts";
 import { encodeDelays } from "../operations/operator/node-delays.ts";
 import { encodeStatus } from "../operations/operator/node-status.ts";
 import { traceHandler } from "../operations/operator/trace.ts";
+import { within } from "../platform/deadline.ts";
 import {
   type Configuration,
   configurationOfVoters,
@@ -31,6 +32,7 @@ import type { MembersHost } from "../raft/ports/members.ts";
 import type { NatsLink } from "../raft/ports/nats-link.ts";
 import type { Formation, Identity, Storage } from "../raft/ports/storage.ts";
 import { type FormationFile, openFormationFile } from "../storage/formation-file.ts";
+import { type FolderVerdict, writeVerdict } from "../storage/verdict-file.ts";
 import type { KeySource } from "../wire/signature.ts";
 import { assembleDriver, type NodeParts } from "./assemble-driver.ts";
 import { AbortableFormation } from "./bootstrap/abortable-formation.ts";
@@ -52,6 +54,10 @@ function latestOf({ recovered, snapshots }: Storage): { last: LogPosition; confi
 
 /** A node that belongs to a cluster needs no formation file, because its log records the formation. */
 const NO_RECORD: FormationFile = { record: { type: "free" }, save: async () => undefined };
+
+const VERDICT_WRITE_MS = 10_000;
+const VERDICT_NOT_STORED =
+  "could not record in the data folder that it must stay stopped: do not start a node on it again, or writes may be lost";
 
 /** A node whose resources are open. It can be started once it belongs to a cluster. */
 export class OpenNode {
@@ -98,7 +104,7 @@ export class OpenNode {
       this.#driver?.end(withErrorCode(error, "STORAGE_FAILED"));
     });
     this.inspector = new NodeInspector({
-      id: options.nodeId,
+      ...this.#self,
       version: environment.serviceVersion ?? "",
       link,
       store,
@@ -109,7 +115,7 @@ export class OpenNode {
 
   /** Each row is a verb of the operator's channel. A handler may be called before the driver exists. */
   #listenToOperator(): void {
-    const { clusterName, nodeId } = this.#options;
+    const { clusterName } = this.#options;
     const backups = new BackupSource({
       ...this.#options,
       hasStateMachine: this.#options.createStateMachine !== undefined,
@@ -118,7 +124,7 @@ export class OpenNode {
       running: () => this.#driver && { ...this.#driver.formation(), snapshots: this.#driver.snapshotSupplier },
     });
     listenToOperator(
-      { link: this.#link, clusterName, nodeId, log: this.#warn },
+      { link: this.#link, clusterName, self: this.#self, log: this.#warn },
       {
         backup: backups.handle,
         jobs: jobsHandler((filter) => this.inspector.jobs.view(filter)),
@@ -203,12 +209,25 @@ export class OpenNode {
       clusterId,
       self: this.#self,
       term: this.#storage.recovered.hardState.term,
+      restoredFrom: this.#resources.restoredFrom,
       link: this.#link,
       keys: this.#keys,
       clock: this.#environment.clock,
       hasLeader: () => (this.#driver?.report().leader ?? null) !== null,
       onConflict,
     });
+  }
+
+  /** Never rejects, and does not wait for a hung disk, because the node must stop in any case. */
+  async storeVerdict(verdict: FolderVerdict): Promise<void> {
+    const { folder, log } = this.#options;
+    const { fileSystem, clock } = this.#environment;
+    try {
+      const written = await within(writeVerdict(fileSystem, folder, verdict), VERDICT_WRITE_MS, clock);
+      if (written === "late") log.error({ folder, waitedMs: VERDICT_WRITE_MS }, VERDICT_NOT_STORED);
+    } catch (err) {
+      log.error({ folder, err }, VERDICT_NOT_STORED);
+    }
   }
 
   #formationTransport(): FormationTransport {
@@ -331,7 +350,7 @@ function refuseShortTimeout({ electionTimeoutMinMs }: Timing, configuration: Con
   throw invalidOption("timing.electionTimeoutMinMs", electionTimeoutMinMs, allowed);
 }
 
-/** @throws GraftError DATA_FOLDER_*, LOG_DAMAGED, NATS_*, DUPLICATE_ID */
+/** @throws GraftError with the codes of `openResources` */
 export async function openNode(
   options: NodeOptions,
   environment: NodeEnvironment = realEnvironment,

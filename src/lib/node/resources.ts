@@ -13,8 +13,11 @@ import type { NatsLink } from "../raft/ports/nats-link.ts";
 import type { Storage } from "../raft/ports/storage.ts";
 import { openStorage } from "../storage/open-storage.ts";
 import type { LogState } from "../storage/record.ts";
+import { restoredFrom } from "../storage/restore-marker.ts";
+import { onDisk } from "../storage/storage-errors.ts";
 import { Store } from "../store/store.ts";
 import { type KeySource, noKeys } from "../wire/signature.ts";
+import { isRestored } from "./bootstrap/lineage.ts";
 import type { NodeEnvironment, NodeOptions } from "./environment.ts";
 import { openClusterKeys } from "./transport/cluster-keys.ts";
 import { hasDuplicate } from "./transport/duplicate-check.ts";
@@ -27,6 +30,8 @@ export interface NodeResources {
   /** The application's state machine, if it has one. */
   readonly own: NamedStateMachine | null;
   readonly keys: KeySource;
+  /** The id of the cluster from which the folder was restored or rescued, or null. */
+  readonly restoredFrom: string | null;
 }
 
 /**
@@ -76,7 +81,7 @@ const keysOf = (options: NodeOptions, { clock }: NodeEnvironment): KeySource =>
 
 /**
  * Locks and reads the node's folder, connects to NATS and restores the state machine.
- * @throws GraftError DATA_FOLDER_*, LOG_DAMAGED, NATS_*, DUPLICATE_ID
+ * @throws GraftError DATA_FOLDER_*, LOG_DAMAGED, NATS_*, DUPLICATE_ID, CLUSTER_SUPERSEDED, OLD_CLUSTER_RUNNING
  */
 export async function openResources(options: NodeOptions, environment: NodeEnvironment): Promise<NodeResources> {
   const { clusterName, nodeId, natsServers, security = {} } = options;
@@ -98,10 +103,19 @@ export async function openResources(options: NodeOptions, environment: NodeEnvir
   throw storage.status === "rejected" ? storage.reason : link.status === "rejected" ? link.reason : new Error();
 }
 
+async function originOf(
+  { folder }: NodeOptions,
+  { fileSystem }: NodeEnvironment,
+  { recovered: { formation } }: Storage,
+): Promise<string | null> {
+  if (formation === null || !isRestored(formation.clusterId)) return null;
+  return restoredFrom(await onDisk(fileSystem.list(folder)));
+}
+
 async function withMachine(
   options: NodeOptions,
   environment: NodeEnvironment,
-  deps: Omit<NodeResources, "machine" | "store" | "own">,
+  deps: Omit<NodeResources, "machine" | "store" | "own" | "restoredFrom">,
 ): Promise<NodeResources> {
   const { link } = deps;
   const storage = environment.watchStorage?.(deps.storage) ?? deps.storage;
@@ -110,7 +124,7 @@ async function withMachine(
     const own: NamedStateMachine | null = options.createStateMachine?.() ?? null;
     const machine = new Sessions(own, store);
     if (storage.snapshots.latest !== null) await machine.restore(latestChunks(storage.snapshots));
-    return { ...deps, storage, machine, store, own };
+    return { ...deps, storage, machine, store, own, restoredFrom: await originOf(options, environment, storage) };
   } catch (error) {
     await Promise.allSettled([link.close(), storage.close()]);
     throw error;

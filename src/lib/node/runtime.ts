@@ -60,6 +60,8 @@ export class NodeRuntime implements NodeApi {
   #succession: SuccessionGuard | null = null;
   /** The reason why the guard forbids this node to run. */
   #conflict: GraftError | null = null;
+  /** The write of the guard's verdict. The folder stays locked until it has ended. */
+  #storingVerdict: Promise<void> | undefined;
   /** Whether the folder belonged to a cluster when it was opened. */
   #isRestart = false;
   #starting: Promise<void> | null = null;
@@ -151,6 +153,7 @@ export class NodeRuntime implements NodeApi {
     this.#forming?.close();
     this.#succession?.close();
     if (this.#driver !== null) return this.#driver.close();
+    await this.#storingVerdict;
     await this.#node?.close();
     this.#stopped(null);
   }
@@ -181,7 +184,7 @@ export class NodeRuntime implements NodeApi {
   async #start(): Promise<void> {
     await this.#guardSuccession("supervised");
     this.#driver = await this.#opened().start();
-    if (this.#conflict !== null) this.#driver.end(this.#conflict);
+    if (this.#conflict !== null) this.#driver.end(this.#conflict, this.#storingVerdict);
     this.#deps.observer.onStarted?.();
     if (this.#forming === null) void this.#answerNewcomers(this.#opened());
   }
@@ -194,14 +197,17 @@ export class NodeRuntime implements NodeApi {
   async #guardSuccession(kind: "self-managed" | "supervised"): Promise<void> {
     const node = this.#opened();
     if (this.#succession === null && node.formation !== null) {
-      this.#succession = node.openSuccessionGuard(node.formation, (error) => {
+      this.#succession = node.openSuccessionGuard(node.formation, (error, verdict) => {
         this.#conflict = error;
-        this.#driver?.end(error);
+        if (verdict !== null) this.#storingVerdict = node.storeVerdict(verdict);
+        this.#driver?.end(error, this.#storingVerdict);
       });
       const asking = this.#succession.start(this.#isRestart);
       if (this.#isRestart && (kind === "self-managed" || isRestored(node.formation.clusterId))) await asking;
     }
-    if (this.#conflict !== null) throw this.#conflict;
+    if (this.#conflict === null) return;
+    await this.#storingVerdict;
+    throw this.#conflict;
   }
 
   async #runFormation(

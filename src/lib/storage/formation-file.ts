@@ -4,10 +4,9 @@
  *
  *     formation.json: { version, checksum, record: { incarnation, stance, proposal } }
  *
- * Invariant: a crash leaves either the old record or the new one. A record is written to a temporary file, synced and
- * renamed, and then the folder is synced. A record found at startup is written again before it is used, because its
- * writer may have been killed before the sync. After a failed write the state of the file is unknown, so nothing more
- * is written. The checksum is the CRC-32 of the record's JSON.
+ * Invariant: a crash leaves either the old record or the new one (`small-file.ts`). A record found at startup is
+ * written again before it is used, because its writer may have been killed before the sync. After a failed write the
+ * state of the file is unknown, so nothing more is written. The checksum is the CRC-32 of the record's JSON.
  *
  * The log's lock protects the folder while this file is in use. The file is no longer read once the log holds a
  * formation.
@@ -20,11 +19,10 @@ import type { FileSystem } from "../raft/ports/file-system.ts";
 import type { FormationProposal, FormationRecord } from "../raft/ports/formation.ts";
 import { objectIn } from "../wire/json.ts";
 import { isNumber, isText, listOf, shaped } from "../wire/json-checks.ts";
-import { readWhole, writeDurably } from "./segment-file.ts";
+import { readSmallFile, replaceSmallFile } from "./small-file.ts";
 import { logDamaged, onDisk, otherVersion, storageFailed } from "./storage-errors.ts";
 
 export const FORMATION_FILE = "formation.json";
-const UNFINISHED_NAME = `${FORMATION_FILE}.new`;
 const VERSION = 1;
 
 export interface FormationFileOptions {
@@ -55,12 +53,7 @@ export async function readFormationFile({
   incarnation,
 }: FormationFileOptions): Promise<FormationRecord> {
   const path = join(folder, FORMATION_FILE);
-  const file = await fileSystem.open(path, "read");
-  try {
-    return parsed(await readWhole(file), folder, path, incarnation);
-  } finally {
-    await file.close();
-  }
+  return parsed(await readSmallFile(fileSystem, path), folder, path, incarnation);
 }
 
 class Writer {
@@ -73,26 +66,13 @@ class Writer {
 
   async save(record: FormationRecord): Promise<void> {
     if (this.#failed) throw storageFailed(new Error("an earlier write failed"));
+    const { fileSystem, folder, incarnation } = this.#options;
     try {
-      await onDisk(this.#replace(record));
+      await onDisk(replaceSmallFile(fileSystem, folder, FORMATION_FILE, textOf(record, incarnation)));
     } catch (error) {
       this.#failed = true;
       throw error;
     }
-  }
-
-  async #replace(record: FormationRecord): Promise<void> {
-    const { fileSystem, folder, incarnation } = this.#options;
-    const temporaryPath = join(folder, UNFINISHED_NAME);
-    if ((await fileSystem.list(folder)).includes(UNFINISHED_NAME)) await fileSystem.remove(temporaryPath);
-    const file = await fileSystem.open(temporaryPath, "create");
-    try {
-      await writeDurably(file, Buffer.from(textOf(record, incarnation)), 0);
-    } finally {
-      await file.close();
-    }
-    await fileSystem.rename(temporaryPath, join(folder, FORMATION_FILE));
-    await fileSystem.syncFolder(folder);
   }
 }
 

@@ -34,6 +34,7 @@ import { openSnapshots, SNAPSHOT_NAME, type SnapshotFiles, UNFINISHED_SNAPSHOT_N
 import { SpareSegments } from "./spare-segments.ts";
 import { folderOfAnother, folderUnreadable, logDamaged, otherVersion } from "./storage-errors.ts";
 import { isUnusedFolder, removeUnusedLog } from "./unused-folder.ts";
+import { readVerdict, VERDICT_FILE, verdictError } from "./verdict-file.ts";
 import { type LogSegment, Wal } from "./wal.ts";
 
 /** This holds about 2,000 votes. A new folder gets two segments, so a larger size would slow down the first start. */
@@ -68,8 +69,8 @@ interface OpenSegment extends SegmentFile {
 
 /**
  * Opens the data folder, creating it if necessary. Rejects with DATA_FOLDER_IN_USE, DATA_FOLDER_OF_ANOTHER,
- * DATA_FOLDER_UNREADABLE, LOG_DAMAGED or INVALID_OPTION. The folder is then unlocked and unchanged, unless the disk
- * failed during the repair, which the next opening completes.
+ * DATA_FOLDER_UNREADABLE, LOG_DAMAGED, INVALID_OPTION or the code of the folder's verdict. The folder is then unlocked
+ * and unchanged, unless the disk failed during the repair, which the next opening completes.
  */
 export async function openStorage(options: StorageOptions): Promise<Wal> {
   const { folder, segmentBytes = DEFAULT_SEGMENT_BYTES } = options;
@@ -112,12 +113,12 @@ async function openLocked(options: Options, lock: FileLock, opened: File[]): Pro
     await removeUnusedLog(fileSystem, folder, recovery.log);
     return openLocked(options, lock, opened);
   }
+  if (recovery.type === "found" && names.includes(VERDICT_FILE)) await refuseSuperseded(options, recovery.log.state);
   const snapshots = await openSnapshots(fileSystem, folder, names, opened);
   const joined = joinLogAndSnapshot(folder, recovery.type === "found" ? recovery.log : null, snapshots);
   if (joined !== null && options.beforeRepair !== undefined) await options.beforeRepair(joined.log.state);
   // Up to this point the folder has only been read.
-  for (const name of names)
-    if (isUnfinishedName(name) || name === UNFINISHED_SNAPSHOT_NAME) await fileSystem.remove(join(folder, name));
+  for (const name of names.filter(isLeftOver)) await fileSystem.remove(join(folder, name));
   if (recovery.type === "empty" || joined === null) return createLog(options, lock, opened, snapshots);
   const { nextGeneration } = recovery;
   const { log, restartFrom } = joined;
@@ -129,6 +130,15 @@ async function openLocked(options: Options, lock: FileLock, opened: File[]): Pro
   wal.recheckSpace();
   return wal;
 }
+
+async function refuseSuperseded({ fileSystem, folder }: Options, { identity, formation }: LogState): Promise<void> {
+  const verdict = formation && (await readVerdict(fileSystem, folder, formation.clusterId));
+  if (verdict !== null) throw verdictError(verdict, identity, folder);
+}
+
+/** A verdict in a folder that was not refused is about a cluster to which the folder no longer belongs. */
+const isLeftOver = (name: string): boolean =>
+  isUnfinishedName(name) || [UNFINISHED_SNAPSHOT_NAME, VERDICT_FILE, `${VERDICT_FILE}.new`].includes(name);
 
 /** Creates the log of a new folder. The first batch records the node's identity. */
 async function createLog(options: Options, lock: FileLock, opened: File[], snapshots: SnapshotFiles): Promise<Wal> {

@@ -13,7 +13,7 @@ import { GraftError } from "../errors.ts";
 import type { LogPosition } from "../raft/core/types.ts";
 
 const UNFINISHED = /^unfinished-(restore|rescue)(-\d+-\d+)?$/;
-const FINISHED = /^restored-from-[\w-]+$/;
+const FINISHED = /^restored-from-([\w-]+)-\d+$/;
 
 export const UNFINISHED_RESTORE = "unfinished-restore";
 export const unfinishedRescueName = ({ term, index }: LogPosition): string => `unfinished-rescue-${term}-${index}`;
@@ -22,6 +22,9 @@ export const finishedName = (clusterId: string, { index }: LogPosition): string 
   `restored-from-${clusterId}-${index}`;
 
 export const isFinishedMarker = (name: string): boolean => FINISHED.test(name);
+/** Returns the id of the cluster from which the folder with these files was restored or rescued, or null. */
+export const restoredFrom = (names: readonly string[]): string | null =>
+  FINISHED.exec(names.find(isFinishedMarker) ?? "")?.[1] ?? null;
 export const unfinishedMarkerIn = (names: readonly string[]): string | undefined =>
   names.find((name) => UNFINISHED.test(name));
 

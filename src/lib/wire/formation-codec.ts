@@ -71,6 +71,9 @@ function wireBody(body: FormationBody): Partial<WireFormationMessage> {
           closed: body.isClosed,
           ...(body.isLeaving === true ? { leaving: true } : {}),
           ...(body.mustStay === undefined ? {} : { mustStay: checkedName(body.mustStay, "mustStay") }),
+          ...(body.leaveAttempt === undefined ? {} : { leaveAttempt: checkedName(body.leaveAttempt, "leaveAttempt") }),
+          ...(body.leaveLeader === undefined ? {} : { leaveLeader: checkedName(body.leaveLeader, "leaveLeader") }),
+          leaveTimeoutMs: checkedCount(body.leaveTimeoutMs ?? 0, "leaveTimeoutMs"),
           changeIndex: checkedCount(body.changeIndex, "changeIndex"),
         },
       };
@@ -137,7 +140,7 @@ function formedFrom(wire: InstanceType<typeof Schema>["formed"]): FormedBody | n
   const learners = membersFrom(wire?.learners);
   if (!isName(wire?.clusterId) || members === null || learners === null) return null;
   if (learners.some(({ id }) => members.some((member) => member.id === id))) return null;
-  const { clusterId, closed, changeIndex, leaving, mustStay } = wire;
+  const { clusterId, closed, changeIndex, leaving, mustStay, leaveAttempt, leaveLeader, leaveTimeoutMs } = wire;
   return {
     type: "formed",
     clusterId,
@@ -147,6 +150,9 @@ function formedFrom(wire: InstanceType<typeof Schema>["formed"]): FormedBody | n
     changeIndex: changeIndex ?? 0,
     ...(leaving === true ? { isLeaving: true } : {}),
     ...(isName(mustStay) ? { mustStay } : {}),
+    ...(isName(leaveAttempt) ? { leaveAttempt } : {}),
+    ...(isName(leaveLeader) ? { leaveLeader } : {}),
+    ...(isCount(leaveTimeoutMs) && leaveTimeoutMs > 0 ? { leaveTimeoutMs } : {}),
   };
 }
 

@@ -146,7 +146,18 @@ export const FORMATION_MESSAGE: Shape = shapeOf({
   8: PLAIN,
   9: message(shapeOf({ 1: NAME, 2: message(MEMBER) })),
   10: message(shapeOf({ 1: NAME, 2: MEMBERS })),
-  11: message(shapeOf({ 1: NAME, 2: MEMBERS, 3: MEMBERS, 4: { kind: "short" }, 6: { kind: "short" }, 7: NAME })),
+  11: message(
+    shapeOf({
+      1: NAME,
+      2: MEMBERS,
+      3: MEMBERS,
+      4: { kind: "short" },
+      6: { kind: "short" },
+      7: NAME,
+      8: NAME,
+      10: NAME,
+    }),
+  ),
   12: message(shapeOf({ 1: NAME })),
   13: PLAIN,
 });

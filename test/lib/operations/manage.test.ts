@@ -23,7 +23,10 @@ function operatorOf(verbs: Record<string, OperatorHandler> | null, timeoutMs = 6
   const nats = new MemoryNats(realClock);
   const status: OperatorHandler = (_, reply) => reply(encodeStatus(statusOf("n1")));
   if (verbs !== null)
-    listenToOperator({ link: nats.connect(), clusterName: "graft", nodeId: "n1", log: noLog }, { status, ...verbs });
+    listenToOperator(
+      { link: nats.connect(), clusterName: "graft", self: { id: "n1", incarnation: "00" }, log: noLog },
+      { status, ...verbs },
+    );
   const operator = new Operator(new OperatorChannel(nats.connect(), "graft"), timeoutMs);
   onTestFinished(() => operator.close());
   return operator;

@@ -26,6 +26,18 @@ const sample: fc.Arbitrary<FormationMessage> = fc
         isClosed: size === 0,
         changeIndex: leaseMs,
       },
+      {
+        type: "formed",
+        clusterId,
+        members: list,
+        learners: [],
+        isClosed: false,
+        changeIndex: 0,
+        isLeaving: true,
+        leaveAttempt: clusterId,
+        leaveLeader: from.id,
+        leaveTimeoutMs: 60_000,
+      },
       { type: "abandoned", clusterId },
     ];
     return fc.constantFrom(...bodies).map((body) => ({ from, size, leaseMs, body }));

@@ -5,6 +5,10 @@
  * cluster key, and NATS permissions that let a node publish only under its own id allow it. The member repeats its
  * status with `isLeaving` set, and the leader removes one member at a time. The member knows that it has left only from
  * a committed configuration without it, so it keeps voting for as long as the change may need its vote.
+ *
+ * Invariant: a member that is told TOO_FEW_VOTERS is not removed afterwards. Its requests may still be in transit then,
+ * and the leader may have changed. So each request belongs to an attempt, which is meant for one leader. That leader
+ * never takes back a refusal of the attempt, and the member heeds only the refusal of its latest attempt.
  */
 
 import { GraftError, isGraftError } from "../../errors.ts";
@@ -15,11 +19,22 @@ import type { DepartureHost } from "../../raft/ports/departure-host.ts";
 import type { FormationMessage, FormedBody } from "../../raft/ports/formation.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { REMOVAL_TIMEOUT_MS } from "../../raft/ports/members.ts";
+import { REMOVAL_TIMEOUT_MS_MAX } from "../../wire/members-messages.ts";
 
 /** The interval between two requests. The leader turns a request down while another change is under way. */
 const REQUEST_PERIOD_MS = 100;
-/** After a refusal the leader ignores the member for this long, because more of its requests may be in transit. */
+/**
+ * After a refusal the leader ignores the member for this long, because more of its requests may be in transit. Before
+ * version 0.11 a request does not name its attempt.
+ */
 const AFTER_REFUSAL_MS = 1_000;
+
+type DepartureFields = Pick<FormedBody, "isLeaving" | "mustStay" | "leaveAttempt" | "leaveLeader" | "leaveTimeoutMs">;
+
+interface Attempt {
+  readonly name: string;
+  readonly leader: NodeId;
+}
 
 export interface DepartureDeps {
   readonly self: Member;
@@ -29,16 +44,22 @@ export interface DepartureDeps {
   readonly clock: Clock;
   /** Receives the reason of a refusal, which the answer to the member does not hold. */
   readonly log?: Logger;
+  /** Returns 16 random bytes in hex. */
+  makeId(): string;
   /** Returns null until the node runs. */
   host(): DepartureHost | null;
   /** Publishes the committed members, with `extra` added. */
-  announce(extra: Pick<FormedBody, "isLeaving" | "mustStay">): void;
+  announce(extra: DepartureFields): void;
 }
 
 export class Departures {
   readonly #deps: DepartureDeps;
   /** Settles this node's own departure, and takes null on success. The field is null while the node is not leaving. */
   #settle: ((error: GraftError | null) => void) | null = null;
+  /** This node's own latest attempt to leave. */
+  #attempt: Attempt | null = null;
+  /** For each member, the latest attempt that this node has refused as the leader. */
+  readonly #refusedAttempts = new Map<NodeId, string>();
   /** For each member, until when the leader ignores its repeated requests. Infinity while its removal is pending. */
   readonly #ignoredUntilMs = new Map<NodeId, number>();
   #isClosed = false;
@@ -59,10 +80,12 @@ export class Departures {
   }
 
   /** Handles a message from a node of this cluster. */
-  receive({ from }: FormationMessage, { isLeaving, mustStay, isClosed }: FormedBody): void {
+  receive({ from }: FormationMessage, body: FormedBody): void {
     const { self, clusterName } = this.#deps;
-    if (isLeaving === true && !sameMember(from, self)) this.#dismiss(from);
-    if (mustStay === self.id) this.#settle?.(isClosed ? supervised(clusterName) : stillNeeded(self.id));
+    const { isLeaving, mustStay, leaveAttempt, isClosed } = body;
+    if (isLeaving === true && !sameMember(from, self)) this.#dismiss(from, body);
+    if (mustStay === self.id && (leaveAttempt === undefined || leaveAttempt === this.#attempt?.name))
+      this.#settle?.(isClosed ? supervised(clusterName) : stillNeeded(self.id));
   }
 
   /** Called when the members have committed this node's removal. Returns whether the node had requested to leave. */
@@ -80,6 +103,7 @@ export class Departures {
   #requestUntilSettled(host: DepartureHost, timeoutMs: number): Promise<void> {
     const { clock, self } = this.#deps;
     const deadlineMs = clock.nowMs() + timeoutMs;
+    this.#attempt = null;
     return new Promise((resolve, reject) => {
       if (this.#isClosed) return reject(this.#stopped());
       let timer: Timer | null = null;
@@ -96,9 +120,12 @@ export class Departures {
         timer = clock.at(Math.min(nowMs + REQUEST_PERIOD_MS, deadlineMs), request);
         const leader = host.leader();
         hasRequested ||= leader !== null;
-        if (leader === self.id) this.#removeSelf(host, Math.ceil(deadlineMs - nowMs));
+        const leftMs = Math.ceil(deadlineMs - nowMs);
+        if (leader !== null && leader !== this.#attempt?.leader) this.#attempt = { name: this.#deps.makeId(), leader };
+        if (leader === self.id) this.#removeSelf(host, leftMs);
         // Without a leader nothing is requested, but the members still answer if this node has been removed.
-        else this.#deps.announce(leader === null ? {} : { isLeaving: true });
+        else if (leader === null || this.#attempt === null) this.#deps.announce({});
+        else this.#deps.announce(requestToLeave(this.#attempt, leftMs));
       };
       request();
     });
@@ -111,17 +138,24 @@ export class Departures {
     });
   }
 
-  /** The request does not say how long the member waits, so the leader assumes the default. */
-  #dismiss(member: Member): void {
+  #dismiss(member: Member, request: DepartureFields): void {
     const { self, isSupervised, log } = this.#deps;
+    const { leaveAttempt, leaveLeader = self.id, leaveTimeoutMs = REMOVAL_TIMEOUT_MS } = request;
     const host = this.#deps.host();
-    if (host === null || host.leader() !== self.id) return;
-    if (isSupervised) return this.#deps.announce({ mustStay: member.id });
-    this.#remove(host, member, REMOVAL_TIMEOUT_MS, (refusal) => {
+    if (host === null || host.leader() !== self.id || leaveLeader !== self.id) return;
+    const wasRefused = leaveAttempt !== undefined && this.#refusedAttempts.get(member.id) === leaveAttempt;
+    if (isSupervised || wasRefused) return this.#refuse(member, leaveAttempt);
+    this.#remove(host, member, Math.min(leaveTimeoutMs, REMOVAL_TIMEOUT_MS_MAX), (refusal) => {
       if (refusal === null) return this.#deps.announce({});
       log?.warn({ code: refusal.code, member: member.id }, `${member.id} may not leave: ${refusal.message}`);
-      this.#deps.announce({ mustStay: member.id });
+      this.#refuse(member, leaveAttempt);
     });
+  }
+
+  #refuse({ id }: Member, leaveAttempt: string | undefined): void {
+    if (leaveAttempt === undefined) return this.#deps.announce({ mustStay: id });
+    this.#refusedAttempts.set(id, leaveAttempt);
+    this.#deps.announce({ mustStay: id, leaveAttempt });
   }
 
   /** The member repeats its request, so `done` is called only on success, with null, and on a final refusal. */
@@ -148,6 +182,13 @@ export class Departures {
     return new GraftError("NODE_STOPPED", `${node} stopped before it had left the cluster`, { node });
   }
 }
+
+const requestToLeave = ({ name, leader }: Attempt, leftMs: number): DepartureFields => ({
+  isLeaving: true,
+  leaveAttempt: name,
+  leaveLeader: leader,
+  leaveTimeoutMs: leftMs,
+});
 
 const isFinalRefusal = (error: unknown): error is GraftError =>
   isGraftError(error) && (error.code === "LAST_VOTER" || error.code === "TOO_FEW_VOTERS");

@@ -28,6 +28,7 @@
  * - A member learns of its removal only from a committed configuration that is later than the one that included it. Its
  *   own log is not enough, because a change in that log may never commit or may still need this member's vote.
  */
+import { allMembers } from "../../raft/core/quorum.ts";
 import {
   type Configuration,
   configurationOfVoters,
@@ -247,7 +248,11 @@ function handleMessage(
   if (known === undefined && state.saving === null) effects.push(broadcast(state, bodyOf(state)));
 }
 
-/** Learns from another member whether this node is still a member. Messages from non-members are ignored. */
+/**
+ * Learns from another member whether this node is still a member. Only a sender with the id of a known member is
+ * believed. Its incarnation may differ, because that member may have been replaced too, and because NATS permissions
+ * prove only the id.
+ */
 function handleAsMember(
   state: FormationState,
   { clusterId, configuration }: Formation,
@@ -256,7 +261,8 @@ function handleAsMember(
   effects: FormationEffect[],
 ): void {
   if (body.type !== "formed" || body.clusterId !== clusterId || state.aim === "answer") return;
-  if (![configuration, latest ?? configuration].some((known) => includesMember(membersOf(known), from))) return;
+  const known = [configuration, latest ?? configuration].flatMap(allMembers);
+  if (!known.some(({ id }) => id === from.id)) return;
   noteMembership(state, body.changeIndex, body);
   const { memberAtIndex, self } = state;
   if (memberAtIndex !== null && body.changeIndex > memberAtIndex && !includesMember(body, self))

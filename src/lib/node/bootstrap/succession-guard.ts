@@ -13,6 +13,9 @@
  * - An old member stops if it hears the successor while it starts, or while it has no leader.
  * - A member that is past its start and has a leader only logs the conflict, because the other
  *   cluster may be a stray copy.
+ * - An old member that stops gets a verdict, which keeps its folder stopped (`storage/verdict-file.ts`). So does a
+ *   second restore: a folder that has never run, and hears another successor of the cluster that it was restored from.
+ *   Either would otherwise take over as soon as the running cluster restarts.
  */
 
 import { GraftError } from "../../errors.ts";
@@ -25,6 +28,7 @@ import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { FormationMessage, FormationTransport } from "../../raft/ports/formation.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import type { NatsLink } from "../../raft/ports/nats-link.ts";
+import { type FolderVerdict, verdictError } from "../../storage/verdict-file.ts";
 import { createFormationCodec } from "../../wire/formation-codec.ts";
 import type { KeySource } from "../../wire/signature.ts";
 import { clusterExists } from "./formation-driver.ts";
@@ -54,22 +58,27 @@ export interface SuccessionDeps {
   /** The term that the node has stored. */
   readonly term: Term;
   readonly folder: string;
+  /** The id of the cluster from which the folder was restored or rescued, or null. */
+  readonly restoredFrom: string | null;
   readonly timing: Timing;
   readonly link: NatsLink;
   readonly keys: KeySource;
   readonly clock: Clock;
   readonly log: Logger;
   readonly hasLeader: () => boolean;
-  /** Called at most once, with CLUSTER_SUPERSEDED, OLD_CLUSTER_RUNNING or CLUSTER_EXISTS. The node must stop. */
-  readonly onConflict: (error: GraftError) => void;
+  /**
+   * Called at most once, with CLUSTER_SUPERSEDED, OLD_CLUSTER_RUNNING or CLUSTER_EXISTS. The node must stop, and store
+   * the verdict if there is one.
+   */
+  readonly onConflict: (error: GraftError, verdict: FolderVerdict | null) => void;
 }
 
 export class SuccessionGuard {
   readonly #deps: SuccessionDeps;
   readonly #transport: FormationTransport;
   readonly #isFirstStart: boolean;
-  /** The nodes of other clusters that forbid this node's start, with their cluster ids. */
-  readonly #rivals = new Map<NodeId, string>();
+  /** The nodes of other clusters that forbid this node's start. Two clusters may use the same node ids. */
+  #rivals: { readonly node: NodeId; readonly clusterId: string }[] = [];
   /** Ends the questions. It is null while the node is not asking. */
   #stopAsking: (() => void) | null = null;
   #startingUntilMs = Number.POSITIVE_INFINITY;
@@ -132,7 +141,7 @@ export class SuccessionGuard {
       if ((await within(stopped, ANNOUNCE_PERIOD_MS, clock)) !== "late") break;
     }
     this.#stopAsking = null;
-    if (this.#rivals.size > 0) this.#fail(this.#refusal());
+    if (this.#rivals.length > 0) this.#refuseStart();
   }
 
   #receive({ from, body }: FormationMessage): void {
@@ -140,28 +149,30 @@ export class SuccessionGuard {
     if (body.type === "bound" && body.proposer.incarnation === RESTARTING) {
       // Both nodes are starting. The old one gives way, whichever of them asked first.
       if (this.#stopAsking === null) return;
-      if (supersedes(body.clusterId, own)) this.#fail(this.#superseded(from.id));
+      if (supersedes(body.clusterId, own)) this.#stopForGood("CLUSTER_SUPERSEDED", from.id);
+      else if (this.#isSecondRestoreBeside(body.clusterId))
+        this.#rivals.push({ node: from.id, clusterId: body.clusterId });
       else if (supersedes(own, body.clusterId) && !this.#isFirstStart) this.#transport.send(this.#question);
     }
     if (body.type !== "formed") return;
     if (body.clusterId === own) this.#heardOwnCluster();
     else if (supersedes(body.clusterId, own)) this.#heardSuccessor(from.id);
     else if (this.#stopAsking !== null && (this.#isFirstStart || supersedes(own, body.clusterId)))
-      this.#rivals.set(from.id, body.clusterId);
+      this.#rivals.push({ node: from.id, clusterId: body.clusterId });
     else if (supersedes(own, body.clusterId))
       this.#logOnce(from.id, "a node of the cluster that this one replaced is running: stop it, or writes may be lost");
   }
 
   /** The cluster already runs, so refusing this member would only weaken it. */
   #heardOwnCluster(): void {
-    this.#rivals.clear();
+    this.#rivals = [];
     this.#stopAsking?.();
     this.#stopAsking = null;
   }
 
   #heardSuccessor(successor: NodeId): void {
     const { clock, hasLeader, timing } = this.#deps;
-    if (clock.nowMs() < this.#startingUntilMs) return this.#fail(this.#superseded(successor));
+    if (clock.nowMs() < this.#startingUntilMs) return this.#stopForGood("CLUSTER_SUPERSEDED", successor);
     this.#logOnce(
       successor,
       "a restored cluster runs under this cluster's name: stop one of the two, or writes may be lost",
@@ -169,7 +180,7 @@ export class SuccessionGuard {
     if (hasLeader()) return;
     this.#leaderlessTimer ??= clock.at(clock.nowMs() + LEADERLESS_TIMEOUTS * timing.electionTimeoutMaxMs, () => {
       this.#leaderlessTimer = null;
-      if (!hasLeader()) this.#fail(this.#superseded(successor));
+      if (!hasLeader()) this.#stopForGood("CLUSTER_SUPERSEDED", successor);
     });
   }
 
@@ -178,28 +189,41 @@ export class SuccessionGuard {
     this.#hasLogged = true;
   }
 
-  #fail(error: GraftError): void {
+  /** Whether this folder has never run, and the cluster `other` has already replaced the one that it comes from. */
+  #isSecondRestoreBeside(other: string): boolean {
+    const { restoredFrom } = this.#deps;
+    return this.#isFirstStart && restoredFrom !== null && supersedes(other, restoredFrom);
+  }
+
+  /** Only a second restore is refused for good. Any other folder starts by itself once its rivals have stopped. */
+  #refuseStart(): void {
+    const { clusterName: cluster, clusterId } = this.#deps;
+    const firstRestore = this.#rivals.filter((rival) => this.#isSecondRestoreBeside(rival.clusterId));
+    if (firstRestore.length > 0) return this.#stopForGood("OLD_CLUSTER_RUNNING", namesOf(firstRestore));
+    const isReplacing = this.#rivals.some((rival) => supersedes(clusterId, rival.clusterId));
+    this.#stop((isReplacing ? oldClusterRunning : clusterExists)(cluster, namesOf(this.#rivals)), null);
+  }
+
+  #stopForGood(code: FolderVerdict["code"], nodes: string): void {
+    const { clusterId, clusterName, self, folder } = this.#deps;
+    const verdict = { clusterId, code, nodes };
+    this.#stop(verdictError(verdict, { clusterName, nodeId: self.id }, folder), verdict);
+  }
+
+  #stop(error: GraftError, verdict: FolderVerdict | null): void {
     if (this.#isClosed) return;
     this.close();
-    this.#deps.onConflict(error);
+    this.#deps.onConflict(error, verdict);
   }
+}
 
-  #refusal(): GraftError {
-    const { clusterName: cluster, clusterId } = this.#deps;
-    const nodes = [...this.#rivals.keys()].sort().join(", ");
-    if (![...this.#rivals.values()].some((other) => supersedes(clusterId, other))) return clusterExists(cluster, nodes);
-    const advice = "stop those nodes or lock them out. If this is a copy for a test, restore it under another name";
-    const message = `the cluster ${cluster} that this one replaces is still running (${nodes}): ${advice}`;
-    return new GraftError("OLD_CLUSTER_RUNNING", message, { cluster, nodes });
-  }
+const namesOf = (rivals: readonly { readonly node: NodeId }[]): string =>
+  [...new Set(rivals.map(({ node }) => node))].sort().join(", ");
 
-  #superseded(successor: NodeId): GraftError {
-    const { clusterName: cluster, folder } = this.#deps;
-    const { id: node } = this.#deps.self;
-    const advice = `to add ${node} to it, start it with \`join: true\` on an empty folder`;
-    const message = `a restore or a rescue has replaced the cluster ${cluster}, and ${successor} runs the new one: ${advice}`;
-    return new GraftError("CLUSTER_SUPERSEDED", message, { cluster, node, successor, folder });
-  }
+function oldClusterRunning(cluster: string, nodes: string): GraftError {
+  const advice = "stop those nodes or lock them out. If this is a copy for a test, restore it under another name";
+  const message = `the cluster ${cluster} that this one replaces is still running (${nodes}): ${advice}`;
+  return new GraftError("OLD_CLUSTER_RUNNING", message, { cluster, nodes });
 }
 
 const ignore = (): void => undefined;

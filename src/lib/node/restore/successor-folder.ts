@@ -18,6 +18,7 @@ import { finishedName, isFinishedMarker } from "../../storage/restore-marker.ts"
 import { isSegmentName } from "../../storage/segment-file.ts";
 import { SNAPSHOT_NAME, SnapshotFiles } from "../../storage/snapshots.ts";
 import { onDisk } from "../../storage/storage-errors.ts";
+import { VERDICT_FILE } from "../../storage/verdict-file.ts";
 import { LEASE_TTL_MS_MAX } from "../../store/limits.ts";
 import { MARKERS, type MachineKind } from "../../store/machine/folder-marker.ts";
 import { hasNamespaceData } from "../../store/snapshot.ts";
@@ -91,7 +92,7 @@ export interface SuccessorRequest extends LockWaitOption {
   };
 }
 
-const NAMED_FILES: readonly string[] = [SNAPSHOT_NAME, FORMATION_FILE, ...Object.values(MARKERS).flat()];
+const NAMED_FILES: readonly string[] = [SNAPSHOT_NAME, FORMATION_FILE, VERDICT_FILE, ...Object.values(MARKERS).flat()];
 
 /** Whether a file holds part of a node's state, or was being written to do so. No other file is ever removed. */
 export function isStateFile(name: string): boolean {

@@ -13,8 +13,9 @@ import { explainTimeout } from "../../platform/timeouts.ts";
 import { hostNowMs, sleep } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { StoreCounts } from "../../store/namespaces.ts";
+import { addresseeOf } from "../operator/addressing.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
-import type { ClusterStatus, MemberStatus } from "../operator/cluster-status.ts";
+import { type ClusterStatus, isNonMember, type MemberStatus } from "../operator/cluster-status.ts";
 import { requestStatus } from "../operator/status.ts";
 import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "./arguments.ts";
 import { backupFailed, nodesFailed } from "./backup-errors.ts";
@@ -100,15 +101,16 @@ async function copyFromAnyNode(
     signal?.throwIfAborted();
     const status = await requestStatus(channel, STATUS_MS);
     onStep(`its state is ${status.state}`);
-    for (const { id: node } of sourcesIn(status).filter(isUntried)) {
-      onStep(`${node} has not sent all of it`);
+    for (const { id, detail } of sourcesIn(status).filter(isUntried)) {
+      onStep(`${id} has not sent all of it`);
+      const node = detail === null ? { id } : addresseeOf(detail);
       try {
         return await copy(writer, { ...settings, channel, clusterId: status.clusterId ?? "", node, timeoutMs });
       } catch (error) {
         if (!isGraftError(error) || NOT_THE_NODES.includes(error.code) || signal?.aborted) throw error;
-        if (!writer.canStartOver) throw nodesFailed(channel.cluster, failures.set(node, error));
+        if (!writer.canStartOver) throw nodesFailed(channel.cluster, failures.set(id, error));
         if (error.code === "NOT_LEADER") continue;
-        failures.set(node, error);
+        failures.set(id, error);
         endsAtMs = hostNowMs() + timeoutMs;
       }
     }
@@ -139,18 +141,15 @@ export function sourcesIn({ nodes, alarms }: ClusterStatus): MemberStatus[] {
   };
   const outvoted = alarms.filter(({ type, values }) => type === "diverged" && values.side === "minority");
   const members = nodes.filter(
-    ({ id, detail, problem }) =>
-      detail?.report && !NOT_MEMBERS.includes(problem) && !outvoted.some(({ node }) => node === id),
+    (each) => each.detail?.report && !isNonMember(each) && !outvoted.some(({ node }) => node === each.id),
   );
   return members.sort((a, b) => costOf(a) - costOf(b) || (a.lag ?? 0) - (b.lag ?? 0));
 }
 
-const NOT_MEMBERS: readonly MemberStatus["problem"][] = ["otherCluster", "notMember"];
-
 /** A node that answers only the older requests runs version 0.1, or may not receive the operator's requests. */
 const isOlder = ({ detail, problem }: MemberStatus): boolean => detail === null && problem !== "down";
 
-const mayServe = (node: MemberStatus): boolean => !isOlder(node) && !NOT_MEMBERS.includes(node.problem);
+const mayServe = (node: MemberStatus): boolean => !isOlder(node) && !isNonMember(node);
 
 function failureOf(status: ClusterStatus, failures: ReadonlyMap<NodeId, GraftError>): GraftError {
   const { cluster, state, nodes } = status;

@@ -8,7 +8,7 @@ import { randomBytes } from "node:crypto";
 import { crc32 } from "node:zlib";
 import { type ErrorCode, GraftError, isGraftError, reasonError } from "../../errors.ts";
 import { clearInterval, hostNowMs, setInterval, sleep } from "../../platform/timers.ts";
-import type { NodeId } from "../../raft/core/types.ts";
+import type { Addressee } from "../operator/addressing.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
 import type { ProgressOptions } from "./arguments.ts";
 import { READS_IN_FLIGHT, ReadSize } from "./read-size.ts";
@@ -36,7 +36,7 @@ const WORTH_REPEATING: readonly ErrorCode[] = ["TIMED_OUT", "NATS_UNREACHABLE", 
 export interface DownloadOptions extends ProgressOptions {
   readonly channel: Pick<OperatorChannel, "request" | "send" | "link">;
   readonly clusterId: string;
-  readonly node: NodeId;
+  readonly node: Addressee;
   /** How long one request is repeated. */
   readonly timeoutMs: number;
 }

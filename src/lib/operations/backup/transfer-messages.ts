@@ -9,19 +9,22 @@
  *              1 | bytes written so far u64                      to `open`, while the node prepares its snapshot
  *              2 | crc32 of the data u32 | largest length u32 | head (see backup-header.ts)    to `open`, from then on
  *              {"type":"error",...}
+ *
+ * `operator/addressing.ts` adds a field to each request, and a mark to each reply.
  */
 import { reasonError } from "../../errors.ts";
 import { ByteReader, ByteWriter, MalformedBytes } from "../../platform/bytes.ts";
 import { isCount } from "../../wire/counts.ts";
 import { objectIn } from "../../wire/json.ts";
 import { isName } from "../../wire/names.ts";
+import { REPLY_MARK_BYTES } from "../operator/addressing.ts";
 import { type BackupHeader, decodeHead, encodeHead } from "./backup-header.ts";
 
 export const BACKUP_VERB = "backup";
 /** The most data in one reply. */
 export const CHUNK_BYTES_MAX = 256 * 1024;
 /** The size of a reply to `read` without its data. */
-export const DATA_OVERHEAD_BYTES = 1;
+export const DATA_OVERHEAD_BYTES = 1 + REPLY_MARK_BYTES;
 /** A node answers `open` after this time at the latest. */
 export const OPEN_HOLD_MS = 250;
 

@@ -12,6 +12,7 @@ import { realClock } from "../../platform/real-clock.ts";
 import { hostNowMs } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { LinkFrame } from "../../raft/ports/nats-link.ts";
+import { type Addressee, addresseeOf } from "../operator/addressing.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
 import { statusFrom } from "../operator/node-status.ts";
 import { requestStatus } from "../operator/status.ts";
@@ -32,7 +33,7 @@ export class LeaderRequests {
   readonly #channel: OperatorChannel;
   readonly #timeoutMs: number;
   readonly #closing = new AbortController();
-  #leader: NodeId | null = null;
+  #leader: Addressee | null = null;
 
   constructor(channel: OperatorChannel, timeoutMs: number) {
     this.#channel = channel;
@@ -57,7 +58,7 @@ export class LeaderRequests {
         isSent = true;
         return await this.#channel
           .request(MANAGE_VERB, leader, bytes, Math.min(attemptMs, leftMs()), isManageAnswer)
-          .catch(byName(leader));
+          .catch(byName(leader.id));
       } catch (error) {
         if (!isGraftError(error) || ABOUT_THE_STATE.includes(error.code)) throw error;
         const { code, values } = error;
@@ -82,26 +83,24 @@ export class LeaderRequests {
   }
 
   /** The first node that says that it leads is taken at its word. A deposed leader then refuses the request. */
-  async #findLeader(leftMs: () => number): Promise<NodeId> {
+  async #findLeader(leftMs: () => number): Promise<Addressee> {
     let end = (): void => undefined;
-    const found = new Promise<NodeId | null>((resolve, onError) => {
+    const found = new Promise<Addressee | null>((resolve, onError) => {
       const onReply = ({ bytes, isNoResponders }: LinkFrame): void => {
         const status = statusFrom(bytes);
         if (isNoResponders) resolve(null);
-        else if (status?.report?.role === "leader") resolve(status.id);
+        else if (status?.report?.role === "leader") resolve(addresseeOf(status));
       };
       end = this.#channel.send("status", null, new Uint8Array(), { onReply, onError });
     });
-    const first = await within(
-      found.then((id) => ({ id })),
-      Math.min(SEARCH_MS, leftMs()),
-    ).finally(end);
-    if (first !== "late" && first.id !== null) return first.id;
+    const first = await within(found, Math.min(SEARCH_MS, leftMs())).finally(end);
+    if (first !== "late" && first !== null) return first;
     // The whole status also finds a leader that does not receive the operator's requests.
     this.#closing.signal.throwIfAborted();
     const { state, leader, nodes } = await requestStatus(this.#channel, Math.min(2 * SEARCH_MS, leftMs()));
     if (leader === null) throw noLeader(this.#channel.cluster, state === "noCluster" ? NO_CLUSTER : state);
-    if (nodes.some(({ id, detail }) => id === leader && detail !== null)) return leader;
+    const detail = nodes.find(({ id }) => id === leader)?.detail;
+    if (detail) return addresseeOf(detail);
     throw notSupported(leader, "the leader runs version 0.1, or NATS does not let it receive the operator's requests");
   }
 

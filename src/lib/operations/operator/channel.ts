@@ -13,6 +13,7 @@ import { queueMicrotask } from "../../platform/timers.ts";
 import type { NatsClientConnection } from "../../raft/ports/nats-connection.ts";
 import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
 import { answerFrom, membersErrorOf } from "../../wire/members-messages.ts";
+import { type Addressee, addressed, replyOf } from "./addressing.ts";
 
 export interface OperatorOptions extends Omit<NatsOptions, "servers" | "name"> {
   /** The name of the cluster. */
@@ -74,12 +75,15 @@ export class OperatorChannel {
     });
   }
 
-  /**
-   * Sends `verb` to the node `id`, or to all nodes if `id` is null. Replies arrive until the
-   * returned function is called.
-   */
-  send(verb: string, id: string | null, bytes: Uint8Array, handlers: ReplyHandlers): () => void {
-    return this.sendTo(operatorRequest(this.cluster, verb, id), this.newInbox(), bytes, handlers);
+  /** Sends `verb` to one process, or to all nodes if `to` is null. Replies arrive until the result is called. */
+  send(verb: string, to: Addressee | null, bytes: Uint8Array, handlers: ReplyHandlers): () => void {
+    const subject = operatorRequest(this.cluster, verb, to?.id ?? null);
+    if (to === null) return this.sendTo(subject, this.newInbox(), bytes, handlers);
+    const onReply = (frame: LinkFrame): void => {
+      const reply = frame.isNoResponders ? frame.bytes : replyOf(to, frame.bytes);
+      if (reply !== null) handlers.onReply({ ...frame, bytes: reply });
+    };
+    return this.sendTo(subject, this.newInbox(), addressed(bytes, to), { ...handlers, onReply });
   }
 
   /**
@@ -109,18 +113,19 @@ export class OperatorChannel {
   }
 
   /**
-   * Sends `verb` to the node `id`, and resolves to a copy of the first reply that passes `isAnswer`. Other subscribers
+   * Sends `verb` to one process, and resolves to a copy of the first reply that passes `isAnswer`. Other subscribers
    * of the subject, such as a JetStream stream, reply too. The request is not repeated.
    * @throws GraftError NODE_STOPPED if the node does not listen; TIMED_OUT; NATS_REFUSED, NATS_UNREACHABLE,
    * CLIENT_CLOSED; the error that the node's handler threw
    */
   async request(
     verb: string,
-    id: string,
+    to: Addressee,
     bytes: Uint8Array,
     timeoutMs: number,
     isAnswer: (reply: Uint8Array) => boolean = () => true,
   ): Promise<Uint8Array> {
+    const { id } = to;
     let end = (): void => undefined;
     const answered = new Promise<Uint8Array>((resolve, onError) => {
       const onReply = (frame: LinkFrame): void => {
@@ -128,7 +133,7 @@ export class OperatorChannel {
         if (error !== null) onError(error);
         else if (isAnswer(frame.bytes)) resolve(Uint8Array.from(frame.bytes));
       };
-      end = this.send(verb, id, bytes, { onReply, onError });
+      end = this.send(verb, to, bytes, { onReply, onError });
     });
     const answer = await within(answered, timeoutMs).finally(end);
     if (answer !== "late") return answer;

@@ -5,13 +5,14 @@
 
 import type { RoleName } from "../../raft/core/effect.ts";
 import { majority } from "../../raft/core/quorum.ts";
-import type { Member, NodeId, Term } from "../../raft/core/types.ts";
+import { type Member, type NodeId, sameMember, type Term } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
 import type { MemberReport, MembersReport } from "../../raft/ports/members.ts";
 import type { Why } from "../diagnostics/leader-change/explain.ts";
 import type { JobTotals } from "../jobs/report.ts";
 import { type MissingQuorum, missingQuorum } from "./missing-quorum.ts";
 import { type Alarm, distinctAlarms, type NodeStatus, type NotReadyReason } from "./node-status.ts";
+import { clustersIn, isStranger, membersIn, type OtherCluster } from "./strangers.ts";
 
 /**
  * - `healthy`: there is a leader, every member answers and is ready, and there is no alarm.
@@ -28,8 +29,8 @@ export type ClusterState = "healthy" | "degraded" | "noLeader" | "noQuorum" | "f
 export interface MemberStatus {
   readonly id: NodeId;
   /**
-   * Null if the node is ready. `down` means that it did not answer, and `otherCluster` that it is in
-   * another cluster of this name.
+   * Null if the node is ready. `down` means that it did not answer, `notMember` that it was removed or replaced, and
+   * `otherCluster` that it is in another cluster of this name.
    */
   readonly problem: NotReadyReason | "down" | "otherCluster" | null;
   readonly role: RoleName | "learner" | null;
@@ -50,8 +51,10 @@ export interface ClusterStatus {
   readonly missingQuorum?: MissingQuorum;
   readonly leader: NodeId | null;
   readonly term: Term | null;
-  /** The members and all other nodes that answered, sorted by id. */
+  /** The members and all other nodes that answered, sorted by id. A member comes before other nodes with its id. */
   readonly nodes: readonly MemberStatus[];
+  /** Present if nodes of other clusters of this name have answered. */
+  readonly otherClusters?: readonly OtherCluster[];
   readonly alarms: readonly Alarm[];
   readonly lastLeaderChange: Why | null;
   /** Null if no node has reported them. They have no part in `state`. */
@@ -73,20 +76,26 @@ export interface Answers {
  */
 const SILENT_MS_MAX = 2000;
 
-export function judgeCluster(cluster: string, answers: Answers): ClusterStatus {
+export function judgeCluster(name: string, answers: Answers): ClusterStatus {
   const { statuses, versions } = answers;
-  const newest = newestReport(statuses);
+  const [cluster, ...otherClusters] = clustersIn(statuses);
+  const newest = cluster?.newest ?? null;
+  const own = statuses.filter((status) => !isFromStranger(status, newest));
   // A deposed leader may not know yet that its term is over.
   const members = (answers.members?.term ?? 0) >= (newest?.term ?? 0) ? answers.members : null;
   const listed = members?.members ?? [];
   const leader = listed.find(({ role }) => role === "leader")?.id ?? (newest?.role === "leader" ? newest.id : null);
   const ids = new Set([...memberIds(newest), ...listed.map(({ id }) => id), ...versions.keys()]);
   const answered = statuses.map((status) => answeredNode(status, newest));
+  // A stranger answers as a service too, so that answer does not show that the member with its id runs.
+  const versionOf = (id: NodeId): string | null => (idsOf(statuses).includes(id) ? null : (versions.get(id) ?? null));
+  const isMember = (id: NodeId): boolean => [...memberIds(newest), ...idsOf(listed)].includes(id);
   const others = [...ids]
-    .filter((id) => !statuses.some((status) => status.id === id))
-    .map((id) => listedNode(id, versions.get(id) ?? null, members));
-  const nodes = [...answered, ...others].sort((a, b) => a.id.localeCompare(b.id, "en", { numeric: true }));
-  const own = statuses.filter(({ report }) => report?.clusterId === newest?.clusterId);
+    .filter((id) => !idsOf(isMember(id) ? own : statuses).includes(id))
+    .map((id) => listedNode(id, versionOf(id), members));
+  const nodes = [...answered, ...others].sort(
+    (a, b) => a.id.localeCompare(b.id, "en", { numeric: true }) || Number(isNonMember(a)) - Number(isNonMember(b)),
+  );
   const alarms = distinctAlarms(own.flatMap((status) => status.alarms));
   const changes = own.flatMap(({ lastLeaderChange }) => lastLeaderChange ?? []);
   const [lastLeaderChange = null] = changes.sort((a, b) => b.term - a.term || Number(b.final) - Number(a.final));
@@ -98,43 +107,46 @@ export function judgeCluster(cluster: string, answers: Answers): ClusterStatus {
     return alarms.length === 0 && nodes.every(({ problem }) => problem === null) ? "healthy" : "degraded";
   };
   const term = members?.term ?? newest?.term ?? null;
-  const missing = newest && missingQuorum(newest, statuses, idsOf(nodes.filter(({ problem }) => problem === "down")));
+  const missing = newest && missingQuorum(newest, own, idsOf(nodes.filter(({ problem }) => problem === "down")));
   return {
-    cluster,
+    cluster: name,
     clusterId: newest?.clusterId ?? null,
     state: stateOf(),
     ...(missing && { missingQuorum: missing }),
     leader,
     term,
     nodes,
+    ...(otherClusters.length > 0 && { otherClusters: otherClusters.map(({ newest: _, ...other }) => other) }),
     alarms,
     lastLeaderChange,
   };
 }
 
+/** Whether the node runs, and is no member of the cluster that the status describes. */
+export const isNonMember = ({ problem }: MemberStatus): boolean =>
+  problem === "notMember" || problem === "otherCluster";
+
 /** Returns the answer of the member that has applied the most entries. */
 export function latestAnswer({ nodes }: ClusterStatus): NodeStatus | null {
-  const members = nodes.filter(({ detail, lag }) => detail !== null && lag !== null);
+  const members = nodes.filter((node) => node.detail !== null && node.lag !== null && !isNonMember(node));
   return members.sort((a, b) => (a.lag ?? 0) - (b.lag ?? 0))[0]?.detail ?? null;
 }
 
 /** Returns true if the members are known and all of them have answered. */
 export function isComplete(statuses: readonly NodeStatus[]): boolean {
-  const ids = memberIds(newestReport(statuses));
-  return ids.length > 0 && ids.every((id) => statuses.some((status) => status.id === id));
+  const newest = clustersIn(statuses)[0]?.newest ?? null;
+  const answered = idsOf(statuses.filter((status) => !isFromStranger(status, newest)));
+  const ids = memberIds(newest);
+  return ids.length > 0 && ids.every((id) => answered.includes(id));
 }
 
-/** Returns the report of the leader of the highest term, or else the report with the longest log in that term. */
-function newestReport(statuses: readonly NodeStatus[]): NodeReport | null {
-  const leads = ({ role }: NodeReport): number => Number(role === "leader");
-  const reports = statuses.flatMap(({ report }) => report ?? []);
-  return reports.sort((a, b) => b.term - a.term || leads(b) - leads(a) || b.lastIndex - a.lastIndex)[0] ?? null;
-}
+/** A node that belongs to no cluster yet is no stranger. It may be about to replace the member with its id. */
+const isFromStranger = ({ report }: NodeStatus, newest: NodeReport | null): boolean =>
+  report !== null && newest !== null && isStranger(report, newest);
 
 const idsOf = (members: readonly Pick<Member, "id">[]): NodeId[] => members.map(({ id }) => id);
 
-const memberIds = (report: NodeReport | null): NodeId[] =>
-  report === null ? [] : idsOf([...report.voters, ...report.outgoing, ...report.learners]);
+const memberIds = (report: NodeReport | null): NodeId[] => (report === null ? [] : idsOf(membersIn(report)));
 
 function answeredNode(detail: NodeStatus, newest: NodeReport | null): MemberStatus {
   const { id, version, notReady, report } = detail;
@@ -143,9 +155,9 @@ function answeredNode(detail: NodeStatus, newest: NodeReport | null): MemberStat
   const { term, appliedIndex } = report;
   if (report.clusterId !== newest.clusterId)
     return { id, problem: "otherCluster", role: report.role, term, appliedIndex, lag: null, version, detail };
-  const role = idsOf(newest.learners).includes(id) ? "learner" : report.role;
-  // A node that was removed while it was cut off still finds itself in its own log.
-  const problem = memberIds(newest).includes(id) ? notReady : "notMember";
+  // A node that was removed or replaced while it was cut off still finds itself in its own log.
+  const problem = isStranger(report, newest) ? "notMember" : notReady;
+  const role = newest.learners.some((learner) => sameMember(learner, report)) ? "learner" : report.role;
   const lag = Math.max(newest.commitIndex, report.commitIndex) - appliedIndex;
   return { id, problem, role, term, appliedIndex, lag: Math.max(0, lag), version, detail };
 }

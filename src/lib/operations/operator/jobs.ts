@@ -16,6 +16,7 @@ import type {
   RunReport,
   ScheduleDetail,
 } from "../jobs/report.ts";
+import { addresseeOf } from "./addressing.ts";
 import type { OperatorChannel } from "./channel.ts";
 import { type ClusterStatus, latestAnswer } from "./cluster-status.ts";
 import type { OperatorHandler } from "./listener.ts";
@@ -102,6 +103,12 @@ export async function requestJobs(
   const node = latestAnswer(status);
   if (node === null) return null;
   return await channel
-    .request("jobs", node.id, Buffer.from(JSON.stringify(query)), timeoutMs, (reply) => viewFrom(reply) !== null)
+    .request(
+      "jobs",
+      addresseeOf(node),
+      Buffer.from(JSON.stringify(query)),
+      timeoutMs,
+      (reply) => viewFrom(reply) !== null,
+    )
     .then(viewFrom, () => null);
 }

@@ -11,8 +11,10 @@
 import { type GraftError, reasonError } from "../../errors.ts";
 import { onceLog, type TransportLog } from "../../nats/log.ts";
 import { isOperatorInbox, operatorVerb, subscriptionsToOperator } from "../../nats/subjects.ts";
+import type { Member } from "../../raft/core/types.ts";
 import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
 import { encodeMembersMessage, errorAnswer } from "../../wire/members-messages.ts";
+import { incarnationIn, marked } from "./addressing.ts";
 
 /**
  * Serves one verb. `request` is the handler's own copy. The handler may call `reply` any number of times, and `reply`
@@ -23,7 +25,7 @@ export type OperatorHandler = (request: Uint8Array, reply: (bytes: Uint8Array) =
 export interface OperatorListenerOptions {
   readonly link: NatsLink;
   readonly clusterName: string;
-  readonly nodeId: string;
+  readonly self: Member;
   readonly log: TransportLog;
 }
 
@@ -34,23 +36,27 @@ const REFUSED = "NATS does not let this node receive operator requests, so it do
 
 /** Subscribes to the operator's requests. The subscriptions end when the link closes. */
 export function listenToOperator(
-  { link, clusterName, nodeId, log }: OperatorListenerOptions,
+  { link, clusterName, self, log }: OperatorListenerOptions,
   verbs: Readonly<Record<string, OperatorHandler>>,
 ): void {
   const logOnce = onceLog(log);
   const serve = async ({ subject, bytes, reply }: LinkFrame): Promise<void> => {
     if (!isOperatorInbox(clusterName, reply)) return;
+    const incarnation = incarnationIn(bytes, REQUEST_BYTES_MAX);
+    if (incarnation !== undefined && incarnation !== self.incarnation) return;
+    const send = (answer: Uint8Array): boolean =>
+      link.publish(reply, incarnation === undefined ? answer : marked(answer));
     try {
       const verb = operatorVerb(subject);
       const handler = Object.hasOwn(verbs, verb) ? verbs[verb] : undefined;
-      if (handler === undefined) throw invalidRequest(`${nodeId} knows the verbs ${Object.keys(verbs).join(", ")}`);
+      if (handler === undefined) throw invalidRequest(`${self.id} knows the verbs ${Object.keys(verbs).join(", ")}`);
       if (bytes.length > REQUEST_BYTES_MAX) throw invalidRequest(`a request has at most ${REQUEST_BYTES_MAX} bytes`);
-      await handler(Uint8Array.from(bytes), (answer) => link.publish(reply, answer));
+      await handler(Uint8Array.from(bytes), send);
     } catch (error) {
-      link.publish(reply, encodeMembersMessage(errorAnswer(error)));
+      send(encodeMembersMessage(errorAnswer(error)));
     }
   };
-  for (const subject of subscriptionsToOperator(clusterName, nodeId))
+  for (const subject of subscriptionsToOperator(clusterName, self.id))
     link.subscribe(
       subject,
       (frame) => void serve(frame),

@@ -24,7 +24,10 @@ type Lack = Exclude<keyof MissingQuorum, "isChangeStuck">;
 /** An operator who changes the members is waiting, so a disk is named well before it has the alarm `diskHung`. */
 const STALLED_SYNC_MS = 5_000;
 
-/** Returns null if enough voters work. `newest` names the voters, and `down` the nodes that did not answer. */
+/**
+ * Returns null if enough voters work. `newest` names the voters, and `down` those that did not answer. `statuses` holds
+ * no answers of strangers.
+ */
 export function missingQuorum(
   newest: NodeReport,
   statuses: readonly NodeStatus[],
@@ -60,11 +63,10 @@ const isStalled = ({ type, values }: Alarm): boolean => type === "diskSlow" && N
 function lackOf(voter: Member, statuses: readonly NodeStatus[]): Lack | null {
   const answers = statuses.filter(({ id }) => id === voter.id);
   const own = answers.find(({ report }) => report !== null && sameMember(report, voter));
-  if (own === undefined) return answers.some(hasOtherFolder) ? "dataLost" : null;
+  if (own === undefined) return answers.some(hasEmptyFolder) ? "dataLost" : null;
   if (own.alarms.some(isBroken)) return "cannotStore";
   return own.alarms.some(isStalled) ? "stalled" : null;
 }
 
 /** A node without a report may also be starting on its own folder, or be a founder that waits for the proposer. */
-const hasOtherFolder = ({ report, waitingFor }: NodeStatus): boolean =>
-  report !== null || (waitingFor !== null && waitingFor.type !== "proposer");
+const hasEmptyFolder = ({ waitingFor }: NodeStatus): boolean => waitingFor !== null && waitingFor.type !== "proposer";

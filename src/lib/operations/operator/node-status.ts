@@ -103,6 +103,8 @@ export interface NamespacesStatus {
 
 export interface NodeStatus {
   readonly id: NodeId;
+  /** The incarnation of the node's data folder. Absent before version 0.11. */
+  readonly incarnation?: string;
   /** The version of graft-ts. */
   readonly version: string;
   /** Null if the node is ready. */
@@ -152,6 +154,7 @@ const USAGE = {
 
 const isStatus = shaped<NodeStatus>({
   id: isName,
+  incarnation: optional(isText),
   version: isText,
   notReady: orNull(isKnownOrLater<NotReadyReason>),
   report: orNull(isReport),

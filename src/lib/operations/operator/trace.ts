@@ -8,7 +8,7 @@ import { configurationIn } from "../../raft/core/state.ts";
 import type { NodeId, Timing } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { objectIn } from "../../wire/json.ts";
-import { isNumber, isText, listOf, oneOf, shaped } from "../../wire/json-checks.ts";
+import { isNumber, isText, listOf, oneOf, optional, shaped } from "../../wire/json-checks.ts";
 import { isName } from "../../wire/names.ts";
 import type { NodeTrace } from "../diagnostics/trace/node-tracer.ts";
 import type { Tracing } from "../diagnostics/trace/tracing.ts";
@@ -31,6 +31,8 @@ export interface TraceQuery {
 export interface TraceReply extends NodeTrace {
   readonly type: "trace";
   readonly id: NodeId;
+  /** Absent before version 0.11. */
+  readonly incarnation?: string;
   readonly sentAtMs: number;
   readonly nowMs: number;
   readonly members: readonly NodeId[];
@@ -63,7 +65,7 @@ export const traceHandler =
     if (trace === null) return;
     const { voters, outgoing, learners } = configurationIn(running.state);
     const members = [...new Set([...voters, ...outgoing, ...learners].map(({ id }) => id))];
-    const head = { type: "trace", id: self.id, sentAtMs, nowMs: clock.nowMs(), members, timing, prefix } as const;
+    const head = { type: "trace", ...self, sentAtMs, nowMs: clock.nowMs(), members, timing, prefix } as const;
     reply(Buffer.from(JSON.stringify({ ...head, ...trace } satisfies TraceReply)));
   };
 
@@ -73,6 +75,7 @@ const isTraceReply = shaped<TraceReply>({
   ...NODE_TRACE,
   type: oneOf("trace"),
   id: isName,
+  incarnation: optional(isText),
   sentAtMs: isNumber,
   nowMs: isNumber,
   members: listOf(isName),

@@ -70,6 +70,8 @@ export class Driver {
   #stopping: Promise<void> | null = null;
   /** The error that stopped the node, if any. */
   #failure: GraftError | null = null;
+  /** A write to the data folder that the caller of `end` has begun. */
+  #lastWrite: Promise<void> | undefined;
 
   constructor(deps: DriverDeps) {
     this.#deps = deps;
@@ -306,8 +308,12 @@ export class Driver {
     return this.#stop({ type: "stop" }, null);
   }
 
-  /** Stops the node with an error that was detected outside the driver, for example by its peers. */
-  end(error: GraftError): void {
+  /**
+   * Stops the node at once with an error that was detected outside the driver, for example by its peers. The data
+   * folder stays locked until `lastWrite` has resolved.
+   */
+  end(error: GraftError, lastWrite?: Promise<void>): void {
+    this.#lastWrite ??= lastWrite;
     this.#fail(error);
   }
 
@@ -370,6 +376,7 @@ export class Driver {
       part.close().catch((err: unknown) => log.warn({ err }, "the connection or the storage did not close cleanly"));
     await closed(transport);
     if (error !== null) await this.#keepRecording(error);
+    await this.#lastWrite;
     await closed(storage);
     observer.onStopped(error);
   }

@@ -2220,6 +2220,15 @@ export namespace graft {
                 /** FormationFormed mustStay. */
                 mustStay: string;
 
+                /** FormationFormed leaveAttempt. */
+                leaveAttempt: string;
+
+                /** FormationFormed leaveTimeoutMs. */
+                leaveTimeoutMs: number;
+
+                /** FormationFormed leaveLeader. */
+                leaveLeader: string;
+
                 /**
                  * Encodes the specified FormationFormed message. Does not implicitly {@link graft.raft.v1.FormationFormed.verify|verify} messages.
                  * @param message FormationFormed message or plain object to encode
@@ -2264,6 +2273,15 @@ export namespace graft {
 
                     /** FormationFormed mustStay */
                     mustStay?: (string|null);
+
+                    /** FormationFormed leaveAttempt */
+                    leaveAttempt?: (string|null);
+
+                    /** FormationFormed leaveTimeoutMs */
+                    leaveTimeoutMs?: (number|null);
+
+                    /** FormationFormed leaveLeader */
+                    leaveLeader?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -5571,6 +5571,9 @@ export const graft = $root.graft = (() => {
                  * @property {number|null} [changeIndex] FormationFormed changeIndex
                  * @property {boolean|null} [leaving] FormationFormed leaving
                  * @property {string|null} [mustStay] FormationFormed mustStay
+                 * @property {string|null} [leaveAttempt] FormationFormed leaveAttempt
+                 * @property {number|null} [leaveTimeoutMs] FormationFormed leaveTimeoutMs
+                 * @property {string|null} [leaveLeader] FormationFormed leaveLeader
                  * @property {Array.<Uint8Array>} [$unknowns] Unknown fields preserved while decoding when enabled
                  */
 
@@ -5661,6 +5664,30 @@ export const graft = $root.graft = (() => {
                 FormationFormed.prototype.mustStay = "";
 
                 /**
+                 * FormationFormed leaveAttempt.
+                 * @member {string} leaveAttempt
+                 * @memberof graft.raft.v1.FormationFormed
+                 * @instance
+                 */
+                FormationFormed.prototype.leaveAttempt = "";
+
+                /**
+                 * FormationFormed leaveTimeoutMs.
+                 * @member {number} leaveTimeoutMs
+                 * @memberof graft.raft.v1.FormationFormed
+                 * @instance
+                 */
+                FormationFormed.prototype.leaveTimeoutMs = 0;
+
+                /**
+                 * FormationFormed leaveLeader.
+                 * @member {string} leaveLeader
+                 * @memberof graft.raft.v1.FormationFormed
+                 * @instance
+                 */
+                FormationFormed.prototype.leaveLeader = "";
+
+                /**
                  * Encodes the specified FormationFormed message. Does not implicitly {@link graft.raft.v1.FormationFormed.verify|verify} messages.
                  * @function encode
                  * @memberof graft.raft.v1.FormationFormed
@@ -5692,6 +5719,12 @@ export const graft = $root.graft = (() => {
                         writer.uint32(/* id 6, wireType 0 =*/48).bool(message.leaving);
                     if (message.mustStay != null && $Object.hasOwnProperty.call(message, "mustStay") && message.mustStay !== "")
                         writer.uint32(/* id 7, wireType 2 =*/58).string(message.mustStay);
+                    if (message.leaveAttempt != null && $Object.hasOwnProperty.call(message, "leaveAttempt") && message.leaveAttempt !== "")
+                        writer.uint32(/* id 8, wireType 2 =*/66).string(message.leaveAttempt);
+                    if (message.leaveTimeoutMs != null && $Object.hasOwnProperty.call(message, "leaveTimeoutMs") && (typeof message.leaveTimeoutMs === "object" ? message.leaveTimeoutMs.low || message.leaveTimeoutMs.high : message.leaveTimeoutMs !== 0))
+                        writer.uint32(/* id 9, wireType 0 =*/72).uint64(message.leaveTimeoutMs);
+                    if (message.leaveLeader != null && $Object.hasOwnProperty.call(message, "leaveLeader") && message.leaveLeader !== "")
+                        writer.uint32(/* id 10, wireType 2 =*/82).string(message.leaveLeader);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -5795,6 +5828,33 @@ export const graft = $root.graft = (() => {
                                     message.mustStay = value;
                                 else
                                     delete message.mustStay;
+                                continue;
+                            }
+                        case 8: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.leaveAttempt = value;
+                                else
+                                    delete message.leaveAttempt;
+                                continue;
+                            }
+                        case 9: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = $toNumber(reader.uint64())) === "object" ? value.low || value.high : value !== 0)
+                                    message.leaveTimeoutMs = value;
+                                else
+                                    delete message.leaveTimeoutMs;
+                                continue;
+                            }
+                        case 10: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.leaveLeader = value;
+                                else
+                                    delete message.leaveLeader;
                                 continue;
                             }
                         }

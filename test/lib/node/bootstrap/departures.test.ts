@@ -1,5 +1,5 @@
 /** A follower's request to leave and the leader's answer, over a wire with the real codec. Time is virtual. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { Departures } from "../../../../src/lib/node/bootstrap/departures.ts";
 import type { DepartureHost } from "../../../../src/lib/raft/ports/departure-host.ts";
@@ -11,45 +11,62 @@ import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 
 const codec = createFormationCodec("c", noKeys);
 
-/** n2 asks n1, the leader, to remove it. */
-function leave(removeMember: DepartureHost["removeMember"], isSupervised = false) {
+/**
+ * n2 asks n1, the leader, to remove it, and n3 listens. `cluster.leader` is the leader that all nodes know, and
+ * `cluster.deliver` passes a message to one node.
+ */
+function leave(removeMember: DepartureHost["removeMember"], { isSupervised = false, timeoutMs = 1_000 } = {}) {
   const clock = new VirtualClock();
-  const host: DepartureHost = { leader: () => "n1", removeMember, afterDrain: (action) => action() };
-  const nodes: Departures[] = ["n1", "n2"].map((id) => {
+  const cluster = { leader: "n1", deliver: (_to: string, receive: () => void, _body: FormedBody) => receive() };
+  const host: DepartureHost = { leader: () => cluster.leader, removeMember, afterDrain: (action) => action() };
+  const ids = ["n1", "n2", "n3"];
+  let attempts = 0;
+  const nodes: Departures[] = ids.map((id) => {
     const isClosed = isSupervised && id === "n1";
     const announce = (extra: Partial<FormedBody>): void => {
-      const body: FormedBody = {
-        type: "formed",
-        clusterId: "c",
-        members: [],
-        learners: [],
-        isClosed,
-        changeIndex: 0,
-        ...extra,
-      };
-      const decoded = codec.decode(codec.encode({ from: member(id), size: 0, leaseMs: 0, body }));
-      if (!decoded.ok || decoded.message.body.type !== "formed") throw new Error("not decoded");
-      for (const node of nodes) node.receive(decoded.message, decoded.message.body);
+      const sent = { type: "formed", clusterId: "c", members: [], learners: [], isClosed, changeIndex: 0, ...extra };
+      const { message } = codec.decode(codec.encode({ from: member(id), size: 0, leaseMs: 0, body: sent }));
+      for (const [at, node] of nodes.entries())
+        if (ids[at] !== id) cluster.deliver(ids[at], () => node.receive(message, message.body), message.body);
     };
     return new Departures({
       self: member(id),
       clusterName: "c",
       isSupervised: isClosed,
       clock,
+      makeId: () => `attempt-${++attempts}`,
       host: () => host,
       announce,
     });
   });
-  return { clock, left: (nodes[1] as Departures).leave(1_000) };
+  const left = nodes[1].leave(timeoutMs);
+  left.catch(() => undefined);
+  return { clock, cluster, nodes, left };
 }
 
+async function pass(clock: VirtualClock, forMs: number): Promise<void> {
+  for (let ms = 0; ms < forMs; ms += 100) {
+    await new Promise(setImmediate);
+    clock.pass(100);
+  }
+}
+
+/** Holds back the messages for n2, and returns the function that delivers them. */
+function delayFollower(cluster): () => void {
+  const delayed = [];
+  cluster.deliver = (to, receive) => (to === "n2" ? delayed.push(receive) : receive());
+  return () => delayed.splice(0).forEach((receive) => void receive());
+}
+
+const tooFewVoters = () => Promise.reject(new GraftError("TOO_FEW_VOTERS", "needed"));
+
 test("the leader's refusal reaches the follower", async () => {
-  const { left } = leave(() => Promise.reject(new GraftError("TOO_FEW_VOTERS", "needed")));
+  const { left } = leave(tooFewVoters);
   await expect(left).rejects.toMatchObject({ code: "TOO_FEW_VOTERS", values: { node: "n2" } });
 });
 
 test("a supervised leader removes nobody", async () => {
-  const { left } = leave(() => expect.unreachable(), true);
+  const { left } = leave(() => expect.unreachable(), { isSupervised: true });
   await expect(left).rejects.toMatchObject({ code: "CLUSTER_SUPERVISED" });
 });
 
@@ -73,6 +90,64 @@ test("repeated requests start no second removal while the first is pending", asy
   clock.pass(1_000);
   await expect(left).rejects.toMatchObject({ code: "UNCERTAIN" });
   expect(requests).toBe(1);
+});
+
+test.each([500, 60_000])("the leader checks for as long as the follower waits, here %i ms", (timeoutMs) => {
+  const removeMember = vi.fn(() => new Promise(() => undefined));
+  leave(removeMember, { timeoutMs });
+  expect(removeMember.mock.calls).toEqual([[member("n2"), timeoutMs]]);
+});
+
+test("the leader checks for 20 s if the request is from an earlier release, which names no time", () => {
+  const removeMember = vi.fn(() => new Promise(() => undefined));
+  const { nodes } = leave(removeMember);
+  nodes[0].receive({ from: member("n3") }, { isLeaving: true });
+  expect(removeMember).toHaveBeenLastCalledWith(member("n3"), 20_000);
+});
+
+test("a follower that reads its refusal late is not removed, although it has kept asking", async () => {
+  const removeMember = vi.fn().mockImplementationOnce(tooFewVoters).mockResolvedValue(undefined);
+  const { clock, cluster, left } = leave(removeMember, { timeoutMs: 20_000 });
+  const deliver = delayFollower(cluster);
+  await pass(clock, 3_000);
+  deliver();
+  await expect(left).rejects.toMatchObject({ code: "TOO_FEW_VOTERS" });
+  expect(removeMember).toHaveBeenCalledTimes(1);
+});
+
+test("a new leader does not act on a request that is meant for its predecessor, who may refuse it", () => {
+  const removeMember = vi.fn(() => new Promise(() => undefined));
+  const { cluster, nodes } = leave(removeMember);
+  cluster.leader = "n3";
+  nodes[2].receive({ from: member("n2") }, { isLeaving: true, leaveAttempt: "attempt-1", leaveLeader: "n1" });
+  expect(removeMember).toHaveBeenCalledTimes(1);
+});
+
+test("a follower ignores the refusal of a deposed leader, whose successor is already checking the request", async () => {
+  const checks = [];
+  const { clock, cluster, nodes, left } = leave(() => new Promise((_, reject) => checks.push(reject)));
+  cluster.leader = "n3";
+  await pass(clock, 200);
+  expect(checks).toHaveLength(2);
+  checks[0](new GraftError("TOO_FEW_VOTERS", "needed"));
+  await pass(clock, 200);
+  expect(nodes[1].confirm()).toBe(true);
+  await left;
+});
+
+test("a new attempt to leave is checked anew, and a late refusal of the earlier one does not end it", async () => {
+  const removeMember = vi
+    .fn()
+    .mockImplementationOnce(tooFewVoters)
+    .mockReturnValue(new Promise(() => undefined));
+  const { clock, cluster, nodes, left } = leave(removeMember);
+  const deliver = delayFollower(cluster);
+  await pass(clock, 1_500);
+  await expect(left).rejects.toMatchObject({ code: "UNCERTAIN" });
+  const again = nodes[1].leave(1_000);
+  deliver();
+  expect([removeMember.mock.calls.length, nodes[1].confirm()]).toEqual([2, true]);
+  await again;
 });
 
 test("a former incarnation cannot remove the member that has its id", async () => {

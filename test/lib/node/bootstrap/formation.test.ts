@@ -435,6 +435,16 @@ describe("removal from the cluster", () => {
     expect(sentBy({ id: "n1", incarnation: "n1-1" })).toBe("removed");
   });
 
+  test.each(["n1", "n3"])("a node believes the replacement of %s, which it has never met, about its removal", (id) => {
+    const lab = committed(0, {});
+    const [clusterId = ""] = clusterIds(lab);
+    const replacements = members.map((member) => ({ ...member, incarnation: `${member.id}-2` }));
+    const body = { type: "formed", clusterId, members: replacements, learners: [], isClosed: false, changeIndex: 9 };
+    lab.at(2).inbox = [{ from: { id, incarnation: `${id}-2` }, size: 3, leaseMs: 300, body }];
+    lab.do({ type: "deliver", to: 2, which: 0, keep: false });
+    expect(lab.at(2).outcome?.type).toBe("removed");
+  });
+
   test("two nodes that each exclude the other do not exchange messages endlessly", () => {
     const lab = committed(7, { voters: rest });
     lab.at(2).knows = { index: 6, configuration: { ...all, voters: N3 } };

@@ -55,6 +55,7 @@ function network() {
       clusterId,
       term,
       folder: id,
+      restoredFrom: null,
       timing: DEFAULT_TIMING,
       log: { debug: ignore, info: ignore, warn: ignore, error: (_, message) => node.logged.push(message) },
       hasLeader: () => node.hasLeader,

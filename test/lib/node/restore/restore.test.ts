@@ -8,6 +8,7 @@ import { supersedes } from "../../../../src/lib/node/bootstrap/lineage.ts";
 import { type RestoreOptions, restoreBackup } from "../../../../src/lib/node/restore/restore.ts";
 import { loadMachine, machineUrl } from "../../../../src/lib/node/state-machine-module.ts";
 import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
+import { VERDICT_FILE, writeVerdict } from "../../../../src/lib/storage/verdict-file.ts";
 import { ClaimState, LockKind, RefusalCode } from "../../../../src/lib/wire/store-codec.ts";
 import {
   backupOf,
@@ -196,4 +197,14 @@ test("the root of a new volume counts as empty", async () => {
   const disk = await diskWith([["lost+found", Buffer.of()]]);
   await restoreBackup(await backupOf(busyReplica()), { dataDir: FOLDER }, environmentOn(disk));
   expect(disk.names(FOLDER)).toEqual(expect.arrayContaining(["lost+found", "snapshot.dat"]));
+});
+
+test("a restore is repeated in a folder that was refused as a second restore, and removes the verdict", async () => {
+  const file = await backupOf(busyReplica());
+  const { disk, made } = await restored(file);
+  await writeVerdict(disk, FOLDER, { clusterId: made.clusterId, code: "OLD_CLUSTER_RUNNING", nodes: "b" });
+  await expect(startOn(disk)).rejects.toMatchObject({ code: "OLD_CLUSTER_RUNNING" });
+  await restoreBackup(file, { dataDir: FOLDER }, environmentOn(disk));
+  expect(disk.names(FOLDER)).not.toContain(VERDICT_FILE);
+  await startOn(disk);
 });

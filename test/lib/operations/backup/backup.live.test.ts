@@ -63,7 +63,7 @@ async function disturbed(disturb: (node: string) => Promise<unknown>) {
   channel.request = async (verb, node, bytes, timeoutMs) => {
     const step = decodeRequest(bytes);
     if (step.type === "read" && step.offset > 100_000) {
-      first ??= { node, done: disturb(node) };
+      first ??= { node: node.id, done: disturb(node.id) };
       await first.done;
     }
     return request(verb, node, bytes, timeoutMs);
@@ -125,9 +125,9 @@ test("a backup to a stream fails with its node, and what was written is refused"
   let first: string | undefined;
   channel.request = async (verb, node, bytes, timeoutMs) => {
     const step = decodeRequest(bytes);
-    first ??= node;
+    first ??= node.id;
     // This reply has no data.
-    const isBroken = node === first && step.type === "read" && step.offset > 100_000;
+    const isBroken = node.id === first && step.type === "read" && step.offset > 100_000;
     return isBroken ? Uint8Array.of(0) : request(verb, node, bytes, timeoutMs);
   };
   await expect(backupOver(channel, new NamedStream("pipe", stream), target)).rejects.toMatchObject({
@@ -157,10 +157,10 @@ test("a wrong cluster name is reported as such", async () => {
 test("when every node serves its limit of backups, the error names each node", async () => {
   const channel = await openChannel();
   const { clusterId } = await healthy();
-  const downloads = cluster.nodeIds.flatMap((node) =>
+  const downloads = cluster.nodeIds.flatMap((id) =>
     Array.from(
       { length: TRANSFERS_MAX },
-      () => new Download({ channel, clusterId: clusterId ?? "", node, timeoutMs: 30_000 }),
+      () => new Download({ channel, clusterId: clusterId ?? "", node: { id }, timeoutMs: 30_000 }),
     ),
   );
   await Promise.all(downloads.map((download) => download.open()));

@@ -49,9 +49,18 @@ function fixture(bytes = 300_000) {
     log: QUIET,
     running: () => ({ clusterId: "new", snapshots: { writtenBytes: 77, pinCurrent } }),
   });
-  listenToOperator({ ...names, log: () => undefined }, { backup: source.handle });
+  listenToOperator(
+    { ...names, self: { id: "n1", incarnation: "00" }, log: () => undefined },
+    { backup: source.handle },
+  );
   const download = (options: Partial<DownloadOptions> = {}) =>
-    new Download({ channel, clusterId: "new", node: "n1", timeoutMs: 10_000, ...options });
+    new Download({
+      channel,
+      clusterId: "new",
+      node: { id: "n1", incarnation: "00", marksReplies: true },
+      timeoutMs: 10_000,
+      ...options,
+    });
   return { data, node, link, channel, download };
 }
 
@@ -90,7 +99,7 @@ test.each(["node", "client"])("replies fit the small max_payload of the %s's ser
   const { data, node, link, channel, download } = fixture(20_000);
   Object.assign(side === "node" ? link : channel.link, { payloadBytesMax: 1024 });
   expect((await copy(download())).equals(data)).toBe(true);
-  expect(Math.max(...node.reads)).toBe(1023);
+  expect(Math.max(...node.reads)).toBe(1022);
 });
 
 test("a client that does not consume its chunks requests no more", async () => {
@@ -191,7 +200,7 @@ describe("the node", () => {
     const ask = (fields: object) =>
       channel.request(
         "backup",
-        "n1",
+        { id: "n1" },
         encodeRequest({ type: "open", clusterId: "new", transfer: "t", ...fields }),
         60_000,
       );

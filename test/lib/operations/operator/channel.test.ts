@@ -17,7 +17,8 @@ function channelTo(ids: readonly string[], verbs: Record<string, OperatorHandler
   const nats = new MemoryNats(realClock);
   for (const nodeId of ids) {
     const status: OperatorHandler = (_, reply) => reply(encodeStatus(statusOf(nodeId)));
-    listenToOperator({ link: nats.connect(), clusterName: "graft", nodeId, log: noLog }, { status, ...verbs });
+    const self = { id: nodeId, incarnation: "00" };
+    listenToOperator({ link: nats.connect(), clusterName: "graft", self, log: noLog }, { status, ...verbs });
   }
   const link = nats.connect();
   return { link, channel: new OperatorChannel(link, "graft") };
@@ -29,7 +30,7 @@ test("a request reaches the node that it names, and errors come back typed", asy
     fail: () => Promise.reject(new GraftError("OVERLOADED", "busy")),
     wait: () => undefined,
   });
-  const ask = (verb: string, id = "n2", bytes = EMPTY, ms = PATIENCE_MS) => channel.request(verb, id, bytes, ms);
+  const ask = (verb: string, id = "n2", bytes = EMPTY, ms = PATIENCE_MS) => channel.request(verb, { id }, bytes, ms);
   expect(JSON.parse(Buffer.from(await ask("status")).toString())).toMatchObject({ id: "n2" });
   expect(await ask("echo", "n1", Uint8Array.of(7))).toEqual(Uint8Array.of(7));
   await expect(ask("fail")).rejects.toMatchObject({ code: "OVERLOADED" });
@@ -49,7 +50,7 @@ test("a node does not reply outside the operator's prefix", async () => {
     link.subscribe(inbox, ({ subject }) => replies.push(subject), noLog as never);
     link.publish("graft.graft.operator.status", EMPTY, inbox);
   }
-  await channel.request("status", "n1", EMPTY, PATIENCE_MS);
+  await channel.request("status", { id: "n1" }, EMPTY, PATIENCE_MS);
   expect(replies).toEqual([]);
 });
 

@@ -29,7 +29,7 @@ test.each([
   [
     "a node is in another cluster",
     [n1, statusOf("n2", { clusterId: "22" })],
-    ["noQuorum", null, "otherCluster", "down"],
+    ["noQuorum", null, "down", "otherCluster", "down"],
   ],
   ["a majority has no leader", [leaderless("n2"), leaderless("n3")], ["noLeader", "down", "noLeader", "noLeader"]],
   ["the leader's term is over", [n1, leaderless("n2", 3)], ["noLeader", null, "noLeader", "down"]],

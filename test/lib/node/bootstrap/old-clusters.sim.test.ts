@@ -1,0 +1,309 @@
+/** Nodes of a cluster that was given up return beside the restored one, and their services restart them. */
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { diskError } from "../../../../src/lab/simulator/environment/disk.ts";
+import { STARTING_MS } from "../../../../src/lib/node/bootstrap/succession-guard.ts";
+import { readFolder } from "../../../../src/lib/storage/read-folder.ts";
+import { VERDICT_FILE } from "../../../../src/lib/storage/verdict-file.ts";
+import { FOLDER, siteWithCluster } from "./services.ts";
+
+const VERDICT_PATH = `${FOLDER}/${VERDICT_FILE}`;
+const CUT = { loss: 1, duplication: 0, reordering: 0, reorderMs: 0 };
+
+const startAll = (services) => services.forEach((each) => void each.start());
+const killAll = (services) => services.forEach((each) => void each.kill());
+
+/** The old cluster has been given up, and the new one has been restored but not started. */
+async function afterRestore() {
+  const site = await siteWithCluster();
+  const { old, service, restored } = site;
+  await site.pass(STARTING_MS);
+  const fresh = [await restored("new-n1", old[0]), service("new-n2", "n2"), service("new-n3", "n3")];
+  return { ...site, fresh };
+}
+
+/** The new cluster runs, and `old[2]` has heard it and stopped. */
+async function afterVerdict(prepare = (_) => {}) {
+  const site = await afterRestore();
+  const { old, fresh } = site;
+  killAll(old);
+  startAll(fresh);
+  await site.untilCluster(fresh);
+  prepare(old[2]);
+  old[2].start();
+  await site.until(() => old[2].errors.length > 0);
+  return { ...site, returned: old[2] };
+}
+
+/**
+ * Plays one row of the table, while a client writes. At the end the operator stops the old nodes. Returns which
+ * clusters had served before that, and how many acknowledged writes the new one lacks.
+ */
+async function meet(count, oldState, newState) {
+  const { environment, graft, old, fresh, pass, until, untilCluster, settled } = await afterRestore();
+  const returning = old.slice(-count);
+  killAll(oldState === "cut off" ? old.slice(0, -count) : old);
+  const others = ["client", ...fresh.map(({ name }) => name)];
+  const cuts = returning.flatMap(({ name }) =>
+    others.flatMap((other) => [
+      { ...CUT, from: name, to: other },
+      { ...CUT, from: other, to: name },
+    ]),
+  );
+  if (oldState === "cut off") for (const cut of cuts) environment.conditions.begin(cut);
+  if (newState !== "new") {
+    startAll(fresh);
+    await untilCluster(fresh);
+  }
+  if (oldState === "superseded") {
+    startAll(returning);
+    await until(() => returning.every(({ errors }) => errors.length > 0));
+  }
+
+  const acknowledged = [];
+  let isWriting = true;
+  const writing = (async () => {
+    for (let n = 0; isWriting; n++, await environment.sleep(100))
+      await graft.kv.put(`key/${n}`, "").then(
+        () => acknowledged.push(`key/${n}`),
+        () => undefined,
+      );
+  })();
+
+  if (newState === "restarting" || newState === "down") killAll(fresh);
+  if (newState === "restarting") startAll(fresh);
+  await pass(100);
+  if (oldState === "stopped") startAll(returning);
+  environment.conditions.clear();
+  await pass(5_000);
+  if (newState === "new" || newState === "down") startAll(fresh);
+  await pass(10_000);
+  const newServes = fresh.every(({ report }) => report?.leader);
+  const oldServes = returning.some(({ report }) => report?.role === "leader");
+
+  killAll(returning);
+  await untilCluster(fresh);
+  await pass(3_000);
+  isWriting = false;
+  await settled(writing);
+  const stored = (await settled(graft.kv.list({ prefix: "key/", limit: 1000 }))).items.map(({ key }) => key);
+  expect(stored).not.toEqual([]);
+  return { newServes, oldServes, lost: acknowledged.filter((key) => !stored.includes(key)).length };
+}
+
+/** The words with which the manual states each gap. */
+const UP_FIRST = "is up before the new cluster";
+const PARTITION = "was merely cut off";
+
+/**
+ * An old node is `superseded` if it has stopped with a verdict, `stopped` if it starts without one, and `cut off` if it
+ * has kept running behind a partition. A cluster that has never run cannot have superseded a node.
+ */
+const TABLE = [1, 2, 3].flatMap((count) => [
+  [count, "superseded", "running", null],
+  [count, "superseded", "restarting", null],
+  [count, "superseded", "down", null],
+  [count, "stopped", "new", UP_FIRST],
+  [count, "stopped", "running", null],
+  [count, "stopped", "restarting", null],
+  [count, "stopped", "down", UP_FIRST],
+  [count, "cut off", "new", UP_FIRST],
+  [count, "cut off", "running", count > 1 ? PARTITION : null],
+  [count, "cut off", "restarting", UP_FIRST],
+  [count, "cut off", "down", UP_FIRST],
+]);
+
+test.each(TABLE.filter((row) => row[3] === null))(
+  "with %i of the old nodes %s, and the new cluster %s, that cluster serves and keeps every acknowledged write",
+  async (count, oldState, newState) => {
+    expect(await meet(count, oldState, newState)).toEqual({ newServes: true, oldServes: false, lost: 0 });
+  },
+);
+
+test.each(TABLE.filter((row) => row[3] !== null))(
+  "with %i of the old nodes %s, and the new cluster %s, the manual states the gap, and only an old majority can lose writes",
+  async (count, oldState, newState, gap) => {
+    const harm = count > 1 ? { oldServes: true } : { oldServes: false, lost: 0 };
+    expect(await meet(count, oldState, newState)).toMatchObject({ newServes: gap === PARTITION, ...harm });
+    const manual = readFileSync("docs/reference/operations.md", "utf8").replaceAll(/\s+/g, " ");
+    expect(manual.split("## ").find((section) => section.startsWith("The guard against"))).toContain(gap);
+  },
+);
+
+describe("a folder with a verdict", () => {
+  /** Restarts the old node while the new cluster is down, and returns whether it runs. */
+  async function runsAlone({ fresh, pass }, service) {
+    killAll([...fresh, service]);
+    service.start();
+    await pass(1_500);
+    return service.report !== null;
+  }
+
+  test("is refused with the error that stopped the node, and starts once the file in that error is deleted", async () => {
+    const site = await afterVerdict();
+    const { returned } = site;
+    expect(await runsAlone(site, returned)).toBe(false);
+    const [stopped, refused] = returned.errors;
+    expect(stopped).toMatchObject({ code: "CLUSTER_SUPERSEDED", values: { file: VERDICT_PATH } });
+    expect([refused.code, refused.message, refused.values]).toEqual([stopped.code, stopped.message, stopped.values]);
+    await returned.disk.remove(VERDICT_PATH);
+    await returned.disk.syncFolder(FOLDER);
+    expect(await runsAlone(site, returned)).toBe(true);
+  });
+
+  test("is refused if the verdict is damaged", async () => {
+    const site = await afterVerdict();
+    site.returned.disk.corrupt(VERDICT_PATH, 0, Buffer.alloc(8));
+    expect(await runsAlone(site, site.returned)).toBe(false);
+    expect(site.returned.errors.at(-1).code).toBe("CLUSTER_SUPERSEDED");
+  });
+
+  test("can be read and rescued, and the copy that undoes the rescue keeps the verdict", async () => {
+    const site = await afterVerdict();
+    await (await readFolder(site.returned.disk, FOLDER)).close();
+    const rescued = await site.restored("rescued", site.returned);
+    site.returned.kill();
+    expect(await runsAlone(site, rescued)).toBe(true);
+    const { term, lastIndex } = await positionOf(site.returned.disk);
+    expect(rescued.disk.names(`${FOLDER}/before-rescue-${term}-${lastIndex}`)).toContain(VERDICT_FILE);
+  });
+
+  test("starts after a rescue by an earlier release, which leaves the verdict on the old cluster behind", async () => {
+    const site = await afterVerdict();
+    const rescued = await site.restored("rescued", site.returned);
+    const file = await rescued.disk.open(VERDICT_PATH, "create");
+    await file.write(site.returned.disk.contents(VERDICT_PATH), 0);
+    await file.sync();
+    await rescued.disk.syncFolder(FOLDER);
+    site.returned.kill();
+    expect(await runsAlone(site, rescued)).toBe(true);
+  });
+});
+
+async function positionOf(disk) {
+  const { recovered, last, close } = await readFolder(disk, FOLDER);
+  await close();
+  return { term: recovered.hardState.term, lastIndex: last.index };
+}
+
+test.each([
+  [
+    "is full",
+    (disk) => (disk.failOperation = ({ path }) => (path.includes(VERDICT_FILE) ? diskError("ENOSPC") : null)),
+  ],
+  ["hangs", (disk) => (disk.rename = () => new Promise(() => undefined))],
+])("an old node stops although its disk %s and takes no verdict", async (_, breakDisk) => {
+  const { returned } = await afterVerdict(({ disk }) => breakDisk(disk));
+  expect(returned.codes).toEqual(["CLUSTER_SUPERSEDED"]);
+  expect(returned.loggedErrors).toContainEqual(expect.stringContaining("must stay stopped"));
+});
+
+test("a running old node stops at once, and ends only when a slow disk has stored its verdict", async () => {
+  const { environment, old, fresh, until, untilCluster, pass } = await afterRestore();
+  const [survivor, ...lost] = old;
+  killAll(lost);
+  environment.conditions.begin({ ...CUT, from: survivor.name, to: null });
+  const rename = survivor.disk.rename.bind(survivor.disk);
+  survivor.disk.rename = (from, to) => environment.sleep(3_000).then(() => rename(from, to));
+  startAll(fresh);
+  await untilCluster(fresh);
+  await until(() => survivor.disk.names(FOLDER).includes(`${VERDICT_FILE}.new`));
+  await pass(1_000);
+  expect([survivor.report.role, survivor.errors]).toEqual(["stopped", []]);
+  await until(() => survivor.errors.length > 0);
+  expect(survivor.disk.names(FOLDER)).toContain(VERDICT_FILE);
+});
+
+describe("a second restore of one backup", () => {
+  async function restoredTwice() {
+    const site = await afterRestore();
+    const [first] = site.fresh;
+    const second = await site.restored("second", site.old[1]);
+    killAll(site.old);
+    first.start();
+    await site.untilCluster([first]);
+    await site.settled(site.graft.kv.put("key", "written to the first"));
+    return { ...site, first, second };
+  }
+
+  async function expectFirstToServe({ first, second, pass, settled, graft }) {
+    await pass(10_000);
+    expect([first.codes, second.codes]).toEqual([[], ["OLD_CLUSTER_RUNNING"]]);
+    expect(second.errors.at(-1).values).toMatchObject({ reason: "secondRestore", nodes: "n1", file: VERDICT_PATH });
+    expect((await settled(graft.kv.get("key"))).string()).toBe("written to the first");
+  }
+
+  test("that was refused does not take over while the first cluster is down", async () => {
+    const site = await restoredTwice();
+    site.second.start();
+    await site.until(() => site.second.errors.length > 0);
+    site.first.kill();
+    await site.pass(8_000);
+    site.first.start();
+    await expectFirstToServe(site);
+  });
+
+  test("is refused if the first cluster restarts while it asks", async () => {
+    const site = await restoredTwice();
+    // A third process listens, so that neither node takes itself to be alone.
+    site.first.kill();
+    site.service("joining", "n3").start();
+    await site.pass(100);
+    site.second.start();
+    await site.pass(500);
+    site.first.start();
+    await expectFirstToServe(site);
+  });
+
+  test("that has run is not refused for good beside the first one", async () => {
+    const { first, second, until, untilCluster, pass } = await restoredTwice();
+    first.kill();
+    second.start();
+    await untilCluster([second]);
+    second.kill();
+    first.start();
+    await pass(STARTING_MS + 1_000);
+    second.start();
+    await until(() => second.errors.length > 0);
+    first.kill();
+    await untilCluster([second]);
+  });
+});
+
+test.each([
+  ["was formed", async ({ old }) => old],
+  [
+    "was itself restored",
+    async ({ old, fresh, untilCluster }) => {
+      killAll(old);
+      startAll(fresh);
+      await untilCluster(fresh);
+      return fresh;
+    },
+  ],
+])("a restore starts by itself once the backup's own cluster, which %s, has stopped", async (_, clusterOf) => {
+  const site = await afterRestore();
+  const running = await clusterOf(site);
+  const waiting = await site.restored("waiting", running[0]);
+  waiting.start();
+  await site.until(() => waiting.errors.length > 1);
+  killAll(running);
+  await site.untilCluster([waiting]);
+  expect(waiting.codes).toEqual(["OLD_CLUSTER_RUNNING"]);
+});
+
+test("a replaced node stops although all members that it knew were replaced too, and gets no verdict", async () => {
+  const { old, service, until, untilCluster } = await siteWithCluster();
+  const members = [...old];
+  for (const [at, each] of old.entries()) {
+    each.kill();
+    members[at] = service(`new-${each.id}`, each.id);
+    members[at].start();
+    await untilCluster(members);
+  }
+  old[0].start();
+  await until(() => old[0].errors.length > 0);
+  expect(old[0].codes).toEqual(["NODE_REMOVED"]);
+  expect(old[0].disk.names(FOLDER)).not.toContain(VERDICT_FILE);
+  expect(members.flatMap(({ codes }) => codes)).toEqual([]);
+});

@@ -1,0 +1,88 @@
+/** Two processes run under the id n1, and the operator's requests must reach only the member. */
+import { expect, onTestFinished, test } from "vitest";
+import { GraftError } from "../../../../src/lib/errors.ts";
+import { noLog } from "../../../../src/lib/nats/log.ts";
+import { Operator } from "../../../../src/lib/operations/manage/operator.ts";
+import { addresseeOf } from "../../../../src/lib/operations/operator/addressing.ts";
+import { OperatorChannel } from "../../../../src/lib/operations/operator/channel.ts";
+import { listenToOperator } from "../../../../src/lib/operations/operator/listener.ts";
+import { encodeStatus } from "../../../../src/lib/operations/operator/node-status.ts";
+import { realClock } from "../../../../src/lib/platform/real-clock.ts";
+import { MemoryNats } from "../../../support/memory-nats.ts";
+import { statusOf } from "./statuses.ts";
+
+const PATIENCE_MS = 60_000;
+const NOT_LEADER = '{"type":"error","code":"NOT_LEADER","message":"","values":{}}';
+const EMPTY = new Uint8Array();
+
+/** Runs this version's listener. `answer` returns the reply to `manage`, or throws. */
+function current(nats, status, answer) {
+  const { incarnation } = status.report;
+  const named = { ...status, incarnation };
+  listenToOperator(
+    { link: nats.connect(), clusterName: "graft", self: { id: "n1", incarnation }, log: noLog },
+    {
+      status: (_, reply) => reply(encodeStatus(named)),
+      manage: async (_, reply) => reply(Buffer.from(await answer())),
+    },
+  );
+  return named;
+}
+
+/** Answers as version 0.10 does: to every request for its id, and without a mark. */
+function released(nats, status, answer) {
+  const link = nats.connect();
+  link.subscribe("graft.graft.operator.status", ({ reply }) => link.publish(reply, encodeStatus(status)));
+  link.subscribe("graft.graft.operator.manage.n1", async ({ reply }) =>
+    link.publish(reply, Buffer.from(await answer().catch(() => NOT_LEADER))),
+  );
+  return status;
+}
+
+const STRANGER = statusOf("n1", { incarnation: "old", role: "follower" });
+/** The member answers last, as a leader does that must first commit the change. */
+const later = (text) => () => new Promise((resolve) => setTimeout(resolve, 20, text));
+
+const MIXES = [
+  ["this version", "this version", current, current],
+  ["this version", "0.10", current, released],
+  ["0.10", "this version", released, current],
+];
+
+test.each(MIXES)(
+  "a change that a leader of %s has made succeeds at the first attempt, beside a stranger of %s that would refuse it",
+  async (_member, _stranger, startMember, startStranger) => {
+    const nats = new MemoryNats(realClock);
+    let changes = 0;
+    startStranger(nats, STRANGER, () => Promise.reject(new GraftError("NOT_LEADER", "")));
+    startMember(nats, statusOf("n1"), () => {
+      changes += 1;
+      return later("{}")();
+    });
+    const operator = new Operator(new OperatorChannel(nats.connect(), "graft"), 3_000);
+    onTestFinished(() => operator.close());
+    await operator.evict({ namespace: "default", leaseId: "lease" });
+    expect(changes).toBe(1);
+  },
+);
+
+test.each(MIXES)(
+  "the answer of a member of %s is taken, although a stranger of %s would answer sooner",
+  async (_member, _stranger, startMember, startStranger) => {
+    const nats = new MemoryNats(realClock);
+    startStranger(nats, STRANGER, async () => "stranger");
+    const member = startMember(nats, statusOf("n1"), later("member"));
+    const channel = new OperatorChannel(nats.connect(), "graft");
+    const answer = await channel.request("manage", addresseeOf(member), EMPTY, PATIENCE_MS);
+    expect(Buffer.from(answer).toString()).toBe("member");
+  },
+);
+
+test("a request of an earlier release, which names no incarnation, gets an answer without a mark", async () => {
+  const nats = new MemoryNats(realClock);
+  current(nats, statusOf("n1"), async () => "{}");
+  const link = nats.connect();
+  const answer = new Promise((resolve) => link.subscribe("graft-operator.graft.a", resolve));
+  link.publish("graft.graft.operator.manage.n1", Buffer.from('{"type":"namespaces"}'), "graft-operator.graft.a");
+  expect(Buffer.from((await answer).bytes).toString()).toBe("{}");
+});

@@ -1,0 +1,90 @@
+/** The status of a cluster beside nodes that were replaced, and beside nodes of other clusters of its name. */
+import { describe, expect, test } from "vitest";
+import { statusLines } from "../../../../src/cli/terminal/status-lines.ts";
+import { sourcesIn } from "../../../../src/lib/operations/backup/backup.ts";
+import { isComplete, latestAnswer } from "../../../../src/lib/operations/operator/cluster-status.ts";
+import { judged, statusOf } from "./statuses.ts";
+
+const [n1, n2, n3] = ["n1", "n2", "n3"].map((id) => statusOf(id));
+const LEADERLESS = { role: "follower", leader: null };
+const electing = (id) => statusOf(id, LEADERLESS, { notReady: "noLeader" });
+
+const votersOf = (incarnation, ids = ["n1", "n2", "n3"]) => ids.map((id) => ({ id, incarnation }));
+const replaced = (id, report = {}, more = {}) =>
+  statusOf(
+    id,
+    { ...LEADERLESS, incarnation: "old", voters: votersOf("old"), ...report },
+    { notReady: "catchingUp", ...more },
+  );
+const ofEarlierCluster = (id, report = {}) =>
+  replaced(id, { clusterId: "earlier", term: 9, ...report }, { notReady: "noLeader" });
+
+const rows = ({ nodes }) => nodes.map(({ id, problem }) => `${id} ${problem ?? "ready"}`);
+const textOf = (status, language = "en") => statusLines(status, language).join("\n");
+
+describe("a replaced node", () => {
+  test("does not stand in for the dead member with its id, even if it answers as a service", () => {
+    const status = judged([n1, n2, replaced("n3")], { versions: new Map([["n3", "0.2.0"]]) });
+    expect(rows(status)).toEqual(["n1 ready", "n2 ready", "n3 down", "n3 notMember"]);
+    expect(textOf(status)).toMatch(/removed or replaced member: n3\. Stop each/);
+    expect(textOf(status, "zh")).toMatch(/n3。请停止/);
+  });
+
+  test("gives no quorum, and the member is named as missing", () => {
+    const status = judged([n1, replaced("n2"), replaced("n3")]);
+    expect(status).toMatchObject({ state: "noQuorum", missingQuorum: { down: ["n2", "n3"], dataLost: [] } });
+  });
+
+  test("does not end the wait for the member's answer", () => {
+    expect([isComplete([n1, n2, replaced("n3")]), isComplete([n1, n2, replaced("n3"), n3])]).toEqual([false, true]);
+  });
+
+  test("is not believed although it has the highest term", () => {
+    const status = judged([replaced("n3", { term: 3, role: "candidate" }), n1, n2, n3]);
+    expect(status).toMatchObject({ state: "degraded", leader: "n1", term: 2 });
+    expect(rows(status)).toEqual(["n1 ready", "n2 ready", "n3 ready", "n3 notMember"]);
+  });
+
+  test("raises no alarm, and supplies neither the store's figures nor a backup", () => {
+    const alarms = [{ type: "diskFull", node: "n1", message: "", values: {} }];
+    const status = judged([
+      replaced("n1", {}, { alarms }),
+      statusOf("n1", { appliedIndex: 9 }),
+      statusOf("n2", { appliedIndex: 9 }),
+    ]);
+    expect(status.alarms).toEqual([]);
+    expect(latestAnswer(status).report.incarnation).toBe("00");
+    expect(sourcesIn(status).map(({ detail }) => detail.report.incarnation)).toEqual(["00", "00"]);
+  });
+});
+
+describe("a node of another cluster", () => {
+  test.each([
+    ["is healthy", [n1, n2, n3], "degraded"],
+    ["holds an election", [electing("n2"), electing("n3")], "noLeader"],
+  ])("is the stranger, despite its higher term, if it has no quorum and the cluster %s", (_, members, state) => {
+    const status = judged([ofEarlierCluster("n3"), ...members]);
+    const otherClusters = [{ clusterId: "earlier", nodes: ["n3"], hasQuorum: false }];
+    expect(status).toMatchObject({ clusterId: "11", state, otherClusters });
+    expect(textOf(status)).toMatch(/\(earlier\), which has no quorum: n3\. Stop each/);
+    expect(textOf(status)).not.toContain("rescue");
+  });
+
+  const alone = { role: "leader", voters: votersOf("old", ["n9"]), term: 1 };
+
+  test.each([
+    [
+      "both have a quorum, and only the stray one has a leader",
+      [electing("n2"), electing("n3"), ofEarlierCluster("n9", alone)],
+      "11",
+    ],
+    ["both have a quorum", [n1, n2, ofEarlierCluster("n2"), ofEarlierCluster("n3")], "earlier"],
+    ["neither has a quorum", [electing("n2"), ofEarlierCluster("n3")], "earlier"],
+    ["only one ready node of the cluster has answered so far", [n2, ofEarlierCluster("n9", alone)], "11"],
+  ])("is not called the stranger if %s: the higher term decides, and both are named", (_, statuses, clusterId) => {
+    const status = judged(statuses);
+    expect(status.clusterId).toBe(clusterId);
+    expect(textOf(status)).toMatch(/Two clusters answer under this name. This status describes (11|earlier), and/);
+    expect(textOf(status)).not.toContain("Stop each");
+  });
+});
