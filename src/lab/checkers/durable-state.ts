@@ -6,7 +6,7 @@
  * others relied on them.
  */
 import type { Message } from "../../lib/raft/core/message.ts";
-import type { Configuration, HardState, Index, LogPosition, Member, NodeId, Term } from "../../lib/raft/core/types.ts";
+import type { Configuration, HardState, Index, LogPosition, Member, Term } from "../../lib/raft/core/types.ts";
 import type { Recovered, StorageBatch } from "../../lib/raft/ports/storage.ts";
 import { ByMember } from "./by-member.ts";
 
@@ -33,7 +33,7 @@ const NEW: HardState = { term: 0, votedFor: null };
 export class DurableState {
   readonly #disks = new ByMember<Disk>();
   /** Every confirmed vote: the candidate, by member and term. */
-  readonly #votes = new ByMember<Map<Term, NodeId>>();
+  readonly #votes = new ByMember<Map<Term, Member>>();
 
   /** Records what a new instance recovered from its disk. Describes confirmed data that is missing, or returns null. */
   found(member: Member, { hardState, base, entries }: Recovered, snapshot: LogPosition): string | null {
@@ -91,7 +91,7 @@ export class DurableState {
   }
 
   /** Returns the candidate for which the member durably voted in `term`, or null. */
-  voteOf(member: Member, term: Term): NodeId | null {
+  voteOf(member: Member, term: Term): Member | null {
     return this.#votes.get(member)?.get(term) ?? null;
   }
 
@@ -101,13 +101,14 @@ export class DurableState {
    */
   onSend({ from, to, term, body }: Message): void {
     if (body.type !== "voteResponse" || !body.granted || to === null || this.hardState(from).term <= term) return;
-    if (this.voteOf(from, term) === null) this.#noteVote(from, { term, votedFor: { id: to } });
+    const votedFor = { id: to, incarnation: body.candidate ?? "" };
+    if (this.voteOf(from, term) === null) this.#noteVote(from, { term, votedFor });
   }
 
-  #noteVote(member: Member, { term, votedFor }: { term: Term; votedFor: Pick<Member, "id"> | null }): void {
+  #noteVote(member: Member, { term, votedFor }: HardState): void {
     if (votedFor === null) return;
-    const votes = this.#votes.get(member) ?? new Map<Term, NodeId>();
-    this.#votes.set(member, votes.set(term, votedFor.id));
+    const votes = this.#votes.get(member) ?? new Map<Term, Member>();
+    this.#votes.set(member, votes.set(term, votedFor));
   }
 
   #of(member: Member): Disk {

@@ -3,7 +3,7 @@
  * commitIndex by the entry at that index. The checker counts independently, from confirmed disk writes and the
  * configuration in the leader's log, so it catches a miscount whatever the cause.
  */
-import type { Index, Term } from "../../lib/raft/core/types.ts";
+import { type Index, type Member, sameMember, type Term } from "../../lib/raft/core/types.ts";
 import { type DurableState, isMajority } from "./durable-state.ts";
 import { findTerm, type ReportViolation, type ServerView } from "./server-view.ts";
 
@@ -42,11 +42,12 @@ export class MajorityBacking {
     led.configurationIndex = configurationIndex;
   }
 
-  #election({ instance, id, state: { term, log } }: ServerView): void {
-    const votes = this.#durable;
-    const isElected = log.configurations
-      .slice(-2)
-      .some(({ configuration }) => isMajority(configuration, (voter) => votes.voteOf(voter, term) === id));
+  #election({ instance, state: { self, term, log } }: ServerView): void {
+    const hasVoted = (voter: Member): boolean => {
+      const candidate = this.#durable.voteOf(voter, term);
+      return candidate !== null && sameMember(candidate, self);
+    };
+    const isElected = log.configurations.slice(-2).some(({ configuration }) => isMajority(configuration, hasVoted));
     if (!isElected) this.#report(`${instance} leads term ${term}, for which no majority has voted`);
   }
 

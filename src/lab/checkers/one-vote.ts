@@ -1,7 +1,7 @@
 /**
  * Checks that "each server will vote for at most one candidate in a given term" (§5.2), judging by the vote responses
- * that it sends, across crashes and restarts. Each incarnation is a separate member. A vote request does not count as
- * the candidate's vote for itself, because that vote need not be durable yet.
+ * that it sends, across crashes and restarts. Each incarnation is a separate member, as a voter and as a candidate. A
+ * vote request does not count as the candidate's vote for itself, because that vote need not be durable yet.
  */
 import type { Message } from "../../lib/raft/core/message.ts";
 import type { ReportViolation } from "./server-view.ts";
@@ -15,7 +15,8 @@ export class OneVote {
   }
 
   onSend({ from, to, term, body }: Message): void {
-    if (body.type === "voteResponse" && body.granted) this.#note(`${from.id}~${from.incarnation}`, term, to ?? "");
+    if (body.type === "voteResponse" && body.granted)
+      this.#note(`${from.id}~${from.incarnation}`, term, `${to}~${body.candidate}`);
   }
 
   #note(voter: string, term: number, candidate: string): void {

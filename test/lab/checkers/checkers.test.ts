@@ -47,7 +47,7 @@ describe("the one-vote checker", () => {
     from: { id: "n1", incarnation },
     to,
     term,
-    body: { type: "voteResponse", granted, early: false },
+    body: { type: "voteResponse", granted, early: false, candidate: "1" },
   });
 
   test("accepts a repeated vote, and a refusal to another candidate", () => {
@@ -67,7 +67,15 @@ describe("the one-vote checker", () => {
     const checker = new OneVote(report);
     checker.onSend(grant("n2", 3));
     checker.onSend(grant("n3", 3));
-    expect(found).toEqual([expect.stringContaining("votes for n3 in term 3, in which it has voted for n2")]);
+    expect(found).toEqual([expect.stringContaining("votes for n3~1 in term 3, in which it has voted for n2~1")]);
+  });
+
+  test("reports votes for two incarnations of one id in one term", () => {
+    const checker = new OneVote(report);
+    const first = grant("n2", 3);
+    checker.onSend(first);
+    checker.onSend({ ...first, body: { ...first.body, candidate: "2" } });
+    expect(found).toEqual([expect.stringContaining("votes for n2~2 in term 3, in which it has voted for n2~1")]);
   });
 });
 

@@ -65,7 +65,7 @@ describe("the model of durable state", () => {
     const durable = disks({ n1: [vote(3, "n2"), log(entry(1, 1))] });
     expect(durable.holds(member("n1", "new"), 1, 1)).toBe(false);
     expect(durable.voteOf(member("n1", "new"), 3)).toBeNull();
-    expect(durable.voteOf(member("n1"), 3)).toBe("n2");
+    expect(durable.voteOf(member("n1"), 3)).toEqual(member("n2"));
   });
 
   const before = { n1: [vote(3, "n1"), log(entry(1, 1), entry(2, 3))] };
@@ -130,6 +130,10 @@ describe("the majority backing checker", () => {
   test.each<[string, DurableState]>([
     ["only its own vote", disks({ n1: [vote(3, "n1")] })],
     ["a vote for another", disks({ n1: [vote(3, "n1")], n2: [vote(3, "n3")] })],
+    [
+      "a vote for another incarnation of its id",
+      disks({ n1: [vote(3, "n1")], n2: [{ ...nothing, hardState: { term: 3, votedFor: member("n1", "new") } }] }),
+    ],
     ["a vote in another term", disks({ n1: [vote(3, "n1")], n2: [vote(2, "n1")] })],
   ])("reports a leader with %s", (_, durable) => {
     new MajorityBacking(report, durable).check(led(0));
@@ -140,7 +144,7 @@ describe("the majority backing checker", () => {
     from: member("n2"),
     to,
     term,
-    body: { type: "voteResponse", granted, early: false },
+    body: { type: "voteResponse", granted, early: false, candidate: member(to).incarnation },
   });
 
   test("counts a granted vote that a later term has overwritten on the voter's disk", () => {

@@ -18,6 +18,8 @@ const CLUSTER_ID_BYTES = 16;
 
 export class SimulatedCluster {
   readonly nodes: readonly SimulatedNode[];
+  /** The replaced nodes whose disks are intact. The operator does not know of them, but the checkers do. */
+  readonly oldHosts: SimulatedNode[] = [];
   readonly #surroundings: NodeSurroundings;
   readonly #rng: Rng;
   #formation: Formation | null = null;
@@ -151,6 +153,19 @@ export class SimulatedCluster {
     this.#surroundings.trace.write(`${node.id} gets a new disk`);
     node.replaceDisk();
     this.#replaced.add(node);
+  }
+
+  /** Replaces `node` as `replaceDisk` does, and keeps its disk on a stopped host of its own. */
+  replaceHost(node: SimulatedNode): void {
+    const name = `${node.id}-old${this.oldHosts.length + 1}`;
+    const disk = { syncMs: node.disk.syncMs, stuckUntilMs: 0 };
+    const old = new SimulatedNode(node.id, this.#rng.fork(name), this.#surroundings, disk, name);
+    old.files = node.files;
+    old.createStateMachine = node.createStateMachine;
+    old.onTurn = () => this.#touched.push(old);
+    old.preferLease(this.configuration().leaseMs);
+    this.oldHosts.push(old);
+    this.replaceDisk(node);
   }
 
   #admit(node: SimulatedNode): void {

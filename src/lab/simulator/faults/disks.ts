@@ -56,7 +56,8 @@ export function diskFaults(tools: FaultTools): FaultTable {
     if (!cluster.canSpareADisk()) return null;
     const victim = rng.pick(cluster.voters());
     victim.die("power");
-    cluster.replaceDisk(victim);
+    // The disk may only have seemed lost, so `old-hosts.ts` can bring it back.
+    cluster.replaceHost(victim);
     return victim.id;
   }
 

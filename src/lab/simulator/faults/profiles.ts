@@ -55,7 +55,7 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
     "brokerRestart",
   ),
   disks: about("slowDisk", "failingSync", "fullDisk", "lostDisk", "damagedLog", "damagedSnapshot", "powerLoss"),
-  members: about("addMember", "removeMember", "lostDisk", "transfer", "partition", "kill"),
+  members: about("addMember", "removeMember", "lostDisk", "oldHostReturns", "transfer", "partition", "kill"),
   logs: about("favourite", "laggard", "isolatedLeader", "blackHole", "slowDisk", "storm", "powerLoss"),
   snapshots: {
     ...about("favourite", "laggard", "isolatedLeader", "damagedSnapshot", "slowDisk", "lostDisk", "addMember"),

@@ -17,6 +17,7 @@ import { diskFaults } from "./disks.ts";
 import { machineFaults } from "./hosts.ts";
 import { memberFaults } from "./members.ts";
 import { networkFaults } from "./network.ts";
+import { oldHostFaults } from "./old-hosts.ts";
 import { drawWeights, pickWeighted } from "./profiles.ts";
 import { rollbackFaults } from "./rollback.ts";
 import { faultSequences } from "./sequences.ts";
@@ -64,6 +65,7 @@ export class Faults {
       ...networkFaults(tools),
       ...diskFaults(tools),
       ...memberFaults(tools),
+      ...oldHostFaults(tools),
       ...faultSequences(tools),
       ...rollbackFaults(tools, workloads),
       ...ofClients,

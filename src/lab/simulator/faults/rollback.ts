@@ -18,6 +18,8 @@ export function rollbackFaults(tools: FaultTools, workloads: readonly FaultTarge
   function rollBack(): string | null {
     // At feature level 1 a restore does repeat client ids.
     if (cluster.isReplacing || featureLevelOf(cluster.configuration()) < RANDOM_IDS_LEVEL) return null;
+    // An old host would report the history that is about to be undone to the checkers.
+    for (const old of cluster.oldHosts) old.die("power");
     const ignored = new Checkers(() => loop.nowMs, timing);
     for (const node of cluster.nodes) {
       node.die("power");

@@ -61,14 +61,15 @@ export class FaultTools {
   }
 
   /**
-   * Cancels scheduled faults, resumes all paused or suspended nodes, repairs their disks and clears the link
-   * conditions.
+   * Cancels scheduled faults, resumes all paused or suspended nodes, repairs their disks, clears the link
+   * conditions and stops the old hosts.
    */
   calm(): void {
     this.#endExclusive?.();
     this.isCalm = true;
     this.#traps = [];
     this.conditions.clear();
+    for (const old of this.cluster.oldHosts) old.die("kill");
     for (const node of this.cluster.nodes) {
       if (node.host?.isSuspended === true) this.loop.after(this.noticedSleepMs, () => node.resume());
       else node.resume();
