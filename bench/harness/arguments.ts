@@ -17,7 +17,7 @@ import {
 } from "./flags.ts";
 import { benchText } from "./messages.ts";
 import type { TrialGoal } from "./obstacles.ts";
-import { type BenchSetting, type SettingValues, type SweptFlag, settingValuesOf } from "./setting.ts";
+import { type BenchSetting, type FlagTexts, type SettingValues, settingValuesOf } from "./setting.ts";
 import { type SweepPlan, sweepPlanOf, valuesOfCombination } from "./sweep-plan.ts";
 
 export type NeighbourSystem = (typeof NEIGHBOUR_SYSTEMS)[number];
@@ -101,7 +101,7 @@ export const valuesOfRun = ({ nodes, setting, sweep }: BenchOptions): SettingVal
   sweep?.combinations.map(valuesOfCombination) ?? nodes.map((size) => settingValuesOf(size, setting));
 
 /** Returns true if the command line has given a flag of the timing or the network. */
-export const isGiven = (options: BenchOptions, flag: Exclude<SweptFlag, "nodes">): boolean =>
+export const isGiven = (options: BenchOptions, flag: Exclude<keyof FlagTexts, "nodes">): boolean =>
   firstSettingOf(options)?.flags.includes(`--${flag} `) === true;
 
 /**

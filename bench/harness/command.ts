@@ -21,7 +21,7 @@ import {
   type BenchOutput,
   benchSummaryOf,
   caveatLines,
-  createOutFolder,
+  checkOutFolder,
   print,
   readEarlier,
   writeFiles,
@@ -29,6 +29,7 @@ import {
 import { FORMAT, type ResultFile } from "./result-file.ts";
 import { type BenchSummary, machineInfo } from "./summary.ts";
 import { BenchSweep } from "./sweep.ts";
+import { timingAdvice } from "./timing-advice.ts";
 
 /** The name of a benchmark, which has a line in the help. */
 export type BenchName<Key = keyof typeof BENCH_EN> = Key extends `about.${infer Name}` ? Name : never;
@@ -82,20 +83,21 @@ export async function measureAndReport(
   const output: BenchOutput = { out: run.stdout, err: run.stderr, translate: benchTranslatorFor(run.language) };
   const earlier = against === null ? null : readEarlier(output, against, name);
   if (against !== null && earlier === null) return 2;
-  if (out !== null && !createOutFolder(output, out)) return 1;
-  // With `--json`, stdout holds only the JSON line, so the caveats and the comparison go to stderr.
+  if (out !== null && !checkOutFolder(output, out, name)) return 1;
+  // With `--json`, stdout holds only the JSON line, so the caveats, the comparison and the advice go to stderr.
   if (run.json) for (const line of caveatLines(output.translate, options, bench)) run.stderr.write(`${line}\n`);
   clearClusterVariables();
   tuneGarbageCollection(Math.max(...options.nodes));
   const { result, error } = await measure(run, task, signal);
   if (run.json) emit(benchSummaryOf(result));
   else print(output, result, bench);
+  const prose = run.json ? run.stderr : run.stdout;
   if (against !== null && earlier !== null)
-    (run.json ? run.stderr : run.stdout).write(
-      `${comparisonText(output.translate, against, result, earlier, bench)}\n`,
-    );
+    prose.write(`${comparisonText(output.translate, against, result, earlier, bench)}\n`);
   // An empty result must not overwrite the files of an earlier run.
   const isWritten = out === null || result.cases.length === 0 || (await writeFiles(output, out, result, bench));
+  const advice = result.cases.length === 0 ? null : timingAdvice(output.translate, options);
+  if (advice !== null) prose.write(`\n${advice}\n`);
   if (error !== null) throw error;
   return isWritten && result.failed === undefined ? 0 : 1;
 }

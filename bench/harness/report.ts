@@ -2,8 +2,8 @@
  * Outputs the results of a run as text, as JSON and as files. Every form includes the conditions of the measurement.
  */
 
-import { mkdirSync, renameSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join } from "node:path";
+import { prepareOutFolder, replaceFile } from "../../src/cli/commands/timing/out-folder.ts";
 import { cappedHeartbeatNote } from "../../src/cli/commands/timing/report.ts";
 import { timingTranslator } from "../../src/cli/commands/timing/text.ts";
 import { wrapReport } from "../../src/lab/console/wrap.ts";
@@ -106,13 +106,13 @@ export function readEarlier({ err, translate }: BenchOutput, file: string, bench
   return null;
 }
 
-/**
- * Creates the folder of `--out` before the run, so that a bad path wastes no run. Returns false
- * after printing the reason.
- */
-export function createOutFolder({ err, translate }: BenchOutput, folder: string): boolean {
+const ENDINGS = ["json", "csv", "svg", "png"] as const;
+
+/** Creates and tries the folder of `--out` before the run. Returns false after printing why it cannot be used. */
+export function checkOutFolder({ err, translate }: BenchOutput, folder: string, bench: string): boolean {
+  const names = ENDINGS.map((ending) => `${bench}.${ending}`);
   try {
-    mkdirSync(folder, { recursive: true });
+    prepareOutFolder(folder, names);
     return true;
   } catch (error) {
     err.write(`${translate("out.failed", { folder, reason: reasonOf(error) })}\n`);
@@ -129,11 +129,9 @@ export async function writeFiles(
 ): Promise<boolean> {
   const { err, translate } = output;
   const written: string[] = [];
-  const write = (ending: string, bytes: string | Uint8Array): void => {
+  const write = (ending: (typeof ENDINGS)[number], bytes: string | Uint8Array): void => {
     const file = join(folder, `${result.bench}.${ending}`);
-    const aside = join(folder, `.${basename(file)}.new`);
-    writeFileSync(aside, bytes);
-    renameSync(aside, file);
+    replaceFile(file, bytes);
     written.push(file);
   };
   try {

@@ -93,6 +93,10 @@ export const BENCH_EN = {
     "Measuring {count} settings in {rounds} {rounds|round|rounds}, which takes about {span} on an idle host.",
   "sweep.failed": "The setting {flags} has failed, so its results are incomplete: {reason}",
   "sweep.skipped": "Skipped {count} {count|setting|settings}: {reason}",
+  "timing.advice":
+    "This sweep counts no false elections, so it favours the shortest timeout. To see which timeouts keep a stable leader on the same network, run:",
+  "timing.sizes":
+    "graft timing simulates clusters of size {min} to {max}, so the nearest size stands in for the others.",
   "caveat.writes":
     "In --case {cases}, a client writes all the time, and each write resets the followers' election timers. That hides the effect of the heartbeat interval, which failover --case pause-idle shows.",
   "caveat.reported":

@@ -75,6 +75,7 @@ export const TIMING_EN = {
   "live.differs": "A median is more than 25% and 30 ms from the simulation. Try more --live-trials, on an idle host.",
   "live.unstable":
     "Warning: the live cluster was not stable. If your hosts are as busy as this one, try a longer --pause.",
+  badOutFolder: '--out cannot be "{folder}" ({reason}); give a folder that can be created and written.',
   written: "Written: {json}, {svg}",
   rule: "Rule: a setting is stable if it had no false election, never lost its lease, and completed every failover while a default client kept its lock, with time to spare for a split vote. The shortest stable timeout wins, with the heartbeat and lease that leave the most room for delays. Clients do not need the leader's lease, so for them it may lapse.",
   none: "None of the candidate settings works on this network. Try longer timeouts with --election-timeout, or shorter heartbeats.",

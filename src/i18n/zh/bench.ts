@@ -93,6 +93,9 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "sweep.plan": "分 {rounds} 轮测量 {count} 组配置，在空闲的主机上大约需要 {span}。",
   "sweep.failed": "配置 {flags} 失败了，它的结果不完整：{reason}",
   "sweep.skipped": "已跳过 {count} 组配置：{reason}",
+  "timing.advice":
+    "这次扫描不统计误选举，所以总是最短的超时占优。要查看在同样的网络上哪些超时能让领导者保持稳定，请运行：",
+  "timing.sizes": "graft timing 只模拟 {min} 到 {max} 个节点，其他规模以最接近的规模代替。",
   "caveat.writes":
     "在 --case {cases} 中，客户端一直在写入，而每次写入都会重置跟随者的选举计时器，这就掩盖了心跳间隔的影响。要看到它的影响，请运行 failover --case pause-idle。",
   "caveat.reported":

@@ -73,6 +73,7 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   "live.agrees": "两个中位数与模拟结果的差距都在 25% 或 30 毫秒之内。",
   "live.differs": "有中位数与模拟结果相差超过 25% 且超过 30 毫秒。请在空闲的主机上增加 --live-trials 再试。",
   "live.unstable": "警告：真实集群不稳定。如果你的主机和这台一样繁忙，请加大 --pause 再试。",
+  badOutFolder: "--out 不能是“{folder}”（{reason}），请指定可以创建并写入的目录。",
   written: "已写入：{json}、{svg}",
   rule: "规则：没有误选举、租约从未中断、每次故障转移都能完成且默认客户端即使遇到选票瓜分也不丢锁的配置才算稳定。在稳定的配置中选超时最短的，再选心跳间隔和租约最能容忍延迟的一组。客户端不依赖领导者租约，所以只服务客户端时允许租约中断。",
   none: "没有一组候选配置适用于这个网络。请用 --election-timeout 尝试更长的超时，或缩短心跳间隔。",

@@ -10,6 +10,7 @@ import { quickBench } from "../../../bench/elections/quick.ts";
 import type { BenchRun } from "../../../bench/harness/bench.ts";
 import { benchText } from "../../../bench/harness/messages.ts";
 import { settingSuffix } from "../../../bench/harness/setting.ts";
+import { TIMING_COMMAND } from "../../../src/cli/commands/timing/command.ts";
 import { textWidth } from "../../../src/i18n/text-width.ts";
 import { runBenches } from "../request.ts";
 
@@ -114,6 +115,53 @@ describe("a sweep", () => {
     await bench(`${SIX} --out DIR --lang zh`);
     expect(written("svg")).toMatch(/>节点数<.*--election-timeout 150-300<.*--election-timeout 500-1000</s);
     expect(written("svg").match(/<circle/g)).toHaveLength(6);
+  });
+});
+
+describe("a sweep over election timeouts", () => {
+  const TIMEOUTS = "--election-timeout 150-300,500-1000";
+  const commandsIn = (text: string): string[] =>
+    text.replace(/ \\\n +/g, " ").match(/(?<=^ {2}graft timing ).*/gm) ?? [];
+  const parsed = (flags: string) => TIMING_COMMAND.parse(flags.split(" "), {});
+
+  test("ends with the graft timing command, after a comparison too, and with --json on stderr", async () => {
+    const ending = /no false elections.*\n {2}graft timing --election-timeout 150-300,500-1000 --rtt 0\n$/s;
+    expect((await bench(`${TIMEOUTS} --out DIR`)).out).toMatch(ending);
+    expect((await bench(`${TIMEOUTS} --against DIR/failover.json`)).out).toMatch(ending);
+    const { out, err } = await bench(`${TIMEOUTS} --json`);
+    expect(JSON.parse(out)).toHaveProperty("cases");
+    expect(err).toMatch(ending);
+  });
+
+  test("passes on the network, the size, the heartbeats and the lease", async () => {
+    const network = "--nodes 5 --rtt 0.4 --jitter 2ms --loss 0.5% --sync 10 --pause 0 --pause-every 90s";
+    const { out } = await bench(`${TIMEOUTS} --heartbeat 30,150 --lease 100 ${network}`);
+    const conditions = { rttMs: 0.4, jitterMs: 2, loss: 0.005, syncMs: 10, pauseMs: 0, pauseEveryMs: 90_000 };
+    const settings = [
+      { electionTimeoutMinMs: 150, heartbeatMs: 30, leaseMs: 100 },
+      { electionTimeoutMinMs: 500, heartbeatMs: 30, leaseMs: 100 },
+      { electionTimeoutMinMs: 500, heartbeatMs: 150, leaseMs: 100 },
+    ];
+    expect(commandsIn(out).map(parsed)).toMatchObject([
+      { settings: { settings, simulated: { nodes: 5, conditions } } },
+    ]);
+  });
+
+  test("gives a command for each network, with the nearest size that graft timing takes", async () => {
+    const { out } = await bench(`${TIMEOUTS} --nodes 9,11 --rtt 0,20`);
+    expect(commandsIn(out)).toEqual([`${TIMEOUTS} --nodes 9 --rtt 0`, `${TIMEOUTS} --nodes 9 --rtt 20`]);
+    expect(out).toContain("clusters of size 3 to 9");
+  });
+
+  test("divides a list that is too long for graft timing", async () => {
+    const timeouts = Array.from({ length: 11 }, (_, index) => 100 * (index + 1));
+    const { out } = await bench(`--election-timeout ${timeouts} --heartbeat 30`);
+    const settings = commandsIn(out).flatMap((flags) => parsed(flags).settings.settings);
+    expect(settings.map((setting) => setting.electionTimeoutMinMs)).toEqual(timeouts);
+  });
+
+  test("is the only kind of sweep that gives such a command", async () => {
+    expect((await bench("--election-timeout 150 --nodes 3,5")).out).not.toContain("graft timing");
   });
 });
 

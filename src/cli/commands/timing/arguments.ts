@@ -17,7 +17,9 @@ import { timingText } from "./text.ts";
 type After<Prefix extends string, Key = keyof typeof TIMING_EN> = Key extends `${Prefix}.${infer Name}` ? Name : never;
 
 export const CONDITION_MS_MAX = 10_000;
-const LIST_MAX = 10;
+/** The most values in a list of timeouts, heartbeats or leases. */
+export const TIMING_LIST_MAX = 10;
+export const TIMING_NODES = { min: 3, max: 9, byDefault: 3 };
 
 /** These flags have no variables, because GRAFT_HEARTBEAT and its like configure real nodes. */
 export const timingFlag = (
@@ -71,7 +73,7 @@ const listOf =
   <Item>(parse: (text: string) => Item | null) =>
   (text: string): Item[] | null => {
     const items = [...new Set(toHalfWidth(text).split(","))].map((item) => parse(item.trim()));
-    return items.length <= LIST_MAX && items.every((item) => item !== null) ? items : null;
+    return items.length <= TIMING_LIST_MAX && items.every((item) => item !== null) ? items : null;
   };
 
 /** Parses a range of election timeouts. A single time stands for the range up to twice as much, as in etcd. */

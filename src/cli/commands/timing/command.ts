@@ -4,7 +4,6 @@
  */
 
 import { once } from "node:events";
-import { mkdir, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { formatSpan } from "../../../i18n/format.ts";
@@ -20,7 +19,7 @@ import {
 import type { ClusterDelays, DelayName } from "../../../lab/timing/cluster-delays.ts";
 import type { TimingSetting } from "../../../lab/timing/conditions.ts";
 import type { TimingResult, TimingTask } from "../../../lab/timing/measure.ts";
-import { invalidOption, reasonOf } from "../../../lib/errors.ts";
+import { reasonOf } from "../../../lib/errors.ts";
 import { fileName, type GivenValues, optionalFlag, required, wholeNumber } from "../../args/arguments.ts";
 import type { ClusterTarget } from "../../args/client-flags.ts";
 import { durationWithin } from "../../args/duration.ts";
@@ -30,9 +29,17 @@ import { type CommandRun, defineCommand } from "../../framework/define-command.t
 import { stopSignal, thisProcess } from "../../framework/this-process.ts";
 import { misuseJson } from "../../terminal/json-lines.ts";
 import { ProgressBar } from "../../terminal/progress-bar.ts";
-import { CONDITION_MS_MAX, conditionFlags, settingsToTry, timingConditionsOf, timingFlag } from "./arguments.ts";
+import {
+  CONDITION_MS_MAX,
+  conditionFlags,
+  settingsToTry,
+  TIMING_NODES,
+  timingConditionsOf,
+  timingFlag,
+} from "./arguments.ts";
 import { timingChart } from "./chart.ts";
 import { assumedDelays, MEASURE_FLAGS, measureCluster, measuredConditions, measuredTargetOf } from "./measured.ts";
+import { prepareOutFolder, replaceFile } from "./out-folder.ts";
 import {
   adviceLines,
   clientDefaultsOf,
@@ -65,7 +72,7 @@ interface SweepRun extends CommandRun {
   readonly printVerbatim: (text: string) => void;
 }
 
-const NODES = { min: 3, max: 9 };
+const OUT_FILES = { json: "timing.json", svg: "timing.svg" };
 
 const parseWatchTime = durationWithin(1000, 24 * 3_600_000);
 
@@ -75,7 +82,7 @@ export const TIMING_COMMAND = defineCommand({
   intro: timingText("intro"),
   flags: [
     ...conditionFlags({ rtt: "1ms", pause: "100ms" }),
-    timingFlag("nodes", "N", "3", "nodes"),
+    timingFlag("nodes", "N", String(TIMING_NODES.byDefault), "nodes"),
     timingFlag("election-timeout", "MIN-MAX,...", null, "timeouts"),
     timingFlag("heartbeat", "TIME,...", null, "heartbeats"),
     timingFlag("lease", "TIME,...", null, "leases"),
@@ -105,7 +112,7 @@ export const TIMING_COMMAND = defineCommand({
       // Before the measurement, only values that suit no network are refused.
       settings: settingsToTry(given, target === null ? conditions : { ...conditions, rttMs: CONDITION_MS_MAX }),
       simulated: {
-        nodes: required(given, "nodes", wholeNumber(NODES.min, NODES.max)),
+        nodes: required(given, "nodes", wholeNumber(TIMING_NODES.min, TIMING_NODES.max)),
         conditions,
         durationMs: required(given, "duration", parseWatchTime),
         trials: required(given, "trials", wholeNumber(1, 10_000)),
@@ -120,13 +127,9 @@ export const TIMING_COMMAND = defineCommand({
   },
   async perform(unwrapped, described, environment) {
     const run = { ...unwrapped, print: (text: string) => unwrapped.print(wrapReport(text)) };
+    if (described.out !== null && !checkOutFolder(run, described.out)) return 2;
     const sweep = described.target === null ? described : await measuredSweep(run, described, described.target);
     if (typeof sweep === "number") return sweep;
-    const { out } = sweep;
-    if (out !== null)
-      await mkdir(out, { recursive: true }).catch((error: unknown) => {
-        throw invalidOption("--out", out, `a folder that can be created (${reasonOf(error)})`);
-      });
     const signal = stopSignal();
     const progress = new ProgressBar(environment.stderr, environment.nowMs);
     try {
@@ -140,6 +143,19 @@ export const TIMING_COMMAND = defineCommand({
   processEnvironment: () => thisProcess,
 });
 
+/** Returns false after reporting why the folder cannot be used. */
+function checkOutFolder(run: CommandRun, folder: string): boolean {
+  try {
+    prepareOutFolder(folder, Object.values(OUT_FILES));
+    return true;
+  } catch (error) {
+    const reason = printable(reasonOf(error));
+    const values = { option: "--out", value: folder, allowed: `a folder that can be created and written (${reason})` };
+    run.fail("INVALID_OPTION", timingText("badOutFolder", { folder: printable(folder), reason }), values);
+    return false;
+  }
+}
+
 /** Returns the exit code if the sweep cannot begin. */
 async function measuredSweep(run: CommandRun, sweep: Sweep, target: ClusterTarget): Promise<Sweep | number> {
   const { given, simulated } = sweep;
@@ -148,7 +164,9 @@ async function measuredSweep(run: CommandRun, sweep: Sweep, target: ClusterTarge
   const found = measuredConditions(run, measured, given);
   if (found === null) return 2;
   const conditions = { ...simulated.conditions, ...found };
-  const nodes = given.has("nodes") ? simulated.nodes : Math.min(NODES.max, Math.max(NODES.min, measured.voters));
+  const nodes = given.has("nodes")
+    ? simulated.nodes
+    : Math.min(TIMING_NODES.max, Math.max(TIMING_NODES.min, measured.voters));
   try {
     const settings = including(settingsToTry(given, conditions), measured.setting);
     return {
@@ -213,10 +231,10 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
     clients,
   };
   if (sweep.out !== null) {
-    const json = join(sweep.out, "timing.json");
-    const svg = join(sweep.out, "timing.svg");
-    await writeFile(json, `${JSON.stringify({ format: 1, ...report })}\n`);
-    await writeFile(svg, timingChart(translate, rows, highlights));
+    const json = join(sweep.out, OUT_FILES.json);
+    const svg = join(sweep.out, OUT_FILES.svg);
+    replaceFile(json, `${JSON.stringify({ format: 1, ...report })}\n`);
+    replaceFile(svg, timingChart(translate, rows, highlights));
     run.printVerbatim(`${translate("written", { json: printable(json), svg: printable(svg) })}\n`);
   }
   run.emitJson("timing", report);
