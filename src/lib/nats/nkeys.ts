@@ -17,9 +17,12 @@ export function isSeed(text: string): boolean {
   }
 }
 
+/** Returns the distinct words of a text that look like a user's public key. Their checksums are not checked. */
+export const publicKeysIn = (text: string): string[] => [...new Set(text.match(PUBLIC_KEY))];
+
 /** Returns the user's public key in the text of a file, or null if it has none, several, or a wrong checksum. */
 export function publicKeyIn(text: string): string | null {
-  const [key, ...others] = new Set(text.match(PUBLIC_KEY));
+  const [key, ...others] = publicKeysIn(text);
   if (key === undefined || others.length > 0) return null;
   try {
     nkeys.fromPublic(key);

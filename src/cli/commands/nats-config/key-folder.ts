@@ -16,27 +16,14 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join, parse } from "node:path";
-import type { Language } from "../../../i18n/language.ts";
 import { codeOf, reasonOf } from "../../../lib/errors.ts";
 import { seedIn } from "../../../lib/nats/credentials.ts";
 import { isSeed, newSeed, publicKeyIn, publicKeyOf } from "../../../lib/nats/nkeys.ts";
 import { readTextFile, unreadableReason } from "../../../lib/platform/text-file.ts";
-import { natsConfigText as text } from "./text.ts";
+import { ConfigFileError } from "./file-error.ts";
+import { type NatsConfigMessage, natsConfigText as text } from "./text.ts";
 
-type Message = (language: Language) => string;
-type Notify = (message: Message) => void;
-
-/** The folder or one of its files cannot be used. */
-export class KeyFolderError extends Error {
-  readonly path: string;
-  readonly describe: Message;
-
-  constructor(path: string, describe: Message) {
-    super(describe("en"));
-    this.path = path;
-    this.describe = describe;
-  }
-}
+type Notify = (message: NatsConfigMessage) => void;
 
 interface KeyFiles {
   readonly user: string;
@@ -53,7 +40,7 @@ interface StoredKey {
 /**
  * Returns the public key of each user, and makes the keys that are missing. `notify` receives a message about each
  * file that was written, and about the keys that belong to none of the users.
- * @throws KeyFolderError
+ * @throws ConfigFileError
  */
 export function providePublicKeys(folder: string, users: readonly string[], notify: Notify): Map<string, string> {
   const names = namesIn(folder);
@@ -79,7 +66,7 @@ function namesIn(folder: string): string[] {
     return readdirSync(folder).sort();
   } catch (error) {
     if (codeOf(error) === "ENOENT") return [];
-    throw new KeyFolderError(folder, text("keys.notAFolder", { folder, reason: codeOf(error) }));
+    throw new ConfigFileError("keys", folder, text("keys.notAFolder", { folder, reason: codeOf(error) }));
   }
 }
 
@@ -88,16 +75,16 @@ function readKey({ seedFile, publicFile }: KeyFiles, existing: ReadonlySet<strin
   if (!existing.has(publicFile))
     return existing.has(seedFile) ? { publicKey: deriveKey(seedFile), file: seedFile } : null;
   const publicKey = publicKeyIn(contentOf(publicFile));
-  if (publicKey === null) throw new KeyFolderError(publicFile, text("keys.badPublicKey", { publicFile }));
+  if (publicKey === null) throw new ConfigFileError("keys", publicFile, text("keys.badPublicKey", { publicFile }));
   // A seed that has been handed out is gone, or belongs to another user of the host.
   if (isReadable(seedFile) && deriveKey(seedFile) !== publicKey)
-    throw new KeyFolderError(publicFile, text("keys.notAPair", { publicFile, seedFile }));
+    throw new ConfigFileError("keys", publicFile, text("keys.notAPair", { publicFile, seedFile }));
   return { publicKey, file: publicFile };
 }
 
 function deriveKey(seedFile: string): string {
   const seed = seedIn(contentOf(seedFile), isSeed);
-  if (seed === null) throw new KeyFolderError(seedFile, text("keys.badSeed", { seedFile }));
+  if (seed === null) throw new ConfigFileError("keys", seedFile, text("keys.badSeed", { seedFile }));
   return publicKeyOf(seed);
 }
 
@@ -105,7 +92,7 @@ function contentOf(file: string): string {
   try {
     return readTextFile("keys", file);
   } catch (error) {
-    throw new KeyFolderError(file, text("keys.unreadable", { file, reason: unreadableReason(error) }));
+    throw new ConfigFileError("keys", file, text("keys.unreadable", { file, reason: unreadableReason(error) }));
   }
 }
 
@@ -123,7 +110,7 @@ function refuseSharedKeys(keys: readonly StoredKey[]): void {
   const fileByKey = new Map<string, string>();
   for (const { publicKey, file } of keys) {
     const other = fileByKey.get(publicKey);
-    if (other !== undefined) throw new KeyFolderError(file, text("keys.shared", { file, other }));
+    if (other !== undefined) throw new ConfigFileError("keys", file, text("keys.shared", { file, other }));
     fileByKey.set(publicKey, file);
   }
 }
@@ -138,7 +125,7 @@ function makeKey(files: KeyFiles, notify: Notify): string {
     createFile(seedFile, seed, 0o600);
     createFile(publicFile, publicKey, 0o644);
   } catch (error) {
-    throw new KeyFolderError(seedFile, text("keys.notMade", { user, reason: reasonOf(error) }));
+    throw new ConfigFileError("keys", seedFile, text("keys.notMade", { user, reason: reasonOf(error) }));
   }
   notify(text("keys.made", files));
   return publicKey;

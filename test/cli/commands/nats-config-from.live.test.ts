@@ -1,0 +1,188 @@
+/** What `graft nats-config --from` takes from an earlier file, what it reports, and what it refuses. */
+import { existsSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { NATS_CONFIG_COMMAND } from "../../../src/cli/commands/nats-config/command.ts";
+import { runCommand } from "../../../src/cli/framework/command.ts";
+import { newNkeyUser } from "../../conformance/accounts.ts";
+import { read } from "../../docs/pages.ts";
+import { testFolder } from "../../support/live-cluster.ts";
+import { FakeEnvironment, jsonLines } from "../fake-environment.ts";
+
+const OPTIONS =
+  "--name billing --operator ops --nodes n1,n2,n3,n4,n5 --read-write client=default,shop --read-only reports=shop";
+const COMMAND_LINE = /^# {3}graft nats-config .*$/m;
+
+async function run(args: readonly string[], env = {}) {
+  const fake = new FakeEnvironment({ args, env });
+  const exitCode = await runCommand(NATS_CONFIG_COMMAND, fake.environment);
+  return { exitCode, stdout: fake.stdout.text, stderr: fake.stderr.text };
+}
+
+/** Makes a folder of keys and a configuration beside it. `from` runs the command on that file. */
+async function configured(options = OPTIONS, folderName = "keys") {
+  const keys = join(await testFolder(), folderName);
+  const file = join(dirname(keys), "graft.conf");
+  const { stdout: text } = await run(["--keys", keys, ...options.split(" ")]);
+  writeFileSync(file, text);
+  return { keys, file, text, from: (...args: string[]) => run(["--from", file, ...args]) };
+}
+
+const usersIn = (text: string): string => [...text.matchAll(/# (\S+)\n +nkey:/g)].map(([, user]) => user).join(" ");
+const unchanged = (stdout: string) => ({ exitCode: 0, stdout, stderr: "" });
+const notices = (stderr: string): string[] => stderr.match(/these users .*/g) ?? [];
+
+describe("the recorded options", () => {
+  test.each([
+    [OPTIONS, "keys"],
+    ["--name=-c --nodes=-a --read-only shop", 'it\'s "$HOME" `id` \\ #1; 密钥\n\u202e'],
+  ])("%s give the same configuration again, with the keys in %j", async (options, folderName) => {
+    const { text, from } = await configured(options, folderName);
+    expect(await from()).toEqual(unchanged(text));
+  });
+
+  test("are read from a file that version 0.10.0 wrote", async () => {
+    const released = read("test/released/fixtures/nats-server-86faeaa7.conf");
+    const keys = await testFolder();
+    for (const [, user, key] of released.matchAll(/# (\S+)\n +nkey: (\S+)/g))
+      writeFileSync(join(keys, `${user}.pub`), key);
+    const file = join(keys, "graft.conf");
+    writeFileSync(file, released);
+    const { stdout, stderr } = await run(["--from", file, "--keys", keys]);
+    expect(stderr).toBe("");
+    expect(stdout).toContain(OPTIONS);
+    expect(stdout.match(/nkey: \S+/g)).toEqual(released.match(/nkey: \S+/g));
+  });
+
+  test.each<[string, (text: string) => string | Buffer]>([
+    ["CRLF and a byte order mark", (text) => `\uFEFF${text.replaceAll("\n", "\r\n")}`],
+    ["UTF-16", (text) => Buffer.from(`\uFEFF${text}`, "utf16le")],
+    ["tabs and trailing blanks", (text) => text.replace(/^/gm, "\t").replaceAll("\n", " \n")],
+    ["the command at its end", (text) => text.replace(COMMAND_LINE, "") + text.match(COMMAND_LINE)],
+    ["the command twice", (text) => `${text.match(COMMAND_LINE)}\n${text}`],
+    ["a note that mentions the command", (text) => `# graft nats-config --keys . > new.conf\n${text}`],
+    ["a key in a comment", (text) => `${text}# nkey: ${newNkeyUser().publicKey}\n`],
+    ["a folder in double quotes that is relative to it", (text) => text.replace(/--keys .*keys'? /, '--keys "keys" ')],
+  ])("are read from a file with %s", async (_, saved) => {
+    const { file, text, from } = await configured();
+    writeFileSync(file, saved(text));
+    expect(await from()).toEqual(unchanged(text));
+  });
+
+  test("take precedence over the variables, even for a list that the file leaves out", async () => {
+    const { file, text } = await configured("--nodes a,b,c");
+    const env = {
+      GRAFT_NAME: "other",
+      GRAFT_NODE_IDS: "x",
+      GRAFT_READ_WRITE: "y",
+      GRAFT_READ_ONLY: "z",
+      GRAFT_OPERATOR: "root",
+      GRAFT_LOGIN: "password",
+    };
+    expect(await run(["--from", file], env)).toEqual(unchanged(text));
+  });
+
+  test.each([
+    [["--nodes", "n1,n2,n3"], "n1 n2 n3 client shop reports ops"],
+    [["--read-write", "a", "--read-write", "b"], "n1 n2 n3 n4 n5 a b reports ops"],
+    [["--read-write", ""], "n1 n2 n3 n4 n5 reports ops"],
+    [["--read-only="], "n1 n2 n3 n4 n5 client shop ops"],
+    [["--read-write=", "--read-only="], "n1 n2 n3 n4 n5 ops"],
+    [["--operator", "admin", "--name", "graft"], "n1 n2 n3 n4 n5 client shop reports admin"],
+  ])("give way to %j, and the output records the result", async (flags, users) => {
+    const { file, from } = await configured();
+    const { stdout } = await from(...flags);
+    expect(usersIn(stdout)).toBe(users);
+    expect(stdout).toContain(flags.includes("--name") ? 'cluster "graft"' : 'cluster "billing"');
+    writeFileSync(file, stdout);
+    expect((await from()).stdout).toBe(stdout);
+  });
+
+  test("do not bring back the default client when the only list is cleared", async () => {
+    const { from } = await configured("--read-only shop");
+    expect(usersIn((await from("--read-only", "")).stdout)).toBe("n1 n2 n3 admin");
+  });
+});
+
+describe("the report on stderr", () => {
+  test("names the users that gain and lose a login, also with --json and in Chinese", async () => {
+    const { from } = await configured();
+    const flags = ["--nodes", "n1,n2,n3", "--read-write", "client=default,shop,batch=default"];
+    const { stdout, stderr } = await from(...flags, "--json");
+    expect(notices(stderr)).toEqual(["these users gain a login: batch.", "these users lose their login: n4, n5."]);
+    expect(jsonLines(stdout).at(-1)).toMatchObject({ type: "natsConfig", count: 8 });
+    expect((await from(...flags, "--lang", "zh")).stderr).toMatch(/将可以登录：batch。\n.*无法再登录：n4, n5。/);
+  });
+
+  test("names a user whose key was replaced, and not a user that was only renamed", async () => {
+    const { keys, from } = await configured();
+    for (const ending of ["nk", "pub"]) {
+      rmSync(join(keys, `n1.${ending}`));
+      renameSync(join(keys, `ops.${ending}`), join(keys, `admin.${ending}`));
+    }
+    const { stderr } = await from("--operator", "admin");
+    expect(notices(stderr)).toEqual([expect.stringMatching(/with a new key, and lose that of the old key: n1\.$/)]);
+  });
+
+  test("names a key that was added by hand", async () => {
+    const { file, text, from } = await configured();
+    const key = newNkeyUser().publicKey;
+    writeFileSync(file, text.replace("users: [", `users: [\n{ user: "a#b", nkey = "${key}" }`));
+    expect(notices((await from()).stderr)).toEqual([`these users lose their login: ${key}.`]);
+  });
+
+  test("points to the file's own settings without repeating them", async () => {
+    const { file, text, from } = await configured();
+    writeFileSync(file, `# Ours\n\nauthorization { users: [ { user: app, password: "secret" } ] }\n${text}`);
+    const result = await from();
+    expect(result).toEqual({ exitCode: 0, stdout: text, stderr: expect.stringMatching(/output lacks.* line 3\./) });
+    expect(result.stderr).not.toContain("secret");
+  });
+});
+
+describe("exit code 2, with no key made, is the result of", () => {
+  const refused = (message: RegExp) => ({ exitCode: 2, stdout: "", stderr: expect.stringMatching(message) });
+  const appended = (words: string) => (text: string) => text.replace(COMMAND_LINE, (line) => `${line} ${words}`);
+
+  test.each<[string, (text: string) => string, RegExp]>([
+    ["an empty file", () => "", /graft\.conf is empty/],
+    ["a configuration with variables", () => read("examples/nats-server.conf"), /graft\.conf records no command/],
+    ["two different commands", (text) => appended("--nodes n6")(text) + text, /different commands in lines 5 and \d+/],
+    ["an unknown option", appended("--node n6"), /line 5 of .*graft\.conf cannot be used: .*--node\b/],
+    ["a recorded --from", appended("--from graft.conf"), /line 5 .*--from/],
+    ["a recorded --help", appended("--help"), /line 5 .*only the options/],
+    ["a bad name", appended("--nodes a.b"), /line 5 .*"a\.b"/],
+    ["an open quote", appended("--name 'a"), /line 5 .*closed quotes/],
+    ["a second command on the line", appended("; echo done"), /line 5 .*nothing for a shell/],
+    ["a substitution", appended('--keys "$(pwd)"'), /line 5 .*nothing for a shell/],
+  ])("%s", async (_, edited, message) => {
+    const { keys, file, text, from } = await configured();
+    const names = readdirSync(keys);
+    writeFileSync(file, edited(text));
+    expect(await from("--read-write", "batch")).toEqual(refused(message));
+    expect(readdirSync(keys)).toEqual(names);
+  });
+
+  test("a file that is missing", async () => {
+    const file = join(await testFolder(), "none.conf");
+    expect(await run(["--from", file])).toEqual(refused(/none\.conf cannot be read/));
+    expect(jsonLines((await run(["--from", file, "--json"])).stdout)).toMatchObject([
+      { code: "INVALID_OPTION", values: { option: "from", value: file } },
+    ]);
+  });
+
+  test("a recorded folder that is missing, unless --keys names its new place", async () => {
+    const { keys, from } = await configured();
+    renameSync(keys, `${keys}-moved`);
+    expect(await from()).toEqual(refused(/folder of keys .*keys, which cannot be found.*--keys/));
+    expect(existsSync(keys)).toBe(false);
+    expect(await from("--keys", `${keys}-moved`)).toEqual(unchanged(expect.stringContaining("keys-moved")));
+  });
+
+  test("an empty list of nodes, --login password, or one empty list without --from", async () => {
+    const { keys, from } = await configured();
+    expect(await from("--nodes", "")).toEqual(refused(/--nodes needs a value/));
+    expect(await from("--login", "password")).toEqual(refused(/--login password/));
+    expect(await run(["--keys", keys, "--read-write", ""])).toEqual(refused(/--read-write needs a value/));
+  });
+});
