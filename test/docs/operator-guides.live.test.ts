@@ -172,7 +172,10 @@ function environmentIn(folder: string, natsServer: string, port: number): NodeJS
   };
 }
 
-/** Returns a reader in an empty folder. `follow` types the sections at the given links. */
+/**
+ * Returns a reader in an empty folder. `follow` types the sections at the given links, and `followWithoutReload` does
+ * so like a reader who forgets to reload the server.
+ */
 async function newReader(natsServer: string) {
   const folder = await testFolder();
   const port = await freePort();
@@ -181,7 +184,7 @@ async function newReader(natsServer: string) {
   const adapted = (line: string): string =>
     line.replace(/\b422[23]\b/g, (found) => String(found === "4222" ? port : secondPort));
 
-  async function follow(...links: string[]): Promise<void> {
+  async function typeSections(links: readonly string[], isTyped: (line: string) => boolean): Promise<void> {
     const blocks = links.filter((link) => !NOT_TYPED.includes(link)).flatMap((link) => sectionAt(link).blocks);
     let outputs: string[] = [];
     for (const { language, code } of blocks) {
@@ -189,16 +192,18 @@ async function newReader(natsServer: string) {
       if (language !== "sh") continue;
       outputs = [];
       const lines = code.replaceAll("\\\n", "").trimEnd().split("\n");
-      for (const line of lines) outputs.push((await terminals.type(adapted(line))).trimEnd());
+      for (const line of lines.filter(isTyped)) outputs.push((await terminals.type(adapted(line))).trimEnd());
     }
   }
 
+  const follow = (...links: string[]) => typeSections(links, () => true);
+  const followWithoutReload = (link: string) => typeSections([link], (line) => !line.includes("--signal reload"));
   const loginOf = (user: string): ConnectOptions => ({
     cluster: "graft",
     servers: `nats://127.0.0.1:${port}`,
     nkeyFile: join(folder, `${user}.nk`),
   });
-  return { folder, terminals, follow, loginOf };
+  return { folder, terminals, follow, followWithoutReload, loginOf };
 }
 
 /** Runs `tasks` while a client holds a lock and counts. The client must keep the lock, and no write may fail. */
@@ -221,7 +226,7 @@ async function underWritingHolder(login: ConnectOptions, tasks: () => Promise<vo
   await graft.close();
 }
 
-const noTools = missingTools("bash", "gzip", "openssl");
+const noTools = missingTools("bash", "cmp", "gzip", "openssl");
 
 for (const { name, executable } of SAMPLED_SERVERS) {
   test.skipIf(executable === null || noTools !== null)(
@@ -241,10 +246,12 @@ for (const { name, executable } of SAMPLED_SERVERS) {
     `a client keeps its lock and writes while the size, the users and the credentials change, on ${name}${skipNoteFor(noTools)}`,
     { timeout: 400_000 },
     async () => {
-      const { folder, terminals, follow, loginOf } = await newReader(executable ?? "");
+      const { folder, terminals, follow, followWithoutReload, loginOf } = await newReader(executable ?? "");
       await follow(...STEPS.slice(0, STEPS.indexOf("deployment.md#write-a-key") + 1));
       await underWritingHolder(loginOf("client"), async () => {
-        await follow(CHANGES.head, CHANGES.grow, CHANGES.shrink, CHANGES.addUser);
+        await follow(CHANGES.head, CHANGES.grow, CHANGES.addUser);
+        // All five nodes have kept their login.
+        await terminals.type("graft status --nkey admin.nk");
         const batch = await connect({ ...loginOf("batch"), callTimeoutMs: 5000 });
         onTestFinished(() => batch.close());
         await batch.kv.put("batch", "before");
@@ -253,11 +260,12 @@ for (const { name, executable } of SAMPLED_SERVERS) {
         expect(error).toMatchObject({ code: "TIMED_OUT", message: expect.stringContaining("Authorization Violation") });
         expect(failureMessage("zh", error)).toMatch(/重新登录.*Authorization Violation/);
         await batch.close();
-        await follow(CHANGES.replaceKeys, CHANGES.restart);
+        await follow(CHANGES.shrink, CHANGES.replaceKeys, CHANGES.restart);
       });
 
       await follow(TURN_ON_TLS);
       await underWritingHolder({ ...loginOf("client"), tls: { caFile: join(folder, "trusted.pem") } }, async () => {
+        await expect(followWithoutReload(CHANGES.renewCertificate)).rejects.toThrow(/served\.pem differ/);
         await follow(CHANGES.renewCertificate, CHANGES.replaceCa);
         await expect(terminals.type("graft members list --nkey admin.nk --tlsca ca1.pem")).rejects.toThrow(
           /signed by nobody/,
