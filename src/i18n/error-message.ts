@@ -101,8 +101,18 @@ const BY_REASON = new Map<string, MessageKey>([
   ["DUPLICATE_ID newFolder", "error.idTaken"],
 ]);
 
+/** The failures of the disk during a restore or a rescue, keyed by their `step`. */
+const BY_STEP = new Map<unknown, MessageKey>([
+  ["restore", "backupError.restoreUnfinished"],
+  ["copy", "backupError.notCopied"],
+  ["rescue", "backupError.rescueUnfinished"],
+]);
+
 /** NODE_STOPPED has a `reason` when it reports a crashed worker, and none when it rejects a call. */
-function keyOf(code: ErrorCode, { reason, limit, operation, counter, namespace, thread }: ErrorValues): MessageKey {
+function keyOf(code: ErrorCode, values: ErrorValues): MessageKey {
+  const { reason, limit, operation, counter, namespace, thread, step, temporaryFolder } = values;
+  if (code === "DISK_FULL" || code === "STORAGE_FAILED") return BY_STEP.get(step) ?? `error.${code}`;
+  if (code === "DATA_FOLDER_LOST" && temporaryFolder !== undefined) return "error.temporaryFolderLost";
   if (code === "LIMIT_EXCEEDED" && limit === "memory") return "error.memoryAlarm";
   if (code === "INVALID_VALUE" && counter !== undefined) return "error.notACounter";
   if (code === "LIMIT_EXCEEDED" && limit === "namespaces") return "error.tooManyNamespaces";

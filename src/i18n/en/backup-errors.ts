@@ -16,4 +16,10 @@ export const BACKUP_ERRORS_EN = {
     "the nodes of the cluster {cluster} do not answer backup requests; upgrade at least one node from version 0.1, and give the nodes the permissions of examples/nats-server.conf.",
   "backupError.notPermitted":
     "the NATS server does not let this user back up the cluster {cluster}; log in as the operator, with the permissions of the current examples/nats-server.conf.",
+  "backupError.restoreUnfinished":
+    "writing to disk failed ({reason}), so the restore into {folder} is unfinished. Free some space or repair the disk, then run the same command again.",
+  "backupError.notCopied":
+    "the old files could not be copied ({reason}); the node's data in {folder} is unchanged. A rescue needs room for a second copy of that data. Free some space or repair the disk, then run the same command again.",
+  "backupError.rescueUnfinished":
+    "writing to disk failed ({reason}), so the rescue is unfinished. Do not delete {keptIn}, which may hold the only copy of the data. Free some other space or repair the disk, then run the same command again.",
 } as const;

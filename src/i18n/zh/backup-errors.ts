@@ -17,4 +17,10 @@ export const BACKUP_ERRORS_ZH: Readonly<Record<keyof typeof BACKUP_ERRORS_EN, st
     "集群 {cluster} 的节点不响应备份请求；请至少把一个节点从 0.1 版升级，并按 examples/nats-server.conf 给节点授权。",
   "backupError.notPermitted":
     "NATS 服务器不允许该用户备份集群 {cluster}；请以运维用户登录，并按最新的 examples/nats-server.conf 授权。",
+  "backupError.restoreUnfinished":
+    "写入磁盘失败（{reason}），向 {folder} 的恢复尚未完成。请腾出空间或修复磁盘，然后重新运行同一条命令。",
+  "backupError.notCopied":
+    "无法复制原有文件（{reason}）；{folder} 中的节点数据没有改动。抢救需要能再存放一份这些数据的空间。请腾出空间或修复磁盘，然后重新运行同一条命令。",
+  "backupError.rescueUnfinished":
+    "写入磁盘失败（{reason}），抢救尚未完成。不要删除 {keptIn}，其中可能是仅存的一份数据。请从别处腾出空间或修复磁盘，然后重新运行同一条命令。",
 };

@@ -5,7 +5,7 @@
  * which reached this node, and may add some whose outcome their clients never learned.
  *
  * Invariant: the old files are durable in a subfolder before the first of them is removed. A rescue that was cut off
- * after that starts again from the subfolder.
+ * after that starts again from the subfolder, so the copy is removed only if the copying itself fails.
  */
 
 import { join, resolve } from "node:path";
@@ -36,6 +36,7 @@ import { isMachineDefinition, type MachineDefinition } from "../../store/machine
 import { Store } from "../../store/store.ts";
 import { must } from "../option-checks.ts";
 import { type LoadedMachine, loadMachine, machineUrl, wrongKind } from "../state-machine-module.ts";
+import { duringStep } from "./disk-failure.ts";
 import {
   checkMaxTtl,
   isStateFile,
@@ -157,11 +158,11 @@ async function rescueLocked(
 
   const onCopied = (bytes: number): void =>
     onProgress?.({ bytes: Math.min(bytes, info.bytes), totalBytes: info.bytes });
-  if (!isResumed) await onDisk(needingSpace(copyStateFiles(fileSystem, folder, keptIn, onCopied)));
+  if (!isResumed) await duringStep({ step: "copy", folder }, keepOldFiles(environment, folder, keptIn, onCopied));
   const machineData = own === null ? null : new CheckedStateMachine(own).snapshot();
   const old = { store, machineData, clusterId: formation.clusterId, configuration, last };
-  const rescued = await writeSuccessor(environment, { ...identity, folder, marker, machine: kind, old, maxTtlMs });
-  return { plan, rescued };
+  const writing = writeSuccessor(environment, { ...identity, folder, marker, machine: kind, old, maxTtlMs });
+  return { plan, rescued: await duringStep({ step: "rescue", folder, keptIn }, writing) };
 }
 
 const progressOf = ({ onProgress }: RescueOptions): ProgressOptions => (onProgress === undefined ? {} : { onProgress });
@@ -194,6 +195,28 @@ async function replay(
   }
 }
 
+/** A copy that fails is removed, because it is of no use and may fill the disk. */
+async function keepOldFiles(
+  { fileSystem, removeEmptyFolder }: RestoreEnvironment,
+  folder: string,
+  keptIn: string,
+  onCopied: (bytes: number) => void,
+): Promise<void> {
+  try {
+    await onDisk(needingSpace(copyStateFiles(fileSystem, folder, keptIn, onCopied)));
+  } catch (error) {
+    // A failing disk may refuse this too. The next rescue then replaces what is left.
+    await removeStateFiles(fileSystem, keptIn)
+      .then(() => removeEmptyFolder(keptIn))
+      .catch(() => undefined);
+    throw error;
+  }
+}
+
+async function removeStateFiles(fileSystem: FileSystem, folder: string): Promise<void> {
+  for (const name of (await fileSystem.list(folder)).filter(isStateFile)) await fileSystem.remove(join(folder, name));
+}
+
 /** Copies the files durably, in place of what an interrupted copy has left. */
 async function copyStateFiles(
   fileSystem: FileSystem,
@@ -202,7 +225,7 @@ async function copyStateFiles(
   onCopied: (bytes: number) => void,
 ): Promise<void> {
   await fileSystem.makeFolder(to);
-  for (const name of (await fileSystem.list(to)).filter(isStateFile)) await fileSystem.remove(join(to, name));
+  await removeStateFiles(fileSystem, to);
   const buffer = Buffer.allocUnsafe(COPY_BYTES);
   let copied = 0;
   for (const name of (await fileSystem.list(from)).filter(isStateFile)) {

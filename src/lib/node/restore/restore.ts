@@ -24,6 +24,7 @@ import { onDisk } from "../../storage/storage-errors.ts";
 import { isName } from "../../wire/names.ts";
 import { hasNeverRun } from "../bootstrap/lineage.ts";
 import { must } from "../option-checks.ts";
+import { duringStep } from "./disk-failure.ts";
 import {
   checkMaxTtl,
   isStateFile,
@@ -80,7 +81,7 @@ export async function restoreBackup(
     for await (const _ of readPass(backup, 0, options));
     const state = await readOldState(readPass(backup, 1, options), header.hasStateMachine);
     lock ??= await claimFolder();
-    return await writeSuccessor(environment, {
+    const writing = writeSuccessor(environment, {
       folder,
       clusterName: cluster ?? header.clusterName,
       nodeId,
@@ -89,6 +90,7 @@ export async function restoreBackup(
       old: { ...header, ...state },
       maxTtlMs,
     });
+    return await duringStep({ step: "restore", folder }, writing);
   } finally {
     await lock?.release();
     await backup.close();

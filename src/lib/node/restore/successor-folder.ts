@@ -6,6 +6,7 @@
  * (`storage/restore-marker.ts`).
  */
 import { randomBytes } from "node:crypto";
+import { rmdir } from "node:fs/promises";
 import { join } from "node:path";
 import { realClock } from "../../platform/real-clock.ts";
 import { type Configuration, configurationOfVoters, type LogPosition, type NodeId } from "../../raft/core/types.ts";
@@ -28,6 +29,7 @@ import { firstPosition, type LeaseSummary, leaseSummary, type OldState, successo
 /** Everything that a restore or a rescue uses outside its own memory. */
 export interface RestoreEnvironment {
   readonly fileSystem: FileSystem;
+  removeEmptyFolder(path: string): Promise<void>;
   wallMs(): number;
   /** Returns 16 random bytes in hex. */
   randomHex(): string;
@@ -35,6 +37,7 @@ export interface RestoreEnvironment {
 
 export const REAL_RESTORE_ENVIRONMENT: RestoreEnvironment = {
   fileSystem: realFileSystem,
+  removeEmptyFolder: (path) => rmdir(path),
   wallMs: () => realClock.wallMs(),
   randomHex: () => randomBytes(16).toString("hex"),
 };

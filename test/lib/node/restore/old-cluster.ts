@@ -38,6 +38,8 @@ export const RELEASED = join(import.meta.dirname, "../../../released/fixtures/2c
 
 export const environmentOn = (fileSystem: MemoryFileSystem, wallMs = NOW_MS): RestoreEnvironment => ({
   fileSystem,
+  // The in-memory file system lists only files, so an empty folder does not show.
+  removeEmptyFolder: async () => undefined,
   wallMs: () => wallMs,
   randomHex: () => randomBytes(16).toString("hex"),
 });
