@@ -18,15 +18,17 @@ export interface Output {
   write(text: string): unknown;
 }
 
-/** Implemented by `process.stdout` and `process.stderr`. */
+/** Implemented by `process.stdout`, `process.stderr` and `FileOutput`. */
 export interface OutputStream extends Output {
+  /** A file has no reader that could leave, so each of its errors is a failure. */
+  readonly isFile?: boolean;
   /** The length of the text that the reader has not taken yet. */
   readonly writableLength?: number;
   on(event: "error", listener: (error: NodeJS.ErrnoException) => void): unknown;
   on(event: "resize" | "drain", listener: () => void): unknown;
 }
 
-/** Implemented by `process.stdin`. In raw mode each key arrives as it is pressed, including Ctrl-C. */
+/** Implemented by `process.stdin` and `Keyboard`. In raw mode each key arrives as it is pressed, including Ctrl-C. */
 export type InputStream = NodeJS.ReadableStream & {
   readonly isTTY?: boolean;
   setRawMode?(raw: boolean): unknown;
@@ -51,6 +53,11 @@ export interface CommandEnvironment {
   readonly stderr: OutputStream;
   /** Returns the time since the process started. */
   readonly nowMs: () => number;
+  /**
+   * Waits for the readers of both streams, once the command has ended with `exitCode`. Resolves to false if it gave up
+   * before all of stdout was read. An environment whose streams never buffer does not need it.
+   */
+  readonly flush?: (exitCode: number) => Promise<boolean>;
 }
 
 /** What a command needs if it runs until a signal or a timer stops it. */
@@ -62,6 +69,8 @@ export interface StoppableEnvironment extends CommandEnvironment {
 
 export interface ClusterCommandEnvironment extends StoppableEnvironment {
   readonly stdin: InputStream;
+  /** Whether the process is a background job of a shell at this moment. */
+  readonly isInBackground: () => boolean;
   /** Suspends this process, as Ctrl-Z does by default. */
   readonly suspend: () => void;
   /** Calls `callback` when the process exits for any reason except SIGKILL. The callback must be synchronous. */

@@ -43,11 +43,7 @@ const reportOptions = (args: readonly string[]): string[] =>
 
 async function runHere({ command, program, args }: Selection): Promise<never> {
   const environment = { ...(await command.processEnvironment()), args };
-  let cutNotice = "";
-  const exitCode = await runCommand(command, environment, program, (translate) => {
-    cutNotice = `${program}: ${translate("output.cut")}\n`;
-  });
-  return exitWith(exitCode, cutNotice);
+  return exitWith(await runCommand(command, environment, program));
 }
 
 /** Runs `graft` in this process, and exits with its exit code. */

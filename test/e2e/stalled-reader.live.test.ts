@@ -36,11 +36,11 @@ async function stalled(...args: readonly string[]): Promise<GraftProcess> {
 
 const valuesIn = ({ stdout }: GraftProcess): number => stdout.split(VALUE).length - 1;
 
-test("SIGTERM ends a watch whose reader has stalled", async () => {
+test("SIGTERM ends a watch whose reader has stalled, with exit code 1", async () => {
   const watch = await stalled("kv", "watch", "large/");
   const { child } = watch;
   child.kill("SIGTERM");
-  expect(await once(child, "exit")).toEqual([0, null]);
+  expect(await once(child, "exit")).toEqual([1, null]);
   await expect.poll(() => watch.stderr).toContain("the output is incomplete");
 });
 

@@ -30,7 +30,7 @@ export type Invocation<S> =
       readonly settings: S;
     }
   | { readonly type: "help"; readonly language: Language }
-  | { readonly type: "version" }
+  | { readonly type: "version"; readonly language: Language }
   | {
       readonly type: "misused";
       readonly language: Language;
@@ -58,7 +58,7 @@ export function parseCommandLine<S>(
   const tokens = tokenize(args, flags);
   const language = languageOf(tokens, env);
   if (isGiven(tokens, "help") || hasShortHelpOption(tokens, args)) return { type: "help", language };
-  if (isGiven(tokens, "version") || hasShortVersionOption(tokens, args)) return { type: "version" };
+  if (isGiven(tokens, "version") || hasShortVersionOption(tokens, args)) return { type: "version", language };
   const json = isGiven(tokens, "json") || isSwitchedOn(switchFlag("json"), env);
   try {
     const given = new GivenValues(typedValues(args, flags, onPositional), flags, env);

@@ -1,4 +1,4 @@
-/** What a command consists of, and the handling of help, version, wrong usage and failure that all commands share. */
+/** What a command consists of, and what all commands share: help, version, wrong usage, failure and lost output. */
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Text, type Translate, translatorFor } from "../../i18n/messages.ts";
@@ -16,6 +16,15 @@ import { VERSION } from "./version.ts";
  * a program passes on that program's exit code.
  */
 export type ExitCode = number;
+
+/**
+ * What stdout carries, which decides whether incomplete output turns exit code 0 into 1.
+ *
+ * - `result` must be complete.
+ * - `log` may lose its last lines to a reader that stalls after a stop signal, because the service has stopped well.
+ * - `program` is the output of another program, whose exit code is passed on in any case.
+ */
+export type OutputKind = "result" | "log" | "program";
 
 /** A valid command line, together with the streams that the command writes to. */
 export interface CommandRequest<Settings> {
@@ -39,6 +48,8 @@ export interface CliCommand<Settings = unknown, Environment extends CommandEnvir
   readonly operands?: string;
   /** The option that selects this command, with its value, such as `--replay FILE`. */
   readonly mode?: string;
+  /** The default is `result`. */
+  readonly output?: OutputKind;
   /** Checks the arguments against the command's flags. */
   parse(args: readonly string[], env: EnvVars): Invocation<Settings>;
   help(translate: Translate, program: string): string;
@@ -57,23 +68,41 @@ export interface LoadedSubcommand {
   readonly modes: readonly CliCommand[];
 }
 
-/** Parses the arguments and runs the command. Nothing is started unless the whole command line is valid. */
+/**
+ * Parses the arguments, runs the command, and waits until its output is written. Nothing is started unless the whole
+ * command line is valid.
+ */
 export async function runCommand<Settings, Environment extends CommandEnvironment>(
   command: CliCommand<Settings, Environment>,
   environment: NoInfer<Environment>,
   program: string = command.name,
-  onLanguage?: (translate: Translate) => void,
 ): Promise<ExitCode> {
   const stdout = new GuardedOutput(environment.stdout);
   const stderr = new GuardedOutput(environment.stderr);
   const invocation = refuseGarbled(command.parse(environment.args, environment.env), environment);
-  if (invocation.type === "version") {
-    stdout.write(`${VERSION}\n`);
-    return 0;
-  }
   const translate = translatorFor(invocation.language);
-  onLanguage?.(translate);
+  const exitCode = await respond(command, invocation, { program, translate, stdout, stderr }, environment);
+
+  const isCut = (await environment.flush?.(exitCode)) === false && !stdout.isBroken;
+  const { failure } = stdout;
+  if (failure === null && !isCut) return exitCode;
+  const problem = failure === null ? translate("output.cut") : translate("error.output", { message: failure.message });
+  stderr.write(`${program}: ${problem}\n`);
+  const output = invocation.type === "run" ? command.output : "result";
+  const keepsExitCode = exitCode !== 0 || output === "program" || (output === "log" && isCut);
+  return keepsExitCode ? exitCode : 1;
+}
+
+async function respond<Settings, Environment extends CommandEnvironment>(
+  command: CliCommand<Settings, Environment>,
+  invocation: Invocation<Settings>,
+  { program, translate, stdout, stderr }: Omit<CommandRequest<Settings>, "settings" | "language" | "json">,
+  environment: Environment,
+): Promise<ExitCode> {
   switch (invocation.type) {
+    case "version":
+      stdout.write(`${VERSION}\n`);
+      return 0;
     case "help":
       stdout.write(command.help(translate, program));
       return 0;

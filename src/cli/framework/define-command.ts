@@ -18,7 +18,7 @@ import { type HelpPage, helpText } from "../args/help.ts";
 import { type CommandSyntax, UsageError } from "../args/usage.ts";
 import type { CommandEnvironment } from "../environment.ts";
 import { objectLine } from "../terminal/json-lines.ts";
-import { type CliCommand, type CommandRequest, type ExitCode, reportFailure } from "./command.ts";
+import { type CliCommand, type CommandRequest, type ExitCode, type OutputKind, reportFailure } from "./command.ts";
 
 /** A command line that has passed the checks that all commands share. */
 export interface TypedCommand {
@@ -60,6 +60,8 @@ export interface CommandDefinition<Settings, Environment extends CommandEnvironm
   readonly name: string;
   /** The command's line in `graft --help`. A command with a `mode` has none. */
   readonly summary?: Text;
+  /** The default is `result`. */
+  readonly output?: OutputKind;
   readonly examples: NonNullable<HelpPage["examples"]>;
   readonly guesses?: NonNullable<CommandSyntax["guesses"]>;
   /** The subcommand that runs if none is typed. */
@@ -100,12 +102,8 @@ export function defineCommand<Settings, Environment extends CommandEnvironment>(
     },
     help: (translate, program) => helpText(translate, page, program),
     async run(request, environment) {
-      const run = commandRun(request, environment);
       try {
-        const exitCode = await page.perform(run, request.settings, environment);
-        if (run.stdout.failure === null) return exitCode;
-        run.printError(run.translate("error.output", { message: run.stdout.failure.message }));
-        return 1;
+        return await page.perform(commandRun(request, environment), request.settings, environment);
       } catch (error) {
         return reportFailure(request, error, environment.nowMs());
       }

@@ -9,9 +9,13 @@ import { Socket } from "node:net";
 import type { CancellableTimers } from "../../lab/dashboard/cancellable-timers.ts";
 import { firstGarbledArgument } from "../inherited/encoding.ts";
 import { detectNohup } from "../inherited/nohup.ts";
+import { isFile } from "../inherited/redirection.ts";
+import { FileOutput } from "../terminal/file-output.ts";
 import { STOP_SIGNALS, StopSignals } from "../terminal/stop-signals.ts";
 
 const ignoresHangup = detectNohup();
+const stdout = isFile(process.stdout) ? new FileOutput(process.stdout) : process.stdout;
+let hasGivenUpOnReader = false;
 let wasInterrupted = false;
 let passesOnInterrupt = false;
 let noteStopSignal = (): void => {};
@@ -73,8 +77,9 @@ export const thisProcess = {
   args: process.argv.slice(2),
   garbledArgument: firstGarbledArgument(process.argv.slice(2)),
   env: process.env,
-  stdout: process.stdout,
+  stdout,
   stderr: process.stderr,
+  flush,
   timers,
   nowMs: (): number => performance.now(),
   wallMs: (): number => Date.now(),
@@ -113,13 +118,20 @@ const flushed = (stream: NodeJS.WriteStream): Promise<void> =>
 /** The output of a command that a signal has cut short is incomplete anyway, so even a slow reader gets no longer. */
 const INTERRUPTED_FLUSH_MS = 1000;
 
-/** `cutNotice` goes to the standard error if a part of the output is left unread. */
-export async function exitWith(exitCode: number, cutNotice = ""): Promise<never> {
-  await new Promise<unknown>((resolve) => {
-    void Promise.all([flushed(process.stdout), flushed(process.stderr)]).then(resolve);
-    if (exitCode === 130) setTimeout(resolve, INTERRUPTED_FLUSH_MS);
-  });
-  if (process.stdout.writableLength > 0) process.stderr.write(cutNotice);
+/** Resolves to false if a part of stdout is left unread. A reader that was given up on is not waited for again. */
+async function flush(exitCode: number): Promise<boolean> {
+  const streams = stdout instanceof FileOutput ? [process.stderr] : [process.stdout, process.stderr];
+  if (!hasGivenUpOnReader)
+    await new Promise<unknown>((resolve) => {
+      void Promise.all(streams.map(flushed)).then(resolve);
+      if (exitCode === 130) setTimeout(resolve, INTERRUPTED_FLUSH_MS);
+    });
+  hasGivenUpOnReader ||= streams.some((stream) => stream.writableLength > 0);
+  return process.stdout.writableLength === 0;
+}
+
+export async function exitWith(exitCode: number): Promise<never> {
+  await flush(exitCode);
   if (exitCode === 130 && wasInterrupted && passesOnInterrupt) dieOf("SIGINT");
   process.exit(exitCode);
 }

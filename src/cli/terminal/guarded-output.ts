@@ -2,13 +2,18 @@
  * Wraps an output stream that may fail. After an error, writes are dropped until `tryAgain` is called, so callers need
  * no check before writing. `whenBroken` reports the error.
  *
- * `| head` closes the pipe (EPIPE), and closing a terminal window closes the terminal (EIO). Neither counts as a
- * failure, because the reader has merely gone away.
+ * A reader that has merely gone away does not count as a failure.
  */
 import type { Output, OutputStream } from "../environment.ts";
 
 /** A command that can wait for its reader buffers this much first, so that a slow script still gets a whole burst. */
 export const OUTPUT_BACKLOG_MAX = 32 * 1024 * 1024;
+
+/**
+ * `| head` closes the pipe (EPIPE, or EOF on Windows), a parent process closes its socket (ECONNRESET), and closing a
+ * window closes the terminal (EIO).
+ */
+const READER_LEFT: readonly (string | undefined)[] = ["EPIPE", "EOF", "ECONNRESET", "EIO"];
 
 export class GuardedOutput implements Output {
   /** True if the command was stopped while it waited for the reader, and so has not printed all that happened. */
@@ -45,7 +50,7 @@ export class GuardedOutput implements Output {
 
   /** The error that broke the stream, or null if the stream works or its reader has merely gone away. */
   get failure(): Error | null {
-    const readerLeft = this.#error?.code === "EPIPE" || this.#error?.code === "EIO";
+    const readerLeft = this.#stream.isFile !== true && READER_LEFT.includes(this.#error?.code);
     return readerLeft ? null : this.#error;
   }
 

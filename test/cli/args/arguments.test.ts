@@ -112,7 +112,7 @@ describe("valid arguments", () => {
   );
 
   test("--version takes precedence over invalid arguments", () =>
-    expect(CLUSTER_COMMAND.parse(["--size", "0", "--version"], ENGLISH)).toEqual({ type: "version" }));
+    expect(CLUSTER_COMMAND.parse(["--size", "0", "--version"], ENGLISH)).toEqual({ type: "version", language: "en" }));
 });
 
 const badValues: [string, string[]][] = [

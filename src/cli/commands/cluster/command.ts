@@ -28,6 +28,7 @@ export const CLUSTER_COMMAND = defineCommand<ClusterCommandSettings, ClusterComm
     ["--nats nats://127.0.0.1:4222 --data ./data", "help.exampleNats"],
   ],
   exit: "help.exit",
+  output: "log",
   namesStrayOperand: true,
   settingsOf: ({ given, env }) => clusterSettingsOf(given, env),
   perform: (request, settings, environment) => run({ ...request, settings }, environment),

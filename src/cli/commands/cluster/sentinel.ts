@@ -100,7 +100,7 @@ async function listen(
     run.emitJson("sentinelEnded", { breaches, ...sighted });
     run.print(summary(translate, breaches, sighted));
     if (!stops.stoppedForLackOfReader) return breaches === 0 ? 0 : 1;
-    // `defineCommand` reports an output that has failed, such as a full disk.
+    // `runCommand` reports an output that has failed, such as a full disk.
     if (run.stdout.failure === null) run.printError(translate("sentinel.noReader"));
     return 1;
   } finally {

@@ -33,7 +33,11 @@ import { lockTranslator, text } from "./text.ts";
 /** Waits for the claim until `signal` aborts, and calls `work` at most once while holding the claim. */
 type Hold = (graft: Graft, signal: AbortSignal, work: (grant: Grant) => Promise<void>) => Promise<unknown>;
 
-const SHARED = { operands: "NAME -- PROGRAM [ARG...]", processEnvironment: () => thisProcess };
+const SHARED = {
+  operands: "NAME -- PROGRAM [ARG...]",
+  output: "program",
+  processEnvironment: () => thisProcess,
+} as const;
 
 export const LOCK_COMMAND = defineCommand({
   ...SHARED,

@@ -82,6 +82,7 @@ export const NODE_COMMAND = defineCommand<NodeCommandSettings, NodeCommandEnviro
   flagHelp: { size: "node.help.size", nats: "node.help.nats", data: "node.help.data", json: "help.json" },
   examples: [["--data ./n1 --size 3", "example.node"]],
   exit: "node.help.exit",
+  output: "log",
   namesStrayOperand: true,
   settingsOf: ({ given, env }) => nodeSettingsOf(given, env),
   perform: (run, settings, environment) => new NodeRun(environment, { ...run, settings }).exitCode(),
