@@ -185,6 +185,7 @@ export interface FakeEnvironmentOptions {
 export class FakeEnvironment {
   nowMs = 0;
   suspended = 0;
+  isInBackground = false;
   readonly stdin: FakeKeyboard;
   readonly stdout: FakeStream;
   readonly stderr: FakeStream;
@@ -221,6 +222,7 @@ export class FakeEnvironment {
         this.signals.on(signal, listener);
         return () => this.signals.off(signal, listener);
       },
+      isInBackground: () => this.isInBackground,
       suspend: () => {
         this.suspended += 1;
       },

@@ -3,7 +3,7 @@
  * it and the prompt below it.
  *
  * Each row of the table is either at most one poll period old or marked as unknown. The terminal is restored however
- * the process ends.
+ * the process ends. In the background, only the lines are printed.
  */
 
 import { failureMessage } from "../../i18n/error-message.ts";
@@ -11,7 +11,7 @@ import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
 import { connectLine, noteLine, summaryLine } from "../../lab/cluster/text/event-line.ts";
 import { EventLines } from "../../lab/cluster/text/event-lines.ts";
-import { clipSpans, type Span, span } from "../../lab/cluster/text/span.ts";
+import { clipSpans, type Span, span, spansText } from "../../lab/cluster/text/span.ts";
 import { chaosLines } from "../../lab/console/chaos-text.ts";
 import { FaultWatch, faultsLine } from "../../lab/console/fault-watch.ts";
 import { nodeTableLines } from "../../lab/console/node-table.ts";
@@ -20,6 +20,7 @@ import type { ConsoleView, TypedLine } from "../../lab/console/view.ts";
 import { PROGRAM } from "../args/flags.ts";
 import type { ClusterCommandEnvironment, Output } from "../environment.ts";
 import type { GuardedOutput } from "./guarded-output.ts";
+import { JobControl } from "./job-control.ts";
 import { inputLineOf } from "./prompt-line.ts";
 import { type InputLine, Screen, terminalSize } from "./screen.ts";
 
@@ -37,6 +38,7 @@ export function liveView(
 ): ConsoleView {
   const translate = translatorFor(language);
   const screen = new Screen(stdout, colours);
+  const job = new JobControl(environment);
   const nodes = new NodeWatch();
   const faults = new FaultWatch();
   const eventLines = new EventLines();
@@ -64,12 +66,14 @@ export function liveView(
   };
   const inputLine = (): InputLine | null =>
     typed === null ? null : inputLineOf(typed.line, terminalSize(stdout).columns);
-  const redraw = () => screen.draw(table(), inputLine());
-  const suspend = () => {
-    screen.erase();
-    environment.suspend();
+  const redraw = (): void => {
+    if (job.isInForeground) screen.draw(table(), inputLine());
   };
-  const releases = [environment.onSignal("SIGTSTP", suspend), environment.onSignal("SIGCONT", redraw)];
+  const print = (line: readonly Span[]): void => {
+    if (job.isInForeground) screen.print(line, table());
+    else stdout.write(`${spansText(line, colours)}\n`);
+  };
+  job.onChange((isInForeground) => (isInForeground ? redraw() : screen.erase()));
   stdout.onResize(redraw);
   environment.onExit(() => screen.erase());
 
@@ -78,15 +82,19 @@ export function liveView(
       get columns() {
         return terminalSize(stdout).columns;
       },
+      get isInForeground() {
+        return job.isInForeground;
+      },
+      onForegroundChange: (listener) => job.onChange(listener),
       show(line, hint) {
         typed = line === null ? null : { line, hint };
         if (line === null) screen.erase();
         redraw();
       },
       print(lines) {
-        for (const line of lines) screen.print(line, table());
+        for (const line of lines) print(line);
       },
-      suspend,
+      suspend: () => job.suspend(),
     },
     event(event, atMs, isAlreadyShown = false) {
       nodes.observe(event);
@@ -94,11 +102,11 @@ export function liveView(
       if (event.type === "clusterStarted") cluster = { name: event.name, nats: event.nats, startedAtMs: atMs };
       const line = eventLines.lineFor(event, atMs);
       if (isAlreadyShown || line === null) redraw();
-      else screen.print(line(language), table());
-      if (event.type === "clusterStarted") screen.print(connectLine(translate, event, atMs), table());
+      else print(line(language));
+      if (event.type === "clusterStarted") print(connectLine(translate, event, atMs));
     },
     chaos(note, atMs) {
-      for (const line of chaosLines(translate, note, atMs)) screen.print(line, table());
+      for (const line of chaosLines(translate, note, atMs)) print(line);
     },
     watch(watched) {
       nodes.poll(watched);
@@ -112,11 +120,11 @@ export function liveView(
       if (stderr.isTTY) screen.interrupt(write);
       else write();
     },
-    page: (url, atMs) => screen.print(noteLine(translate("line.page", { url }), atMs), table()),
-    stopping: (atMs) => screen.print(noteLine(translate("line.stopping"), atMs), table()),
+    page: (url, atMs) => print(noteLine(translate("line.page", { url }), atMs)),
+    stopping: (atMs) => print(noteLine(translate("line.stopping"), atMs)),
     summary(tally, atMs, killed) {
       cluster = null;
-      screen.print(summaryLine(translate, tally, atMs, killed), []);
+      print(summaryLine(translate, tally, atMs, killed));
     },
     failure(error) {
       cluster = null;
@@ -126,7 +134,7 @@ export function liveView(
     close() {
       cluster = null;
       stopPolling();
-      for (const release of releases.splice(0)) release();
+      job.close();
       screen.erase();
     },
   };

@@ -79,10 +79,10 @@ export class Prompt {
       onLine: (line) => void this.#enter(line),
       onInterrupt: onQuit,
       onEnd: onQuit,
-      onSuspend: () => this.#suspend(),
+      onSuspend: () => area.suspend(),
       complete: (line) => completionOf(line, { nodeIds: cluster.nodeIds, keys: this.#keys }),
     });
-    this.#releases = [environment.onSignal("SIGCONT", () => this.#resume())];
+    this.#releases = [area.onForegroundChange((isInForeground) => this.#editor.setRaw(isInForeground))];
     const offers = firstCommands(this.#translate, cluster.nodeIds.length);
     this.#print([this.#translate("offer.head"), ...columns(offers)], "bold");
     this.#hint = this.#translate("line.promptHint", { commands: offers.map(([command]) => command).join(" → ") });
@@ -152,16 +152,6 @@ export class Prompt {
     const { line, offers } = this.#editor;
     const isUntouched = this.#lines === 0 && line.text === "";
     this.#deps.area.show(line, isUntouched ? this.#hint : offers.join("  "));
-  }
-
-  #suspend(): void {
-    this.#editor.setRaw(false);
-    this.#deps.area.suspend();
-  }
-
-  #resume(): void {
-    this.#editor.setRaw(true);
-    this.#show();
   }
 }
 

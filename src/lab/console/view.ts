@@ -22,6 +22,10 @@ export const ANSWER_INDENT = " ".repeat(10);
 /** The part of a terminal where the user types. */
 export interface PromptArea {
   readonly columns: number;
+  /** False while the process is suspended or a background job. It must not use the keyboard then. */
+  readonly isInForeground: boolean;
+  /** Calls `listener` when `isInForeground` changes. The returned function removes the listener. */
+  onForegroundChange(listener: (isInForeground: boolean) => void): () => void;
   /** Shows the input line, or removes it if `line` is null. `hint` suggests what to type, and may be empty. */
   show(line: TypedLine | null, hint: string): void;
   /** Prints permanent lines. */

@@ -6,10 +6,14 @@ import { tuneGarbageCollection } from "../../../lab/cluster/memory.ts";
 import { SIZE_DEFAULT } from "../../../lab/cluster/options.ts";
 import type { ClusterCommandEnvironment } from "../../environment.ts";
 import { suspendGroup, thisProcess } from "../../framework/this-process.ts";
+import { isInBackground } from "../../inherited/background.ts";
+import { Keyboard } from "../../terminal/keyboard.ts";
 
 export const clusterEnvironment = (): ClusterCommandEnvironment => ({
   ...thisProcess,
-  stdin: process.stdin,
+  // Windows has no background jobs.
+  stdin: process.platform === "win32" ? process.stdin : new Keyboard(),
+  isInBackground,
   suspend: suspendGroup,
   onExit: (callback) => process.on("exit", callback),
   async openPage(options) {

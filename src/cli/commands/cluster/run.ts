@@ -26,6 +26,7 @@ import type { ExitCode } from "../../framework/command.ts";
 import { Prompt } from "../../terminal/prompt.ts";
 import { StopSignals } from "../../terminal/stop-signals.ts";
 import type { ChaosFlags, ClusterCommandSettings } from "./arguments.ts";
+import { withTemporaryFolderAdvice } from "./temporary-folder.ts";
 
 const SHOWS_STACKS: readonly LogLevel[] = ["trace", "debug"];
 
@@ -127,7 +128,20 @@ export class ClusterRun {
     const environment = this.#environment;
     const view = this.#view;
     const language = this.#language;
-    this.#prompt = new Prompt({ environment, view, area, cluster, language, onQuit: () => this.#stops.interrupt() });
+    const open = (): void => {
+      this.#prompt ??= new Prompt({
+        environment,
+        view,
+        area,
+        cluster,
+        language,
+        onQuit: () => this.#stops.interrupt(),
+      });
+    };
+    if (area.isInForeground) return open();
+    // A cluster that starts in the background gets its prompt after `fg`.
+    const release = area.onForegroundChange(open);
+    void this.#stops.stop.then(release);
   }
 
   #stopping(): void {
@@ -181,7 +195,7 @@ export class ClusterRun {
       // A temporary data folder is deleted at exit, so recordings go to the working directory instead.
       ...(record ? { record: dataDir === null ? { folder: "." } : true } : {}),
       logLevel,
-      onEvent: (event) => this.#observe(event),
+      onEvent: (event) => this.#observe(dataDir === null ? withTemporaryFolderAdvice(event) : event),
       onLog: (line) => {
         if (this.#logLimit.admit()) this.#view.log(line);
       },

@@ -3,6 +3,7 @@ import { GraftError } from "../../../../src/lib/errors.ts";
 import type { Why } from "../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
 import { LOG_BACKLOG_MAX } from "../../../../src/lib/platform/log-limit.ts";
 import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
+import { folderLost } from "../../../../src/lib/storage/storage-errors.ts";
 import { runClusterCommand } from "../../commands.ts";
 import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines } from "../../fake-environment.ts";
 
@@ -224,6 +225,26 @@ describe("the end of a run", () => {
     fake.signal("SIGINT");
     expect(await ended).toBe(1);
     expect(fake.stderr.text).toMatch(/^graft-cluster: unexpected failure: boom \(at run\.test\.ts:\d+:\d+\)\.\n$/);
+  });
+});
+
+describe("a node whose files are deleted", () => {
+  const { code, message, values } = folderLost("/tmp/graft-abcdef/n1", "/tmp/graft-abcdef/n1/formation");
+
+  async function outputWith(...args: string[]): Promise<string> {
+    const { fake } = await started({ args });
+    fake.emit({ type: "nodeStopped", node: "n1", error: { code, message, values } });
+    return fake.stdout.text;
+  }
+
+  test.each([[[]], [["--json"]], [["--lang", "zh"]]])("is explained by the temporary folder with %j", async (args) => {
+    const output = await outputWith(...args);
+    expect(output).toMatch(/(temporary folder|临时目录) \/tmp\/graft-abcdef\W.*--data DIR/);
+    expect(output).not.toContain("join");
+  });
+
+  test("gets the usual advice if the cluster runs with --data", async () => {
+    expect(await outputWith("--data", "/tmp/graft-abcdef")).toContain("If the volume was unmounted");
   });
 });
 
