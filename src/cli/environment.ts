@@ -67,12 +67,16 @@ export interface StoppableEnvironment extends CommandEnvironment {
   readonly onSignal: (signal: ProcessSignal, listener: () => void) => () => void;
 }
 
-export interface ClusterCommandEnvironment extends StoppableEnvironment {
-  readonly stdin: InputStream;
+/** What a command needs if it redraws the terminal, which it may do only in the foreground. */
+export interface JobEnvironment extends StoppableEnvironment {
   /** Whether the process is a background job of a shell at this moment. */
   readonly isInBackground: () => boolean;
   /** Suspends this process, as Ctrl-Z does by default. */
   readonly suspend: () => void;
+}
+
+export interface ClusterCommandEnvironment extends JobEnvironment {
+  readonly stdin: InputStream;
   /** Calls `callback` when the process exits for any reason except SIGKILL. The callback must be synchronous. */
   readonly onExit: (callback: () => void) => void;
   /** @throws GraftError INVALID_OPTION if the port is not available */

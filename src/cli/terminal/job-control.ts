@@ -2,21 +2,19 @@
  * Follows whether the shell runs this process in the foreground of its terminal. The kernel stops a background job
  * that reads the terminal or changes its mode, and a job that redraws the screen there would overwrite the shell.
  */
-import type { ClusterCommandEnvironment } from "../environment.ts";
+import type { JobEnvironment } from "../environment.ts";
 
 /** `fg` sends no signal to a job that is running, so a background job has to ask. */
 const FOREGROUND_POLL_MS = 250;
 
-type Environment = Pick<ClusterCommandEnvironment, "isInBackground" | "onSignal" | "suspend" | "timers">;
-
 export class JobControl {
-  readonly #environment: Environment;
+  readonly #environment: JobEnvironment;
   readonly #listeners = new Set<(isInForeground: boolean) => void>();
   readonly #releases: (() => void)[];
   #isInForeground = true;
   #stopPolling = (): void => {};
 
-  constructor(environment: Environment) {
+  constructor(environment: JobEnvironment) {
     this.#environment = environment;
     this.#releases = [
       environment.onSignal("SIGTSTP", () => this.suspend()),
