@@ -112,7 +112,7 @@ const BY_STEP = new Map<unknown, MessageKey>([
 function keyOf(code: ErrorCode, values: ErrorValues): MessageKey {
   const { reason, limit, operation, counter, namespace, thread, step, temporaryFolder } = values;
   if (code === "DISK_FULL" || code === "STORAGE_FAILED") return BY_STEP.get(step) ?? `error.${code}`;
-  if (code === "DATA_FOLDER_LOST" && temporaryFolder !== undefined) return "error.temporaryFolderLost";
+  if (code === "DATA_FOLDER_LOST" && temporaryFolder !== undefined) return "folderLost.temporary";
   if (code === "LIMIT_EXCEEDED" && limit === "memory") return "error.memoryAlarm";
   if (code === "INVALID_VALUE" && counter !== undefined) return "error.notACounter";
   if (code === "LIMIT_EXCEEDED" && limit === "namespaces") return "error.tooManyNamespaces";

@@ -331,7 +331,7 @@ export const EN = {
   "error.DATA_FOLDER_UNREADABLE": "the data folder {folder} cannot be used: {reason}.",
   "error.DATA_FOLDER_LOST":
     "{file} was deleted, replaced or unmounted while the node was running, so the node has stopped. If the volume was unmounted, mount it and restart the node. If the data is gone, start the node on an empty folder with --join while the others run.",
-  "error.temporaryFolderLost":
+  "folderLost.temporary":
     "{file} was deleted or replaced, probably because the system cleans old files out of its temporary folder. Without --data, the cluster keeps its data in the temporary folder {temporaryFolder}. Start it with --data DIR if it should run for days.",
   "error.LOG_DAMAGED":
     "{file} is damaged at byte {offset}, so the node cannot vote safely. Nothing was changed. To recover, move the node's folder away and start the node with --join while the others run. If one program runs the whole cluster, restart that program or replace the node (cluster.replace). The node rejoins as a learner with a new incarnation, and votes once it has caught up.",

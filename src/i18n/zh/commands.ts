@@ -312,7 +312,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.DATA_FOLDER_UNREADABLE": "数据目录 {folder} 无法使用：{reason}。",
   "error.DATA_FOLDER_LOST":
     "{file} 在节点运行期间被删除、替换或卸载，节点已停止。如果只是存储卷被卸载，请重新挂载后再启动节点；如果数据已经丢失，请在其余节点运行时，用空目录加上 --join 启动它。",
-  "error.temporaryFolderLost":
+  "folderLost.temporary":
     "{file} 已被删除或替换，很可能是系统清理了临时目录中的旧文件。未指定 --data 时，集群把数据放在临时目录 {temporaryFolder} 中。如果要连续运行多日，请用 --data DIR 启动。",
   "error.LOG_DAMAGED":
     "文件 {file} 在第 {offset} 字节处损坏，节点不能凭残缺的数据投票；文件未作任何改动。恢复办法：移走该节点的数据目录，在其余节点运行时加上 --join 重新启动它；如果整个集群运行在一个程序里，则重新启动那个程序，或替换该节点（cluster.replace）。它会以新的化身作为学习者加入，追上日志后才投票。",

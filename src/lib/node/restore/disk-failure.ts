@@ -5,7 +5,7 @@
 import { GraftError, isGraftError } from "../../errors.ts";
 
 /** These become values of the error. `keptIn` is the subfolder for the old files. */
-export type RestoreStep =
+type RestoreStep =
   | { readonly step: "restore"; readonly folder: string }
   | { readonly step: "copy"; readonly folder: string }
   | { readonly step: "rescue"; readonly folder: string; readonly keptIn: string };
