@@ -151,3 +151,18 @@ test.each([
   expect(await exitCode).toBe(3);
   expect(fake.stdout.text).toContain(text);
 });
+
+test("a watch in the background of a terminal prints plain lines, and redraws after fg", async () => {
+  const options = { args: ["--watch"], terminal: { columns: 100, rows: 30 } };
+  const { fake, exitCode } = start(options, healthyAt(10), healthyAt(11), healthyAt(12));
+  fake.isInBackground = true;
+  await fake.settle();
+  await fake.advance(1000);
+  expect(fake.stdout.text.match(/n1 leads/g)).toHaveLength(1);
+  expect(fake.stdout.take()).not.toContain("\x1b");
+  fake.isInBackground = false;
+  await fake.advance(1000);
+  expect(fake.stdout.text).toContain("\x1b[?25l");
+  fake.signal("SIGINT");
+  expect([await exitCode, fake.timersArmed]).toEqual([0, 0]);
+});
