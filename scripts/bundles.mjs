@@ -1,5 +1,6 @@
 // The esbuild configuration. The build uses it, and so does the mutant runner, which adds a plugin
 // that changes the sources.
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "esbuild";
 import { ROOT, readJson } from "./project.mjs";
@@ -11,7 +12,7 @@ export const PACKAGE_ENTRIES = { index: "src/index.ts", client: "src/client.ts",
  * The packages of which dist/ holds a copy, because this file alters them or builds them for browsers. A user cannot
  * update a copy, so package.json pins each of them, and SECURITY.md names them.
  */
-export const BUNDLED_PACKAGES = ["nats", "immer", "string-width", "uplot"];
+export const BUNDLED_PACKAGES = ["nats", "comlink", "immer", "string-width", "uplot"];
 
 /** These are loaded from node_modules, where `npm audit fix` can patch them. */
 const INSTALLED_PACKAGES = Object.keys(readJson(join(ROOT, "package.json")).dependencies).filter(
@@ -54,6 +55,20 @@ const lazyStringWidth = {
     const contents = 'export default (text) => require("string-width").default(text);';
     bundler.onResolve({ filter: /^string-width$/, namespace: "file" }, ({ path }) => ({ path, namespace: "lazy" }));
     bundler.onLoad({ filter: /./, namespace: "lazy" }, () => ({ contents, resolveDir: ROOT }));
+  },
+};
+
+/**
+ * Comlink draws the ids of its calls from `Math.random`, and `nats` a part of its ids. A test that pins that function
+ * would make the ids equal, so both get a source that tests leave alone.
+ */
+const ownRandomness = {
+  name: "own-randomness",
+  setup(bundler) {
+    const random = '(require("node:crypto").randomInt(2 ** 47) / 2 ** 47)';
+    bundler.onLoad({ filter: /[\\/]node_modules[\\/](comlink|nats)[\\/].*\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, "utf8").replaceAll("Math.random()", random),
+    }));
   },
 };
 
@@ -130,7 +145,7 @@ export const moduleOptions = (version, plugins = []) => ({
     js: 'import __nodeModule from "node:module"; const require = __nodeModule.createRequire(process.execPath);',
   },
   inject: [join(PLATFORM, "bundled-globals.ts")],
-  plugins: [...plugins, withoutUnusedModules, lazyStringWidth, realTimerPromises],
+  plugins: [...plugins, withoutUnusedModules, ownRandomness, lazyStringWidth, realTimerPromises],
   logLevel: "warning",
 });
 

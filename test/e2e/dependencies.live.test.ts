@@ -12,7 +12,7 @@ test("dist imports every dependency that the build does not alter", () => {
     .map((file) => readFileSync(`dist/${file}`, "utf8").replaceAll("\\\n", ""))
     .join("\n");
   const isImported = (name: string) => new RegExp(`(from|import\\(|require\\()\\s*"${name}["/]`).test(code);
-  expect(Object.keys(dependencies).filter((name) => !isImported(name))).toEqual(["immer", "nats"]);
+  expect(Object.keys(dependencies).filter((name) => !isImported(name))).toEqual(["comlink", "immer", "nats"]);
 });
 
 test.each<string>(BUNDLED_PACKAGES)("the copied package %s is pinned exactly, and SECURITY.md names it", (name) => {
@@ -37,4 +37,22 @@ test("a running cluster changes no global setting of the application's protobufj
   })()`;
   const output = execFileSync(process.execPath, ["--eval", program], { encoding: "utf8" });
   expect(JSON.parse(output)).toEqual({ sum: -(2 ** 40), large: "9007199254740993", roots: {}, hasSameHandler: true });
+}, 60_000);
+
+test("with Math.random pinned, overlapping calls to a node get their own answers, and no dependency calls it", () => {
+  const program = `(async () => {
+    const callers = new Set();
+    Math.random = () => (callers.add(new Error().stack.split("\\n")[2]), 0.5);
+    const { startCluster } = await import("./dist/lab.js");
+    const cluster = await startCluster({ size: 1, logLevel: "silent" });
+    const { kv } = await cluster.connect({ callTimeoutMs: 30_000 });
+    await Promise.all([kv.put("a", "1"), kv.put("b", "2")]);
+    const entries = await Promise.all(["a", "b"].map((key) => cluster.node("n1").get(key)));
+    await cluster.close();
+    const dependencies = [...callers].filter((frame) => frame.includes("node_modules"));
+    console.log(JSON.stringify({ values: entries.map((entry) => entry.string()), dependencies }));
+  })()`;
+  const options = { encoding: "utf8", timeout: 50_000 } as const;
+  const output = execFileSync(process.execPath, ["--enable-source-maps", "--eval", program], options);
+  expect(JSON.parse(output)).toEqual({ values: ["1", "2"], dependencies: [] });
 }, 60_000);

@@ -9,7 +9,9 @@
  * These operations are counted under `coordination` in the summary, and are not part of `operations` or of the history
  * file. The faults that hit a holder do not count in `faults`.
  */
+
 import { abortablePause, linkSignals, onAbort, sharedController } from "../../lib/client/calls/signals.ts";
+import { secureRandom } from "../../lib/client/connect.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
@@ -164,7 +166,7 @@ export class CoordinationLoad {
     while (!signal.aborted) {
       try {
         // Lease ids are drawn from `random`, and the same seed may be run twice on one cluster.
-        const started = { cluster, nats: { ...nats, name: "chaos-coordination" }, random: Math.random };
+        const started = { cluster, nats: { ...nats, name: "chaos-coordination" }, random: secureRandom };
         return new RecordedClient(await LiveClientProcess.start(started), recorder, options);
       } catch (error) {
         outcomeOfError(error, () => report("client", `${name} threw ${String(error)}`));

@@ -4,6 +4,7 @@
  * saw.
  */
 
+import { secureRandom } from "../../../lib/client/connect.ts";
 import type { KvClient } from "../../../lib/client/kv/kv-client.ts";
 import { type ClientConnection, connectKv } from "../../../lib/client/session/connect.ts";
 import { isGraftError } from "../../../lib/errors.ts";
@@ -76,7 +77,7 @@ export class LiveClients {
       const { servers, security, cluster } = this.#options;
       const nats = { ...security, servers, name: "scenario" };
       // Lease ids are drawn from `random`, so it does not depend on the seed.
-      return LiveClientProcess.start({ cluster, nats, random: Math.random }).catch((error: unknown) => {
+      return LiveClientProcess.start({ cluster, nats, random: secureRandom }).catch((error: unknown) => {
         throw isGraftError(error) ? new UnsupportedAction(`${name} cannot connect: ${error.message}`) : error;
       });
     },

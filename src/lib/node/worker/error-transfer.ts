@@ -1,8 +1,6 @@
 /**
  * Carries errors between threads. Comlink alone keeps only an error's name, message and stack. This file also keeps
  * the cause, and the class, code and values of a GraftError.
- *
- * Only our workers change Comlink's handlers. In the parent thread, the application may use the same copy of Comlink.
  */
 import { transferHandlers } from "comlink";
 import { GraftError, isGraftError } from "../../errors.ts";
