@@ -78,6 +78,49 @@ test.each<[string, () => Promise<unknown>]>([
   expect(await warningsOf(action)).toEqual([option]);
 });
 
+const ANY = { "~standard": { version: 1, vendor: "test", validate: (value: unknown) => ({ value }) } } as const;
+
+const firstBatch = async (watch: Promise<unknown>): Promise<void> => {
+  for await (const _ of (await watch) as AsyncIterable<unknown>) break;
+};
+
+test.each<[string, (options: object) => Promise<unknown>]>([
+  ["get", (options) => call(client.kv, "get", "a", options)],
+  ["put", (options) => call(client.kv, "put", "a", "x", options)],
+  ["increment", (options) => call(client.kv, "increment", "n", 1, options)],
+  ["update", (options) => call(client.kv, "update", "a", () => "y", options)],
+  ["deletePrefix", (options) => call(client.kv, "deletePrefix", "none/", options)],
+  ["count", (options) => call(client.kv, "count", options)],
+  ["watch", (options) => firstBatch(call(client.kv, "watch", options))],
+  ["mirror", (options) => closed(call(client.kv, "mirror", options))],
+])("%s warns once of each name for a timeout, and is made", async (name, action) => {
+  const warnings = await warningsOf(() => action({ timeout: 1, timeoutMs: 1, callTimeoutMs: 1 }));
+  expect(warnings).toEqual([`timeout of ${name}`, `timeoutMs of ${name}`, `callTimeoutMs of ${name}`]);
+});
+
+test("the options beside a timeout still apply, also to JSON values", async () => {
+  const json = client.kv.json("json/", ANY);
+  await warningsOf(async () => {
+    await call(json, "put", "a", 1, { ttlMs: 600_000, timeoutMs: 1 });
+    await call(json, "put", "b", 2);
+    expect(await call(json, "get", "a", { timeoutMs: 1 })).toMatchObject({ value: 1 });
+    expect(await call(json, "list", { limit: 1, timeoutMs: 1 })).toMatchObject({ items: [{ key: "a" }], next: "a" });
+    const signal = AbortSignal.abort("given up");
+    await expect(call(client.kv, "get", "a", { signal, timeoutMs: 1 })).rejects.toBe("given up");
+  });
+  expect((await client.kv.getWithTtl("json/a", "linearizable"))?.ttlMs).toBeGreaterThan(0);
+});
+
+test.each<[string, () => Promise<unknown>]>([
+  ["a number in place of the options of put", () => call(client.kv, "put", "a", "x", 60_000)],
+  ["a misspelt TTL beside a timeout", () => call(client.kv, "put", "a", "x", { ttl: 5, timeoutMs: 1 })],
+  ["a consistency for put", () => call(client.kv, "put", "a", "x", { consistency: "stale" })],
+  ["a revision for get", () => call(client.kv, "get", "a", { revision: 1, timeoutMs: 1 })],
+  ["a timeout for a lock", () => call(client.locks, "request", "a", { timeoutMs: 1 }, () => {})],
+])("%s is refused", async (_, action) => {
+  await warningsOf(() => expect(action()).rejects.toMatchObject({ code: "INVALID_OPTION" }));
+});
+
 test("a call that is repeated warns only once, and options that are known or undefined do not warn", async () => {
   const warnings = await warningsOf(async () => {
     for (let times = 0; times < 3; times++) await call(client.kv, "delete", "a", { timeoutMs: 5, other: undefined });

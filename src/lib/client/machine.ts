@@ -92,7 +92,7 @@ export function machineClient<Definition extends MachineDefinition>(
     return outcomeOf("command", name, result);
   });
   const queries = methods(tracer, "machine.query", async (name, input, options) => {
-    const { consistency, signal } = checkedQueryOptions(options);
+    const { consistency, signal } = checkedQueryOptions("a query", options);
     const { result } = await client.query(requestOf("query", name, input), consistency, { signal });
     return outcomeOf("query", name, result);
   });

@@ -39,7 +39,20 @@ export function checkOptionNames(
 }
 
 /** Other stores have these options. Without them a call may take longer, but reads and writes the same. */
-const HARMLESS = ["timeout", "timeoutMs", "callTimeoutMs", "consistency"];
+const TIMEOUTS = ["timeout", "timeoutMs", "callTimeoutMs"];
+const HARMLESS = [...TIMEOUTS, "consistency"];
+
+/**
+ * Warns of the timeouts among the options of a call of the store, and returns the options without them. Everything
+ * else is left to the call's own checks.
+ */
+export function withoutTimeouts<Given>(call: string, given: Given, known: readonly string[]): Given {
+  if (!isRecord(given) || !TIMEOUTS.some((name) => name in given)) return given;
+  for (const name of TIMEOUTS) if (given[name] !== undefined) warnOnce(`${name} of ${call}`, known);
+  // A known option may be inherited.
+  const names = [...known, ...Object.keys(given)].filter((name) => name in given && !TIMEOUTS.includes(name));
+  return Object.fromEntries(names.map((name) => [name, given[name]])) as Given;
+}
 
 /**
  * For a read or a write of the store, where an unknown option is probably a condition, a range or a lifetime,

@@ -1,5 +1,6 @@
 /** Checks the arguments of the coordination client at run time, for JavaScript callers. */
 import { invalidOption, optionalOptions } from "../../errors.ts";
+import { withoutTimeouts } from "../../platform/unknown-options.ts";
 import { checkedKey } from "../kv/kv-arguments.ts";
 
 export function checkedClaimName(name: string): string {
@@ -38,4 +39,13 @@ export function checkedOptions<Options extends object>(
   const unknown = Object.keys(options).find((name) => !known.some((each) => each === name));
   if (unknown !== undefined) throw invalidOption(option, unknown, `only the fields ${known.join(", ")}`);
   return options;
+}
+
+/** Works like `checkedOptions` for a call of the store, where a timeout only causes a warning. */
+export function checkedKvOptions<Options extends object>(
+  call: string,
+  given: Options | undefined,
+  known: readonly (keyof Options & string)[],
+): Partial<Options> {
+  return checkedOptions("options", withoutTimeouts(call, given, known), known);
 }

@@ -5,11 +5,11 @@
 import { isDeepStrictEqual } from "node:util";
 import { invalidOption } from "../../errors.ts";
 import type { InputSchema } from "../../store/machine/definition.ts";
-import { checkedOptions, checkFunction } from "../calls/arguments.ts";
+import { checkedKvOptions, checkFunction } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
 import { abortable } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
-import { type CallOptions, checkedQueryOptions, type QueryOptions, signalIn } from "../session/arguments.ts";
+import { type CallOptions, type QueryOptions, signalIn } from "../session/arguments.ts";
 import { type Mirror, type MirrorBatch, type MirrorOptions, openMirror } from "../watch/mirror.ts";
 import { type KvChange, type WatchOptions, watch } from "../watch/watch.ts";
 import type { OnCurrent } from "../watch/watch-subscription.ts";
@@ -68,7 +68,7 @@ export class JsonKv<Input, Output = Input> {
   get(key: string, options?: QueryOptions): Promise<JsonEntry<Output> | null> {
     return this.#context.tracer.call("kv.json.get", key, async () => {
       const entry = await this.#context.reader.get(this.#full("key", key), options);
-      return entry && abortable(this.#valid(entry), checkedQueryOptions(options).signal);
+      return entry && abortable(this.#valid(entry), signalIn(options));
     });
   }
 
@@ -124,7 +124,7 @@ export class JsonKv<Input, Output = Input> {
   /** Works like `Kv.list`. It rejects if any value of the page fails the schema. */
   list(options?: ListOptions): Promise<ListPage<JsonEntry<Output>>> {
     return this.#context.tracer.call("kv.json.list", options, async () => {
-      const given = checkedOptions("options", options, ["prefix", "after", "limit", "consistency", "signal"]);
+      const given = checkedKvOptions("list", options, ["prefix", "after", "limit", "consistency", "signal"]);
       const { prefix = "", after } = given;
       const { items, next, revision } = await this.#context.reader.list({
         ...given,

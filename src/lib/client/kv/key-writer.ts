@@ -9,7 +9,7 @@ import type { Expectation, KvCommand, KvResult } from "../../store/keys/format.t
 import { encodeCommand } from "../../store/keys/format.ts";
 import { ownProposalOf } from "../../wire/client-codec.ts";
 import type { DeletePrefix } from "../../wire/store-messages.ts";
-import { checkedFlag, checkedOptions, checkedWhole, checkFunction } from "../calls/arguments.ts";
+import { checkedFlag, checkedKvOptions, checkedWhole, checkFunction } from "../calls/arguments.ts";
 import { hasCode, type Result } from "../calls/store-access.ts";
 import type { ClientClaim } from "../claims/claim.ts";
 import { type CallOptions, signalIn } from "../session/arguments.ts";
@@ -63,7 +63,7 @@ export class KeyWriter {
   }
 
   async put(key: string, value: Value, options?: PutOptions & CallOptions): Promise<number> {
-    const { ttlMs, ephemeral = false } = checkedOptions("options", options, PUT_OPTIONS);
+    const { ttlMs, ephemeral = false } = checkedKvOptions("put", options, PUT_OPTIONS);
     const signal = signalIn(options);
     if (ttlMs === undefined && ephemeral === false)
       return writtenRevision(await this.#write(putCommand(key, value), signal));
@@ -106,7 +106,7 @@ export class KeyWriter {
   }
 
   async increment(key: string, by: number, options?: IncrementOptions): Promise<number> {
-    const { ttlMs } = checkedOptions("options", options, ["ttlMs", "signal"]);
+    const { ttlMs } = checkedKvOptions("increment", options, ["ttlMs", "signal"]);
     const signal = signalIn(options);
     checkedKey(key);
     checkedWhole("by", by, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
@@ -125,7 +125,7 @@ export class KeyWriter {
     compute: (entry: StoredEntry | null) => Value | Promise<Value>,
     options?: PutOptions & CallOptions,
   ): Promise<StoredEntry> {
-    const given = checkedOptions("options", options, PUT_OPTIONS);
+    const given = checkedKvOptions("update", options, PUT_OPTIONS);
     const signal = signalIn(given);
     checkFunction("compute", compute);
     checkedTtlMs(given.ttlMs);
@@ -137,7 +137,7 @@ export class KeyWriter {
   }
 
   async deletePrefix(prefix: string, options?: DeletePrefixOptions): Promise<number> {
-    const { onProgress } = checkedOptions("options", options, ["signal", "onProgress"]);
+    const { onProgress } = checkedKvOptions("deletePrefix", options, ["signal", "onProgress"]);
     const signal = signalIn(options);
     checkedKey(prefix, "prefix");
     if (onProgress !== undefined) checkFunction("onProgress", onProgress);

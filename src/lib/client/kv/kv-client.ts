@@ -125,7 +125,10 @@ export class KvClient {
 
   /** Returns the entry, or null if the key is absent. */
   async get(key: string, consistency: Consistency | QueryOptions = "linearizable"): Promise<StoredEntry | null> {
-    const { result } = await this.#query({ type: "get", key: checkedKey(key) }, consistency);
+    const { result } = await this.#query(
+      { type: "get", key: checkedKey(key) },
+      checkedQueryOptions("get", consistency),
+    );
     if (result.type === "absent") return null;
     if (result.type !== "found") return unexpected(result, "INVALID_REQUEST");
     return entryOf(key, result.revision, result.value);
@@ -161,7 +164,7 @@ export class KvClient {
       throw invalidOption("limit", limit, `1 to ${PAGE_KEYS_MAX}`);
     const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after) };
     const query = { type: "list", ...range, limit, withValues } as const;
-    const { result, revision } = await this.#query(query, { ...checkedQueryOptions(consistency), signal });
+    const { result, revision } = await this.#query(query, checkedQueryOptions("list", { consistency, signal }));
     if (result.type !== "page") return unexpected(result, "INVALID_REQUEST");
     const items = result.items.map((item) => entryOf(textOf(item.key), item.revision, item.value));
     return { items, next: result.more ? (items.at(-1)?.key ?? null) : null, revision };
@@ -171,8 +174,8 @@ export class KvClient {
     return checkedResult(await this.#client.execute(encodeCommand(command), { signal }));
   }
 
-  async #query(query: KvQuery, options: Consistency | QueryOptions): Promise<{ result: KvResult; revision: number }> {
-    const { consistency, signal } = checkedQueryOptions(options);
+  async #query(query: KvQuery, options: QueryOptions): Promise<{ result: KvResult; revision: number }> {
+    const { consistency = "linearizable", signal } = options;
     const outcome = await this.#client.query(encodeQuery(query), consistency, { signal });
     return { result: checkedResult(outcome, "INVALID_REQUEST"), revision: outcome.index };
   }

@@ -6,7 +6,7 @@
 import type { Consistency } from "../../raft/ports/client-listener.ts";
 import type { Expectation } from "../../store/keys/format.ts";
 import type { InputSchema } from "../../store/machine/definition.ts";
-import { checkedOptions } from "../calls/arguments.ts";
+import { checkedKvOptions } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
 import type { ClientClaim } from "../claims/claim.ts";
 import type { ClientContext } from "../context.ts";
@@ -211,9 +211,9 @@ export class Kv extends KvClient {
   count(options?: CountOptions): Promise<number> {
     const { tracer, store, versions } = this.#context;
     return tracer.call("kv.count", options, async () => {
-      const { prefix = "", ...rest } = checkedOptions("options", options, ["prefix", "consistency", "signal"]);
+      const { prefix = "", ...rest } = checkedKvOptions("count", options, ["prefix", "consistency", "signal"]);
       checkedText("prefix", prefix);
-      const counted = store.query({ countKeys: { prefix } }, checkedQueryOptions(rest));
+      const counted = store.query({ countKeys: { prefix } }, checkedQueryOptions("count", rest));
       return (await versions.extendedCall("kv.count", counted)).keyCount;
     });
   }

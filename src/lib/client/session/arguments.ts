@@ -5,7 +5,7 @@
 import { invalidOption, isRecord } from "../../errors.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
 import type { Consistency } from "../../raft/ports/client-listener.ts";
-import { checkedSignal } from "../calls/arguments.ts";
+import { checkedKvOptions, checkedSignal } from "../calls/arguments.ts";
 
 /** The option that every call has. */
 export interface CallOptions {
@@ -34,14 +34,19 @@ export function onlySignalIn(call: string, options: CallOptions | undefined): Ab
   return signalIn(options);
 }
 
+const QUERY_OPTIONS = ["consistency", "signal"] as const;
+
 /**
  * Returns the options of a read, which may be given as the consistency alone.
  * @throws GraftError INVALID_OPTION
  */
-export function checkedQueryOptions(given: unknown): { consistency: Consistency; signal: AbortSignal | undefined } {
-  const isWrapped = isRecord(given) && Object.keys(given).every((name) => name === "consistency" || name === "signal");
-  const consistency = (isWrapped ? given.consistency : given) ?? "linearizable";
+export function checkedQueryOptions(
+  call: string,
+  given: Consistency | QueryOptions | undefined,
+): { consistency: Consistency; signal: AbortSignal | undefined } {
+  const options = isRecord(given) ? checkedKvOptions<QueryOptions>(call, given, QUERY_OPTIONS) : undefined;
+  const consistency = (options === undefined ? given : options.consistency) ?? "linearizable";
   if (consistency !== "linearizable" && consistency !== "stale")
     throw invalidOption("consistency", consistency, "linearizable, stale");
-  return { consistency, signal: isWrapped ? signalIn(given) : undefined };
+  return { consistency, signal: signalIn(options) };
 }

@@ -116,7 +116,7 @@ export class SessionClient implements ProposalClient {
   }
 
   async query(query: Uint8Array, given: Consistency, options?: CallOptions): Promise<Outcome> {
-    const { consistency, signal = onlySignalIn("query", options) } = checkedQueryOptions(given);
+    const { consistency, signal = onlySignalIn("query", options) } = checkedQueryOptions("query", given);
     const { namespace } = this.#deps.transport;
     if (namespace !== undefined) throw machineUnavailable(namespace);
     return await this.#reads.read({ type: "read", consistency, query: copiedQuery(query) }, this.#timeoutMs, signal);

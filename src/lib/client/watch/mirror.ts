@@ -8,7 +8,7 @@ import { type GraftError, reasonOf } from "../../errors.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../platform/listeners.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
-import { checkedOptions } from "../calls/arguments.ts";
+import { checkedKvOptions } from "../calls/arguments.ts";
 import { abortable } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
 import type { InvalidEntry } from "../kv/json-value.ts";
@@ -94,7 +94,7 @@ export async function openMirror<Entry extends object>(
   options: MirrorOptions | undefined,
   source: MirrorSource<Entry>,
 ): Promise<Mirror<Entry>> {
-  const given = checkedOptions("options", options, ["prefix", "key", "signal"]);
+  const given = checkedKvOptions("mirror", options, ["prefix", "key", "signal"]);
   const signal = signalIn(given);
   signal?.throwIfAborted();
   const mirror = new LiveMap<Entry>(context);

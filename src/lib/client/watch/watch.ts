@@ -12,7 +12,7 @@ import { crc32 } from "node:zlib";
 import { invalidOption } from "../../errors.ts";
 import { byteStringOf } from "../../store/keys/bytes.ts";
 import { ChangeKind, type Cursor, type Decoded, type Watch } from "../../wire/store-messages.ts";
-import { checkedOptions, checkedSignal } from "../calls/arguments.ts";
+import { checkedKvOptions, checkedSignal } from "../calls/arguments.ts";
 import { linkSignals, onAbort } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedText } from "../kv/kv-arguments.ts";
@@ -78,7 +78,7 @@ export async function* watch(
   options: WatchOptions | undefined,
   { under = "", left, onCurrent }: WatchHooks,
 ): AsyncGenerator<WatchBatch, void> {
-  const given = checkedOptions("options", options, ["prefix", "key", "after", "signal"]);
+  const given = checkedKvOptions("watch", options, ["prefix", "key", "after", "signal"]);
   const scope = { cluster: context.cluster, ...selectionOf(given, under) };
   const { prefix, isExact } = scope;
   let hadPlace = false;
