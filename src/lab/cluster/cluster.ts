@@ -495,6 +495,13 @@ export class Cluster {
     this.#leaders.close(reason);
     this.#monitor.close();
     this.#faults.close(reason);
+    this.#abandonUnanswerableCalls();
+  }
+
+  /** A closing cluster never regains a majority that it has lost, so its clients need not wait for one. */
+  #abandonUnanswerableCalls(): void {
+    if (!this.#ending.signal.aborted || this.#faults.hasQuorumLeft) return;
+    for (const client of this.#clients) client.abandonCalls();
   }
 
   #make(nodeId: NodeId): ClusterNode {
@@ -571,6 +578,7 @@ export class Cluster {
     this.#emit({ type: "nodeStopped", node, error: error && this.#handlerStacks.withStack(error) });
     // A node that a fault keeps down is restarted when the fault ends, and not by the monitor.
     this.#monitor.ended(node, error, this.#faults.holdsDown(node) ? { ...end, how: "terminated" } : end);
+    this.#abandonUnanswerableCalls();
   }
 
   readonly #emit = (event: ClusterEvent): void => {

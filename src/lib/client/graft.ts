@@ -260,6 +260,11 @@ export class Graft {
     this.#context.beginClosing();
   }
 
+  /** Fails all pending and later calls, so that `close` does not wait for a cluster that is gone for good. @internal */
+  abandonCalls(): void {
+    this.#deps.closeConnection().catch(() => undefined);
+  }
+
   /** Resolves when the cluster has a leader that a majority confirms. @internal */
   reachCluster(signal: AbortSignal): Promise<void> {
     return untilReachable(this.#context, signal);

@@ -213,14 +213,26 @@ export class FaultInjector {
     this.#restarts.isBack(id);
   }
 
-  /** Cancels all expiry timers and thaws all workers, because the cluster is closing for `reason`. */
+  /**
+   * Lifts the faults of the running nodes, so that none delays their stop, because the cluster is closing for `reason`.
+   * Nothing is restarted, and the faults stay listed.
+   */
   close(reason?: GraftError): void {
     this.#list.cancelTimers();
     this.#ending.abort(reason);
+    this.#distribute().catch(() => undefined);
     if (this.faults.some(({ fault }) => fault.type === "ofClient")) void this.#settleClients();
     for (const id of this.#cluster.nodeIds) this.#cluster.faultyNode(id).thaw();
     if (this.faults.some(({ fault }) => fault.type === "brokerPause"))
       void this.#cluster.faultyBroker().then((broker) => broker.thaw());
+  }
+
+  /** Whether a majority still works after `close`, which starts neither a node nor the broker. */
+  get hasQuorumLeft(): boolean {
+    const { nodeIds: nodes } = this.#cluster;
+    if (this.faults.some(({ fault }) => fault.type === "brokerStop" || fault.type === "broker")) return false;
+    const running = nodes.filter((id) => this.#cluster.faultyNode(id).running && this.#copies.isWhole(id));
+    return shortageOf({ nodes, running, faults: [] }) === null;
   }
 
   async #refreshCopies(): Promise<void> {
@@ -351,7 +363,7 @@ export class FaultInjector {
   /** Sends each node its faults. Paused nodes cannot respond, so they are not awaited. */
   async #distribute(): Promise<void> {
     const { nodeIds } = this.#cluster;
-    const faults = this.#list.all.map(({ fault }) => fault);
+    const faults = this.#ending.signal.aborted ? [] : this.#list.all.map(({ fault }) => fault);
     const paused = new Set(faults.flatMap((fault) => (fault.type === "pause" ? fault.nodes : [])));
     await allOrFirstError(
       nodeIds.map(async (id) => {
