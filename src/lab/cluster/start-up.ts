@@ -45,10 +45,11 @@ export async function startNodes({ nodes, folder, options, servers, emit }: Star
   if (roster !== null) refuseOtherSize(folder, roster, size ?? roster.members.length);
   // An earlier start may have left unformed folders. Those within the size are used, and the others are left alone.
   await keepOnly(roster?.members ?? firstIds(size ?? SIZE_DEFAULT), nodes, opened);
-  if (roster === null) await refuseSecond(nodes, options);
+  const formation = roster?.formation ?? newFormation(opened, options, randomBytes(16).toString("hex"));
+  // External servers may already carry a cluster of this name. A broker that this cluster started cannot.
+  if (roster === null && options.nats.length > 0) await nodes.all[0]?.reserveName(formation);
   emit({ type: "clusterStarted", size: nodes.all.length, name, nats: servers.map(withoutCredentials).join(",") });
   for (const node of roster?.nonMembers ?? []) emit({ type: "nodeRemoved", node });
-  const formation = roster?.formation ?? newFormation(opened, options, randomBytes(16).toString("hex"));
   warnOfOverridden(options, formation.configuration);
   await allOrFirstError(
     nodes.all.filter(({ id }) => opened.get(id)?.formation === null).map((node) => node.form(formation)),
@@ -86,13 +87,4 @@ async function keepOnly(wanted: readonly NodeId[], nodes: ClusterNodes, opened: 
   for (const { id } of surplus) opened.delete(id);
   const missing = wanted.filter((id) => nodes.find(id) === undefined).map((id) => nodes.spawn(id));
   for (const [id, node] of await openAll(missing)) opened.set(id, node);
-}
-
-/**
- * External servers may already carry a cluster of this name. A broker that this cluster started cannot, so the check is
- * skipped.
- */
-async function refuseSecond(nodes: ClusterNodes, { nats, leaseMs }: CheckedOptions): Promise<void> {
-  const [first] = nodes.all;
-  if (nats.length > 0) await first?.refuseSecondCluster(nodes.all.length, leaseMs);
 }

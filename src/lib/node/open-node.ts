@@ -26,7 +26,7 @@ import {
 } from "../raft/core/types.ts";
 import type { Driver } from "../raft/driver/driver.ts";
 import { supervised, withErrorCode } from "../raft/driver/driver-errors.ts";
-import type { FormationRequest, FormationTransport } from "../raft/ports/formation.ts";
+import type { FormationRequest } from "../raft/ports/formation.ts";
 import type { MembersHost } from "../raft/ports/members.ts";
 import type { NatsLink } from "../raft/ports/nats-link.ts";
 import type { Formation, Identity, Storage } from "../raft/ports/storage.ts";
@@ -34,8 +34,9 @@ import { type FormationFile, openFormationFile } from "../storage/formation-file
 import type { KeySource } from "../wire/signature.ts";
 import { assembleDriver, type NodeParts } from "./assemble-driver.ts";
 import { AbortableFormation } from "./bootstrap/abortable-formation.ts";
-import { type FormationDeps, type FormationDriver, refuseSecondCluster } from "./bootstrap/formation-driver.ts";
+import type { FormationDeps, FormationDriver } from "./bootstrap/formation-driver.ts";
 import { LinkFormationTransport } from "./bootstrap/formation-transport.ts";
+import { type NameReservation, reserveName } from "./bootstrap/name-reservation.ts";
 import { type SuccessionDeps, SuccessionGuard } from "./bootstrap/succession-guard.ts";
 import { type NodeEnvironment, type NodeOptions, realEnvironment } from "./environment.ts";
 import { NodeInspector } from "./inspector.ts";
@@ -186,14 +187,14 @@ export class OpenNode {
   }
 
   /**
-   * Checks that no other cluster has this name. A supervisor calls this before `form` on shared servers.
+   * Reserves the name unless another cluster has it. A supervisor calls this before `form` on shared servers.
    * @throws GraftError CLUSTER_EXISTS, NATS_*
    */
-  refuseSecondCluster(size: number, leaseMs: number): Promise<void> {
+  reserveName(formation: Formation): Promise<NameReservation> {
     const { clusterName } = this.#options;
     const { clock } = this.#environment;
     const transport = this.#formationTransport();
-    return refuseSecondCluster({ clusterName, self: this.#self, transport, clock, size, leaseMs });
+    return reserveName({ clusterName, self: this.#self, formation, transport, clock });
   }
 
   /** Returns the guard that keeps this node's cluster and a restored one apart. The caller starts and closes it. */
@@ -211,7 +212,7 @@ export class OpenNode {
     });
   }
 
-  #formationTransport(): FormationTransport {
+  #formationTransport(): LinkFormationTransport {
     const { clusterName, nodeId } = this.#options;
     return new LinkFormationTransport({
       link: this.#link,

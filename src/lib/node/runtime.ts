@@ -19,6 +19,7 @@ import type { Formation } from "../raft/ports/storage.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";
 import type { FormationDriver } from "./bootstrap/formation-driver.ts";
 import { isRestored } from "./bootstrap/lineage.ts";
+import type { NameReservation } from "./bootstrap/name-reservation.ts";
 import type { SuccessionGuard } from "./bootstrap/succession-guard.ts";
 import type { NodeEnvironment, NodeObserver, NodeOptions } from "./environment.ts";
 import type { LeaseCell } from "./lease-cell.ts";
@@ -56,6 +57,7 @@ export class NodeRuntime implements NodeApi {
   readonly #settings: RuntimeSettings;
   readonly #deps: RuntimeDeps;
   #node: OpenNode | null = null;
+  #reservation: NameReservation | null = null;
   #forming: FormationDriver | null = null;
   #succession: SuccessionGuard | null = null;
   /** The reason why the guard forbids this node to run. */
@@ -90,8 +92,8 @@ export class NodeRuntime implements NodeApi {
     return this.#opened().form(formation);
   }
 
-  refuseSecondCluster(size: number, leaseMs: number): Promise<void> {
-    return this.#opened().refuseSecondCluster(size, leaseMs);
+  async reserveName(formation: Formation): Promise<void> {
+    this.#reservation = await this.#opened().reserveName(formation);
   }
 
   async formAmongOthers(request: FormationRequest): Promise<Formation> {
@@ -223,6 +225,7 @@ export class NodeRuntime implements NodeApi {
     if (this.#isClosing) return;
     try {
       await this.#runFormation(node, { aim: "answer", size: null, leaseMs: 0 }, () => undefined);
+      this.#reservation?.release();
     } catch (err) {
       if (!this.#isClosing)
         this.#deps.log.warn({ err }, "the node cannot answer the formation requests of new processes");

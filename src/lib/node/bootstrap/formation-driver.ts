@@ -33,7 +33,7 @@ import {
   statusMessageOf,
   stepFormation,
 } from "./formation.ts";
-import { ANNOUNCE_PERIOD_MS, latestClusterOf, memberIdsOf, VOTERS_RECOMMENDED_MAX } from "./formation-peers.ts";
+import { latestClusterOf, memberIdsOf, VOTERS_RECOMMENDED_MAX } from "./formation-peers.ts";
 
 /** The running Raft node, as the formation protocol sees it. */
 export interface Participant {
@@ -227,31 +227,7 @@ export class FormationDriver {
   }
 }
 
-/**
- * Checks that no cluster with this name exists, by announcing a free node and waiting for a reply. It is meant for
- * callers that form a cluster without this protocol, such as the supervisor.
- * @throws GraftError CLUSTER_EXISTS, NATS_REFUSED or NATS_UNREACHABLE
- */
-export async function refuseSecondCluster(
-  deps: Pick<FormationDeps, "clusterName" | "self" | "transport" | "clock" | "leaseMs"> & { readonly size: number },
-): Promise<void> {
-  const { clusterName, self, transport, clock, leaseMs, size } = deps;
-  const { promise: answered, resolve: finish, reject: fail } = withResolvers<readonly Member[] | null>();
-  answered.catch(() => undefined); // A refusal may arrive before the promise is awaited.
-  let timer: Timer | null = null;
-  try {
-    await transport.start(({ body }) => (body.type === "formed" ? finish(body.members) : undefined), fail);
-    timer = clock.at(clock.nowMs() + ANNOUNCE_PERIOD_MS, () => finish(null));
-    transport.send({ from: self, size, leaseMs, body: { type: "free" } });
-    const members = await answered;
-    if (members !== null) throw clusterExists(clusterName, namesOf(members));
-  } finally {
-    timer?.cancel();
-    transport.close();
-  }
-}
-
-const namesOf = (members: readonly Member[]): string => members.map(({ id }) => id).join(", ");
+export const namesOf = (members: readonly Member[]): string => members.map(({ id }) => id).join(", ");
 
 export function clusterExists(cluster: string, names: string): GraftError {
   const message = `a cluster named ${cluster} already runs on these servers (${names}): give this one another name`;

@@ -26,7 +26,7 @@ export interface FormationTransportOptions {
   readonly nodeId: NodeId;
   readonly clock: Clock;
   readonly log: TransportLog;
-  /** How long to wait for the server to confirm the subscription. The default is 2500 ms. */
+  /** How long to wait for the server to answer a round trip. The default is 2500 ms. */
   readonly timeoutMs?: number;
 }
 
@@ -48,7 +48,7 @@ export class LinkFormationTransport implements FormationTransport {
 
   async start(onMessage: (message: FormationMessage) => void, onRefused: (error: Error) => void): Promise<void> {
     if (this.#isClosed) return;
-    const { link, clusterName, nodeId, timeoutMs = START_TIMEOUT_MS } = this.#options;
+    const { link, clusterName, nodeId } = this.#options;
     link.watch({
       onEnded: (error) => {
         if (!this.#isClosed) onRefused(error);
@@ -67,6 +67,15 @@ export class LinkFormationTransport implements FormationTransport {
         this.#options.log(this.#refused.message, this.#refused.values);
       },
     );
+    await this.roundTrip();
+  }
+
+  /**
+   * Resolves once the server has handled all that was sent, and its earlier messages have been delivered.
+   * @throws GraftError NATS_REFUSED, NATS_UNREACHABLE
+   */
+  async roundTrip(): Promise<void> {
+    const { link, timeoutMs = START_TIMEOUT_MS } = this.#options;
     const flushing = link.flush().catch(() => "late" as const);
     const flushed = await within(flushing, timeoutMs, this.#options.clock);
     if (this.#refused !== null) throw this.#refused;

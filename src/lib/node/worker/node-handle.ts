@@ -339,8 +339,8 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
   }
 
   /** @internal */
-  refuseSecondCluster(size: number, leaseMs: number): Promise<void> {
-    return this.#worker.call((api) => api.refuseSecondCluster(size, leaseMs));
+  reserveName(formation: Formation): Promise<void> {
+    return this.#worker.call((api) => api.reserveName(formation));
   }
 
   /** @internal */

@@ -71,8 +71,8 @@ export interface LatestConfiguration {
 export interface NodeApi {
   open(natsServers: readonly string[]): Promise<OpenedNode>;
   form(formation: Formation): Promise<void>;
-  /** Precedes `form` for a new cluster of this size. Throws CLUSTER_EXISTS if another cluster answers to the name. */
-  refuseSecondCluster(size: number, leaseMs: number): Promise<void>;
+  /** Precedes `form` for a new cluster on shared servers. Throws CLUSTER_EXISTS if another cluster has the name. */
+  reserveName(formation: Formation): Promise<void>;
   /**
    * Replaces `form` for independent processes, even if the folder is not new. Resolves once the node belongs to a
    * cluster. The node keeps answering the formation requests of other processes afterwards.

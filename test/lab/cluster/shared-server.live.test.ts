@@ -1,0 +1,24 @@
+/** Test clusters on one NATS server. */
+import { expect, onTestFinished, test } from "vitest";
+import { startBroker } from "../../../src/lab/broker/server.ts";
+import { startCluster } from "../../../src/lab/cluster/cluster.ts";
+
+/** Returns "started" or the code of the error, for each cluster. */
+async function startTogether(...names: string[]): Promise<string[]> {
+  const broker = await startBroker();
+  onTestFinished(() => broker.close());
+  const starts = names.map(async (name) => {
+    const cluster = await startCluster({ name, size: 1, nats: [broker.url], logLevel: "silent" });
+    onTestFinished(() => cluster.close());
+    return "started";
+  });
+  return Promise.all(starts.map((start) => start.catch((error) => error.code)));
+}
+
+test("of two clusters of one name that start at once, at least one is refused", async () => {
+  expect(await startTogether("graft", "graft")).toContain("CLUSTER_EXISTS");
+});
+
+test("two clusters of different names start at once", async () => {
+  expect(await startTogether("a", "b")).toEqual(["started", "started"]);
+});
