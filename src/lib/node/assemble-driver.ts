@@ -29,6 +29,7 @@ import type { MembersHost } from "../raft/ports/members.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { ALL_HINTS } from "../raft/ports/transport.ts";
 import { isRejection } from "../store/machine/format.ts";
+import { descentOf } from "./bootstrap/lineage.ts";
 import type { NodeEnvironment, NodeOptions, NodeSizes } from "./environment.ts";
 import type { NodeInspector } from "./inspector.ts";
 import { type NodeResources, warningsOf } from "./resources.ts";
@@ -92,6 +93,7 @@ export function assembleDriver(
   node.inspector.addAlarmSource(() => slowness.alarms);
   if (environment.serviceVersion !== undefined)
     node.inspector.delays = new DelayMonitor(state, environment.clock.nowMs());
+  const { firstTerm } = descentOf(clusterId);
   const driver = new Driver({
     state,
     identity: { clusterName, clusterId, nodeId, incarnation },
@@ -142,7 +144,8 @@ export function assembleDriver(
     observer,
     recorder: recorderOf(node.options, environment, state),
     leaderChanges:
-      recorderDeps && ((conditions) => new LeaderChangeRecorder(recorderDeps, state, environment.clock, conditions)),
+      recorderDeps &&
+      ((conditions) => new LeaderChangeRecorder({ ...recorderDeps, firstTerm }, state, environment.clock, conditions)),
     onBlock: appliedPublisher(node, clusterId),
     onSnapshotInstalled: environment.onSnapshotInstalled,
     applyObserver: divergenceMonitor(node, clusterId, state, bus),

@@ -19,7 +19,7 @@ interface Descent {
   readonly firstTerm: Term;
 }
 
-function descentOf(clusterId: string): Descent {
+export function descentOf(clusterId: string): Descent {
   const [, lineage, term = "0"] = RESTORED_ID.exec(clusterId) ?? [];
   return {
     lineage: lineage ?? createHash("sha256").update(clusterId).digest("hex").slice(0, 12),

@@ -145,7 +145,9 @@ export interface LeaderTerm {
   readonly term: Term;
 }
 
-export function explain(leads: Leads, previous: LeaderTerm | null, all: readonly Observation[]): Why {
+/** `lastKnown` is the latest earlier leader that is known. The new leader's log may show that another came after it. */
+export function explain(leads: Leads, lastKnown: LeaderTerm | null, all: readonly Observation[]): Why {
+  const previous = lastKnown !== null && lastKnown.term >= (leads.lastLedTerm ?? 0) ? lastKnown : null;
   const lost = previous === null ? null : lostBy(previous, all);
   const ended = previous === null ? null : endOf(previous, leads, lost, all);
   const missed = all.filter(
@@ -209,13 +211,16 @@ const blame = (cause: WhyCause, node: NodeId | null, forMs: number | null = null
 const provisional = (cause: WhyCause, node: NodeId | null): Verdict => ({ ...blame(cause, node), final: false });
 
 function verdictOn(known: Facts): Verdict {
-  const { previous, lost, ended } = known;
-  if (previous === null) return blame("firstElection", null);
+  const { leads, previous, lost, ended } = known;
+  if (previous === null) return blame(isFirstElection(leads) ? "firstElection" : "unknown", null);
   if (ended?.how === "crashed") return endedVerdict(ended);
   if (lost !== null) return fromOwnReport(known, lost);
   if (ended !== null) return endedVerdict(ended);
   return fromSilence(known, previous);
 }
+
+/** Older nodes do not report their log, and then only term 1 is certain to be the first. */
+const isFirstElection = ({ term, lastLedTerm }: Leads): boolean => term === 1 || lastLedTerm === 0;
 
 const isDiskError = (code: string | null): boolean => code === "STORAGE_FAILED" || code === "DATA_FOLDER_LOST";
 
@@ -311,6 +316,7 @@ function byTheNetwork(known: Facts, lost: Lost): Verdict {
   }
   const others = othersThatFailed(known, lost);
   if (others !== null) return others;
+  if (cause === "lostQuorum" && endedByNewcomer(known, lost)) return provisional("unknown", null);
   if (cause === "lostQuorum") return blame("partition", node, quorumSilenceMs);
   // The leader was deposed. Except in a transfer, no node campaigns against a leader whose heartbeats it receives.
   if (known.leads.campaign === "electionTimeout" || known.missed.length > 0) return deposed(known, node);
@@ -347,14 +353,15 @@ const beganAtMsOf = ({ previous, all }: Facts): number =>
  * received no heartbeats disproves that. An end outranks a stall, and only nodes with the same cause are blamed
  * together.
  */
-function othersThatFailed(known: Facts, { node, quorumSilenceMs, atMs }: Lost): Verdict | null {
+function othersThatFailed(known: Facts, lost: Lost): Verdict | null {
+  const { node, quorumSilenceMs, atMs } = lost;
   if (quorumSilenceMs === null || quorumSilenceMs === 0) return null;
   const { leads, missed, all } = known;
   const time = { fromMs: atMs - quorumSilenceMs, untilMs: atMs };
   const indicatesEnd = (one: Observation): boolean =>
     one.atMs >= time.fromMs - SLACK_MS && (one.type === "started" || isEnd(one)) && one.node !== node;
   const ended = new Set(all.filter(indicatesEnd).map((one) => one.node));
-  const ends = [...ended].sort().flatMap((id) => endWithin(id, time, known) ?? []);
+  const ends = [...ended].sort().flatMap((id) => endWithin(id, time, known, lost) ?? []);
   const ran = [leads, ...missed].filter((one) => one.node !== node).sort((a, b) => (a.node < b.node ? -1 : 1));
   const stops = ran.flatMap((one) => stallWithin(one, time) ?? []);
   const isEndInDoubt = ends.flatMap(({ blamed }) => blamed).every((id) => mayHaveJustStarted(id, time, known));
@@ -368,9 +375,9 @@ function othersThatFailed(known: Facts, { node, quorumSilenceMs, atMs }: Lost): 
 
 /**
  * Detects that a node ended in the interval, from its supervisor's report, its own report, or a restart. A restart does
- * not count if the previous instance had ended earlier.
+ * not count if the previous instance had ended earlier, or had stopped answering the leader earlier.
  */
-function endWithin(id: NodeId, { fromMs, untilMs }: TimeSpan, { leads, all }: Facts): Verdict | null {
+function endWithin(id: NodeId, { fromMs, untilMs }: TimeSpan, { leads, all }: Facts, lost: Lost): Verdict | null {
   const ofNode = all.filter(({ node, atMs }) => node === id && atMs <= leads.atMs).sort((a, b) => a.atMs - b.atMs);
   const wasBack = (end: Observation): boolean =>
     end.atMs < fromMs &&
@@ -380,9 +387,24 @@ function endWithin(id: NodeId, { fromMs, untilMs }: TimeSpan, { leads, all }: Fa
   if (ended !== undefined) return ended.type === "ended" ? endedVerdict(ended) : blame("shutdown", id);
   const start = ofNode.find(({ type, atMs }) => type === "started" && atMs > fromMs);
   const before = ofNode.findLast(({ atMs }) => start !== undefined && atMs < start.atMs);
-  const wasDown = before !== undefined && isEnd(before);
+  const wasDown = (before !== undefined && isEnd(before)) || wasAbsent(id, lost);
   if (start === undefined || wasDown) return null;
   return start.atMs <= untilMs + QUICK_RESTART_MS ? blame("crash", id) : provisional("gone", id);
+}
+
+/** Returns whether the leader had been doing without this node before it lost its quorum. */
+const wasAbsent = (id: NodeId, { node, answering }: Lost): boolean =>
+  id !== node && answering !== undefined && !answering.includes(id);
+
+/**
+ * Returns whether an absent node started during the outage, while the nodes that had been answering have not reported
+ * since. Their silence may then be a crash as well as a partition.
+ */
+function endedByNewcomer({ leads, missed, all }: Facts, lost: Lost): boolean {
+  const fromMs = lost.atMs - (lost.quorumSilenceMs ?? 0);
+  const starts = all.filter(({ type, atMs }) => type === "started" && atMs > fromMs && atMs <= leads.atMs);
+  const hasReport = [leads, ...missed].some(({ node }) => lost.answering?.includes(node));
+  return !hasReport && starts.some(({ node }) => wasAbsent(node, lost));
 }
 
 /**

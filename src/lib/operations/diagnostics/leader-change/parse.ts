@@ -19,6 +19,7 @@ import { isName } from "../../../wire/names.ts";
 import type { NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
 
 const STALLS_MAX = 64;
+const VOTERS_MAX = 256;
 
 const origin = { node: isName, boot: isName, atMs: isNumber };
 const hint = orNull(oneOf("connectionEnded", "noResponders"));
@@ -54,6 +55,7 @@ const isObservation = tagged<Exclude<Observation, { type: "ended" }>>({
     term: isCount,
     campaign: isKnownOrLater,
     previous: orNull(shaped({ node: isName, term: isCount })),
+    lastLedTerm: optional(isCount),
     silenceMs: orNull(isNumber),
     hint,
     askedMs: isNumber,
@@ -65,6 +67,7 @@ const isObservation = tagged<Exclude<Observation, { type: "ended" }>>({
     cause: isKnownOrLater,
     errorCode: orNull(isName),
     quorumSilenceMs: orNull(isNumber),
+    answering: optional(listOf(isName, VOTERS_MAX)),
     transfer: orNull(shaped({ to: isName, by: oneOf("request", "priority", "shutdown", "diskFull") })),
     natsEchoMs: orNull(isNumber),
     load: optional(isThreadLoad),

@@ -12,8 +12,10 @@ import type { Event } from "../../../raft/core/event.ts";
 import { isOutpaced } from "../../../raft/core/extensions/slow-leader.ts";
 import { ownSyncMs } from "../../../raft/core/extensions/sync-time.ts";
 import { quorumContactMs } from "../../../raft/core/leader.ts";
+import { configurationOf, lastIndexWithTermAtMost, lastPosition, termAt } from "../../../raft/core/log.ts";
+import { isVoter } from "../../../raft/core/quorum.ts";
 import { isCampaigning, type Leader, type ServerState } from "../../../raft/core/state.ts";
-import type { NodeId } from "../../../raft/core/types.ts";
+import type { NodeId, Term } from "../../../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../../../raft/ports/clock.ts";
 import type { EventBus } from "../../../raft/ports/event-bus.ts";
 import type { LeaderChangeObserver, NodeConditions, TransferBy } from "../../../raft/ports/leader-change.ts";
@@ -44,6 +46,8 @@ export interface LeaderChangeDeps {
   readonly meter: ThreadMeter;
   /** A random id that is new for each start of the node. */
   readonly boot: string;
+  /** The term at which the log of a restored cluster begins. No leader has led that term. */
+  readonly firstTerm?: Term;
   /** Called with each of this node's own observations. */
   readonly onObservation: (observation: Observation) => void;
   readonly onWhy: (update: WhyUpdate) => void;
@@ -227,6 +231,7 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
       term,
       campaign,
       previous: this.#previous,
+      lastLedTerm: lastLedTerm(this.#state, this.#deps.firstTerm),
       silenceMs,
       hint,
       askedMs,
@@ -248,6 +253,7 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
       cause,
       errorCode,
       quorumSilenceMs: Number.isFinite(contactMs) ? rounded(nowMs - contactMs) : null,
+      answering: led === null ? [] : answeringAt(this.#state, led, contactMs),
       transfer: transfer === undefined ? null : { to: transfer, by: wasRequested ? transferRequest.by : "priority" },
       natsEchoMs: null,
       health: this.#health(nowMs),
@@ -368,6 +374,21 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
     const observation = parseObservation(from, event.testimony);
     if (observation !== null) this.#history.handle(observation);
   }
+}
+
+/** Returns the term of the entry before the no-op of a leader that has just been elected, or 0. */
+function lastLedTerm({ log, term }: ServerState, firstTerm = 0): Term {
+  const last = termAt(log, lastIndexWithTermAtMost(log, lastPosition(log).index, term - 1)) ?? 0;
+  return last === firstTerm ? 0 : last;
+}
+
+/** Returns the other voters that had answered the leader, with a vote or later, shortly before `atMs` or after it. */
+function answeringAt({ log, timing }: ServerState, { progress, granted }: Leader, atMs: number): NodeId[] {
+  return [...progress.values()]
+    .filter(({ member }) => isVoter(configurationOf(log), member))
+    .filter(({ member, answeredRound }) => answeredRound > 0 || granted.has(member.id))
+    .filter(({ answeredMs }) => answeredMs >= atMs - timing.electionTimeoutMaxMs)
+    .map(({ member }) => member.id);
 }
 
 const rounded = (ms: number): number => Math.round(ms * 10) / 10;

@@ -578,6 +578,40 @@ describe("the cause of a leader change", () => {
     expect(explain(led, null, [led])).toMatchObject({ cause: "firstElection", previous: null, blamed: [] });
   });
 
+  test.each([
+    ["the log is empty, after elections that failed", { term: 3, lastLedTerm: 0 }, "firstElection"],
+    ["the log has entries of an earlier leader", { term: 3, lastLedTerm: 2 }, "unknown"],
+    ["an older node wins a later term", { term: 3 }, "unknown"],
+  ])("without a previous leader, when %s, is told from the log", (_, more, cause) => {
+    const won = leads({ previous: null, ...more });
+    expect(explain(won, null, [won])).toMatchObject({ cause, previous: null, blamed: [], final: true });
+  });
+
+  test("does not blame a known leader if the log shows that another one has led since", () => {
+    const won = leads({ term: 4, lastLedTerm: 3 });
+    const why = explain(won, { node: "n1", term: 1 }, [led, missed("n3", {}, "connectionEnded"), won]);
+    expect(why).toMatchObject({ cause: "unknown", previous: null, blamed: [] });
+  });
+
+  describe("when n1 has led with n3 alone, loses its quorum, and is elected again once n2 starts", () => {
+    const won = leads({ node: "n1", boot: "b1", silenceMs: null });
+    const alone = { ...unanswered, answering: ["n3"] };
+    const whyWith = (...output: Observation[]) =>
+      explain(won, { node: "n1", term: 1 }, [led, alone, started("n2", T - 500), ...output, won]);
+
+    test("is unknown while n3 has not reported, and n2 is not blamed", () => {
+      expect(whyWith()).toMatchObject({ cause: "unknown", blamed: [], final: false });
+    });
+
+    test("is the crash of n3 alone if n3 has restarted too", () => {
+      expect(whyWith(started("n3", T - 400))).toMatchObject({ cause: "crash", blamed: ["n3"] });
+    });
+
+    test("is a partition if n3 ran and missed its leader", () => {
+      expect(whyWith(missed("n3"))).toMatchObject({ cause: "partition", blamed: ["n1"] });
+    });
+  });
+
   test("is a crash when a leader died before it reported its election, unless the exit was of an earlier run", () => {
     const started = (atMs: number): Observation => ({ type: "started", node: "n1", boot: "b1", atMs });
     const causeOf = (...output: Observation[]): WhyCause => explain(leads(), { node: "n1", term: 1 }, output).cause;
