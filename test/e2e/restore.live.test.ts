@@ -2,7 +2,16 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { backup, connect, defineMachine, type RaftNodeOptions, rescue, restore, startNode } from "../../src/index.ts";
+import {
+  backup,
+  clusterStatus,
+  connect,
+  defineMachine,
+  type RaftNodeOptions,
+  rescue,
+  restore,
+  startNode,
+} from "../../src/index.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { newNkeyUser } from "../conformance/accounts.ts";
@@ -56,6 +65,32 @@ test("a client outlives a restore: its writes stay, its watch is reset, and its 
     expect.stringContaining("locks are granted again"),
   ]);
   await client.graft.close();
+});
+
+test("after the wait of a restore, a node that joins or restarts does not report the wait again", async () => {
+  const folder = await testFolder();
+  const servers = await ownBroker();
+  const start = starterOf(folder, { nats: { servers }, logLevel: "warn" });
+  const file = join(folder, "graft.backup");
+  const old = await start("old", { cluster: { name: "graft", size: 1 }, logLevel: "silent" });
+  await old.lead(() => backup(file, { cluster: "graft", servers }));
+  await old.close();
+  await restore(file, { dataDir: join(folder, "first"), maxTtlMs: TTL_MS });
+  const log: string[] = [];
+  const onLog = (line: string): void => void log.push(JSON.parse(line).msg);
+  const first = await start("first", { onLog });
+  await expect.poll(() => log.join()).toContain("locks are granted again");
+  const { nodes } = await clusterStatus({ cluster: "graft", servers });
+  expect(nodes[0]?.detail).toMatchObject({ lastLeaderChange: { cause: "firstElection" } });
+
+  log.length = 0;
+  await first.close();
+  await start("first", { onLog });
+  await (await start("second", { join: true, onLog })).close();
+  await start("second", { onLog });
+  await using graft = await connect({ cluster: "graft", servers, callTimeoutMs: 30_000 });
+  await graft.locks.request("job", () => undefined);
+  expect(log.filter((message) => /lock/.test(message))).toEqual([]);
 });
 
 test("a typed state machine is rescued and restored, and a copy runs beside it", async () => {

@@ -2,6 +2,7 @@
 
 import type { GraftError } from "../../errors.ts";
 import type { Event } from "../core/event.ts";
+import { termAt } from "../core/log.ts";
 import type { Message } from "../core/message.ts";
 import type { NodeId } from "../core/types.ts";
 import type { LeaderChangeObserver } from "../ports/leader-change.ts";
@@ -83,6 +84,10 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
   const coordinator = deps.coordinator({
     leadingTerm: () => (state.role.name === "leader" && host.appliedIndex >= state.role.firstIndex ? state.term : null),
     appliedIndex: () => host.appliedIndex,
+    // A new leader's commit index may be far too low until it has committed an entry of its own term (§8).
+    isCaughtUp: () =>
+      termAt(state.log, state.appliedIndex) === state.term &&
+      (state.role.name === "leader" || state.applyLag?.isReplaying === false),
     requestPoll: hooks.requestDrain,
   });
   const parts = { requests, host, coordinator, snapshots, diskSpace, memory };

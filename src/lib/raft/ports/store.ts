@@ -118,6 +118,8 @@ export interface CoordinatorHost {
   leadingTerm(): number | null;
   /** The index of the last applied entry. */
   appliedIndex(): number;
+  /** Returns whether the applied state is the cluster's present one. It is not while the node replays old entries. */
+  isCaughtUp(): boolean;
   /** Asks for a call of `poll` soon. */
   requestPoll(): void;
 }

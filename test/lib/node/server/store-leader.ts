@@ -73,7 +73,12 @@ export class StoreLeader {
       store,
       storedIndex,
       clusterName: "c",
-      host: { leadingTerm: () => this.term, appliedIndex: () => this.index, requestPoll: () => {} },
+      host: {
+        leadingTerm: () => this.term,
+        appliedIndex: () => this.index,
+        isCaughtUp: () => true,
+        requestPoll: () => {},
+      },
       link: link as unknown as NatsLink,
       clock: { nowMs },
       randomHex: () => String(sameHistoryIds ? 7 : ++this.#draws).padStart(8, "0"),

@@ -50,9 +50,9 @@ export class StoreCoordinator implements Coordinator {
   #current: { readonly term: number; readonly duties: NamespaceDuties } | null = null;
 
   constructor(deps: CoordinatorDeps) {
-    const { store, clock, log, storedIndex = 0 } = deps;
+    const { store, clock, log, host, storedIndex = 0 } = deps;
     this.#deps = deps;
-    this.#log = log === undefined ? null : new StoreLog(log, storedIndex);
+    this.#log = log === undefined ? null : new StoreLog(log, storedIndex, () => host.isCaughtUp());
     this.#ages = new EntryAges(storedIndex, clock.nowMs());
     this.#namespaces = store.namespaces;
     store.onEvent = (event, index) => this.#log?.add(event, index);

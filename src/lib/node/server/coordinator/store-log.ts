@@ -21,15 +21,17 @@ type LimitsEvent = Extract<StoreEvent, { type: "limits" }>;
 export class StoreLog {
   readonly #log: Logger;
   readonly #storedIndex: number;
+  readonly #isCaughtUp: () => boolean;
   #wasPaused = false;
   /** The changes by clients that have not been written yet. */
   #pending: { readonly event: LimitsEvent; readonly index: number; readonly changes: number } | null = null;
   #nextClientLineMs = Number.NEGATIVE_INFINITY;
 
   /** `storedIndex` is the last index that the node had on its disk when it started. Entries up to it are a replay. */
-  constructor(log: Logger, storedIndex: number) {
+  constructor(log: Logger, storedIndex: number, isCaughtUp: () => boolean) {
     this.#log = log;
     this.#storedIndex = storedIndex;
+    this.#isCaughtUp = isCaughtUp;
   }
 
   add(event: StoreEvent, index: number): void {
@@ -53,6 +55,8 @@ export class StoreLog {
       this.#flush();
     }
     if (pausedMs > 0 === this.#wasPaused) return;
+    // A node that restarts or joins passes through the pause again, however long ago it ended.
+    if (pausedMs > 0 && !this.#isCaughtUp()) return;
     this.#wasPaused = pausedMs > 0;
     if (this.#wasPaused) this.#log.warn({ remainingMs: pausedMs }, PAUSED);
     else this.#log.warn({}, "the old leases have run out, so locks are granted again");
