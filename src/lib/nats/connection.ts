@@ -10,11 +10,11 @@ import { BorrowedLink } from "./borrowed-link.ts";
 import { checkConnection } from "./clients.ts";
 import { LoginRefused } from "./diagnosis.ts";
 import { Dialer } from "./dialer.ts";
-import { CONNECTION, natsRefused, natsUnreachable } from "./errors.ts";
+import { connectionRefused, natsUnreachable } from "./errors.ts";
 import { HostResolver } from "./host-resolver.ts";
 import { prepareLogin } from "./login.ts";
 import { checkNatsOptions } from "./option-checks.ts";
-import { type NatsOptions, natsAddress } from "./options.ts";
+import { type NatsAddress, type NatsOptions, natsAddress } from "./options.ts";
 import { OwnLink } from "./own-link.ts";
 
 export type { NatsLink, NatsOptions };
@@ -44,10 +44,17 @@ export async function connectNats(given: NatsOptions): Promise<NatsLink> {
     .connect(options.timeoutMs === undefined ? LOOKUP_TIMEOUT_MS : 0)
     .catch((error: unknown) => {
       throw error instanceof LoginRefused
-        ? natsRefused(servers, CONNECTION, error.message)
+        ? connectionRefused(servers, error.message, loginKindOf(options, address))
         : natsUnreachable(servers, error);
     });
   return new OwnLink(connection, { servers, dialer, pingIntervalMs, inboxPrefix });
+}
+
+function loginKindOf({ nkeyFile, credsFile }: NatsOptions, { credentials }: NatsAddress): string | null {
+  if (nkeyFile !== undefined) return "nkey";
+  if (credsFile !== undefined) return "creds";
+  if (credentials.user !== undefined) return "user";
+  return credentials.token === undefined ? null : "token";
 }
 
 /**

@@ -14,7 +14,7 @@ export function tlsReason(code: string, message: string, offered: boolean): stri
     case "DEPTH_ZERO_SELF_SIGNED_CERT":
     case "UNABLE_TO_GET_ISSUER_CERT_LOCALLY":
     case "UNABLE_TO_GET_ISSUER_CERT":
-      return `its TLS certificate is signed by nobody that is trusted here (${code})`;
+      return `its TLS certificate is signed by nobody that is trusted here (${code}): give the certificate of its CA as tls.caFile (--tlsca)`;
     case "CERT_HAS_EXPIRED":
       return `its TLS certificate has expired (${code})`;
     case "INVALID_PURPOSE":

@@ -18,6 +18,12 @@ export function natsRefused(servers: readonly string[], what: string, reason: st
   return new GraftError("NATS_REFUSED", `NATS at ${shown} refused ${what}: ${reason}`, values);
 }
 
+/** `login` is the kind of credentials that were presented, or null. The advice of the commands depends on it. */
+export function connectionRefused(servers: readonly string[], reason: string, login: string | null): GraftError {
+  const refusal = natsRefused(servers, CONNECTION, reason);
+  return login === null ? refusal : new GraftError("NATS_REFUSED", refusal.message, { ...refusal.values, login });
+}
+
 /** A client that is refused has usually named the wrong namespace, or logged in as the wrong kind of user. */
 export function refusedInNamespace(refusal: GraftError, namespace: string): GraftError {
   if (!String(refusal.values.reason).includes("Permissions Violation")) return refusal;

@@ -315,7 +315,7 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
     const reasonWith = (options: object): Promise<unknown> =>
       connectNats({ servers: [url], name: "n1", ...options }).catch((error) => error.values.reason);
     expect(await reasonWith({})).toMatch(/signed by nobody.*--no-tls/);
-    expect(await reasonWith({ tls: {} })).toMatch(/signed by nobody[^;]*$/);
+    expect(await reasonWith({ tls: {} })).toMatch(/signed by nobody[^;]*--tlsca[^;]*$/);
     await (await connectNats({ servers: [url], name: "n1", tls: { caFile: authority.cert } })).close();
     expect(accepted.map(({ text }) => text.slice(0, 7))).toEqual(["", "", "CONNECT"]);
   });
