@@ -49,7 +49,8 @@ test("with Math.random pinned, overlapping calls to a node get their own answers
     await Promise.all([kv.put("a", "1"), kv.put("b", "2")]);
     const entries = await Promise.all(["a", "b"].map((key) => cluster.node("n1").get(key)));
     await cluster.close();
-    const dependencies = [...callers].filter((frame) => frame.includes("node_modules"));
+    // The source maps cover only our own files.
+    const dependencies = [...callers].filter((frame) => !/[\\\\/]src[\\\\/]/.test(frame));
     console.log(JSON.stringify({ values: entries.map((entry) => entry.string()), dependencies }));
   })()`;
   const options = { encoding: "utf8", timeout: 50_000 } as const;
