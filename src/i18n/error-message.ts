@@ -111,7 +111,7 @@ const BY_STEP = new Map<unknown, MessageKey>([
 
 /** NODE_STOPPED has a `reason` when it reports a crashed worker, and none when it rejects a call. */
 function keyOf(code: ErrorCode, values: ErrorValues): MessageKey {
-  const { reason, limit, operation, counter, namespace, thread, step, temporaryFolder } = values;
+  const { reason, limit, operation, counter, namespace, thread, login, step, temporaryFolder } = values;
   if (code === "DISK_FULL" || code === "STORAGE_FAILED") return BY_STEP.get(step) ?? `error.${code}`;
   if (code === "DATA_FOLDER_LOST" && temporaryFolder !== undefined) return "folderLost.temporary";
   if (code === "LIMIT_EXCEEDED" && limit === "memory") return "error.memoryAlarm";
@@ -123,7 +123,8 @@ function keyOf(code: ErrorCode, values: ErrorValues): MessageKey {
   if (code === "NATS_REFUSED" && namespace !== undefined) return "error.namespacePermission";
   if (code === "NATS_REFUSED" && operation !== undefined)
     return String(reason).includes("Permissions Violation") ? "error.natsPermission" : "error.natsOperation";
-  if (code === "NATS_REFUSED" && String(reason).includes("Authorization Violation")) return "error.loginRefused";
+  if (code === "NATS_REFUSED" && String(reason).includes("Authorization Violation"))
+    return login === undefined ? "error.loginRefused" : "error.credentialsRefused";
   return BY_REASON.get(`${code} ${reason}`) ?? `error.${code}`;
 }
 

@@ -153,6 +153,7 @@ describe("the catalogues", () => {
     const unknown = keys.filter((key) => /^(cause|role|error)\./.test(key) && !named.includes(key));
     expect(unknown).toEqual([
       "error.loginRefused",
+      "error.credentialsRefused",
       "error.reconnectRefused",
       "error.natsPermission",
       "error.namespacePermission",

@@ -1,4 +1,7 @@
 /** What the commands tell, and to whom, on a server with the permissions that `graft nats-config` prints. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { nkeys } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { findNatsServer } from "../../../src/lab/broker/nats-server.ts";
 import { connect } from "../../../src/lib/client/connect.ts";
@@ -7,6 +10,7 @@ import { connectNats } from "../../../src/lib/nats/connection.ts";
 import { connectOperator } from "../../../src/lib/operations/manage/operator.ts";
 import { clusterUnder, EXAMPLE, RELEASED } from "../../lib/operations/operator/cluster-under.ts";
 import { GraftProcess } from "../../support/graft-cluster.ts";
+import { testFolder } from "../../support/live-cluster.ts";
 
 const executable = await findNatsServer();
 const PATIENT = { callTimeoutMs: 30_000 };
@@ -30,6 +34,17 @@ describe.skipIf(executable === null)("on a server with permissions", { timeout: 
       expect((await graft(as("admin"), "locks")).stderr).toMatch(/in the namespace default.*: shop\. .*--namespace/s);
       expect((await graft(as("admin"), "locks", "--namespace", "default")).stderr).not.toContain("shop");
     });
+  });
+
+  test("a command with a key that the server does not know mentions the reload, and asks for no credentials", async () => {
+    const { as } = await clusterUnder(EXAMPLE, executable);
+    const key = join(await testFolder(), "new.nk");
+    await writeFile(key, nkeys.createUser().getSeed());
+    const args = ["status", "--nats", as("admin").servers, "--nkey", key];
+    const { code, stderr } = await new GraftProcess(args).ended;
+    expect({ code, stderr }).toEqual({ code: 1, stderr: expect.stringMatching(/refused the login.*--signal reload/) });
+    expect(stderr).not.toContain("Give credentials");
+    expect((await new GraftProcess([...args, "--lang", "zh"]).ended).stderr).toMatch(/拒绝了登录.*--signal reload/);
   });
 
   test("a command without a key names the options, and one with the operator's key names the kind of user", async () => {
