@@ -156,6 +156,8 @@ export const PAGE_EN = {
   "why.notRecorded": "The messages of this election were not recorded, or are too long ago.",
   "why.voted": "voted",
   "why.votedLate": "voted late",
+  "why.votedForItself": "voted for itself",
+  "why.votedForOther": "voted for {candidate}",
   "why.noVote": "no vote",
   "why.down": "down",
   "why.logEnd": "log {index}, term {term}",

@@ -153,6 +153,8 @@ export const PAGE_ZH = {
   "why.notRecorded": "这次选举的消息没有记录，或者已经太久远。",
   "why.voted": "已投票",
   "why.votedLate": "稍后投票",
+  "why.votedForItself": "投给了自己",
+  "why.votedForOther": "投给了 {candidate}",
   "why.noVote": "未投票",
   "why.down": "已停止",
   "why.logEnd": "日志 {index}，任期 {term}",

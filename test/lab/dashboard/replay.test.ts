@@ -4,6 +4,7 @@ import { PAGE_CATALOGS } from "../../../src/i18n/page-messages.ts";
 import { placeholdersOf } from "../../../src/i18n/translator.ts";
 import { Feed } from "../../../src/lab/dashboard/feed.ts";
 import { DashboardHistory } from "../../../src/lab/dashboard/history.ts";
+import { ballotsOf } from "../../../src/lab/dashboard/page/ballots.ts";
 import { columnsOf } from "../../../src/lab/dashboard/page/logs.ts";
 import { Model } from "../../../src/lab/dashboard/page/model.ts";
 import { Player } from "../../../src/lab/dashboard/page/player.ts";
@@ -91,6 +92,55 @@ describe("slow motion", () => {
 
   test("shows different times for steps that are a microsecond apart", () => {
     expect(seconds(7185.101)).not.toBe(seconds(7185.102));
+  });
+});
+
+describe("the account of an election", () => {
+  const votedFor = (candidate: string, term = 2) => view({ term, votedFor: candidate });
+  const rival = (term = 2) => view({ role: "candidate", term, votedFor: "n4" });
+
+  /** n2 campaigns at 1001 ms, and wins term 2 at 1002 ms with the votes of n1 and n3. Returns the other two ballots. */
+  function ballotsAfter(records: readonly TraceRecord[]): string[] {
+    const { history } = modelOf([
+      ...["n1", "n2", "n3", "n4", "n5"].map((node) => ({ atMs: 900, node, view: view() })),
+      { atMs: 1001, node: "n2", view: view({ role: "candidate", term: 2, votedFor: "n2" }) },
+      { atMs: 1002, node: "n2", view: view({ role: "leader", term: 2, votedFor: "n2", votes: ["n1", "n2", "n3"] }) },
+      ...records,
+    ]);
+    const leadership = { leader: "n2", term: 2, fromMs: 1002, outageFromMs: 950 };
+    const ballots = ballotsOf(history, leadership, history.election(leadership));
+    expect(ballots.slice(0, 3).map(({ outcome }) => outcome)).toEqual(["voted", "voted", "voted"]);
+    return ballots.slice(3).map(({ outcome, candidate }) => `${outcome} ${candidate ?? ""}`.trim());
+  }
+
+  test.each([
+    ["before", 1000],
+    ["after", 1001.5],
+  ])("shows the votes for a rival that began to campaign %s the winner", (_, atMs) => {
+    const records = [
+      { atMs, node: "n4", view: rival() },
+      { atMs: atMs + 0.2, node: "n5", view: votedFor("n4") },
+    ];
+    expect(ballotsAfter(records)).toEqual(["votedForItself n4", "votedForOther n4"]);
+  });
+
+  test("shows the vote of a node that has since gone down, or reached a later term", () => {
+    const records = [
+      { atMs: 990, node: "n4", view: rival() },
+      { atMs: 995, node: "n4", status: "down" },
+      { atMs: 1003, node: "n5", view: votedFor("n2") },
+      { atMs: 1100, node: "n5", view: votedFor("n3", 3) },
+    ];
+    expect(ballotsAfter(records)).toEqual(["votedForItself n4", "votedLate n2"]);
+  });
+
+  test("shows no vote of another term", () => {
+    const records = [
+      { atMs: 990, node: "n4", view: rival(1) },
+      { atMs: 990, node: "n5", view: votedFor("n4", 1) },
+      { atMs: 995, node: "n5", status: "down" },
+    ];
+    expect(ballotsAfter(records)).toEqual(["noVote", "down"]);
   });
 });
 

@@ -1,8 +1,8 @@
 /** Explains one leader change: its cause, why the winner campaigned, who voted for it, and the evidence. */
 import { formatSpan } from "../../../i18n/format.ts";
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
-import type { DashboardHistory, ElectionMoments } from "../history.ts";
 import type { Leadership } from "../protocol.ts";
+import { type Ballot, ballotsOf } from "./ballots.ts";
 import type { Context, View } from "./context.ts";
 import { button, type Child, html, icon, label, named, rebuild, set, setText } from "./dom.ts";
 import { language, t } from "./text.ts";
@@ -39,29 +39,14 @@ function evidenceOf({ why, steppedDown, fromMs, outageFromMs }: Leadership): str
   ];
 }
 
-/** A vote that is given within this time after the win is shown as late. */
-const LATE_VOTE_MS = 250;
-
-function ballotsOf(history: DashboardHistory, { leader, term }: Leadership, { candidateMs, wonMs }: ElectionMoments) {
-  const counted = history.nodesAt(wonMs).find(({ id }) => id === leader)?.view?.votes ?? [];
-  const later = history.nodesAt(wonMs + LATE_VOTE_MS);
-  const voters = history.nodesAt(candidateMs).filter(({ view }) => view?.isVoter !== false);
-  return voters.map(({ id, isDown, view }) => {
-    const after = later.find((one) => one.id === id)?.view;
-    const hasVoted = after?.term === term && after.votedFor === leader;
-    const outcome = counted.includes(id) ? "voted" : hasVoted ? "votedLate" : isDown ? "down" : "noVote";
-    return { id, outcome, index: view?.last ?? 0, term: view?.terms.at(-1)?.[1] ?? 0 } as const;
-  });
-}
-
-function votesOf(leader: string, ballots: ReturnType<typeof ballotsOf> | null): Child[] {
+function votesOf(leader: string, ballots: readonly Ballot[] | null): Child[] {
   if (ballots === null) return [t("why.notRecorded")];
   const count = ballots.filter(({ outcome }) => outcome === "voted").length;
-  const items = ballots.map(({ id, outcome, index, term }) =>
+  const items = ballots.map(({ id, outcome, candidate, index, term }) =>
     html(
       "li",
       { class: outcome },
-      html("span", {}, html("b", {}, id), ` ${t(`why.${outcome}`)}`),
+      html("span", {}, html("b", {}, id), ` ${t(`why.${outcome}`, { candidate: candidate ?? "" })}`),
       html("small", {}, index === 0 ? t("why.emptyLog") : t("why.logEnd", { index, term })),
     ),
   );
