@@ -123,6 +123,32 @@ const PICTURES = {
   ],
 };
 
+/** The applied state of each node at the steps whose captions speak of it, by the number of the step. */
+const STATES = {
+  write: {
+    3: "empty | empty | empty",
+    4: "x = 1 | empty | empty",
+    5: "x = 1 | x = 1 | empty",
+    6: "x = 1 | x = 1 | x = 1",
+  },
+  partition: { 2: "empty | empty | empty | empty | empty", 7: "y = 2 | y = 2 | y = 2 | y = 2 | y = 2" },
+  "figure-8": { 8: "empty | empty | empty | empty | –", 11: "– | empty | empty | empty | empty" },
+  "figure-8e": { 2: "x = 1 | empty | empty | empty | –", 5: "– | x = 1 | x = 1 | x = 1 | x = 1" },
+  snapshots: {
+    2: "x = 2 | x = 2 | –",
+    6: "x = 2, y = 3 | x = 2, y = 3 | empty",
+    7: "x = 2, y = 3 | x = 2, y = 3 | x = 2",
+    8: "x = 2, y = 3 | x = 2, y = 3 | x = 2, y = 3",
+  },
+  reads: { 1: "x = 1 | x = 1 | x = 1", 6: "x = 1 | x = 2 | x = 1", 10: "x = 1 | x = 2 | x = 2" },
+};
+
+/** Runs in the page. */
+function describeStates(): string {
+  const linesOf = (state: Element) => [...state.children].map((line) => line.textContent).join(", ");
+  return [...document.querySelectorAll("#logs .state")].map(linesOf).join(" | ");
+}
+
 /** Runs in the page. */
 function describePicture(): string {
   const all = (selector: string) => [...document.querySelectorAll(selector)];
@@ -142,10 +168,10 @@ function describePicture(): string {
   return `${nodes.join(" ")} | ${counts.join(", ")}`.trim();
 }
 
-/** Runs in the page. Returns whether the ring, the logs and the whole caption can be seen without scrolling. */
+/** Runs in the page. Returns whether the ring, the logs, their legend and the whole caption are seen without scrolling. */
 function fitsScreen(): boolean {
   const box = (selector: string) => document.querySelector(selector).getBoundingClientRect();
-  const logs = box("#logs");
+  const logs = box("#logs-card > div");
   const card = box("#step");
   const texts = document.querySelector("#step .texts");
   const isUncovered = logs.bottom <= card.top || logs.top >= card.bottom;
@@ -205,6 +231,37 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       });
     });
 
+    test.each(Object.entries(STATES))("the lesson %s shows the states that its captions name", async (name, states) => {
+      const page = await open(LESSONS_FILE, `#${name}`, { ...PHONE, ...STILL, locale: "en-US" });
+      for (const [step, expected] of Object.entries(states)) {
+        await page.getByRole("button", { name: `Step ${step} of` }).tap();
+        await expect.poll(() => page.evaluate(describeStates)).toBe(expected);
+      }
+    });
+
+    test("a snapshot names its last index and term in place of the entries that it covers", async () => {
+      const page = await open(LESSONS_FILE, "#snapshots/5", { ...PHONE, ...STILL, locale: "en-US" });
+      await shows(page, "#logs [data-node=n2] td[colspan='3']").toBe("snapshot: last index 3, term 1");
+      expect(await page.locator("#logs [data-node=n3] .snapshot-end").count()).toBe(0);
+      await expectAccessible(page);
+    });
+
+    test("a reply to the client names its node while it flies along a line from that node", async () => {
+      const page = await open(LESSONS_FILE, "#reads/10", DESKTOP);
+      await page.evaluate(() => {
+        const seen = new Set();
+        const note = () => {
+          const label = document.querySelector("[data-kind=client] text")?.textContent;
+          if (label) seen.add(`${label}, ${document.querySelector("#client-wires polyline").points.length} points`);
+        };
+        new MutationObserver(note).observe(document.querySelector(".flights"), { childList: true, subtree: true });
+        Object.assign(window, { seen });
+      });
+      await page.locator("#again").click();
+      await expect.poll(() => page.evaluate("[...seen]")).toContain("from n2, 3 points");
+      await shows(page, "#client").toContain("to n2: read x → 2");
+    });
+
     test("Previous plays the messages of its step and then rests, and pre-votes appear on request", async () => {
       const page = await open(LESSONS_FILE, "#election/4", DESKTOP);
       await page.evaluate(() => {
@@ -250,7 +307,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await tapNext(page);
       await expect.poll(() => menu.inputValue()).toBe("9. Reads");
       await page.getByRole("button", { name: "Step 8 of 11" }).tap();
-      await shows(page, "#client").toMatch(/stale read x → 1.*read x no answer/);
+      await shows(page, "#client").toMatch(/to n1: stale read x → 1.*to n1: read x no answer/);
       await page.goBack();
       await expect.poll(() => menu.inputValue()).toBe("1. An election");
     });
@@ -262,7 +319,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows(page, "#quorum").toBe("Majority: 2 of n1 n3 n4");
       await shows(page, "#ring [data-node=n2] .role").toBe("Removed");
       const cells = page.locator("#logs [data-node=n1] .entry small");
-      expect(await cells.allTextContents()).toEqual(["n4 votes", "same", "joint", "n2 out"]);
+      expect(await cells.allTextContents()).toEqual(["n4 votes", "check", "joint", "n2 out"]);
       expect(await cells.evaluateAll((all) => all.some((cell) => cell.scrollWidth > cell.clientWidth))).toBe(false);
       await expectAccessible(page);
     });
@@ -326,24 +383,42 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await expect.poll(() => page.evaluate(nodesAboveList)).toBe(5);
     });
 
-    test("a scenario that fails is written up to its failure, and its comments, keys and name stay text", async () => {
+    /** Runs `graft simulate --html` on a scenario, and returns the result with the path of the page. */
+    function simulate(name: string, text: string) {
       const folder = mkdtempSync(join(tmpdir(), "graft-replay-"));
       onTestFinished(() => rmSync(folder, { recursive: true }));
+      writeFileSync(join(folder, name), text);
+      const args = [join(ROOT, "dist/simulate.js"), "--scenario", name, "--html", "out.html", "--lang", "en"];
+      return {
+        ...spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" }),
+        file: join(folder, "out.html"),
+      };
+    }
+
+    test("a large state gets a line below its log, stays text, and fits the width of a phone", async () => {
+      const writes = `write "<img src=x>" = "<b>${"W".repeat(500)}"\nwrite b = 2\nwrite c = 3\nwrite d = 4`;
+      const { file } = simulate(
+        "many.scenario",
+        `cluster of 3\nwrite 30 keys\n${writes}\nwait all applied\nsnapshot n2`,
+      );
+      const page = await open(file, "", { ...PHONE, ...STILL, locale: "en-US" });
+      const state = `<img src=x> = <b>${"W".repeat(11)}…, b = 2, c = 3, d = 4, and 30 more`;
+      await expect.poll(() => page.evaluate(describeStates)).toBe([state, state, state].join(" | "));
+      expect(await page.locator("#logs .state-line .state").count()).toBe(3);
+      const isCut = (all: Element[]) => all.some((one) => one.scrollWidth > one.clientWidth);
+      expect(await page.locator("html, #logs-card, #logs .state").evaluateAll(isCut)).toBe(false);
+      // The log of n2 has kept the entries that its snapshot covers.
+      await shows(page, "#logs [data-node=n2] th .snapshot-end").toMatch(/^snapshot: last index \d+, term 1$/);
+      await shows(page, "#client").toContain("to leader: d = 4 done");
+      await expectAccessible(page);
+    });
+
+    test("a scenario that fails is written up to its failure, and its comments, keys and name stay text", async () => {
       const markup = '</script><!--<img src=x onerror="console.log(1)"> $& {step}';
       const text = `# ${markup}\ncluster of 3\nwrite "<b>" = 1\n# Second.\nexpect no leader\n# Never reached.\nheal`;
-      writeFileSync(join(folder, "a&b #1.scenario"), text);
-      const args = [
-        join(ROOT, "dist/simulate.js"),
-        "--scenario",
-        "a&b #1.scenario",
-        "--html",
-        "out.html",
-        "--lang",
-        "en",
-      ];
-      const { status, stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
+      const { status, stdout, file } = simulate("a&b #1.scenario", text);
       expect([status, stdout]).toEqual([1, "Open out.html in a browser to step through the run.\n"]);
-      const page = await open(join(folder, "out.html"), "", { ...DESKTOP, ...STILL });
+      const page = await open(file, "", { ...DESKTOP, ...STILL });
       await shows(page, "#step-caption").toBe(markup);
       await shows(page, "h1").toBe("a&b #1");
       await shows(page, "#client").toContain("<b> = 1");

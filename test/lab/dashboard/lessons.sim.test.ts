@@ -5,10 +5,12 @@ import { LESSONS } from "../../../scripts/lessons.mjs";
 import { RecordedRun } from "../../../src/lab/dashboard/page/replay/run.ts";
 import { STEP_SCREEN_MS_MAX, StepSchedule } from "../../../src/lab/dashboard/page/replay/step-schedule.ts";
 import { narrationOf } from "../../../src/lab/dashboard/replay/captions.ts";
+import { shownConfiguration } from "../../../src/lab/dashboard/replay/members.ts";
 import { recordReplay } from "../../../src/lab/dashboard/replay/record.ts";
 import { REPLAY_EVENTS_MAX } from "../../../src/lab/dashboard/replay/recorder.ts";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { simulateScenario } from "../../../src/lab/simulator/scenario/backend.ts";
+import { recoveredLog } from "../../../src/lib/raft/core/log.ts";
 
 const fileOf = (path: string): URL => new URL(`../../../${path}`, import.meta.url);
 const read = (path: string): string => readFileSync(fileOf(path), "utf8");
@@ -91,13 +93,19 @@ test("in the lesson reads, each read is answered in the step whose caption says 
   const stepAt = (atMs: number) => steps.findLastIndex(({ fromMs }) => fromMs < atMs) + 1;
   const reads = requests
     .filter(({ type }) => type !== "write")
-    .map(({ type, sentMs, answer }) => [type, stepAt(sentMs), stepAt(answer.atMs), answer.value ?? answer.type]);
+    .map(({ type, node, sentMs, answer }) => [
+      type,
+      node,
+      stepAt(sentMs),
+      stepAt(answer.atMs),
+      answer.value ?? answer.type,
+    ]);
   expect(reads).toEqual([
-    ["read", 2, 3, "1"],
-    ["read", 4, 5, "1"],
-    ["staleRead", 7, 7, "1"],
-    ["read", 8, 9, "refused"],
-    ["read", 10, 10, "2"],
+    ["read", "n1", 2, 3, "1"],
+    ["read", "n2", 4, 5, "1"],
+    ["staleRead", "n1", 7, 7, "1"],
+    ["read", "n1", 8, 9, "refused"],
+    ["read", "n2", 10, 10, "2"],
   ]);
 });
 
@@ -207,16 +215,23 @@ describe("a replay", () => {
   test.each([
     ["add n4", "learner n4, joint, voter n4", []],
     ["partition n1 | n2 n3\nbegin add n4\nwait 4s\nexpect leader != n1", "learner n4", []],
-    ["remove n2", "same, joint, removed n2", ["n2"]],
-    ["remove n1", "same, joint, removed n1", ["n1"]],
-    ["remove n2\nrestart n1 n3\nwait leader", "same, joint, removed n2", ["n2"]],
-    ["wipe n3\nreplace n3", "same, joint, learner n3, joint, voter n3", []],
+    ["remove n2", "check, joint, removed n2", ["n2"]],
+    ["remove n1", "check, joint, removed n1", ["n1"]],
+    ["remove n2\nrestart n1 n3\nwait leader", "check, joint, removed n2", ["n2"]],
+    ["wipe n3\nreplace n3", "check, joint, learner n3, joint, voter n3", []],
   ])("names the configurations and the removed nodes after %j", async (statements, changes, removed) => {
     const { verdict, replay, momentsAtRest } = await record(`${START}# a\n${statements}`);
     expect(verdict.failure).toBeNull();
     const shown = replay.entries.flatMap(({ configuration }) => configuration?.change ?? []);
     expect(shown.map((change) => Object.values(change).join(" ")).join(", ")).toBe(changes);
     expect(momentsAtRest[0].nodes.filter(({ isRemoved }) => isRemoved).map(({ id }) => id)).toEqual(removed);
+  });
+
+  test("does not call a configuration a check if it changes the feature level", () => {
+    const configuration = { voters: [{ id: "n1", incarnation: "a" }], outgoing: [], learners: [], leaseMs: 0 };
+    const log = recoveredLog({ index: 1, term: 1 }, configuration, []);
+    const changeTo = (next) => shownConfiguration({ index: 2, configuration: next }, log).change.type;
+    expect([changeTo(configuration), changeTo({ ...configuration, featureLevel: 2 })]).toEqual(["check", "settings"]);
   });
 
   test("shows a heartbeat that repairs a log, with the answer that asks for the entries, and hides the others", async () => {
@@ -277,5 +292,55 @@ describe("a replay", () => {
     expect(new Set(replay.records.map(({ atMs }) => atMs)).size).toBe(replay.records.length);
     expect(schedules[0].duration).toBe(STEP_SCREEN_MS_MAX);
     expect(verdict.failure).toMatchObject({ line: 5 });
+  });
+});
+
+describe("the applied state in a replay", () => {
+  const START = "cluster of 3, lease none\nwait n1 commit 1\nwait all applied\nwait 10ms\n";
+
+  /** Returns what each step shows of `node`: its newest keys, their total number, and the end of its snapshot. */
+  async function statesOf(node: string, statements: string): Promise<string[]> {
+    const { verdict, replay } = await record(START + statements);
+    expect(verdict.failure).toBeNull();
+    const run = new RecordedRun(replay);
+    return replay.steps.map(({ untilMs }) => {
+      const { keys, snapshot } = run.stateAt(node, untilMs);
+      const pairs = keys?.newest.map(({ key, value }) => `${key}=${value}`) ?? [];
+      const end = snapshot === null ? [] : [`snapshot ${snapshot.index}/${snapshot.term}`];
+      return [...pairs, keys === null ? "down" : `(${keys.count})`, ...end].join(" ");
+    });
+  }
+
+  test("has a write only once the node has applied it, and ignores a compare-and-set that has failed", async () => {
+    const statements = `# a\nhold Heartbeat\nwrite x = 1 on n1\nexpect n2 has entry 2\n# b\nrelease\nwait all applied
+      # c\ntry cas x 5 6\nwait all applied\n# d\ncas x 1 2\nwait all applied\n# e\ndelete x\nwait all applied`;
+    expect(await statesOf("n2", statements)).toEqual(["(0)", "x=1 (1)", "x=1 (1)", "x=2 (1)", "(0)"]);
+  });
+
+  test("is lost in a crash and restored from the snapshot, which only a wipe removes", async () => {
+    const statements = `# a\nwrite x = 1 on n1\nwait all applied\nsnapshot n2\nwrite x = 2 on n1\nwait all applied
+      # b\ncrash n2\n# c\nhold any to n2\nrestart n2\nwait n2 follower\nwait 10ms\n# d\nrelease\nwait all applied\n# e\nwipe n2`;
+    expect(await statesOf("n2", statements)).toEqual([
+      "x=2 (1) snapshot 2/1",
+      "down snapshot 2/1",
+      "x=1 (1) snapshot 2/1",
+      "x=2 (1) snapshot 2/1",
+      "down",
+    ]);
+  });
+
+  test("has the four keys that were written last, and an older one again after a deletion", async () => {
+    const writes = [..."edcba"].map((key) => `write ${key} = 1 on n1`).join("\n");
+    const statements = `# a\nwrite 60 keys\n${writes}\n# b\nwrite e = 2 on n1\n# c\ndelete a`;
+    expect(await statesOf("n1", statements)).toEqual([
+      "a=1 b=1 c=1 d=1 (65)",
+      "a=1 b=1 c=1 e=2 (65)",
+      "b=1 c=1 d=1 e=2 (64)",
+    ]);
+  });
+
+  test("has the end of a long key and the beginning of a long value, in whole characters", async () => {
+    const states = await statesOf("n1", `# a\nwrite "users/profiles/1001" = "${"😀".repeat(100)}" on n1`);
+    expect(states).toEqual([`…/profiles/1001=${"😀".repeat(14)}… (1)`]);
   });
 });

@@ -5,9 +5,11 @@ import { placeholdersOf } from "../../../src/i18n/translator.ts";
 import { Feed } from "../../../src/lab/dashboard/feed.ts";
 import { DashboardHistory } from "../../../src/lab/dashboard/history.ts";
 import { ballotsOf } from "../../../src/lab/dashboard/page/ballots.ts";
+import { betweenVia, distance, layoutOf } from "../../../src/lab/dashboard/page/geometry.ts";
 import { columnsOf } from "../../../src/lab/dashboard/page/logs.ts";
 import { Model } from "../../../src/lab/dashboard/page/model.ts";
 import { Player } from "../../../src/lab/dashboard/page/player.ts";
+import { bendOnWayTo, clientPlace } from "../../../src/lab/dashboard/page/replay/client.ts";
 import { roleName } from "../../../src/lab/dashboard/page/ring-nodes.ts";
 import { ScreenSchedule } from "../../../src/lab/dashboard/page/schedule.ts";
 import { seconds } from "../../../src/lab/dashboard/page/text.ts";
@@ -142,6 +144,19 @@ describe("the account of an election", () => {
     ];
     expect(ballotsAfter(records)).toEqual(["noVote", "down"]);
   });
+});
+
+test.each([3, 4, 5])("in a ring of %i nodes, the way between the client and a node touches no other node", (size) => {
+  const ids = Array.from({ length: size }, (_, at) => `n${at + 1}`);
+  for (const layout of [0.8, 1.1, 1.6, 2].map((aspect) => layoutOf(ids, aspect)))
+    for (const [id, place] of layout.places) {
+      const via = bendOnWayTo(id, layout) ?? place;
+      const way = Array.from({ length: 100 }, (_, at) => betweenVia(clientPlace(layout), via, place, at / 100, 0));
+      const others = [...layout.places.values()].filter((other) => other !== place);
+      const distances = others.flatMap((other) => way.map((point) => distance(point, other)));
+      // A node's halo has a radius of 58, and a message one of 11.
+      expect(Math.min(...distances), `${id} in ${layout.viewBox}`).toBeGreaterThan(69);
+    }
 });
 
 describe("the history", () => {

@@ -10,7 +10,7 @@ export interface Layout {
   /** Nodes are drawn smaller when there are many. */
   readonly scale: number;
   readonly viewBox: string;
-  /** The upper left corner of the view box. */
+  /** The upper left corner of the space, which reaches beyond the view box if it is wider than the stretched ring. */
   readonly corner: Point;
 }
 
@@ -41,17 +41,27 @@ export function layoutOf(ids: readonly string[], aspect: number): Layout {
     places: new Map(places),
     scale: Math.min(1, 8 / length),
     viewBox,
-    corner: { x: -halfWidth, y: -halfHeight },
+    corner: { x: -Math.max(halfWidth, aspect * halfHeight), y: -halfHeight },
   };
 }
 
+export const distance = (from: Point, to: Point): number => Math.hypot(to.x - from.x, to.y - from.y);
+
 /** Returns the point at `share` of the way between the rims of two nodes, moved `aside` to the right of the way. */
 export function between(from: Point, to: Point, share: number, rim: number, aside = 0): Point {
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+  const length = distance(from, to) || 1;
   const dx = (to.x - from.x) / length;
   const dy = (to.y - from.y) / length;
   const along = rim + share * (length - 2 * rim);
   return { x: from.x + dx * along - dy * aside, y: from.y + dy * along + dx * aside };
+}
+
+/** Works like `between`, for a way that bends at `via`. */
+export function betweenVia(from: Point, via: Point, to: Point, share: number, rim: number): Point {
+  const first = distance(from, via);
+  const second = distance(via, to);
+  const along = rim + share * (first + second - 2 * rim);
+  return along < first ? between(from, via, along / first, 0) : between(via, to, (along - first) / second, 0);
 }
 
 export const translate = ({ x, y }: Point): string => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;

@@ -1,8 +1,10 @@
 /** Shows the ends of all logs side by side, as in the figures of the Raft paper. */
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
+import type { LogPosition } from "../../../lib/raft/core/types.ts";
 import type { NodeView } from "../../../lib/raft/ports/trace.ts";
 import { type NodeAt, shownTermAt } from "../history.ts";
-import type { ShownEntry } from "../replay/format.ts";
+import type { AppliedState, ShownEntry } from "../replay/format.ts";
+import { appliedStateElement } from "./applied-state.ts";
 import type { View } from "./context.ts";
 import { html, label, rebuild, set, termClass } from "./dom.ts";
 import { quorumText } from "./members-text.ts";
@@ -18,6 +20,12 @@ export interface LogsSource {
   hasSnapshots(): boolean;
   /** Whether the cells need room to name a change of the members. */
   hasWideCells?(): boolean;
+  /** Only a replay knows the state machine and the snapshot of each node. */
+  readonly states?: {
+    at(node: string, atMs: number): AppliedState | undefined;
+    /** Small states stand in a column beside the logs. Others get a line below each log. */
+    areSmall(): boolean;
+  };
   /** The legend's note on how a cell shows its term. */
   readonly termNote: PlainPageKey;
 }
@@ -25,6 +33,7 @@ export interface LogsSource {
 const CELL_PX = 48;
 const WIDE_CELL_PX = 64;
 const HEADING_PX = 110;
+const STATE_PX = 70;
 const COLUMNS_MIN = 4;
 
 /**
@@ -100,6 +109,64 @@ const cellElement = ({ classes, term, text = "", title }: Cell): HTMLElement =>
     term !== undefined && html("small", {}, text),
   );
 
+interface Row {
+  readonly id: string;
+  readonly role: string;
+  readonly commit: string;
+  readonly classes: string;
+  readonly cells: readonly Cell[];
+  readonly keys: AppliedState["keys"];
+  readonly snapshot: LogPosition | null;
+  /** The number of leading cells that are merged into one, which names the snapshot. With 0, the heading names it. */
+  readonly snapshotSpan: number;
+}
+
+type StatePlace = "nowhere" | "beside" | "below";
+
+/** The snapshot's name needs two columns, and would mislead if the log has kept entries that the snapshot covers. */
+function snapshotSpanOf(view: NodeView | null, snapshot: LogPosition | null, columns: readonly (number | null)[]) {
+  if (snapshot === null || snapshot.index !== view?.base) return 0;
+  const span = columns.findLastIndex((index) => index !== null && index <= snapshot.index) + 1;
+  return span < 2 ? 0 : span;
+}
+
+function headElement(columns: readonly (number | null)[], statePlace: StatePlace): HTMLElement {
+  return html(
+    "tr",
+    {},
+    ...[t("logs.index"), ...columns].map((text) => html("th", { scope: "col" }, String(text ?? "…"))),
+    statePlace === "beside" && html("th", { scope: "col", class: "state-column" }, t("logs.state")),
+  );
+}
+
+function rowElements(row: Row, statePlace: StatePlace): HTMLElement[] {
+  const { id, role, commit, classes, cells, keys, snapshot, snapshotSpan } = row;
+  const snapshotName = snapshot === null ? "" : t("logs.snapshotEnd", { ...snapshot });
+  const heading = html("th", { scope: "row", title: id }, html("b", {}, id), ` ${role}`, html("small", {}, commit));
+  if (snapshot !== null && snapshotSpan === 0) heading.append(html("small", { class: "snapshot-end" }, snapshotName));
+  const log = html(
+    "tr",
+    { class: classes, "data-node": id },
+    heading,
+    snapshotSpan > 0 &&
+      html(
+        "td",
+        { colspan: snapshotSpan },
+        html("div", { class: "entry snapshot" }, html("span", { class: "snapshot-end" }, snapshotName)),
+      ),
+    ...cells.slice(snapshotSpan).map((cell) => html("td", {}, cellElement(cell))),
+    statePlace === "beside" && html("td", { "data-state-of": id }, appliedStateElement(keys)),
+  );
+  if (statePlace !== "below") return [log];
+  const state = html(
+    "tr",
+    { class: "state-line" },
+    html("th", { scope: "row" }, t("logs.stateOf", { node: id })),
+    html("td", { colspan: cells.length, "data-state-of": id }, appliedStateElement(keys)),
+  );
+  return [log, state];
+}
+
 export function logsView(source: LogsSource): View {
   const table = html("table", { id: "logs" });
   const sample = (classes: string, key: PlainPageKey) =>
@@ -130,40 +197,26 @@ export function logsView(source: LogsSource): View {
 
   return {
     element,
-    show({ nodes }) {
+    show({ nodes, atMs }) {
       set(snapshotSample, { hidden: !source.hasSnapshots() });
       const leader = shownLeaderOf(nodes)?.view ?? null;
-      const count = Math.floor(cellsPx / (source.hasWideCells?.() ? WIDE_CELL_PX : CELL_PX));
+      const { states } = source;
+      const statePlace = states === undefined ? "nowhere" : states.areSmall() ? "beside" : "below";
+      const roomPx = cellsPx - (statePlace === "beside" ? STATE_PX : 0);
+      const count = Math.floor(roomPx / (source.hasWideCells?.() ? WIDE_CELL_PX : CELL_PX));
       const columns = columnsOf(
         nodes.flatMap(({ view }) => view ?? []),
         Math.max(COLUMNS_MIN, Math.min(count, source.lastIndex())),
       );
-      const rows = nodes.map((node) => ({
-        ...headingOf(node),
-        cells: columns.map((index) => cellOf(source, node.view, leader, index)),
-      }));
-      rebuild(table, [columns, rows], () => [
-        html(
-          "thead",
-          {},
-          html(
-            "tr",
-            {},
-            ...[t("logs.index"), ...columns].map((text) => html("th", { scope: "col" }, String(text ?? "…"))),
-          ),
-        ),
-        html(
-          "tbody",
-          {},
-          ...rows.map(({ id, role, commit, classes, cells }) =>
-            html(
-              "tr",
-              { class: classes, "data-node": id },
-              html("th", { scope: "row", title: id }, html("b", {}, id), ` ${role}`, html("small", {}, commit)),
-              ...cells.map((cell) => html("td", {}, cellElement(cell))),
-            ),
-          ),
-        ),
+      const rows = nodes.map((node): Row => {
+        const { keys = null, snapshot = null } = states?.at(node.id, atMs) ?? {};
+        const cells = columns.map((index) => cellOf(source, node.view, leader, index));
+        const snapshotSpan = snapshotSpanOf(node.view, snapshot, columns);
+        return { ...headingOf(node), cells, keys, snapshot, snapshotSpan };
+      });
+      rebuild(table, [columns, rows, statePlace], () => [
+        html("thead", {}, headElement(columns, statePlace)),
+        html("tbody", {}, ...rows.flatMap((row) => rowElements(row, statePlace))),
       ]);
     },
   };

@@ -1,7 +1,7 @@
 /** Draws the messages on their way. Each family has a shape of its own, so colour is never the only difference. */
 import type { ShownRequest, TransitMessage } from "../replay/format.ts";
 import { KeyedChildren, rebuild, set, svg } from "./dom.ts";
-import { ARC_RADIUS, between, type Layout, translate } from "./geometry.ts";
+import { ARC_RADIUS, between, betweenVia, type Layout, type Point, translate } from "./geometry.ts";
 import { entriesOf } from "./steps.ts";
 import { t } from "./text.ts";
 
@@ -68,6 +68,8 @@ export interface DrawnMessage {
   readonly message: TransitMessage;
   /** The part of its way that the message has gone. */
   readonly share: number;
+  /** The point at which the way bends, if it is not straight. */
+  readonly via?: Point | undefined;
   readonly label: string;
   readonly opacity: number;
   readonly isHeld: boolean;
@@ -82,11 +84,13 @@ export function ringMessages() {
   function draw({ places, scale }: Layout, messages: readonly DrawnMessage[]): void {
     children.update(
       messages.map((one) => [one.key, one] as const),
-      (drawn, { key, message, share, label, opacity, isHeld, name }) => {
+      (drawn, { key, message, share, via, label, opacity, isHeld, name }) => {
         const start = places.get(message.from);
         const end = places.get(message.to);
         if (start === undefined || end === undefined) return;
-        const place = between(start, end, share, (ARC_RADIUS + 14) * scale, ASIDE * scale);
+        const rim = (ARC_RADIUS + 14) * scale;
+        const place =
+          via === undefined ? between(start, end, share, rim, ASIDE * scale) : betweenVia(start, via, end, share, rim);
         // The label lies on the side that is away from the sender, which it would cover otherwise.
         const gap = isHeld ? 23 : 16;
         const labelY = end.y > start.y ? gap + LABEL_HEIGHT : -gap;

@@ -16,6 +16,8 @@ export interface ScenarioReplay {
   /** Each change of a node's state, in the order of time. */
   readonly records: readonly TraceRecord[];
   readonly entries: readonly ShownEntry[];
+  /** Each change of a node's keys or of its snapshot, in the order of time. */
+  readonly states: readonly AppliedState[];
   readonly transits: readonly Transit[];
   readonly faults: readonly FaultMark[];
   readonly requests: readonly SentRequest[];
@@ -25,6 +27,23 @@ export interface ScenarioReplay {
   readonly failure: InBothLanguages | null;
   /** True if the run had too many events, so that the replay ends before the scenario does. */
   readonly isCutShort: boolean;
+}
+
+/** The keys that a node's state machine holds. */
+export interface ShownKeys {
+  readonly count: number;
+  /** The few keys that were written last, sorted by name. Long keys and values are shortened. */
+  readonly newest: readonly { readonly key: string; readonly value: string }[];
+}
+
+/** What a node has made of its log, from `atMs` on. */
+export interface AppliedState {
+  readonly atMs: number;
+  readonly node: string;
+  /** Null while the node is down. */
+  readonly keys: ShownKeys | null;
+  /** The last entry that the node's latest snapshot covers, or null if it has no snapshot. */
+  readonly snapshot: LogPosition | null;
 }
 
 /** The members of a configuration. `outgoing` holds the old voters of a joint one, and is empty otherwise. */
@@ -40,9 +59,12 @@ export interface Membership extends MemberIds {
   readonly removed: readonly string[];
 }
 
-/** What a configuration does to the members. `node` is the one that becomes a learner or a voter, or is removed. */
+/**
+ * What a configuration changes. `node` is the one that becomes a learner or a voter, or is removed. A `check` repeats
+ * the configuration before a removal, and `settings` changes only the lease or the feature level.
+ */
 export interface ConfigurationChange {
-  readonly type: "learner" | "joint" | "voter" | "removed" | "same";
+  readonly type: "learner" | "joint" | "voter" | "removed" | "check" | "settings";
   readonly node?: string;
 }
 
@@ -130,6 +152,8 @@ export interface ShownRequest {
 }
 
 export interface SentRequest extends ShownRequest {
+  /** The node that the client asks. Null means whichever node leads. */
+  readonly node: string | null;
   readonly sentMs: number;
   readonly answer?: {
     readonly atMs: number;

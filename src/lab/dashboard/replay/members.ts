@@ -3,7 +3,7 @@ import type { ConfigurationEntry } from "../../../lib/raft/core/entry.ts";
 import { configurationAt, type Log } from "../../../lib/raft/core/log.ts";
 import { allMembers } from "../../../lib/raft/core/quorum.ts";
 import { configurationIn, type ServerState } from "../../../lib/raft/core/state.ts";
-import { type Configuration, isJoint, type Member, sameMember } from "../../../lib/raft/core/types.ts";
+import { type Configuration, featureLevelOf, isJoint, type Member, sameMember } from "../../../lib/raft/core/types.ts";
 import { byName } from "../history.ts";
 import type { ConfigurationChange, MemberIds, Membership, ShownEntry } from "./format.ts";
 
@@ -19,6 +19,9 @@ const memberIdsOf = ({ voters, outgoing, learners }: Configuration): MemberIds =
 const onlyIn = (some: readonly Member[], others: readonly Member[]): string | undefined =>
   some.find((one) => !others.some((other) => sameMember(one, other)))?.id;
 
+const hasSameSettings = (a: Configuration, b: Configuration): boolean =>
+  a.leaseMs === b.leaseMs && a.nextLeaseMs === b.nextLeaseMs && featureLevelOf(a) === featureLevelOf(b);
+
 function changeOf(before: Configuration, after: Configuration): ConfigurationChange {
   if (isJoint(after)) return { type: "joint" };
   const oldVoters = isJoint(before) ? before.outgoing : before.voters;
@@ -27,7 +30,7 @@ function changeOf(before: Configuration, after: Configuration): ConfigurationCha
   const added = onlyIn(after.learners, before.learners);
   if (added !== undefined) return { type: "learner", node: added };
   const gone = onlyIn([...oldVoters, ...before.learners], allMembers(after));
-  if (gone === undefined) return { type: "same" };
+  if (gone === undefined) return { type: hasSameSettings(before, after) ? "check" : "settings" };
   // The replacement of a voter is a learner with the same id.
   return { type: idsOf(after.learners).includes(gone) ? "learner" : "removed", node: gone };
 }

@@ -84,6 +84,7 @@ export async function recordReplay(
     steps,
     records: recorder.records,
     entries: recorder.entries,
+    states: recorder.states.all,
     transits: recorder.transits.all.filter(hasKnownFate).map((transit) => withoutBriefHold(transit, steps)),
     faults: recorder.faults.marks,
     requests: recorder.requests,

@@ -10,20 +10,25 @@ import type { Event } from "../../../lib/raft/core/event.ts";
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { ServerState } from "../../../lib/raft/core/state.ts";
 import type { LogPosition } from "../../../lib/raft/core/types.ts";
-import type { EntryView, NodeView, StepTracer, TraceRecord, Viewer } from "../../../lib/raft/ports/trace.ts";
+import type { EntryView, NodeView, StepTracer, TraceRecord } from "../../../lib/raft/ports/trace.ts";
 import type { Fault } from "../../faults/fault.ts";
 import type { ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
+import type { ObservedNode } from "../../simulator/environment/instance.ts";
 import type { ScenarioObserver } from "../../simulator/scenario/observer.ts";
 import { decisionOf, responseIn } from "./decisions.ts";
 import { FaultLog } from "./faults.ts";
 import { CLIENT_END, type Decision, type SentRequest, type ShownEntry } from "./format.ts";
 import { MembershipLog, shownConfiguration } from "./members.ts";
 import { receiverOf, shownRequest } from "./requests.ts";
+import { AppliedStateLog } from "./states.ts";
 import { TransitLog } from "./transits.ts";
-import { putValueOf, shortened } from "./values.ts";
+import { putIn, shortened, shownValue } from "./values.ts";
 
 /** The limit of states, messages and requests together. */
 export const REPLAY_EVENTS_MAX = 40_000;
+
+/** The events that report a change of a node's state machine or of its snapshot. */
+const STATE_EVENTS: ReadonlySet<Event["type"]> = new Set(["applied", "snapshotSaved", "snapshotReceived"]);
 
 /** Returns a text that changes with everything in the view except the time that is left of a timer. */
 const stateKeyOf = (view: NodeView): string =>
@@ -37,6 +42,7 @@ export class ReplayRecorder implements ScenarioObserver {
   readonly faults = new FaultLog();
   readonly requests: SentRequest[] = [];
   readonly memberships = new MembershipLog();
+  readonly states = new AppliedStateLog();
   /** False while an expectation runs, because its reads are no part of the story. */
   showsRequests = true;
   readonly #entries = new Map<string, EntryView>();
@@ -69,18 +75,21 @@ export class ReplayRecorder implements ScenarioObserver {
     this.#nowMs = nowMs;
   }
 
-  nodeStarted(name: string, id: string, viewer: Viewer, state: () => ServerState | null): StepTracer {
+  nodeStarted(name: string, id: string, node: ObservedNode): StepTracer {
     this.#ids.set(name, id);
     if (!this.isFull) this.faults.nodeStarted(name, this.tick());
     return {
-      stepped: (event, effects) => this.#stepped(name, viewer, state(), event, effects),
+      stepped: (event, effects) => this.#stepped(name, node, event, effects),
       sent: (message) => this.#sent(name, message),
     };
   }
 
   nodeEnded(name: string): void {
     this.#latest.delete(name);
-    if (!this.isFull) this.records.push({ atMs: this.tick(), node: name, status: "down", isKey: true });
+    if (this.isFull) return;
+    const atMs = this.tick();
+    this.records.push({ atMs, node: name, status: "down", isKey: true });
+    this.states.nodeEnded(name, atMs);
   }
 
   fault(fault: Fault<string>, forMs: number | null): void {
@@ -98,9 +107,9 @@ export class ReplayRecorder implements ScenarioObserver {
   request(request: ScenarioRequest): (answer: ScenarioAnswer) => void {
     const shown = shownRequest(request);
     if (shown === null || !this.showsRequests || this.isFull) return () => undefined;
-    const sent = { ...shown, sentMs: this.tick() };
-    const at = this.requests.push(sent) - 1;
     const node = receiverOf(request);
+    const sent = { ...shown, node, sentMs: this.tick() };
+    const at = this.requests.push(sent) - 1;
     const message = { kind: "client", term: 0, index: 0, request: shown } as const;
     if (node !== null) {
       const arrivedMs = this.#latest.has(node) ? this.tick() : null;
@@ -116,9 +125,11 @@ export class ReplayRecorder implements ScenarioObserver {
     };
   }
 
-  #stepped(name: string, viewer: Viewer, state: ServerState | null, event: Event, effects: readonly Effect[]): void {
+  #stepped(name: string, node: ObservedNode, event: Event, effects: readonly Effect[]): void {
     if (this.isFull) return;
     const atMs = this.tick();
+    const { viewer, store } = node;
+    const state = node.state();
     const view = viewer.view();
     const before = this.#latest.get(name);
     const hasEffect = before === undefined || stateKeyOf(before.view) !== stateKeyOf(view);
@@ -130,6 +141,8 @@ export class ReplayRecorder implements ScenarioObserver {
     }
     if (state !== null) {
       this.#noteDetails(effects, state);
+      if (before === undefined || STATE_EVENTS.has(event.type))
+        this.states.update(name, store.namespaces.default.state.keys, state, atMs);
       // A leader that commits its own removal steps down in the same step.
       const hasLed = view.role === "leader" || (before?.view.role === "leader" && before.view.term === view.term);
       // A node of a rival cluster, or a copy of a node, has a name that differs from its id.
@@ -143,8 +156,8 @@ export class ReplayRecorder implements ScenarioObserver {
 
   #noteDetails(effects: readonly Effect[], { log }: ServerState): void {
     for (const entry of effects.flatMap((effect) => (effect.type === "persist" ? effect.entries : []))) {
-      const value = putValueOf(entry);
-      if (value !== null) this.#details.set(keyOf(entry), { value });
+      const put = putIn(entry);
+      if (put !== null) this.#details.set(keyOf(entry), { value: shownValue(put.value) });
       // The leader has the entry first. A new node would not know the configuration before it.
       if (entry.type === "configuration" && !this.#details.has(keyOf(entry)))
         this.#details.set(keyOf(entry), { configuration: shownConfiguration(entry, log) });
@@ -164,7 +177,9 @@ export class ReplayRecorder implements ScenarioObserver {
     const last = this.records.findLast((record) => record.node === node && record.view !== undefined)?.view;
     if (last === undefined) return;
     const view = { ...last, term: 0, votedFor: null, base: 0, last: 0, commit: 0, applied: 0, terms: [] };
-    this.records.push({ atMs: this.tick(), node, status: "down", view });
+    const atMs = this.tick();
+    this.records.push({ atMs, node, status: "down", view });
+    this.states.diskWiped(node, atMs);
   }
 }
 

@@ -11,6 +11,7 @@ import type { Timing } from "../../../lib/raft/core/types.ts";
 import type { Driver } from "../../../lib/raft/driver/driver.ts";
 import type { FormationWait } from "../../../lib/raft/ports/formation.ts";
 import type { StepTracer, Viewer } from "../../../lib/raft/ports/trace.ts";
+import type { Store } from "../../../lib/store/store.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
 import type { ServerView } from "../../checkers/server-view.ts";
 import type { Rng } from "../../rng.ts";
@@ -25,10 +26,18 @@ import type { MemoryFileSystem } from "./memory/memory-file-system.ts";
 import { ObservedStore, observedCodec, observedStorage } from "./observers.ts";
 import type { Trace } from "./trace.ts";
 
+/** The parts of a running node that an observer may read. It must not change them. */
+export interface ObservedNode {
+  readonly viewer: Viewer;
+  readonly store: Store;
+  /** Returns the core's state. */
+  state(): ServerState | null;
+}
+
 /** An observer of every step of every node. `name` identifies a process, because two processes may share an `id`. */
 export interface InstanceObserver {
-  /** Called for each instance before its first step. `state` returns the core's state, which must only be read. */
-  nodeStarted(name: string, id: string, viewer: Viewer, state: () => ServerState | null): StepTracer;
+  /** Called for each instance before its first step. */
+  nodeStarted(name: string, id: string, node: ObservedNode): StepTracer;
   nodeEnded(name: string): void;
 }
 
@@ -106,6 +115,7 @@ export function environmentOf(
 ): NodeEnvironment {
   const { host, name } = instance;
   const { files, disk } = machine;
+  const store = new ObservedStore(name, host, checkers);
   const openThreadMeter = () => ({ read: () => null, close: () => undefined });
   return {
     ...(hasDiagnostics && { ...realEnvironment, serviceVersion: "0.0.0", openThreadMeter }),
@@ -117,7 +127,7 @@ export function environmentOf(
         checkers.onSend(name, message, instance.state);
         onSend(message);
       }),
-    createStore: () => new ObservedStore(name, host, checkers),
+    createStore: () => store,
     openMemoryMeter: () => ({
       read: () => ({
         heapBytes: 0,
@@ -130,7 +140,8 @@ export function environmentOf(
     randomHex: () => rng.hex(),
     randomSeed: () => rng.bits(),
     watchStorage: (storage) => observedStorage(storage, name, checkers),
-    createTracer: (viewer) => observer?.nodeStarted(machine.name, machine.id, viewer, () => instance.state),
+    createTracer: (viewer) =>
+      observer?.nodeStarted(machine.name, machine.id, { viewer, store, state: () => instance.state }),
     onState: (state) => {
       instance.state = state;
       checkers.restartMemory.starts(name, state);

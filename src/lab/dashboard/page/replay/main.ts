@@ -29,6 +29,10 @@ const logs = logsView({
   lastIndex: () => stepper.run.lastIndex,
   hasSnapshots: () => stepper.run.hasSnapshots,
   hasWideCells: () => stepper.run.changesMembers,
+  states: {
+    at: (node, atMs) => stepper.run.stateAt(node, atMs),
+    areSmall: () => stepper.run.hasSmallStates,
+  },
   termNote: "logs.termPrefix",
 });
 

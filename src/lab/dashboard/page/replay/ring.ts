@@ -8,7 +8,7 @@ import { ringLinks } from "../ring-links.ts";
 import { type DrawnMessage, messageLabel, messageShape, ringMessages } from "../ring-messages.ts";
 import { ringNodes } from "../ring-nodes.ts";
 import { t } from "../text.ts";
-import { clientBox, clientPlace } from "./client.ts";
+import { bendOnWayTo, clientBox, clientPlace, clientWires } from "./client.ts";
 import type { Inspector } from "./inspector.ts";
 import { messageTitle } from "./message-card.ts";
 import type { RecordedRun } from "./run.ts";
@@ -20,6 +20,13 @@ type Queue = [DrawnMessage, ...DrawnMessage[]];
 
 const isWaiting = ({ state }: PlacedMessage): boolean => state === "held" || state === "resting";
 
+/** Returns the node at the other end of a client's request or of its reply, or null for a message between nodes. */
+const nodeAskedIn = ({ from, to }: TransitMessage): string | null =>
+  from === CLIENT_END ? to : to === CLIENT_END ? from : null;
+
+const labelOf = (message: TransitMessage): string =>
+  message.to === CLIENT_END ? t("replay.replyOf", { node: message.from }) : messageLabel(message);
+
 function drawnMessage(placed: PlacedMessage): DrawnMessage {
   const { id, message, share, state, progress } = placed;
   // Beside a node, a label would cover the node and the labels of other messages.
@@ -28,7 +35,7 @@ function drawnMessage(placed: PlacedMessage): DrawnMessage {
     key: String(id),
     message,
     share,
-    label: hasLabel ? messageLabel(message) : "",
+    label: hasLabel ? labelOf(message) : "",
     opacity: state === "lost" ? Math.min(0.7, 1.4 * (1 - progress)) : 1,
     isHeld: state === "held",
     name: messageTitle(message),
@@ -95,7 +102,11 @@ export function replayRingView(stepper: Stepper, inspector: Inspector): ReplayVi
   const arcs = ringArcs(() => stepper.run.replay.electionTimeoutMaxMs);
   const messages = ringMessages();
   const client = clientBox();
-  const drawing = named(svg("svg", { role: "group" }, links.element, nodes.element, client.element), "ring.label");
+  const wires = clientWires();
+  const drawing = named(
+    svg("svg", { role: "group" }, links.element, wires.element, nodes.element, client.element),
+    "ring.label",
+  );
   const motion = named(
     svg("svg", { class: "motion", role: "group" }, arcs.element, messages.element),
     "inspector.title",
@@ -132,7 +143,12 @@ export function replayRingView(stepper: Stepper, inspector: Inspector): ReplayVi
       client.show(run.requestsUpTo(moment.atMs), moment.atMs, layout);
       arcs.animate(moment, layout, true);
       const places = new Map([...layout.places, [CLIENT_END, clientPlace(layout)]]);
-      messages.draw({ ...layout, places }, drawnMessages(placed));
+      wires.show([...new Set(placed.flatMap(({ message }) => nodeAskedIn(message) ?? []))], layout);
+      const routed = drawnMessages(placed).map((drawn) => {
+        const node = nodeAskedIn(drawn.message);
+        return node === null ? drawn : { ...drawn, via: bendOnWayTo(node, layout) };
+      });
+      messages.draw({ ...layout, places }, routed);
     },
   };
 }

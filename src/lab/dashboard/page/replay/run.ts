@@ -1,7 +1,8 @@
 /** Answers what a replay's cluster looked like at any moment of its run. */
 import type { NodeView, TraceRecord } from "../../../../lib/raft/ports/trace.ts";
 import { DashboardHistory } from "../../history.ts";
-import type { Membership, ScenarioReplay, SentRequest, ShownEntry } from "../../replay/format.ts";
+import type { AppliedState, Membership, ScenarioReplay, SentRequest, ShownEntry } from "../../replay/format.ts";
+import { fitsColumn } from "../applied-state.ts";
 import { isActiveAt, type Moment } from "../model.ts";
 
 /** Without its pre-votes, a pre-candidate is what the paper would call it: still a follower, or still a candidate. */
@@ -29,6 +30,8 @@ export class RecordedRun {
   readonly hasSnapshots: boolean;
   readonly hasLeases: boolean;
   readonly changesMembers: boolean;
+  /** Whether every state of the run fits into a column beside the logs. */
+  readonly hasSmallStates: boolean;
   readonly #complete: DashboardHistory;
   readonly #plain: DashboardHistory;
   readonly #entries: ReadonlyMap<string, ShownEntry>;
@@ -39,6 +42,7 @@ export class RecordedRun {
     this.hasSnapshots = replay.records.some(({ view }) => view !== undefined && view.base > 0);
     this.hasLeases = replay.records.some(({ view }) => view !== undefined && view.fullLeaseMs > 0);
     this.changesMembers = replay.memberships.length > 1;
+    this.hasSmallStates = replay.states.every(({ keys }) => keys === null || fitsColumn(keys));
     this.#complete = historyOf(replay.records);
     this.#plain = historyOf(withoutPreCandidates(replay.records));
     this.#entries = new Map(replay.entries.map((entry) => [`${entry.term}.${entry.index}`, entry]));
@@ -54,6 +58,11 @@ export class RecordedRun {
   /** Returns undefined before the first leader. */
   membershipAt(atMs: number): Membership | undefined {
     return this.replay.memberships.findLast((membership) => membership.atMs <= atMs);
+  }
+
+  /** Returns undefined before the node's first start. */
+  stateAt(node: string, atMs: number): AppliedState | undefined {
+    return this.replay.states.findLast((state) => state.node === node && state.atMs <= atMs);
   }
 
   entry(index: number, term: number): ShownEntry | undefined {
