@@ -216,7 +216,7 @@ export const PAGE_EN = {
   "logs.applied": "Applied",
   "logs.conflict": "Conflicts with the leader",
   "logs.snapshot": "In the snapshot",
-  "logs.snapshotEnd": "snapshot: last index {index}, term {term}",
+  "logs.snapshotEnd": "snapshot to index {index}, term {term}",
   "logs.state": "State",
   "logs.stateOf": "State of {node}",
   "logs.state.empty": "empty",

@@ -213,7 +213,7 @@ export const PAGE_ZH = {
   "logs.applied": "已应用",
   "logs.conflict": "与领导者冲突",
   "logs.snapshot": "在快照中",
-  "logs.snapshotEnd": "快照：最后索引 {index}，任期 {term}",
+  "logs.snapshotEnd": "快照：截至索引 {index}，任期 {term}",
   "logs.state": "状态",
   "logs.stateOf": "{node} 的状态",
   "logs.state.empty": "空",

@@ -168,7 +168,7 @@ function describePicture(): string {
   return `${nodes.join(" ")} | ${counts.join(", ")}`.trim();
 }
 
-/** Runs in the page. Returns whether the ring, the logs, their legend and the whole caption are seen without scrolling. */
+/** Runs in the page. Returns whether the ring, the logs, their legend and the whole caption fit the screen. */
 function fitsScreen(): boolean {
   const box = (selector: string) => document.querySelector(selector).getBoundingClientRect();
   const logs = box("#logs-card > div");
@@ -241,7 +241,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
 
     test("a snapshot names its last index and term in place of the entries that it covers", async () => {
       const page = await open(LESSONS_FILE, "#snapshots/5", { ...PHONE, ...STILL, locale: "en-US" });
-      await shows(page, "#logs [data-node=n2] td[colspan='3']").toBe("snapshot: last index 3, term 1");
+      await shows(page, "#logs [data-node=n2] td[colspan='3']").toBe("snapshot to index 3, term 1");
       expect(await page.locator("#logs [data-node=n3] .snapshot-end").count()).toBe(0);
       await expectAccessible(page);
     });
@@ -310,6 +310,13 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows(page, "#client").toMatch(/to n1: stale read x → 1.*to n1: read x no answer/);
       await page.goBack();
       await expect.poll(() => menu.inputValue()).toBe("1. An election");
+    });
+
+    test("on a phone, the checkbox that a caption names is in view", async () => {
+      const page = await open(LESSONS_FILE, "#election/3", { ...PHONE, ...STILL, locale: "en-US" });
+      await shows(page, "#step-caption").toContain('Tick "Pre-votes"');
+      const [choices, caption] = await Promise.all(["#choices", "#step"].map((id) => page.locator(id).boundingBox()));
+      expect(choices.y + choices.height).toBeLessThanOrEqual(caption.y);
     });
 
     test("a change of the members shows who votes, in words that fit a phone", async () => {
@@ -408,7 +415,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       const isCut = (all: Element[]) => all.some((one) => one.scrollWidth > one.clientWidth);
       expect(await page.locator("html, #logs-card, #logs .state").evaluateAll(isCut)).toBe(false);
       // The log of n2 has kept the entries that its snapshot covers.
-      await shows(page, "#logs [data-node=n2] th .snapshot-end").toMatch(/^snapshot: last index \d+, term 1$/);
+      await shows(page, "#logs [data-node=n2] th .snapshot-end").toMatch(/^snapshot to index \d+, term 1$/);
       await shows(page, "#client").toContain("to leader: d = 4 done");
       await expectAccessible(page);
     });

@@ -313,7 +313,7 @@ describe("the applied state in a replay", () => {
 
   test("has a write only once the node has applied it, and ignores a compare-and-set that has failed", async () => {
     const statements = `# a\nhold Heartbeat\nwrite x = 1 on n1\nexpect n2 has entry 2\n# b\nrelease\nwait all applied
-      # c\ntry cas x 5 6\nwait all applied\n# d\ncas x 1 2\nwait all applied\n# e\ndelete x\nwait all applied`;
+      # c\ntry cas x 5 -> 6\nwait all applied\n# d\ncas x 1 -> 2\nwait all applied\n# e\ndelete x\nwait all applied`;
     expect(await statesOf("n2", statements)).toEqual(["(0)", "x=1 (1)", "x=1 (1)", "x=2 (1)", "(0)"]);
   });
 

@@ -148,7 +148,7 @@ describe("the account of an election", () => {
 
 test.each([3, 4, 5])("in a ring of %i nodes, the way between the client and a node touches no other node", (size) => {
   const ids = Array.from({ length: size }, (_, at) => `n${at + 1}`);
-  for (const layout of [0.8, 1.1, 1.6, 2].map((aspect) => layoutOf(ids, aspect)))
+  for (const layout of [0.8, 1.1, 1.6, 3.2].map((aspect) => layoutOf(ids, aspect)))
     for (const [id, place] of layout.places) {
       const via = bendOnWayTo(id, layout) ?? place;
       const way = Array.from({ length: 100 }, (_, at) => betweenVia(clientPlace(layout), via, place, at / 100, 0));

@@ -2,7 +2,7 @@
 import type { DashboardHistory, ElectionMoments, NodeAt } from "../history.ts";
 import type { Leadership } from "../protocol.ts";
 
-export interface Ballot {
+export interface ShownBallot {
   readonly id: string;
   /** `voted` and `votedLate` are votes for the winner, of which only the first kind was counted. */
   readonly outcome: "voted" | "votedLate" | "votedForItself" | "votedForOther" | "down" | "noVote";
@@ -16,7 +16,7 @@ export interface Ballot {
 /** A vote that is given within this time after the win is still shown. */
 const LATE_VOTE_MS = 250;
 
-function uncountedOutcome({ id, isDown }: NodeAt, candidate: string | null, winner: string): Ballot["outcome"] {
+function uncountedOutcome({ id, isDown }: NodeAt, candidate: string | null, winner: string): ShownBallot["outcome"] {
   if (candidate === null) return isDown ? "down" : "noVote";
   if (candidate === winner) return "votedLate";
   return candidate === id ? "votedForItself" : "votedForOther";
@@ -26,7 +26,7 @@ export function ballotsOf(
   history: DashboardHistory,
   { leader, term }: Leadership,
   { candidateMs, wonMs }: ElectionMoments,
-): Ballot[] {
+): ShownBallot[] {
   const counted = history.nodesAt(wonMs).find(({ id }) => id === leader)?.view?.votes ?? [];
   const records = history.between(candidateMs, wonMs + LATE_VOTE_MS);
   const voters = history.nodesAt(candidateMs).filter(({ view }) => view?.isVoter !== false);

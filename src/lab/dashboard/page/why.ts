@@ -2,7 +2,7 @@
 import { formatSpan } from "../../../i18n/format.ts";
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
 import type { Leadership } from "../protocol.ts";
-import { type Ballot, ballotsOf } from "./ballots.ts";
+import { ballotsOf, type ShownBallot } from "./ballots.ts";
 import type { Context, View } from "./context.ts";
 import { button, type Child, html, icon, label, named, rebuild, set, setText } from "./dom.ts";
 import { language, t } from "./text.ts";
@@ -39,7 +39,7 @@ function evidenceOf({ why, steppedDown, fromMs, outageFromMs }: Leadership): str
   ];
 }
 
-function votesOf(leader: string, ballots: readonly Ballot[] | null): Child[] {
+function votesOf(leader: string, ballots: readonly ShownBallot[] | null): Child[] {
   if (ballots === null) return [t("why.notRecorded")];
   const count = ballots.filter(({ outcome }) => outcome === "voted").length;
   const items = ballots.map(({ id, outcome, candidate, index, term }) =>

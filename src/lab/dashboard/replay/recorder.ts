@@ -22,7 +22,7 @@ import { MembershipLog, shownConfiguration } from "./members.ts";
 import { receiverOf, shownRequest } from "./requests.ts";
 import { AppliedStateLog } from "./states.ts";
 import { TransitLog } from "./transits.ts";
-import { putIn, shortened, shownValue } from "./values.ts";
+import { putIn, shortened, shortenedValue } from "./values.ts";
 
 /** The limit of states, messages and requests together. */
 export const REPLAY_EVENTS_MAX = 40_000;
@@ -157,7 +157,7 @@ export class ReplayRecorder implements ScenarioObserver {
   #noteDetails(effects: readonly Effect[], { log }: ServerState): void {
     for (const entry of effects.flatMap((effect) => (effect.type === "persist" ? effect.entries : []))) {
       const put = putIn(entry);
-      if (put !== null) this.#details.set(keyOf(entry), { value: shownValue(put.value) });
+      if (put !== null) this.#details.set(keyOf(entry), { value: shortenedValue(put.value) });
       // The leader has the entry first. A new node would not know the configuration before it.
       if (entry.type === "configuration" && !this.#details.has(keyOf(entry)))
         this.#details.set(keyOf(entry), { configuration: shownConfiguration(entry, log) });

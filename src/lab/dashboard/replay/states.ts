@@ -1,11 +1,11 @@
-/** Follows the state machine and the snapshot of each node during a run. The keys are read from the node's own store. */
+/** Follows the state machine and the snapshot of each node during a run. The keys are read from the node's store. */
 import { entryAt, type Log } from "../../../lib/raft/core/log.ts";
 import type { ServerState } from "../../../lib/raft/core/state.ts";
 import { type ByteString, textOf } from "../../../lib/store/keys/bytes.ts";
 import type { KvMachine } from "../../../lib/store/keys/state-machine.ts";
 import { byName } from "../history.ts";
 import type { AppliedState } from "./format.ts";
-import { putIn, shortenedKey, shownValue } from "./values.ts";
+import { putIn, shortenedKey, shortenedValue } from "./values.ts";
 
 const SHOWN_KEYS_MAX = 4;
 
@@ -64,7 +64,7 @@ export class AppliedStateLog {
     this.#newest.set(machine, found);
     const newest = found.keys.toSorted(byName).map((key) => ({
       key: shortenedKey(textOf(key)),
-      value: shownValue(machine.get(key)?.value ?? new Uint8Array()),
+      value: shortenedValue(machine.get(key)?.value ?? new Uint8Array()),
     }));
     this.#add({ atMs, node, keys: { count: machine.size, newest }, snapshot: state.snapshot?.last ?? null });
   }

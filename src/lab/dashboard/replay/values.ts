@@ -21,7 +21,7 @@ export function shortenedKey(key: string): string {
   return (characters.length > SHOWN_LENGTH_MAX ? "…" : "") + characters.slice(-SHOWN_LENGTH_MAX).join("");
 }
 
-export const shownValue = (value: Uint8Array): string =>
+export const shortenedValue = (value: Uint8Array): string =>
   shortened(new TextDecoder().decode(value.subarray(0, CHARACTER_BYTES_MAX * (SHOWN_LENGTH_MAX + 1))));
 
 /** Returns the key and the value that an entry puts, or null if the entry is not a plain put. */

@@ -18,7 +18,7 @@ const widthIn = ({ corner }: Layout): number => Math.min(WIDTH_MAX, RIGHT_X - co
 
 /** Returns the centre of the client's box. */
 export const clientPlace = (layout: Layout): Point => ({
-  x: layout.corner.x + MARGIN + widthIn(layout) / 2,
+  x: RIGHT_X - widthIn(layout) / 2,
   y: layout.corner.y + MARGIN + LINE,
 });
 
