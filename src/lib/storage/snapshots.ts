@@ -5,6 +5,9 @@
  * name, synced, and only then renamed. A `snapshot.dat` that fails its check was therefore damaged later. It is refused
  * rather than ignored, since its data may exist nowhere else on this disk.
  *
+ * Invariant: no read returns a damaged byte. The file may be damaged at any time after it was written or opened, so
+ * each read is checked against checksums in memory (`block-checksums.ts`).
+ *
  * A full disk (DISK_FULL) fails only the new snapshot. A failed sync is a disk failure, whatever its error code.
  *
  * A snapshot is synced as it grows. A single sync at the end would occupy the disk for a long time and delay the syncs
@@ -34,6 +37,7 @@ import {
 } from "../raft/core/types.ts";
 import type { File, FileSystem } from "../raft/ports/file-system.ts";
 import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../raft/ports/snapshots.ts";
+import { BLOCK_BYTES, BlockChecksums } from "./block-checksums.ts";
 import { readConfiguration, writeConfiguration } from "./entry-record.ts";
 import { readPosition, writePosition } from "./record.ts";
 import { logDamaged, needingSpace, onDisk, otherVersion } from "./storage-errors.ts";
@@ -55,7 +59,7 @@ interface CompleteSnapshot {
   readonly file: File;
   readonly meta: SnapshotMeta;
   readonly fileBytes: number;
-  readonly dataCrc: number;
+  readonly checksums: BlockChecksums;
 }
 
 export class SnapshotFiles implements SnapshotStore {
@@ -82,14 +86,14 @@ export class SnapshotFiles implements SnapshotStore {
     return (this.#complete?.fileBytes ?? 0) + (this.#unfinished?.offset ?? 0);
   }
 
-  async begin(last: LogPosition, configuration: Configuration): Promise<SnapshotSink> {
+  async begin(last: LogPosition, configuration: Configuration): Promise<Sink> {
     if (this.#isClosed) throw new Error("begin: the storage is closed");
     const begun = this.#begin(last, configuration);
     this.#beginning = begun;
     return onDisk(begun);
   }
 
-  async #begin(last: LogPosition, configuration: Configuration): Promise<SnapshotSink> {
+  async #begin(last: LogPosition, configuration: Configuration): Promise<Sink> {
     await this.#unfinished?.abort();
     const path = join(this.#folder, UNFINISHED_SNAPSHOT_NAME);
     await this.#removeUnfinished();
@@ -104,8 +108,37 @@ export class SnapshotFiles implements SnapshotStore {
     return sink;
   }
 
+  /** Writes a file of the snapshot's size and removes it. The free space of the volume would not show a quota. */
+  async hasSpaceFor({ last, configuration, bytes }: SnapshotMeta): Promise<boolean> {
+    const zeros = Buffer.alloc(Math.min(bytes, WRITE_BYTES));
+    try {
+      const sink = await this.begin(last, configuration);
+      while (sink.offset < bytes) await sink.write(zeros.subarray(0, bytes - sink.offset));
+      await sink.writeEnd();
+      return true;
+    } catch (error) {
+      if (codeOf(error) === "DISK_FULL") return false;
+      throw error;
+    } finally {
+      await this.#unfinished?.abort();
+    }
+  }
+
   async read(offset: number, length: number): Promise<Uint8Array> {
-    return this.#complete === null ? new Uint8Array() : readData(this.#complete, offset, length);
+    return this.#complete === null ? new Uint8Array() : this.#readData(this.#complete, offset, length);
+  }
+
+  /** Reads and checks the whole blocks around the requested bytes. */
+  async #readData({ file, meta, checksums }: CompleteSnapshot, offset: number, length: number): Promise<Uint8Array> {
+    const end = Math.min(offset + length, meta.bytes);
+    if (end <= offset) return Buffer.alloc(0);
+    const blocksStart = offset - (offset % BLOCK_BYTES);
+    const blocksEnd = Math.min(Math.ceil(end / BLOCK_BYTES) * BLOCK_BYTES, meta.bytes);
+    const blocks = Buffer.allocUnsafeSlow(blocksEnd - blocksStart);
+    const read = await onDisk(file.read(blocks, blocksStart));
+    const damagedAt = read < blocks.length ? blocksStart + read : checksums.findDamage(blocks, blocksStart);
+    if (damagedAt !== null) throw logDamaged(join(this.#folder, SNAPSHOT_NAME), damagedAt);
+    return blocks.subarray(offset - blocksStart, end - blocksStart);
   }
 
   pin(): PinnedSnapshot {
@@ -113,8 +146,8 @@ export class SnapshotFiles implements SnapshotStore {
     if (complete === null || this.#isClosed) throw new Error("pin: there is no snapshot, or the storage is closed");
     const pinned: PinnedSnapshot = {
       meta: complete.meta,
-      dataCrc: complete.dataCrc,
-      read: (offset, length) => readData(complete, offset, length),
+      dataCrc: complete.checksums.crc,
+      read: (offset, length) => this.#readData(complete, offset, length),
       release: async () => {
         if (this.#pins.delete(pinned)) await this.#closeIfUnused(complete);
       },
@@ -167,12 +200,6 @@ export class SnapshotFiles implements SnapshotStore {
   }
 }
 
-async function readData({ file, meta }: CompleteSnapshot, offset: number, length: number): Promise<Uint8Array> {
-  const buffer = Buffer.allocUnsafeSlow(Math.max(0, Math.min(length, meta.bytes - offset)));
-  const read = buffer.length === 0 ? 0 : await onDisk(file.read(buffer, offset));
-  return buffer.subarray(0, read);
-}
-
 /** The two ways in which an unfinished snapshot can end. */
 interface SinkEnd {
   adopt(complete: CompleteSnapshot): Promise<void>;
@@ -187,7 +214,7 @@ class Sink implements SnapshotSink {
   readonly #end: SinkEnd;
   /** The bytes before `offset` that are not written yet. One buffer serves all writes. */
   readonly #gathered = new ByteWriter();
-  #crc = 0;
+  readonly #checksums = new BlockChecksums();
   #unsyncedBytes = 0;
   /** The latest operation on the file. */
   #work: Promise<unknown> = Promise.resolve();
@@ -213,7 +240,7 @@ class Sink implements SnapshotSink {
     for (let at = 0; at < chunk.length; ) {
       const slice = chunk.subarray(at, at + WRITE_BYTES - this.#gathered.length);
       this.#gathered.raw(slice);
-      this.#crc = crc32(slice, this.#crc);
+      this.#checksums.add(slice);
       this.offset += slice.length;
       at += slice.length;
       if (this.#gathered.length === WRITE_BYTES) await this.#flush();
@@ -230,19 +257,29 @@ class Sink implements SnapshotSink {
     this.#unsyncedBytes = 0;
   }
 
+  /** Completes the file without syncing it or making it the latest snapshot. */
+  async writeEnd(): Promise<void> {
+    await this.#do(() => this.#writeEnd());
+  }
+
+  async #writeEnd(): Promise<CompleteSnapshot> {
+    const meta = { last: this.#last, configuration: this.#configuration, bytes: this.offset };
+    await this.#flush();
+    const end = encodeEnd(meta, this.#checksums.crc);
+    await needingSpace(this.#file.write(end, this.offset));
+    return { file: this.#file, meta, fileBytes: this.offset + end.length, checksums: this.#checksums };
+  }
+
   commit(): Promise<SnapshotMeta> {
     return this.#do(() => this.#commit());
   }
 
   async #commit(): Promise<SnapshotMeta> {
-    const meta = { last: this.#last, configuration: this.#configuration, bytes: this.offset };
-    await this.#flush();
-    const end = encodeEnd(meta, this.#crc);
-    await needingSpace(this.#file.write(end, this.offset));
+    const complete = await this.#writeEnd();
     await this.#file.sync();
-    await this.#end.adopt({ file: this.#file, meta, fileBytes: this.offset + end.length, dataCrc: this.#crc });
+    await this.#end.adopt(complete);
     this.#isFinished = true;
-    return meta;
+    return complete.meta;
   }
 
   /** Removes the file, so that it does not keep the disk full. A commit in progress finishes first, and may succeed. */
@@ -316,10 +353,12 @@ async function readSnapshot(file: File): Promise<Found> {
   }
 }
 
+/** Reads each byte once, so that the bytes which are decoded are those which were checked. */
 async function readChecked(file: File): Promise<Found> {
   const fileBytes = await file.size();
   if (fileBytes < TRAILER_BYTES) throw new MalformedBytes("the file is shorter than a trailer");
-  const trailer = new ByteReader(await readAt(file, fileBytes - TRAILER_BYTES, TRAILER_BYTES));
+  const trailerBytes = await readAt(file, fileBytes - TRAILER_BYTES, TRAILER_BYTES);
+  const trailer = new ByteReader(trailerBytes);
   const bytes = trailer.u64();
   const metaBytes = trailer.u32();
   const crc = trailer.u32();
@@ -327,15 +366,17 @@ async function readChecked(file: File): Promise<Found> {
   if (trailer.u32() !== MAGIC) throw new MalformedBytes("the trailer is missing");
   if (bytes + metaBytes + TRAILER_BYTES !== fileBytes)
     throw new MalformedBytes("the lengths do not match the file's size");
-  const dataCrc = await crcOf(file, 0, bytes, 0);
-  const found = withVersion(await crcOf(file, bytes, fileBytes - SEAL_BYTES, dataCrc), version);
+  const checksums = await checksumsOf(file, bytes);
+  const metaSection = await readAt(file, bytes, metaBytes);
+  const lengths = trailerBytes.subarray(0, TRAILER_BYTES - SEAL_BYTES);
+  const found = withVersion(crc32(Buffer.concat([metaSection, lengths]), checksums.crc), version);
   if (found !== crc) throw new MalformedBytes("the checksum is wrong");
   if (version < versionAt(1) || version > versionAt(FEATURE_LEVEL_MAX)) return { type: "otherVersion", version };
-  const reader = new ByteReader(await readAt(file, bytes, metaBytes));
+  const reader = new ByteReader(metaSection);
   const last = readPosition(reader);
   const configuration = readConfiguration(reader);
   if (reader.left > 0) throw new MalformedBytes("the meta section has trailing bytes");
-  return { type: "whole", complete: { file, fileBytes, dataCrc, meta: { last, configuration, bytes } } };
+  return { type: "whole", complete: { file, fileBytes, checksums, meta: { last, configuration, bytes } } };
 }
 
 async function readInto(buffer: Buffer, file: File, position: number): Promise<Buffer> {
@@ -347,11 +388,11 @@ async function readInto(buffer: Buffer, file: File, position: number): Promise<B
 const readAt = (file: File, position: number, length: number): Promise<Buffer> =>
   readInto(Buffer.alloc(length), file, position);
 
-/** Continues the checksum `before` over the bytes from `start` to `end`. */
-async function crcOf(file: File, start: number, end: number, before: number): Promise<number> {
-  const buffer = Buffer.alloc(Math.min(READ_BYTES, end - start));
-  let crc = before;
-  for (let position = start; position < end; position += READ_BYTES)
-    crc = crc32(await readInto(buffer.subarray(0, end - position), file, position), crc);
-  return crc;
+/** Computes the checksums of the file's first `bytes`. */
+async function checksumsOf(file: File, bytes: number): Promise<BlockChecksums> {
+  const buffer = Buffer.alloc(Math.min(READ_BYTES, bytes));
+  const checksums = new BlockChecksums();
+  for (let position = 0; position < bytes; position += READ_BYTES)
+    checksums.add(await readInto(buffer.subarray(0, bytes - position), file, position));
+  return checksums;
 }

@@ -50,6 +50,7 @@ const observedSnapshots = (store: SnapshotStore, onCommitted: (last: LogPosition
     return store.latest;
   },
   read: (offset, length) => store.read(offset, length),
+  hasSpaceFor: (snapshot) => store.hasSpaceFor(snapshot),
   pin: () => store.pin(),
   begin: async (last, configuration) => {
     const sink = await store.begin(last, configuration);

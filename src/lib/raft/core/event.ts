@@ -46,7 +46,10 @@ export type Event =
   /** Linearizable reads. Each is answered with the index that must be applied first, or is refused. */
   | { readonly type: "readIndex"; readonly requestIds: readonly number[] }
   | { readonly type: "changeMembers"; readonly requestId: number; readonly change: MemberChange }
-  /** Append the present configuration again, if a change could begin now. This precedes the removal of a voter. */
+  /**
+   * Append the present configuration again, if a change could begin now. This precedes the removal of a voter, and the
+   * replacement of an idle leader's damaged snapshot.
+   */
   | { readonly type: "repeatConfiguration" }
   /** The state machine has applied all entries up to `index`. */
   | { readonly type: "applied"; readonly index: Index }
@@ -56,6 +59,8 @@ export type Event =
   | { readonly type: "snapshotChunkSaved"; readonly last: LogPosition; readonly offset: number }
   /** A snapshot from the leader is complete and durable. */
   | { readonly type: "snapshotReceived"; readonly snapshot: SnapshotMeta }
+  /** The snapshot is damaged, and a leader cannot replace it in this term. The leader steps down. */
+  | { readonly type: "snapshotUnusable" }
   /**
    * Transfer leadership to `to`, or to the leader's choice of successor if `to` is null (thesis 3.10). Answered at once
    * by an `answer` effect.

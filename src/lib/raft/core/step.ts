@@ -139,6 +139,9 @@ function handle(turn: Turn, event: Event): void {
       return snapshotChunkSaved(turn, event.last, event.offset);
     case "snapshotReceived":
       return installSnapshot(turn, event.snapshot);
+    case "snapshotUnusable":
+      if (state.role.name === "leader") becomeFollower(turn, "diskFailed");
+      return;
     case "changeMembers":
       return changeMembers(turn, event.requestId, event.change);
     case "repeatConfiguration":

@@ -152,6 +152,8 @@ export class Driver {
       requests.expire(nowMs);
       admission.afterDrain();
       this.#inbox.wakeAt(Math.min(state.wakeAtMs, requests.expiresAtMs, coordinator.wakeAtMs), nowMs);
+      this.#parts.snapshots.poll(nowMs);
+      this.#parts.snapshotRepair.poll(nowMs);
       diskSpace.watch();
       this.#deps.afterDrain?.(nowMs, diskSpace.full);
     });
@@ -391,7 +393,7 @@ export class Driver {
       clusterName,
       clusterId,
       syncs: this.#parts.persister.syncs,
-      diskFull: this.#parts.diskSpace.full,
+      diskFull: this.#parts.diskSpace.full || this.#parts.snapshots.lacksSpaceToReceive,
       logBytes: storage.bytesOnDisk,
       traffic: transport.counters,
       detector: transport.detector,

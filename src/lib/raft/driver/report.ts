@@ -44,6 +44,7 @@ export interface NodeReport {
   readonly syncs: number;
   /**
    * Whether the disk is full. If so, a leader refuses commands and a follower accepts no entries. All else continues.
+   * It is also true while the node needs the leader's snapshot and has no space for it.
    */
   readonly diskFull: boolean;
   /** The size of the log and the snapshots on disk, in bytes. */

@@ -4,6 +4,8 @@
  *
  * After a STORAGE_FAILED error, the state on disk is unknown. After DISK_FULL, the caller only has to abort the
  * snapshot that it was writing.
+ *
+ * A read returns the bytes that were written, or rejects with LOG_DAMAGED.
  */
 import type { Configuration, LogPosition, SnapshotMeta } from "../core/types.ts";
 
@@ -21,6 +23,7 @@ export interface SnapshotSink {
 
 /** A snapshot that stays readable until it is released, even if a newer one replaces it. */
 export interface PinnedSnapshot {
+  /** This is the same object as the store's `latest`, until the snapshot is replaced. */
   readonly meta: SnapshotMeta;
   /** The CRC-32 of the data, as it was when it was written. */
   readonly dataCrc: number;
@@ -45,6 +48,8 @@ export interface SnapshotStore {
   readonly latest: SnapshotMeta | null;
   /** Begins a new snapshot, and discards any unfinished one. */
   begin(last: LogPosition, configuration: Configuration): Promise<SnapshotSink>;
+  /** Finds out whether the snapshot would fit beside the latest one. Like `begin`, it discards an unfinished one. */
+  hasSpaceFor(snapshot: SnapshotMeta): Promise<boolean>;
   /**
    * Returns up to `length` bytes of the latest snapshot's data, starting at `offset`. The result is empty at the end.
    */

@@ -77,6 +77,12 @@ export class MemorySnapshots implements SnapshotStore {
     return sink;
   }
 
+  async hasSpaceFor({ bytes }: SnapshotMeta): Promise<boolean> {
+    this.journal.push(`check space for ${bytes}`);
+    this.#open = null;
+    return !this.full;
+  }
+
   pin(): PinnedSnapshot {
     if (this.#whole === null) throw new Error("there is no snapshot");
     const { meta, data } = this.#whole;

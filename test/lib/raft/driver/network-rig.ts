@@ -7,6 +7,7 @@
  */
 
 import type { GraftError } from "../../../../src/lib/errors.ts";
+import type { Message } from "../../../../src/lib/raft/core/message.ts";
 import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
 import type { NodeId, Term, Timing } from "../../../../src/lib/raft/core/types.ts";
 import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
@@ -46,6 +47,8 @@ export interface NetworkOptions {
   readonly chunkBytes?: number;
   /** Default: the short timing of `rig.ts`. */
   readonly timing?: Timing;
+  /** Default: nothing is logged. */
+  readonly log?: Partial<Logger>;
 }
 
 export class NetworkRig {
@@ -54,6 +57,8 @@ export class NetworkRig {
   readonly isolated = new Set<NodeId>();
   /** Who has ever led, and in which term. */
   readonly led: { readonly id: NodeId; readonly term: Term }[] = [];
+  /** Called with each message that a node sends. */
+  onSend: (message: Message) => void = () => undefined;
   readonly #options: NetworkOptions;
   readonly #nats = new MemoryNats({ afterInput: (turn) => turn() }, (frame, arrive) => this.#carry(frame, arrive));
   readonly #unflushed: (() => void)[] = [];
@@ -75,6 +80,11 @@ export class NetworkRig {
     if (promptDisk) storage.onAppend = () => this.clock.afterInput(() => storage.sync());
     const link = this.#nats.connect(id);
     const transport = plainTransport({ link, clock: this.clock, boot: `boot-${this.#starts}` });
+    const send = transport.send.bind(transport);
+    transport.send = (message) => {
+      this.onSend(message);
+      send(message);
+    };
     const stopped: (GraftError | null)[] = [];
     const { driver, state } = makeDriver({
       id,
@@ -87,7 +97,7 @@ export class NetworkRig {
       snapshotEvery,
       transport,
       clock: this.clock,
-      log: QUIET,
+      log: { ...QUIET, ...this.#options.log },
       observer: {
         onLease: () => undefined,
         onAnnounce: ({ to }) => void (to.role === "leader" && this.led.push({ id, term: to.term })),

@@ -127,15 +127,23 @@ export class Sessions {
   /**
    * The old store is dropped first, because a node may not have the memory for two. It must not be read
    * until this call has ended.
-   * @throws GraftError SNAPSHOT_UNREADABLE, or a GraftError that the state machine throws
+   * @throws the error of `chunks`; GraftError SNAPSHOT_UNREADABLE, or a GraftError that the state machine throws
    */
   async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
     this.#store.clear();
     const reader = new SectionReader(chunks);
+    try {
+      await this.#restoreSections(reader);
+    } finally {
+      // A state machine may catch the error of a damaged snapshot, and keep half a state or throw an error of its own.
+      reader.throwIfSourceFailed();
+    }
+  }
+
+  async #restoreSections(reader: SectionReader): Promise<void> {
     const { version, tables } = await reader.sessions();
     if (version > 1) await this.#store.restore(reader.store());
     if (version === 1 || this.#hasOwnMachine) await this.#stateMachine.restore(reader.rest());
-    // Reading to the end lets the storage verify its checksum.
     else for await (const _ of reader.rest()) throw machineMissing();
     this.#snapshotVersion = version === 1 ? 1 : 2;
     this.#tables = new Map([...tables].map(([namespace, sessions]) => [namespace, new SessionTable(sessions)]));

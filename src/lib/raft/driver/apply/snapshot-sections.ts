@@ -106,6 +106,7 @@ function u64(value: number): Buffer {
 export class SectionReader {
   readonly #source: AsyncIterator<Uint8Array>;
   #buffered: Uint8Array = new Uint8Array();
+  #sourceFailure: { readonly error: unknown } | null = null;
 
   constructor(chunks: AsyncIterable<Uint8Array>) {
     this.#source = chunks[Symbol.asyncIterator]();
@@ -160,7 +161,21 @@ export class SectionReader {
 
   async *rest(): AsyncGenerator<Uint8Array> {
     if (this.#buffered.length > 0) yield this.#buffered;
-    for (let next = await this.#source.next(); next.done !== true; next = await this.#source.next()) yield next.value;
+    for (let next = await this.#next(); next.done !== true; next = await this.#next()) yield next.value;
+  }
+
+  /** Throws the error with which the source has failed, if it has. */
+  throwIfSourceFailed(): void {
+    if (this.#sourceFailure !== null) throw this.#sourceFailure.error;
+  }
+
+  async #next(): Promise<IteratorResult<Uint8Array>> {
+    try {
+      return await this.#source.next();
+    } catch (error) {
+      this.#sourceFailure = { error };
+      throw error;
+    }
   }
 
   async #read(length: number, section: string): Promise<Buffer> {
@@ -173,7 +188,7 @@ export class SectionReader {
   /** Returns a view of 1 to `lengthMax` bytes. */
   async #readSome(lengthMax: number, section: string): Promise<Uint8Array> {
     while (this.#buffered.length === 0) {
-      const next = await this.#source.next();
+      const next = await this.#next();
       if (next.done === true) throw unreadable(`it ends within the ${section}`);
       this.#buffered = next.value;
     }

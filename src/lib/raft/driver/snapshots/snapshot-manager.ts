@@ -1,42 +1,43 @@
 /**
- * Takes, sends and receives snapshots (Raft paper §7). The work is asynchronous and never blocks a drain.
+ * Takes and restores snapshots (Raft paper §7), and orders that work with the sending and receiving of chunks
+ * (`snapshot-sender.ts`, `snapshot-receiver.ts`). The work is asynchronous and never blocks a drain.
  *
  * Invariants:
  * - One snapshot is written at a time. An incoming snapshot takes priority over a local one, because a node that needs
  *   the leader's snapshot has no state worth saving.
- * - A chunk is written only at the offset where the previous chunk ended, and the reply always reports that offset.
- * - Chunks from two leaders are never combined. Their snapshots of one position hold the same state, but their bytes
- *   may differ.
  * - If the disk is full or the state machine fails to produce a snapshot, only that snapshot is abandoned. The previous
  *   snapshot stays and the log is not compacted. A local snapshot is retried after more entries or when space is
- *   available, and an incoming one when the leader resends it.
- * - A snapshot is not replaced while followers make progress receiving it, unless the log grows far beyond its limit.
- *   Otherwise, under load, a distant follower would have to start over forever.
+ *   available.
+ * - A transfer does not start over while its follower makes progress, unless the log must be compacted: it has grown
+ *   far beyond its limit, or disk or memory is short. Otherwise a distant follower might never finish. A backup cannot
+ *   wait for a transfer, so its snapshot is written at once, but is withheld from the core. The core then goes on
+ *   sending the previous snapshot, and keeps the log after it.
  * - The latest snapshot is never replaced by one that ends earlier. The log may start right after the latest snapshot
  *   and would be unreadable without it.
+ * - Damage that a transfer or a backup finds in a snapshot does not stop the node (see `snapshot-repair.ts`). Damage
+ *   that a restore finds does, because the node then has no other copy of its state.
  */
 
-import { type GraftError, isGraftError, reasonError } from "../../../errors.ts";
+import { type GraftError, reasonError } from "../../../errors.ts";
 import type { Event } from "../../core/event.ts";
-import { messageBytes, windowBytes } from "../../core/extensions/send-window.ts";
 import { configurationAt } from "../../core/log.ts";
 import type { InstallSnapshot, Message } from "../../core/message.ts";
 import { positionAt } from "../../core/snapshot.ts";
 import type { ServerState } from "../../core/state.ts";
-import type { Configuration, Index, LogPosition, NodeId, SnapshotMeta, Term } from "../../core/types.ts";
+import type { Configuration, Index, LogPosition, NodeId, SnapshotMeta } from "../../core/types.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../../ports/snapshots.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import { inTimeSlices } from "../apply/time-slices.ts";
-import { type Applied, isWritingBehind, SnapshotPace } from "./snapshot-pace.ts";
+import { isDamage, isDiskFull, isRecoverable } from "./snapshot-errors.ts";
+import { type Applied, isWritingBehind, retryTimeMs, SnapshotPace } from "./snapshot-pace.ts";
+import { SnapshotReceiver } from "./snapshot-receiver.ts";
+import { SnapshotSender } from "./snapshot-sender.ts";
 
 export const SNAPSHOT_CHUNK_BYTES = 64 * 1024;
 
 /** A restore reads this much in each turn of the event loop. */
 const RESTORED_CHUNK_BYTES = 256 * 1024;
-
-/** The most chunks in flight to one follower. Its send window may allow fewer and smaller ones. */
-const CHUNKS_IN_FLIGHT_MAX = 8;
 
 /**
  * The minimum time between attempts at an overdue snapshot. A failing attempt can be slow, and clients that retry at
@@ -44,11 +45,10 @@ const CHUNKS_IN_FLIGHT_MAX = 8;
  */
 const OVERDUE_MS = 1000;
 
-interface Receiver {
-  /** The follower has acknowledged all bytes before this offset. */
-  readonly offset: number;
-  readonly sentTo: number;
-}
+const DAMAGED_BACKUP = "the snapshot is damaged on the node's disk; the node writes a new one, so repeat the backup";
+
+/** Why a snapshot is taken. Only a compaction may end the transfers of the previous snapshot. */
+type Purpose = "compaction" | "backup" | "repair";
 
 export interface SnapshotHandlers extends Pick<Clock, "afterInput" | "nowMs"> {
   push(event: Event): void;
@@ -58,6 +58,8 @@ export interface SnapshotHandlers extends Pick<Clock, "afterInput" | "nowMs"> {
   missed(error: GraftError): void;
   /** Called when the disk has no space for a local or incoming snapshot, and not again until a snapshot succeeds. */
   noSpace(error: GraftError): void;
+  /** Called once for each snapshot in which a transfer or a backup finds damage. */
+  damaged(error: GraftError): void;
 }
 
 export class SnapshotManager {
@@ -65,7 +67,8 @@ export class SnapshotManager {
   readonly #store: SnapshotStore;
   readonly #host: StateMachineHost;
   readonly #pace: SnapshotPace;
-  readonly #chunkBytesMax: number;
+  readonly #sender: SnapshotSender;
+  readonly #receiver: SnapshotReceiver;
   readonly #handlers: SnapshotHandlers;
   #taking = false;
   /** The latest local snapshot, while it is being written. */
@@ -78,9 +81,12 @@ export class SnapshotManager {
   #overdueAtMs = Number.NEGATIVE_INFINITY;
   /** True if `noSpace` has been called since the last successful snapshot. */
   #isOutOfSpace = false;
-  /** The followers that are receiving the latest snapshot. */
-  readonly #receivers = new Map<NodeId, Receiver>();
-  #arriving: { readonly term: Term; readonly last: LogPosition; readonly sink: SnapshotSink } | null = null;
+  /** The latest snapshot and the state that it holds, while the core does not know of it. */
+  #withheld: { readonly snapshot: SnapshotMeta; readonly at: Applied } | null = null;
+  /** The snapshots of which a read has failed. */
+  readonly #unreadable = new WeakSet<SnapshotMeta>();
+  /** The earliest time of the next attempt to replace a damaged snapshot. */
+  #repairAtMs = Number.NEGATIVE_INFINITY;
   /** Serializes the operations on the store. */
   #queue: Promise<void> = Promise.resolve();
 
@@ -96,16 +102,36 @@ export class SnapshotManager {
     this.#state = state;
     this.#store = store;
     this.#host = host;
-    this.#chunkBytesMax = chunkBytesMax;
     this.#handlers = handlers;
     this.#pace = new SnapshotPace(every, { index: store.latest?.last.index ?? 0, bytes: store.latest?.bytes ?? 0 });
+    this.#sender = new SnapshotSender({
+      state,
+      store,
+      chunkBytesMax,
+      enqueue: (work) => this.#enqueue(work),
+      send: (message) => handlers.send(message),
+      progressed: () => this.#pace.sent(host.applied),
+      isReadable: (snapshot) => !this.#unreadable.has(snapshot),
+      readFailed: (snapshot, error) => this.#sendFailed(snapshot, error),
+    });
+    this.#receiver = new SnapshotReceiver({
+      store,
+      nowMs: () => handlers.nowMs(),
+      push: (event) => handlers.push(event),
+      received: (snapshot) => {
+        this.#clearFailures();
+        this.#adopt(snapshot, { index: snapshot.last.index, bytes: host.applied.bytes });
+      },
+      noSpace: (error) => this.#reportNoSpace(error),
+    });
   }
+
+  // Local snapshots are taken.
 
   /** Called after entries were applied. Takes a snapshot if one is due. */
   applied(): void {
     const { applied } = this.#host;
-    // The log caught up first.
-    if (this.#arriving !== null && this.#arriving.last.index <= applied.index) this.#arriving = null;
+    this.#receiver.applied(applied.index);
     if (!this.#host.hasBacklog && this.#pace.isDue(applied)) this.takeNow();
   }
 
@@ -113,78 +139,7 @@ export class SnapshotManager {
    * Takes a snapshot of the applied state even if none is due, unless another snapshot is being written or received.
    */
   takeNow(): void {
-    if (this.#taking || this.#arriving !== null) return;
-    const { applied } = this.#host;
-    const { index } = applied;
-    const last = positionAt(this.#state, index);
-    if (last === null) return;
-    this.#taking = true;
-    const configuration = configurationAt(this.#state.log, index);
-    const chunks = this.#host.snapshot();
-    this.#enqueue(async () => {
-      try {
-        if (this.#arriving !== null || (this.#store.latest?.last.index ?? 0) >= index) return;
-        const snapshot = await this.#writeSnapshot(applied, last, configuration, chunks);
-        this.#taken(applied, snapshot);
-        this.#handlers.push({ type: "snapshotSaved", snapshot });
-      } catch (error) {
-        if (!isRecoverable(error)) throw error;
-        this.#missedBy = error;
-        this.#isStateMachineBroken = !isDiskFull(error);
-        if (this.#isStateMachineBroken) this.#handlers.missed(error);
-        else this.#reportNoSpace(error);
-        this.#pace.missed(applied);
-      } finally {
-        void chunks.return();
-        this.#taking = false;
-        this.#writing = null;
-      }
-    });
-  }
-
-  /**
-   * Pins a snapshot that covers the applied entry `index`, and takes one if necessary.
-   * @throws GraftError DISK_FULL, SNAPSHOT_FAILED or OVERLOADED
-   */
-  async pinCovering(index: Index): Promise<PinnedSnapshot> {
-    const isCovered = (): boolean => (this.#store.latest?.last.index ?? -1) >= index;
-    // A snapshot that is being written may end before `index`, and keeps a newer one from starting.
-    if (!isCovered() && this.#taking) await this.#queue;
-    if (!isCovered()) {
-      this.takeNow();
-      await this.#queue;
-    }
-    if (isCovered()) return this.#store.pin();
-    const reason = "the node cannot take a snapshot now";
-    throw this.#missedBy ?? reasonError("OVERLOADED", reason);
-  }
-
-  /** The applied entries after the latest snapshot, which the log keeps in memory. */
-  get sinceLatest(): { readonly entries: number; readonly bytes: number } {
-    return this.#pace.sinceTaken(this.#host.applied);
-  }
-
-  get latestBytes(): number {
-    return this.#store.latest?.bytes ?? 0;
-  }
-
-  get writtenBytes(): number {
-    return this.#writing?.offset ?? 0;
-  }
-
-  #reportNoSpace(error: GraftError): void {
-    if (!this.#isOutOfSpace) this.#handlers.noSpace(error);
-    this.#isOutOfSpace = true;
-  }
-
-  /** Whether a local snapshot is being written. */
-  get isTaking(): boolean {
-    return this.#taking;
-  }
-
-  /** Whether the state machine keeps failing to produce snapshots and the log must not grow further. */
-  get isOverdue(): boolean {
-    return this.#isStateMachineBroken && this.#pace.isOverdue(this.#host.applied);
+    this.#take("compaction");
   }
 
   /**
@@ -197,17 +152,47 @@ export class SnapshotManager {
     this.takeNow();
   }
 
-  #taken(at: Applied, { bytes }: SnapshotMeta): void {
-    this.#missedBy = null;
-    this.#isStateMachineBroken = false;
-    this.#isOutOfSpace = false;
-    this.#pace.taken(at, bytes);
-    this.#receivers.clear();
-  }
-
   /** Retries a failed snapshot. It is called when the disk has space again. */
   retry(): void {
     if (this.#pace.hasMissed) this.takeNow();
+  }
+
+  #take(purpose: Purpose): void {
+    if (this.#taking || this.#receiver.isWriting) return;
+    // A withheld snapshot may be all that the compaction needs, and it frees the disk space of the previous one.
+    if (purpose === "compaction") this.#reportWithheld();
+    const { applied } = this.#host;
+    const { index } = applied;
+    const last = positionAt(this.#state, index);
+    if (last === null) return;
+    this.#taking = true;
+    const configuration = configurationAt(this.#state.log, index);
+    const chunks = this.#host.snapshot();
+    this.#enqueue(async () => {
+      const begunMs = this.#handlers.nowMs();
+      try {
+        if (this.#receiver.isWriting || !this.#mayReplaceLatest(index)) return;
+        const snapshot = await this.#writeSnapshot(applied, last, configuration, chunks);
+        this.#clearFailures();
+        this.#withheld = { snapshot, at: applied };
+        if (purpose === "compaction") this.#reportWithheld();
+        else this.poll(this.#handlers.nowMs());
+      } catch (error) {
+        if (!isRecoverable(error)) throw error;
+        this.#recordFailure(error, begunMs);
+        if (purpose === "compaction") this.#pace.missed(applied);
+      } finally {
+        void chunks.return();
+        this.#taking = false;
+        this.#writing = null;
+      }
+    });
+  }
+
+  /** Returns whether a snapshot that ends at `index` may be written. `snapshot-repair.ts` explains the exception. */
+  #mayReplaceLatest(index: Index): boolean {
+    if (index === this.damaged?.last.index) return this.#state.role.name !== "leader";
+    return index > (this.#store.latest?.last.index ?? 0);
   }
 
   async #writeSnapshot(
@@ -228,74 +213,56 @@ export class SnapshotManager {
     }
   }
 
-  /**
-   * Sends chunks to the follower `to`, which has acknowledged the snapshot up to `offset`. A follower that has made
-   * progress gets a full window of chunks. The first chunk, and a chunk that may have been lost, is sent alone.
-   */
-  sendChunks(to: NodeId, last: LogPosition, offset: number): void {
-    const before = this.#receivers.get(to);
-    const isFurther = before !== undefined && offset > before.offset;
-    if (before === undefined || isFurther) this.#pace.sent(this.#host.applied);
-    let sentTo = isFurther ? Math.max(offset, before.sentTo) : offset;
-    const bytes = this.#store.latest?.bytes ?? 0;
-    const { role } = this.#state;
-    const window = role.name === "leader" ? role.progress.get(to)?.window : undefined;
-    const chunkBytes = Math.min(this.#chunkBytesMax, messageBytes(window));
-    const inFlightBytes = Math.min(CHUNKS_IN_FLIGHT_MAX * this.#chunkBytesMax, windowBytes(window));
-    const end = isFurther ? Math.min(bytes, offset + inFlightBytes) : offset + 1;
-    for (; sentTo < end; sentTo += chunkBytes) this.#sendChunk(to, last, sentTo, chunkBytes);
-    this.#receivers.set(to, { offset, sentTo });
+  #recordFailure(error: GraftError, begunMs: number): void {
+    this.#missedBy = error;
+    this.#repairAtMs = retryTimeMs(begunMs, this.#handlers.nowMs());
+    this.#isStateMachineBroken = !isDiskFull(error);
+    if (this.#isStateMachineBroken) this.#handlers.missed(error);
+    else this.#reportNoSpace(error);
   }
 
-  /** Reads and sends one chunk, unless the snapshot has been replaced or this node is no longer the leader. */
-  #sendChunk(to: NodeId, last: LogPosition, offset: number, chunkBytes: number): void {
-    const { term } = this.#state;
-    this.#enqueue(async () => {
-      const { latest } = this.#store;
-      if (latest === null || latest.last.index !== last.index) return;
-      const data = await this.#store.read(offset, chunkBytes);
-      if (this.#state.role.name !== "leader" || this.#state.term !== term) return;
-      const { configuration, bytes } = latest;
-      const body = { type: "installSnapshot", last, configuration, totalBytes: bytes, offset, data } as const;
-      this.#handlers.send({ from: this.#state.self, to, term, body });
-    });
+  #reportNoSpace(error: GraftError): void {
+    if (!this.#isOutOfSpace) this.#handlers.noSpace(error);
+    this.#isOutOfSpace = true;
+  }
+
+  #clearFailures(): void {
+    this.#missedBy = null;
+    this.#isStateMachineBroken = false;
+    this.#isOutOfSpace = false;
+  }
+
+  // The core learns of a new snapshot.
+
+  /** Reports a withheld snapshot once no follower needs the previous one. Call this after each batch of steps. */
+  poll(nowMs: number): void {
+    if (this.#withheld === null || this.#sender.isNeededToReach(this.#withheld.at.index, nowMs)) return;
+    this.#reportWithheld();
+  }
+
+  #reportWithheld(): void {
+    if (this.#withheld === null) return;
+    const { snapshot, at } = this.#withheld;
+    this.#adopt(snapshot, at);
+    this.#handlers.push({ type: "snapshotSaved", snapshot });
+  }
+
+  /** Makes the latest snapshot the one that is sent to followers, and from which the next interval counts. */
+  #adopt({ bytes }: SnapshotMeta, at: Applied): void {
+    this.#withheld = null;
+    this.#pace.taken(at, bytes);
+    this.#sender.offerLatest();
+  }
+
+  // Snapshots are sent, received, restored and backed up.
+
+  sendChunks(to: NodeId, last: LogPosition, offset: number): void {
+    this.#sender.sendChunks(to, last, offset);
   }
 
   saveChunk(chunk: InstallSnapshot): void {
     const { term } = this.#state;
-    this.#enqueue(async () => {
-      const { latest } = this.#store;
-      // The chunk comes from another leader and was queued before the latest snapshot was complete.
-      if (latest !== null && latest.last.index > chunk.last.index) return;
-      // The chunk was still in flight when its leader started to send a newer snapshot.
-      if (this.#arriving?.term === term && this.#arriving.last.index > chunk.last.index) return;
-      if (latest?.last.index === chunk.last.index) {
-        this.#handlers.push({ type: "snapshotReceived", snapshot: latest }); // The last chunk was resent.
-        return;
-      }
-      try {
-        await this.#writeChunk(term, chunk);
-      } catch (error) {
-        if (!isDiskFull(error)) throw error;
-        this.#reportNoSpace(error);
-        const arriving = this.#arriving;
-        this.#arriving = null;
-        await arriving?.sink.abort();
-      }
-    });
-  }
-
-  async #writeChunk(term: Term, chunk: InstallSnapshot): Promise<void> {
-    const sink = await this.#sinkFor(term, chunk);
-    if (chunk.offset === sink.offset) await sink.write(chunk.data);
-    if (sink.offset < chunk.totalBytes) {
-      this.#handlers.push({ type: "snapshotChunkSaved", last: chunk.last, offset: sink.offset });
-      return;
-    }
-    const snapshot = await sink.commit();
-    this.#arriving = null;
-    this.#taken({ index: snapshot.last.index, bytes: this.#host.applied.bytes }, snapshot);
-    this.#handlers.push({ type: "snapshotReceived", snapshot });
+    this.#enqueue(() => this.#receiver.saveChunk(term, chunk));
   }
 
   /** Restores the state machine from the latest snapshot, and then reports the snapshot's entries as applied. */
@@ -309,24 +276,92 @@ export class SnapshotManager {
     });
   }
 
-  async #sinkFor(term: Term, { last, configuration }: InstallSnapshot): Promise<SnapshotSink> {
-    const arriving = this.#arriving;
-    if (arriving !== null && arriving.term === term && arriving.last.index === last.index) return arriving.sink;
-    const sink = await this.#store.begin(last, configuration);
-    this.#arriving = { term, last, sink };
-    return sink;
+  /**
+   * Pins a snapshot that covers the applied entry `index`, and takes one if necessary.
+   * @throws GraftError DISK_FULL, SNAPSHOT_FAILED or OVERLOADED
+   */
+  async pinCovering(index: Index): Promise<PinnedSnapshot> {
+    const isCovered = (): boolean => this.damaged === null && (this.#store.latest?.last.index ?? -1) >= index;
+    // A snapshot that is being written may end before `index`, and keeps a newer one from starting.
+    if (!isCovered() && this.#taking) await this.#queue;
+    if (!isCovered()) {
+      this.#take("backup");
+      await this.#queue;
+    }
+    if (isCovered()) return this.#noticingDamage(this.#store.pin());
+    const reason = "the node cannot take a snapshot now";
+    throw this.#missedBy ?? reasonError("OVERLOADED", reason);
   }
 
   #enqueue(work: () => Promise<void>): void {
     this.#queue = this.#queue.then(work).catch((error: unknown) => this.#handlers.failed(error));
   }
+
+  // A read finds damage.
+
+  /** The latest snapshot if it is known to be damaged, and otherwise null. */
+  get damaged(): SnapshotMeta | null {
+    const { latest } = this.#store;
+    return latest !== null && this.#unreadable.has(latest) ? latest : null;
+  }
+
+  /** Writes a snapshot in place of the damaged one, unless it is too early for that. */
+  replaceDamaged(nowMs: number): void {
+    if (nowMs < this.#repairAtMs || this.#host.hasBacklog) return;
+    if (this.#mayReplaceLatest(this.#host.appliedIndex)) this.#take("repair");
+  }
+
+  #noticingDamage(pinned: PinnedSnapshot): PinnedSnapshot {
+    const failed = (error: unknown): never => {
+      if (!isDamage(error)) throw error;
+      this.#recordDamage(pinned.meta, error);
+      throw reasonError("SNAPSHOT_UNREADABLE", DAMAGED_BACKUP);
+    };
+    return { ...pinned, read: (offset, length) => pinned.read(offset, length).catch(failed) };
+  }
+
+  /** Windows and SMB shares may not keep a replaced file readable. The transfer then starts over with the latest. */
+  #sendFailed(snapshot: SnapshotMeta, error: unknown): void {
+    if (isDamage(error)) this.#recordDamage(snapshot, error);
+    else if (snapshot !== this.#store.latest) this.#unreadable.add(snapshot);
+    else throw error;
+  }
+
+  #recordDamage(snapshot: SnapshotMeta, error: GraftError): void {
+    if (!this.#unreadable.has(snapshot)) this.#handlers.damaged(error);
+    this.#unreadable.add(snapshot);
+  }
+
+  // The other parts of the driver ask for the state of the work.
+
+  /** The applied entries after the latest snapshot, which the log keeps in memory. */
+  get sinceLatest(): { readonly entries: number; readonly bytes: number } {
+    return this.#pace.sinceTaken(this.#host.applied);
+  }
+
+  get latestBytes(): number {
+    return this.#store.latest?.bytes ?? 0;
+  }
+
+  get writtenBytes(): number {
+    return this.#writing?.offset ?? 0;
+  }
+
+  /** Whether the node needs the leader's snapshot, and has no space for it. */
+  get lacksSpaceToReceive(): boolean {
+    return this.#receiver.lacksSpace;
+  }
+
+  /** Whether a local snapshot is being written. */
+  get isTaking(): boolean {
+    return this.#taking;
+  }
+
+  /** Whether the state machine keeps failing to produce snapshots and the log must not grow further. */
+  get isOverdue(): boolean {
+    return this.#isStateMachineBroken && this.#pace.isOverdue(this.#host.applied);
+  }
 }
-
-const isDiskFull = (error: unknown): error is GraftError => isGraftError(error) && error.code === "DISK_FULL";
-
-/** Returns whether the error only fails this snapshot. Any other error stops the node. */
-const isRecoverable = (error: unknown): error is GraftError =>
-  isDiskFull(error) || (isGraftError(error) && error.code === "SNAPSHOT_FAILED");
 
 /** Yields the data of the latest snapshot from its beginning. */
 export async function* latestChunks(store: Pick<SnapshotStore, "read">): AsyncIterable<Uint8Array> {

@@ -47,6 +47,15 @@ const MISSED_TIMES = 4;
 export const isWritingBehind = (begun: Applied, now: Applied, writtenBytes: number): boolean =>
   writtenBytes < WRITING_TIMES * Math.max(now.bytes - begun.bytes, ENTRY_BYTES * (now.index - begun.index));
 
+/** The pause after a write that found no space, in multiples of the time that the write took, and its bounds. */
+const RETRY_PAUSE = { times: 10, minMs: 1000, maxMs: 30_000 };
+
+/** Returns when a failed attempt to write a whole snapshot may be repeated. Each attempt may fill the disk. */
+export function retryTimeMs(begunMs: number, failedMs: number): number {
+  const { times, minMs, maxMs } = RETRY_PAUSE;
+  return failedMs + Math.min(Math.max(times * (failedMs - begunMs), minMs), maxMs);
+}
+
 export class SnapshotPace {
   readonly #every: number;
   #bytes = 0;

@@ -67,6 +67,7 @@ class Fixture {
       failed: (error) => this.failures.push(error),
       missed: (error) => this.missed.push(error),
       noSpace: (error) => this.noSpace.push(error.code),
+      damaged: (error) => this.failures.push(error),
       afterInput: (callback) => setImmediate(callback),
       nowMs: () => this.nowMs,
     };
@@ -414,12 +415,55 @@ describe("a received snapshot that finds no space", () => {
     await settled();
     expect(fixture.noSpace).toEqual(["DISK_FULL"]);
     fixture.store.full = false;
+    fixture.nowMs += 1000;
     fixture.manager.saveChunk(chunkOf(data, 4, 8));
     await settled();
     expect(fixture.offset).toBe(0);
     fixture.manager.saveChunk(chunkOf(data, 0, data.length));
     await settled();
     expect(fixture.events.at(-1)).toMatchObject({ type: "snapshotReceived" });
+  });
+
+  async function outOfSpace(): Promise<{ fixture: Fixture; resend: () => Promise<void> }> {
+    const fixture = new Fixture();
+    const resend = (): Promise<void> => {
+      fixture.manager.saveChunk(chunkOf(new Uint8Array(10), 0, 4, 50));
+      return settled();
+    };
+    fixture.store.full = true;
+    await resend();
+    fixture.store.journal.length = 0;
+    return { fixture, resend };
+  }
+
+  test.each([
+    [0, 1000],
+    [500, 5000],
+    [60_000, 30_000],
+  ])("is checked for space again after a check of %d ms and a pause of %d ms", async (checkMs, pauseMs) => {
+    const { fixture, resend } = await outOfSpace();
+    let checks = 0;
+    fixture.store.hasSpaceFor = async () => {
+      checks += 1;
+      fixture.nowMs += checkMs;
+      return false;
+    };
+    const counts: number[] = [];
+    for (const ms of [999, 1, pauseMs - 1, 1]) {
+      fixture.nowMs += ms;
+      await resend();
+      counts.push(checks);
+    }
+    expect(counts).toEqual([0, 1, 1, 2]);
+    expect([fixture.store.journal, fixture.events]).toEqual([[], []]);
+  });
+
+  test("no longer counts as a lack of space once the node has caught up from the log", async () => {
+    const { fixture } = await outOfSpace();
+    fixture.applyTo(49);
+    expect(fixture.manager.lacksSpaceToReceive).toBe(true);
+    fixture.applyTo(50);
+    expect(fixture.manager.lacksSpaceToReceive).toBe(false);
   });
 });
 

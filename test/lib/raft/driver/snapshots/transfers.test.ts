@@ -1,0 +1,121 @@
+/** A snapshot crosses the network once, also beside backups and when it does not fit. */
+import { describe, expect, test } from "vitest";
+import { compactedCluster, fillDisk, flipBit, STATE_BYTES } from "./file-cluster.ts";
+
+describe("a follower whose disk is too small for the leader's snapshot", () => {
+  test.each([
+    ["its first megabyte", 1000],
+    ["its last bytes", STATE_BYTES],
+  ])("lacks space for %s, reports a full disk, takes no more of it, and catches up later", async (_, freeBytes) => {
+    const { rig, sent, start, until, catchUp } = await compactedCluster();
+    const joiner = await start("n3");
+    fillDisk(joiner, freeBytes);
+    await until(() => joiner.driver.report().diskFull);
+    await rig.pass(10);
+    sent.clear();
+    for (let polls = 0; polls < 25; polls += 1) {
+      await rig.pass(100);
+      expect(joiner.driver.report().diskFull).toBe(true);
+    }
+    expect([...sent.values()][0]).toBeLessThan(STATE_BYTES / 5);
+    expect(joiner.files.names("/data")).toEqual([]);
+    joiner.files.failOperation = null;
+    await catchUp(joiner);
+    expect(joiner.driver.report().diskFull).toBe(false);
+  });
+});
+
+test("a node whose own snapshot does not fit reports no full disk, and stores entries", async () => {
+  const { follower, write, catchUp, backUp } = await compactedCluster();
+  fillDisk(follower, 1000);
+  await write("first");
+  await expect(backUp(follower)).rejects.toMatchObject({ code: "DISK_FULL" });
+  await write("second");
+  await catchUp(follower);
+  expect(follower.driver.report().diskFull).toBe(false);
+});
+
+describe("backups of the leader during a transfer", () => {
+  /** The transfer has begun and is held up, and the leader has since written snapshots for two backups. */
+  async function interrupted() {
+    const cluster = await compactedCluster();
+    const { rig, leader, sent, start, until, write, backUp } = cluster;
+    const original = await backUp(leader);
+    await original.release();
+    const joiner = await start("n3");
+    await until(() => sent.size > 0);
+    await rig.pass(4);
+    rig.isolated.add("n3");
+    let written = 0;
+    for (const text of ["first", "second"]) {
+      written = await write(text);
+      const pinned = await backUp(leader);
+      expect(pinned.meta.last.index).toBe(written);
+      expect(Buffer.from(await pinned.read(pinned.meta.bytes - 20, 20)).toString()).toContain(text);
+      await pinned.release();
+    }
+    return { ...cluster, joiner, written, original };
+  }
+
+  test("hold every acknowledged write, and the follower gets only the first snapshot", async () => {
+    const { rig, leader, joiner, index, written, original, sent, until, catchUp } = await interrupted();
+    rig.isolated.clear();
+    await catchUp(joiner);
+    expect([...sent.keys()]).toEqual([index]);
+    expect(sent.get(index)).toBeLessThan(1.2 * STATE_BYTES);
+    await until(() => leader.state.log.base.index === written);
+    await expect(original.read(0, 1)).rejects.toMatchObject({ code: "STORAGE_FAILED" });
+  });
+
+  test("keep the previous snapshot for 30 s when the follower is gone", async () => {
+    const { rig, leader, index, written } = await interrupted();
+    rig.clock.pass(29_000);
+    await rig.pass(1);
+    expect(leader.state.log.base.index).toBe(index);
+    rig.clock.pass(1000);
+    await rig.pass(1);
+    expect(leader.state.log.base.index).toBe(written);
+  });
+
+  test("do not delay a compaction that cannot wait", async () => {
+    const { rig, leader, joiner, written, catchUp } = await interrupted();
+    leader.driver.takeSnapshot();
+    await rig.pass(1);
+    expect(leader.state.log.base.index).toBe(written);
+    rig.isolated.clear();
+    await catchUp(joiner);
+  });
+
+  test("make the transfer start over if the file system does not keep the replaced file readable", async () => {
+    const { rig, leader, start, sent, index, until, write, backUp, catchUp } = await compactedCluster();
+    const open = leader.files.open.bind(leader.files);
+    let opened = 0;
+    leader.files.open = async (path, mode) => {
+      const [file, number] = [await open(path, mode), ++opened];
+      return { ...file, read: (...at) => (number < opened ? Promise.reject(new Error("EBADF")) : file.read(...at)) };
+    };
+    await write("first");
+    await backUp(leader);
+    const joiner = await start("n3");
+    await until(() => sent.size > 0);
+    rig.isolated.add("n3");
+    await write("second");
+    await backUp(leader);
+    rig.isolated.clear();
+    await catchUp(joiner);
+    expect([[...sent.keys()], leader.stopped]).toEqual([[index + 1, index + 2], []]);
+  });
+
+  test("let the leader send the backup's snapshot if the previous one is damaged", async () => {
+    const { rig, leader, start, sent, index, errors, until, write, backUp, catchUp } = await compactedCluster();
+    flipBit(leader, STATE_BYTES - 10);
+    const joiner = await start("n3");
+    await until(() => sent.size > 0);
+    rig.isolated.add("n3");
+    const written = await write("first");
+    await backUp(leader);
+    rig.isolated.clear();
+    await catchUp(joiner);
+    expect([[...sent.keys()], errors.length]).toEqual([[index, written], 1]);
+  });
+});
