@@ -77,8 +77,8 @@ export class SimulatedNode {
   /** Whether this instance found its disk full, which allows the node to refuse to start, but not to stop. */
   metFullDisk = false;
   /**
-   * Whether the disk was damaged while the node was down, which allows the node to refuse to start. A successful start
-   * clears the flag.
+   * Whether the disk was damaged, which allows the node to refuse to start, or to stop while it installs a snapshot. A
+   * successful start clears the flag.
    */
   isDamaged = false;
   /** While this is set, the operator does not restart the node. */
@@ -370,7 +370,11 @@ export class SimulatedNode {
     const code = isGraftError(error) ? error.code : "none";
     trace.write(`${instance.name} has stopped: ${code}`);
     if (instance === this.#instance && error !== null) this.stopCode = code;
-    const isExpected = error === null || (code === "STORAGE_FAILED" && this.mayFail);
+    const wasInstalling = instance.driver?.stateIndex === null;
+    const isExpected =
+      error === null ||
+      (code === "STORAGE_FAILED" && this.mayFail) ||
+      (code === "LOG_DAMAGED" && this.isDamaged && wasInstalling);
     if (!isExpected && this.#surroundings.scripted?.mayStopWith.has(code) !== true)
       checkers.report("stopped", `${instance.name} stops: ${String(error)}`);
     if (instance !== this.#instance) return;

@@ -5,7 +5,9 @@
  */
 import { decodeSegmentHeader, findBatches } from "../../../lib/storage/segment.ts";
 import { isSegmentName } from "../../../lib/storage/segment-file.ts";
+import { SNAPSHOT_NAME, UNFINISHED_SNAPSHOT_NAME } from "../../../lib/storage/snapshots.ts";
 import { diskError } from "../environment/disk.ts";
+import { cutLink } from "../environment/link-conditions.ts";
 import type { SimulatedNode } from "../environment/node.ts";
 import { type FaultTable, type FaultTools, mendDisk } from "./tools.ts";
 
@@ -14,6 +16,8 @@ interface Place {
   /** The prefix of the file in which any byte may be damaged. */
   readonly bytes: Buffer;
 }
+
+const SNAPSHOT_NAMES = [SNAPSHOT_NAME, UNFINISHED_SNAPSHOT_NAME];
 
 export function diskFaults(tools: FaultTools): FaultTable {
   const { rng, cluster, loop } = tools;
@@ -70,28 +74,59 @@ export function diskFaults(tools: FaultTools): FaultTable {
     victim.die("power");
     const place = placeOf(victim);
     if (place === null) return `${victim.id}, and nothing to damage`;
-    const { path, bytes } = place;
-    const at = rng.below(bytes.length);
-    victim.files.corrupt(path, at, Uint8Array.of((bytes[at] ?? 0) ^ (1 << rng.below(8))));
     victim.isDamaged = true;
+    return flipBitIn(victim, place);
+  }
+
+  function flipBitIn({ files }: SimulatedNode, { path, bytes }: Place): string {
+    const at = rng.below(bytes.length);
+    files.corrupt(path, at, Uint8Array.of((bytes[at] ?? 0) ^ (1 << rng.below(8))));
     return `${path} at ${at}`;
   }
 
-  const snapshotOf = ({ id, files }: SimulatedNode): Place | null => {
-    const path = `/data/${id}/snapshot.dat`;
-    return files.names(`/data/${id}`).includes("snapshot.dat") ? { path, bytes: files.contents(path) } : null;
+  /**
+   * Flips bits in the files of a running voter now and then. A follower is cut off at first, so that a snapshot is sent
+   * meanwhile. In the end the voter is killed, and its next start checks the files that nothing has read.
+   */
+  function decayDisk(): string | null {
+    const { leader } = cluster;
+    if (leader === null || !cluster.canSpareADisk()) return null;
+    const voters = cluster.voters();
+    const laggard = rng.pick(voters.filter((voter) => voter !== leader));
+    const victim = voters.includes(leader) && rng.chance(0.7) ? leader : laggard;
+    const { instance } = victim;
+    const forMs = tools.timeoutsMs(2, 8);
+    const endsAtMs = loop.nowMs + forMs;
+    tools.applyRules([cutLink(null, laggard.id)], forMs / 2);
+    victim.isDamaged = true;
+    const decay = (): void => {
+      if (victim.instance !== instance) return;
+      if (tools.isCalm || loop.nowMs >= endsAtMs) return victim.die("kill");
+      // The last batch may not be durable yet, so the one before it may still become the last.
+      const place = rng.chance(0.02) ? segmentOf(victim, 2) : snapshotOf(victim, rng.pick(SNAPSHOT_NAMES));
+      if (place !== null) flipBitIn(victim, place);
+      loop.after(tools.timing.heartbeatMs * rng.scaled(0.2, 2), decay);
+    };
+    decay();
+    return `${victim.id}, while ${laggard.id} lags`;
+  }
+
+  const snapshotOf = ({ id, files }: SimulatedNode, name = SNAPSHOT_NAME): Place | null => {
+    const path = `/data/${id}/${name}`;
+    const bytes = files.names(`/data/${id}`).includes(name) ? files.contents(path) : null;
+    return bytes === null || bytes.length === 0 ? null : { path, bytes };
   };
 
   /**
-   * Picks a segment, without its last batch. Damage to the last batch cannot be distinguished from a torn write
-   * (`storage/recovery.ts`), so its acknowledged entries would be lost silently.
+   * Picks a segment, without its last `spared` batches. Damage to the last batch cannot be distinguished from a torn
+   * write (`storage/recovery.ts`), so its acknowledged entries would be lost silently.
    */
-  const segmentOf = ({ id, files }: SimulatedNode): Place | null => {
+  const segmentOf = ({ id, files }: SimulatedNode, spared = 1): Place | null => {
     const found = files.names(`/data/${id}`).flatMap((name) => {
       if (!isSegmentName(name)) return [];
       const path = `/data/${id}/${name}`;
       const bytes = files.contents(path);
-      const end = lastBatchAt(bytes);
+      const end = lastBatchesAt(bytes, spared);
       return end === null ? [] : [{ path, bytes: bytes.subarray(0, end) }];
     });
     return found.length === 0 ? null : rng.pick(found);
@@ -104,16 +139,18 @@ export function diskFaults(tools: FaultTools): FaultTable {
     lostDisk: loseDisk,
     damagedSnapshot: () => flipBit(snapshotOf),
     damagedLog: () => flipBit(segmentOf),
+    decayingDisk: decayDisk,
   };
 }
 
 /**
- * Returns the offset of the last batch of the segment's current generation, or null if there are fewer than two
- * batches.
+ * Returns the offset of the last `count` batches of the segment's current generation, or null if no batch precedes
+ * them.
  */
-function lastBatchAt(segment: Buffer): number | null {
+function lastBatchesAt(segment: Buffer, count: number): number | null {
   const header = decodeSegmentHeader(segment);
   if (header.type !== "valid") return null;
   const batches = [...findBatches(segment, 0)].filter(({ generation }) => generation === header.generation);
-  return batches.length < 2 ? null : Math.max(...batches.map(({ position }) => position));
+  const positions = batches.map(({ position }) => position).sort((a, b) => a - b);
+  return positions.length <= count ? null : (positions.at(-count) ?? null);
 }
