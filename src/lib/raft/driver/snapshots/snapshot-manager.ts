@@ -109,6 +109,7 @@ export class SnapshotManager {
       store,
       chunkBytesMax,
       enqueue: (work) => this.#enqueue(work),
+      nowMs: () => handlers.nowMs(),
       send: (message) => handlers.send(message),
       progressed: () => this.#pace.sent(host.applied),
       isReadable: (snapshot) => !this.#unreadable.has(snapshot),

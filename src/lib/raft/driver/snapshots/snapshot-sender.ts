@@ -15,13 +15,15 @@ import type { PinnedSnapshot, SnapshotStore } from "../../ports/snapshots.ts";
 /** The most chunks in flight to one follower. Its send window may allow fewer and smaller ones. */
 const CHUNKS_IN_FLIGHT_MAX = 8;
 
-/** A replaced snapshot is not kept for a follower that has been silent for this long. */
-const SILENCE_MS_MAX = 30_000;
+/** A replaced snapshot is not kept for a follower that has stalled for this long. */
+const STALL_MS_MAX = 30_000;
 
 interface Transfer {
   /** The follower has acknowledged all bytes before this offset. */
   readonly offset: number;
   readonly sentTo: number;
+  /** When the transfer began or last advanced. */
+  readonly advancedAtMs: number;
 }
 
 export interface SnapshotSenderDeps {
@@ -30,6 +32,7 @@ export interface SnapshotSenderDeps {
   readonly chunkBytesMax: number;
   /** Runs `work` after all earlier operations on the store. */
   enqueue(work: () => Promise<void>): void;
+  nowMs(): number;
   send(message: Message): void;
   /** Called when a transfer begins or advances. */
   progressed(): void;
@@ -62,9 +65,11 @@ export class SnapshotSender {
   isNeededToReach(index: Index, nowMs: number): boolean {
     const { role } = this.#deps.state;
     if (role.name !== "leader" || this.#offered === null || !this.#deps.isReadable(this.#offered.meta)) return false;
-    return [...this.#transfers.keys()].some((id) => {
+    return [...this.#transfers].some(([id, { advancedAtMs }]) => {
       const progress = role.progress.get(id);
-      return progress !== undefined && progress.matchIndex < index && nowMs - progress.answeredMs < SILENCE_MS_MAX;
+      if (progress === undefined || progress.matchIndex >= index) return false;
+      const activeAtMs = progress.mode === "snapshot" ? advancedAtMs : progress.answeredMs;
+      return nowMs - activeAtMs < STALL_MS_MAX;
     });
   }
 
@@ -76,7 +81,8 @@ export class SnapshotSender {
     const { state, chunkBytesMax } = this.#deps;
     const before = this.#transfers.get(to);
     const isFurther = before !== undefined && offset > before.offset;
-    if (before === undefined || isFurther) this.#deps.progressed();
+    const hasAdvanced = before === undefined || isFurther;
+    if (hasAdvanced) this.#deps.progressed();
     let sentTo = isFurther ? Math.max(offset, before.sentTo) : offset;
     const bytes = this.#offered?.meta.bytes ?? 0;
     const window = state.role.name === "leader" ? state.role.progress.get(to)?.window : undefined;
@@ -84,7 +90,7 @@ export class SnapshotSender {
     const inFlightBytes = Math.min(CHUNKS_IN_FLIGHT_MAX * chunkBytesMax, windowBytes(window));
     const end = isFurther ? Math.min(bytes, offset + inFlightBytes) : offset + 1;
     for (; sentTo < end; sentTo += chunkBytes) this.#sendChunk(to, last, sentTo, chunkBytes);
-    this.#transfers.set(to, { offset, sentTo });
+    this.#transfers.set(to, { offset, sentTo, advancedAtMs: hasAdvanced ? this.#deps.nowMs() : before.advancedAtMs });
   }
 
   /** Reads and sends one chunk, unless another snapshot is offered by then or this node is no longer the leader. */

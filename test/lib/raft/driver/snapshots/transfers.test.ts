@@ -16,8 +16,8 @@ describe("a follower whose disk is too small for the leader's snapshot", () => {
     for (let polls = 0; polls < 25; polls += 1) {
       await rig.pass(100);
       expect(joiner.driver.report().diskFull).toBe(true);
+      expect([...sent.values()][0]).toBeLessThan(STATE_BYTES / 5);
     }
-    expect([...sent.values()][0]).toBeLessThan(STATE_BYTES / 5);
     expect(joiner.files.names("/data")).toEqual([]);
     joiner.files.failOperation = null;
     await catchUp(joiner);
@@ -67,15 +67,21 @@ describe("backups of the leader during a transfer", () => {
     await expect(original.read(0, 1)).rejects.toMatchObject({ code: "STORAGE_FAILED" });
   });
 
-  test("keep the previous snapshot for 30 s when the follower is gone", async () => {
-    const { rig, leader, index, written } = await interrupted();
-    rig.clock.pass(29_000);
-    await rig.pass(1);
-    expect(leader.state.log.base.index).toBe(index);
-    rig.clock.pass(1000);
-    await rig.pass(1);
-    expect(leader.state.log.base.index).toBe(written);
-  });
+  test.each(["is gone", "answers but has no space"])(
+    "keep the previous snapshot for 30 s if the follower %s",
+    async (how) => {
+      const { rig, leader, joiner, index, written } = await interrupted();
+      fillDisk(joiner, 0);
+      if (how !== "is gone") rig.isolated.clear();
+      await rig.pass(300);
+      rig.clock.pass(29_000);
+      await rig.pass(1);
+      expect(leader.state.log.base.index).toBe(index);
+      rig.clock.pass(1100);
+      await rig.pass(1);
+      expect(leader.state.log.base.index).toBe(written);
+    },
+  );
 
   test("do not delay a compaction that cannot wait", async () => {
     const { rig, leader, joiner, written, catchUp } = await interrupted();
