@@ -5,8 +5,8 @@
  * - A chunk is written only at the offset where the previous chunk ended, and the reply always reports that offset.
  * - Chunks from two leaders are never combined. Their snapshots of one position hold the same state, but their bytes
  *   may differ.
- * - After a snapshot did not fit on the disk, no chunk is answered until there is space for the whole snapshot. A leader
- *   of any version meanwhile repeats only one small chunk, and these chunks trigger the checks for space.
+ * - After a snapshot did not fit on the disk, no chunk is answered until there is space for the whole snapshot. A
+ *   leader of any version meanwhile repeats only one small chunk, and these chunks trigger the checks for space.
  */
 import type { GraftError } from "../../../errors.ts";
 import type { Event } from "../../core/event.ts";

@@ -97,7 +97,8 @@ describe("backups of the leader during a transfer", () => {
     const open = leader.files.open.bind(leader.files);
     let opened = 0;
     leader.files.open = async (path, mode) => {
-      const [file, number] = [await open(path, mode), ++opened];
+      const file = await open(path, mode);
+      const number = ++opened;
       return { ...file, read: (...at) => (number < opened ? Promise.reject(new Error("EBADF")) : file.read(...at)) };
     };
     await write("first");
