@@ -23,9 +23,13 @@ import { CommandTrials } from "./requests/command-trials.ts";
 import { PendingProposals } from "./requests/pending-proposals.ts";
 import { SlowVotes } from "./slow-votes.ts";
 import { SnapshotManager } from "./snapshots/snapshot-manager.ts";
+import { SnapshotRepair } from "./snapshots/snapshot-repair.ts";
 
 const NO_SPACE_FOR_SNAPSHOT =
   "the disk has no space for a local or incoming snapshot: the log will grow, or the node will lag, until space is freed";
+
+const damagedSnapshot = ({ values }: GraftError): string =>
+  `${values.file} is damaged at byte ${values.offset}: the node replaces it with a new snapshot of its state in memory; check the disk`;
 
 const LEADERSHIP_NOT_TAKEN = "the disk is full, and the node that was offered leadership did not take over";
 
@@ -44,6 +48,7 @@ export interface DriverHooks {
 interface DiskParts {
   readonly persister: Persister;
   readonly snapshots: SnapshotManager;
+  readonly snapshotRepair: SnapshotRepair;
   readonly diskSpace: DiskSpace;
   readonly slowVotes: SlowVotes;
 }
@@ -75,7 +80,7 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
   const requests = new PendingProposals(state.appliedIndex, nextRequestId);
   const blocks = deps.onBlock === undefined ? null : new AppliedBlocks(state.appliedIndex, deps.onBlock);
   const host = new StateMachineHost(sessions, requests, state.appliedIndex, clock, blocks, deps.applyObserver);
-  const { persister, snapshots, diskSpace, slowVotes } = createDiskParts(deps, hooks, host);
+  const { persister, snapshots, snapshotRepair, diskSpace, slowVotes } = createDiskParts(deps, hooks, host);
   const memory: MemoryGuard | null =
     deps.memory === undefined
       ? null
@@ -108,7 +113,7 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
       reconnects: deps.transport.counters.reconnects,
       memoryPercent: memory?.usage.budgetPercent ?? 0,
     })) ?? null;
-  return { ...parts, admission, persister, slowVotes, handovers, leaderChanges, nextRequestId };
+  return { ...parts, admission, persister, snapshotRepair, slowVotes, handovers, leaderChanges, nextRequestId };
 }
 
 function createDiskParts(deps: DriverDeps, hooks: DriverHooks, host: StateMachineHost): DiskParts {
@@ -121,6 +126,7 @@ function createDiskParts(deps: DriverDeps, hooks: DriverHooks, host: StateMachin
     failed,
     missed: (error: GraftError) => log.error({ code: error.code, err: error }, error.message),
     noSpace: (error: GraftError) => log.warn({ code: error.code, err: error }, NO_SPACE_FOR_SNAPSHOT),
+    damaged: (error: GraftError) => log.error({ code: error.code, ...error.values }, damagedSnapshot(error)),
     afterInput: (callback: () => void) => clock.afterInput(callback),
     nowMs: () => clock.nowMs(),
   };
@@ -144,5 +150,6 @@ function createDiskParts(deps: DriverDeps, hooks: DriverHooks, host: StateMachin
     hooks.transferLeadership(to, "diskFull").catch((err: unknown) => log.info({ err, to }, LEADERSHIP_NOT_TAKEN));
   });
   const diskSpace: DiskSpace = new DiskSpace(deps, persister, snapshots, offers);
-  return { persister, snapshots, diskSpace, slowVotes: new SlowVotes(deps) };
+  const snapshotRepair = new SnapshotRepair({ state, snapshots, push, isDiskFull: () => diskSpace.full });
+  return { persister, snapshots, snapshotRepair, diskSpace, slowVotes: new SlowVotes(deps) };
 }
