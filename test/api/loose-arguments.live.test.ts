@@ -74,7 +74,7 @@ test.each([
   ["5000", 'got "5000",'],
   [5, "got 5,"],
   ["5s", "got 5s,"],
-])("the refusal of the ttlMs %j quotes a string that looks like a number", async (ttlMs, text) => {
+])("the error for the ttlMs %j puts quotes around a string that looks like a number", async (ttlMs, text) => {
   await expect(cluster.connect({ ttlMs: untyped(ttlMs) })).rejects.toMatchObject({
     message: expect.stringContaining(text),
     values: { value: ttlMs },
@@ -84,6 +84,6 @@ test.each([
 test.each([
   ["3", 'got "3",'],
   [0, "got 0,"],
-])("the refusal of the size %j quotes only a string", async (size, text) => {
+])("the error for the size %j puts quotes around the value only if it is a string", async (size, text) => {
   await expect(startCluster({ size: untyped(size) })).rejects.toThrow(text);
 });

@@ -42,7 +42,7 @@ const list = [skipping(record({ prefix: absent(text()), ...listOptions }), "unde
 
 const duration = absent(number());
 const faultOptions = absent(record({ forMs: duration, force: tolerating(absent(flag()), "NaN") }));
-/** A duration, or options. */
+/** The lifetime of a fault, which is given as a duration or as an object of options. */
 const lifetime = skipping(faultOptions, "number");
 const chance = only(0.1);
 const change = record({ type: only("remove"), id: nodeId });

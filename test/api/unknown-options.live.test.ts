@@ -93,12 +93,12 @@ test.each<[string, (options: object) => Promise<unknown>]>([
   ["count", (options) => call(client.kv, "count", options)],
   ["watch", (options) => firstBatch(call(client.kv, "watch", options))],
   ["mirror", (options) => closed(call(client.kv, "mirror", options))],
-])("%s warns once of each name for a timeout, and is made", async (name, action) => {
+])("%s warns once for each unsupported timeout option, and still succeeds", async (name, action) => {
   const warnings = await warningsOf(() => action({ timeout: 1, timeoutMs: 1, callTimeoutMs: 1 }));
   expect(warnings).toEqual([`timeout of ${name}`, `timeoutMs of ${name}`, `callTimeoutMs of ${name}`]);
 });
 
-test("the options beside a timeout still apply, also to JSON values", async () => {
+test("other options still apply beside an ignored timeout, also for JSON values", async () => {
   const json = client.kv.json("json/", ANY);
   await warningsOf(async () => {
     await call(json, "put", "a", 1, { ttlMs: 600_000, timeoutMs: 1 });

@@ -173,7 +173,7 @@ describe.each(Object.keys(PUBLIC_API) as Owner[])("%s", (owner) => {
     expect(new Set(rows.map(([row]) => withoutNote(row)))).toEqual(new Set(methods));
   });
 
-  test.each(rows)("%s", { timeout: 120_000 }, async (row, described) => {
+  test.each(rows)("%s refuses each wrong argument with a GraftError", { timeout: 120_000 }, async (row, described) => {
     const parameters = typeof described === "function" ? described(environment) : described;
     const problems: string[] = [];
     for (const call of callsFor(parameters)) {

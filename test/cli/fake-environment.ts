@@ -1,6 +1,4 @@
-/**
- * A process, a terminal and a cluster for tests: time passes, signals come and nodes change only when the test says so.
- */
+/** A fake process, terminal and cluster. The test decides when time passes, signals arrive and nodes change. */
 import { EventEmitter } from "node:events";
 import { PassThrough } from "node:stream";
 import type { EnvVars } from "../../src/cli/args/env-vars.ts";
@@ -43,7 +41,7 @@ export class FakeStream extends EventEmitter implements OutputStream {
   }
 }
 
-/** Keys as they are pressed. */
+/** The standard input of a terminal, on which the test presses keys. */
 export class FakeKeyboard extends PassThrough {
   readonly isTTY: boolean;
   raw = false;
@@ -160,7 +158,7 @@ export class FakeCluster implements RunningCluster {
   replace = (): Promise<void> => Promise.resolve();
   keyValue: RunningCluster["keyValue"] = () => Promise.reject(new Error("no keys were expected"));
 
-  /** How chaos ends. */
+  /** A test that runs chaos replaces this function. */
   chaos: RunningCluster["chaos"] = () => Promise.reject(new Error("no chaos was expected"));
 
   kill(): void {
@@ -178,7 +176,7 @@ export interface FakeEnvironmentOptions {
   readonly args?: readonly string[];
   readonly env?: EnvVars;
   readonly terminal?: { columns: number; rows: number } | null;
-  /** Somebody can type. Default false. */
+  /** Whether the standard input is a terminal. The default is false. */
   readonly keyboard?: boolean;
 }
 
@@ -194,7 +192,9 @@ export class FakeEnvironment {
   readonly exits = new EventEmitter();
   readonly environment: ClusterCommandEnvironment;
   startOptions: ClusterOptions | null = null;
-  /** What a start comes to; by default, the cluster with its first two events. */
+  /**
+   * Starts the cluster. By default it emits `clusterStarted`, and `nodeStarted` for three nodes. A test may replace it.
+   */
   start: () => Promise<RunningCluster> = () => {
     this.emit({ type: "clusterStarted", size: 3, name: "graft", nats: "nats://127.0.0.1:4222" });
     for (const node of ["n1", "n2", "n3"]) this.emit({ type: "nodeStarted", node });
@@ -247,7 +247,7 @@ export class FakeEnvironment {
     return this.#timers.size;
   }
 
-  /** Lets time pass, timer by timer; promises get their turn after each. */
+  /** Advances the clock one timer at a time, and lets promises settle after each timer. */
   async advance(byMs: number): Promise<void> {
     const untilMs = this.nowMs + byMs;
     for (;;) {

@@ -1,6 +1,6 @@
 /**
- * As much of a terminal as the live view uses: lines, CUU, CUF, EL, ED, and cursor visibility.
- * Anything else is an error.
+ * Emulates the part of a terminal that the live view uses: lines, cursor movement (CUU, CUF), erasing (EL, ED) and
+ * cursor visibility. Any other escape sequence is an error.
  */
 export class FakeTerminal {
   cursorVisible = true;
@@ -17,7 +17,7 @@ export class FakeTerminal {
     for (const [part] of text.matchAll(/\p{Cc}\[[?\d;]*[A-Za-z]|\r|\n|\P{Cc}+/gu)) this.#perform(part);
   }
 
-  /** From 0, both. */
+  /** The row and the column both count from 0. */
   get cursor(): { readonly row: number; readonly column: number } {
     return { row: this.#row, column: this.#column };
   }
@@ -45,7 +45,7 @@ export class FakeTerminal {
     return this.#lines[this.#row] ?? "";
   }
 
-  /** With ONLCR, as terminals are set: down and to the left. */
+  /** A line feed also returns the cursor to column 0, as on a terminal with the usual setting ONLCR. */
   #feed(): void {
     this.#row += 1;
     this.#column = 0;

@@ -36,7 +36,7 @@ describe("the width of a text", () => {
     );
   });
 
-  test("a padded text has the width asked for, or its own", () => {
+  test("a padded text has the requested width, or its own width if that is greater", () => {
     fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), fc.nat(20), (text, columns) => {
         expect(textWidth(padEndTo(text, columns))).toBe(Math.max(columns, textWidth(text)));
@@ -47,7 +47,7 @@ describe("the width of a text", () => {
 });
 
 describe("a line of spans", () => {
-  test("is cut to the columns that there are, an ellipsis last", () => {
+  test("is cut to the available columns, and ends with an ellipsis", () => {
     const line = [span("n1", "bold"), span("  领导者", "green")];
     expect(spansText(clipSpans(line, 10), false)).toBe("n1  领导者");
     expect(spansText(clipSpans(line, 9), false)).toBe("n1  领导…");

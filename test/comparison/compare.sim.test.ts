@@ -16,7 +16,7 @@ test("a table marks fewer completed ticks and more deaths, but neither a gain no
   ]);
 });
 
-test("the ledger tells a tick that was given up from one that was skipped or still runs", () => {
+test("the ledger distinguishes a tick that was given up from one that was skipped or still runs", () => {
   const ledger = new Ledger(0);
   ledger.beginRun("job", 1000, "a", 1000);
   ledger.beginRun("job", 1000, "b", 1500).isComplete = true;
@@ -34,7 +34,7 @@ test("the ledger tells a tick that was given up from one that was skipped or sti
   });
 });
 
-test("a client whose dead replicas keep their shards for longer is told apart from today's", async () => {
+test("the comparison detects a client whose dead replicas keep their shards longer than today's client", async () => {
   const releases = [
     { version: "faster", graftOver: (deps) => graftOver({ ...deps, ttlMs: 2000 }) },
     { version: "same", graftOver },

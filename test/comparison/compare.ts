@@ -6,7 +6,7 @@ import { STORIES } from "./stories.ts";
 
 export { STORIES };
 
-/** Two versions draw different random numbers, so a smaller part of a figure than this means nothing. */
+/** Two versions draw different random numbers, so a relative difference below this value is noise. */
 const TOLERANCE = 0.1;
 /** A count of completed ticks varies far less. */
 const TOLERANCE_OF_COMPLETED = 0.01;

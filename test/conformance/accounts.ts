@@ -1,4 +1,4 @@
-/** Operators, accounts and users of nats-server's JWT mode, made for one test: as `nsc` would, without it. */
+/** Creates the operators, accounts and users of nats-server's JWT mode for one test, without the tool `nsc`. */
 import { createHash } from "node:crypto";
 import { nkeys } from "nats";
 
@@ -28,7 +28,7 @@ export class Operator {
     return `operator: ${operator}\nresolver: MEMORY\nresolver_preload: { ${this.#account.getPublicKey()}: ${signed} }\n`;
   }
 
-  /** A creds file's text for a new user. */
+  /** Creates a user, and returns the text of its creds file. */
   newUser(name: string): string {
     const user = nkeys.createUser();
     const signed = jwt(user, this.#account, name, { type: "user", version: 2, subs: -1, data: -1, payload: -1 });

@@ -48,7 +48,7 @@ describe.each([
     return { connection, link, next };
   }
 
-  test("carries a node, which stops when the application closes it", async () => {
+  test("can be used by a node, which stops when the application closes the connection", async () => {
     const connection = await open((await closedLater(startBroker())).url);
     const node = await startOver(connection);
     await node.propose(encodeCommand({ type: "put", key: "a", value: NOTHING }));
@@ -97,7 +97,7 @@ describe.each([
     expect([listeners.length, callbacks]).toEqual([0, 1]);
   });
 
-  test("carries a node of protocol graft, and stays open after it", async () => {
+  test("can be used by a node of protocol graft, and stays open after that node has closed", async () => {
     const connection = await open((await closedLater(startBroker())).url);
     const options = { cluster: { name: "zy", size: 1 }, id: "n1", dataDir: await testFolder(), timing: QUICK };
     const node = await closedLater(startNode({ ...options, protocol: "graft", nats: { connection } }));
@@ -156,7 +156,7 @@ describe.each([
       await node.propose(encodeCommand({ type: "put", key: "a", value: NOTHING }));
     });
 
-    test("one subscription too many is reported", async () => {
+    test("a subscription beyond the server's limit is reported to its error handler", async () => {
       const { link } = await linkOver(await serve("max_subscriptions: 1\n"));
       link.subscribe("a", ignore, ignore);
       const reason = await new Promise((resolve) => link.subscribe("b", ignore, resolve));

@@ -29,7 +29,7 @@ export class Authority {
     openssl("req", "-x509", ...NEW_KEY, "-keyout", this.#key, "-out", this.cert, ...subject);
   }
 
-  /** `names` as openssl writes them, such as "IP:127.0.0.1". */
+  /** `names` are subject alternative names in openssl's syntax, such as "IP:127.0.0.1". */
   sign(name: string, names: string, days = 1, purposes = "serverAuth,clientAuth"): Signed {
     const [key, request, cert, extensions] = ["key.pem", "csr", "pem", "ext"].map((ending) =>
       join(this.#folder, `${this.#name}-${name}.${ending}`),

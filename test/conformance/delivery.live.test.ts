@@ -26,7 +26,7 @@ interface Subscription {
   max: number;
 }
 
-/** What one publication must bring: each of `plain`, and of each group of `groups` exactly one. */
+/** The subscriptions that must receive one published message: all of `plain`, and one member of each queue group. */
 interface Due {
   readonly plain: readonly Subscription[];
   readonly groups: readonly (readonly Subscription[])[];
@@ -70,7 +70,7 @@ const pick = <T>(from: readonly T[], random: (bound: number) => number): T => {
   return one;
 };
 
-/** `sid subject payload` of each message that arrived. */
+/** Returns each message in `output` as `sid subject payload`. */
 const messagesIn = (output: string): string[] =>
   [...output.matchAll(/MSG (\S+) (\S+) \d+\r\n([^\r]*)\r\n/g)].map(
     ([, subject, sid, payload]) => `${sid} ${subject} ${payload}`,
@@ -118,7 +118,7 @@ async function converse(
   for (const client of clients) await watcher.untilDisconnectOf(client);
 }
 
-/** Takes from `arrived` what is due, once each; nothing may be missing or left over. */
+/** Removes the expected deliveries of `message` from `arrived`, and fails if one is missing or an extra one remains. */
 function settle(account: Account, due: Due, message: string, arrived: string[][], trace: readonly string[]): void {
   const take = ({ client, sid }: Subscription): boolean => {
     const at = arrived[client]?.indexOf(`${sid} ${message}`) ?? -1;

@@ -16,17 +16,20 @@ describe.each(REAL_SERVERS)("$name", ({ missing, executable }) => {
     return server;
   }
 
-  test.skipIf(missing || process.platform === "win32")("is left as soon as another server is there", async () => {
-    const first = await serve();
-    const later = await nobodysAddress();
-    const link = await connectNats({ servers: [first.url, later], name: "n1" });
-    onTestFinished(() => link.close());
-    const reasons: string[] = [];
-    const up = new Promise<void>((resolve) => link.watch({ onDown: (why) => reasons.push(why), onUp: resolve }));
-    process.kill(first.pid, "SIGUSR2");
-    await serve(Number(new URL(later).port));
-    await up;
-    await link.flush();
-    expect(reasons).toEqual([expect.stringContaining("lame duck mode")]);
-  });
+  test.skipIf(missing || process.platform === "win32")(
+    "a client leaves a server in lame duck mode as soon as another server is available",
+    async () => {
+      const first = await serve();
+      const later = await nobodysAddress();
+      const link = await connectNats({ servers: [first.url, later], name: "n1" });
+      onTestFinished(() => link.close());
+      const reasons: string[] = [];
+      const up = new Promise<void>((resolve) => link.watch({ onDown: (why) => reasons.push(why), onUp: resolve }));
+      process.kill(first.pid, "SIGUSR2");
+      await serve(Number(new URL(later).port));
+      await up;
+      await link.flush();
+      expect(reasons).toEqual([expect.stringContaining("lame duck mode")]);
+    },
+  );
 });

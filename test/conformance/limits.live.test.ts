@@ -17,7 +17,10 @@ const kept = <Server extends TestServer>(server: Server): Server => {
   return server;
 };
 
-/** nats-server may still count the connection that asked whether it is up. */
+/**
+ * Connects until the server admits the client. The connection that checked whether nats-server is up may still count
+ * against its limit.
+ */
 async function admitted(server: TestServer): Promise<RawClient> {
   for (;;) {
     const client = await RawClient.connect(server.port);

@@ -1,4 +1,4 @@
-/** A socket that speaks NATS by hand: what is sent is what the test says, byte for byte. */
+/** A NATS client on a plain socket, which sends exactly the bytes that the test gives it. */
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 
@@ -8,7 +8,9 @@ export const CONNECT =
 export const connectLine = (options: Readonly<Record<string, unknown>>): string =>
   `CONNECT ${JSON.stringify({ verbose: false, pedantic: false, headers: true, no_responders: true, ...options })}\r\n`;
 
-/** Servers from 2.12 on name the subject of a request that nobody heard; the others say 503 alone. */
+/**
+ * Removes the header Nats-Subject from "no responders" messages (status 503). Only nats-server 2.12 and later send it.
+ */
 export const withoutSubjectOf503 = (output: string): string =>
   output.replaceAll(
     /HMSG (\S+ \S+) \d+ \d+\r\nNATS\/1\.0 503\r\nNats-Subject: [^\r]*\r\n/g,
@@ -19,14 +21,16 @@ const INFO = /(?<=^|\n)INFO (\{[^\n]*\}) ?\r\n/g;
 
 export class RawClient {
   readonly socket: Socket;
-  /** What the server said, one char a byte; without the INFO lines, which a server may send again at any time. */
+  /**
+   * The server's output, with one character for each byte. INFO lines are left out, because they may come at any time.
+   */
   output = "";
   info: Readonly<Record<string, unknown>> = {};
   closed = false;
   #changed: (() => void)[] = [];
   /** The received part of a line that may be INFO. */
   #held = "";
-  /** As far as `news` has told. */
+  /** The length of the output that `news` has already returned. */
   #reported = 0;
 
   private constructor(socket: Socket) {
@@ -54,10 +58,7 @@ export class RawClient {
     this.socket.write(Buffer.from(text, "latin1"));
   }
 
-  /**
-   * Sends, and waits until the server has answered a PING behind it. The PONG is not part of the result,
-   * nor is what came after it.
-   */
+  /** Sends `text` followed by a PING, and returns what the server sends before the PONG. */
   async exchange(text: string): Promise<string> {
     const before = this.output.length;
     const sent = `${text}PING\r\n`;
@@ -71,7 +72,7 @@ export class RawClient {
     return this.output.slice(before, before + pongAt());
   }
 
-  /** All that the server has said to this client since the last time, its PONGs left out. */
+  /** Returns what the server has sent since the last call of this method, without the PONGs. */
   async news(): Promise<string> {
     await this.exchange("");
     const news = this.output.slice(this.#reported);
@@ -79,7 +80,7 @@ export class RawClient {
     return news.replaceAll(/(?<=^|\n)PONG\r\n/g, "");
   }
 
-  /** Rejects where the connection ends first. */
+  /** Waits until `holds` is true for the output. Rejects if the connection ends first. */
   async until(holds: (output: string) => boolean): Promise<void> {
     while (!holds(this.output)) {
       if (this.closed) throw new Error(`closed; output so far: ${JSON.stringify(this.output.slice(-500))}`);
@@ -96,7 +97,7 @@ export class RawClient {
     await this.until((output) => new RegExp(`"id":${other.info.client_id}[,}]`).test(output));
   }
 
-  /** FIN. */
+  /** Closes the connection gracefully, with a FIN. */
   async end(): Promise<void> {
     if (this.closed) return;
     const closed = once(this.socket, "close");
@@ -104,7 +105,7 @@ export class RawClient {
     await closed;
   }
 
-  /** RST: as a process that dies with unread bytes. */
+  /** Resets the connection with an RST, like a process that dies with unread bytes. */
   reset(): void {
     this.socket.resetAndDestroy();
   }

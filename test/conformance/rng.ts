@@ -1,4 +1,4 @@
-/** xorshift32: the same seed, the same numbers in [0, bound). */
+/** Returns a seeded generator (xorshift32) of numbers in [0, bound). */
 export function randomOf(seed: number): (bound: number) => number {
   let state = seed >>> 0 === 0 ? 0x9e3779b9 : seed >>> 0;
   return (bound) => {

@@ -46,8 +46,8 @@ async function refusal(server: NatsServer, security: NatsSecurity, url = server.
   return error;
 }
 
-/** Nothing that is told of an error may hold what was to be kept secret. */
-function expectSilence(error: GraftError, ...secrets: readonly string[]): void {
+/** Checks that no secret appears in the error's message, stack, values or cause. */
+function expectNoSecrets(error: GraftError, ...secrets: readonly string[]): void {
   const { message, stack, values, cause } = error;
   const reported = [message, stack, JSON.stringify(values), String(cause)].join("\n");
   for (const secret of secrets) expect(reported).not.toContain(secret);
@@ -74,7 +74,7 @@ for (const kind of REAL_SERVERS) {
         await refusal(server, {}),
       ]) {
         expect(error).toMatchObject({ code: "NATS_REFUSED", values: { reason: expect.stringMatching(VIOLATION) } });
-        expectSilence(error, "s3cret-wrong");
+        expectNoSecrets(error, "s3cret-wrong");
       }
     });
 
@@ -83,7 +83,7 @@ for (const kind of REAL_SERVERS) {
       await admitted(server, { token: "s3cret-right" });
       const error = await refusal(server, { token: "s3cret-wrong" });
       expect(error).toMatchObject({ code: "NATS_REFUSED", values: { reason: expect.stringMatching(VIOLATION) } });
-      expectSilence(error, "s3cret-wrong");
+      expectNoSecrets(error, "s3cret-wrong");
     });
 
     test("an nkey file is read again at each connection, and a wrong seed is refused", async () => {
@@ -95,7 +95,7 @@ for (const kind of REAL_SERVERS) {
       file("user.nk", wrong.seed);
       const error = await refusal(server, { nkeyFile });
       expect(error).toMatchObject({ code: "NATS_REFUSED", values: { reason: expect.stringMatching(VIOLATION) } });
-      expectSilence(error, wrong.seed);
+      expectNoSecrets(error, wrong.seed);
     });
 
     test("a connection over the account's limit is refused with that reason", async () => {
@@ -114,7 +114,7 @@ for (const kind of REAL_SERVERS) {
       const outsider = new Operator().newUser("me");
       const error = await refusal(server, { credsFile: file("wrong.creds", outsider) });
       expect(error).toMatchObject({ code: "NATS_REFUSED", values: { reason: expect.stringMatching(VIOLATION) } });
-      expectSilence(error, ...outsider.split("\n").filter((line) => /^(SU|ey)/.test(line)));
+      expectNoSecrets(error, ...outsider.split("\n").filter((line) => /^(SU|ey)/.test(line)));
     });
 
     describe.skipIf(opensslMissing)(`TLS${opensslMissing ? " (skipped: no openssl)" : ""}`, () => {
@@ -165,7 +165,7 @@ for (const kind of REAL_SERVERS) {
       test("handshakeFirst connects to a TLS-first server, and a mismatch on either side is explained", async () => {
         const old = await serve("");
         const [, major, minor] = /^(\d+)\.(\d+)/.exec(old.version) ?? [];
-        if (Number(major) === 2 && Number(minor) < 11) return; // it does not know the setting
+        if (Number(major) === 2 && Number(minor) < 11) return; // Older servers lack handshake_first.
         const tls = { caFile: authority.cert };
         // The server sends INFO only after a silence that is longer than the client's timeout.
         const server = await serve(tlsBlock(own, 'handshake_first: "3s"'));
@@ -233,6 +233,6 @@ describe("before connecting", () => {
     );
     if (!isGraftError(error)) throw new Error(String(error));
     expect([error.code, error.values.option]).toEqual(["INVALID_OPTION", option]);
-    expectSilence(error, "s3cret", seed, typo);
+    expectNoSecrets(error, "s3cret", seed, typo);
   });
 });

@@ -1,9 +1,7 @@
 /**
- * The servers that the same tests are run against: the embedded broker always; Debian's nats-server and a current one
- * where the machine has them.
- *
- * The current one is built by `.ci/run` from the module pinned in `.ci/nats-server/go.mod`, into `.ci/cache`;
- * GRAFT_NATS_SERVER names another file.
+ * The servers against which the conformance tests run. The embedded broker is always tested. Debian's nats-server and a
+ * current one are tested if the machine has them. `.ci/run` builds the current one into `.ci/cache`, from the module
+ * that is pinned in `.ci/nats-server/go.mod`. GRAFT_NATS_SERVER names another executable.
  */
 import { fileURLToPath } from "node:url";
 import { findNatsServer, openAccounts, startNatsServer } from "../../src/lab/broker/nats-server.ts";
@@ -16,7 +14,7 @@ export interface TestServer {
   close(): Promise<void>;
 }
 
-/** What every server can be told. */
+/** The limits that can be configured on every kind of server. */
 export interface ServerLimits {
   readonly payloadBytesMax?: number;
   readonly pendingBytesMax?: number;
@@ -29,7 +27,7 @@ export interface ServerKind {
   readonly name: string;
   readonly embedded: boolean;
   readonly missing: boolean;
-  /** null: the embedded broker. */
+  /** The path of the nats-server, or null for the embedded broker. */
   readonly executable: string | null;
   start(port?: number, limits?: ServerLimits): Promise<TestServer>;
 }
@@ -42,7 +40,7 @@ export const currentNatsServer = process.env.GRAFT_NATS_SERVER ?? (await findNat
 export const natsServerMissing = onPath === null;
 export const skipNote = natsServerMissing ? " (skipped: no nats-server on PATH)" : "";
 
-/** In nats-server's words. Its limit on pending bytes holds only where it is told how long a write may take, too. */
+/** Returns the limits as lines of nats-server's configuration. */
 function limitLines(limits: ServerLimits): string {
   const { payloadBytesMax, pendingBytesMax, pingIntervalMs, pingsOutMax, connectionsMax } = limits;
   const lines = {
@@ -82,7 +80,7 @@ export const SERVER_KINDS: readonly ServerKind[] = [
   real("a current nats-server", currentNatsServer, "neither GRAFT_NATS_SERVER nor .ci/cache/nats-server is there"),
 ];
 
-/** nats-servers only. */
+/** The kinds of server without the embedded broker. */
 export const REAL_SERVERS = SERVER_KINDS.filter(({ embedded }) => !embedded);
 
 /** For slow tests: the newest nats-server that is there, or all of them in the soak. */

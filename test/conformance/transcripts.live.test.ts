@@ -5,7 +5,7 @@ import { randomOf } from "./rng.ts";
 import { SERVER_KINDS, type TestServer } from "./servers.ts";
 import { TRANSCRIPTS, type Transcript } from "./transcripts.ts";
 
-/** In up to 12 chunks, each handed to the system by itself. */
+/** Splits `input` at random offsets into at most 12 packets. */
 function inPackets(input: string, random: (bound: number) => number): string[] {
   const cuts = Array.from({ length: random(12) }, () => random(input.length)).sort((a, b) => a - b);
   return [0, ...cuts].map((from, i) => input.slice(from, cuts[i] ?? input.length)).filter((packet) => packet !== "");
@@ -21,9 +21,9 @@ async function replay(port: number, transcript: Transcript, packets: readonly st
 }
 
 /**
- * Where nats-server itself answers by packets: what it says before it hangs up is lost if more bytes are on
- * their way; a subject that a packet cuts from its payload is complained of twice; a carriage return among
- * words is kept in the word.
+ * Whether nats-server's own answer to a transcript depends on the packet boundaries. It does in three cases. The last
+ * message before a disconnect is lost if more input is on its way. An invalid subject is reported twice if its payload
+ * comes in a later packet. A carriage return between two arguments can become part of an argument.
  */
 const dependsOnPackets = ({ input, answer, hangsUp }: Transcript): boolean =>
   hangsUp === true || answer.includes("Invalid Publish Subject") || input.includes("\r ");

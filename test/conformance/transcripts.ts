@@ -1,6 +1,6 @@
 /**
- * What a client says and what it is answered, taken down from nats-server 2.9.10. The last line of each is a PING whose
- * PONG is part of the answer, unless the server hangs up.
+ * Conversations of a client with nats-server 2.9.10: the input, and the answer that was recorded. Each input ends with
+ * a PING, whose PONG is part of the answer unless the server closes the connection.
  */
 import { CONNECT, connectLine } from "./raw-client.ts";
 
@@ -9,7 +9,7 @@ export interface Transcript {
   readonly input: string;
   readonly answer: string;
   readonly hangsUp?: true;
-  /** nats-server hangs up without these words. */
+  /** Only the embedded broker sends this error text. nats-server closes the connection without it. */
   readonly hasOwnWording?: true;
 }
 

@@ -11,7 +11,7 @@ type Call = readonly [option: string, method: string, ...args: unknown[]];
 
 const work = (): void => undefined;
 
-/** The option that the INVALID_OPTION names, or whatever else came of the call. */
+/** Returns the option that the call's INVALID_OPTION error names. Any other error or result is returned too. */
 async function refusedOption(call: () => unknown): Promise<unknown> {
   try {
     return { answer: await call() };

@@ -7,7 +7,7 @@ import { runChaos } from "../../src/lab/chaos/run-chaos.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { STEADY } from "../support/live-cluster.ts";
 
-/** Its plan loses a disk and changes a member early. */
+/** The chaos plan of this seed wipes a disk and changes a member near its start. */
 const MEMBERS_SEED = 580;
 const TIMING = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
 

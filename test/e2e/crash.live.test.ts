@@ -1,6 +1,6 @@
 /**
- * The leader crashes, again and again: its worker is terminated where it stands, and started again on what its disk has
- * kept. Real threads, disks and NATS messages.
+ * The leader crashes repeatedly: its worker is terminated without warning, and restarts from its disk. The threads,
+ * disks and NATS messages are real.
  */
 
 import { expect, onTestFinished, test } from "vitest";
@@ -15,17 +15,17 @@ const CRASHES = repeats(10, 50);
 const TIMING = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
 
 /**
- * All that was ever heard, held against Raft's promises as it comes. Events and reports travel on ports of their own,
- * so neither says which of the two was first: they are compared over a crash only, which ends both.
+ * Checks events and reports against Raft's guarantees as they arrive. The two travel on separate ports, so their
+ * relative order is unknown. They are therefore compared only across a crash, which closes both ports.
  */
 class Recorder {
   readonly leaders = new Map<Term, NodeId>();
   readonly violations: string[] = [];
-  /** The newest that each node has told of by events, over all its runs. */
+  /** The highest term in each node's events, over all its runs. */
   readonly #reported = new Map<NodeId, Term>();
 
   handle(event: ClusterEvent): void {
-    if (event.type === "stateChange") this.#emit(event.node, event.term);
+    if (event.type === "stateChange") this.#noteTerm(event.node, event.term);
     if (event.type === "nodeStopped" && event.error !== null)
       this.violations.push(`${event.node} stopped: ${event.error.code}`);
     if (event.type !== "leaderChange") return;
@@ -38,7 +38,10 @@ class Recorder {
     return this.#reported.get(node) ?? 0;
   }
 
-  /** What a node said before its crash, by report and by its last event, and what it says after its restart. */
+  /**
+   * Checks that a restarted node has kept its term and its vote. `reported` is the term of its last event before the
+   * crash.
+   */
   compare(before: NodeReport, reported: Term, after: NodeReport): void {
     const known = Math.max(before.term, reported);
     if (after.term < known) this.violations.push(`${after.id} knew term ${known}, and restarts in ${after.term}`);
@@ -48,14 +51,14 @@ class Recorder {
       this.violations.push(`${before.id} voted for ${voted} in term ${before.term}, and now for ${votes}`);
   }
 
-  #emit(node: NodeId, term: Term): void {
+  #noteTerm(node: NodeId, term: Term): void {
     if (term < this.reportedBy(node))
       this.violations.push(`${node} went from term ${this.reportedBy(node)} back to ${term}`);
     this.#reported.set(node, Math.max(this.reportedBy(node), term));
   }
 }
 
-test("after each crash of the leader there is a new one, one a term, and no vote is forgotten", {
+test("each crash of the leader leads to a new leader, no term has two leaders, and no vote is forgotten", {
   timeout: 120_000,
 }, async () => {
   const recorder = new Recorder();

@@ -119,7 +119,7 @@ describe("in a supervised cluster", () => {
     const { cluster, leader } = await supervised(50);
     await new Promise<void>((started) => void leader.lead(() => new Promise(() => started())));
     void leader.close();
-    // This thread takes no turn until the worker has given up the lease.
+    // Block this thread until the worker has given up the lease.
     const sleeper = new Int32Array(new SharedArrayBuffer(4));
     for (let waits = 0; leader.isLeader() && waits < 900; waits += 1) Atomics.wait(sleeper, 0, 0, 10);
     expect(leader.isLeader()).toBe(false);

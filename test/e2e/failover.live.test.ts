@@ -5,7 +5,7 @@ import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { settledLeader } from "../support/live-cluster.ts";
 
-/** No timeout of these runs out in a test. */
+/** These timeouts are so long that none expires during a test. */
 const NEVER = { electionTimeoutMinMs: 60_000, electionTimeoutMaxMs: 120_000, heartbeatMs: 100 };
 
 async function cluster(size: number, events: ClusterEvent[]): Promise<Cluster> {
@@ -25,7 +25,7 @@ test("a crashed leader is replaced without an election timeout, five times in a 
   const nodes = await cluster(3, events);
   for (let crash = 0; crash < 5; crash += 1) {
     const leader = await nodes.waitForLeader();
-    const term = await receivedByAll(nodes);
+    const term = await settledTerm(nodes);
     events.length = 0;
     await nodes.node(leader).crash();
     const successor = await nodes.waitForLeader();
@@ -34,12 +34,14 @@ test("a crashed leader is replaced without an election timeout, five times in a 
     expect(causes).toContain("leaderGone");
     expect(causes).not.toContain("electionTimeout");
     await nodes.node(leader).restart();
-    expect(await receivedByAll(nodes)).toBeGreaterThan(term);
+    expect(await settledTerm(nodes)).toBeGreaterThan(term);
   }
 });
 
-/** All follow the leader, and know its connection by a heartbeat; resolves to its term. */
-async function receivedByAll(nodes: Cluster): Promise<number> {
+/**
+ * Waits until all nodes know the leader and have had a heartbeat, which identifies its connection. Returns the term.
+ */
+async function settledTerm(nodes: Cluster): Promise<number> {
   for (;;) {
     const reports = await Promise.all(nodes.nodeIds.map((id) => nodes.node(id).report()));
     const terms = new Set(reports.map(({ term }) => term));

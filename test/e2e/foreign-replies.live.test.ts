@@ -3,7 +3,7 @@ import { connect as connectNats } from "nats";
 import { expect, onTestFinished, test } from "vitest";
 import { connectOperator, startCluster } from "../../src/index.ts";
 
-test("the operator does not take the reply of a stream for the success of a change", async () => {
+test("the operator does not mistake a JetStream stream's reply for the success of a change", async () => {
   const cluster = await startCluster({ size: 1, logLevel: "silent" });
   onTestFinished(() => cluster.close());
   const leader = cluster.node(await cluster.waitForLeader());

@@ -64,7 +64,7 @@ describe.concurrent("the program", () => {
     },
   );
 
-  test("that does not exist gives 127, and the lock is released", async () => {
+  test("that does not exist makes graft exit with 127 and release the lock", async () => {
     const { code, json } = await cluster.run("lock", "missing", "--json", "--timeout", "30s", "--", "/no/such/program");
     expect([code, json.at(-1)?.code]).toEqual([127, "PROGRAM_NOT_STARTED"]);
     expect(await client.locks.query({ prefix: "missing" })).toEqual([]);
@@ -90,7 +90,7 @@ describe.concurrent("the program", () => {
   });
 });
 
-test("locks shows the holder and the waiter, --wait gives up, and a stop signal ends the waiting", async () => {
+test("`graft locks` shows the holder and the waiter, --wait gives up, and a stop signal ends the wait", async () => {
   await client.locks.request("busy", async ({ fencingToken }) => {
     const args = ["lock", "busy", "--json", "--timeout", "30s"];
     const program = ["--", ...script("process.exit(99)")];

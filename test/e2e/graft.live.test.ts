@@ -29,7 +29,7 @@ describe.concurrent("with all nodes", () => {
     expect([code, json.at(-1)?.type]).toEqual([1, "error"]);
   });
 
-  test("cluster and simulate run", async () => {
+  test("the subcommands `cluster` and `simulate` run and exit with 0", async () => {
     const lab = start("cluster", "--size", "1", "--name", "lab", "--nats", cluster.url, "--json");
     await lab.prints(/leaderChange/);
     expect((await lab.kill("SIGTERM")).code).toBe(0);

@@ -135,7 +135,7 @@ test("a rerun of a time that is no tick warns and leaves the schedule failed, an
   expect(await trigger("--due-at", tick)).toMatchObject({ stdout: expect.stringContaining(tick), stderr: "" });
 });
 
-test("the list calls an interrupted run interrupted, as the history does", async () => {
+test("the list of schedules shows an interrupted run as interrupted, as the history does", async () => {
   const lastRun = storedRun(0, { outcome: "running", isInterrupted: true });
   await (await replica("web-5")).kv.put("_graft/schedules/cut", JSON.stringify(storedState(0, { lastRun })));
   expect((await cluster.run("schedules", "cut")).stdout).toContain("interrupted on web-1");

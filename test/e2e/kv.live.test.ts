@@ -41,7 +41,7 @@ async function clientOf(nats: string, cluster = "graft"): Promise<KvClient> {
 
 const text = (value: string): Uint8Array => Buffer.from(value);
 
-/** All nodes have applied all that the leader has; polls by their reports, which is an answer of theirs each time. */
+/** Polls until every node has applied the longest log, and returns the last index of that log. */
 async function allApplied(cluster: Cluster): Promise<number> {
   for (;;) {
     const reports = await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).report()));
@@ -117,7 +117,7 @@ test("a value written before a graceful stop of the cluster is read after its re
   expect(reported[1]).toContain("你好");
 });
 
-test("values, revisions and compare-and-set hold, also over a hand-over of leadership", async () => {
+test("puts, revisions and compare-and-set work before and after a leadership transfer", async () => {
   const { cluster, client } = await clusterWithClient({ size: 3, timing: STEADY });
   const first = await client.put("a", text("1"));
   expect(await client.compareAndSet("a", { type: "revision", revision: first }, text("2"))).toMatchObject({

@@ -13,7 +13,10 @@ async function cluster(options = {}): Promise<Cluster> {
 
 const holders = (running: Cluster): string[] => running.nodeIds.filter((id) => running.node(id).isLeader());
 
-/** Resolves under the lease of any node, with its id and token; what runs there is ended with the test. */
+/**
+ * Calls `lead()` on the given nodes, and resolves with the id and the token of the first that gets the lease. The calls
+ * are aborted when the test ends.
+ */
 function anyLead(running: Cluster, ids: readonly string[] = running.nodeIds) {
   const ended = new AbortController();
   onTestFinished(() => ended.abort());

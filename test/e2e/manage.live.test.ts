@@ -112,7 +112,7 @@ describe("on larger or older clusters", () => {
     expect(await operator.namespaces()).toMatchObject([{ name: "default" }]);
   });
 
-  test("at feature level 2 lists and the limits of default work, and other changes name the node that is behind", async () => {
+  test("at feature level 2, the lists and the limits of the namespace `default` work, and other changes fail and name the old node", async () => {
     const { run } = await openCluster(1, { featureLevel: 2 });
     expect(await run("limits set storeBytes=2GiB")).toMatchObject({ exitCode: 0 });
     expect((await run("namespaces")).stdout).toMatch(/^default +0B +2GiB/m);

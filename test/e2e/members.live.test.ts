@@ -1,4 +1,4 @@
-/** Members change while the cluster runs: real workers, disks and NATS, and what was acknowledged stays. */
+/** Membership changes on a running cluster with real workers, disks and NATS. No acknowledged write may be lost. */
 import { readdirSync } from "node:fs";
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
@@ -49,7 +49,7 @@ async function voters(cluster: Cluster): Promise<string[]> {
   return report.voters.map(({ id }) => id).sort();
 }
 
-/** Polls, each time an answer of the nodes, until all have applied the same and as much as the leader has. */
+/** Polls until every node has applied the leader's whole log, and all have the same state. */
 async function sameState(cluster: Cluster): Promise<void> {
   for (;;) {
     const all = cluster.nodeIds.map((id) => cluster.node(id));
@@ -93,8 +93,8 @@ describe("a node is added", () => {
   });
 });
 
-describe("a node is removed", () => {
-  test("a follower: its worker ends, its folder stays, its id is not used again", async () => {
+describe("a removed node", () => {
+  test("that is a follower has its worker ended and its folder kept, and its id is not used again", async () => {
     const dataDir = await testFolder();
     const { cluster, client, events } = await live({ size: 3, dataDir });
     const follower = followerOf(cluster, await cluster.waitForLeader());
@@ -109,7 +109,7 @@ describe("a node is removed", () => {
     await sameState(cluster);
   });
 
-  test("the leader: it steps down, and another takes over", async () => {
+  test("that is the leader steps down, and another node takes over", async () => {
     const { cluster, client, events } = await live({ size: 3 });
     const leader = await cluster.waitForLeader();
     await client.put("key", bytes("value"));
@@ -248,10 +248,10 @@ describe("a cluster refuses, without any effect,", () => {
   });
 
   test("a second membership change while the first is pending, which itself ends as UNCERTAIN", async () => {
-    // Long enough that the leader still leads when the others have been taken away.
+    // With these timeouts, the leader still leads after its followers have crashed.
     const timing = { ...STEADY, electionTimeoutMinMs: 20_000, electionTimeoutMaxMs: 30_000 };
     const { cluster, client } = await live({ size: 3, timing });
-    await client.put("key", bytes("value")); // so the leader has committed in its term
+    await client.put("key", bytes("value")); // A leader must commit in its term before it changes members.
     const leader = await cluster.waitForLeader();
     const followers = cluster.nodeIds.filter((id) => id !== leader);
     await Promise.all(followers.map((id) => cluster.node(id).crash()));

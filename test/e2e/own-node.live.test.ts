@@ -53,7 +53,7 @@ const leaderOf = (node: RaftNode): Promise<string> =>
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** What ends as an uncaught exception during the test, which then ends nothing. */
+/** Collects the uncaught exceptions during the test, instead of letting them fail the test run. */
 function uncaught(): readonly Error[] {
   const thrown: Error[] = [];
   const others = process.listeners("uncaughtException");
@@ -281,7 +281,9 @@ describe("an unsupervised node", () => {
     const flush = connection.flush.bind(connection);
     const reason = new Error("enough");
     const own = { thread: "same", cluster: { name: "zy", size: 1 }, nats: { connection } } as const;
-    /** Gives up when it waits for the `count`th time; resolves to whether it came to that. */
+    /**
+     * Starts a node, and aborts the start at its `count`th flush. Resolves to false if the start needs fewer flushes.
+     */
     const isGivenUpAt = (count: number): Promise<boolean> => {
       const controller = new AbortController();
       let calls = 0;
@@ -329,7 +331,7 @@ describe("an unsupervised node", () => {
     const follows = new Promise<void>((resolve) => {
       node.on("stateChange", ({ to }) => (to === "follower" ? resolve() : undefined));
     });
-    await connection.reconnect(); // the client waits two seconds with the next attempt
+    await connection.reconnect(); // The NATS client waits two seconds before it connects again.
     await follows;
     expect(node.isLeader()).toBe(false);
     expect(thrown).toContain(mine);
@@ -389,7 +391,7 @@ describe("an unsupervised node", () => {
     const { start, url } = await bench();
     const one = await start("n1", { thread: "same", timing: STEADY, cluster: { name: "zy", size: 1 } });
     await leaderOf(one);
-    // Nothing that it confirms arrives: it never catches up.
+    // The joining node's acknowledgements are dropped, so it never catches up.
     const connection = await connect({ servers: url });
     onTestFinished(() => connection.close());
     const publish = connection.publish.bind(connection);
@@ -429,7 +431,7 @@ describe("an unsupervised node", () => {
       start("n2", { ...options, nats: { connection } }),
     ]);
     await one.lead(() => undefined);
-    await kvOf(one).put("key", bytes("value")); // so that it may change the members
+    await kvOf(one).put("key", bytes("value")); // A leader must commit in its term before it changes members.
     // n2 passes the leader's check, and falls silent once it has the joint configuration.
     connection.publish = (subject, data, ...rest) => {
       if (!subject.startsWith("graft.zy.from.")) return publish(subject, data, ...rest);
@@ -498,7 +500,7 @@ describe("an unsupervised node", () => {
     await (await start("n1", options)).close();
     const controller = new AbortController();
     const reason = new Error("enough");
-    // Somebody listens to all subjects: so it has to wait.
+    // While the duplicate check has a subscriber, the node must wait for an answer.
     const listener = await connect({ servers: url });
     onTestFinished(() => listener.close());
     listener.subscribe("graft-alive.>", { callback: () => controller.abort(reason) });
@@ -537,7 +539,7 @@ describe("beside a supervised cluster", () => {
     const full = { code: "CLUSTER_FULL", values: { members: "n1, n2, n3" } };
     const beside = { thread: "same", cluster: { name: "zy", size: 1 } } as const;
     await expect(start("m1", beside)).rejects.toMatchObject(full);
-    // Not that it could join: it has asked to.
+    // A node that asks to join gets another error, because a supervised cluster takes no such members.
     const supervised = { code: "CLUSTER_SUPERVISED", values: { cluster: "zy" } };
     await expect(start("m1", { thread: "same", join: true })).rejects.toMatchObject(supervised);
     await expect(startCluster(options)).rejects.toMatchObject({
@@ -556,7 +558,7 @@ test("unsupervised nodes agree on the cause of a leader change", async () => {
   const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { timing: STEADY })));
   const { id: first } = await leaseHolder(nodes);
   const others = nodes.filter(({ id }) => id !== first);
-  // What one of them saw besides may reach the other after it has made its record: then both say the same of it.
+  // An observation of one node may reach the other after that one has made its record, so wait until both agree.
   const agreed = new Promise<void>((resolve) => {
     const check = (): void => {
       const [one, other] = others.map((node) => node.why());

@@ -116,7 +116,7 @@ describe("a process with --join", () => {
     const { code, lines } = await start("other", "--id", "n2", "--join").finished();
     expect(code).toBe(1);
     expect(lines.at(-1)).toMatchObject({ type: "error", code: "DUPLICATE_ID", values: { node: "n2" } });
-    // Three of four are needed: n2 is one of them still.
+    // A write now needs all three remaining voters, so its success shows that n2 is still a member.
     nodes[0]?.child.kill("SIGKILL");
     await (await kv()).put("key", new Uint8Array([1]));
   });

@@ -25,16 +25,16 @@ const SHORT: Timing = {
   electionTimeoutMaxMs: 1_250,
   heartbeatMs: HEARTBEAT_MS,
 };
-/** A busy machine must not make those who are not frozen campaign. */
+/** The nodes that are not frozen get long timeouts, so that a busy machine does not make them campaign. */
 const LONG: Timing = { ...STEADY, heartbeatMs: HEARTBEAT_MS };
 const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
-/** The thread stands still, with its sockets open. */
+/** Blocks this thread. Its sockets stay open. */
 function freeze(forMs: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, forMs);
 }
 
-/** n1 and n2 in workers, n3 here; told of every announcement. */
+/** Runs n1 and n2 in workers and n3 in this thread, and records the role changes that they announce. */
 class Three {
   readonly ofN3: Announcement[] = [];
   readonly #statuses = new Map<NodeId, RoleStatus>();
@@ -89,7 +89,7 @@ class Three {
     for (const check of [...this.#checks]) check();
   }
 
-  /** Resolves once all three follow the same leader, of whom `fits` approves. */
+  /** Resolves once all three nodes follow one leader for which `fits` returns true. */
   agreedOn(fits: (leader: NodeId) => boolean): Promise<RoleStatus> {
     return new Promise((resolve) => {
       const check = (): void => {

@@ -35,7 +35,7 @@ const untilState = (state: string, ...args: string[]): Promise<GraftProcess> =>
     return status;
   });
 
-test("a healthy cluster exits with 0, and a name that nobody has is not mistaken for a lost quorum", async () => {
+test("graft status exits with 0 for a healthy cluster, and does not report an unknown cluster name as a lost quorum", async () => {
   for (const id of cluster.ids) await untilReady(cluster.node(id));
   const { code, json } = await untilState("healthy");
   expect(code).toBe(0);

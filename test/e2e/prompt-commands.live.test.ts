@@ -88,7 +88,7 @@ function commandOf(line: string): PromptCommand {
 
 const answer = (line: string): Promise<PromptAnswer> => executor.execute(commandOf(line));
 
-/** What a command that worked has said. */
+/** Runs a command that must succeed, and returns its output. */
 async function did(line: string): Promise<string> {
   const { ok, lines } = await answer(line);
   expect({ line, ok, lines }).toMatchObject({ ok: true });
@@ -101,7 +101,7 @@ async function refused(line: string): Promise<string> {
   return lines.join("\n");
 }
 
-/** Resolves with the first event from now on that `is` it. */
+/** Resolves with the next event for which `is` returns true. */
 const event = <Event extends ClusterEvent>(is: (event: ClusterEvent) => event is Event): Promise<Event> =>
   new Promise((resolve) => {
     const forget = cluster.observe((one) => {

@@ -5,7 +5,7 @@ import { type Cluster, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { eventually } from "../support/eventually.ts";
 
-/** All events, and a way to wait for one that is yet to come. */
+/** Records the cluster's events, and lets a test wait for a future one. */
 class Events {
   readonly all: ClusterEvent[] = [];
   readonly #waits = new Set<(event: ClusterEvent) => void>();
@@ -32,7 +32,10 @@ const leads = (event: ClusterEvent): event is Change<"leaderChange"> => event.ty
 const resigns = (event: ClusterEvent): event is Change<"stateChange"> =>
   event.type === "stateChange" && event.from === "leader";
 
-/** Who has just won may yet lose to an election that was under way already; not so once all follow it. */
+/**
+ * Returns the leader that all nodes follow, or null. Until all follow a new leader, it may still be deposed by an
+ * election that was already under way.
+ */
 async function followedByAll(cluster: Cluster): Promise<{ node: string; term: number } | null> {
   const [first, ...others] = await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).report()));
   if (first === undefined || first.leader === null) return null;

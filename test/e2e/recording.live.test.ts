@@ -40,7 +40,6 @@ async function simulate(...args: string[]): Promise<Replayed> {
 const replayed = async (file: string): Promise<unknown> =>
   JSON.parse((await simulate("--replay", file, "--json")).stdout);
 
-/** What a node has told of its stop. */
 type Stop = Extract<ClusterEvent, { type: "nodeStopped" }>;
 
 interface Started {

@@ -158,7 +158,7 @@ test.skipIf(natsServerMissing)(
     const successor = await start("n1");
     const joined = await start("new-n3", { id: "n3", join: true });
     await eventually(async () => expect((await joined.report()).voters).toHaveLength(2));
-    // A member that joined later speaks for the successor too.
+    // A member that joined the successor later can also tell an old node that its cluster was superseded.
     await successor.close();
     const error = await start("n2").then(
       (node) => new Promise((resolve) => node.on("stopped", (event) => resolve(event.error))),

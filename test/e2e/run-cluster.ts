@@ -21,7 +21,7 @@ export interface Finished {
 export class Running {
   readonly child: ChildProcess;
   readonly lines: Line[] = [];
-  /** Its own temporary folder, so that what it leaves behind is seen; removed with the test. */
+  /** The process's own temporary folder, in which a test can look for leftovers. It is removed after the test. */
   readonly tmp: string;
   readonly #finished: Promise<Finished>;
   readonly #waits = new Set<() => void>();
@@ -37,7 +37,7 @@ export class Running {
     this.#finished = this.#gather();
   }
 
-  /** Resolves with the first line that `matches`, told already or yet to come; rejects when the process ends before. */
+  /** Resolves with the first matching line, whether past or future. Rejects if the process ends first. */
   line(matches: (line: Line) => boolean): Promise<Line> {
     return new Promise((resolve, reject) => {
       const check = (): void => {

@@ -1,4 +1,4 @@
-/** Runs the built `dist/cluster.js` on a terminal of its own (`script` of util-linux makes it), and types. */
+/** Runs the built `dist/cluster.js` on a pseudo-terminal from util-linux's `script`, and types into it. */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
@@ -10,10 +10,10 @@ import { FakeTerminal } from "../cli/fake-terminal.ts";
 
 const COMMAND = fileURLToPath(new URL("../../dist/cluster.js", import.meta.url));
 const SEEN_WITHIN_MS = 30_000;
-/** So that no line is broken. */
+/** The terminal is so wide that no line wraps. */
 const COLUMNS = 400;
 
-/** util-linux's: BSD's takes other words. */
+/** Whether util-linux's `script` is installed. The `script` of BSD takes other arguments. */
 export const hasTerminal =
   process.platform === "linux" && spawnSync("script", ["-qec", "true", "/dev/null"], { stdio: "ignore" }).status === 0;
 
@@ -51,7 +51,7 @@ export class Terminal {
     this.#child.stdin?.write(keys);
   }
 
-  /** What a person sees, with all that has scrolled by. */
+  /** Returns the text on the screen, including the lines that have scrolled away. */
   text(): string {
     const terminal = new FakeTerminal(COLUMNS);
     terminal.write(this.#written);
@@ -59,7 +59,8 @@ export class Terminal {
   }
 
   /**
-   * Resolves with what matches, once it is seen; rejects, with what was, when the process ends before or time is up.
+   * Resolves with the match once `pattern` is on the screen. If the process ends first or the wait times out, it
+   * rejects with the text of the screen.
    */
   seen(pattern: RegExp): Promise<RegExpExecArray> {
     return new Promise((resolve, reject) => {

@@ -38,7 +38,7 @@ interface Ended {
   readonly reported: string;
 }
 
-/** Both streams of a command, whatever becomes of it. */
+/** Runs the `kv` command, and resolves with its exit code and both output streams, even if it fails. */
 const kv = (env: NodeJS.ProcessEnv, ...args: readonly string[]): Promise<Ended> =>
   new Promise((resolve) => {
     const options = { env: { ...process.env, LANG: "C.UTF-8", ...env } };
@@ -155,7 +155,7 @@ for (const kind of SAMPLED_SERVERS) {
         return connection;
       }
 
-      /** What the server says to a publication, told after a flush behind it; "" where it was taken. */
+      /** Publishes to `subject`, and returns the server's error, or "" if the server accepted the message. */
       async function answerTo(connection: NatsConnection, subject: string): Promise<string> {
         const reported: string[] = [];
         const watching = (async () => {
@@ -240,7 +240,7 @@ for (const kind of SAMPLED_SERVERS) {
         expect(await answerTo(outsider, "graft.graft.propose.n1")).toBe("");
         expect(await answerTo(outsider, "graft.graft.who")).toBe("");
         expect(await answerTo(n2, "graft.graft.from.n2.to.n3")).toBe("");
-        // The last was taken, so those before it were dropped by the server: of n1's name there came no noise.
+        // n3 counts only the last message as malformed, so the server has dropped those that were sent as n1.
         await expect
           .poll(async () => (await cluster.node("n3").report()).traffic.malformed)
           .toBe(before.traffic.malformed + 1);

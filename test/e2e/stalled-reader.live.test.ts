@@ -55,7 +55,7 @@ test("after SIGTERM, a reader that needs several seconds still gets all that the
   expect([watch.code, valuesIn(watch)]).toEqual([0, KEYS]);
 });
 
-test("after SIGTERM, the watch waits for a parent that needs seconds for one block of its socket", async () => {
+test("after SIGTERM, the watch waits for a parent process that takes seconds to read each block from its socket", async () => {
   const watch = await stalled("kv", "watch", "large/");
   setTimeout(() => watch.child.stdout.resume(), 2500);
   await watch.kill("SIGTERM");
@@ -73,7 +73,7 @@ test("without a signal, a list and a backup wait for a reader that pauses for se
   expect(valuesIn(commands[0])).toBe(KEYS);
 });
 
-test("a watch waits for a stalled reader, which then gets a reset for what the cluster has forgotten", async () => {
+test("a watch waits for a stalled reader, and then sends a reset because the cluster no longer has the missed changes", async () => {
   // The first reset alone fills the buffer, however fast the watch is.
   const keys = Math.ceil(OUTPUT_BACKLOG_MAX / VALUE.length) + 10;
   for (let key = 0; key < keys; key += 1) await graft.kv.put(`busy/${key}`, VALUE);

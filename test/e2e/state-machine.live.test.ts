@@ -36,7 +36,7 @@ describe("a custom state machine", () => {
     const leader = await settledLeader(first.cluster);
     await expect.poll(async () => (await first.cluster.node(leader).report()).snapshotIndex).toBeGreaterThan(0);
     await first.cluster.close();
-    // The key-value store would take it for its own.
+    // A start without the state machine is refused, because the key-value store would misread the stored data.
     const without = startCluster({ dataDir, timing: QUICK, logLevel: "silent" });
     await expect(without).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option: "stateMachine" } });
     const second = await live({ dataDir, stateMachine: fileURLToPath(COUNTER) });

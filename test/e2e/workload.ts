@@ -1,18 +1,16 @@
 /**
- * Writers that remember what they were told, so that it can be held against what is there in the end.
- *
- * Invariant: a write counts as acknowledged only when its client was told so; of one that ended UNCERTAIN both outcomes
- * are right, until a later write of the same key is acknowledged: that one has overtaken it, since a session's commands
- * are executed in their order. A key belongs to one writer.
+ * Writers that remember the outcome of each write, so that the final state can be checked against them. Each key
+ * belongs to one writer. A write that ended UNCERTAIN may or may not be stored, until a later write of its key is
+ * acknowledged. That write replaces it, because a session's commands are executed in order.
  */
 
 import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
 
 interface Known {
-  /** The last that was acknowledged; null: none. */
+  /** The last value that was acknowledged, or null if there is none. */
   acknowledged: number | null;
-  /** Those behind it whose outcome nobody has told. */
+  /** The values that were written after it, and whose outcome is unknown. */
   uncertain: number[];
 }
 
@@ -32,7 +30,7 @@ export class Writer {
     this.#keys = keys;
   }
 
-  /** Writes one after the other until it is stopped. What surely was not executed is simply not counted. */
+  /** Writes one value at a time until it is stopped. A write that was certainly not executed is not recorded. */
   async run(): Promise<void> {
     while (!this.#stopped) {
       const value = this.#next++;
@@ -59,7 +57,7 @@ export class Writer {
     this.#stopped = true;
   }
 
-  /** What is there and ought not to be, or the other way round; `client` may be another than the one that wrote. */
+  /** Describes each key whose stored value the recorded outcomes do not allow. Any client can do the reading. */
   async violations(client: KvClient = this.#client): Promise<string[]> {
     const found: string[] = [];
     for (const [key, { acknowledged, uncertain }] of this.#known) {
@@ -74,7 +72,7 @@ export class Writer {
   }
 }
 
-/** Seeded, so that a run can be told apart from another (mulberry32); [0, 1). */
+/** Returns a seeded generator (mulberry32) of numbers in [0, 1). */
 export function random(seed: number): () => number {
   let state = seed | 0;
   return () => {

@@ -29,13 +29,17 @@ test("a count of one gets the singular, and a value that looks like a plural for
   expect(filled).toEqual(["0 keys", "1 key", "1 key", "2 keys"].map((start) => `${start} in {count|a|b}`));
 });
 
-test.each(readdirSync(new URL("en", FOLDER)))("%s has no message that says 1 keys, or the like", async (file) => {
-  const nouns = "keys|leases|bytes|nodes|voters|votes|entries|holders|faults|violations|operations|seeds|events|steps";
-  const wrong = new RegExp(`\\b1 (client )?(${nouns})\\b|\\(s\\)|\\{\\w+\\|`);
-  // A limit is never 1, and a node's name may be followed by a verb.
-  const sampleOf = (name: string): number => (/Max$|^(allowed|needed)Bytes$|^node$/.test(name) ? 2 : 1);
-  const texts = (await messagesOf(`en/${file}`)).map(([, text]) =>
-    fill(text, Object.fromEntries(placeholdersOf(text).map((name) => [name, sampleOf(name)]))),
-  );
-  expect(texts.filter((text) => wrong.test(text ?? ""))).toEqual([]);
-});
+test.each(readdirSync(new URL("en", FOLDER)))(
+  "%s has no message with a plural after the count 1, such as '1 keys'",
+  async (file) => {
+    const nouns =
+      "keys|leases|bytes|nodes|voters|votes|entries|holders|faults|violations|operations|seeds|events|steps";
+    const wrong = new RegExp(`\\b1 (client )?(${nouns})\\b|\\(s\\)|\\{\\w+\\|`);
+    // Limits get the sample 2, because they are never 1. So does a node, whose name may precede a verb.
+    const sampleOf = (name: string): number => (/Max$|^(allowed|needed)Bytes$|^node$/.test(name) ? 2 : 1);
+    const texts = (await messagesOf(`en/${file}`)).map(([, text]) =>
+      fill(text, Object.fromEntries(placeholdersOf(text).map((name) => [name, sampleOf(name)]))),
+    );
+    expect(texts.filter((text) => wrong.test(text ?? ""))).toEqual([]);
+  },
+);

@@ -14,7 +14,8 @@ import type { Cause, RoleName } from "../../src/lib/raft/core/effect.ts";
 const keys = Object.keys(EN) as (keyof typeof EN)[];
 
 /**
- * Complete by their types: a new code, cause or role does not compile until it stands here, nor pass until it is told.
+ * The types keep these tables complete. A new code, cause or role does not compile until it is listed here, and the
+ * tests fail until it has a message.
  */
 const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   INVALID_OPTION: { option: "size", value: 0, allowed: "1 to 99" },

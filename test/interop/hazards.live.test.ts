@@ -1,9 +1,8 @@
 /**
- * The faults of nats-io/graft, shown on the original, and the same script played to our node. Go responds as the tables
- * in docs/reference/go-graft.md say, and our node responds differently.
- *
- * The script is a peer of which only the messages are there. Go reads each subject by itself, so the script asks again
- * until it gets the answer that it waits for, or has had enough.
+ * Shows the known faults of nats-io/graft, and that our node does not have them. A scripted peer sends the same
+ * messages to a Go node and to ours. Go must respond as the tables in docs/reference/go-graft.md say. Go reads each
+ * subject independently, so messages can overtake each other. The peer therefore repeats a request, up to a limit,
+ * until it gets the expected answer.
  */
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -52,8 +51,8 @@ type Answer = Extract<ElectionMessage, { type: "voteResponse" }>;
 const request = (candidate: string, term: number): Uint8Array =>
   encodeElection({ type: "voteRequest", term, candidate, position: new Uint8Array() });
 
-/** Tells what `candidate` is answered. */
-async function handle(candidate: string, onAnswer: (answer: Answer) => void): Promise<void> {
+/** Calls `onAnswer` with each vote response that is sent to `candidate`. */
+async function onAnswersTo(candidate: string, onAnswer: (answer: Answer) => void): Promise<void> {
   connection.subscribe(`graft.${candidate}.vote_response`, {
     callback: (_, { data }) => {
       const decoded = decodeElection("voteResponse", data, candidate);
@@ -63,11 +62,11 @@ async function handle(candidate: string, onAnswer: (answer: Answer) => void): Pr
   await connection.flush();
 }
 
-/** Asks until the vote is granted, or it has been refused ASKED_MAX times. */
+/** Requests a vote until it is granted, or has been refused REQUESTS_MAX times. */
 async function isGranted(cluster: string, candidate: string, term: number): Promise<boolean> {
   let requested = 1;
   const outcome = new Promise<boolean>((resolve) => {
-    void handle(candidate, ({ granted }) => {
+    void onAnswersTo(candidate, ({ granted }) => {
       if (granted || requested === REQUESTS_MAX) return resolve(granted);
       requested += 1;
       connection.publish(`graft.${cluster}.vote_request`, request(candidate, term));
@@ -97,7 +96,7 @@ describe.skipIf(isMissing).each(KINDS)(
     async function placed(name: string): Promise<{ readonly place: NodePlace; readonly node: NodeProcess }> {
       const cluster = `${name}-${kind}`;
       const place = { cluster, size: 3, url: server.url, folder: join(folder, cluster) };
-      // Go does not wait for its server: only what it says tells that it listens.
+      // Go does not flush its subscriptions, so only its first vote request shows that it is listening.
       const requester = firstRequest(cluster);
       const node = start(place);
       cleanups.push(() => node.kill());
@@ -117,7 +116,7 @@ describe.skipIf(isMissing).each(KINDS)(
       expect(await isGranted(cluster, "other", term)).toBe(isFaulty);
       await connection.flush();
       await observer.settled();
-      // The checker of the mixed clusters sees it: two leaders, and of one Go node more than one vote.
+      // The observer of the mixed clusters must detect this too: two leaders, and two votes from one Go node.
       const ours = new Set(["one", "two", "other", ...(isFaulty ? [] : [candidate])]);
       const goVotes = isFaulty ? 2 : 0;
       expect(observer.rivalries(ours)).toEqual([{ term, leaders: ["one", "two"], goVotes }]);
@@ -138,8 +137,8 @@ describe.skipIf(isMissing).each(KINDS)(
     test(`two copies of one request get ${isFaulty ? "two votes" : "one vote"}`, async () => {
       const { place } = await placed("copies");
       let grants = 0;
-      const refused = new Promise<void>((resolve) => void handle("last", () => resolve()));
-      await handle("first", ({ granted }) => {
+      const refused = new Promise<void>((resolve) => void onAnswersTo("last", () => resolve()));
+      await onAnswersTo("first", ({ granted }) => {
         if (granted) grants += 1;
       });
       for (const candidate of ["first", "first", "last"])

@@ -1,4 +1,4 @@
-/** A cluster of Go nodes and ours, one process each, whose leader is killed again and again. */
+/** A cluster of Go nodes and our nodes, each in its own process, whose leader is killed repeatedly. */
 import { join } from "node:path";
 import { Observer } from "./observer.ts";
 import { type NodePlace, type NodeProcess, startGo, startOurs } from "./processes.ts";
@@ -24,7 +24,7 @@ interface Seat {
 export class MixedCluster {
   readonly name: string;
   readonly observer: Observer;
-  /** Under every id that they have had. */
+  /** Every id that one of our nodes has had. */
   readonly ours = new Set<string>();
   readonly ledBy = { go: 0, ours: 0 };
   readonly failoversMs: number[] = [];
@@ -68,7 +68,7 @@ export class MixedCluster {
     await this.observer.close();
   }
 
-  /** Codes of the errors that ours have told of. */
+  /** Returns the error codes that our nodes have printed. */
   errors(): string[] {
     return this.#seats.flatMap(({ process }) =>
       process.lines.flatMap(({ code }) => (code === undefined ? [] : [code])),

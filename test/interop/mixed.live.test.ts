@@ -89,7 +89,7 @@ async function killAndCheck(mix: Mix, kills: number): Promise<void> {
   expect(others.filter(({ what }) => [...ours].some((id) => what.includes(id)))).toEqual([]);
 }
 
-/** The sentinel beside them: it hears what the observer hears, and must tell of no more and no less. */
+/** Starts a sentinel, which receives the same messages as the observer and must report the same violations. */
 async function watching(cluster: string): Promise<{ watch: SentinelWatch; breaches: SentinelViolation[] }> {
   const breaches: SentinelViolation[] = [];
   const watch = await watchCluster({ servers: [server.url], name: "sentinel", cluster, protocol: "graft" }, (breach) =>
@@ -107,14 +107,16 @@ describe.skipIf(missing.length > 0)("mixed clusters (skipped where there is no G
     { go: 2, ours: 3 },
     { go: 3, ours: 2 },
     { go: 4, ours: 1 },
-  ])("of $go Go and $ours ours elect a leader, and another when it is killed", (mix) => killAndCheck(mix, 2));
+  ])("with $go Go nodes and $ours of our nodes elect a leader, and another when it is killed", (mix) =>
+    killAndCheck(mix, 2),
+  );
 
   test.each<Mix>([
     { go: 2, ours: 1 },
     { go: 1, ours: 2 },
     { go: 3, ours: 2 },
   ])(
-    "of $go Go and $ours ours elect a leader after each kill, and none of ours votes twice",
+    "with $go Go nodes and $ours of our nodes elect a leader after each kill, and none of our nodes votes twice",
     { timeout: 60_000 + KILLS * 35_000 },
     (mix) => killAndCheck(mix, KILLS),
   );
@@ -127,7 +129,8 @@ describe.skipIf(missing.length > 0)("mixed clusters (skipped where there is no G
       const observer = await Observer.of(server.url, cluster);
       const place = { cluster, size: 2, url: server.url, folder: join(folder, cluster) };
       const own = startOurs(place, "--election-timeout", timeouts, "--heartbeat", "50");
-      // Go asks first after 500 ms: by then ours has, however long its start has taken.
+      // Go campaigns after 500 ms at the earliest. Starting it later lets our node campaign first, even after a slow
+      // start.
       if (leads === "ours") await own.started();
       const other = startGo(program, { ...place, folder: join(folder, `${cluster}-go`) });
       cleanups.push(() => Promise.all([own.kill(), other.kill(), observer.close()]));

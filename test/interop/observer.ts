@@ -1,13 +1,11 @@
-/**
- * Hears all that a cluster says, and checks it. Invariant: what is checked was said on the wire; no node is asked.
- */
+/** Records and checks the election messages of a cluster. It relies on NATS traffic alone, and queries no node. */
 import { connect, type NatsConnection } from "nats";
 import { decodeElection } from "../../src/lib/node/compat/election-codec.ts";
 import type { ElectionMessage } from "../../src/lib/node/compat/ports.ts";
 
 interface Grant {
   readonly candidate: string;
-  /** null: of Go. */
+  /** The voter's id, or null for a Go node, whose votes are anonymous. */
   readonly voter: string | null;
 }
 
@@ -21,8 +19,8 @@ export interface Rivalry {
   readonly term: number;
   readonly leaders: readonly string[];
   /**
-   * Votes of Go nodes in that term: those for themselves and those for others; more than there are
-   * of them is a double vote.
+   * The votes that Go nodes cast in this term, for themselves or for others. If there are more votes than Go nodes, one
+   * of them has voted twice.
    */
   readonly goVotes: number;
 }
@@ -51,7 +49,7 @@ export class Observer {
     return observer;
   }
 
-  /** Resolves to the next to send a heartbeat that `wants` agrees to. */
+  /** Resolves to the sender of the next heartbeat for which `wants` returns true. */
   nextLeader(wants: (term: number, leader: string) => boolean): Promise<string> {
     return new Promise((resolve, reject) => {
       const late = setTimeout(() => reject(new Error(`no leader within ${LEADER_WITHIN_MS} ms`)), LEADER_WITHIN_MS);
@@ -63,12 +61,15 @@ export class Observer {
     });
   }
 
-  /** Resolves when all is heard that the server has passed on so far. */
+  /** Resolves when every message that the server has forwarded so far has been received. */
   settled(): Promise<void> {
     return this.#connection.flush();
   }
 
-  /** Votes of ours that were given twice in a term: to two, or to one and to itself; or sent twice. */
+  /**
+   * Describes each case in which one of our nodes voted twice in a term. A vote for itself and a repeated vote count
+   * too.
+   */
   doubleVotes(ours: ReadonlySet<string>): string[] {
     return [...this.terms].flatMap(([term, { grants, candidates }]) =>
       [...ours].flatMap((id) => {

@@ -1,4 +1,4 @@
-/** Nodes of both kinds as processes of their own, each telling what happens to it in lines of JSON. */
+/** Runs Go nodes and our nodes as child processes, which report their events as lines of JSON. */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { access, constants } from "node:fs/promises";
@@ -9,10 +9,10 @@ import { promisify } from "node:util";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const GO_SOURCE = join(ROOT, "test/interop/gonode");
-/** Where Go installs itself, which it does not put on PATH. */
+/** The folders of PATH, and Go's default folder, which its installer does not add to PATH. */
 const GO_FOLDERS = [...(process.env.PATH ?? "").split(delimiter), "/usr/local/go/bin"];
 
-/** null: there is no Go here. */
+/** Returns the path of `go`, or null if Go is not installed. */
 export async function findGo(): Promise<string | null> {
   for (const folder of GO_FOLDERS) {
     const path = join(folder, "go");
@@ -70,7 +70,7 @@ export class NodeProcess {
     this.#started.catch(() => undefined);
   }
 
-  /** What it said of itself when it had started. */
+  /** Resolves with the line that the node printed when it started. */
   started(): Promise<NodeLine> {
     return this.#started;
   }
@@ -81,7 +81,7 @@ export class NodeProcess {
     await this.#exited;
   }
 
-  /** In good order: the Go program when its input ends, ours by a signal. */
+  /** Stops the process gracefully. The Go program stops at the end of its input, and our node stops at SIGTERM. */
   async close(by: "endOfInput" | "signal"): Promise<void> {
     if (by === "endOfInput") this.#child.stdin?.end();
     else this.#child.kill("SIGTERM");

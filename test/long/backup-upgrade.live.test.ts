@@ -7,7 +7,7 @@ import { releasedMissing, releasedSkipNote } from "./released.ts";
 import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 
 test.skipIf(releasedMissing)(
-  `released nodes give a clear error, and one upgraded node is enough${releasedSkipNote}`,
+  `a backup of released nodes fails with a clear error, and works once one node is upgraded${releasedSkipNote}`,
   async () => {
     const cluster = await MixedCluster.open();
     const ids = ["n1", "n2", "n3"];

@@ -24,7 +24,9 @@ function usedBytes(): number {
   return heapUsed + arrayBuffers;
 }
 
-/** Buffers are let go of in a turn after the collection that finds them: the least of a few looks. */
+/**
+ * Returns the lowest of several memory readings, because a buffer is freed only in a turn after its garbage collection.
+ */
 async function settledBytes(): Promise<number> {
   let least = usedBytes();
   for (let check = 0; check < 4; check++) {
@@ -49,7 +51,7 @@ test(`${STREAMS} mangled streams leave nothing behind in the broker, and its mem
   }
   const shown = used.map((bytes) => (bytes / MIB).toFixed(1)).join(" ");
   process.stdout.write(`seed ${SEED}: memory after each round, MiB: ${shown}\n`);
-  // Single rounds stand out by buffers that the collector lets go of later; what grows, grows in the least of several.
+  // Buffers that are freed late inflate single rounds. A real leak also raises the minimum over five rounds.
   const least = (from: number, to: number): number => Math.min(...used.slice(from, to));
   expect(least(-5, ROUNDS)).toBeLessThan(least(0, 5) + 4 * MIB);
 });

@@ -1,6 +1,6 @@
 /**
- * Millions of messages of 128 bytes through the embedded broker in its worker, as fast as they go: all arrive, once, in
- * order, and what the broker holds stays bounded. The rate is printed; it is the machine's as much as the broker's.
+ * Sends millions of 128-byte messages at full speed through the embedded broker in its worker. Each must arrive once
+ * and in order, and the broker's memory must stay bounded. The rate is only printed, because it depends on the machine.
  */
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
@@ -25,7 +25,7 @@ function batchFrom(first: number): Buffer {
   return Buffer.from(text, "latin1");
 }
 
-/** Counts the messages of a stream by where they must stand in it; throws at the first that is not the next. */
+/** Counts the messages of a stream, and throws at the first one that does not have the next number. */
 class Counter {
   received = 0;
   #rest: Buffer = Buffer.alloc(0);

@@ -1,8 +1,7 @@
 /**
- * The real file system under libfiu: the kernel's answer to `pwrite`, `fdatasync` or `open` is replaced in a process
- * that runs the real driver, or a whole node. `prlimit` takes a node's descriptors away.
- *
- * Invariant: what the node has acknowledged is there when it starts again without faults.
+ * Injects errors into the real file system with libfiu, which makes `pwrite`, `fdatasync` or `open` fail in a process
+ * that runs the real driver or a whole node. `prlimit` takes a node's file descriptors away. Every acknowledged write
+ * must still be there when the node restarts without faults.
  */
 import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -60,7 +59,7 @@ class FaultyNode {
     });
   }
 
-  /** The first line from `from` on that matches, told already or yet to come. */
+  /** Resolves with the first matching line, past or future, whose position is `from` or later. */
   async line(matches: (line: Line) => boolean, from = 0): Promise<Line> {
     for (;;) {
       const found = this.lines.slice(from).find(matches);
@@ -124,7 +123,7 @@ async function logBaseIndex(data: string): Promise<number> {
   return contents.recovered.base.index;
 }
 
-/** Starts again without faults: all of `acknowledged` is there, once each. */
+/** Restarts the node without faults, and checks that it has each of the `acknowledged` commands exactly once. */
 async function expectKept(data: string, acknowledged: readonly unknown[]): Promise<void> {
   const node = await start(data);
   await node.propose(1, 10);
@@ -280,42 +279,45 @@ describe.skipIf(missing || noPrlimit !== null).each(["graft node", "startNode"] 
       ["descriptors", "EIO", refuseDescriptors],
       ["space", "ENOSPC", refuseWrites(ENOSPC)],
       ["quota", "EDQUOT", refuseWrites(EDQUOT)],
-    ] as const)("outlasts a lack of %s, idle and writing, but stops at %s on a sync", async (_, syncError, refuse) => {
-      const cluster = await GraftCluster.start({ size: 0 });
-      onTestFinished(() => cluster.close());
-      const node = await startWholeNode(cluster, form);
-      const access = { servers: cluster.url, cluster: "graft" };
-      const graft = await connect({ ...access, callTimeoutMs: 60_000 });
-      onTestFinished(() => graft.close());
-      const writer = new Writer(graft);
-      const snapshotIndex = async () => (await clusterStatus(access)).nodes[0]?.detail?.report?.snapshotIndex;
-      const whileRunning = (work: Promise<unknown>) =>
-        Promise.race([work, node.ended.then(({ stdout }) => expect.fail(`the node has stopped:\n${stdout}`))]);
+    ] as const)(
+      "survives a lack of %s, both while idle and while writing, but stops if a sync fails with %s",
+      async (_, syncError, refuse) => {
+        const cluster = await GraftCluster.start({ size: 0 });
+        onTestFinished(() => cluster.close());
+        const node = await startWholeNode(cluster, form);
+        const access = { servers: cluster.url, cluster: "graft" };
+        const graft = await connect({ ...access, callTimeoutMs: 60_000 });
+        onTestFinished(() => graft.close());
+        const writer = new Writer(graft);
+        const snapshotIndex = async () => (await clusterStatus(access)).nodes[0]?.detail?.report?.snapshotIndex;
+        const whileRunning = (work: Promise<unknown>) =>
+          Promise.race([work, node.ended.then(({ stdout }) => expect.fail(`the node has stopped:\n${stdout}`))]);
 
-      await graft.kv.put("ready", "value");
-      let allow = refuse(node.child.pid);
-      await sleep(REFUSED_MS);
-      allow();
-      await whileRunning(writer.write());
+        await graft.kv.put("ready", "value");
+        let allow = refuse(node.child.pid);
+        await sleep(REFUSED_MS);
+        allow();
+        await whileRunning(writer.write());
 
-      allow = refuse(node.child.pid);
-      const writing = writer.write().then(() => writer.write());
-      await node.prints(/the disk is full|the disk has no space/);
-      await sleep(REFUSED_MS);
-      const whileRefused = await snapshotIndex();
-      allow();
-      await whileRunning(writing.then(() => writer.write()));
-      await expect.poll(snapshotIndex).toBeGreaterThan(whileRefused ?? Number.NaN);
+        allow = refuse(node.child.pid);
+        const writing = writer.write().then(() => writer.write());
+        await node.prints(/the disk is full|the disk has no space/);
+        await sleep(REFUSED_MS);
+        const whileRefused = await snapshotIndex();
+        allow();
+        await whileRunning(writing.then(() => writer.write()));
+        await expect.poll(snapshotIndex).toBeGreaterThan(whileRefused ?? Number.NaN);
 
-      setFault(node.child.pid, "enable", SYNC, constants.errno[syncError]);
-      const unsynced = graft.kv.put("unsynced", "value").catch(() => undefined);
-      await node.prints(/STORAGE_FAILED/);
-      await node.kill();
+        setFault(node.child.pid, "enable", SYNC, constants.errno[syncError]);
+        const unsynced = graft.kv.put("unsynced", "value").catch(() => undefined);
+        await node.prints(/STORAGE_FAILED/);
+        await node.kill();
 
-      await startWholeNode(cluster, form);
-      await unsynced;
-      const { items } = await graft.kv.listKeys("key/", { limit: 1000 });
-      expect(items.map(({ key }) => key).toSorted()).toEqual(writer.acknowledged.toSorted());
-    });
+        await startWholeNode(cluster, form);
+        await unsynced;
+        const { items } = await graft.kv.listKeys("key/", { limit: 1000 });
+        expect(items.map(({ key }) => key).toSorted()).toEqual(writer.acknowledged.toSorted());
+      },
+    );
   },
 );

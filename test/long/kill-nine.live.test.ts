@@ -1,8 +1,7 @@
 /**
- * The whole cluster is one process, and that is killed (SIGKILL) under load, again and again, and started on the same
- * data: what any of its runs has acknowledged is there in the last.
- *
- * GRAFT_KILLS: how often (default 3; 30 in the soak).
+ * Runs a whole cluster in one process, kills it repeatedly with SIGKILL under load, and restarts it on the same data.
+ * Every write that any run has acknowledged must be there in the last run. GRAFT_KILLS sets the number of kills (3 by
+ * default, and 30 in the soak).
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -21,7 +20,7 @@ const WRITERS = 8;
 const LOAD_MS_MIN = 100;
 const LOAD_MS_MAX = 900;
 
-/** What is under way when the process is killed is given up after `callTimeoutMs`. */
+/** Calls that are in flight when the process is killed fail after `callTimeoutMs`. */
 async function connected(nats: string, callTimeoutMs = 10_000): Promise<ClientConnection<KvClient>> {
   const connection = await connectKv({ servers: [nats], name: "test", cluster: "graft", callTimeoutMs });
   onTestFinished(() => connection.close());
@@ -46,7 +45,7 @@ test(`seed ${SEED}: nothing acknowledged is lost in ${KILLS} kills of the whole 
   for (let round = 1; round <= KILLS; round++) {
     const { running, nats } = await startedOn(data);
     const { client, close } = await connected(nats);
-    // The keys of each run are looked at in the next one and in the last.
+    // The keys of each run are checked in the next run, and again in the last one.
     const lost = await Promise.all(past.slice(-WRITERS).map((writer) => writer.violations(client)));
     expect(lost.flat(), `run ${round}, seed ${SEED}`).toEqual([]);
     await close();

@@ -37,8 +37,8 @@ const LIMITS: NamespaceLimits = IS_FULL
     };
 
 /**
- * What the flooder meets beyond each limit. Sessions and results make room by expiring, and the
- * history by resetting watches.
+ * The outcomes that the flooder gets when it exceeds each limit. Sessions and results make room by expiring, and the
+ * history makes room by resetting watches.
  */
 const BEYOND: Record<keyof NamespaceLimits, string[]> = {
   leaseTtlMs: ["leaseTtlMs"],

@@ -23,7 +23,7 @@ function whyUnavailable(): string | null {
   return status === 0 ? null : `network namespaces cannot be made here: ${stderr.trim()}`;
 }
 
-/** Null if namespaces can be made. */
+/** The reason why this host cannot create network namespaces, or null if it can. */
 export const namespacesUnavailable = whyUnavailable();
 
 function spawnUntilTestEnds(command: readonly string[], stdio: StdioOptions): ChildProcess {

@@ -1,7 +1,4 @@
-/**
- * One node as a process of its own, built as users get it; says over IPC who leads, and what its
- * machine holds when asked.
- */
+/** Runs one node of the built package as a process. It reports the leader over IPC, and its state on request. */
 import { startNode } from "../../dist/index.js";
 
 const { id, dataDir, servers } = JSON.parse(process.argv[2] ?? "{}");

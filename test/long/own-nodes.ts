@@ -1,6 +1,6 @@
 /**
- * Five nodes, a process each, killed and started again on their data. Invariant: a node that was not killed and
- * ends by itself is told of.
+ * Five nodes in separate processes, which a test kills and restarts on their data. A node that exits without having
+ * been killed is reported.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 const PROGRAM = fileURLToPath(new URL("own-node.mjs", import.meta.url));
-/** A node that finds no server at its start gives up, as it should: it is started again. */
+/** A node that finds no server at its start rightly fails with one of these codes, and is then started again. */
 const MAY_END_WITH = ["NATS_UNREACHABLE", "NATS_LOST", "TIMED_OUT"];
 
 export interface MachineState {
@@ -64,7 +64,7 @@ export class OwnNodes {
     });
   }
 
-  /** SIGKILL; resolves once it is gone. */
+  /** Sends SIGKILL, and waits for the process to exit. */
   async kill(id: string): Promise<void> {
     const run = this.#runs.get(id);
     this.#runs.delete(id);
@@ -72,7 +72,7 @@ export class OwnNodes {
     await run?.exited;
   }
 
-  /** null: it is not up yet. */
+  /** Returns the node's state, or null if the node is not up yet. */
   async state(id: string): Promise<MachineState | null> {
     const child = this.#runs.get(id)?.child;
     if (child === undefined || !child.connected) return null;

@@ -1,9 +1,8 @@
 /**
- * Five nodes, clients that write all the time, and a node crashed at random every 200 ms: real workers, disks and
- * messages. What was acknowledged is there in the end, all machines are equal, and no term had two leaders.
- *
- * GRAFT_CRASHES: how many (default 25; 300 in the soak). TEST_SEED: replays the choices of a
- * run, though not its timing.
+ * Crashes a random one of five nodes every 200 ms while clients write, with real workers, disks and messages. In the
+ * end every acknowledged write must be there, all state machines must be equal, and no term may have had two leaders.
+ * GRAFT_CRASHES sets the number of crashes (25 by default, and 300 in the soak). TEST_SEED repeats the choices of a
+ * run, but not its timing.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
@@ -42,7 +41,7 @@ class Leaders {
   }
 }
 
-/** Again where the next crash came before it was up. */
+/** Restarts a node, and tries again if the next crash strikes before the node is up. */
 async function restarted(cluster: Cluster, id: NodeId): Promise<void> {
   while (!cluster.node(id).running) {
     try {
@@ -85,10 +84,7 @@ async function crashAtRandom(cluster: Cluster, countAcknowledged: () => number, 
   await Promise.all(restarting);
 }
 
-/**
- * All have applied the same, as far as the leader's log goes: their hashes, asked for again
- * until they are of one index.
- */
+/** Polls until every node has applied the longest log, and returns their state hashes at that index. */
 async function finalHashes(cluster: Cluster): Promise<string[]> {
   for (;;) {
     const nodes = cluster.nodeIds.map((id) => cluster.node(id));

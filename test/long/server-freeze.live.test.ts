@@ -55,7 +55,7 @@ async function startNodes(nats: ServerCluster, folder: string) {
 
 describe("a frozen server", () => {
   for (const kind of SAMPLED_SERVERS)
-    test.skipIf(kind.missing)(`keeps no request waiting: ${kind.name}`, { timeout: 120_000 }, async () => {
+    test.skipIf(kind.missing)(`keeps no request waiting, on ${kind.name}`, { timeout: 120_000 }, async () => {
       const folder = mkdtempSync(join(tmpdir(), "graft-freeze-"));
       onTestFinished(() => rmSync(folder, { recursive: true }));
       const nats = await ServerCluster.start(kind.executable ?? "", 3, withNewKeys(EXAMPLE, folder));

@@ -1,9 +1,8 @@
 /**
- * Five nodes, a process each, on three nats-servers joined by routes; servers and nodes are killed (SIGKILL) at
- * random while clients write, swap, delete and read. Nothing acknowledged is lost, all machines are equal, and the
- * history is linearizable.
- *
- * GRAFT_KILL_SECONDS: how long (default 25; 600 in the soak). TEST_SEED: replays the choices of a run, not its timing.
+ * Runs five node processes on three nats-servers that are joined by routes. Servers and nodes are killed at random with
+ * SIGKILL while clients write, swap, delete and read. No acknowledged write may be lost, all state machines must be
+ * equal, and the history must be linearizable. GRAFT_KILL_SECONDS sets the duration (25 by default, and 600 in the
+ * soak). TEST_SEED repeats the choices of a run, but not its timing.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -29,7 +28,7 @@ const KEYS = Array.from({ length: 20 }, (_, i) => `k${i}`);
 const CLIENTS = 6;
 const THINK_MS = 300;
 const ROUND = { downMsMax: 2_500, upMsMax: 2_500 };
-/** The current one where there is one. */
+/** The current nats-server is preferred to Debian's, if it is installed. */
 const SERVER = REAL_SERVERS.findLast(({ missing }) => !missing)?.executable ?? null;
 
 type Chance = () => number;
@@ -37,7 +36,7 @@ const pick = <T>(chance: Chance, from: readonly T[]): T | undefined => from[Math
 
 const KINDS = ["node", "leader", "two nodes", "server", "two servers", "leader and server", "all servers"] as const;
 
-/** What a round kills: at most two nodes, so that a majority stays. */
+/** Chooses what one round kills. It takes at most two nodes, so that a majority remains. */
 function victims(kind: (typeof KINDS)[number], leader: string, chance: Chance): { nodes: string[]; servers: number[] } {
   const other = pick(chance, NODES) ?? "n1";
   const first = Math.floor(chance() * 3);
@@ -53,7 +52,7 @@ function victims(kind: (typeof KINDS)[number], leader: string, chance: Chance): 
   return table[kind];
 }
 
-/** One round after the other: kill, wait, start again. */
+/** Repeats rounds of killing, waiting and restarting until `untilMs`. */
 async function killAtRandom(nats: ServerCluster, nodes: OwnNodes, untilMs: number): Promise<Map<string, number>> {
   const chance = random(SEED);
   const kills = new Map<string, number>();
@@ -79,7 +78,7 @@ class Client {
   readonly #seen = new Map<string, string | null>();
   #count = 0;
   #isStopped = false;
-  /** Keys that are written once; acknowledged. */
+  /** The keys that are written only once, and whose write was acknowledged. */
   readonly kept: string[] = [];
 
   constructor(name: string, kv: KvClient, history: KvHistory, chance: Chance) {
@@ -137,7 +136,7 @@ class Client {
 
 const refusal = (code: string) => ({ type: "refused", code }) as const;
 
-/** Each node has applied all that any has in its log. */
+/** Whether every node has applied the longest log, and all have the same state hash. */
 async function allEqual(nodes: OwnNodes): Promise<boolean> {
   const states = await Promise.all(nodes.ids.map((id) => nodes.state(id)));
   const end = Math.max(...states.map((state) => state?.lastIndex ?? 0));
@@ -160,8 +159,8 @@ function longestOutageMs(operations: readonly KvOperation[]): number {
   return doneMs.reduce((longest, atMs, i) => Math.max(longest, atMs - (doneMs[i - 1] ?? atMs)), 0);
 }
 
-/** With the whole history of the key that has no order. */
-function judged(operations: readonly KvOperation[]): string | null {
+/** Returns the first violation of linearizability with the whole history of its key, or null. */
+function firstViolation(operations: readonly KvOperation[]): string | null {
   for (const key of new Set(operations.map((operation) => operation.key))) {
     const ofKey = operations.filter((operation) => operation.key === key);
     const violation = linearizabilityViolation(ofKey);
@@ -201,7 +200,7 @@ test.skipIf(SERVER === null)(
     const counts = { ...Object.fromEntries(kills), terms: new Set(nodes.leads.map(({ term }) => term)).size };
     const outage = Math.round(longestOutageMs(operations));
     process.stdout.write(`${JSON.stringify({ seed: SEED, counts, operations: tally(operations), outage })}\n`);
-    expect(judged(operations)).toBeNull();
+    expect(firstViolation(operations)).toBeNull();
     expect(nodes.violations, `seed ${SEED}`).toEqual([]);
     expect(kept.length).toBeGreaterThan(SECONDS / 5);
   },

@@ -1,6 +1,6 @@
 /**
- * Three nats-servers joined by routes, each of which can be killed and started again where it was; and
- * who is connected to which.
+ * Three nats-servers that are joined by routes. A test can kill each one, restart it on its ports, and list its
+ * clients.
  */
 import { type NatsServer, openAccounts, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { freePort } from "../support/free-port.ts";
@@ -36,7 +36,7 @@ class RoutedServer {
     if (this.#server !== null) process.kill(this.#server.pid, "SIGSTOP");
   }
 
-  /** SIGKILL; resolves once it is gone. */
+  /** Sends SIGKILL, and waits for the process to exit. */
   async kill(): Promise<void> {
     const server = this.#server;
     this.#server = null;
@@ -44,7 +44,7 @@ class RoutedServer {
     await server?.close();
   }
 
-  /** As monitoring shows them. */
+  /** Returns the names of the connected clients, from the server's monitoring endpoint. */
   async clientNames(): Promise<string[]> {
     const { connections = [] }: { connections?: { name?: string }[] } = await this.#query("connz");
     return connections.map(({ name = "" }) => name);

@@ -39,7 +39,10 @@ async function expectRefusals(graft: Graft, nodes: string, nodesOfQuery: string)
   await graft.locks.request("lock", () => undefined);
 }
 
-/** The commands are refused by name, and never executed, until the last node of version 0.2.0 is upgraded. */
+/**
+ * Checks that the new commands are refused with an error that names them, until the last node of version 0.2.0 is
+ * upgraded.
+ */
 export const extendedChecks = (graft: Graft, old: Graft): UpgradeChecks => ({
   whileMixed: (oldNode, isLeader) => expectRefusals(graft, oldNode, isLeader ? "the leader" : oldNode),
   async afterwards() {

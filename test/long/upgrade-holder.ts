@@ -7,9 +7,9 @@ import { eventually } from "../support/eventually.ts";
 import type { Release } from "./released.ts";
 import type { MixedCluster } from "./upgrade-cluster.ts";
 
-/** No pause of a busy machine costs a holder this lease. */
+/** This lease outlasts any pause of a busy machine. */
 export const LONG_TTL_MS = 120_000;
-/** A busy machine can cost a client a short lease. The next TTL is then tried. */
+/** A client may lose a short lease on a busy machine. The test then tries the next TTL. */
 const SHORT_TTLS_MS = [600, 2_500, 10_000];
 
 /**

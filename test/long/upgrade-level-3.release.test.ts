@@ -13,7 +13,7 @@ const SHORT_OF_MEMORY = { memoryLimitBytes: 16 * 2 ** 20 };
 describe.skipIf(releasedMissing)(`the last node of version 0.2.0${releasedSkipNote}`, { timeout: 180_000 }, () => {
   beforeAll(() => distOf("0.2.0"), 180_000);
 
-  test("holds back namespaces and the memory alarm, which then refuses the clients of that version too", async () => {
+  test("keeps namespaces and the memory alarm off until it is upgraded, and the alarm then refuses clients of that version too", async () => {
     const cluster = await MixedCluster.open();
     await Promise.all([
       cluster.start("a", "current", SHORT_OF_MEMORY),

@@ -19,7 +19,10 @@ function request({ locks }: Graft, name: string, options: LockOptions = {}) {
 const expectQueue = (graft: Graft, prefix: string, holderCount: number, waiterCount: number): Promise<void> =>
   eventually(async () => expect(await graft.locks.query({ prefix })).toMatchObject([{ holderCount, waiterCount }]));
 
-/** The new kinds are refused by name until all nodes are new, and then share their queues with released clients. */
+/**
+ * Checks that the new kinds of lock are refused until all nodes are upgraded, and then share their queues with released
+ * clients.
+ */
 export async function lockChecks(current: Graft, old: Graft): Promise<UpgradeChecks> {
   const writer = await current.locks.acquire("doc");
   const releaseOld = await request(old, "api", { limit: 2 });

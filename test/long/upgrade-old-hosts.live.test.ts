@@ -53,7 +53,7 @@ describe.skipIf(releasedMissing)(`beside version ${OLD}${releasedSkipNote}`, { t
     await expect.poll(latestRoles).toEqual(Array(20).fill("leader"));
   });
 
-  test(`a node keeps its verdict on a ${OLD} successor, and version ${OLD} still takes the folder`, async () => {
+  test(`a node that a ${OLD} successor has superseded stays refused after that successor stops, and version ${OLD} still opens its folder`, async () => {
     const cluster = await MixedCluster.openSteady();
     await Promise.all(IDS.map((id) => cluster.start(id, "current")));
     await Promise.all(IDS.map((id) => cluster.node(id).kill()));

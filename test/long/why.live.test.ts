@@ -1,7 +1,7 @@
 /**
- * Random single faults that cost a leader its leadership, done to real workers: the record names the fault in at least
- * 95 of 100, and never blames another node for good. `WHY_FAULTS` (default 10) and `TEST_SEED` say how many, and
- * which; both are printed.
+ * Injects random single faults that depose a leader, into real workers. The `why` record must name the fault in at
+ * least 95% of the trials, and a final record must never blame another node. WHY_FAULTS sets the number of faults (10
+ * by default) and TEST_SEED selects them. Both values are printed.
  */
 import { expect, test } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
@@ -11,11 +11,11 @@ import { PAST_STEADY_TIMEOUT_MS, settledLeader } from "../support/live-cluster.t
 import { repeats } from "../support/repeats.ts";
 import { SEED } from "../support/seed.ts";
 
-/** A few trials may have more bad luck than 5%. */
+/** A short run may miss more than 5% by chance, so this many misses are always allowed. */
 const MISSES_MIN = 2;
 const COUNT = Number(process.env.WHY_FAULTS ?? repeats(10, 40));
 
-/** mulberry32 */
+/** Returns a seeded generator (mulberry32) of numbers in [0, 1). */
 function seededRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
@@ -60,7 +60,7 @@ function trial(roll: () => number): Trial {
   return drawn;
 }
 
-/** By the cluster's own entry point for faults. */
+/** Injects a fault through the cluster's fault API. */
 async function inject(cluster: Cluster, sabotage: Sabotage, leader: string, harm: string): Promise<void> {
   const node = cluster.node(leader);
   const others = cluster.nodeIds.filter((id) => id !== leader);

@@ -20,7 +20,7 @@ interface Manifest {
 
 const { manifest } = fixturesOf<Manifest>("namespaces");
 
-test("the entries give the same results, and they and the snapshot give the same namespaces", async () => {
+test("the entries give their recorded results, and lead to the same namespaces as the snapshot", async () => {
   const replayed = new Replica();
   const restored = new Replica();
   const responses = manifest.entries.map((entry, at) => replayed.sessions.apply(fromHex(entry), at + 1));

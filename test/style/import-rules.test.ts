@@ -6,7 +6,7 @@ const within = (path: string, ...places: string[]) => places.some((place) => pat
 
 const lib = (...names: string[]) => names.map((name) => `src/lib/${name}`);
 
-/** From the top down. */
+/** The layers of src/lib, from the highest to the lowest. */
 const LAYERS = ["node", "operations", "client", "storage", "store", "nats", "wire", "platform", "raft", "errors.ts"];
 
 const layerOf = (path: string) => LAYERS.indexOf(path.split("/")[2] ?? "");
@@ -65,7 +65,7 @@ function importsOtherCommand(from: string, to: string): boolean {
 /** The features that each folder of the client may import. Every folder may import the parts that are no feature. */
 const CLIENT_FOLDERS: Record<string, string[]> = {
   jobs: ["jobs", "claims", "kv", "watch"],
-  // Work under a claim has keys, and keys have fences and leases.
+  // Work under a claim uses keys, and keys use fences and leases, so these folders may import each other.
   claims: ["claims", "kv", "watch"],
   kv: ["claims", "kv", "watch"],
   versions: ["claims", "watch"],

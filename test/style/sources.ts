@@ -1,21 +1,21 @@
 /**
- * The program's own text, as the style tests read it. Invariant: comments are not code, and a file that a rule is about
- * is found by looking, never by a list that may be out of date.
+ * Reads the project's source files for the style tests. The files are found by searching the folders, because a fixed
+ * list could be out of date.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { fileURLToPath } from "node:url";
 
 export interface Source {
-  /** From the root, with slashes. */
+  /** The path from the repository's root, with forward slashes. */
   readonly path: string;
   readonly text: string;
 }
 
 export interface Import {
-  /** As written. */
+  /** The specifier as it is written in the import statement. */
   readonly specifier: string;
-  /** Path from the root of what a relative import names; null for a package. */
+  /** The imported file's path from the repository's root, or null for a package. */
   readonly target: string | null;
   readonly typesOnly: boolean;
 }
@@ -45,11 +45,11 @@ export const writtenCode = (): Source[] =>
 
 const TOKENS = /\/\*[\s\S]*?\*\/|\/\/[^\n]*|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|`(?:\\.|[^`\\])*`/g;
 
-/** Without comments; lines keep their numbers. */
+/** Removes the comments, and keeps the line numbers unchanged. */
 export const withoutComments = (text: string): string =>
   text.replace(TOKENS, (token) => (token.startsWith("/") ? token.replace(/[^\n]/g, " ") : token));
 
-/** Without comments and without what stands in quotes. */
+/** Removes the comments and the contents of strings. */
 export const bareCode = (text: string): string =>
   text.replace(TOKENS, (token) =>
     /^["']/.test(token) ? '""' : token.startsWith("/") ? token.replace(/[^\n]/g, " ") : token,

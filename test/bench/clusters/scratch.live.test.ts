@@ -7,7 +7,10 @@ import { cpuUsOfOther, findProgram, freePorts, Scratch, ServerProcess } from "..
 
 const SLEEP = "process.stdout.write('there\\n'); setInterval(() => {}, 1000);";
 
-/** Makes a folder, starts a process, tells of both, and waits until a signal ends it, as a benchmark does. */
+/**
+ * A program that acts like a benchmark: it makes a folder, starts a process, prints the path and the pid, and waits for
+ * a signal.
+ */
 const OWNER = `
 import { Scratch, ServerProcess } from "./scratch.ts";
 const scratch = new Scratch();
@@ -24,7 +27,7 @@ function bundled(contents: string, folder: string): string {
   return outfile;
 }
 
-/** What has ended, and whose end nobody has asked about, is alive no more. */
+/** A zombie, which has exited but has not been reaped, does not count as alive. */
 function isAlive(pid: number): boolean {
   try {
     return !/\) Z /.test(readFileSync(`/proc/${pid}/stat`, "utf8"));
@@ -50,7 +53,7 @@ describe("a benchmark's temporary resources", () => {
     const [folder = "", pid = ""] = output;
     expect(existsSync(folder)).toBe(true);
     expect(isAlive(Number(pid))).toBe(true);
-    await owner.close(); // by a signal, which the owner answers with an exit
+    await owner.close(); // This sends a signal, at which the owner exits.
     expect(existsSync(folder)).toBe(false);
     await expect.poll(() => isAlive(Number(pid))).toBe(false);
     place.remove();

@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Adds 1, 2, 3, … ms, as many as there are trials. */
+/** A benchmark whose trials measure 1 ms, 2 ms, 3 ms and so on. `times` multiplies these samples. */
 const counting = (also: (run: BenchRun, trial: number) => void = () => undefined, times = 1): Bench => ({
   trials: 4,
   nodes: [3],

@@ -23,7 +23,10 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
-/** A trial takes the shortest timeout, and 1 ms for each node. The trials of the first turn have a split vote. */
+/**
+ * Runs a command line with a fake `failover`. Each trial lasts the minimum election timeout plus 1 ms for each node.
+ * The trials of the first cluster report a split vote.
+ */
 function bench(line: string, afterTurn = (): void => undefined, options = {}) {
   const run = async (run: BenchRun): Promise<void> => {
     const { nodes, trials, setting } = run.options;
@@ -74,7 +77,7 @@ describe("a sweep", () => {
     expect(Math.max(...(out + err).split("\n").map(textWidth))).toBeLessThanOrEqual(100);
   });
 
-  test("keeps what it has when it is interrupted", async () => {
+  test("keeps its results so far when it is interrupted", async () => {
     const stop = new AbortController();
     const { out } = await bench(`${SIX} --out DIR`, () => stop.abort(), { stop });
     expect(turns).toHaveLength(1);
@@ -203,13 +206,13 @@ describe("the chart of a sweep", () => {
   });
 });
 
-test("a default heartbeat that the lease caps is not said to have been asked for", async () => {
+test("a default heartbeat that the lease caps is shown as capped, and not as requested by the user", async () => {
   const { out } = await bench("--election-timeout 300-600");
   expect(out).toMatch(/--heartbeat 60 \(100\).*capped/s);
   expect(out).not.toContain("asked");
 });
 
-describe("a flag that hardly affects what is measured", () => {
+describe("the note that a flag hardly affects the measurement", () => {
   const run = async ({ record }: BenchRun): Promise<void> => record.spread("wait", "ms").add(1);
   const benches = {
     failover: { ...failover, run },
@@ -224,7 +227,7 @@ describe("a flag that hardly affects what is measured", () => {
     ["failover --case crash,pause --election-timeout 150,500", /In --case crash, NATS reports/],
     ["failover --case crash-503 --election-timeout 150,500", /In --case crash-503, a follower probes/],
     ["election --election-timeout 2000-4000", /campaign at once/],
-  ])("is pointed out by %s, and with --json on stderr", async (line, caveat) => {
+  ])("is printed for %s, and goes to stderr with --json", async (line, caveat) => {
     expect((await command(line)).out.replace(/\s+/g, " ")).toMatch(caveat);
     const { out, err } = await command(`${line} --json`);
     expect(JSON.parse(out)).toHaveProperty("cases");
@@ -235,7 +238,7 @@ describe("a flag that hardly affects what is measured", () => {
     "failover --case cut-in,pause-idle --heartbeat 50,100",
     "failover --case pause --election-timeout 150,500",
     "election --rtt 5",
-  ])("is not claimed by %s", async (line) => {
+  ])("is not printed for %s", async (line) => {
     expect((await command(line)).out).not.toContain("effect");
   });
 });

@@ -12,7 +12,7 @@ import {
 import { recordDegraded } from "../../../bench/systems/degraded.ts";
 import { SYSTEMS } from "../../../bench/systems/deployed/turn.ts";
 
-test("a failed put lowers the carried rate, and counts as the longest wait", () => {
+test("a failed put lowers the sustained rate, and counts as the longest wait", () => {
   const record = new BenchRecorder();
   const own = { title: "", isClaimLost: false, putsMs: [100, 100, 100, 100] };
   const etcd = { title: "", isClaimLost: true, putsMs: [50, 50, null, null] };
@@ -37,7 +37,7 @@ test("a failed put lowers the carried rate, and counts as the longest wait", () 
   });
 });
 
-describe.each(["graft-ts", "etcd"] as const)("a turn of %s", { timeout: 120_000 }, (system) => {
+describe.each(["graft-ts", "etcd"] as const)("a run of %s", { timeout: 120_000 }, (system) => {
   test.for<Degradation>([
     { type: "distance", roundTripMs: 40 },
     { type: "syncs", of: "all", ms: 40 },

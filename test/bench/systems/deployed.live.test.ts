@@ -35,10 +35,9 @@ describe("the deployed benchmark", () => {
     for (const { value } of found) expect(value).toBeGreaterThan(0);
   });
 
-  test("counts the NATS messages of a put, and one more for a watched put, on the floor", { timeout: 120_000 }, async ({
-    skip,
-    signal,
-  }) => {
+  test("the system `floor` takes five NATS messages for a put, and six for a watched put", {
+    timeout: 120_000,
+  }, async ({ skip, signal }) => {
     const reason = await SYSTEMS.floor.absent();
     skip(reason !== null, `floor: ${reason}`);
     const counts: number[] = [];

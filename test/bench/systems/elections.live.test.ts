@@ -63,7 +63,7 @@ test("our nodes in threads elect a new leader after the leader crashes, twice in
   }
 });
 
-/** n0 says again and again that it leads; the other says so too, 200 ms after n0 has gone. */
+/** A fake node. n0 keeps printing that it leads. The other node prints the same 200 ms after n0 has exited. */
 const TALKATIVE = `
 const { existsSync, readFileSync, writeFileSync } = require("node:fs");
 const [number, file] = process.argv.slice(1);

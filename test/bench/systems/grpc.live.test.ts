@@ -32,7 +32,7 @@ async function connected(onCall: OnCall): Promise<GrpcConnection> {
   return client;
 }
 
-/** As gRPC does: headers, one message, trailers. */
+/** Sends a gRPC response: the headers, one message and the trailers. */
 function answer(stream: ServerHttp2Stream, message: Buffer): void {
   stream.on("wantTrailers", () => stream.sendTrailers({ "grpc-status": "0" }));
   stream.respond({ ":status": 200, "content-type": "application/grpc" }, { waitForTrailers: true });
@@ -46,7 +46,7 @@ const called = (connection: GrpcConnection, message: Buffer): Promise<string> =>
     ),
   );
 
-/** Type, flags and length of the frames behind the preface, whole ones only. */
+/** Returns the type, flags and length of each complete HTTP/2 frame after the connection preface. */
 function framesIn(bytes: Buffer): { readonly type: number; readonly flags: number; readonly length: number }[] {
   const frames = [];
   for (let at = PREFACE_BYTES; at + 9 <= bytes.length; ) {
@@ -61,7 +61,7 @@ function framesIn(bytes: Buffer): { readonly type: number; readonly flags: numbe
 const PREFACE_BYTES = 24;
 const SETTINGS = Buffer.from("000000040000000000", "hex");
 const PING = Buffer.from("0000080600000000000000000000000000", "hex");
-/** By 2 MiB, of the connection. */
+/** A WINDOW_UPDATE frame that widens the connection's window by 2 MiB. */
 const WIDER = Buffer.from("00000408000000000000200000", "hex");
 
 describe("flow control", () => {
@@ -82,7 +82,7 @@ describe("flow control", () => {
     client = new GrpcConnection(`http://127.0.0.1:${typeof address === "object" ? address?.port : 0}`);
     const [socket]: Socket[] = await connection;
     for (let count = 0; count < 40; count += 1) void called(client, Buffer.alloc(30_000));
-    socket?.write(PING); // answered behind all that was sent before
+    socket?.write(PING); // The answer follows all the data that the client has sent so far.
     await expect.poll(() => framesIn(received).some(({ type, flags }) => type === 6 && flags === 1)).toBe(true);
     expect(dataBytes()).toBe(2 * 30_005);
     socket?.write(WIDER);

@@ -5,7 +5,7 @@ import type { Done, Peer, PeerConnection } from "../../../bench/systems/peers/pe
 
 const NEVER = new AbortController().signal;
 
-/** Answers when told to, in the order of the questions. */
+/** A peer that holds each request until the test lets it answer. It answers in the order of the requests. */
 class FakePeer implements Peer {
   readonly name = "fake";
   readonly canRead = true;

@@ -11,7 +11,7 @@ import { SharedLine } from "../../../bench/systems/neighbours/line.ts";
 import { NEIGHBOURS_TURN, type NeighboursJob, type NeighboursResult } from "../../../bench/systems/neighbours/turn.ts";
 import { requestOf } from "../request.ts";
 
-test("two connections over one line get all their bytes, and together take at least the line's time", async () => {
+test("two connections that share a throttled link get all their bytes, and together do not exceed its bandwidth", async () => {
   const sent = Buffer.from(Array.from({ length: 100_000 }, (_, at) => at % 251));
   const server = createServer((socket) => socket.end(sent)).listen(0, "127.0.0.1");
   const line = new SharedLine(1_000_000);
@@ -70,7 +70,7 @@ describe("the option --released", () => {
 });
 
 test.for(["graft-ts", "etcd"] as const)(
-  "a turn of %s measures the bystander and the greedy client over the line",
+  "a run of %s measures the bystander and the greedy client over the throttled link",
   { timeout: 120_000 },
   async (system, { skip, signal }) => {
     const reason = await SYSTEMS[system].absent();

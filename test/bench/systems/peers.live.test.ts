@@ -45,7 +45,7 @@ describe.each(KINDS)("%s", (_name, kind) => {
       if (!peer.canRead) return;
       expect((await drive(peer, { ...PUTS, operation: "get" }, NEVER)).tookMs.length).toBe(PUTS.count);
       const [connection] = peer.connections;
-      // Not written: a peer that answers whatever it is asked would be fast.
+      // This key was never written, so the read must fail. A peer that answered without reading would look too fast.
       expect(await outcome((done) => connection?.get(KEYS - 1, done))).toBeInstanceOf(Error);
     } finally {
       await peer.close();

@@ -7,7 +7,7 @@ import { translatorFor } from "../../../src/i18n/messages.ts";
 
 const NATS = ["--nats", "nats://h:1"];
 
-/** Both commands must understand the same. */
+/** Returns the credentials and TLS settings, and checks that `graft cluster` and `graft kv` parse them alike. */
 function securityOf(args: readonly string[], env: EnvVars = {}): object | null {
   const cluster = CLUSTER_COMMAND.parse(args, env);
   const kv = KV_COMMAND.parse(["get", "k", ...args], env);

@@ -115,12 +115,15 @@ test.skipIf(noBash !== null)(`failed writes leave no partial key behind${skipNot
 test.skipIf(noBash !== null).each([
   ["--nodes=n1", "--read-write client=default"],
   ["--name=-c --nodes=a --nodes=b --operator=op --read-only=shop,r=default", "--read-only shop,r=default"],
-])(`the command in the head of the output for %s prints it again${skipNoteFor(noBash)}`, async (args, ending) => {
-  const folder = join(await testFolder(), "it's $HOME\nport: 1");
-  const { stdout } = await run("--keys", relative(".", folder), ...args.split(" "));
-  const [, line = ""] = /^# {3}graft nats-config (.*)$/m.exec(stdout) ?? [];
-  const words = execFileSync("bash", ["--norc", "-c", `printf '%s\\0' ${line}`], { encoding: "utf8" }).split("\0");
-  expect(line).toContain(ending);
-  expect(words).toContain(folder);
-  expect(await run(...words.slice(0, -1))).toEqual({ exitCode: 0, stdout, stderr: "" });
-});
+])(
+  `the command that is quoted at the top of the output for %s prints the same output again${skipNoteFor(noBash)}`,
+  async (args, ending) => {
+    const folder = join(await testFolder(), "it's $HOME\nport: 1");
+    const { stdout } = await run("--keys", relative(".", folder), ...args.split(" "));
+    const [, line = ""] = /^# {3}graft nats-config (.*)$/m.exec(stdout) ?? [];
+    const words = execFileSync("bash", ["--norc", "-c", `printf '%s\\0' ${line}`], { encoding: "utf8" }).split("\0");
+    expect(line).toContain(ending);
+    expect(words).toContain(folder);
+    expect(await run(...words.slice(0, -1))).toEqual({ exitCode: 0, stdout, stderr: "" });
+  },
+);

@@ -84,21 +84,24 @@ describe.each(REAL_SERVERS)("$name", ({ executable }) => {
     );
   });
 
-  test.skipIf(executable === null)("takes passwords from variables, and any name as a name", async () => {
-    const { text, users } = natsConfig({
-      nodes: ["port", "1k"],
-      clients: [{ namespace: "true" }],
-      login: "password",
-    });
-    const start = () => startNatsServer({ executable: executable ?? "", configuration: text });
-    await expect(start()).rejects.toThrow(/GRAFT_PASSWORD_PORT/);
-    onTestFinished(() => void vi.unstubAllEnvs());
-    for (const { name, variable } of users) vi.stubEnv(variable, `"1 #${name}"`);
-    const server = await start();
-    onTestFinished(() => server.close());
-    for (const { name } of users)
-      await (await connectNats({ servers: server.url, name, user: name, pass: `1 #${name}` })).close();
-    const wrong = connectNats({ servers: server.url, name: "test", user: "true", pass: "1 #port" });
-    await expect(wrong).rejects.toMatchObject({ code: "NATS_REFUSED" });
-  });
+  test.skipIf(executable === null)(
+    "takes passwords from variables, and accepts user names that look like a keyword or a number",
+    async () => {
+      const { text, users } = natsConfig({
+        nodes: ["port", "1k"],
+        clients: [{ namespace: "true" }],
+        login: "password",
+      });
+      const start = () => startNatsServer({ executable: executable ?? "", configuration: text });
+      await expect(start()).rejects.toThrow(/GRAFT_PASSWORD_PORT/);
+      onTestFinished(() => void vi.unstubAllEnvs());
+      for (const { name, variable } of users) vi.stubEnv(variable, `"1 #${name}"`);
+      const server = await start();
+      onTestFinished(() => server.close());
+      for (const { name } of users)
+        await (await connectNats({ servers: server.url, name, user: name, pass: `1 #${name}` })).close();
+      const wrong = connectNats({ servers: server.url, name: "test", user: "true", pass: "1 #port" });
+      await expect(wrong).rejects.toMatchObject({ code: "NATS_REFUSED" });
+    },
+  );
 });

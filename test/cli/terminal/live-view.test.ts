@@ -18,7 +18,7 @@ async function live(options: FakeEnvironmentOptions = {}): Promise<void> {
   await fake.settle();
 }
 
-/** What a person sees after everything written so far. */
+/** Returns the text on the screen after all the output so far. */
 function seen(): string {
   const terminal = new FakeTerminal(TERMINAL.columns);
   terminal.write(fake.stdout.text);

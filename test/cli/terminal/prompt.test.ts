@@ -31,12 +31,12 @@ async function live(
   await settled();
 }
 
-/** A key goes through streams before it is drawn. */
+/** Waits until the pressed keys have passed through the streams and have been drawn. */
 async function settled(): Promise<void> {
   for (let turn = 0; turn < 6; turn += 1) await fake.settle();
 }
 
-/** Key by key, as a person does. */
+/** Presses the keys one at a time. */
 async function type(...keys: string[]): Promise<void> {
   for (const key of keys.flatMap((word) => (word.startsWith("\x1b") ? [word] : [...word]))) {
     fake.stdin.write(key);
@@ -51,9 +51,9 @@ function terminal(): FakeTerminal {
 }
 
 const lines = (): string[] => terminal().text().split("\n");
-/** What is being typed. */
-const foot = (): string => lines().at(-1) ?? "";
-/** What has scrolled away above the table. */
+/** Returns the last line of the screen, which is the input line. */
+const inputLine = (): string => lines().at(-1) ?? "";
+/** Returns the lines above the table. */
 const above = (): string =>
   terminal()
     .text()
@@ -90,7 +90,7 @@ describe("the prompt", () => {
     await fake.advance(3 * POLL_PERIOD_MS);
     fake.emit({ type: "leaderChange", node: "n2", term: 7 });
     fake.startOptions?.onLog?.('{"msg":"hello"}');
-    expect(foot()).toBe("> crash le");
+    expect(inputLine()).toBe("> crash le");
     expect(terminal().cursor.column).toBe(10);
     expect(terminal().cursorVisible).toBe(true);
     expect(above()).toMatch(/n2 leads term 7$/);
@@ -106,27 +106,27 @@ describe("the prompt", () => {
 
   test("supports Ctrl-A, Ctrl-E, Ctrl-K and Ctrl-U, and history with the arrow keys", async () => {
     await type("heal", CTRL_A, "x", CTRL_E, "y");
-    expect(foot()).toBe("> xhealy");
+    expect(inputLine()).toBe("> xhealy");
     await type(CTRL_U);
-    expect(foot()).toBe(">");
+    expect(inputLine()).toBe(">");
     await type("why all", "\x1b[D", "\x1b[D", "\x1b[D", CTRL_K);
-    expect(foot()).toBe("> why");
+    expect(inputLine()).toBe("> why");
     await type(ENTER, "status", ENTER, UP);
-    expect(foot()).toBe("> status");
+    expect(inputLine()).toBe("> status");
     await type(UP);
-    expect(foot()).toBe("> why");
+    expect(inputLine()).toBe("> why");
     await type(DOWN, DOWN);
-    expect(foot()).toBe(">");
+    expect(inputLine()).toBe(">");
   });
 
   test("completes a word on Tab, and lists the choices if there are several", async () => {
     await type("par", TAB);
-    expect(foot()).toBe("> partition");
+    expect(inputLine()).toBe("> partition");
     expect(terminal().cursor.column).toBe(12);
     await type("le", TAB, "|", TAB);
-    expect(foot()).toBe("> partition leader |");
+    expect(inputLine()).toBe("> partition leader |");
     await type(" fol", TAB);
-    expect(foot()).toBe("> partition leader | follower");
+    expect(inputLine()).toBe("> partition leader | follower");
     expect(lines().at(-2)).toBe("followers  follower");
     await type("s");
     expect(lines().at(-2)).toBe("");
@@ -141,12 +141,12 @@ describe("the prompt", () => {
       expect.stringMatching(/^ {10}expected a node \(n1 n2 n3 leader follower\).*, but found "n9"/),
       "          For example: pause n2 3s",
     ]);
-    expect(foot()).toBe(">");
+    expect(inputLine()).toBe(">");
   });
 
   test("clears the line on Ctrl-C, and closes the cluster gracefully if the line is empty", async () => {
     await type("crash all", CTRL_C);
-    expect(foot()).toBe(">");
+    expect(inputLine()).toBe(">");
     expect(fake.cluster.calls).toEqual([]);
     await type(CTRL_C);
     expect(await ended).toBe(0);
@@ -169,7 +169,7 @@ describe("the prompt", () => {
 
   test("ignores Ctrl-D at the end of a line that is not empty", async () => {
     await type("heal", CTRL_D);
-    expect(foot()).toBe("> heal");
+    expect(inputLine()).toBe("> heal");
     expect(fake.cluster.calls).toEqual([]);
   });
 
@@ -189,7 +189,7 @@ describe("the prompt", () => {
     fake.signal("SIGCONT");
     await settled();
     expect(fake.stdin.raw).toBe(true);
-    expect(foot()).toBe("> crash");
+    expect(inputLine()).toBe("> crash");
   });
 
   test("keeps the typed text when the terminal is resized", async () => {
@@ -263,7 +263,7 @@ describe("the output of a prompt command", () => {
 
   test("transfer reports success only once another node leads, and names that node", async () => {
     await type("transfer", ENTER);
-    fake.cluster.leader = null; // who gave it up has told so, and nobody has won yet
+    fake.cluster.leader = null; // The old leader has stepped down, and no other node has won yet.
     await settled();
     expect(above()).not.toContain("leads now");
     fake.emit({ type: "leaderChange", node: "n3", term: 2 });
@@ -351,10 +351,10 @@ describe("the rendering of the input line", () => {
   test("a line wider than the terminal is cut so that the caret stays visible", () => {
     const long = "partition n1 n2 n3 | n4 n5 键";
     for (let caret = 0; caret <= long.length; caret += 1) {
-      const foot = drawn(long, caret);
-      expect(spansWidth(foot.line)).toBeLessThan(20);
-      expect(foot.caret).toBeLessThan(20);
-      expect(spansText(foot.line, false)).toContain(long.slice(Math.max(0, caret - 3), caret));
+      const shown = drawn(long, caret);
+      expect(spansWidth(shown.line)).toBeLessThan(20);
+      expect(shown.caret).toBeLessThan(20);
+      expect(spansText(shown.line, false)).toContain(long.slice(Math.max(0, caret - 3), caret));
     }
   });
 

@@ -1,4 +1,4 @@
-/** Keeps its thread busy for ever, as a pool of connections does. */
+/** This timer keeps the thread alive for ever, as a connection pool would. */
 setInterval(() => undefined, 1_000);
 
 export const createStateMachine = () => ({

@@ -1,2 +1,2 @@
-/** Ends the thread that loads it, and says nothing. */
+/** Ends the thread that loads it, without an error message. */
 process.exit(3);

@@ -1,4 +1,4 @@
-/** Throws on the command "boom", and keeps nothing. */
+/** A state machine without state, which throws on the command "boom". */
 export const createStateMachine = () => ({
   apply(command) {
     if (Buffer.from(command).toString() === "boom") throw new Error("no such thing");

@@ -1,4 +1,4 @@
-/** Throws once its node has stopped, as a pool does that finds its server gone. */
+/** Throws after its node has stopped, like a connection pool that finds its server gone. */
 import { workerData } from "node:worker_threads";
 
 workerData.events.once("close", () =>

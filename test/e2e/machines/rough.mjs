@@ -1,4 +1,7 @@
-/** Decodes a command where it lies, and tells as what it came. */
+/**
+ * A state machine that overwrites the command's buffer, and returns `String(command)`. That text shows whether the
+ * command was a Buffer or a plain Uint8Array.
+ */
 export const createStateMachine = () => ({
   apply(command) {
     const text = String(command);

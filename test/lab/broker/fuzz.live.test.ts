@@ -1,4 +1,4 @@
-/** Replay a failure with TEST_SEED=<seed>; FUZZ_STREAMS sets how many. test/long has the million. */
+/** TEST_SEED=<seed> replays a failure, and FUZZ_STREAMS sets the number of streams. test/long has a far longer run. */
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { startBroker } from "../../../src/lab/broker/server.ts";
@@ -16,7 +16,7 @@ test(`${STREAMS} mangled streams get responses that depend only on their bytes, 
   });
   const nothing = { subscriptions: 0, pendingBytes: 0 };
   expect({ seed: SEED, left: fuzzed.leftovers }).toEqual({ seed: SEED, left: [nothing, nothing] });
-  // That the streams were neither all refused at once nor all harmless.
+  // The streams must be varied enough: many are refused, and many still deliver a message.
   expect(fuzzed.refused).toBeGreaterThan(STREAMS / 10);
   expect(fuzzed.delivered).toBeGreaterThan(STREAMS / 50);
 });

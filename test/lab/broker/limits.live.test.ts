@@ -95,7 +95,7 @@ describe("a client that the broker disconnects", () => {
     const requester = await RawClient.connect(broker.port);
     await watcher.exchange(`${CONNECT}SUB graft.disconnect 1\r\n`);
     await requester.exchange(CONNECT);
-    // 170 answers fit; the words for what comes behind them do not.
+    // The 170 PONGs fit under the limit, but the error message for "nonsense" does not.
     requester.send(`${"PING\r\n".repeat(170)}nonsense`);
     await requester.untilClosed();
     expect(broker.stats()).toMatchObject({ slowConsumers: 1, connections: 1 });
@@ -226,7 +226,7 @@ describe("a queue group", () => {
     );
     const counts = [1, 2, 3].map((sid) => answer.split(`MSG a ${sid} 0\r\n`).length - 1);
     expect(counts.reduce((sum, count) => sum + count)).toBe(600);
-    // Each is binomial(600, 1/3): below 100 is more than eight standard deviations off.
+    // Each count has the distribution binomial(600, 1/3), so 100 is more than eight standard deviations below its mean.
     expect(Math.min(...counts)).toBeGreaterThan(100);
     await client.end();
   });

@@ -1,9 +1,7 @@
 /**
- * Byte streams that nobody should send, handed to the broker's clients without a network between.
- *
- * Invariant: the seed decides everything. Each stream is heard twice, by two brokers: once in one packet, once in
- * random chunks; what is answered must be the same, since the protocol is made of bytes and knows no packets. When a
- * stream is over, nothing of it may be left in either.
+ * Feeds malformed byte streams to the broker's code, without a network. The seed determines the streams. Each stream
+ * goes to two brokers: to one as a single packet, and to the other in random chunks. Both must answer alike, because
+ * packet boundaries mean nothing in the protocol. Neither may keep anything of a finished stream.
  */
 import { Socket } from "node:net";
 import { type BrokerClientDeps, Client } from "../../../src/lab/broker/client.ts";
@@ -16,7 +14,7 @@ import { TRANSCRIPTS } from "../../conformance/transcripts.ts";
 
 type Random = (bound: number) => number;
 
-/** A socket whose other side takes everything at once and remembers it. */
+/** A fake socket that accepts every write at once, and collects the bytes in `output`. */
 class EagerSocket extends Socket {
   output = "";
 
@@ -44,7 +42,7 @@ class House implements BrokerClientDeps {
 
   clientEnded(): void {}
 
-  /** What is answered to a stream that comes in these packets; "|" marks the end of each connection. */
+  /** Sends the packets over a new connection, and returns the broker's output. "|" marks the end of the connection. */
   handle(packets: readonly Buffer[]): string {
     const socket = new EagerSocket();
     const link: ClientSocket = new ClientSocket(socket, this.#turn, {
@@ -68,7 +66,7 @@ class House implements BrokerClientDeps {
     return socket.output;
   }
 
-  /** What is left when nobody is connected. */
+  /** Counts what the broker still holds. Both numbers must be 0 when no client is connected. */
   leftovers(): Record<string, number> {
     return { subscriptions: this.router.subscriptions, pendingBytes: this.pendingBytes };
   }
@@ -143,7 +141,7 @@ export interface Fuzzed {
   readonly cacheEntries: number;
 }
 
-/** Throws at the first stream that is answered in two ways. `pause` is awaited now and then. */
+/** Throws at the first stream that the two brokers answer differently. `pause` is awaited at intervals. */
 export async function parseMangled(streams: number, random: Random, pause: () => Promise<void>): Promise<Fuzzed> {
   const whole = new House();
   const cut = new House();

@@ -23,7 +23,7 @@ const isRunning = (pid: number): boolean => {
   }
 };
 
-/** Also where nobody has asked yet how it ended. */
+/** A zombie, which has exited but has not been reaped, counts as ended. */
 function hasEnded(pid: number): boolean {
   try {
     return / Z /.test(readFileSync(`/proc/${pid}/stat`, "utf8"));

@@ -93,7 +93,7 @@ describe("the parser's result does not depend on packet boundaries", () => {
 
 describe("invalid bytes", () => {
   const byte = fc.nat(255);
-  /** Edits of a good conversation reach deeper than noise does. */
+  /** Small edits of a valid conversation reach more of the parser than random bytes do. */
   const edit = fc.record({
     at: fc.nat(CONVERSATION.length - 1),
     removed: fc.nat(4),

@@ -1,4 +1,4 @@
-/** A parser that writes down what it makes of its bytes, one line an operation. */
+/** A parser that records each operation that it parses as one line of text. */
 import { type OperationHandlers, Parser, type ParserLimits } from "../../../src/lab/broker/parser.ts";
 
 export const LIMITS: ParserLimits = { payloadBytesMax: 1000, controlLineBytesMax: 128 };
@@ -29,7 +29,7 @@ export function parsed(packets: readonly Buffer[], limits: ParserLimits = LIMITS
   return record;
 }
 
-/** The bytes cut before each of `cuts`. */
+/** Splits `bytes` at the offsets in `cuts`. */
 export function cutAt(bytes: Buffer, cuts: readonly number[]): Buffer[] {
   const edges = [
     0,

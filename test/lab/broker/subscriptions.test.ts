@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { isLiteral, isPattern } from "../../../src/lab/broker/subject.ts";
 import { type Pattern, SubscriptionTable } from "../../../src/lab/broker/subscriptions.ts";
 
-/** The naive twin: NATS' rule, said once more, for one pattern and one subject. */
+/** A naive reference implementation of NATS' rule for matching a subject against a pattern. */
 function fits(pattern: string, subject: string): boolean {
   const want = pattern.split(".");
   const have = subject.split(".");
@@ -15,8 +15,8 @@ function fits(pattern: string, subject: string): boolean {
   return want.length === have.length;
 }
 
-/** A match as sorted text: lists are compared as sets, groups by their members. */
-const reported = <S extends Pattern>(
+/** Converts a match to sorted names, so that the order of subscriptions and of queue groups does not matter. */
+const sortedNames = <S extends Pattern>(
   plain: readonly S[],
   queues: readonly (readonly S[])[],
   nameOf: (s: S) => string,
@@ -54,12 +54,12 @@ test("the subscription table matches like a linear search while subscriptions ar
           const found = naive.filter((one) => fits(one.subject, each.subject));
           const groups = [...new Set(found.flatMap(({ queue }) => queue ?? []))];
           const match = table.match(each.subject);
-          const expected = reported(
+          const expected = sortedNames(
             found.filter(({ queue }) => queue === null),
             groups.map((group) => found.filter(({ queue }) => queue === group)),
             ({ name }) => name,
           );
-          expect(reported(match.plain, match.queues, ({ name }) => name)).toEqual(expected);
+          expect(sortedNames(match.plain, match.queues, ({ name }) => name)).toEqual(expected);
         }
         expect(table.size).toBe(naive.length);
         expect(table.cacheEntries).toBeLessThanOrEqual(cacheEntriesMax);

@@ -3,7 +3,9 @@ import { expect, test } from "vitest";
 import { MembershipChurn } from "../../../src/lab/chaos/membership-churn.ts";
 import type { Cluster } from "../../../src/lab/cluster/cluster.ts";
 
-/** A cluster that tells what it was asked for, whose lost disk is made up for once `replaceable` says so. */
+/**
+ * A fake cluster that records the requests of chaos. A lost disk can be replaced only once `state.replaceable` is set.
+ */
 function bench() {
   const requested: string[] = [];
   const refused: string[] = [];
@@ -37,7 +39,7 @@ function bench() {
     count: () => undefined,
     refuse: (statement) => refused.push(statement),
   });
-  /** Ends the waits that are under way, as often as needed until `done`. */
+  /** Keeps ending the pending waits until `done` has resolved. */
   const pass = async (done: Promise<unknown>): Promise<void> => {
     let isDone = false;
     void done.then(() => {

@@ -15,7 +15,7 @@ function planned(level: PlannedLevel, seed: number, size: number, count: number)
   return Array.from({ length: count }, () => plan.next().value);
 }
 
-/** Those that are of no use, or cannot be heard, while it lasts. */
+/** Returns the nodes that are down or unreachable while this step of the plan lasts. */
 function hurtBy(planned: Planned): readonly string[] {
   if (planned.type === "leave") return [planned.seat];
   return planned.type === "guest" ? [] : hurtByFault(planned.fault);

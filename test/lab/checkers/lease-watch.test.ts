@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { LeaseWatch } from "../../../src/lab/checkers/lease-watch.ts";
 
-/** Says one after another what it holds, then the last for ever. */
+/** A fake node whose `isLeader` returns the given answers in turn, and then repeats the last one. */
 const holder = (id: string, ...answers: readonly boolean[]) => {
   let requested = 0;
   return {

@@ -93,7 +93,8 @@ test("the linearizability checker ignores stale reads and refused writes", () =>
 });
 
 /**
- * Every order of every choice of the operations that must be placed, by the definition. Revisions are not looked at.
+ * Decides linearizability by trying every order. An operation of unknown outcome may be left out. Revisions are
+ * ignored.
  */
 function bruteForce(operations: readonly KvOperation[]): boolean {
   const place = (state: string | null, rest: readonly KvOperation[]): boolean => {
@@ -126,8 +127,8 @@ function serial(state: string | null, { call, outcome }: KvOperation): string | 
 }
 
 /**
- * Short histories around a few values, most of them wrong; a told revision is the value's own, so
- * that revisions tell no more.
+ * Generates short histories over a few values, most of which are not linearizable. Each revision is derived from its
+ * value, so it gives the checker no information that the brute-force search lacks.
  */
 const histories = fc
   .array(
@@ -168,7 +169,7 @@ test("the linearizability checker agrees with a brute-force search on 10,000 sho
   expect(good).toBeLessThan(9_500);
 });
 
-/** A store that does one thing at a time, and clients whose calls overlap around it. */
+/** Returns a linearizable history: the store executes one operation at a time, while the clients' calls overlap. */
 function longHistory(operations: number, clients: number, keys: number): KvOperation[] {
   const store = new Map<string, { value: string; revision: number }>();
   const freeAtMs = Array.from({ length: clients }, () => 0);
@@ -211,8 +212,8 @@ test("one outdated read among 10,000 operations is found", () => {
 });
 
 /**
- * One key, and clients who mostly learn nothing: of each three writes two are of unknown outcome, and half of those
- * took effect and were overwritten before anybody read. Swaps that conflict tell revisions that nobody can explain.
+ * Returns a history of one key in which most writes have an unknown outcome. Some of those took effect, and were
+ * overwritten before any read. Failed swaps report revisions that no acknowledged write has.
  */
 function murkyHistory(rounds: number): KvOperation[] {
   const at = (round: number, step: number): number => round * 10 + step;

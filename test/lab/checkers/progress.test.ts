@@ -40,7 +40,7 @@ test("a lost lock is reported", () => {
   expect(progress.late(BOUNDS)).toBe("the lock was lost");
 });
 
-test("a slow disk excuses only puts", () => {
+test("a slow disk excuses slow puts, but no other slow calls", () => {
   const [fast, slow] = [1, 5000].map((syncMs) => waitBounds({ networkMs: 1, syncMs, spikeMs: 0, loadMs: 0 }));
   expect({ ...slow, put: fast?.put }).toEqual(fast);
   expect(slow?.put.longest).toBeGreaterThan(5000);

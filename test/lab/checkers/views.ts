@@ -1,4 +1,4 @@
-/** Servers as checkers see them, made by hand. */
+/** Builds the views of servers that the checkers read. */
 
 import type { ServerView } from "../../../src/lab/checkers/server-view.ts";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";

@@ -13,7 +13,7 @@ function fakeBroker(port: number): FakeBroker {
   return { url: `nats://fake:${port}`, port, ended, die, freeze: end, thaw: () => undefined, close: end, kill: end };
 }
 
-/** As it was first started, with what came after it. */
+/** Returns a handle on a fake broker, with records of the broker's restarts and deaths. */
 function ownBroker() {
   const first = fakeBroker(4222);
   const started: number[] = [];

@@ -22,7 +22,7 @@ test("a wait for a leader accepts an infinite timeout", async () => {
 });
 
 test("a pause that is still being injected when the cluster closes leaves no node frozen", async () => {
-  const node = { running: true, dismissals: 0, isFrozen: false };
+  const node = { running: true, dismissals: 0, isDismissed: false, isFrozen: false };
   const nothing = async (): Promise<void> => undefined;
   const injector = new FaultInjector({
     nodeIds: ["n1"],
@@ -30,7 +30,7 @@ test("a pause that is still being injected when the cluster closes leaves no nod
     hasBroker: false,
     faultyNode: () => ({
       ...node,
-      crash: nothing,
+      terminate: nothing,
       shutDown: nothing,
       restart: nothing,
       setFaults: nothing,
@@ -60,10 +60,10 @@ test("all temporary folders share one exit listener, which is removed with the l
   expect(process.listenerCount("exit")).toBe(before);
 });
 
-/** Each gives what is under way when the cluster is closed. */
+/** Each function starts an operation that is still pending when the cluster is closed. */
 const underWay: Readonly<Record<string, (cluster: Cluster) => Promise<{ readonly work: Promise<unknown> }>>> = {
   async "a wait for a leader"(cluster) {
-    // Or there might be another one already.
+    // A majority must crash, or else a new leader could end the wait.
     const majority = [await cluster.waitForLeader(), await followerOf(cluster)];
     await cluster.inject({ type: "crash", nodes: majority }, { force: true });
     return { work: cluster.waitForLeader() };

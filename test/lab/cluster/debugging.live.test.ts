@@ -44,7 +44,7 @@ test("waitForSync passes on equal states, and names the nodes and the likely cau
   });
 });
 
-test("the frames of STATE_DIVERGED lead to the test, and not to an earlier rejection", async () => {
+test("the stack of STATE_DIVERGED leads to the test, and not to an earlier rejection", async () => {
   const cluster = await started(TYPED, { timing: STEADY });
   const { commands } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
   await commands.broken().catch(() => undefined);
@@ -98,7 +98,7 @@ test("typed commands settle in the order of their calls, also if their handler t
   expect(settled).toEqual([...calls.keys()]);
 });
 
-test("a state machine of bytes is not compared, and the stack of its exception comes with the node's stop", async () => {
+test("the states of a byte-level state machine are not compared, and the node's stop event has the stack of its exception", async () => {
   const events: ClusterEvent[] = [];
   const cluster = await started(BYTES, { timing: STEADY, onEvent: (event) => events.push(event) });
   await cluster.waitForSync(PATIENT);

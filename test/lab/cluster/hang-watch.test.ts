@@ -9,8 +9,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** Promises have settled. */
-const received = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+/** Waits until pending promises have settled. */
+const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 function watch() {
   const reported: string[] = [];
@@ -56,7 +56,7 @@ test("a node that is never idle is probed once, reported as hung if it is silent
   expect([reported, hangs.isHung("n1")]).toEqual([["n1 hangs for 2000"], true]);
   vi.advanceTimersByTime(1_000);
   answer();
-  await received();
+  await settled();
   expect([reported[1], node.report.mock.calls.length]).toEqual(["n1 answers after 3000", 1]);
   hangs.close();
 });
@@ -67,7 +67,7 @@ test("a busy node that answers its probes is not reported as hung", async () => 
   for (let check = 0; check < 20; check += 1) {
     vi.advanceTimersByTime(700);
     answer();
-    await received();
+    await settled();
   }
   expect(node.report.mock.calls.length).toBeGreaterThan(5);
   expect(reported).toEqual([]);

@@ -5,7 +5,7 @@ import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
 import { configurationOfVoters } from "../../../src/lib/raft/core/types.ts";
 import type { Formation } from "../../../src/lib/raft/ports/storage.ts";
 
-/** Leaders that answer one after the other: null is "done". */
+/** Fake leaders that answer successive changes with these error codes. Null stands for success. */
 function leaders(answers: (ErrorCode | null)[]): Leaders {
   const left = [...answers];
   return {

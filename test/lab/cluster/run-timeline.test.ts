@@ -10,14 +10,14 @@ const linesOf = (timeline: RunTimeline, count?: number): string[] =>
     .split("\n")
     .map((line) => line.slice(10));
 
-test("it keeps the last 1000 entries, and says how many it has left out", () => {
+test("the timeline keeps the last 1000 entries, and says how many it has left out", () => {
   const timeline = new RunTimeline();
   for (let term = 1; term <= 1005; term++) timeline.observe({ type: "leaderChange", node: "n1", term });
   expect(linesOf(timeline).slice(0, 2)).toEqual(["(5 earlier entries are left out)", "n1 leads term 6"]);
   expect(linesOf(timeline, 1)).toEqual(["(1004 earlier entries are left out)", "n1 leads term 1005"]);
 });
 
-test("it shows a leader that steps down, but no campaign", () => {
+test("the timeline shows a leader that steps down, but no campaign", () => {
   const timeline = new RunTimeline();
   const change = { type: "stateChange", node: "n1", term: 1 } as const;
   timeline.observe({ ...change, from: "leader", to: "follower", cause: "lostQuorum" });

@@ -89,22 +89,25 @@ test("put and get reach the store, and not the application's state machine", asy
 test.each([
   { options: { keepEntries: 0 }, installs: true },
   { options: {}, installs: false },
-])("with $options, a paused and a crashed follower install a snapshot: $installs", async ({ options, installs }) => {
-  const { cluster, leader, followers } = await started({ size: 5, snapshotEvery: 100, ...options });
-  const [paused, crashed] = followers;
-  // Without the isolation, the entries would wait in the paused node's socket.
-  await paused.isolate();
-  await paused.pause();
-  await crashed.crash();
-  await Promise.all(Array.from({ length: 300 }, (_, at) => leader.put("count", String(at))));
-  await expect.poll(async () => (await leader.report()).snapshotIndex).toBeGreaterThan(99);
-  await cluster.heal();
-  await cluster.waitForSync(PATIENT);
-  for (const node of [paused, crashed]) {
-    expect(cluster.timeline().includes(`${node.id} installed the leader's snapshot up to index`)).toBe(installs);
-    expect((await node.get("count", "stale"))?.string()).toBe("299");
-  }
-});
+])(
+  "with $options, whether a paused and a crashed follower install a snapshot is $installs",
+  async ({ options, installs }) => {
+    const { cluster, leader, followers } = await started({ size: 5, snapshotEvery: 100, ...options });
+    const [paused, crashed] = followers;
+    // Without the isolation, the entries would wait in the paused node's socket.
+    await paused.isolate();
+    await paused.pause();
+    await crashed.crash();
+    await Promise.all(Array.from({ length: 300 }, (_, at) => leader.put("count", String(at))));
+    await expect.poll(async () => (await leader.report()).snapshotIndex).toBeGreaterThan(99);
+    await cluster.heal();
+    await cluster.waitForSync(PATIENT);
+    for (const node of [paused, crashed]) {
+      expect(cluster.timeline().includes(`${node.id} installed the leader's snapshot up to index`)).toBe(installs);
+      expect((await node.get("count", "stale"))?.string()).toBe("299");
+    }
+  },
+);
 
 test("the elections of a candidate that receives no votes share one line of the timeline", async () => {
   const { cluster, leader, followers } = await started({ timing: {} });

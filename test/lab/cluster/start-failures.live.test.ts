@@ -24,7 +24,7 @@ async function started(options: Partial<ClusterOptions> = {}): Promise<Cluster> 
   return cluster;
 }
 
-/** What keeps this process alive, but for what the test runner's own work brings and takes at any time. */
+/** Lists the resources that keep this process alive, except the kinds that the test runner itself uses at any time. */
 const resources = (): string[] =>
   process
     .getActiveResourcesInfo()

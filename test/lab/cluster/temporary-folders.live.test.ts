@@ -83,7 +83,7 @@ test.each([".", "n1"])("an abandoned folder stays once the user has named %s in 
   expect(readdirSync(path)).toEqual(["n1"]);
 });
 
-test("a named folder keeps a file of the user that is called like ours", async () => {
+test("a data folder that the user has named keeps the user's own file temporary.json", async () => {
   const path = await ownTemporaryFolder();
   writeFileSync(join(path, "temporary.json"), '{ "folder": "mine" }');
   await nextStart(path);
@@ -108,7 +108,7 @@ test("an abandoned folder stays if the user has saved something in it", async ()
   expect(existsSync(path)).toBe(true);
 });
 
-test("a folder stays if its name is not one that we make, whatever its file says", async () => {
+test("a folder whose name the lab would not generate stays, whatever its temporary.json says", async () => {
   const path = await leftOver({ folder: "mine" });
   renameSync(path, join(path, "../mine"));
   await nextStart();

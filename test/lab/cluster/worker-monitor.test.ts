@@ -5,12 +5,13 @@ import { type MonitoredNode, WorkerMonitor } from "../../../src/lab/cluster/work
 import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
 
 /**
- * A node that has died, and what comes of starting it, try by try: null is "it runs". Resolves to the last word on it.
+ * Lets the monitor restart a dead node. `tries` has the error code of each attempt, or null for a success. Resolves to
+ * "runs", or to the event with which the monitor gives up.
  */
 function revived(max: number, tries: readonly (ErrorCode | null)[]): Promise<ClusterEvent | "runs"> {
   const left = [...tries];
   return new Promise((resolve) => {
-    const ward: MonitoredNode = {
+    const deadNode: MonitoredNode = {
       id: "n1",
       running: false,
       isDismissed: false,
@@ -22,7 +23,11 @@ function revived(max: number, tries: readonly (ErrorCode | null)[]): Promise<Clu
         resolve("runs");
       },
     };
-    const monitor = new WorkerMonitor({ restart: { max, withinMs: 60_000 }, hungAfterMs: 60_000 }, () => ward, resolve);
+    const monitor = new WorkerMonitor(
+      { restart: { max, withinMs: 60_000 }, hungAfterMs: 60_000 },
+      () => deadNode,
+      resolve,
+    );
     onTestFinished(() => monitor.close());
     monitor.ended("n1", null, { how: "died", atMs: 0 });
   });
@@ -31,11 +36,12 @@ function revived(max: number, tries: readonly (ErrorCode | null)[]): Promise<Clu
 const givenUp = (code: ErrorCode) => ({ type: "nodeGivenUp", node: "n1", error: { code } });
 
 /**
- * As above; somebody asks for its end when it is started for the `at`th time. Resolves once it is surely left alone.
+ * Lets the monitor restart a dead node that is stopped on purpose during attempt number `at`. Resolves once the monitor
+ * has stopped trying.
  */
 async function dismissed(at: number): Promise<{ readonly tries: number; readonly reported: readonly ClusterEvent[] }> {
   const reported: ClusterEvent[] = [];
-  const ward = {
+  const deadNode = {
     id: "n1",
     running: false,
     isDismissed: at === 0,
@@ -50,14 +56,14 @@ async function dismissed(at: number): Promise<{ readonly tries: number; readonly
   };
   const monitor = new WorkerMonitor(
     { restart: { max: 2, withinMs: 60_000 }, hungAfterMs: 60_000 },
-    () => ward,
+    () => deadNode,
     (event) => reported.push(event),
   );
   monitor.ended("n1", null, { how: "died", atMs: 0 });
-  await expect.poll(() => ward.isDismissed).toBe(true);
+  await expect.poll(() => deadNode.isDismissed).toBe(true);
   await new Promise((resolve) => setTimeout(resolve, 150));
   monitor.close();
-  return { tries: ward.tries, reported };
+  return { tries: deadNode.tries, reported };
 }
 
 describe("a node that dies unexpectedly", () => {

@@ -20,7 +20,7 @@ const VIEW = {
   applied: 7,
 };
 
-test("show calls the votes of a pre-candidate pre-votes, and leaves out the rows that do not apply", () => {
+test("`show` labels a pre-candidate's votes as pre-votes, and leaves out the rows that do not apply", () => {
   const voters = ["n1", "n2", "n3"].map((id) => ({ id, incarnation: "a" }));
   expect(stateLines(translate, reportOf("n1", { voters, snapshotIndex: 0, lastContactMs: 1500 }), VIEW)).toEqual([
     "n1: pre-candidate in term 2",
@@ -35,7 +35,7 @@ test("show calls the votes of a pre-candidate pre-votes, and leaves out the rows
   ]);
 });
 
-test("log says how far each entry has come, and escapes the control characters of a key", () => {
+test("`log` shows each entry's progress, and escapes the control characters of a key", () => {
   const entries = [
     { index: 7, term: 1, kind: "put", name: "a\x1b[2J" },
     { index: 8, term: 2, kind: "noOp", name: "" },
@@ -53,6 +53,6 @@ test("log says how far each entry has come, and escapes the control characters o
 test.each([
   [0, "the log of n1 is empty"],
   [9, "n1 has a snapshot up to index 9, and no entry after it"],
-])("log without entries after index %i says so", (base, line) => {
+])("`log` says so if there are no entries after index %i", (base, line) => {
   expect(logLines(translate, "n1", { view: { ...VIEW, base }, entries: [] })).toEqual([line]);
 });

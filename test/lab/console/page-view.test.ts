@@ -15,7 +15,7 @@ interface Reported {
   readonly nodes?: readonly { readonly id: string; readonly colour: string; readonly inContact: boolean }[];
 }
 
-/** A run with a page, begun. */
+/** Starts a cluster run with a dashboard. */
 async function run(...args: readonly string[]) {
   const fake = new FakeEnvironment({ args: ["--dashboard", "0", ...args] });
   const reported: Reported[] = [];

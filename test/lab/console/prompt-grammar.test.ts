@@ -31,7 +31,7 @@ function command(line: string): PromptCommand {
   return understood.command;
 }
 
-/** What a person is told, without the example. */
+/** Returns the column and the message of the mistake in `line`, without the example that follows the message. */
 function errorText(line: string, language: "en" | "zh" = "en"): string {
   const understood = parsePromptLine(line, NODES);
   if (understood.type !== "problem") throw new Error(`${line}: ${JSON.stringify(understood)}`);

@@ -50,7 +50,7 @@ test("the screen prints the rows with their styles", () => {
   expect(written).toContain("\x1b[31mfirst word\x1b[0m\nsecond\n");
 });
 
-test("only the pre-vote that follows a connection is not called an election timeout", () => {
+test("a pre-vote is labelled as an election timeout, unless it is the first one after the node has connected", () => {
   expect(isFirstPreVote("electionTimeout", null)).toBe(true);
   expect(isFirstPreVote("electionTimeout", "disconnected")).toBe(true);
   expect(isFirstPreVote("electionTimeout", "heardLeader")).toBe(false);

@@ -1,4 +1,4 @@
-/** What tests of faults share: a cluster of real workers, a client, and waiting for what is to come. */
+/** The shared setup of the fault tests: a cluster of real workers, a client, and functions that wait for events. */
 
 import { onTestFinished } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
@@ -21,11 +21,11 @@ export interface Bench {
   readonly followers: readonly NodeId[];
   readonly events: readonly ClusterEvent[];
   readonly logs: readonly string[];
-  /** The first event from the `from`th on that matches, told already or yet to come. */
+  /** Resolves with the first matching event, past or future, whose position is `from` or later. */
   event(matches: (event: ClusterEvent) => boolean, from?: number): Promise<ClusterEvent>;
-  /** Asks the node until its report is as wanted; gives that back. */
+  /** Polls the node until `isWanted` accepts its report, and returns that report. */
   until(node: NodeId, isWanted: (report: NodeReport) => boolean): Promise<NodeReport>;
-  /** How long a write takes, in ms. */
+  /** Makes a write, and returns its duration in ms. */
   putMs(bytes?: number): Promise<number>;
 }
 

@@ -12,7 +12,7 @@ import { simulateScenario } from "../../../src/lab/simulator/scenario/backend.ts
 import { BLOCKED, combinationScenario, RELEASED } from "./combinations.ts";
 
 interface Row {
-  /** Default: the statements up to the fault. */
+  /** The default title consists of the statements up to the fault. */
   readonly title?: string;
   readonly before?: string;
   readonly fault: string;

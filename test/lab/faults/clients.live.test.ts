@@ -30,7 +30,7 @@ const hold = (graft: Graft, name = "job"): Promise<Grant> =>
     graft.locks.request(name, work).catch(reject);
   });
 
-test("expire aborts lost before the next holder starts, even on a silent line, and the client works afterwards", async () => {
+test("`expire` aborts the signal `lost` before the next holder starts, even on a silent connection, and the client works afterwards", async () => {
   const { cluster, worker, other, faults } = await start(LONG_TTL_MS);
   const { lost } = await hold(worker);
   const wasLostFirst = other.locks.request("job", () => lost.aborted);
@@ -63,7 +63,7 @@ test("each pause takes the claims that the client holds at that moment", async (
   }
 });
 
-test("a pause never strikes a client that connects later, even when other faults change", async () => {
+test("a pause never affects a client that connects later, even when other faults change", async () => {
   const { cluster, faults } = await start(LONG_TTL_MS);
   await faults.pause();
   const { kv } = await hold(await cluster.connect({ name: "worker", ttlMs: LONG_TTL_MS }));
@@ -72,7 +72,7 @@ test("a pause never strikes a client that connects later, even when other faults
   await kv.put("fenced", "1");
 });
 
-test("a client learns of its loss when the pauses that struck it have ended, whatever others last", async () => {
+test("a client learns of its loss when the pauses that affected it have ended, even if other pauses go on", async () => {
   const { cluster, faults } = await start(LONG_TTL_MS);
   await faults.pause();
   const { lost } = await hold(await cluster.connect({ name: "worker", ttlMs: LONG_TTL_MS }));
@@ -96,7 +96,7 @@ test("a paused client stays unaware beyond its TTL, and learns of the loss when 
   expect(lost.aborted).toBe(true);
 });
 
-test("failNextWrite fails one write, which is made or not, and neither a lock nor a read", async () => {
+test("failNextWrite fails one write, before or after its execution, and affects neither a lock nor a read", async () => {
   const { cluster, worker, faults } = await start(LONG_TTL_MS);
   for (const executed of [true, false])
     for (const isFenced of [true, false]) {
@@ -113,7 +113,7 @@ test("failNextWrite fails one write, which is made or not, and neither a lock no
 });
 
 test.for(["embedded", "nats-server"] as const)(
-  "with the %s broker, a line is slow or silent until it heals",
+  "with the %s broker, a client's connection stays slow or silent until it is healed",
   async (broker, { skip }) => {
     if (broker === "nats-server" && !hasNatsServer) skip();
     const { cluster, worker, other, faults } = await start(1000, { broker });
@@ -144,7 +144,7 @@ test("a client that connects by itself stays isolated across a restart of the br
   await expect(cluster.client("own").pause()).rejects.toThrow("cluster.connect({ name }) (worker, other)");
 });
 
-test("an unknown name and bad values are refused, and a fault ends after forMs", async () => {
+test("an unknown client name and bad values are refused, and a fault ends after forMs", async () => {
   const { cluster, worker, faults } = await start(LONG_TTL_MS);
   expect(() => cluster.client("wroker")).toThrow("(worker, other)");
   await expect(faults.delay(-1)).rejects.toMatchObject({ code: "INVALID_OPTION" });

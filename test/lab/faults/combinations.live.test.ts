@@ -25,7 +25,7 @@ test("a hidden fault leaves the list with an event, and faults of other kinds an
   expect(events.filter(ended("disk"))).toMatchObject([{ statement: "disk n1 slow 1ms", isHidden: true }]);
 });
 
-test("a lasting slow disk is listed and acts again after a spike", async () => {
+test("a lasting slow-disk fault is listed and takes effect again when a shorter one has ended", async () => {
   const { cluster, event, putMs } = await faultBench({ size: 1 });
   await cluster.node("n1").disk("slow", { ms: 200, forMs: null });
   const [lasting] = cluster.faults;

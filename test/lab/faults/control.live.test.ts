@@ -50,7 +50,7 @@ test("a fault is refused if it would break the quorum after another active fault
   await cluster.broker.pause("60s", { force: true });
   await cluster.inject({ type: "crash", nodes: followers }, { forMs: 50_000 });
   await cluster.node(leader).pause("50s");
-  // The broker is back before the first of them is, and before that one the other would be gone.
+  // The broker returns after 60 s and `one` only after 70 s. In between, a crash of `other` would break the quorum.
   await cluster.inject({ type: "crash", nodes: [one] }, { forMs: 70_000 });
   for (const forMs of [65_000, null])
     await expect(cluster.inject({ type: "crash", nodes: [other] }, { forMs })).rejects.toMatchObject({
@@ -122,6 +122,7 @@ test("lost disks are replaced one at a time, and a refused replacement is retrie
       return {
         running: node.running,
         dismissals: 0,
+        isDismissed: false,
         terminate: async () => void Object.assign(node, { running: false }),
         shutDown: nobody,
         restart: () => Promise.reject(new GraftError("INVALID_OPTION", "it has no folder")),
@@ -165,6 +166,7 @@ test("heal tries once to replace a lost disk, and rejects if there is no leader"
   const node = {
     running: true,
     dismissals: 0,
+    isDismissed: false,
     shutDown: nobody,
     restart: nobody,
     freeze: nobody,
@@ -220,12 +222,20 @@ test("a new node counts toward the quorum once it has caught up and votes", asyn
       setFaults: nothing,
     };
     const report = async () => ({ id, incarnation: `disk of ${id}`, voters, commitIndex: 7 }) as unknown as NodeReport;
-    return { ...does, running: true, dismissals: 0, report };
+    return { ...does, running: true, dismissals: 0, isDismissed: false, report };
   };
   const cluster = { nodeIds, leader: "n1", node, replace: nobody };
   const broker = new Promise<never>(() => undefined);
+  const clients = { pause: nobody, setFaults: async () => undefined };
   const injector = new FaultInjector(
-    faultyCluster(cluster, new DataFolder("none", false), broker, { nats: ["nats://their.own"] }, () => undefined),
+    faultyCluster(
+      cluster,
+      new DataFolder("none", false),
+      broker,
+      { nats: ["nats://their.own"] },
+      () => undefined,
+      clients,
+    ),
   );
   injector.nodeIsNew("n2");
   await expect(injector.inject({ type: "crash", nodes: ["n3"] }, {})).rejects.toMatchObject(BROKEN);

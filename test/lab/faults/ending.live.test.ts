@@ -123,7 +123,7 @@ test("a node whose restart has failed without a broker runs once the broker is b
   expect([wanted.running, stopped.running]).toEqual([true, false]);
 });
 
-test("a node whose restart has failed on a full disk keeps its damaged log once the disk is well", async () => {
+test("repairing a full disk after a failed restart does not repair the node's damaged log", async () => {
   const { cluster, followers } = await faultBench();
   await cluster.node(cluster.leader).put("a", "1");
   await cluster.waitForSync({ timeoutMs: "1m" });
@@ -137,7 +137,7 @@ test("a node whose restart has failed on a full disk keeps its damaged log once 
   await expect(node.restart()).rejects.toMatchObject({ code: "LOG_DAMAGED" });
 });
 
-test("endFault with the entry of a torn write that has struck ends the crash that it has caused", async () => {
+test("calling endFault for a torn write that has already crashed its node restarts the node", async () => {
   const { cluster, followers, putMs } = await faultBench();
   const node = cluster.node(followers[0]);
   await node.tearNextWrite();

@@ -7,10 +7,10 @@ import { type Bench, becomes, faultBench, leads, nobody, SHORT_TIMEOUTS } from "
 
 const LASTING = { forMs: "60s" } as const;
 
-/** A write of a few bytes is behind this in no time, whatever the machine is busy with. */
+/** The delay that the test adds to a link. */
 const LATE_MS = 150;
 
-/** Grows by so much while the leader sends `rounds` more heartbeats. */
+/** Returns by how much `value(node)` grows while the leader sends 20 more heartbeats. */
 async function growth(bench: Bench, value: (node: string) => Promise<number>, node: string): Promise<number> {
   const before = await value(node);
   const { heartbeats } = await bench.cluster.node(bench.leader).report();

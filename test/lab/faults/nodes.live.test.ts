@@ -40,7 +40,7 @@ test("a paused node continues at once on resume or heal", async () => {
 test("a node with two overlapping pauses stays paused until the longer one ends", async () => {
   const { cluster, followers, event } = await faultBench();
   const [one = nobody()] = followers;
-  // The second comes while the first lasts, however slow the machine is.
+  // The first pause is long enough for the second to begin during it, even on a slow machine.
   await cluster.node(one).pause(1_500);
   await cluster.node(one).pause("60s");
   const answer = cluster
@@ -108,7 +108,7 @@ test("a crashed node restarts when its fault expires, and a stopped node restart
     event((event) => event.type === wanted && event.node === one, after);
   let from = events.length;
   await cluster.inject({ type: "crash", nodes: [one] }, { forMs: 300 });
-  // On a busy machine it may run again by now.
+  // Wait for the events, because on a busy machine the node may already be running again.
   await reported("nodeStopped", from);
   await reported("nodeStarted", from);
   from = events.length;
@@ -147,7 +147,7 @@ test("a node that stops before it could subscribe to join requests logs nothing 
   const from = events.length;
   await cluster.node(one).restart();
   await cluster.node(one).clog("60s");
-  // Longer than it waits before it listens.
+  // By its first election timeout, the node has tried to subscribe to join requests.
   await event(becomes(one, "preCandidate"), from);
   await cluster.inject({ type: "stop", nodes: [one] }, { force: true });
   expect(logs.filter((line) => line.includes("newcomers"))).toEqual([]);
@@ -182,7 +182,7 @@ test("a node that is crashed right at its nodeStarted event restarts when the fa
       void cluster.inject({ type: "crash", nodes: [one] }, { forMs: 300 }).then(() => resolve(from));
     });
   });
-  // It may fall before it has answered that it runs.
+  // The restart may reject, because the node can crash before it has confirmed its start.
   await cluster
     .node(one)
     .restart()
@@ -199,7 +199,7 @@ test("a node whose disk was wiped comes back as another incarnation", async () =
   await cluster.heal();
   const after = await cluster.node(one).report();
   expect(after.incarnation).not.toBe(incarnation);
-  // Its own log may not say so yet.
+  // Ask the leader, because the node's own log may not have the new configuration yet.
   const { voters } = await cluster.node(await cluster.waitForLeader()).report();
   expect(voters).toContainEqual({ id: one, incarnation: after.incarnation });
 });

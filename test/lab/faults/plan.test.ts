@@ -36,7 +36,7 @@ const KINDS: Record<string, (plan: NodeFaults) => boolean> = {
 const LINES = Object.keys(KINDS);
 const actingIn = (plan: NodeFaults) => LINES.filter((line) => KINDS[line]?.(plan));
 
-test.each(LINES)("after %s and a fault of any other kind, both act and nothing else does", (first) => {
+test.each(LINES)("after %s and a fault of any other kind, exactly those two faults take effect", (first) => {
   for (const second of LINES.filter((line) => line !== first)) {
     expect(hides(faultOf(second), faultOf(first)), second).toBe(false);
     expect(actingIn(planFor("n1", [first, second].map(faultOf))).sort()).toEqual([first, second].sort());

@@ -17,7 +17,7 @@ afterEach(() => void vi.useRealTimers());
 
 const CALM = { links: [], disconnected: false, clogged: false };
 
-/** A node that hears another through a link with faults. */
+/** Connects a sender to a receiver whose link can be given faults. */
 function pair() {
   const nats = new MemoryNats({ afterInput: (turn) => turn() });
   const deps = { clusterName: "graft", nodeId: "n2", codec: () => null, random: Math.random };

@@ -12,7 +12,8 @@ test.each(["crash", "wipe"] as const)(
     const [one = nobody()] = followers;
     const from = events.length;
     await cluster.node(one).disconnect("2s");
-    // Where the machine is busy, the fault is over before the node is down: then this says that there is no NATS.
+    // On a busy machine the fault may end before the node is down. The call then restarts the node itself, and fails
+    // because NATS is unreachable.
     await cluster.inject({ type, nodes: [one] }, { forMs: 700 }).catch((error: unknown) => {
       expect(error).toMatchObject({ code: "NATS_UNREACHABLE" });
     });
@@ -26,8 +27,7 @@ test("a node whose wipe expires while it is still stopping comes back as a new i
   const [one = nobody()] = followers;
   const { incarnation } = await cluster.node(one).report();
   await cluster.inject({ type: "wipe", nodes: [one] }, { forMs: 1 });
-  // On a busy machine the node may be down before the timer of its fault is looked at: only then is there
-  // still something to heal.
+  // On a busy machine the node may be down before the fault's timer fires. Only then is there still a fault to heal.
   if (cluster.faults.length > 0) await cluster.heal();
   expect((await cluster.node(one).report()).incarnation).not.toBe(incarnation);
 });
@@ -51,7 +51,7 @@ test("a node that is crashed before its start is reported stays down", async () 
   crashed.catch(() => undefined);
   node.start = () => {
     const started = start();
-    // The worker starts meanwhile; this thread hears of it afterwards.
+    // Block this thread, so that the worker starts but its start is not yet reported.
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_000);
     crashed = cluster.inject({ type: "crash", nodes: [one] });
     return started;
@@ -63,7 +63,7 @@ test("a node that is crashed before its start is reported stays down", async () 
 
 const UNTOUCHED = { terminate: nobody, shutDown: nobody, freeze: nobody, thaw: nobody, setFaults: nobody };
 
-/** A node that is down, and starts once `refusals` are used up. */
+/** A fake node that is down. Its restarts fail with each of `refusals` in turn, and then succeed. */
 function downNode(refusals: readonly GraftError[]) {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
@@ -73,6 +73,7 @@ function downNode(refusals: readonly GraftError[]) {
     ...UNTOUCHED,
     running: false,
     dismissals: 0,
+    isDismissed: false,
     tries: 0,
     async restart() {
       node.tries += 1;
@@ -117,7 +118,7 @@ test("the replacement of a lost disk is retried while there is no leader or anot
   const refusals = [new GraftError("TIMED_OUT", "no leader"), new GraftError("CHANGE_UNDER_WAY", "one at a time")];
   const { node, reported, copies, returns } = downNode(refusals);
   const { restart } = node;
-  // It runs for a while, and is ended where it is refused.
+  // A real node starts during each attempt, and is stopped again when the replacement is refused.
   node.restart = () => restart().finally(() => (node.dismissals += 1));
   copies.lost("n1");
   await expect(returns.bringBack("n1")).rejects.toMatchObject({ code: "TIMED_OUT" });

@@ -9,7 +9,7 @@ import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import type { Action } from "../../../src/lab/scenario/language/syntax.ts";
 import { tokensOf } from "../../../src/lab/scenario/language/tokens.ts";
 
-/** What the line means in a cluster of five. */
+/** Parses one line of a scenario for a cluster of five, and returns its action. */
 function action(line: string): Action {
   const [statement] = parseScenario(`cluster of 5\n${line}`).statements;
   if (statement === undefined) throw new Error(`${line} is no statement`);

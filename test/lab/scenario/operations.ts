@@ -1,7 +1,7 @@
-/** Operations of a history, made by hand. */
+/** Builds the operations of a history. */
 import type { Call, KvOperation, KvOutcome } from "../../../src/lab/checkers/history.ts";
 
-/** On the key `k`. What is unknown may happen until the end of time. */
+/** Builds an operation on the key `k`. One of unknown outcome never ends, since it may take effect at any time. */
 export const operation = (
   client: string,
   startMs: number,

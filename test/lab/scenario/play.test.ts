@@ -33,7 +33,7 @@ const viewed = (id: string, more: Partial<ScenarioNode> = {}): ScenarioNode => (
   ...more,
 });
 
-/** n2 leads; nothing changes by itself; what is asked is answered at once. */
+/** A backend in which n2 leads, nothing changes by itself, and every call is answered at once. */
 class FakeBackend implements Backend {
   readonly kind;
   nowMs = 0;

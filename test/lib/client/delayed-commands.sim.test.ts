@@ -22,7 +22,7 @@ async function delayedPut({ link, kv }: Client): Promise<() => void> {
 }
 
 test(
-  "a command that leaves with the answer to a release is refused after a rollback, and the lock comes free",
+  "a command that is sent when a release is answered, and arrives after a rollback, is refused and the lock comes free",
   simulated(async (sim) => {
     const client = sim.client(OPTIONS);
     const other = sim.client();

@@ -1,4 +1,4 @@
-/** The way of a command or query of feature level 3 from a client to the store, and its refusal by older clusters. */
+/** How a command or query of feature level 3 travels from a client to the store, and how older clusters refuse it. */
 import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
 import { CLUSTER_NAME } from "../../../src/lab/simulator/scenario/environment.ts";

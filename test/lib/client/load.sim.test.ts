@@ -1,4 +1,4 @@
-/** A client whose own calls are many or large, on a slow line. */
+/** A client that makes many or large calls over a slow connection. */
 import { expect, test } from "vitest";
 import { newLine } from "../../../src/lab/simulator/environment/line.ts";
 import { CLUSTER_NAME } from "../../../src/lab/simulator/scenario/environment.ts";
@@ -47,7 +47,7 @@ test(
 );
 
 test(
-  "a value that is on the line for longer than the attempt timeout is not sent again",
+  "a value whose transfer takes longer than the attempt timeout is not sent again",
   simulated(async (sim) => {
     const client = sim.client({ line: newLine(100_000) });
     await client.kv.put("k", new Uint8Array(250_000));
@@ -69,7 +69,7 @@ test(
     sim.stopAll();
     const stoppedMs = sim.now;
     const errors = (await settled).flatMap((one) => (one.status === "rejected" ? [one.reason] : []));
-    // The answers that were on the line still arrive. A window holds at most 700 ms of them.
+    // The answers that were in transit still arrive. A window holds at most 700 ms of them.
     expect(answeredMs - stoppedMs).toBeLessThan(700);
     expect(sim.now - answeredMs).toBeLessThan(2010);
     expect(errors.length).toBeGreaterThan(300);

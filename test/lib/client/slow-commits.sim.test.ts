@@ -1,4 +1,4 @@
-/** A client tells slow commits from a slow line. */
+/** A client distinguishes slow commits from a slow connection. */
 import { expect, test } from "vitest";
 import { newLine } from "../../../src/lab/simulator/environment/line.ts";
 import { times } from "../../../src/lab/workload/greedy/load-client.ts";
@@ -34,7 +34,7 @@ test.each([1200, 3000, 4500])(
 );
 
 test(
-  "clients that fill one line do not lengthen its queue until a lock is lost",
+  "clients that saturate one link do not let its queue grow so long that a lock is lost",
   simulated(async (sim) => {
     const line = newLine(100_000);
     const holder = hold(sim.client({ line }), "import");

@@ -263,7 +263,7 @@ describe("election observers", () => {
   }
 
   test(
-    "one request brings ten changes of the leader",
+    "an observer gets ten changes of the leader for one request",
     simulated(async (sim) => {
       const { observer, next, campaign } = await observing(sim);
       const terms = async () => {
@@ -281,7 +281,7 @@ describe("election observers", () => {
   );
 
   test(
-    "a lost push is made up for, and the broken stream is not taken for a vacancy",
+    "an observer recovers from a lost push, and does not mistake the broken stream for an election without a leader",
     simulated(async (sim) => {
       const { observer, next, campaign } = await observing(sim);
       const resign = campaign("a");

@@ -45,5 +45,5 @@ module.exports = (test, simulate, sleep, randomUUID) => {
     ));
 
   // biome-ignore lint/suspicious/noConsole: each runner has a console of its own
-  test("the console is no real I/O", () => briefly(({ name }) => console.log(name)));
+  test("writing to the console does not count as real I/O", () => briefly(({ name }) => console.log(name)));
 };

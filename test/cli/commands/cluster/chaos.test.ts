@@ -18,7 +18,7 @@ const VIOLATED: ChaosReport = {
   violations: [{ checker: "oneLeader", what: "n1 and n2 both lead term 3", atMs: 5 }],
 };
 
-/** Chaos ends with `report` when the test says so, or when it is told to end. */
+/** Starts a run whose fake chaos resolves with `report` when the test ends it, or when the command aborts it. */
 async function started(report: ChaosReport, options: FakeEnvironmentOptions) {
   const fake = new FakeEnvironment(options);
   const requested: ChaosOptions[] = [];

@@ -30,7 +30,7 @@ describe("the options passed to the cluster", () => {
     expect(fake.startOptions).not.toHaveProperty("nats");
     expect(fake.startOptions).not.toHaveProperty("dataDir");
     expect(fake.startOptions).not.toHaveProperty("record");
-    // Without --size the data folder decides, and the supervisor where it is empty.
+    // Without --size, a stored cluster keeps its size, and a new one gets the supervisor's default.
     expect(fake.startOptions).not.toHaveProperty("size");
   });
 
@@ -66,7 +66,7 @@ describe("the cause of a leader change", () => {
   };
 
   test.each([null, { columns: 100, rows: 30 }])(
-    "is printed again only if a refinement changes the sentence (terminal: %j)",
+    "is printed again only if new evidence changes its sentence (terminal: %j)",
     async (terminal) => {
       const { fake } = await started({ terminal });
       const emit = (why: Why, refined: boolean): string => {
@@ -78,7 +78,7 @@ describe("the cause of a leader change", () => {
       expect(emit(unknown, true)).not.toContain("not known");
       const crash: Why = { ...unknown, cause: "crash", blamed: ["n1"] };
       expect(emit(crash, true)).toContain("n1 died");
-      // What it rests on is better known, and the sentence does not tell of that.
+      // Only the evidence changes here. The sentence does not show the evidence, so it is not printed again.
       expect(emit({ ...crash, evidence: { ...crash.evidence, syncMaxMs: 7 } }, true)).not.toContain("n1 died");
       expect(emit({ ...crash, term: 3 }, false)).toContain("n1 died");
     },
@@ -237,11 +237,14 @@ describe("a node whose files are deleted", () => {
     return fake.stdout.text;
   }
 
-  test.each([[[]], [["--json"]], [["--lang", "zh"]]])("is explained by the temporary folder with %j", async (args) => {
-    const output = await outputWith(...args);
-    expect(output).toMatch(/(temporary folder|临时目录) \/tmp\/graft-abcdef\W.*--data DIR/);
-    expect(output).not.toContain("join");
-  });
+  test.each([[[]], [["--json"]], [["--lang", "zh"]]])(
+    "is blamed on the temporary folder when the cluster runs with %j",
+    async (args) => {
+      const output = await outputWith(...args);
+      expect(output).toMatch(/(temporary folder|临时目录) \/tmp\/graft-abcdef\W.*--data DIR/);
+      expect(output).not.toContain("join");
+    },
+  );
 
   test("gets the usual advice if the cluster runs with --data", async () => {
     expect(await outputWith("--data", "/tmp/graft-abcdef")).toContain("If the volume was unmounted");
@@ -370,7 +373,7 @@ describe("without starting a cluster", () => {
   });
 });
 
-test("the JSON lines of a run are its events in order, stamped when they came, the summary last", async () => {
+test("with --json a run prints its events in order, each with the time of its arrival, and then the summary", async () => {
   const { fake, ended } = await started({ args: ["--json"], env: { LANG: "zh_CN" } });
   await fake.advance(12.5);
   fake.emit({ type: "stateChange", node: "n1", from: "candidate", to: "leader", term: 1, cause: "electionWon" });
@@ -392,7 +395,7 @@ test("the JSON lines of a run are its events in order, stamped when they came, t
   expect(fake.stderr.text).toBe('{"level":40}\n');
 });
 
-test("the lines of a run read as sentences, without colours", async () => {
+test("without --json a run prints its events as sentences, without colours", async () => {
   const { fake, ended } = await started({ env: { LANG: "zh_CN" } });
   await fake.advance(1234);
   fake.emit({ type: "stateChange", node: "n1", from: "preCandidate", to: "candidate", term: 2, cause: "preVoteWon" });

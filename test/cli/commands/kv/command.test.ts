@@ -21,7 +21,7 @@ class BinaryStream extends FakeStream {
 
 const bytes = (value: string): Uint8Array => new TextEncoder().encode(value);
 
-/** A store with one key, `k`, at revision 7; it remembers what it was asked. */
+/** A fake store that has the key `k` at revision 7, and records each call in `calls`. */
 function storeWith(value: Uint8Array, calls: unknown[]): KvStore {
   const item = { key: "k", revision: 7, value };
   const pages = (after: string) =>

@@ -155,7 +155,7 @@ describe("the export of another system", () => {
     expect((await runImport(lines([{ ...key, ephemeral: "no" }]))).code).toBe(2);
   });
 
-  test("of 0.5.0 never brings the keys of replicas back, and warns that it has no lifetimes", async () => {
+  test("of graft 0.5.0 is imported without the keys of replicas, with a warning that it has no lifetimes", async () => {
     const lasting = ["a", "_graft/schedules/replicas/x", "_graft/shards/replicas/list"];
     const gone = ["shards/m/replicas/x", "shards/m/failures/0", "starts/schedules/alive/x", "starts/shards/m/young/x"];
     const items = [...lasting, ...gone.map((key) => `_graft/${key}`)].map((key) => ({
@@ -171,7 +171,7 @@ describe("the export of another system", () => {
     expect(errors).toMatch(/had a TTL: 3.*running replicas: 4/s);
   });
 
-  test("that has lost the fields of etcd is imported as written, with a warning", async () => {
+  test("of etcd that has only base64 keys and values is imported undecoded, with a warning", async () => {
     const { stored, errors } = await runImport('{"key":"Y29uZmlnL21vZGU=","value":"ZmFzdA=="}');
     expect([[...stored.keys()], errors]).toEqual([["Y29uZmlnL21vZGU="], expect.stringContaining("look like base64")]);
     expect((await runImport('{"key":"mode","value":"fast"}')).errors).not.toContain("warning");
@@ -183,10 +183,13 @@ test.each([
   ['[{"key":"a/b","value":"YTogMTIK"},{"key":"a/c","flags":0,"value":"MQ=="}]', true],
   ['[{"key":"a/b","value":"YTogMTIK"},{"key":"a/c","value":"plain text"}]', false],
   ['{"type":"get","key":"a/b","value":"YTogMTIK"}', false],
-])("a value without flags is stored as text, and %s gets a warning about Consul: %s", async (file, isWarned) => {
-  const { stored, errors } = await runImport(file);
-  expect([String(stored.get("a/b")), errors.includes("Consul")]).toEqual(["YTogMTIK", isWarned]);
-});
+])(
+  "a value without Consul's flags is stored as text, and the file %s causes a warning about Consul: %s",
+  async (file, isWarned) => {
+    const { stored, errors } = await runImport(file);
+    expect([String(stored.get("a/b")), errors.includes("Consul")]).toEqual(["YTogMTIK", isWarned]);
+  },
+);
 
 test("a key with ttlMs gets that TTL, and nothing is written to a store that has no TTLs", async () => {
   const file = '{"key":"a","value":"1","ttlMs":null}\n{"key":"otp","value":"1","ttlMs":100}';
@@ -275,13 +278,13 @@ describe("the file is streamed", () => {
 
   const many = lines(Array.from({ length: 5000 }, (_, at) => ({ key: `k${at}`, value: "v".repeat(50) })));
 
-  test("and a key that returns after thousands of others is still recognized", async () => {
+  test("so a key that is repeated after thousands of others is still recognized", async () => {
     expect((await runImport(many + many)).out).toBe("keys imported: 5000\n");
     const { errors } = await runImport(`${many}{"key":"k7","value":"other"}`);
     expect(errors).toContain("line 5001: the key k7 has another value or TTL on line 8");
   });
 
-  test("and what is added to it after the check is not written", async () => {
+  test("and a line that is appended after the check is not written", async () => {
     const path = join(await testFolder(), "keys.jsonl");
     writeFileSync(path, many);
     const onPut = (key: string): void => void (key === "k0" && appendFileSync(path, '{"key":"late","value":""}'));

@@ -29,7 +29,7 @@ class FakeNode implements RunningNode {
   report: RunningNode["report"] = () => Promise.reject(new GraftError("NODE_STOPPED", "n1 is not running"));
   readonly #events = new EventEmitter();
 
-  /** Under another name, since an emitter throws an "error" that nobody hears. */
+  /** The event names get a prefix, because an EventEmitter throws an "error" event that has no listener. */
   readonly on: RunningNode["on"] = (type, listener) => this.#events.on(`its ${type}`, listener);
 
   emit(type: string, event: unknown): void {

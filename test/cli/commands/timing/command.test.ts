@@ -15,7 +15,7 @@ test("lists give every combination that a node accepts", () => {
   expect(timing("--election-timeout 150ms,1s-1.5s --heartbeat 50，100ms")).toMatchObject({ settings: { settings } });
 });
 
-test("the slowest network still has twelve settings, whatever a node's variables say", () => {
+test("the slowest network still gives twelve settings, and a node's variable GRAFT_HEARTBEAT is ignored", () => {
   expect(timing("--rtt 10s --jitter 10s --pause 10s")).toHaveProperty("settings.settings.length", 12);
 });
 
@@ -29,11 +29,11 @@ test.each([
   "--heartbeat 50,1m",
   "--lease 1m",
   "--live-trials 0 --live-duration 1s",
-])("%s is refused for its first option", (line) => {
+])("%s is refused with an error that names its first option", (line) => {
   expect(timing(line)).toMatchObject({ type: "misused", problem: { option: line.slice(2, line.indexOf(" ")) } });
 });
 
-test("a connection option needs --measure, and no variable turns that on", () => {
+test("a connection option needs --measure, which no environment variable can turn on", () => {
   expect(timing("--name billing").type).toBe("misused");
   expect(timing("--name billing --measure")).toMatchObject({ settings: { target: { name: "billing" } } });
   expect(TIMING_COMMAND.parse([], { GRAFT_MEASURE: "1", GRAFT_NAME: "a" })).toMatchObject({
@@ -41,7 +41,7 @@ test("a connection option needs --measure, and no variable turns that on", () =>
   });
 });
 
-test("failover takes one setting, and refuses it where it would have no effect", () => {
+test("failover accepts one network and timing setting, and refuses it where it would have no effect", () => {
   const cluster = { timing: { heartbeatMs: 50 }, leaseMs: 300, conditions: { rttMs: 80, loss: 0.01, pauseMs: 0 } };
   expect(bench("failover --rtt 80ms --loss 1% --heartbeat 50")).toMatchObject({ options: { setting: { cluster } } });
   expect(() => bench("failover --rtt 80ms --case kill")).toThrow("kill");

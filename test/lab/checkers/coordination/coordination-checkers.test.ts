@@ -18,7 +18,10 @@ function broken(events: Events, options: CoordinationCheckOptions = {}): string[
   return checkers.violations().map(({ checker }) => checker);
 }
 
-/** A claim of a client with the same name, requested at time 0 unless `request` says otherwise. */
+/**
+ * Returns the events of a claim whose client has the claim's name. It is requested at time 0 unless `request` says
+ * otherwise.
+ */
 const hold = (
   claim: string,
   token: number,
@@ -201,7 +204,7 @@ describe("the checker `early expiry`", () => {
     { ...watch, type: "changes", atMs, changes: [{ key: "a", revision: 2, value: null, isExpired: true }] },
   ];
 
-  it("holds a key to its TTL, less the drift of clocks", () => {
+  it("reports a key that expires before its TTL, allowing for clock drift", () => {
     expect(broken([{ ...called, ttlMs: 1_000 }, expiresAt(995)])).toEqual([]);
     expect(broken([{ ...called, ttlMs: 1_000 }, expiresAt(980)])).toEqual(["early expiry"]);
   });
@@ -248,7 +251,7 @@ describe("the checker `call order`", () => {
   const calls = (...values: string[]): CoordinationEvent[] =>
     values.map((value) => ({ type: "put", atMs: 0, client: "c", key: "a", value }));
 
-  it("follows the calls, of which some may never be executed", () => {
+  it("accepts puts that are executed in the order of their calls, even if some are never executed", () => {
     const history = written(put("a", 1), put("a", 2));
     expect(broken([history, calls("v1", "lost", "v2")])).toEqual([]);
     expect(broken([history, calls("v2", "v1")])).toEqual(["call order"]);
@@ -271,7 +274,7 @@ describe("a rollback from 10 to 20 ms", () => {
     expect(broken([before, hold("c", 4, 22, 25, { atMs: 21 }), rollback])).toEqual(["tokens grow"]);
   });
 
-  it("allows a watcher lost changes only if a reset follows", () => {
+  it("lets a watcher see changes that were rolled back only if a reset follows", () => {
     const at = (atMs: number, event: CoordinationEvent): CoordinationEvent => ({ ...event, atMs });
     const kept = put("a", 3);
     const lost = put("ab", 2);

@@ -1,4 +1,4 @@
-/** Frames by hand, and a sentinel that they are said to. */
+/** Builds frames for the tests of the sentinel, and feeds them to a sentinel. */
 
 import type { SentinelViolation } from "../../../../src/lab/checkers/sentinel/invariants.ts";
 import { Sentinel } from "../../../../src/lab/checkers/sentinel/sentinel.ts";
@@ -35,14 +35,14 @@ export const command = (index: Index, term: Term, text = "x"): Entry => ({
   command: Buffer.from(text),
 });
 
-/** What stands before the first entry is of term 2, unless that is the log's first. */
+/** Builds an AppendEntries frame. The entry before `entries` has term 2, or term 0 at the start of the log. */
 export const append = (speaker: string, term: Term, entries: readonly Entry[], commitIndex = 0): Frame => {
   const index = (entries[0]?.index ?? 1) - 1;
   const prev = { index, term: index === 0 ? 0 : 2 };
   return frame(speaker, term, { type: "appendEntries", prev, entries, commitIndex }, "n9");
 };
 
-/** What is found in these frames, in this order. */
+/** Feeds the frames to a new sentinel in order, and returns the violations that it reports. */
 export function breachesOf(...frames: readonly Frame[]): SentinelViolation[] {
   const breaches: SentinelViolation[] = [];
   const sentinel = new Sentinel((breach) => breaches.push(breach));

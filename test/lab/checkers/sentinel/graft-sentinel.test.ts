@@ -13,7 +13,7 @@ const vote = (voter: string | null, candidate: string, term: number): ElectionMe
   voter,
 });
 
-/** Each goes over the wire first. */
+/** Encodes and decodes each message, feeds it to a new sentinel, and returns the invariants that are violated. */
 function invariantsBrokenBy(...messages: readonly ElectionMessage[]): string[] {
   const invariants: string[] = [];
   const sentinel = new GraftSentinel(({ law }) => invariants.push(law));

@@ -21,7 +21,7 @@ function shown(events, everyMs = 100): string[] {
     .flatMap((line) => (line === null ? [] : [spansText(line("en").slice(1), false)]));
 }
 
-test("a minority that campaigns for a minute gets three lines for each node, and none speaks of a vote", () => {
+test("a minority that campaigns for a minute gets three lines for each node, and none of them mentions a vote", () => {
   expect(shown(times(150, () => [...preVote("n1"), ...preVote("n2")]))).toEqual([
     "n1 follower → pre-candidate, term 1 (election timeout)",
     "n1 pre-candidate → follower, term 1 (gave way to a rival)",

@@ -5,7 +5,7 @@ import type { NodeReport } from "../../../../src/lib/raft/driver/report.ts";
 
 const voters = ["n1", "n2"].map((id) => ({ id, incarnation: `of-${id}` }));
 
-/** As much of it as is looked at. */
+/** Returns a report with only the fields that the view reads. */
 const reportOf = (id: string): NodeReport =>
   ({
     id,
@@ -52,7 +52,14 @@ function viewWithPendingReport(role) {
     () => undefined,
   );
   view.handle({ type: "nodeStarted", node: "n1" });
-  view.handle({ type: "stateChange", node: "n1", to: role, term: 1 });
+  view.handle({
+    type: "stateChange",
+    node: "n1",
+    from: "candidate",
+    to: role,
+    term: 1,
+    cause: role === "leader" ? "electionWon" : "heardLeader",
+  });
   return { view, requests };
 }
 

@@ -19,7 +19,7 @@ function module(source: string): string {
   return "app.mjs";
 }
 
-test("the example's failure is told, drawn and printed as JSON", () => {
+test("the example's failure is printed as a story and as JSON, and is drawn as a picture", () => {
   const { status, stdout, stderr } = simulate(join(ROOT, "examples/simulated-payments.js"), "--json", "--threads", "1");
   const { failure } = JSON.parse(stdout);
   expect([status, failure.reason, failure.process]).toEqual([1, "error", "check"]);
@@ -139,12 +139,12 @@ test("with --json, what the application prints goes to the standard error", () =
   expect([JSON.parse(stdout).seeds, stderr]).toEqual([3, expect.stringContaining("hello")]);
 });
 
-test("the first Response of a process is no real I/O", () => {
+test("creating the first Response of a process does not count as real I/O", () => {
   const file = module('export default () => ({ replica: () => new Response("{}").json() });');
   expect(simulate(file, "--threads", "1").status).toBe(0);
 });
 
-test("a story can be Chinese, and a log line stays text in the picture", () => {
+test("a story can be printed in Chinese, and a log line is escaped in the picture", () => {
   const file = module('export default () => ({ replica({ log }) { log("<script>\\x1b"); throw "&"; } });');
   const { stderr } = simulate(file, "--seed", "7", "--lang", "zh", "--picture", "a.svg");
   expect(stderr).toContain("种子 7 失败");

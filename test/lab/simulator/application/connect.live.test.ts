@@ -73,7 +73,7 @@ describe("connect inside a replica", () => {
     await expect(run(() => ({ replica }))).rejects.toMatchObject({ values: { reason: "realIo" } });
     release();
     await expect.poll(() => connecting !== undefined).toBe(true);
-    // A client that the test connects later has its answer first.
+    // If the replica had connected to the real cluster, its write would arrive before that of this later client.
     const later = await connect(address);
     await later.kv.put("b", "1").finally(() => later.close());
     await expectNoRealWrite();
@@ -87,8 +87,9 @@ describe("a client from outside a replica is refused before it writes", () => {
   });
 
   test("a real client of connectKv, whether it is opened before the run or in it", async () => {
-    const { client, close } = await connectKv(address);
-    for (const replica of [() => client.put("a", Buffer.from("1")), () => connectKv(address)])
+    const options = { ...address, name: "test" };
+    const { client, close } = await connectKv(options);
+    for (const replica of [() => client.put("a", Buffer.from("1")), () => connectKv(options)])
       await expect(run(() => ({ replica }))).rejects.toMatchObject(foreignClient());
     expect(await client.get("a").finally(close)).toBeFalsy();
   });

@@ -7,7 +7,7 @@ const wrong = applications(false, { connect, defineMachine });
 const corrected = applications(true, { connect, defineMachine });
 
 describe.each(Object.keys(wrong))("the application with %s", (name) => {
-  test("has its mistake found by default, and told in at most 25 lines", async () => {
+  test("has its mistake found with the default options, and reported in at most 25 lines", async () => {
     const [create, options, finding] = wrong[name];
     const error = await simulate(create, options).catch((error) => error);
     expect(error.code).toBe("SIMULATION_FAILED");
@@ -27,7 +27,7 @@ describe.each(Object.keys(wrong))("the application with %s", (name) => {
   });
 });
 
-test("a story has only the fault that matters, and its seed tells it again", async () => {
+test("a story shows only the fault that matters, and its seed reproduces the same story", async () => {
   const [create] = wrong.elections;
   const options = { faults: ["freeze"], calmMs: 0 } as const;
   const { message, values, cause } = await simulate(create, options).catch((error) => error);

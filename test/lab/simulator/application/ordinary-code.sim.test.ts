@@ -149,7 +149,7 @@ test("random numbers depend only on the seed and the replica", async () => {
   expect(new Set(drawn).size).toBe(12);
 });
 
-test("a story tells the writes of the application, and not those that its jobs make for themselves", async () => {
+test("a story shows the application's own writes, and not the internal writes of its jobs", async () => {
   const { message } = await run(({ graft }) =>
     graft.shards("s", 1).run(async ({ kv }) => {
       await kv.transact({ write: [{ put: "mine", value: "" }] });
@@ -285,7 +285,8 @@ describe("the verdict", () => {
     ["a logger that writes to the standard output", () => write(1, "", () => {})],
   ])("%s is no failure", (_, main) => expect(run(main)).resolves.toMatchObject({ seeds: 1 }));
 
-  test("without a fault, no error is explained", () => expect(run(timedOut)).rejects.toMatchObject(failure("error")));
+  test("an error that a fault could explain still fails the seed if no fault was injected", () =>
+    expect(run(timedOut)).rejects.toMatchObject(failure("error")));
 
   test("faults do not hide an error that the application also gets without them", async () => {
     const writeAfterRelease: Main = async ({ graft }) => {
@@ -378,7 +379,7 @@ describe("the verdict", () => {
   });
 });
 
-describe("the real world never gives a pass", () => {
+describe("a run never passes if it depends on", () => {
   test("a file, even if nothing waits for it", () =>
     expect(run(() => void readFile(import.meta.filename))).rejects.toMatchObject(failure("realIo")));
 
@@ -450,6 +451,7 @@ test.each<object>([
   expect(run(() => {}, options)).rejects.toMatchObject({ code: "INVALID_OPTION" }),
 );
 
-test.each([undefined, {}, { replica() {}, chekc() {} }])("what is no application is refused (%#)", (application) =>
-  expect(runScript(() => application as never)).rejects.toMatchObject({ code: "INVALID_OPTION" }),
+test.each([undefined, {}, { replica() {}, chekc() {} }])(
+  "a value that is not an application is refused (%#)",
+  (application) => expect(runScript(() => application as never)).rejects.toMatchObject({ code: "INVALID_OPTION" }),
 );

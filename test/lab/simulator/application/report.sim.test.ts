@@ -117,7 +117,7 @@ describe("the report of a pass", () => {
     expect((await run(job("*/3 * * * * *"), options)).warnings).toEqual([expect.stringContaining(advice)]),
   );
 
-  test("warns of work that never waits, and so is never struck", async () => {
+  test("warns of work that never waits, and that no fault can therefore interrupt", async () => {
     const { warnings } = await run(({ graft }) => graft.locks.request("a", () => {}), { forMs: 500, faults: ["kill"] });
     expect(warnings).toEqual([expect.stringContaining("Work that never waits cannot be struck")]);
   });

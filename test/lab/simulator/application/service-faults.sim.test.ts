@@ -123,7 +123,7 @@ describe("a late request", () => {
   test.each([
     ["db", true],
     ["cache", false],
-  ])("to db that a call of %s overtakes makes the message name lateRequests: %s", async (next, isNamed) => {
+  ])("to db that is overtaken by a call of %s: whether the message names lateRequests is %s", async (next, isNamed) => {
     const create = ({ service }) => {
       const services = { db: service("db", { get() {} }), cache: service("cache", { get() {} }) };
       return { replica: () => services.db.get("a.b(").catch(() => services[next].get()) };

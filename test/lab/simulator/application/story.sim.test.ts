@@ -52,7 +52,7 @@ describe("a story", () => {
     for (const done of [true, false]) expect(message).toContain(`kv.compareAndSet a, with the result { done: ${done}`);
   });
 
-  test("calls the result of a put or a delete the revision, but not that of another write", async () => {
+  test("labels the result of a put or a delete as a revision, but not the result of another write", async () => {
     const message = await messageOf(null, async ({ graft: { kv } }) => {
       await kv.put("a", "");
       await kv.delete("a");
@@ -93,7 +93,7 @@ describe("a story", () => {
     ["at the end of a long text", (count) => `${"x".repeat(300)}${count}`],
     ["in the last of many bytes", (count) => Buffer.alloc(1000).fill(count, 999)],
     ["at the end of a long array", (count) => [...Array(200).fill(0), count]],
-  ])("folds only equal calls if their results or arguments differ %s", async (_, valueFor) => {
+  ])("folds equal calls into one line, but not calls whose results or arguments differ %s", async (_, valueFor) => {
     let counts: number[] = [];
     const message = await messageOf({ get: () => valueFor(counts.shift()), put() {} }, async ({ db }) => {
       counts = [1, 2, 2];

@@ -129,7 +129,7 @@ describe("a replica gets no warning for", () => {
   });
 });
 
-describe("the budget of a method", () => {
+describe("the budget for searching a method's values for unwrapped fakes", () => {
   const prices = Object.fromEntries(Array.from({ length: 2000 }, (_, n) => [`article-${n}`, n]));
   const repeat = (times: number, call: () => unknown) => Promise.all(Array.from({ length: times }, call));
 
@@ -147,7 +147,7 @@ describe("the budget of a method", () => {
   test.each([
     ["arguments", (sdk) => sdk.save(prices), "sdk.save"],
     ["results", (sdk) => sdk.all(), "sdk.all"],
-  ])("that large %s have used up is reported and printed, without a warning", async (_, call, method) => {
+  ])("is reported, without a warning, when large %s have used it up", async (_, call, method) => {
     const create = () => ({ save() {}, all: () => prices });
     const report = await reportOf(create, (sdk) => repeat(7, () => call(sdk)));
     expect(report).toMatchObject({ searchStoppedAt: [method], warnings: [] });
@@ -162,13 +162,13 @@ describe("the budget of a method", () => {
     expect(fakes.all).toMatchObject([{ source: "queue.receive" }]);
   });
 
-  test("that large results have used up leaves the other methods their warnings", async () => {
+  test("is separate for each method, so large results of one method do not suppress the warnings of another", async () => {
     const fake = { all: () => prices, get: () => new Connection() };
     const use = (sdk) => repeat(6, () => sdk.all()).then(() => sdk.get());
     expect(await warningsOf(() => fake, use)).toEqual([expect.stringContaining("sdk.get")]);
   });
 
-  test("that large arguments have used up keeps the earlier warnings, and causes no false one", async () => {
+  test("neither loses earlier warnings nor causes a false one when large arguments have used it up", async () => {
     const saved: unknown[] = [];
     const fake = { get: () => new Connection(), save: ({ entity }) => saved.push(entity), load: () => saved.at(-1) };
     async function use(sdk) {
@@ -180,7 +180,7 @@ describe("the budget of a method", () => {
     expect(await warningsOf(() => fake, use)).toEqual([expect.stringContaining("sdk.get")]);
   });
 
-  test("that large arguments have used up leaves a fake's own members their warnings, but not what it was sent", async () => {
+  test("still allows a warning for a fake's own member when it is used up, but none for an argument that the fake has stored", async () => {
     const create = () => ({
       charges: new Connection(),
       saved: [],
@@ -217,7 +217,7 @@ describe("the budget of a method", () => {
     expect(fakes.all).toMatchObject([{ source: "pool.connect" }]);
   });
 
-  test("lets any object of a long sent array come back, if fewer than 100 numbers precede it in a row", () => {
+  test("covers a long array argument with runs of fewer than 100 numbers, so its objects cause no warning when they come back", () => {
     const fakes = new UnwrappedFakes();
     const items = Array.from({ length: 5 }, () => [...Array(99).fill(0.5), new Connection()]).flat();
     fakes.onSent(items, "queue.send");

@@ -87,11 +87,14 @@ test.each([
   expect((await simulateScenario(scenario, { seed: 1 })).failure).toBeNull();
 });
 
-test.each(PROMPT_COMMANDS)("a file takes $example, unless that operates the terminal", ({ keyword, example }) => {
-  if (["status", "why", "show", "log", "chaos", "help", "quit"].includes(keyword))
-    expect(() => actionsOf(example)).toThrow();
-  else expect(actionsOf(example)).toHaveLength(1);
-});
+test.each(PROMPT_COMMANDS)(
+  "a scenario file accepts the prompt command $example, unless that command only makes sense on a terminal",
+  ({ keyword, example }) => {
+    if (["status", "why", "show", "log", "chaos", "help", "quit"].includes(keyword))
+      expect(() => actionsOf(example)).toThrow();
+    else expect(actionsOf(example)).toHaveLength(1);
+  },
+);
 
 test.each([
   ["put a 1", "write a = 1"],

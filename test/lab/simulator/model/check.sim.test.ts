@@ -111,7 +111,7 @@ const leastName = ({ nodes, messages }: ModelState): string =>
     return [...named, ...output].join("\n");
   }).sort()[0] ?? "";
 
-/** Level by level, with nothing shared and nothing hashed. */
+/** Counts the states at each depth by a plain breadth-first search, which shares and hashes no states. */
 function naiveCounts(depth: number): number[] {
   const first: ModelState = { nodes: MODEL_IDS.map((id) => newNode(id, OPTIONS.crashes)), messages: new Map() };
   const known = new Set([leastName(first)]);
@@ -185,7 +185,7 @@ describe("the search", () => {
         if (table.add(state, 0, 0) !== null) added += 1;
         if (value % 1000 === 0) expect(table.add(state, 0, 0)).toBe(null);
       }
-    // All zeros are the same in each of the twelve.
+    // The state whose words are all zero occurs in each of the twelve rounds, but is added only once.
     expect(added).toBe(12 * 20_000 - 11);
   });
 });

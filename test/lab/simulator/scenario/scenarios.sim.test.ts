@@ -45,7 +45,7 @@ describe("a scenario with its faults removed", () => {
   const FAULT =
     /^(crash|restart|stop|pause|suspend|power|wipe|cut|partition|isolate|link|heal|clog|disconnect|broker|clock|disk|corrupt)\b/;
   const isFault = (line: string): boolean => FAULT.test(line);
-  // That somebody sets the wall clock must not be seen.
+  // paper-wall-clock is left out, because its point is that setting the wall clock has no effect.
   const scenarios = files
     .filter((file) => /^(paper|outage|thesis)-/.test(file) && file !== "paper-wall-clock.scenario")
     .filter((file) => textOf(file).split("\n").some(isFault));

@@ -45,7 +45,7 @@ describe("deterministic arithmetic", () => {
 });
 
 describe("the determinism check of the source", () => {
-  /** Their last bits, or their order, are left to the engine, its version, or the machine's language. */
+  /** Matches operations whose rounding or ordering depends on the JavaScript engine, its version or the locale. */
   const LEFT_OPEN =
     /\bMath\.(pow|exp|expm1|log|log2|log10|log1p|a?sinh?|a?cosh?|a?tanh?|atan2|cbrt|hypot)\b|\*\*(?! ?\d)|\b(localeCompare|Intl|toLocale\w*)\b/;
 

@@ -110,7 +110,7 @@ describe("the simulate command", () => {
   }, async () => {
     const requested = setup("--minutes", "1", "--json", "--threads", "1");
     expect(await runSimulateCommand(requested)).toBe(0);
-    // Each look at the clock takes 20 s: the third task would begin after a minute.
+    // Each reading of the fake clock advances it by 20 s, so the third task would begin after the minute is over.
     expect(JSON.parse(requested.out.join(""))).toMatchObject({ seeds: 4 });
     expect(requested.errors).toEqual([]);
   });

@@ -43,7 +43,7 @@ describe("a fault plan", () => {
     const drawn = await planOf({ seed, nodes: null });
     expect(drawn.plan.length).toBeGreaterThan(3);
     const again = await planOf({ seed, nodes: null, plan: drawn.plan });
-    // One event less: that in which calm is found to have come.
+    // The number of events is ignored. The replay lacks the one event that detects the start of the calm phase.
     expect({ ...again.verdict, events: 0 }).toEqual({ ...drawn.verdict, events: 0 });
     expect(again.plan).toEqual(drawn.plan);
   });
@@ -64,7 +64,7 @@ describe("a fault plan", () => {
       const { lines } = await planOf({ seed: 11, nodes: 3, faultMs });
       return Number.parseFloat(lines.find((line) => line.endsWith(" calm")) ?? "");
     };
-    // The cluster is formed first, which takes as long in both.
+    // Both runs take the same time to form the cluster, so only the faults' duration makes a difference.
     expect((await calmAtMs(700)) - (await calmAtMs(500))).toBeCloseTo(200, 0);
   });
 });
@@ -76,8 +76,8 @@ const fault = (number: number, kind: string): RecordedFault => {
 
 const PLAN = Array.from({ length: 23 }, (_, at) => fault(at + 1, at === 6 ? "kill" : at === 17 ? "pause" : "storm"));
 
-/** Fails where `isBad` says so of what goes wrong; seeds draw PLAN. */
-function paper(isBad: (plan: readonly RecordedFault[], options: SimulationOptions) => boolean): Simulate {
+/** A fake simulator whose run fails if `isBad` returns true for its faults. Every seed draws the faults in PLAN. */
+function fakeSimulator(isBad: (plan: readonly RecordedFault[], options: SimulationOptions) => boolean): Simulate {
   return async (options) => {
     const plan = options.plan ?? PLAN;
     options.onPlan?.(plan, options.nodes ?? 5);
@@ -95,7 +95,7 @@ const LIMITS = { runsMax: 300 };
 
 describe("shrinking", () => {
   test("keeps only the faults that the failure needs, and gives the command that replays it", async () => {
-    const run = paper((plan, { nodes }) => needsBoth(plan) && nodes !== 3);
+    const run = fakeSimulator((plan, { nodes }) => needsBoth(plan) && nodes !== 3);
     const shrunk = await shrink({ seed: 42, nodes: null, profile: null }, LIMITS, run);
     expect(shrunk?.faults.map(({ number }) => number)).toEqual([7, 18]);
     expect(shrunk?.recipe).toMatchObject({ seed: 42, nodes: 4, faultMs: 1_801 });
@@ -114,7 +114,7 @@ describe("shrinking", () => {
 
   test("does not accept a violation of another checker as the same failure", async () => {
     const run: Simulate = async (options) => {
-      const verdict = await paper(() => true)(options);
+      const verdict = await fakeSimulator(() => true)(options);
       const checker = needsBoth(options.plan ?? PLAN) && options.nodes === null ? "leases" : "other";
       return { ...verdict, violations: [{ checker, atMs: 1, what: "" }] };
     };
@@ -128,14 +128,14 @@ describe("shrinking", () => {
     const onRun = (count: number): void => {
       runs = count;
     };
-    const shrunk = await shrink({ seed: 1, nodes: 3, profile: null }, { runsMax: 10, onRun }, paper(needsBoth));
+    const shrunk = await shrink({ seed: 1, nodes: 3, profile: null }, { runsMax: 10, onRun }, fakeSimulator(needsBoth));
     expect(runs).toBeLessThanOrEqual(11);
     expect(shrunk?.faults.length).toBeGreaterThanOrEqual(2);
     expect(
       await shrink(
         { seed: 1, nodes: 3, profile: null },
         LIMITS,
-        paper(() => false),
+        fakeSimulator(() => false),
       ),
     ).toBeNull();
   });
@@ -144,7 +144,7 @@ describe("shrinking", () => {
     const shrunk = await shrink(
       { seed: 1, nodes: 3, profile: null },
       LIMITS,
-      paper(() => true),
+      fakeSimulator(() => true),
     );
     expect(shrunk?.faults).toEqual([]);
   });

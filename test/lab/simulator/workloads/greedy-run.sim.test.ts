@@ -1,5 +1,6 @@
 /**
- * Greedy runs as an instrument: each kind does its work, and the checkers report what no flow control could prevent.
+ * Checks the greedy runs themselves: each kind of client does its work, and the checkers report an overload that no
+ * flow control could prevent.
  */
 import { expect, test } from "vitest";
 import { simulate } from "../../../../src/lab/simulator/search/run.ts";
@@ -27,11 +28,11 @@ async function verdictOf(changes: Partial<GreedyLoad>) {
   return { violations, operations: Number(/closes after (\d+) operations/.exec(lines.join("\n"))?.[1]) };
 }
 
-test.each(GREEDY_KINDS)("a small load of %s on fast lines completes every call without a violation", async (kind) => {
+test.each(GREEDY_KINDS)("a small load of %s on fast links completes every call without a violation", async (kind) => {
   expect(await verdictOf({ kind })).toMatchObject({ violations: [], operations: SIZES[kind] });
 });
 
-test("a value that blocks the leader's line for longer than its lease violates `stable leader`", async () => {
+test("a value that blocks the leader's link for longer than its lease violates `stable leader`", async () => {
   const { violations } = await verdictOf({
     kind: "writes",
     sizes: { ...SIZES, valueBytes: 200_000 },
@@ -40,7 +41,7 @@ test("a value that blocks the leader's line for longer than its lease violates `
   expect(violations).toMatchObject([{ checker: "stable leader", what: expect.stringContaining("lost its lease") }]);
 });
 
-test("a greedy client whose line is too slow for a single call violates `greedy client`", async () => {
+test("a greedy client whose link is too slow for a single call violates `greedy client`", async () => {
   const { violations } = await verdictOf({ kind: "reads", clientRate: 1 });
   expect(violations).toMatchObject([{ checker: "greedy client" }]);
 });

@@ -8,7 +8,7 @@ import { simulate } from "../../../../src/lab/simulator/search/run.ts";
 import { isPossible } from "../../../../src/lab/simulator/workloads/machine.ts";
 import { drawSetup } from "../../../../src/lab/simulator/workloads/setup.ts";
 
-test("every two workloads meet in 2,000 mixed seeds, and each seed has the bystander", () => {
+test("each pair of workloads occurs together in 2,000 mixed seeds, and each seed has the bystander", () => {
   const drawn = Array.from(
     { length: 2000 },
     (_, seed) => drawSetup({ seed, nodes: null }, new Rng(`${seed}`)).workloads,
@@ -26,11 +26,11 @@ test.each([
   [[3, null], 3, false],
   [[4, 3], 4, false],
   [[2], 4, false],
-])("the typed results %j between the counts 2 and %i are possible: %s", (results, after, expected) => {
+])("whether the results %j can take the typed counter from 2 to %i is %s", (results, after, expected) => {
   expect(isPossible(2, results, after)).toBe(expected);
 });
 
-test("work moves the clock of its process, whose input then waits and keeps its order", async () => {
+test("simulated CPU work advances its process's clock, and input that arrives meanwhile waits in order", async () => {
   const loop = new EventLoop();
   const host = new Host({ loop, clockRate: 1, cpuFactor: 1, onTurn: () => undefined });
   const seen = [] as string[];
@@ -68,7 +68,7 @@ test.each(["at once", "later", "under a new leader"] as const)(
   },
 );
 
-test("a delay that the bounds do not know of violates `progress`", async () => {
+test("a delay that the time bounds do not allow for violates `progress`", async () => {
   const changes = { mayFail: true, episodes: [FULL_SPEED], cpuFactor: 2000 };
   const { violations } = await simulate({ seed: 1, nodes: 3, profile: "degraded" }, changes);
   expect(violations).toMatchObject([{ checker: "progress" }]);

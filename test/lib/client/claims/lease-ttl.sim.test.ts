@@ -101,7 +101,7 @@ test(
   }),
 );
 
-test("a lease counts on the TTL of its first request, although the timeout has grown before the second", async () => {
+test("a lease counts on the TTL of its first request, although the election timeout has grown before the request is repeated", async () => {
   const timing = new ClusterTiming();
   const requested: unknown[] = [];
   const execute = async (...[, , , hooks]: Parameters<StoreAccess["execute"]>) => {

@@ -87,7 +87,7 @@ describe("ifAvailable", () => {
     ["exclusive", "shared", false],
     ["shared", "exclusive", false],
     ["shared", "shared", true],
-  ] as const)("beside a holder in mode %s, a request in mode %s is granted: %s", (held, mode, expected) =>
+  ] as const)("beside a holder in mode %s, whether a request in mode %s is granted is %s", (held, mode, expected) =>
     onOneNode(async (sim) => {
       const client = sim.client();
       expect(await client.locks.request("a", { mode: held }, () => isAvailable(client, "a", mode))).toBe(expected);

@@ -198,7 +198,7 @@ test(
 );
 
 test(
-  "count and a page of a list keep to their prefix, and a page has 1000 keys by default",
+  "count and list cover only their prefix, and a page has 1000 keys by default",
   simulated(async (sim) => {
     const client = sim.client();
     const { kv } = client;

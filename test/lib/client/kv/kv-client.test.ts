@@ -12,7 +12,7 @@ import { COMMAND_BYTES_MAX } from "../../../../src/lib/wire/client-codec.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 
-/** What becomes of one request: executed and answered, or one of the ways to fail. */
+/** The outcome of one request: it is executed and answered ("done"), or it fails in one of these ways. */
 type Fate =
   | "done"
   | "lost"
@@ -28,7 +28,7 @@ const codec = createClientCodec();
 const text = (bytes: Uint8Array | undefined): string => new TextDecoder().decode(bytes);
 const bytes = (value: string): Uint8Array => new TextEncoder().encode(value);
 
-/** A cluster of one, whose network does what the test says; "done" when it has said no more. */
+/** A fake cluster of one node. Each request meets the next of `fates`, and succeeds when none are left. */
 class Cluster {
   readonly clock = new VirtualClock();
   readonly store = new Store();
@@ -37,7 +37,7 @@ class Cluster {
   fates: Fate[] = [];
   sent: string[] = [];
   leaderAnnouncements = 0;
-  /** Told when a leader next says that it serves. */
+  /** The listeners that wait for the announcement of a leader. */
   readonly awaitLeader = new Set<() => void>();
   #index = 0;
 
@@ -56,7 +56,7 @@ class Cluster {
     for (const callback of waiting) callback();
   }
 
-  /** With so many sessions at most. */
+  /** Returns a client with a pool of at most `sessionsMax` sessions. */
   pool(sessionsMax: number, timeoutMs = 5_000): KvClient {
     return new KvClient(new SessionPool({ ...this.#deps(timeoutMs), window: 1 }, sessionsMax));
   }
@@ -211,7 +211,7 @@ describe("the client", () => {
     const clientIds = cluster.sent.flatMap((sent) => (sent === "register" ? [] : [sent.split("/")[0]]));
     expect(cluster.sent.filter((sent) => sent === "register")).toHaveLength(2);
     expect(new Set(clientIds).size).toBe(2);
-    // The one that was lost kept its session for itself until it was done.
+    // The lost write was sent again, and no other write used its session until it had succeeded.
     expect(cluster.sent.filter((sent) => sent === "1/2")).toHaveLength(2);
     expect(cluster.sent.indexOf("1/3")).toBeGreaterThan(cluster.sent.lastIndexOf("1/2"));
   });
@@ -364,7 +364,7 @@ test("against another kind of state machine, a write gives UNCERTAIN and a read 
   await expect(client.list()).rejects.toMatchObject({ code: "INVALID_REQUEST" });
 });
 
-/** As a caller without types may write it. */
+/** Passes a value that the compiler would refuse. */
 const untyped = (value: unknown): never => value as never;
 
 test.each<[string, (client: KvClient) => Promise<unknown>]>([

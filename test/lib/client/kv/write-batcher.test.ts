@@ -52,7 +52,7 @@ test("a conflict in a batch fails only the write that has caused it", async () =
 test.each([
   ["LIMIT_EXCEEDED", true],
   ["UNCERTAIN", "UNCERTAIN"],
-])("if one write makes its batch fail with %s, the other one gets %s", async (code, other) => {
+])("if one write makes its batch fail with %s, the outcome of the other write is %s", async (code, other) => {
   const { write } = rig((keys) => {
     if (keys.includes("b")) throw new GraftError(code, "", {});
     return true;

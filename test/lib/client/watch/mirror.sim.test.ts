@@ -152,7 +152,7 @@ describe("a mirror", () => {
   );
 
   test(
-    "that the limit of watchers ends reports the error",
+    "reports the error when the limit of watchers ends it",
     simulated(async (sim) => {
       const client = sim.client();
       await client.limits.set({ watchers: 1 });
@@ -277,7 +277,7 @@ test(
 );
 
 test(
-  "typed writes keep to ttlMs, ephemeral and revision, and return what they have written or deleted",
+  "typed writes honour ttlMs, ephemeral and revision, and return what they have written or deleted",
   simulated(async (sim) => {
     const client = sim.client();
     const typed = client.kv.json("p/", sync);

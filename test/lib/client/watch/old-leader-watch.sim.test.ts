@@ -22,7 +22,7 @@ function answerAsOldLeader() {
 }
 
 test(
-  "a watch gets each change once and a mirror of one key gets no other, with held reads",
+  "a watch gets each change once, and a mirror of one key gets no other key, from a leader of version 0.2",
   simulated(async (sim) => {
     const queries = answerAsOldLeader();
     const client = sim.client();

@@ -172,7 +172,7 @@ describe("the writer", () => {
     expect((await read(file)).data.toString()).toBe("x");
   });
 
-  test("replaces the target of a link with a file of the owner alone", async (context) => {
+  test("replaces the target of a symbolic link with a file that only its owner may read", async (context) => {
     skipOnWindows(context, "symbolic links and POSIX permissions");
     const file = await newFile();
     const link = await newFile();

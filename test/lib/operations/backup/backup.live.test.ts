@@ -117,7 +117,7 @@ test("another node takes over from one whose snapshot is damaged on disk", async
   await graft.kv.put("b", Buffer.alloc(100_000, "y"));
 });
 
-test("a backup to a stream fails with its node, and what was written is refused", async () => {
+test("a backup to a stream fails with its node, and the partial output is not accepted as a backup", async () => {
   const channel = await openChannel();
   const stream = new PassThrough();
   const request = channel.request.bind(channel);

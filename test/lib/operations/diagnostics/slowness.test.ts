@@ -4,7 +4,9 @@ import { SlownessMonitor } from "../../../../src/lib/operations/diagnostics/slow
 import { configurationOfVoters, FEATURE_LEVEL_MAX } from "../../../../src/lib/raft/core/types.ts";
 import { a, b, c, heartbeatAck, leader, on, persisted, receiveFrom } from "../../raft/core/unit.ts";
 
-/** A leader that always has something to write. Only b answers it, so it stays whatever its disk does. */
+/**
+ * Monitors a leader that always has entries to write. Only b answers it, and a slow disk does not make it step down.
+ */
 function monitored(leaseMs = 300, readWaitMs = () => 0) {
   let { state, nowMs } = leader({ configuration: configurationOfVoters([a, b, c], leaseMs, FEATURE_LEVEL_MAX) });
   const logged = [];

@@ -82,7 +82,7 @@ test("a request of an earlier release, which names no incarnation, gets an answe
   const nats = new MemoryNats(realClock);
   current(nats, statusOf("n1"), async () => "{}");
   const link = nats.connect();
-  const answer = new Promise((resolve) => link.subscribe("graft-operator.graft.a", resolve));
+  const answer = new Promise((resolve) => link.subscribe("graft-operator.graft.a", resolve, expect.fail));
   link.publish("graft.graft.operator.manage.n1", Buffer.from('{"type":"namespaces"}'), "graft-operator.graft.a");
   expect(Buffer.from((await answer).bytes).toString()).toBe("{}");
 });

@@ -15,14 +15,17 @@ test("the answers to `status` show a healthy cluster", () => {
   expect(judged(statuses)).toMatchObject({ state: "healthy", leader: "n1", term: 2 });
 });
 
-test.each(["overloaded", "lowMemory"] as const)("the cause %s reaches version 0.2.0 as one that it knows", (cause) => {
-  const won = { node: "n1", boot: "b", atMs: 1, term: 2, previous: null, silenceMs: null, hint: null, askedMs: 1 };
-  const why = explain({ ...won, type: "leads", campaign: "electionTimeout", health: HEALTHY }, null, []);
-  const status = statusOf("n1", {}, { lastLeaderChange: { ...why, cause } });
-  const bytes = encodeStatus(status);
-  expect(JSON.parse(Buffer.from(bytes).toString()).lastLeaderChange.cause).toBe("eventLoopBlocked");
-  expect(statusFrom(bytes)).toEqual(status);
-});
+test.each(["overloaded", "lowMemory"] as const)(
+  "the cause %s is reported to version 0.2.0 as a cause that it knows",
+  (cause) => {
+    const won = { node: "n1", boot: "b", atMs: 1, term: 2, previous: null, silenceMs: null, hint: null, askedMs: 1 };
+    const why = explain({ ...won, type: "leads", campaign: "electionTimeout", health: HEALTHY }, null, []);
+    const status = statusOf("n1", {}, { lastLeaderChange: { ...why, cause } });
+    const bytes = encodeStatus(status);
+    expect(JSON.parse(Buffer.from(bytes).toString()).lastLeaderChange.cause).toBe("eventLoopBlocked");
+    expect(statusFrom(bytes)).toEqual(status);
+  },
+);
 
 test.each([
   '{"type":"open","clusterId":"c","transfer":"t"}',
@@ -42,7 +45,7 @@ test("the replies to `backup` are understood", () => {
   expect(decodeReply(ready)).toMatchObject({ type: "ready", dataCrc: 7, chunkBytesMax: 262_144 });
 });
 
-test("a hung disk reaches released versions as a reason that they know", () => {
+test("a hung disk is reported to released versions as a reason that they know", () => {
   const alarms = [{ type: "diskHung", node: "n1", message: "", values: { syncMs: 30_000 } }] as const;
   const status = statusOf("n1", {}, { notReady: "diskHung", alarms });
   const bytes = encodeStatus(status);

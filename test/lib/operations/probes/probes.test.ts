@@ -65,7 +65,7 @@ test("a thread that hangs is not live until it answers again, and gets only one 
 test.each([
   ["STORAGE_FAILED", false, "stopped"],
   ["NATS_UNREACHABLE", true, "disconnected"],
-] as const)("after %s, live is %s", async (error, live, reason) => {
+] as const)("after the node has stopped with %s, the probe reports live: %s", async (error, live, reason) => {
   const probes = probesOver(async () => sampleOf());
   probes.node.ended(new GraftError(error, ""));
   probes.node.ended(null);

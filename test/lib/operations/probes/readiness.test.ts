@@ -16,7 +16,7 @@ function reasonOf(
   report: Partial<NodeReport> = {},
   configuration = configurationOfVoters([self, ...other]),
 ) {
-  const entries = [1, 2].map((index) => ({ type: "noop", index, term: index }) as const);
+  const entries = [1, 2].map((index) => ({ type: "noOp", index, term: index }) as const);
   const hardState = { term: 2, votedFor: null };
   const state = initialState({ self, configuration, hardState, entries, timing: DEFAULT_TIMING, seed: 1 });
   Object.assign(state, { connected: true, commitIndex: 2, appliedIndex: 2, applyLag: lag(false) }, changes);

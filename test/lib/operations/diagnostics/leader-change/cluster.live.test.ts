@@ -1,4 +1,4 @@
-/** Harm is done to the leader of a real cluster; the record names it, from measurements alone. */
+/** Injects faults into the leader of a real cluster. The `why` record must name each fault from measurements alone. */
 import { expect, test } from "vitest";
 import type { ClusterEvent } from "../../../../../src/lab/cluster/events.ts";
 import { PAST_STEADY_TIMEOUT_MS, settledLeader } from "../../../../support/live-cluster.ts";

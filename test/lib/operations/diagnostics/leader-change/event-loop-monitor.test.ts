@@ -28,15 +28,15 @@ class Bench implements Clock {
 
   afterInput(): void {}
 
-  /** Timers fire when they are due. */
+  /** Advances the clock while the thread runs normally, so each timer fires on time. */
   runs(forMs: number): void {
     const untilMs = this.#nowMs + forMs;
     while (this.#due !== null && this.#due.atMs <= untilMs) this.#fire(this.#due.atMs);
     this.#nowMs = untilMs;
   }
 
-  /** Nothing fires meanwhile; then what is due does. */
-  stands(forMs: number, ranMs: number, waitedMs: number, fires = true): void {
+  /** Advances the clock while the thread is stalled. The overdue timer fires afterwards, unless `fires` is false. */
+  stalls(forMs: number, ranMs: number, waitedMs: number, fires = true): void {
     if (this.use !== null) this.use = { ranMs: this.use.ranMs + ranMs, waitedMs: this.use.waitedMs + waitedMs };
     this.#nowMs += forMs;
     if (fires) this.#fire(this.#nowMs);
@@ -72,7 +72,7 @@ function start() {
 describe("a stall of the event loop", () => {
   test("is not recorded when timers are on time or slightly late", () => {
     const { bench, monitor } = start();
-    bench.stands(60, 0, 0);
+    bench.stalls(60, 0, 0);
     expect(monitor.stallsSince(0)).toEqual([]);
   });
 
@@ -85,14 +85,14 @@ describe("a stall of the event loop", () => {
     "is classified as %s when the thread ran for %i ms and waited for a CPU for %i",
     (kind, ranMs, waitedMs) => {
       const { bench, monitor } = start();
-      bench.stands(3_125, ranMs, waitedMs);
+      bench.stalls(3_125, ranMs, waitedMs);
       expect(monitor.stallsSince(0)).toEqual([{ kind, untilMs: 4_125, forMs: 3_000 }]);
     },
   );
 
   test("is reported even before the monitor's timer fires, and only once", () => {
     const { bench, monitor } = start();
-    bench.stands(3_125, 0, 0, false);
+    bench.stalls(3_125, 0, 0, false);
     expect(monitor.stallsSince(0)).toHaveLength(1);
     bench.runs(500);
     expect(monitor.stallsSince(0)).toHaveLength(1);
@@ -103,7 +103,7 @@ describe("a stall of the event loop", () => {
     const firedBefore = bench.fired;
     beats(20, 100);
     expect(bench.fired).toBe(firedBefore);
-    bench.stands(525, 500, 0, false);
+    bench.stalls(525, 500, 0, false);
     monitor.beat(bench.nowMs());
     expect(monitor.stallsSince(0)).toEqual([{ kind: "blocked", untilMs: bench.nowMs(), forMs: 400 }]);
     monitor.close();
@@ -123,19 +123,19 @@ describe("a stall of the event loop", () => {
   test("is classified as stood when the host provides no CPU statistics", () => {
     const { bench, monitor } = start();
     bench.use = null;
-    bench.stands(3_125, 0, 0);
+    bench.stalls(3_125, 0, 0);
     expect(monitor.stallsSince(0)).toMatchObject([{ kind: "stood" }]);
   });
 
   test("is forgotten after a while, and the longest is kept when there are too many", () => {
     const { bench, monitor } = start();
-    bench.stands(3_125, 0, 0);
-    for (let nth = 0; nth < 100; nth += 1) bench.stands(150, 0, 0);
+    bench.stalls(3_125, 0, 0);
+    for (let nth = 0; nth < 100; nth += 1) bench.stalls(150, 0, 0);
     const stops = monitor.stallsSince(0);
     expect(stops).toHaveLength(32);
     expect(stops[0]).toMatchObject({ forMs: 3_000 });
     bench.runs(70_000);
-    bench.stands(150, 0, 0);
+    bench.stalls(150, 0, 0);
     expect(monitor.stallsSince(0)).toHaveLength(1);
     monitor.close();
     expect(bench.cancelled).toBe(1);

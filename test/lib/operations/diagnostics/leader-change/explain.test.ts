@@ -23,7 +23,7 @@ import { HEALTHY } from "./healthy.ts";
 type Leads = Extract<Observation, { type: "leads" }>;
 type Lost = Extract<Observation, { type: "lost" }>;
 
-/** When n2 was elected. */
+/** The time at which n2 was elected. */
 const T = 100_000;
 
 const leads = (more: Partial<Leads> = {}): Leads => ({
@@ -90,7 +90,7 @@ const missed = (
 const started = (node: string, atMs: number): Observation => ({ type: "started", node, boot: `b${node[1]}`, atMs });
 const goodbye = (node: string, atMs: number) =>
   ({ ...missed(node), boot: "before", atMs, cause: "closed" }) as Observation;
-/** It ran, and nobody answered it from 4 s before n2 was elected. */
+/** n1 kept running, but got no answer from 4 s before n2 was elected. */
 const unanswered = lost({ cause: "lostQuorum", atMs: T - 3_000, quorumSilenceMs: 1_000, natsEchoMs: 1 });
 
 const stop = (kind: StallKind, forMs: number, atMs = T + 50): Stall => ({ kind, atMs, forMs });
@@ -104,7 +104,7 @@ const requested = leads({ campaign: "timeoutNow", silenceMs: 5 });
 interface Row {
   readonly what: string;
   readonly leads?: Leads;
-  /** When n1 had begun to lead. */
+  /** The time at which n1 became leader. */
   readonly ledAtMs?: number;
   readonly output: readonly Observation[];
   readonly cause: WhyCause;
@@ -113,7 +113,7 @@ interface Row {
   readonly final?: boolean;
 }
 
-/** The leader took its disk for stalled, after a second in which its thread did this. */
+/** n1 stepped down for a stalled disk. `load` and `stops` describe its thread during the second before. */
 const busy = (load: Partial<ThreadLoad>, stops = [stop("blocked", 250, T - 500), stop("blocked", 200)]) =>
   lost({
     cause: "diskStalled",
@@ -582,7 +582,7 @@ describe("the cause of a leader change", () => {
     ["the log is empty, after elections that failed", { term: 3, lastLedTerm: 0 }, "firstElection"],
     ["the log has entries of an earlier leader", { term: 3, lastLedTerm: 2 }, "unknown"],
     ["an older node wins a later term", { term: 3 }, "unknown"],
-  ])("without a previous leader, when %s, is told from the log", (_, more, cause) => {
+  ])("without a previous leader, when %s, is derived from the log", (_, more, cause) => {
     const won = leads({ previous: null, ...more });
     expect(explain(won, null, [won])).toMatchObject({ cause, previous: null, blamed: [], final: true });
   });

@@ -10,7 +10,7 @@ import { VirtualClock } from "../../../raft/driver/virtual-clock.ts";
 
 type Cause = Extract<Effect, { type: "announce" }>["cause"];
 
-/** Longer than a node waits with its word. */
+/** This is longer than a node waits before it sends its observations. */
 const REPORTED_MS = 100;
 
 class Environment {
@@ -20,7 +20,7 @@ class Environment {
   readonly #listeners: ((from: string, event: unknown) => void)[] = [];
   readonly nodes = ["n1", "n2", "n3"].map((id) => ({ id, recorder: this.#recorder(id), status: FRESH }));
 
-  /** All of them at once; `leader` null: they know of none. */
+  /** Announces `leader` to the recorders of all nodes at once. Null means that they know no leader. */
   handle(leader: NodeId | null, term: number, cause: Cause, event: Event): void {
     for (const node of this.nodes) {
       const to: RoleStatus = { role: node.id === leader ? "leader" : "follower", term, leader };

@@ -1,4 +1,4 @@
-/** A cluster whose leader can be harmed from within, and what it has told. */
+/** A cluster whose leader can be made to inject a fault into itself, and the events that the cluster has emitted. */
 import { fileURLToPath } from "node:url";
 import { onTestFinished } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../../../src/lab/cluster/cluster.ts";
@@ -38,7 +38,7 @@ export class Sabotage {
     });
   }
 
-  /** Has the leader do that to itself, and returns the leadership that it had. */
+  /** Makes the leader inject the fault `what` into itself, and returns that leader and its term. */
   async harmLeader(what: string): Promise<Lead> {
     const cluster = await this.cluster;
     const { client, close } = await connectClient({ cluster: "graft", name: "saboteur", servers: [this.#nats] });
@@ -46,22 +46,24 @@ export class Sabotage {
     await settledLeader(cluster);
     for (;;) {
       const lead = await leaderOf(cluster);
-      // Not a stale read: who lost the election would answer that, too, until it hears of it.
+      // The read is linearizable, because a deposed leader that has not noticed yet would answer a stale read too.
       const { result } = await client.query(new TextEncoder().encode(`${lead.leader} ${what}`), "linearizable");
-      // On a busy machine another may lead by now.
+      // On a busy machine, another node may lead by now.
       if (new TextDecoder().decode(result) !== lead.leader) continue;
       if (/^(slow|fail)/.test(what)) this.#writeDuring(lead, client).catch(() => undefined);
       return lead;
     }
   }
 
-  /** Who harms a disk has to ask something of it; and the first write may come before the harm. */
+  /**
+   * Keeps writing until the term ends. A disk fault shows only on a write, and the first write may precede the fault.
+   */
   async #writeDuring({ term }: Lead, client: CommandClient): Promise<void> {
     const cluster = await this.cluster;
     while ((await leaderOf(cluster)).term === term) await client.execute(new Uint8Array([1])).catch(() => undefined);
   }
 
-  /** Has something written, and does not wait for it. */
+  /** Starts one write, and does not wait for its answer. */
   async write(): Promise<void> {
     const { client, close } = await connectClient({ cluster: "graft", name: "saboteur", servers: [this.#nats] });
     void client.execute(new Uint8Array([1])).catch(() => undefined);
@@ -75,7 +77,7 @@ export class Sabotage {
     this.#closes.push(close);
   }
 
-  /** Until it is up, follows and answers: what was done to it is over. */
+  /** Waits until the node has recovered from its fault: it runs, follows a leader and answers. */
   async calm(node: string): Promise<void> {
     const cluster = await this.cluster;
     for (;;) {
@@ -94,12 +96,12 @@ export class Sabotage {
     }
   }
 
-  /** The first event that fits, past or to come. */
+  /** Resolves with the first matching event, past or future. */
   async event<E extends ClusterEvent>(is: Is<E>): Promise<E> {
     return this.#until(() => this.events.find(is));
   }
 
-  /** Why `from` lost leadership, or the leadership that began after `term`; once that is settled. */
+  /** Waits for a final `why` record of a term later than `term`, and returns it. */
   why(term: number): Promise<Why> {
     return this.#until(() => {
       const found = this.events.findLast((event) => event.type === "why" && event.why.term > term && event.why.final);
@@ -131,7 +133,7 @@ export interface Lead {
   readonly term: number;
 }
 
-/** The leader, and the term that it leads. */
+/** Returns the leader and its term. */
 export async function leaderOf(cluster: Cluster): Promise<Lead> {
   const leader = await cluster.waitForLeader();
   const { term } = await cluster.node(leader).report();

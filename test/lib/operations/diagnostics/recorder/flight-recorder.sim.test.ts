@@ -18,7 +18,7 @@ import { histories, play } from "../../../raft/core/schedule.ts";
 const recorderOf = (state: ServerState, bytesMax: number): FlightRecorder =>
   new FlightRecorder({ state, cluster: "c", bytesMax, wallMs: () => 1e12, save: async () => "" });
 
-/** Repeats that run, recorded. */
+/** Runs the steps of an instance again, with a recorder that holds at most `bytesMax` bytes. */
 function recorded({ first, taken }: Instance, bytesMax: number): { recorder: FlightRecorder; state: ServerState } {
   const state = structuredClone(first);
   const recorder = recorderOf(state, bytesMax);
@@ -57,7 +57,7 @@ describe("a recording", () => {
       }),
       { numRuns: 40, interruptAfterTimeLimit: 100_000 },
     );
-    // Most is dropped, much is left, and the joints between chunks are many.
+    // The histories must be long enough that the recorders drop many steps and still keep many.
     expect(seen.taken).toBeGreaterThan(1_000);
     expect(seen.dropped).toBeGreaterThan(200);
     expect(seen.steps).toBeGreaterThan(150);
@@ -109,7 +109,7 @@ describe("a recording", () => {
   });
 });
 
-/** n1's run as a leader that has committed `count` commands, one at a time. */
+/** Returns a run of n1 in which it leads and commits `count` commands, one at a time. */
 function busyLeader(count: number): { lab: Lab; instance: Instance } {
   const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 5, record: true });
   lab.connectAll();

@@ -48,7 +48,7 @@ describe("a recording that cannot be written", () => {
     expect(await contents(files, "/d/mine")).toEqual([1, 2, 3]);
   });
 
-  test("completely leaves no file behind", async () => {
+  test("to its end leaves no file behind", async () => {
     const files = new MemoryFileSystem();
     const full: FileSystem = {
       makeFolder: (path) => files.makeFolder(path),

@@ -1,7 +1,7 @@
-/** Does harm to the thread that it runs in, when its node is asked to by name: "n1 pause 1500". */
+/** A state machine that injects a fault into its own thread when a query names its node, as in "n1 pause 1500". */
 import { Worker, workerData } from "node:worker_threads";
 
-/** Until the answer has left. */
+/** A fault begins after this delay, so that the answer to the query is sent first. */
 const ANSWER_MS = 20;
 
 const still = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
@@ -49,7 +49,7 @@ export const createStateMachine = () => ({
   apply: (command) => command,
   query(query) {
     const [node, what, ms] = Buffer.from(query).toString().split(" ");
-    // Only this harm is done within the client's request.
+    // Only an overload happens while the query is being handled.
     if (what === "overload") busy(node === workerData.nodeId ? Number(ms) : 0);
     else if (node === workerData.nodeId) setTimeout(() => harm[what](Number(ms)), ANSWER_MS);
     return Buffer.from(workerData.nodeId);
