@@ -46,7 +46,7 @@ for (const kind of SERVER_KINDS) {
     }
 
     test("a conversation sent one byte at a time gets the same responses", async () => {
-      const transcript = TRANSCRIPTS.find(({ name }) => name === "headers with a reply");
+      const transcript = TRANSCRIPTS.find(({ name }) => name === "headers are handed on together with a reply subject");
       if (transcript === undefined) throw new Error("no such transcript");
       expect(await replay(server.port, transcript, [...transcript.input])).toBe(transcript.answer);
     });

@@ -327,8 +327,8 @@ const ACTIVE = { id: 2, fault: { type: "crash", nodes: ["n2"] }, beganAtMs: 0, e
 
 describe("there is no prompt", () => {
   test.each<[string, Parameters<typeof live>[0]]>([
-    ["where nobody can type", { keyboard: false }],
-    ["where nobody can see", { terminal: null }],
+    ["if the input is not a terminal", { keyboard: false }],
+    ["if the output is not a terminal", { terminal: null }],
     ["with --no-prompt", { args: ["--no-prompt"] }],
     ["with --json", { args: ["--json"] }],
     ["with --chaos", { args: ["--chaos", "gentle"] }],

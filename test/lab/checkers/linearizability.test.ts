@@ -17,14 +17,20 @@ const UNKNOWN: Outcome = { type: "unknown" };
 
 describe("a linearizable history is accepted", () => {
   test.each<[string, KvOperation[]]>([
-    ["nothing", []],
+    ["an empty history", []],
     ["a read of what was written", [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, GET, read("x", 1))]],
-    ["a read during a write sees the old", [op("a", 0, 9, put("x"), done(1)), op("b", 2, 3, GET, read(null, null))]],
-    ["a read during a write sees the new", [op("a", 0, 9, put("x"), done(1)), op("b", 2, 3, GET, read("x", 1))]],
-    ["an unknown write is seen late", [op("a", 0, 1, put("x"), UNKNOWN), op("b", 20, 30, GET, read("x", 1))]],
-    ["an unknown write is never seen", [op("a", 0, 1, put("x"), UNKNOWN), op("b", 20, 30, GET, read(null, null))]],
     [
-      "an unknown write that nobody read explains a conflict",
+      "a read during a write sees the old value",
+      [op("a", 0, 9, put("x"), done(1)), op("b", 2, 3, GET, read(null, null))],
+    ],
+    ["a read during a write sees the new value", [op("a", 0, 9, put("x"), done(1)), op("b", 2, 3, GET, read("x", 1))]],
+    ["a write of unknown outcome is seen late", [op("a", 0, 1, put("x"), UNKNOWN), op("b", 20, 30, GET, read("x", 1))]],
+    [
+      "a write of unknown outcome is never seen",
+      [op("a", 0, 1, put("x"), UNKNOWN), op("b", 20, 30, GET, read(null, null))],
+    ],
+    [
+      "a write of unknown outcome that nobody read explains a conflict",
       [
         op("a", 0, 1, put("x"), done(1)),
         op("b", 2, 3, put("y"), UNKNOWN),
@@ -32,11 +38,11 @@ describe("a linearizable history is accepted", () => {
       ],
     ],
     [
-      "an unknown deletion explains an absence",
+      "a deletion of unknown outcome explains a missing key",
       [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, DELETE, UNKNOWN), op("c", 9, 10, GET, read(null, null))],
     ],
     [
-      "of two that overlap, either is first",
+      "two overlapping writes take effect in either order",
       [op("a", 0, 10, put("x"), done(2)), op("b", 0, 10, put("y"), done(1)), op("c", 11, 12, GET, read("x", 2))],
     ],
   ])("%s", (_, history) => {
@@ -49,11 +55,11 @@ describe("a history that is not linearizable is reported", () => {
     ["a stale read", [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, GET, read(null, null))]],
     ["a read of what nobody wrote", [op("b", 2, 3, GET, read("x", 1))]],
     [
-      "a value seen, then not yet there",
+      "a value that one read sees, and a later read does not",
       [op("a", 0, 100, put("x"), done(1)), op("b", 2, 3, GET, read("x", 1)), op("c", 4, 5, GET, read(null, null))],
     ],
     [
-      "two that both swap the same value",
+      "two successful swaps from the same value",
       [op("a", 0, 1, put("x"), done(1)), op("b", 2, 5, cas("x", "y"), done(2)), op("c", 2, 5, cas("x", "z"), done(3))],
     ],
     [
@@ -65,7 +71,7 @@ describe("a history that is not linearizable is reported", () => {
       [op("a", 0, 1, put("x"), done(1)), op("c", 4, 5, cas("x", "z"), { type: "conflict", revision: 7 })],
     ],
     [
-      "an unknown write that alone could explain a conflict, which says that it was not there",
+      "a conflict that only a write of unknown outcome could explain, although it says that this value was not there",
       [
         op("a", 0, 1, put("x"), done(1)),
         op("b", 2, 3, put("y"), UNKNOWN),
@@ -73,7 +79,7 @@ describe("a history that is not linearizable is reported", () => {
       ],
     ],
     [
-      "an unknown write that is seen before it began",
+      "a write of unknown outcome that is seen before it began",
       [op("b", 0, 1, GET, read("x", 1)), op("a", 5, 6, put("x"), UNKNOWN)],
     ],
   ])("%s", (_, history) => {

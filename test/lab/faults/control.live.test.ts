@@ -299,7 +299,7 @@ describe("the quorum guard", () => {
     ],
     ["nobody has a majority", { type: "partition", sides: [["n1", "n2"], ["n3", "n4"], ["n5"]] }, 2],
     [
-      "one reaches all (a bridge)",
+      "one node bridges the sides of a partition",
       {
         type: "partition",
         sides: [
@@ -311,7 +311,7 @@ describe("the quorum guard", () => {
     ],
     ["three are isolated", { type: "isolate", nodes: ["n1", "n2", "n3"] }, 2],
     ["three are restarted at once", { type: "restart", nodes: ["n1", "n2", "n3"] }, 2],
-    ["nobody hears, though all can speak", { type: "cut", links: [{ from: null, to: null }] }, 1],
+    ["every link is cut", { type: "cut", links: [{ from: null, to: null }] }, 1],
     ["a disk is slow", { type: "disk", nodes, how: { type: "slow", ms: 9 } }, "kept"],
     ["disks are full", { type: "disk", nodes: ["n1", "n2", "n3"], how: { type: "full" } }, 2],
     [
@@ -325,7 +325,7 @@ describe("the quorum guard", () => {
       1,
     ],
     ["a kind of message is blocked", { type: "block", filter: { kind: "Heartbeat", from: null, to: null } }, 1],
-    ["the broker stands still", { type: "brokerPause", forMs: null }, 0],
+    ["the broker is paused", { type: "brokerPause", forMs: null }, 0],
   ])("counts the nodes that stay connected when %s", (_, fault, left) => {
     expect(leftBy(fault)).toBe(left);
   });
