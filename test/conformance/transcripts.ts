@@ -1,6 +1,6 @@
 /**
- * What a client says and what it is answered, taken down from nats-server 2.9.10. The last line of each is a PING whose
- * PONG is part of the answer, unless the server hangs up.
+ * Conversations of a client with nats-server 2.9.10: the input, and the answer that was recorded. Each input ends with
+ * a PING, whose PONG is part of the answer unless the server closes the connection.
  */
 import { CONNECT, connectLine } from "./raw-client.ts";
 
@@ -9,7 +9,7 @@ export interface Transcript {
   readonly input: string;
   readonly answer: string;
   readonly hangsUp?: true;
-  /** nats-server hangs up without these words. */
+  /** Only the embedded broker sends this error text. nats-server closes the connection without it. */
   readonly hasOwnWording?: true;
 }
 
@@ -38,16 +38,20 @@ const refused = (name: string, input: string, words: string): Transcript => ({
   hangsUp: true,
 });
 const parserError = (name: string, input: string): Transcript => ({
-  ...refused(name, `${input}PING\r\n`, "Parser Error"),
+  ...refused(`${name} is a parser error`, `${input}PING\r\n`, "Parser Error"),
   hasOwnWording: true,
 });
 
 export const TRANSCRIPTS: readonly Transcript[] = [
   full("a PING before any CONNECT is answered", "", ""),
-  full("who never says CONNECT is verbose", "SUB a 1\r\nPUB a 1\r\nx\r\n", `${OK}${OK}MSG a 1 1\r\nx\r\n`),
-  full("who never says CONNECT is pedantic", "PUB a.* 1\r\nx\r\n", `-ERR 'Invalid Publish Subject'\r\n${OK}`),
+  full("a client that never sends CONNECT is verbose", "SUB a 1\r\nPUB a 1\r\nx\r\n", `${OK}${OK}MSG a 1 1\r\nx\r\n`),
+  full(
+    "a client that never sends CONNECT is pedantic",
+    "PUB a.* 1\r\nx\r\n",
+    `-ERR 'Invalid Publish Subject'\r\n${OK}`,
+  ),
   full("an empty CONNECT leaves the defaults", "CONNECT {}\r\n", OK),
-  full("CONNECT null is an empty one", "CONNECT null\r\n", OK),
+  full("CONNECT null counts as an empty CONNECT", "CONNECT null\r\n", OK),
   full("unknown fields of CONNECT are ignored", 'CONNECT {"verbose":false,"wings":2}\r\n', ""),
   full("a second CONNECT changes the options", `${VERBOSE}${CONNECT}SUB a 1\r\n`, OK),
   full(
@@ -64,8 +68,8 @@ export const TRANSCRIPTS: readonly Transcript[] = [
     `HMSG a 1 12 13\r\nNATS/1.0\r\n\r\nx\r\n`,
   ),
   plain("lines may end in a bare newline", "SUB a 1\nPUB a 1\nx\r\n", "MSG a 1 1\r\nx\r\n"),
-  plain("tabs and runs of blanks stand between words", "SUB\ta\t \t1 \r\nPUB \ta   1\t\r\nx\r\n", "MSG a 1 1\r\nx\r\n"),
-  plain("a carriage return among the words is a blank", "SUB a\r 1\r\nPUB a 1\r\nx\r\n", "MSG a 1 1\r\nx\r\n"),
+  plain("tabs and runs of spaces separate arguments", "SUB\ta\t \t1 \r\nPUB \ta   1\t\r\nx\r\n", "MSG a 1 1\r\nx\r\n"),
+  plain("a carriage return between arguments counts as a space", "SUB a\r 1\r\nPUB a 1\r\nx\r\n", "MSG a 1 1\r\nx\r\n"),
   plain("whatever follows PING on its line is ignored", "PINGxxx\r\n", PONG),
   plain("an unasked PONG, +OK or INFO is ignored", 'PONG\r\n+OKxx\r\nINFO {"a":1}\r\n', ""),
   plain("a message can be empty", "SUB a 1\r\nPUB a 0\r\n\r\n", "MSG a 1 0\r\n\r\n"),
@@ -73,7 +77,11 @@ export const TRANSCRIPTS: readonly Transcript[] = [
   plain("a reply subject is handed on", "SUB a 1\r\nPUB a r.* 1\r\nx\r\n", "MSG a 1 r.* 1\r\nx\r\n"),
   plain("bytes of a subject pass untouched", "SUB \xc3\xa9 1\r\nPUB \xc3\xa9 1\r\nx\r\n", "MSG \xc3\xa9 1 1\r\nx\r\n"),
   plain("headers are handed on", `SUB a 1\r\nHPUB a 18 19\r\n${HEADERS}x\r\n`, `HMSG a 1 18 19\r\n${HEADERS}x\r\n`),
-  plain("headers with a reply", `SUB a 1\r\nHPUB a r 18 19\r\n${HEADERS}x\r\n`, `HMSG a 1 r 18 19\r\n${HEADERS}x\r\n`),
+  plain(
+    "headers are handed on together with a reply subject",
+    `SUB a 1\r\nHPUB a r 18 19\r\n${HEADERS}x\r\n`,
+    `HMSG a 1 r 18 19\r\n${HEADERS}x\r\n`,
+  ),
   plain("an HPUB without headers is a plain message", "SUB a 1\r\nHPUB a 0 1\r\nx\r\n", "MSG a 1 1\r\nx\r\n"),
   plain(
     "* matches one token",
@@ -95,7 +103,7 @@ export const TRANSCRIPTS: readonly Transcript[] = [
   plain("a SUB with an empty token is refused", "SUB a..b 1\r\n", "-ERR 'Invalid Subject'\r\n"),
   plain("a SUB with > before the end is refused", "SUB a.>.b 1\r\n", "-ERR 'Invalid Subject'\r\n"),
   full(
-    "a pedantic client is told of an invalid subject, and the message goes out",
+    "a pedantic client gets an error for an invalid subject, and the message is still published",
     `${PEDANTIC}SUB a.* 1\r\nPUB a.* 1\r\nx\r\n`,
     "-ERR 'Invalid Publish Subject'\r\nMSG a.* 1 1\r\nx\r\n",
   ),
@@ -106,42 +114,42 @@ export const TRANSCRIPTS: readonly Transcript[] = [
   ),
   plain("UNSUB ends a subscription", "SUB a 1\r\nUNSUB 1\r\nPUB a 1\r\nx\r\n", ""),
   plain(
-    "UNSUB with a maximum ends it after so many",
+    "UNSUB with a maximum ends the subscription after that many messages",
     "SUB a 1\r\nUNSUB 1 2\r\nPUB a 1\r\n1\r\nPUB a 1\r\n2\r\nPUB a 1\r\n3\r\n",
     "MSG a 1 1\r\n1\r\nMSG a 1 1\r\n2\r\n",
   ),
   plain(
-    "a maximum counts from the SUB",
+    "the maximum of an UNSUB counts the messages since the SUB",
     "SUB a 1\r\nPUB a 1\r\n1\r\nPUB a 1\r\n2\r\nUNSUB 1 2\r\nPUB a 1\r\n3\r\n",
     "MSG a 1 1\r\n1\r\nMSG a 1 1\r\n2\r\n",
   ),
   plain(
-    "a maximum can be raised",
+    "the maximum of an UNSUB can be raised",
     "SUB a 1\r\nUNSUB 1 1\r\nUNSUB 1 2\r\nPUB a 1\r\n1\r\nPUB a 1\r\n2\r\nPUB a 1\r\n3\r\n",
     "MSG a 1 1\r\n1\r\nMSG a 1 1\r\n2\r\n",
   ),
   plain(
-    "a maximum of zero, or of nonsense, means at once",
+    "UNSUB with a maximum of zero, or one that is no number, ends the subscription at once",
     "SUB a 1\r\nSUB a 2\r\nUNSUB 1 0\r\nUNSUB 2 x\r\nPUB a 1\r\n1\r\n",
     "",
   ),
   plain(
-    "a queue group gets one of each, over all its patterns",
+    "a queue group gets each message once, even if several of its patterns match",
     "SUB a.b q 7\r\nSUB a.b q 7\r\nPUB a.b 1\r\nx\r\n",
     "MSG a.b 7 1\r\nx\r\n",
   ),
   full(
-    "who wants no echo does not hear itself",
+    "a client without echo does not receive its own messages",
     `${connectLine({ echo: false })}SUB a 1\r\nSUB a q 2\r\nPUB a 1\r\nx\r\n`,
     "",
   ),
   plain(
-    "a request that nobody hears is answered 503",
+    "a request without subscribers is answered with 503",
     "SUB r.* 1\r\nPUB x r.5 1\r\nx\r\n",
     `HMSG r.5 1 16 16\r\n${NO_RESPONDERS}`,
   ),
   plain(
-    "a 503 does not count towards a maximum",
+    "a 503 does not count towards the maximum of an UNSUB",
     "SUB r 1\r\nUNSUB 1 1\r\nPUB x r 1\r\nx\r\nPUB x r 1\r\nx\r\n",
     `HMSG r 1 16 16\r\n${NO_RESPONDERS}`.repeat(2),
   ),
@@ -152,17 +160,17 @@ export const TRANSCRIPTS: readonly Transcript[] = [
     `HMSG r 1 16 16\r\n${NO_RESPONDERS}`,
   ),
   plain(
-    "a tapped wildcard hides that nobody answers",
+    "a request that only a wildcard subscription receives gets no 503",
     "SUB r 1\r\nSUB x.> 2\r\nPUB x.y r 1\r\nx\r\n",
     "MSG x.y 2 r 1\r\nx\r\n",
   ),
   full(
-    "who hears only itself, and wants no echo, gets a 503",
+    "a client without echo gets a 503 if it is the only subscriber of its request",
     `${connectLine({ echo: false })}SUB r 1\r\nSUB x 2\r\nPUB x r 1\r\nx\r\n`,
     `HMSG r 1 16 16\r\n${NO_RESPONDERS}`,
   ),
   full(
-    "who did not ask for 503 gets none",
+    "a client that did not ask for no_responders gets no 503",
     `${connectLine({ no_responders: false })}SUB r 1\r\nPUB x r 1\r\nx\r\n`,
     "",
   ),
@@ -172,20 +180,28 @@ export const TRANSCRIPTS: readonly Transcript[] = [
     `-ERR 'Permissions Violation for Publish to "graft.disconnect"'\r\n`,
   ),
   full(
-    "a refused publication is not +OK",
+    "a refused publication gets no +OK",
     `${VERBOSE}PUB graft.disconnect 1\r\nx\r\n`,
     `${OK}-ERR 'Permissions Violation for Publish to "graft.disconnect"'\r\n`,
   ),
   refused("an unknown verb ends the connection at its first byte", "Q", "Unknown Protocol Operation"),
-  refused("an empty line is no operation", "\r\nPING\r\n", "Unknown Protocol Operation"),
+  refused("an empty line is refused as an unknown operation", "\r\nPING\r\n", "Unknown Protocol Operation"),
   refused("a verb must be followed by a blank", "SUBx\r\nPING\r\n", "Unknown Protocol Operation"),
-  refused("MSG is not for clients to say", "MSG a 1 1\r\nx\r\n", "Unknown Protocol Operation"),
-  refused("a payload longer than announced", "PUB a 1\r\nxyz\r\n", "Unknown Protocol Operation"),
-  refused("a payload that ends in a bare newline", "PUB a 1\r\nx\nPING\r\n", "Unknown Protocol Operation"),
-  refused("a payload above the maximum", "PUB a 1048577\r\n", "Maximum Payload Violation"),
-  refused("headers and payload above the maximum", "HPUB a 1 1048577\r\n", "Maximum Payload Violation"),
-  refused("a control line above the maximum", `SUB ${"a".repeat(4095)} 1\r\nPING\r\n`, "maximum control line exceeded"),
-  plain("a control line of the maximum", `SUB ${"a".repeat(4094)} 1\r\n`, ""),
+  refused("MSG from a client is refused", "MSG a 1 1\r\nx\r\n", "Unknown Protocol Operation"),
+  refused("a payload that is longer than announced is refused", "PUB a 1\r\nxyz\r\n", "Unknown Protocol Operation"),
+  refused("a payload that ends in a bare newline is refused", "PUB a 1\r\nx\nPING\r\n", "Unknown Protocol Operation"),
+  refused("a payload above the maximum is refused", "PUB a 1048577\r\n", "Maximum Payload Violation"),
+  refused(
+    "headers and a payload that together exceed the maximum are refused",
+    "HPUB a 1 1048577\r\n",
+    "Maximum Payload Violation",
+  ),
+  refused(
+    "a control line above the maximum is refused",
+    `SUB ${"a".repeat(4095)} 1\r\nPING\r\n`,
+    "maximum control line exceeded",
+  ),
+  plain("a control line of exactly the maximum length is accepted", `SUB ${"a".repeat(4094)} 1\r\n`, ""),
   refused("no_responders without headers", connectLine({ headers: false }), "no responders requires headers support"),
   parserError("PUB without arguments", "PUB \r\n"),
   parserError("PUB without a size", "PUB a\r\n"),
@@ -204,7 +220,7 @@ export const TRANSCRIPTS: readonly Transcript[] = [
   parserError("a CONNECT with a field of the wrong type", 'CONNECT {"verbose":"yes"}\r\n'),
   parserError("an error from a client", "-ERR 'x'\r\n"),
   {
-    name: "headers from a client that did not say it has them",
+    name: "headers are refused from a client that did not announce header support",
     input: 'CONNECT {"verbose":false}\r\nHPUB a 12 12\r\nNATS/1.0\r\n\r\n\r\nPING\r\n',
     answer: "-ERR 'message headers not supported'\r\n",
     hangsUp: true,

@@ -17,14 +17,20 @@ const UNKNOWN: Outcome = { type: "unknown" };
 
 describe("a linearizable history is accepted", () => {
   test.each<[string, KvOperation[]]>([
-    ["nothing", []],
+    ["an empty history", []],
     ["a read of what was written", [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, GET, read("x", 1))]],
-    ["a read during a write sees the old", [op("a", 0, 9, put("x"), done(1)), op("b", 2, 3, GET, read(null, null))]],
-    ["a read during a write sees the new", [op("a", 0, 9, put("x"), done(1)), op("b", 2, 3, GET, read("x", 1))]],
-    ["an unknown write is seen late", [op("a", 0, 1, put("x"), UNKNOWN), op("b", 20, 30, GET, read("x", 1))]],
-    ["an unknown write is never seen", [op("a", 0, 1, put("x"), UNKNOWN), op("b", 20, 30, GET, read(null, null))]],
     [
-      "an unknown write that nobody read explains a conflict",
+      "a read during a write sees the old value",
+      [op("a", 0, 9, put("x"), done(1)), op("b", 2, 3, GET, read(null, null))],
+    ],
+    ["a read during a write sees the new value", [op("a", 0, 9, put("x"), done(1)), op("b", 2, 3, GET, read("x", 1))]],
+    ["a write of unknown outcome is seen late", [op("a", 0, 1, put("x"), UNKNOWN), op("b", 20, 30, GET, read("x", 1))]],
+    [
+      "a write of unknown outcome is never seen",
+      [op("a", 0, 1, put("x"), UNKNOWN), op("b", 20, 30, GET, read(null, null))],
+    ],
+    [
+      "a write of unknown outcome that nobody read explains a conflict",
       [
         op("a", 0, 1, put("x"), done(1)),
         op("b", 2, 3, put("y"), UNKNOWN),
@@ -32,11 +38,11 @@ describe("a linearizable history is accepted", () => {
       ],
     ],
     [
-      "an unknown deletion explains an absence",
+      "a deletion of unknown outcome explains a missing key",
       [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, DELETE, UNKNOWN), op("c", 9, 10, GET, read(null, null))],
     ],
     [
-      "of two that overlap, either is first",
+      "two overlapping writes take effect in either order",
       [op("a", 0, 10, put("x"), done(2)), op("b", 0, 10, put("y"), done(1)), op("c", 11, 12, GET, read("x", 2))],
     ],
   ])("%s", (_, history) => {
@@ -49,11 +55,11 @@ describe("a history that is not linearizable is reported", () => {
     ["a stale read", [op("a", 0, 1, put("x"), done(1)), op("b", 2, 3, GET, read(null, null))]],
     ["a read of what nobody wrote", [op("b", 2, 3, GET, read("x", 1))]],
     [
-      "a value seen, then not yet there",
+      "a value that one read sees, and a later read does not",
       [op("a", 0, 100, put("x"), done(1)), op("b", 2, 3, GET, read("x", 1)), op("c", 4, 5, GET, read(null, null))],
     ],
     [
-      "two that both swap the same value",
+      "two successful swaps from the same value",
       [op("a", 0, 1, put("x"), done(1)), op("b", 2, 5, cas("x", "y"), done(2)), op("c", 2, 5, cas("x", "z"), done(3))],
     ],
     [
@@ -65,7 +71,7 @@ describe("a history that is not linearizable is reported", () => {
       [op("a", 0, 1, put("x"), done(1)), op("c", 4, 5, cas("x", "z"), { type: "conflict", revision: 7 })],
     ],
     [
-      "an unknown write that alone could explain a conflict, which says that it was not there",
+      "a conflict that only a write of unknown outcome could explain, although it says that this value was not there",
       [
         op("a", 0, 1, put("x"), done(1)),
         op("b", 2, 3, put("y"), UNKNOWN),
@@ -73,7 +79,7 @@ describe("a history that is not linearizable is reported", () => {
       ],
     ],
     [
-      "an unknown write that is seen before it began",
+      "a write of unknown outcome that is seen before it began",
       [op("b", 0, 1, GET, read("x", 1)), op("a", 5, 6, put("x"), UNKNOWN)],
     ],
   ])("%s", (_, history) => {
@@ -93,7 +99,8 @@ test("the linearizability checker ignores stale reads and refused writes", () =>
 });
 
 /**
- * Every order of every choice of the operations that must be placed, by the definition. Revisions are not looked at.
+ * Decides linearizability by trying every order. An operation of unknown outcome may be left out. Revisions are
+ * ignored.
  */
 function bruteForce(operations: readonly KvOperation[]): boolean {
   const place = (state: string | null, rest: readonly KvOperation[]): boolean => {
@@ -126,8 +133,8 @@ function serial(state: string | null, { call, outcome }: KvOperation): string | 
 }
 
 /**
- * Short histories around a few values, most of them wrong; a told revision is the value's own, so
- * that revisions tell no more.
+ * Generates short histories over a few values, most of which are not linearizable. Each revision is derived from its
+ * value, so it gives the checker no information that the brute-force search lacks.
  */
 const histories = fc
   .array(
@@ -168,7 +175,7 @@ test("the linearizability checker agrees with a brute-force search on 10,000 sho
   expect(good).toBeLessThan(9_500);
 });
 
-/** A store that does one thing at a time, and clients whose calls overlap around it. */
+/** Returns a linearizable history: the store executes one operation at a time, while the clients' calls overlap. */
 function longHistory(operations: number, clients: number, keys: number): KvOperation[] {
   const store = new Map<string, { value: string; revision: number }>();
   const freeAtMs = Array.from({ length: clients }, () => 0);
@@ -211,8 +218,8 @@ test("one outdated read among 10,000 operations is found", () => {
 });
 
 /**
- * One key, and clients who mostly learn nothing: of each three writes two are of unknown outcome, and half of those
- * took effect and were overwritten before anybody read. Swaps that conflict tell revisions that nobody can explain.
+ * Returns a history of one key in which most writes have an unknown outcome. Some of those took effect, and were
+ * overwritten before any read. Failed swaps report revisions that no acknowledged write has.
  */
 function murkyHistory(rounds: number): KvOperation[] {
   const at = (round: number, step: number): number => round * 10 + step;

@@ -50,7 +50,7 @@ test("a fault is refused if it would break the quorum after another active fault
   await cluster.broker.pause("60s", { force: true });
   await cluster.inject({ type: "crash", nodes: followers }, { forMs: 50_000 });
   await cluster.node(leader).pause("50s");
-  // The broker is back before the first of them is, and before that one the other would be gone.
+  // The broker returns after 60 s and `one` only after 70 s. In between, a crash of `other` would break the quorum.
   await cluster.inject({ type: "crash", nodes: [one] }, { forMs: 70_000 });
   for (const forMs of [65_000, null])
     await expect(cluster.inject({ type: "crash", nodes: [other] }, { forMs })).rejects.toMatchObject({
@@ -122,6 +122,7 @@ test("lost disks are replaced one at a time, and a refused replacement is retrie
       return {
         running: node.running,
         dismissals: 0,
+        isDismissed: false,
         terminate: async () => void Object.assign(node, { running: false }),
         shutDown: nobody,
         restart: () => Promise.reject(new GraftError("INVALID_OPTION", "it has no folder")),
@@ -165,6 +166,7 @@ test("heal tries once to replace a lost disk, and rejects if there is no leader"
   const node = {
     running: true,
     dismissals: 0,
+    isDismissed: false,
     shutDown: nobody,
     restart: nobody,
     freeze: nobody,
@@ -220,12 +222,20 @@ test("a new node counts toward the quorum once it has caught up and votes", asyn
       setFaults: nothing,
     };
     const report = async () => ({ id, incarnation: `disk of ${id}`, voters, commitIndex: 7 }) as unknown as NodeReport;
-    return { ...does, running: true, dismissals: 0, report };
+    return { ...does, running: true, dismissals: 0, isDismissed: false, report };
   };
   const cluster = { nodeIds, leader: "n1", node, replace: nobody };
   const broker = new Promise<never>(() => undefined);
+  const clients = { pause: nobody, setFaults: async () => undefined };
   const injector = new FaultInjector(
-    faultyCluster(cluster, new DataFolder("none", false), broker, { nats: ["nats://their.own"] }, () => undefined),
+    faultyCluster(
+      cluster,
+      new DataFolder("none", false),
+      broker,
+      { nats: ["nats://their.own"] },
+      () => undefined,
+      clients,
+    ),
   );
   injector.nodeIsNew("n2");
   await expect(injector.inject({ type: "crash", nodes: ["n3"] }, {})).rejects.toMatchObject(BROKEN);
@@ -289,7 +299,7 @@ describe("the quorum guard", () => {
     ],
     ["nobody has a majority", { type: "partition", sides: [["n1", "n2"], ["n3", "n4"], ["n5"]] }, 2],
     [
-      "one reaches all (a bridge)",
+      "one node bridges the sides of a partition",
       {
         type: "partition",
         sides: [
@@ -301,7 +311,7 @@ describe("the quorum guard", () => {
     ],
     ["three are isolated", { type: "isolate", nodes: ["n1", "n2", "n3"] }, 2],
     ["three are restarted at once", { type: "restart", nodes: ["n1", "n2", "n3"] }, 2],
-    ["nobody hears, though all can speak", { type: "cut", links: [{ from: null, to: null }] }, 1],
+    ["every link is cut", { type: "cut", links: [{ from: null, to: null }] }, 1],
     ["a disk is slow", { type: "disk", nodes, how: { type: "slow", ms: 9 } }, "kept"],
     ["disks are full", { type: "disk", nodes: ["n1", "n2", "n3"], how: { type: "full" } }, 2],
     [
@@ -315,7 +325,7 @@ describe("the quorum guard", () => {
       1,
     ],
     ["a kind of message is blocked", { type: "block", filter: { kind: "Heartbeat", from: null, to: null } }, 1],
-    ["the broker stands still", { type: "brokerPause", forMs: null }, 0],
+    ["the broker is paused", { type: "brokerPause", forMs: null }, 0],
   ])("counts the nodes that stay connected when %s", (_, fault, left) => {
     expect(leftBy(fault)).toBe(left);
   });

@@ -23,7 +23,7 @@ import { HEALTHY } from "./healthy.ts";
 type Leads = Extract<Observation, { type: "leads" }>;
 type Lost = Extract<Observation, { type: "lost" }>;
 
-/** When n2 was elected. */
+/** The time at which n2 was elected. */
 const T = 100_000;
 
 const leads = (more: Partial<Leads> = {}): Leads => ({
@@ -90,7 +90,7 @@ const missed = (
 const started = (node: string, atMs: number): Observation => ({ type: "started", node, boot: `b${node[1]}`, atMs });
 const goodbye = (node: string, atMs: number) =>
   ({ ...missed(node), boot: "before", atMs, cause: "closed" }) as Observation;
-/** It ran, and nobody answered it from 4 s before n2 was elected. */
+/** n1 kept running, but got no answer from 4 s before n2 was elected. */
 const unanswered = lost({ cause: "lostQuorum", atMs: T - 3_000, quorumSilenceMs: 1_000, natsEchoMs: 1 });
 
 const stop = (kind: StallKind, forMs: number, atMs = T + 50): Stall => ({ kind, atMs, forMs });
@@ -104,7 +104,7 @@ const requested = leads({ campaign: "timeoutNow", silenceMs: 5 });
 interface Row {
   readonly what: string;
   readonly leads?: Leads;
-  /** When n1 had begun to lead. */
+  /** The time at which n1 became leader. */
   readonly ledAtMs?: number;
   readonly output: readonly Observation[];
   readonly cause: WhyCause;
@@ -113,7 +113,7 @@ interface Row {
   readonly final?: boolean;
 }
 
-/** The leader took its disk for stalled, after a second in which its thread did this. */
+/** n1 stepped down for a stalled disk. `load` and `stops` describe its thread during the second before. */
 const busy = (load: Partial<ThreadLoad>, stops = [stop("blocked", 250, T - 500), stop("blocked", 200)]) =>
   lost({
     cause: "diskStalled",
@@ -160,8 +160,8 @@ const TABLE: readonly Row[] = [
     cause: "eventLoopBlocked",
   },
   { what: "its worker ended", output: [ended()], cause: "crash" },
-  { what: "its worker ended of an error", output: [ended({ code: "NODE_STOPPED" })], cause: "crash" },
-  { what: "its worker said goodbye", output: [ended({ how: "closed" })], cause: "shutdown" },
+  { what: "its worker ended with an error", output: [ended({ code: "NODE_STOPPED" })], cause: "crash" },
+  { what: "its worker closed gracefully", output: [ended({ how: "closed" })], cause: "shutdown" },
   { what: "a worker's disk failed", output: [ended({ how: "closed", code: "STORAGE_FAILED" })], cause: "diskFailed" },
   {
     what: "a worker lost its folder",
@@ -174,27 +174,27 @@ const TABLE: readonly Row[] = [
     cause: "diskFailed",
   },
   {
-    what: "NATS said that it is gone, and another run of it comes back",
+    what: "NATS reported its disconnect, and it restarts soon after",
     leads: leads({ hint: "connectionEnded" }),
     output: [{ type: "started", node: "n1", boot: "b9", atMs: T + 900 }],
     cause: "crash",
   },
   {
-    what: "another run of it comes back, but its connection had not ended: it may have been cut off",
+    what: "it restarts, but NATS reported no disconnect, so it may have been cut off",
     output: [{ type: "started", node: "n1", boot: "b9", atMs: T + 900 }],
     cause: "unknown",
     blamed: [],
     final: false,
   },
   {
-    what: "NATS said that it is gone, and another run of it comes back long after",
+    what: "NATS reported its disconnect, and it restarts long after",
     leads: leads({ hint: "connectionEnded" }),
     output: [{ type: "started", node: "n1", boot: "b9", atMs: T + 60_000 }],
     cause: "gone",
     final: false,
   },
   {
-    what: "another run of it comes back, long after the one that led has won again",
+    what: "it restarts long after it has won the election itself",
     leads: leads({ node: "n1", boot: "b1" }),
     output: [{ type: "started", node: "n1", boot: "b9", atMs: T + 90_000 }],
     cause: "unknown",
@@ -202,23 +202,32 @@ const TABLE: readonly Row[] = [
     final: false,
   },
   {
-    what: "the same run says that it started",
+    what: "the only reported start is that of the run which led",
     output: [{ type: "started", node: "n1", boot: "b1", atMs: T + 900 }],
     cause: "unknown",
     blamed: [],
     final: false,
   },
-  { what: "nobody has said anything", output: [], cause: "unknown", blamed: [], final: false },
+  { what: "no node has reported anything", output: [], cause: "unknown", blamed: [], final: false },
   {
-    what: "NATS said that it is gone",
+    what: "NATS reported that it has no subscription any more",
     leads: leads({ hint: "noResponders" }),
     output: [],
     cause: "gone",
     final: false,
   },
-  { what: "another was told so", output: [missed("n3", {}, "connectionEnded")], cause: "gone", final: false },
+  {
+    what: "NATS reported its disconnect to another follower",
+    output: [missed("n3", {}, "connectionEnded")],
+    cause: "gone",
+    final: false,
+  },
   { what: "it closed", output: [lost({ cause: "closed" })], cause: "shutdown" },
-  { what: "it broke a rule", output: [lost({ cause: "closed", errorCode: "INVARIANT_BROKEN" })], cause: "crash" },
+  {
+    what: "it stopped at a violated invariant",
+    output: [lost({ cause: "closed", errorCode: "INVARIANT_BROKEN" })],
+    cause: "crash",
+  },
   {
     what: "its disk failed",
     output: [lost({ cause: "diskFailed", errorCode: "STORAGE_FAILED" })],
@@ -268,7 +277,7 @@ const TABLE: readonly Row[] = [
     forMs: 900,
   },
   {
-    what: "it had no core",
+    what: "it had to wait for a CPU",
     output: [lost({ health: hurt({ stops: [stop("starved", 900)] }) })],
     cause: "eventLoopBlocked",
   },
@@ -298,7 +307,7 @@ const TABLE: readonly Row[] = [
     forMs: 606,
   },
   {
-    what: "it was paused well before, and went on for long when it was cut off",
+    what: "it was paused well before, and kept leading for long after it was cut off",
     leads: leads({ silenceMs: 322 }),
     output: [
       lost({
@@ -354,7 +363,7 @@ const TABLE: readonly Row[] = [
     cause: "disconnected",
   },
   {
-    what: "it was cut off for having been paused",
+    what: "NATS disconnected it because it was paused",
     leads: leads({ hint: "connectionEnded" }),
     output: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T, stops: [stop("paused", 12_000)] }) })],
     cause: "paused",
@@ -367,7 +376,7 @@ const TABLE: readonly Row[] = [
     blamed: [],
   },
   {
-    what: "it lost NATS, and leads again before anybody else has spoken",
+    what: "it lost NATS, and leads again before any other node has reported",
     leads: leads({ node: "n1", boot: "b1", silenceMs: null }),
     output: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 1_000 }) })],
     cause: "disconnected",
@@ -396,7 +405,7 @@ const TABLE: readonly Row[] = [
     cause: "partition",
   },
   {
-    what: "n2 had lost NATS just before that lead began",
+    what: "n2 had lost NATS just before n1 became leader",
     ledAtMs: T - 1_100,
     leads: leads({ health: hurt({ natsLostAtMs: T - 1_200 }) }),
     output: [lost({ cause: "disconnected", health: hurt({ natsLostAtMs: T - 1_000 }) })],
@@ -409,7 +418,7 @@ const TABLE: readonly Row[] = [
     blamed: [],
   },
   {
-    what: "NATS did not answer it, while n2 was elected there",
+    what: "NATS did not answer it, but served the election of n2",
     output: [lost({ cause: "lostQuorum", atMs: T + 100, quorumSilenceMs: 900, natsEchoMs: 1_000 })],
     cause: "disconnected",
   },
@@ -421,22 +430,22 @@ const TABLE: readonly Row[] = [
     blamed: [],
   },
   { what: "NATS answered it at once", output: [lost({ cause: "lostQuorum", natsEchoMs: 1 })], cause: "partition" },
-  { what: "it was not heard, and ran", output: [lost()], cause: "partition", forMs: 800 },
+  { what: "it kept running, but its messages did not arrive", output: [lost()], cause: "partition", forMs: 800 },
   {
-    what: "the others stood still",
+    what: "the others were paused",
     leads: leads({ silenceMs: null, health: hurt({ stops: [stop("paused", 2_000)] }) }),
     output: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 }), missed("n3", { stops: [stop("paused", 2_000)] })],
     cause: "paused",
     blamed: ["n2", "n3"],
   },
   {
-    what: "the others had stood still before that",
+    what: "the others were paused before it lost contact with them",
     leads: leads({ health: hurt({ stops: [stop("paused", 2_000, T - 950)] }) }),
     output: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 })],
     cause: "partition",
   },
   {
-    what: "another stood still, but n2 ran and did not hear it",
+    what: "n3 was paused, but n2 was running and did not hear it",
     output: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 }), missed("n3", { stops: [stop("paused", 2_000)] })],
     cause: "partition",
   },
@@ -448,7 +457,7 @@ const TABLE: readonly Row[] = [
     blamed: ["n2", "n3"],
   },
   {
-    what: "the others died, as their next lives prove, and n2 leads",
+    what: "the others died, as their restarts prove, and n2 leads",
     leads: leads({ silenceMs: null }),
     output: [unanswered, started("n2", T - 60), started("n3", T - 50)],
     cause: "crash",
@@ -484,12 +493,12 @@ const TABLE: readonly Row[] = [
     blamed: ["n3", "n4", "n5"],
   },
   {
-    what: "another died, but n2 ran and did not hear it",
+    what: "n3 died, but n2 was running and did not hear it",
     output: [lost({ cause: "lostQuorum", quorumSilenceMs: 1_000 }), ended({ node: "n3", atMs: T - 900 })],
     cause: "partition",
   },
   {
-    what: "n2 had been shut down, and was back when nobody answered it any more",
+    what: "n2 had been shut down, but was back by the time that it lost its quorum",
     leads: leads({ silenceMs: 400 }),
     output: [lost({ cause: "lostQuorum", quorumSilenceMs: 600 }), goodbye("n2", T - 680), started("n2", T - 620)],
     cause: "partition",
@@ -582,7 +591,7 @@ describe("the cause of a leader change", () => {
     ["the log is empty, after elections that failed", { term: 3, lastLedTerm: 0 }, "firstElection"],
     ["the log has entries of an earlier leader", { term: 3, lastLedTerm: 2 }, "unknown"],
     ["an older node wins a later term", { term: 3 }, "unknown"],
-  ])("without a previous leader, when %s, is told from the log", (_, more, cause) => {
+  ])("without a previous leader, when %s, is derived from the log", (_, more, cause) => {
     const won = leads({ previous: null, ...more });
     expect(explain(won, null, [won])).toMatchObject({ cause, previous: null, blamed: [], final: true });
   });
