@@ -1,4 +1,4 @@
-/** A cluster whose nodes sign their frames, and two clusters with the same name (SCENARIO 19). */
+/** A cluster whose nodes sign their frames, and two clusters with the same name. */
 import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -150,7 +150,7 @@ test.each(["one", "the other"])(
     const url = await servers();
     const watched = new Watched();
     const others = new Watched();
-    // A second one is not formed here; but it may come from elsewhere.
+    // A second cluster of this name cannot form on this server, so it forms on another one and then moves here.
     const dataDir = await testFolder();
     const [one] = await Promise.all([
       started({ ...watched.options, nats: [url] }),
@@ -161,7 +161,7 @@ test.each(["one", "the other"])(
     const termOfOther = await settledTerm(other);
     const trafficOfAll = async () => [...(await trafficOf(one)), ...(await trafficOf(other))];
     let traffic = await trafficOfAll();
-    // Each hears the others' heartbeats; that may take one more.
+    // Wait until every node has received a frame of the other cluster.
     while (traffic.some(({ otherCluster }) => otherCluster === 0)) traffic = await trafficOfAll();
     expect(traffic.map(({ malformed, unauthenticated }) => malformed + unauthenticated)).toEqual([0, 0, 0, 0, 0, 0]);
     await (first === "one" ? one : other).close();

@@ -26,7 +26,7 @@ const QUIET = { debug: nothing, info: nothing, warn: nothing, error: nothing };
 
 class Five {
   readonly drivers = new Map<string, Driver>();
-  /** Who became leader, in which term, in the order in which it was told. */
+  /** Each new leader with its term, in the order of the announcements. */
   readonly leads: { readonly node: string; readonly term: number }[] = [];
 
   static async start(nats: ServerCluster): Promise<Five> {
@@ -47,7 +47,7 @@ class Five {
     return five;
   }
 
-  /** Each is told of one server; of the others it hears from that one. */
+  /** Each node is given the URL of one server, from which it learns of the others. */
   #open(nodeId: string, folder: string, url: string): Promise<OpenNode> {
     const onAnnounce = ({ from, to }: Announcement): void => {
       if (to.role === "leader" && from.role !== "leader") this.leads.push({ node: nodeId, term: to.term });
@@ -69,7 +69,7 @@ class Five {
     return [...this.drivers.values()].map((driver) => driver.report());
   }
 
-  /** All are connected and follow one leader in one term. */
+  /** Waits until all nodes are connected and follow one leader in one term. */
   async agreed(): Promise<{ readonly leader: string; readonly term: number }> {
     const view = () => {
       const reports = this.reports();
@@ -88,7 +88,7 @@ interface Environment {
   readonly client: KvClient;
 }
 
-/** The client's server may be the one that died, and a leader be missing for a while. */
+/** Retries a write until it succeeds, because the client's server or the leader may be gone for a while. */
 async function written(client: KvClient, key: string): Promise<void> {
   const put = () =>
     client.put(key, Buffer.from(key)).then(
@@ -121,8 +121,8 @@ for (const kind of SAMPLED_SERVERS) {
         const changes = five.leads.length;
         const homes = await Promise.all(NODES.map((id) => nats.serverOf(`graft-routes-${id}`)));
         const losesLead = homes[NODES.indexOf(before.leader)] === server;
-        // Who lost an earlier server may all be on this one: then it takes the majority away for as long
-        // as it takes to come back.
+        // The nodes of the servers that were killed earlier may all have moved to this one. Killing it then disconnects
+        // a majority until those nodes reconnect.
         const losesMajority = homes.filter((home) => home === server).length > NODES.length / 2;
         await server.kill();
         await written(client, `while s${i} is down`);
@@ -158,7 +158,7 @@ for (const kind of SAMPLED_SERVERS) {
       }
     }, 180_000);
 
-    test("after all servers are down for 10 s, the cluster has one leader, with no stale frames and few new terms (SCENARIO 17)", async () => {
+    test("after all servers are down for 10 s, the cluster has one leader, with no stale frames and few new terms", async () => {
       const { nats, five, client } = await setup();
       const before = await five.agreed();
       const changes = five.leads.length;
@@ -177,7 +177,7 @@ for (const kind of SAMPLED_SERVERS) {
       expect(five.leads.length - changes).toBeLessThanOrEqual(2);
       expect(new Set(five.leads.map(({ term }) => term)).size).toBe(five.leads.length);
       expect(five.reports().map(({ traffic }) => traffic.misaddressed + traffic.malformed)).toEqual([0, 0, 0, 0, 0]);
-      // Once they agree, they go on agreeing.
+      // The leader and the term must stay the same for 20 more heartbeats.
       const beats = five.reports().map(({ heartbeats }) => heartbeats);
       const went = () => five.reports().every(({ heartbeats }, i) => heartbeats > (beats[i] ?? 0) + 20);
       await expect.poll(went).toBe(true);

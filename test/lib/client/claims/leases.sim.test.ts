@@ -1,4 +1,4 @@
-/** Leases, TTLs and ephemeral keys. The numbered tests are faults that other systems have shipped. */
+/** Leases, TTLs and ephemeral keys. Several tests reproduce bugs that other systems have shipped. */
 import { expect, test } from "vitest";
 import { CLUSTER_NAME } from "../../../../src/lab/simulator/scenario/environment.ts";
 import { commandsOver } from "../../../../src/lib/client/session/connect.ts";
@@ -42,7 +42,7 @@ test(
 );
 
 test(
-  "a holder counts from the sending of a renewal, however late the answer comes",
+  "a holder counts from the sending of a renewal how long its lease lasts, however late the answer comes",
   simulated(async (sim) => {
     const holder = sim.client();
     const first = hold(holder, "job");
@@ -59,7 +59,7 @@ test(
 );
 
 test(
-  "8. the leader's disk stalls beyond the TTL: no live lease is revoked",
+  "no live lease is revoked when the leader's disk stalls for longer than the TTL",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 4000 });
     const holder = hold(client, "job");
@@ -79,7 +79,7 @@ test(
 );
 
 test(
-  "8. a leader that has lost its majority acknowledges no renewal, even before it steps down",
+  "a leader that has lost its majority acknowledges no renewal, even before it steps down",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 300 });
     const holder = hold(client, "job");
@@ -108,7 +108,7 @@ test(
 );
 
 test(
-  "9. a key expires although the leader changes every half TTL, and not early",
+  "a key expires although the leader changes every half TTL, and not early",
   simulated(async (sim) => {
     const { kv } = sim.client();
     const putMs = sim.now;
@@ -139,7 +139,7 @@ test(
 );
 
 test(
-  "10. the majority is lost for three TTLs: afterwards live clients carry on by themselves",
+  "live clients carry on by themselves after the majority was lost for three TTLs",
   simulated(async (sim) => {
     const client = sim.client();
     const terms: boolean[] = [];
@@ -187,7 +187,7 @@ test(
 );
 
 test(
-  "12. a key with a TTL or a lease that is overwritten is not deleted by its old timer",
+  "a key with a TTL or a lease that is overwritten is not deleted by its old timer",
   simulated(async (sim) => {
     const client = sim.client();
     const other = sim.client();
@@ -205,7 +205,7 @@ test(
 );
 
 test(
-  "13. renewal and expiry race: an acknowledged renewal is never overruled",
+  "when renewal and expiry race, an acknowledged renewal is never overruled",
   simulated(async (sim) => {
     // A slow disk keeps each expiry in the log, and not applied, for a while.
     for (const node of sim.nodes) node.disk.slowMs = 40;
@@ -242,7 +242,7 @@ test(
 );
 
 test(
-  "13. snapshot, restart and replay give the same leases, queues and TTLs on all nodes",
+  "snapshot, restart and replay give the same leases, queues and TTLs on all nodes",
   simulated(async (sim) => {
     const clients = [sim.client(), sim.client(), sim.client()];
     const seen = follow(sim.client(), "");
@@ -330,7 +330,7 @@ test(
 );
 
 test(
-  "11. 10,000 leases end at once: heartbeats and writes go on",
+  "heartbeats and writes go on while 10,000 leases end at once",
   simulated(async (sim) => {
     const client = sim.client();
     const { client: raw } = commandsOver({

@@ -1,4 +1,4 @@
-/** Locks, elections and `once`. The numbered tests are faults that other systems have shipped. */
+/** Locks, elections and `once`. Several tests reproduce bugs that other systems have shipped. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ClientClaim } from "../../../../src/lib/client/claims/claim.ts";
 import { aborted, deferred, hold, present, simulated, TTL_MS } from "../simulated.ts";
@@ -52,7 +52,7 @@ test(
 );
 
 test(
-  "14. a waiter whose lease ends while it waits is not granted the lock when the holder releases it",
+  "a waiter whose lease ends while it waits is not granted the lock when the holder releases it",
   simulated(async (sim) => {
     const first = hold(sim.client(), "job");
     await sim.until(() => first.grant);
@@ -73,7 +73,7 @@ test(
 );
 
 test(
-  "14. a paused waiter does not act on a grant that it reads after its lease has ended",
+  "a paused waiter does not act on a grant that it reads after its lease has ended",
   simulated(async (sim) => {
     const first = hold(sim.client(), "job");
     await sim.until(() => first.grant);
@@ -91,7 +91,7 @@ test(
 );
 
 test(
-  "15. a former holder's guarded write is refused, by its own client or else by the state machine",
+  "a former holder's guarded write is refused, by its own client or else by the state machine",
   simulated(async (sim) => {
     const client = sim.client({ callTimeoutMs: 60_000 });
     const first = hold(client, "job");
@@ -113,32 +113,30 @@ test(
   }),
 );
 
-test.each([5000, 30_000, 180_000])(
-  "16. after the cluster was away for %i ms, exactly one work function runs",
-  (awayMs) =>
-    simulated(async (sim) => {
-      let running = 0;
-      let most = 0;
-      for (const client of [sim.client(), sim.client(), sim.client()])
-        void client.election("job").run(async ({ signal }) => {
-          most = Math.max(most, ++running);
-          await aborted(signal);
-          await sim.sleep(10);
-          running -= 1;
-        });
-      await sim.until(() => running === 1);
-      const start = sim.stopAll();
-      await sim.sleep(awayMs);
-      expect(running).toBe(0);
-      start();
-      await sim.until(() => running === 1, 5000);
-      await sim.sleep(3 * TTL_MS);
-      expect([running, most]).toEqual([1, 1]);
-    })(),
+test.each([5000, 30_000, 180_000])("after the cluster was away for %i ms, exactly one work function runs", (awayMs) =>
+  simulated(async (sim) => {
+    let running = 0;
+    let most = 0;
+    for (const client of [sim.client(), sim.client(), sim.client()])
+      void client.election("job").run(async ({ signal }) => {
+        most = Math.max(most, ++running);
+        await aborted(signal);
+        await sim.sleep(10);
+        running -= 1;
+      });
+    await sim.until(() => running === 1);
+    const start = sim.stopAll();
+    await sim.sleep(awayMs);
+    expect(running).toBe(0);
+    start();
+    await sim.until(() => running === 1, 5000);
+    await sim.sleep(3 * TTL_MS);
+    expect([running, most]).toEqual([1, 1]);
+  })(),
 );
 
 test(
-  "17. when a client reconnects twice quickly, the clean-up of its first attempt does not remove its new claim",
+  "when a client reconnects twice quickly, the clean-up of its first attempt does not remove its new claim",
   simulated(async (sim) => {
     const client = sim.client();
     await client.locks.request("warm", () => {});
@@ -160,7 +158,7 @@ test(
 );
 
 test(
-  "18. a client that is killed at any point of acquiring a lock leaves no claim behind",
+  "a client that is killed at any point of acquiring a lock leaves no claim behind",
   simulated(async (sim) => {
     for (let messages = 1; messages <= 6; messages++) {
       const blocker = hold(sim.client(), "job");
@@ -182,7 +180,7 @@ test(
 );
 
 test(
-  "18. the answer to a grant is lost: the retry makes no second claim, and a request that times out leaves none",
+  "if the answer to a grant is lost, the retry makes no second claim, and a request that times out leaves none",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000 });
     await client.locks.request("warm", () => {});
@@ -204,7 +202,7 @@ test(
 );
 
 test(
-  "18. the wait is aborted as the grant arrives: the callback runs or the lock is free",
+  "if the wait is aborted as the grant arrives, either the callback runs or the lock is free",
   simulated(async (sim) => {
     const client = sim.client();
     const other = sim.client();
@@ -228,7 +226,7 @@ test(
 );
 
 test.each(["signal", "close"])(
-  "19. after a stop by %s during 2 s of work, the successor starts when the work has ended",
+  "after a stop by %s during 2 s of work, the successor starts when the work has ended",
   (how) =>
     simulated(async (sim) => {
       const client = sim.client({ ttlMs: 1000 });
@@ -258,7 +256,7 @@ test.each(["signal", "close"])(
 );
 
 test(
-  "19. a failed release does not hide the work's own error, and is retried",
+  "a failed release does not hide the work's own error, and is retried",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000 });
     const failure = new Error("the work failed");

@@ -1,6 +1,4 @@
-/**
- * Transactions, pipelined writes, limits and bad input. The numbered tests are faults that other systems have shipped.
- */
+/** Transactions, pipelined writes, limits and bad input. */
 
 import { expect, test } from "vitest";
 import { checkedTransaction } from "../../../../src/lib/client/kv/transactions.ts";
@@ -9,7 +7,7 @@ import { type Client, follow, hold, present, simulated } from "../simulated.ts";
 const sum = (values: Iterable<string>) => [...values].reduce((total, value) => total + Number(value), 0);
 
 test(
-  "20. transfers between accounts under faults: every reader and watcher sees the same sum",
+  "every reader and watcher sees the same sum during transfers between accounts under faults",
   simulated(async (sim) => {
     const keys = ["bank/a", "bank/b", "bank/c"];
     await sim.client().kv.transact({ write: keys.map((put) => ({ put, value: "100" })) });
@@ -42,7 +40,7 @@ test(
 );
 
 test(
-  "21. a transaction whose answer is lost is retried, runs once, and reports its first outcome",
+  "a transaction whose answer is lost is retried, runs once, and reports its first outcome",
   simulated(async (sim) => {
     const client = sim.client();
     const other = sim.client();

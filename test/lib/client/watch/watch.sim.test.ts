@@ -1,4 +1,4 @@
-/** Watches. The numbered tests are faults that other systems have shipped. */
+/** Watches. Several tests reproduce bugs that other systems have shipped. */
 import { expect, test } from "vitest";
 import { DEFAULT_OPERATOR_LIMITS } from "../../../../src/lib/store/limits.ts";
 import { type Client, deferred, follow, present, simulated } from "../simulated.ts";
@@ -29,7 +29,7 @@ test(
 );
 
 test(
-  "1. a node that needed a snapshot takes over: revisions never go back, and a gap is announced",
+  "when a node that needed a snapshot takes over, revisions never go back, and a gap is announced",
   simulated(async (sim) => {
     const writer = sim.client();
     const watcher = sim.client();
@@ -55,7 +55,7 @@ test(
 );
 
 test(
-  "2 and 3. a consumer that stalls until a delete has left the ring gets a reset without the key, never a silent jump",
+  "a consumer that stalls until a delete has left the ring gets a reset without the key, never a silent jump",
   simulated(async (sim) => {
     const writer = sim.client();
     await writer.kv.put("a/doomed", "x");
@@ -77,7 +77,7 @@ test(
 );
 
 test(
-  "4. progress never overtakes a change, and a quiet prefix resumes without a reset after other keys have churned",
+  "progress never overtakes a change, and a quiet prefix resumes without a reset after other keys have churned",
   simulated(async (sim) => {
     const writer = sim.client();
     const first = follow(sim.client(), "a/");
@@ -103,7 +103,7 @@ test(
 );
 
 test(
-  "5. a watcher whose leader hangs and is replaced resumes at the new leader within five seconds",
+  "a watcher whose leader hangs and is replaced resumes at the new leader within five seconds",
   simulated(async (sim) => {
     const writer = sim.client();
     const watcher = sim.client();
@@ -124,7 +124,7 @@ test(
 );
 
 test.each([0, 5])(
-  "6. a watcher is reset when an older backup is restored, and %i changes follow before it asks",
+  "a watcher is reset when an older backup is restored, and %i changes follow before it asks",
   (count) =>
     simulated(async (sim) => {
       const writer = sim.client();
@@ -146,7 +146,7 @@ test.each([0, 5])(
 );
 
 test(
-  "7. an expiry is a delete with its cause, and a dropped message loses nothing",
+  "an expiry is a delete with its cause, and a dropped message loses nothing",
   simulated(async (sim) => {
     const writer = sim.client();
     const watcher = sim.client();
