@@ -58,11 +58,11 @@ export type { CommandClient, Outcome } from "./lib/client/session/session-client
 export type { Mirror, MirrorChange, MirrorEvents, MirrorOptions } from "./lib/client/watch/mirror.ts";
 export type { KvChange, WatchBatch, WatchOptions } from "./lib/client/watch/watch.ts";
 export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";
+export type { NatsClientConnection } from "./lib/nats/client-connection.ts";
+export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/nats/security.ts";
 export type { Consistency } from "./lib/raft/ports/client-listener.ts";
 export type { Logger } from "./lib/raft/ports/log.ts";
 export type { MemberReport, MembersReport } from "./lib/raft/ports/members.ts";
-export type { NatsAccess, NatsSecurity, NatsTls } from "./lib/raft/ports/nats.ts";
-export type { NatsClientConnection } from "./lib/raft/ports/nats-connection.ts";
 export type { Expectation } from "./lib/store/keys/format.ts";
 export type { StoreLimits } from "./lib/store/limits.ts";
 export type { InputSchema } from "./lib/store/machine/definition.ts";

@@ -70,6 +70,7 @@ export type { BackupProgress, ProgressOptions } from "./lib/operations/backup/ar
 export type { BackupOptions } from "./lib/operations/backup/backup.ts";
 export type { BackupInfo } from "./lib/operations/backup/backup-info.ts";
 export type { FolderInfo } from "./lib/operations/backup/verify.ts";
+export type { ClientUse } from "./lib/operations/client-load.ts";
 export type { Why, WhyCause, WhyEvidence } from "./lib/operations/diagnostics/leader-change/explain.ts";
 export type { ThreadLoad } from "./lib/operations/diagnostics/leader-change/observation.ts";
 export type { StoreCapacity } from "./lib/operations/manage/capacity.ts";
@@ -108,14 +109,13 @@ export type { MemberChange } from "./lib/raft/core/event.ts";
 export { DEFAULT_TIMING, type Member, type NodeId, type Term, type Timing } from "./lib/raft/core/types.ts";
 export type { StateHash } from "./lib/raft/driver/apply/state-hash.ts";
 export type { NodeReport } from "./lib/raft/driver/report.ts";
-export type { ClientUse } from "./lib/raft/ports/client-load.ts";
-export type { FormationWait } from "./lib/raft/ports/formation.ts";
 export type { MemoryReading, MemoryUsage } from "./lib/raft/ports/memory.ts";
 export type { StateMachine, StateMachineFactory } from "./lib/raft/ports/state-machine.ts";
 export type { NamespaceLimits, OperatorLimits } from "./lib/store/limits.ts";
 export type { EntryAge, ListedClient, ListedNamespace } from "./lib/store/listings.ts";
 export { checkDeterminism, type DeterminismReport, type LoggedCommand } from "./lib/store/machine/check-determinism.ts";
 export { defineMachine, type MachineDefinition } from "./lib/store/machine/definition.ts";
+export type { FormationWait } from "./lib/wire/formation-types.ts";
 
 /**
  * Starts a cluster of `size` nodes in this process, and resolves once all nodes are connected. `waitForLeader`

@@ -1,8 +1,8 @@
 /** How often the storage checks that its folder is still there. */
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { DiskFileSystem } from "../../src/lib/storage/file-system.ts";
 import { poolIo } from "../../src/lib/storage/io-pool.ts";
+import { DiskFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { scratchFolder } from "../lib/storage/scratch.ts";
 import { useFakeHostTime } from "../support/fake-timers.ts";
 

@@ -12,9 +12,9 @@ import { NodeClient } from "../../src/lib/node/node-client.ts";
 import { type NodeEngine, RaftNode } from "../../src/lib/node/raft-node.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
 import type { RaftNodeOptions } from "../../src/lib/node/start-raft-node.ts";
-import type { FormationWait } from "../../src/lib/raft/ports/formation.ts";
 import { UNFINISHED_SNAPSHOT_NAME } from "../../src/lib/storage/snapshots.ts";
 import { decodeResult, encodeCommand, encodeQuery } from "../../src/lib/store/keys/format.ts";
+import type { FormationWait } from "../../src/lib/wire/formation-types.ts";
 import { QUICK, STEADY, testFolder } from "../support/live-cluster.ts";
 import { leaseHolder } from "./own-cluster.ts";
 

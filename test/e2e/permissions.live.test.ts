@@ -5,8 +5,8 @@ import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { backup, rescue, restore, startNode } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { saveInFolder } from "../../src/lib/operations/diagnostics/recorder/recording-file.ts";
-import { DiskFileSystem } from "../../src/lib/storage/file-system.ts";
 import { poolIo } from "../../src/lib/storage/io-pool.ts";
+import { DiskFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { releasedFiles } from "../lib/node/restore/old-cluster.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
 

@@ -18,8 +18,8 @@ import { openOperatorChannel } from "../../src/lib/operations/operator/channel.t
 import { requestStatus } from "../../src/lib/operations/operator/status.ts";
 import { configurationOfVoters } from "../../src/lib/raft/core/types.ts";
 import { encodeSessions } from "../../src/lib/raft/driver/apply/snapshot-sections.ts";
-import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { openStorage } from "../../src/lib/storage/open-storage.ts";
+import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { KvMachine } from "../../src/lib/store/keys/state-machine.ts";
 import { natsServerMissing } from "../conformance/servers.ts";
 import { eventually } from "../support/eventually.ts";

@@ -14,8 +14,8 @@ import { fileURLToPath } from "node:url";
 import { buildSync } from "esbuild";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { clusterStatus, connect, type Graft } from "../../src/index.ts";
-import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { readFolder } from "../../src/lib/storage/read-folder.ts";
+import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { GRAFT, GraftCluster, GraftProcess } from "../support/graft-cluster.ts";
 import { missingTools, skipNoteFor } from "../support/tools.ts";
 

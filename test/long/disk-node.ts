@@ -16,8 +16,8 @@ import { latestChunks } from "../../src/lib/raft/driver/snapshots/snapshot-manag
 import type { ClientListener } from "../../src/lib/raft/ports/client-listener.ts";
 import type { Logger } from "../../src/lib/raft/ports/log.ts";
 import type { Transport } from "../../src/lib/raft/ports/transport.ts";
-import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { openStorage } from "../../src/lib/storage/open-storage.ts";
+import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { Store } from "../../src/lib/store/store.ts";
 import { noTraffic } from "../lib/raft/driver/fake-transport.ts";
 import { idleCoordinator } from "../lib/raft/driver/idle-coordinator.ts";

@@ -15,8 +15,8 @@ import { parseObservation } from "../../src/lib/operations/diagnostics/leader-ch
 import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";
 import { traceFrom } from "../../src/lib/operations/operator/trace.ts";
-import { realFileSystem } from "../../src/lib/storage/file-system.ts";
 import { readFolder } from "../../src/lib/storage/read-folder.ts";
+import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { decodeAppliedMessage } from "../../src/lib/wire/applied-message.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
 import { decodeDigestReport } from "../../src/lib/wire/digest-report.ts";

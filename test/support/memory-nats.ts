@@ -6,10 +6,10 @@
  * and one member of each queue group. Frames are lost only while a link is down, unless the test carries them itself.
  */
 
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../src/lib/nats/link.ts";
+import { connectionName } from "../../src/lib/nats/link.ts";
 import { DISCONNECTS } from "../../src/lib/nats/subjects.ts";
 import type { Clock } from "../../src/lib/raft/ports/clock.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
-import { connectionName } from "../../src/lib/raft/ports/nats-link.ts";
 import { matches } from "../../src/lib/wire/subject-pattern.ts";
 
 interface Subscription {

@@ -1,5 +1,5 @@
 /** A link without a server. It records what is published, and the test plays the server's part. */
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../src/lib/raft/ports/nats-link.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../src/lib/nats/link.ts";
 
 export class ScriptedLink implements NatsLink {
   readonly servers = ["nats://test"];

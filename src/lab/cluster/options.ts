@@ -5,6 +5,7 @@
 import { checkFunction } from "../../lib/client/calls/arguments.ts";
 import { isRecord } from "../../lib/errors.ts";
 import { warnOfUnknownNats } from "../../lib/nats/option-checks.ts";
+import type { NatsAccess } from "../../lib/nats/security.ts";
 import type { NodeSizes } from "../../lib/node/environment.ts";
 import { absolutePaths, checkObjectOption, checkWhole, isFolder, isWhole, must } from "../../lib/node/option-checks.ts";
 import {
@@ -17,7 +18,6 @@ import type { LogLevel } from "../../lib/node/worker/protocol.ts";
 import { DURATION_MS_MAX } from "../../lib/platform/timer-duration.ts";
 import { warnOfUnknown } from "../../lib/platform/unknown-options.ts";
 import type { Timing } from "../../lib/raft/core/types.ts";
-import type { NatsAccess } from "../../lib/raft/ports/nats.ts";
 import type { HintSources } from "../../lib/raft/ports/transport.ts";
 import { isName } from "../../lib/wire/names.ts";
 import type { ClusterEvent } from "./events.ts";

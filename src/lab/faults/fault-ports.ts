@@ -4,11 +4,11 @@
  */
 
 import { GraftError, withoutCredentials } from "../../lib/errors.ts";
+import type { NatsLink } from "../../lib/nats/link.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { Clock, WallClock } from "../../lib/raft/ports/clock.ts";
-import type { Codec } from "../../lib/raft/ports/codec.ts";
-import type { FileSystem } from "../../lib/raft/ports/file-system.ts";
-import type { NatsLink } from "../../lib/raft/ports/nats-link.ts";
+import type { FileSystem } from "../../lib/storage/file-system.ts";
+import type { Codec } from "../../lib/wire/codec-types.ts";
 import { BusyLoop } from "./busy-loop.ts";
 import { FaultyClock } from "./faulty-clock.ts";
 import { FaultyFileSystem } from "./faulty-file-system.ts";

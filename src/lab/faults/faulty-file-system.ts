@@ -3,7 +3,7 @@
  * first waits for a stuck or slow disk, at most until that fault ends, and may then fail (`disk-errors.ts`).
  */
 
-import type { File, FileLock, FileSystem, OpenMode } from "../../lib/raft/ports/file-system.ts";
+import type { File, FileLock, FileSystem, OpenMode } from "../../lib/storage/file-system.ts";
 import { syncError, writeError } from "./disk-errors.ts";
 import { type NodeFaults, syncDelayMs } from "./node-faults.ts";
 import { NO_FAULTS } from "./node-plan.ts";

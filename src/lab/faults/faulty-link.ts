@@ -9,10 +9,10 @@
  * their routing tables. Disconnect events still reach every node.
  */
 
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/nats/link.ts";
 import { liveness, parseSubject } from "../../lib/nats/subjects.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
-import type { Codec } from "../../lib/raft/ports/codec.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/raft/ports/nats-link.ts";
+import type { Codec } from "../../lib/wire/codec-types.ts";
 import { DelayQueue } from "./delay-queue.ts";
 import {
   corrupted,

@@ -1,5 +1,5 @@
 /** A client's connection whose traffic passes through gates, which may hold it back. */
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/raft/ports/nats-link.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/nats/link.ts";
 
 /** Each gate runs its callbacks in order, now or later. */
 interface Gates {

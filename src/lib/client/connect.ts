@@ -3,12 +3,12 @@
 import { randomInt } from "node:crypto";
 import { hostname } from "node:os";
 import { type GraftError, invalidOption } from "../errors.ts";
+import type { NatsClientConnection } from "../nats/client-connection.ts";
 import { adoptNats, connectNats, type NatsLink, type NatsOptions } from "../nats/connection.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { emitWarning } from "../platform/stderr.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import type { Logger } from "../raft/ports/log.ts";
-import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
 import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../store/limits.ts";
 import { checkedFlag, checkedSignal, checkedWhole } from "./calls/arguments.ts";
 import { checkAbortSignals } from "./calls/signals.ts";

@@ -1,12 +1,12 @@
 /** `Graft`, the coordination client that `connect`, `node.client` and `cluster.connect` return. */
 
 import { isRecord } from "../errors.ts";
+import type { LinkWatcher } from "../nats/link.ts";
 import { type Listener, listenersFor } from "../platform/listeners.ts";
 import { closedForCaller } from "../platform/running-jobs.ts";
 import { hostWallMs } from "../platform/timers.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import { nextTurn } from "../raft/ports/clock.ts";
-import type { LinkWatcher } from "../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";
 import { ClosableClient } from "./calls/closable-client.ts";

@@ -3,7 +3,7 @@
  * follows its status events.
  */
 import { GraftError } from "../errors.ts";
-import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
+import type { NatsClientConnection } from "./client-connection.ts";
 import { ClientLink } from "./client-link.ts";
 import { endStatuses, inboxPrefixOf, onClosed, type Statuses } from "./clients.ts";
 import { isInbox } from "./subjects.ts";

@@ -9,10 +9,10 @@ import { randomBytes } from "node:crypto";
 import { within } from "../platform/deadline.ts";
 import { throwUncaught } from "../platform/isolated-callback.ts";
 import { clearTimeout, hostNowMs, queueMicrotask, setImmediate, setTimeout } from "../platform/timers.ts";
-import type { NatsClientConnection, NatsMessage, NatsSubscription } from "../raft/ports/nats-connection.ts";
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../raft/ports/nats-link.ts";
-import { connectionName } from "../raft/ports/nats-link.ts";
+import type { NatsClientConnection, NatsMessage, NatsSubscription } from "./client-connection.ts";
 import { isConnected, serverErrorOf } from "./clients.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "./link.ts";
+import { connectionName } from "./link.ts";
 
 const FLUSH_WAIT_MS = 800;
 /** This is longer than `RETRY_WAIT_MS`, after which the owner of an essential subscription replaces it. */

@@ -3,7 +3,7 @@
  * that their interfaces omit. Every property is optional here, so a client that lacks one gets the default behaviour.
  */
 import { invalidOption } from "../errors.ts";
-import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
+import type { NatsClientConnection } from "./client-connection.ts";
 
 interface Internals extends NatsClientConnection {
   readonly options?: { readonly noEcho?: boolean; readonly inboxPrefix?: string };

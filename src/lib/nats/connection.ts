@@ -4,14 +4,14 @@
  */
 
 import { realClock } from "../platform/real-clock.ts";
-import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
-import type { NatsLink } from "../raft/ports/nats-link.ts";
 import { BorrowedLink } from "./borrowed-link.ts";
+import type { NatsClientConnection } from "./client-connection.ts";
 import { checkConnection } from "./clients.ts";
 import { LoginRefused } from "./diagnosis.ts";
 import { Dialer } from "./dialer.ts";
 import { connectionRefused, natsUnreachable } from "./errors.ts";
 import { HostResolver } from "./host-resolver.ts";
+import type { NatsLink } from "./link.ts";
 import { prepareLogin } from "./login.ts";
 import { checkNatsOptions } from "./option-checks.ts";
 import { type NatsAddress, type NatsOptions, natsAddress } from "./options.ts";

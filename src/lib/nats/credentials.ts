@@ -10,7 +10,7 @@ import { createSecureContext } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import { invalidOption, isRecord, reasonOf } from "../errors.ts";
 import { readSecretFile } from "../platform/secret-file.ts";
-import type { NatsSecurity, NatsTls } from "../raft/ports/nats.ts";
+import type { NatsSecurity, NatsTls } from "./security.ts";
 
 /** The content of the TLS files, as `tls.connect` takes it. */
 export interface TlsPem {

@@ -6,8 +6,8 @@ import { type ConnectionOptions, credsAuthenticator, type NatsConnection, nkeyAu
 import { codeOf, reasonOf } from "../errors.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { WAIT_MS_MAX } from "../raft/core/types.ts";
-import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
 import { connectOver, unwrittenBytesOf } from "./adapter.ts";
+import type { NatsClientConnection } from "./client-connection.ts";
 import { readSecrets } from "./credentials.ts";
 import { isTlsCode, LoginRefused, serverErrorIn, tlsReason } from "./diagnosis.ts";
 import type { Dialed } from "./dialer.ts";

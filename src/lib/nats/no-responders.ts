@@ -1,5 +1,5 @@
 /** Asks the NATS server whether anybody subscribes to a subject. */
-import type { NatsLink } from "../raft/ports/nats-link.ts";
+import type { NatsLink } from "./link.ts";
 
 const ignore = (): void => undefined;
 

@@ -6,9 +6,9 @@
 import { type GraftError, invalidOption, isRecord, numberIfNumeric } from "../errors.ts";
 import { warnOfUnknown } from "../platform/unknown-options.ts";
 import { WAIT_MS_MAX } from "../raft/core/types.ts";
-import type { NatsTls } from "../raft/ports/nats.ts";
 import { checkConnection } from "./clients.ts";
 import { type NatsOptions, natsAddress } from "./options.ts";
+import type { NatsTls } from "./security.ts";
 import { isInbox } from "./subjects.ts";
 
 export const NATS_ACCESS_OPTIONS: Readonly<Record<Exclude<keyof NatsOptions, "name">, true>> = {

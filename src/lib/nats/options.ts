@@ -5,7 +5,7 @@
  * removes them before the URL can reach an error message or a log.
  */
 import { type GraftError, invalidOption, withoutCredentials } from "../errors.ts";
-import type { NatsAccess } from "../raft/ports/nats.ts";
+import type { NatsAccess } from "./security.ts";
 
 export interface NatsOptions extends NatsAccess {
   /** The connection name that the server's monitoring shows. */

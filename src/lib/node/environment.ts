@@ -5,34 +5,34 @@
  * replace them all.
  */
 import { randomBytes, randomInt } from "node:crypto";
+import type { NatsClientConnection } from "../nats/client-connection.ts";
 import { adoptNats, connectNats } from "../nats/connection.ts";
+import type { NatsLink } from "../nats/link.ts";
 import type { NatsOptions } from "../nats/options.ts";
+import type { NatsSecurity } from "../nats/security.ts";
 import type { ComparedReplica } from "../operations/diagnostics/divergence/compared-state.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import type { Observation } from "../operations/diagnostics/leader-change/observation.ts";
 import type { Tracing } from "../operations/diagnostics/trace/tracing.ts";
 import { openMemoryMeter } from "../platform/memory-meter.ts";
 import { realClock } from "../platform/real-clock.ts";
+import type { ThreadMeter } from "../platform/thread-meter.ts";
 import { openThreadMeter } from "../platform/thread-meter.ts";
 import type { ServerState } from "../raft/core/state.ts";
 import type { Preferences, Timing } from "../raft/core/types.ts";
 import type { DriverObserver } from "../raft/driver/driver-deps.ts";
 import type { Clock, WallClock } from "../raft/ports/clock.ts";
-import type { Codec } from "../raft/ports/codec.ts";
-import type { FileSystem } from "../raft/ports/file-system.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import type { OpenMemoryMeter } from "../raft/ports/memory.ts";
-import type { NatsSecurity } from "../raft/ports/nats.ts";
-import type { NatsClientConnection } from "../raft/ports/nats-connection.ts";
-import type { NatsLink } from "../raft/ports/nats-link.ts";
 import type { StateMachineFactory } from "../raft/ports/state-machine.ts";
 import type { Storage } from "../raft/ports/storage.ts";
-import type { ThreadMeter } from "../raft/ports/thread-meter.ts";
 import type { StepTracer, Viewer } from "../raft/ports/trace.ts";
 import type { HintSources } from "../raft/ports/transport.ts";
-import { realFileSystem } from "../storage/file-system.ts";
+import type { FileSystem } from "../storage/file-system.ts";
+import { realFileSystem } from "../storage/real-file-system.ts";
 import type { Store } from "../store/store.ts";
 import { createCodec } from "../wire/codec.ts";
+import type { Codec } from "../wire/codec-types.ts";
 import type { KeySource } from "../wire/signature.ts";
 import type { HandlerErrorListener } from "./handler-errors.ts";
 
@@ -105,9 +105,9 @@ export const environmentOver = (connection: NatsClientConnection): NodeEnvironme
   connect: async () => adoptNats(connection),
 });
 
-export type { Nats2Connection } from "../nats/login.ts";
 /** A connection that the application owns. The node uses the connection and leaves it open. */
-export type { NatsClientConnection as NatsConnection } from "../raft/ports/nats-connection.ts";
+export type { NatsClientConnection as NatsConnection } from "../nats/client-connection.ts";
+export type { Nats2Connection } from "../nats/login.ts";
 
 /** Internal size limits. The simulator and scenarios make them small, so that boundary cases occur often. */
 export interface NodeSizes {

@@ -3,6 +3,7 @@
  * and the node's probes both rest on it. It changes nothing.
  */
 
+import type { NatsLink } from "../nats/link.ts";
 import type { DelayMonitor } from "../operations/diagnostics/delays.ts";
 import { type DiskLagMonitor, knownCommitIndex } from "../operations/diagnostics/disk-lag.ts";
 import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
@@ -23,11 +24,10 @@ import { configurationIn, type ServerState } from "../raft/core/state.ts";
 import { type NodeId, sameMember } from "../raft/core/types.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { Clock, WallClock } from "../raft/ports/clock.ts";
-import type { FormationWait } from "../raft/ports/formation.ts";
 import type { MemoryUsage } from "../raft/ports/memory.ts";
-import type { NatsLink } from "../raft/ports/nats-link.ts";
 import type { StoreState } from "../store/state.ts";
 import type { Store } from "../store/store.ts";
+import type { FormationWait } from "../wire/formation-types.ts";
 import type { NatsClientListener } from "./server/client-listener.ts";
 import type { StoreCoordinator } from "./server/coordinator/coordinator.ts";
 

@@ -10,11 +10,11 @@ import type { Outcome, ProposalClient } from "../client/session/session-client.t
 import { GraftError, invalidOption, isGraftError } from "../errors.ts";
 import { adoptNats, connectNats, type NatsLink } from "../nats/connection.ts";
 import { securityFor } from "../nats/credentials.ts";
+import type { NatsAccess } from "../nats/security.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { NodeId } from "../raft/core/types.ts";
 import type { Consistency } from "../raft/ports/client-listener.ts";
 import type { Logger } from "../raft/ports/log.ts";
-import type { NatsAccess } from "../raft/ports/nats.ts";
 import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
 import type { NatsConnection } from "./environment.ts";
 

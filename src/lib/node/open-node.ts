@@ -5,6 +5,7 @@
  */
 
 import { GraftError, invalidOption } from "../errors.ts";
+import type { NatsLink } from "../nats/link.ts";
 import type { TransportLog } from "../nats/log.ts";
 import { BackupSource } from "../operations/backup/backup-source.ts";
 import type { Tracing } from "../operations/diagnostics/trace/tracing.ts";
@@ -27,12 +28,11 @@ import {
 } from "../raft/core/types.ts";
 import type { Driver } from "../raft/driver/driver.ts";
 import { supervised, withErrorCode } from "../raft/driver/driver-errors.ts";
-import type { FormationRequest } from "../raft/ports/formation.ts";
 import type { MembersHost } from "../raft/ports/members.ts";
-import type { NatsLink } from "../raft/ports/nats-link.ts";
 import type { Formation, Identity, Storage } from "../raft/ports/storage.ts";
 import { type FormationFile, openFormationFile } from "../storage/formation-file.ts";
 import { type FolderVerdict, writeVerdict } from "../storage/verdict-file.ts";
+import type { FormationRequest } from "../wire/formation-types.ts";
 import type { KeySource } from "../wire/signature.ts";
 import { assembleDriver, type NodeParts } from "./assemble-driver.ts";
 import { AbortableFormation } from "./bootstrap/abortable-formation.ts";

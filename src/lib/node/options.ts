@@ -8,6 +8,7 @@ import { checkFunction } from "../client/calls/arguments.ts";
 import { invalidOption, isRecord, shownValue } from "../errors.ts";
 import { hasEcho } from "../nats/clients.ts";
 import { warnOfUnknownNats } from "../nats/option-checks.ts";
+import type { NatsAccess, NatsSecurity } from "../nats/security.ts";
 import { NodeProbes, type Probes } from "../operations/probes/probes.ts";
 import { warnOfIgnored, warnOfUnknown } from "../platform/unknown-options.ts";
 import {
@@ -20,10 +21,9 @@ import {
   timingProblem,
   WAIT_MS_MAX,
 } from "../raft/core/types.ts";
-import type { FormationWait } from "../raft/ports/formation.ts";
 import { MEMORY_LIMIT_BYTES_MIN } from "../raft/ports/memory.ts";
-import type { NatsAccess, NatsSecurity } from "../raft/ports/nats.ts";
 import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
+import type { FormationWait } from "../wire/formation-types.ts";
 import { isName } from "../wire/names.ts";
 import { checkSignal } from "./arguments.ts";
 import type { RecordingSettings } from "./environment.ts";
@@ -33,7 +33,7 @@ import { absolutePaths, checkObjectOption, checkWhole, isFolder, isWhole, must }
 import { MODULE_ALLOWED, machineUrl } from "./state-machine-module.ts";
 import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
 
-export type { NatsAccess, NatsSecurity } from "../raft/ports/nats.ts";
+export type { NatsAccess, NatsSecurity } from "../nats/security.ts";
 
 /** The options of `startNode` for protocol `raft`. */
 export interface RaftNodeOptions {

@@ -26,9 +26,9 @@ import { type Configuration, type NodeId, type Term, WAIT_MS_MAX } from "../raft
 import type { StateHash } from "../raft/driver/apply/state-hash.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { Consistency } from "../raft/ports/client-listener.ts";
-import type { FormationRequest } from "../raft/ports/formation.ts";
 import { REMOVAL_TIMEOUT_MS } from "../raft/ports/members.ts";
 import type { Formation } from "../raft/ports/storage.ts";
+import type { FormationRequest } from "../wire/formation-types.ts";
 import { signalOf } from "./arguments.ts";
 import type { GraftNodeEvents } from "./compat/graft-node.ts";
 import type { LeadOptions, LeaseGuard, RunOptions, Work } from "./lease-guard.ts";

@@ -3,7 +3,7 @@
 import { hostNowMs, sleep } from "../platform/timers.ts";
 import { sameMember } from "../raft/core/types.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
-import type { FormationWait } from "../raft/ports/formation.ts";
+import type { FormationWait } from "../wire/formation-types.ts";
 
 const POLL_MS = 10;
 const CATCH_UP_POLL_MS = 50;

@@ -4,12 +4,12 @@
  */
 
 import { securityFor } from "../nats/credentials.ts";
+import type { NatsLink } from "../nats/link.ts";
 import type { TransportLog } from "../nats/log.ts";
 import { Sessions } from "../raft/driver/apply/sessions.ts";
 import { duplicateId } from "../raft/driver/driver-errors.ts";
 import { latestChunks } from "../raft/driver/snapshots/snapshot-manager.ts";
 import type { NamedStateMachine } from "../raft/ports/command-names.ts";
-import type { NatsLink } from "../raft/ports/nats-link.ts";
 import type { Storage } from "../raft/ports/storage.ts";
 import { openStorage } from "../storage/open-storage.ts";
 import type { LogState } from "../storage/record.ts";

@@ -3,7 +3,20 @@
  * runqueue", in ns). The meter measures the thread that opens it. On a system without that file, `read` returns null.
  */
 import { closeSync, openSync, readSync } from "node:fs";
-import type { ThreadMeter, ThreadUse } from "../raft/ports/thread-meter.ts";
+
+/** Measures how much CPU time a thread received and waited for, but not what the thread did with that time. */
+export interface ThreadMeter {
+  /** Returns the totals since the thread started, or null if the operating system does not report them. */
+  read(): ThreadUse | null;
+  close(): void;
+}
+
+export interface ThreadUse {
+  /** The time spent running on a CPU. */
+  readonly ranMs: number;
+  /** The time spent runnable but waiting for a CPU. */
+  readonly waitedMs: number;
+}
 
 const FILE = "/proc/thread-self/schedstat";
 const NS_PER_MS = 1e6;

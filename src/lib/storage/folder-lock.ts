@@ -21,7 +21,7 @@ import { connect, createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PRIVATE_FILE } from "../platform/permissions.ts";
-import type { FileLock } from "../raft/ports/file-system.ts";
+import type { FileLock } from "./file-system.ts";
 import { io } from "./io.ts";
 
 const TAKEOVERS_MAX = 3;

@@ -15,10 +15,10 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { isRecord } from "../errors.ts";
 import type { Member } from "../raft/core/types.ts";
-import type { FileSystem } from "../raft/ports/file-system.ts";
-import type { FormationProposal, FormationRecord } from "../raft/ports/formation.ts";
+import type { FormationProposal, FormationRecord } from "../wire/formation-types.ts";
 import { objectIn } from "../wire/json.ts";
 import { isNumber, isText, listOf, shaped } from "../wire/json-checks.ts";
+import type { FileSystem } from "./file-system.ts";
 import { readSmallFile, replaceSmallFile } from "./small-file.ts";
 import { logDamaged, onDisk, otherVersion, storageFailed } from "./storage-errors.ts";
 

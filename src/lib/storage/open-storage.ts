@@ -10,9 +10,9 @@
 import { join } from "node:path";
 import { GraftError, invalidOption, isGraftError } from "../errors.ts";
 import type { LogPosition } from "../raft/core/types.ts";
-import type { File, FileLock, FileSystem } from "../raft/ports/file-system.ts";
 import type { Identity } from "../raft/ports/storage.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
+import type { File, FileLock, FileSystem } from "./file-system.ts";
 import { NO_ENTRIES } from "./log-shape.ts";
 import { type LogState, NO_RECORDS } from "./record.ts";
 import { type FoundLog, recover } from "./recovery.ts";

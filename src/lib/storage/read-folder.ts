@@ -6,10 +6,10 @@
 import { join } from "node:path";
 import { GraftError, isGraftError } from "../errors.ts";
 import type { Configuration, LogPosition } from "../raft/core/types.ts";
-import type { File, FileSystem } from "../raft/ports/file-system.ts";
 import type { SnapshotStore } from "../raft/ports/snapshots.ts";
 import type { Recovered } from "../raft/ports/storage.ts";
 import { type MachineKind, markedKind } from "../store/machine/folder-marker.ts";
+import type { File, FileSystem } from "./file-system.ts";
 import { FORMATION_FILE, readFormationFile } from "./formation-file.ts";
 import { joinLogAndSnapshot } from "./open-storage.ts";
 import { recover } from "./recovery.ts";

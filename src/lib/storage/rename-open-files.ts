@@ -10,7 +10,7 @@
  * not open the file again.
  */
 import { codeOf } from "../errors.ts";
-import type { File, FileSystem } from "../raft/ports/file-system.ts";
+import type { File, FileSystem } from "./file-system.ts";
 
 const REFUSED_WHILE_OPEN = new Set(["EPERM", "EACCES", "EBUSY"]);
 

@@ -7,8 +7,8 @@
  */
 import { join } from "node:path";
 import { isGraftError } from "../errors.ts";
-import type { File, FileSystem } from "../raft/ports/file-system.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
+import type { File, FileSystem } from "./file-system.ts";
 import { NO_RECORDS } from "./record.ts";
 import { SEGMENT_HEADER_BYTES } from "./segment.ts";
 import { needingSpace } from "./storage-errors.ts";

@@ -1,6 +1,6 @@
 /** Reads and replaces the small files that a data folder holds beside its log and its snapshot. */
 import { join } from "node:path";
-import type { FileSystem } from "../raft/ports/file-system.ts";
+import type { FileSystem } from "./file-system.ts";
 import { readWhole, writeDurably } from "./segment-file.ts";
 
 export async function readSmallFile(fileSystem: FileSystem, path: string): Promise<Buffer> {

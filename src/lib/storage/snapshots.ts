@@ -35,10 +35,10 @@ import {
   type LogPosition,
   type SnapshotMeta,
 } from "../raft/core/types.ts";
-import type { File, FileSystem } from "../raft/ports/file-system.ts";
 import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../raft/ports/snapshots.ts";
 import { BLOCK_BYTES, BlockChecksums } from "./block-checksums.ts";
 import { readConfiguration, writeConfiguration } from "./entry-record.ts";
+import type { File, FileSystem } from "./file-system.ts";
 import { readPosition, writePosition } from "./record.ts";
 import { logDamaged, needingSpace, onDisk, otherVersion } from "./storage-errors.ts";
 

@@ -12,7 +12,7 @@
  */
 import { join } from "node:path";
 import { isGraftError } from "../errors.ts";
-import type { FileSystem } from "../raft/ports/file-system.ts";
+import type { FileSystem } from "./file-system.ts";
 import { chunkOfAtLeast, createSegment, FILL_BYTES_MAX, type SegmentFile, segmentName } from "./segment-file.ts";
 
 /** A snapshot after 64 MiB of entries frees this many segments. */

@@ -4,7 +4,7 @@
  * node has promised nothing.
  */
 import { join } from "node:path";
-import type { FileSystem } from "../raft/ports/file-system.ts";
+import type { FileSystem } from "./file-system.ts";
 import { FORMATION_FILE } from "./formation-file.ts";
 import type { FoundLog } from "./recovery.ts";
 import { isSegmentName } from "./segment-file.ts";

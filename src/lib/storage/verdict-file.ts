@@ -10,10 +10,10 @@
  */
 import { join } from "node:path";
 import { GraftError } from "../errors.ts";
-import type { FileSystem } from "../raft/ports/file-system.ts";
 import type { Identity } from "../raft/ports/storage.ts";
 import { objectIn } from "../wire/json.ts";
 import { isText, oneOf, shaped } from "../wire/json-checks.ts";
+import type { FileSystem } from "./file-system.ts";
 import { readSmallFile, replaceSmallFile } from "./small-file.ts";
 
 export const VERDICT_FILE = "superseded.json";

@@ -28,9 +28,9 @@
 import { type GraftError, isGraftError } from "../errors.ts";
 import { queueMicrotask } from "../platform/timers.ts";
 import type { LogPosition } from "../raft/core/types.ts";
-import type { FileLock } from "../raft/ports/file-system.ts";
 import type { Recovered, Storage, StorageBatch } from "../raft/ports/storage.ts";
 import { BatchBuffer } from "./batch-buffer.ts";
+import type { FileLock } from "./file-system.ts";
 import { FORMATION_FILE } from "./formation-file.ts";
 import { LogShape, NO_ENTRIES, oldestNeeded, spansAfterAppend } from "./log-shape.ts";
 import { applyBatch, type BatchRecords, type LogState } from "./record.ts";

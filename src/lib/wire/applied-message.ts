@@ -10,7 +10,7 @@
  * be compact.
  */
 import type { AppliedMessage } from "../raft/ports/applied.ts";
-import type { DecodeProblem } from "../raft/ports/codec.ts";
+import type { DecodeProblem } from "./codec-types.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { envelopeOf } from "./frame.ts";
 import { objectIn } from "./json.ts";

@@ -14,7 +14,7 @@ import type {
   VoteResponse,
 } from "../raft/core/message.ts";
 import type { Term } from "../raft/core/types.ts";
-import type { DecodeProblem } from "../raft/ports/codec.ts";
+import type { DecodeProblem } from "./codec-types.ts";
 import { configurationFrom, wireConfiguration } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { entriesFrom, wireEntries } from "./entries.ts";

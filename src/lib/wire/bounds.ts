@@ -11,7 +11,7 @@
  * list is counted across all occurrences of its parent field, because a decoder merges them.
  */
 import { FEATURE_LEVEL_MAX } from "../raft/core/types.ts";
-import type { DecodeProblem } from "../raft/ports/codec.ts";
+import type { DecodeProblem } from "./codec-types.ts";
 import { type Bound, COUNTERS, ENTRIES, ENVELOPE, FIRST_MEMBERS, type Shape } from "./shapes.ts";
 
 /** The version of formation messages, and of frames that need no more than feature level 1. */

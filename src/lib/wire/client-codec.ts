@@ -8,9 +8,9 @@
 import { types } from "node:util";
 import { invalidOption, tooLarge } from "../errors.ts";
 import type { ClientErrorCode, ClientRequest, ClientResponse } from "../raft/ports/client-listener.ts";
-import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { boundsProblem } from "./bounds.ts";
 import { requestEncoder, responseDecoder } from "./client-schema.ts";
+import type { DecodeProblem } from "./codec-types.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { isName } from "./names.ts";
 import { ClientProposal, type ProposalHooks } from "./proposal.ts";

@@ -10,9 +10,9 @@
  */
 import type { Message } from "../raft/core/message.ts";
 import { type Member, sameMember } from "../raft/core/types.ts";
-import type { Codec, DecodedFrame, DecodeProblem, Frame } from "../raft/ports/codec.ts";
 import { bodyFromWire, putBody } from "./bodies.ts";
 import { envelopeProblem, isKnownVersion, PROTOCOL_VERSION } from "./bounds.ts";
+import type { Codec, DecodedFrame, DecodeProblem, Frame } from "./codec-types.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { envelopeOf, FRAME_BYTES_MAX } from "./frame.ts";
 import { checkedName, isName } from "./names.ts";

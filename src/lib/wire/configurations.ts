@@ -5,7 +5,7 @@
  * both a voter and a learner. All ids and incarnations are valid names.
  */
 import { type Configuration, FEATURE_LEVEL_MAX, type Member } from "../raft/core/types.ts";
-import type { DecodeProblem } from "../raft/ports/codec.ts";
+import type { DecodeProblem } from "./codec-types.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { checkedName, isName } from "./names.ts";
 import type { WireConfiguration, WireMember } from "./schema.ts";

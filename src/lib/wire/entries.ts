@@ -8,7 +8,7 @@
 import type { Entry } from "../raft/core/entry.ts";
 import type { LogPosition, Term } from "../raft/core/types.ts";
 import { copyEntry } from "../raft/driver/apply/entry-pages.ts";
-import type { DecodeProblem } from "../raft/ports/codec.ts";
+import type { DecodeProblem } from "./codec-types.ts";
 import { configurationFrom, wireConfiguration } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { bytesFrom } from "./protobuf.ts";

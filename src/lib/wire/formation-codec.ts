@@ -6,11 +6,11 @@
  * the input. A proposal must name distinct members, including its sender. No node may be both a voter and a learner.
  */
 import type { Member } from "../raft/core/types.ts";
-import type { DecodeProblem } from "../raft/ports/codec.ts";
-import type { FormationBody, FormationMessage, FormationProposal, FormedBody } from "../raft/ports/formation.ts";
 import { boundsProblem, PROTOCOL_VERSION } from "./bounds.ts";
+import type { DecodeProblem } from "./codec-types.ts";
 import { membersFrom, wireMembers } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";
+import type { FormationBody, FormationMessage, FormationProposal, FormedBody } from "./formation-types.ts";
 import { envelopeOf } from "./frame.ts";
 import { checkedName, isName } from "./names.ts";
 import { tryDecode } from "./protobuf.ts";

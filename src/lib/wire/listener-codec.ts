@@ -13,7 +13,6 @@ import {
   type Target,
   WINDOW_MAX,
 } from "../raft/ports/client-listener.ts";
-import type { DecodeProblem } from "../raft/ports/codec.ts";
 import { boundsProblem } from "./bounds.ts";
 import type { BatchAnswer } from "./client-batches.ts";
 import {
@@ -23,6 +22,7 @@ import {
   createCallerCodec,
   RESPONSE_BYTES_MAX,
 } from "./client-codec.ts";
+import type { DecodeProblem } from "./codec-types.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { bytesFrom, copyOf, tryDecode, writerFor } from "./protobuf.ts";
 import {

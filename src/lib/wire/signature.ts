@@ -5,7 +5,7 @@
  * accepted, so keys can be rotated one node at a time.
  */
 import { createHmac, timingSafeEqual } from "node:crypto";
-import type { DecodeProblem } from "../raft/ports/codec.ts";
+import type { DecodeProblem } from "./codec-types.ts";
 import { TAG_BYTES } from "./frame.ts";
 
 /** Called for each frame, so that the keys can change at run time. With an empty list, frames are not signed. */

@@ -3,7 +3,7 @@ import { hostname } from "node:os";
 import { expect, test } from "vitest";
 import { type ConnectOptions, connectWith } from "../../../src/lib/client/connect.ts";
 import { type GraftOverDeps, graftOver } from "../../../src/lib/client/graft.ts";
-import type { NatsClientConnection } from "../../../src/lib/raft/ports/nats-connection.ts";
+import type { NatsClientConnection } from "../../../src/lib/nats/client-connection.ts";
 
 const connection: NatsClientConnection = {
   publish() {},

@@ -8,8 +8,8 @@ import { cutLink } from "../../../src/lab/simulator/environment/link-conditions.
 import { CLUSTER_NAME, ScenarioEnvironment } from "../../../src/lab/simulator/scenario/environment.ts";
 import type { LockOptions } from "../../../src/lib/client/claims/lock-arguments.ts";
 import { type GraftOverDeps, graftOver } from "../../../src/lib/client/graft.ts";
+import type { NatsLink } from "../../../src/lib/nats/link.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
-import type { NatsLink } from "../../../src/lib/raft/ports/nats-link.ts";
 
 export const TTL_MS = 2000;
 

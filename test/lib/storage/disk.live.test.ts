@@ -9,8 +9,8 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { build } from "esbuild";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { realFileSystem } from "../../../src/lib/storage/file-system.ts";
 import { lockBySocketFile, lockFromWithin, socketFileOf } from "../../../src/lib/storage/folder-lock.ts";
+import { realFileSystem } from "../../../src/lib/storage/real-file-system.ts";
 import { append, formation, NOTHING, open, refusal, reopen, vote } from "./support.ts";
 
 let scratch: string;

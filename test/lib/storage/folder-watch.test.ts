@@ -2,10 +2,10 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/file-system.ts";
 import { FORMATION_FILE, openFormationFile } from "../../../src/lib/storage/formation-file.ts";
 import { io } from "../../../src/lib/storage/io.ts";
 import type { FileStatus, Io } from "../../../src/lib/storage/io-calls.ts";
+import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/real-file-system.ts";
 import { skipOnWindows } from "../../support/platform.ts";
 import { scratchFolder } from "./scratch.ts";
 import { append, commands, formation, INCARNATION, NOTHING, open, takeSnapshot, write } from "./support.ts";

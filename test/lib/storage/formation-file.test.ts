@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Choose, MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
-import type { FormationRecord } from "../../../src/lib/raft/ports/formation.ts";
 import { FORMATION_FILE, openFormationFile } from "../../../src/lib/storage/formation-file.ts";
+import type { FormationRecord } from "../../../src/lib/wire/formation-types.ts";
 import { FOLDER, INCARNATION, member, open } from "./support.ts";
 
 const proposal = (clusterId: string) => ({

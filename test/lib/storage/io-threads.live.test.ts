@@ -6,9 +6,9 @@ import { fileURLToPath } from "node:url";
 import { Worker } from "node:worker_threads";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
-import { DiskFileSystem } from "../../../src/lib/storage/file-system.ts";
 import { poolIo } from "../../../src/lib/storage/io-pool.ts";
 import { IoThreads } from "../../../src/lib/storage/io-threads.ts";
+import { DiskFileSystem } from "../../../src/lib/storage/real-file-system.ts";
 import { blockOnFifo, hasFifos } from "./fifo.ts";
 import { scratchFolder } from "./scratch.ts";
 

@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { crc32 } from "node:zlib";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
-import type { FileSystem } from "../../../src/lib/raft/ports/file-system.ts";
 import { BLOCK_BYTES } from "../../../src/lib/storage/block-checksums.ts";
-import { realFileSystem } from "../../../src/lib/storage/file-system.ts";
+import type { FileSystem } from "../../../src/lib/storage/file-system.ts";
 import { readFolder } from "../../../src/lib/storage/read-folder.ts";
+import { realFileSystem } from "../../../src/lib/storage/real-file-system.ts";
 import { append, commands, FOLDER, formation, open, refusal, write } from "./support.ts";
 
 const DATA = randomBytes(3 * BLOCK_BYTES + 100);

@@ -1,7 +1,7 @@
 /** The size of the writes that create a spare segment. On a slow disk, their number is how long that takes. */
 import { expect, test, vi } from "vitest";
-import { DiskFileSystem } from "../../../src/lib/storage/file-system.ts";
 import { io } from "../../../src/lib/storage/io.ts";
+import { DiskFileSystem } from "../../../src/lib/storage/real-file-system.ts";
 import { scratchFolder } from "./scratch.ts";
 import { append, commands, formation, NOTHING, open, write } from "./support.ts";
 

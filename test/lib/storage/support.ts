@@ -6,8 +6,8 @@ import type { Choose } from "../../../src/lab/simulator/environment/memory/memor
 import { isGraftError } from "../../../src/lib/errors.ts";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import { configurationOfVoters, type LogPosition } from "../../../src/lib/raft/core/types.ts";
-import type { FileSystem } from "../../../src/lib/raft/ports/file-system.ts";
 import type { Formation, Recovered, Storage, StorageBatch } from "../../../src/lib/raft/ports/storage.ts";
+import type { FileSystem } from "../../../src/lib/storage/file-system.ts";
 import { openStorage, type StorageOptions } from "../../../src/lib/storage/open-storage.ts";
 import { BATCH_HEADER_BYTES, type BatchPlace, finishBatch, zerosAfter } from "../../../src/lib/storage/segment.ts";
 import type { Wal } from "../../../src/lib/storage/wal.ts";

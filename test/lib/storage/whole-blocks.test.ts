@@ -2,8 +2,8 @@
  * The kernel reads a block from the disk before it overwrites a part of it, and the thread that writes waits for that.
  */
 import { expect, test, vi } from "vitest";
-import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/file-system.ts";
 import { io } from "../../../src/lib/storage/io.ts";
+import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/real-file-system.ts";
 import { scratchFolder } from "./scratch.ts";
 import { append, commands, formation, NOTHING, open, write } from "./support.ts";
 

@@ -6,10 +6,10 @@ import { readdirSync, statSync } from "node:fs";
 import { expect, test } from "vitest";
 import { openElectionFolder } from "../../../src/lib/node/compat/data-folder.ts";
 import { saveInFolder } from "../../../src/lib/operations/diagnostics/recorder/recording-file.ts";
-import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/file-system.ts";
 import { openFormationFile } from "../../../src/lib/storage/formation-file.ts";
 import { io } from "../../../src/lib/storage/io.ts";
 import type { Io } from "../../../src/lib/storage/io-calls.ts";
+import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/real-file-system.ts";
 import { scratchFolder } from "./scratch.ts";
 import { append, commands, formation, INCARNATION, NOTHING, open, takeSnapshot, write } from "./support.ts";
 

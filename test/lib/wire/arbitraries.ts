@@ -4,7 +4,7 @@ import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import type { Body } from "../../../src/lib/raft/core/message.ts";
 import type { Configuration, Member } from "../../../src/lib/raft/core/types.ts";
 import type { ClientErrorCode, ClientRequest, ClientResponse } from "../../../src/lib/raft/ports/client-listener.ts";
-import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
+import type { Frame } from "../../../src/lib/wire/codec-types.ts";
 
 const NAME_CHARACTERS = [..."ABCXYZabcxyz0123456789_-"];
 

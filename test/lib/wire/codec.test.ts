@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Body } from "../../../src/lib/raft/core/message.ts";
-import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
+import type { Frame } from "../../../src/lib/wire/codec-types.ts";
 import { termAndBody as anySaid, frame, name } from "./arbitraries.ts";
 import { bytesField, FIELD, frameBytes, head, textField, varint, varintField } from "./bytes.ts";
 

@@ -1,8 +1,8 @@
 /** The encoding of the messages that nodes exchange while they form a cluster. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { FormationBody, FormationMessage } from "../../../src/lib/raft/ports/formation.ts";
 import { createFormationCodec, FORMATION_BYTES_MAX } from "../../../src/lib/wire/formation-codec.ts";
+import type { FormationBody, FormationMessage } from "../../../src/lib/wire/formation-types.ts";
 import { noKeys } from "../../../src/lib/wire/signature.ts";
 import { count, name } from "./arbitraries.ts";
 

@@ -2,8 +2,8 @@
 import { createHmac, randomBytes } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Frame } from "../../../src/lib/raft/ports/codec.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
+import type { Frame } from "../../../src/lib/wire/codec-types.ts";
 import { TAG_BYTES } from "../../../src/lib/wire/frame.ts";
 
 const from = { id: "n1", incarnation: "i1" };

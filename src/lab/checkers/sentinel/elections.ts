@@ -9,7 +9,7 @@
  */
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { Member, Term } from "../../../lib/raft/core/types.ts";
-import type { Frame } from "../../../lib/raft/ports/codec.ts";
+import type { Frame } from "../../../lib/wire/codec-types.ts";
 import type { ViolationLog } from "./invariants.ts";
 
 const TERMS_KEPT = 1024;

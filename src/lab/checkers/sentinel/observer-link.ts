@@ -8,6 +8,7 @@
 
 import { connectNats } from "../../../lib/nats/connection.ts";
 import { natsRefused, natsUnreachable } from "../../../lib/nats/errors.ts";
+import type { LinkFrame } from "../../../lib/nats/link.ts";
 import { noLog } from "../../../lib/nats/log.ts";
 import type { NatsOptions } from "../../../lib/nats/options.ts";
 import { appliedSender, parseSubject, subscriptionToAllFrom } from "../../../lib/nats/subjects.ts";
@@ -17,10 +18,9 @@ import type { ElectionMessage } from "../../../lib/node/compat/ports.ts";
 import { openClusterKeys } from "../../../lib/node/transport/cluster-keys.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";
 import type { AppliedMessage } from "../../../lib/raft/ports/applied.ts";
-import type { Codec, Frame } from "../../../lib/raft/ports/codec.ts";
-import type { LinkFrame } from "../../../lib/raft/ports/nats-link.ts";
 import { decodeAppliedMessage } from "../../../lib/wire/applied-message.ts";
 import { createCodec } from "../../../lib/wire/codec.ts";
+import type { Codec, Frame } from "../../../lib/wire/codec-types.ts";
 import { type KeySource, noKeys } from "../../../lib/wire/signature.ts";
 
 export interface RaftHandlers {

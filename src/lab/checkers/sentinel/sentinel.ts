@@ -6,7 +6,7 @@
  */
 import type { Index, Term } from "../../../lib/raft/core/types.ts";
 import type { AppliedMessage } from "../../../lib/raft/ports/applied.ts";
-import type { Frame } from "../../../lib/raft/ports/codec.ts";
+import type { Frame } from "../../../lib/wire/codec-types.ts";
 import { AppliedEntries } from "./applied.ts";
 import { Commitments } from "./commitments.ts";
 import { Elections } from "./elections.ts";

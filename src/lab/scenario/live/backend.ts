@@ -6,8 +6,8 @@
  * The cluster option `network` is ignored here, because latencies are real.
  */
 import { randomBytes } from "node:crypto";
+import type { NatsAccess } from "../../../lib/nats/security.ts";
 import type { NodeSizes } from "../../../lib/node/environment.ts";
-import type { NatsAccess } from "../../../lib/raft/ports/nats.ts";
 import { KvHistory } from "../../checkers/history.ts";
 import { linearizabilityViolation } from "../../checkers/linearizability.ts";
 import { type SentinelWatch, watchCluster } from "../../checkers/sentinel/watch.ts";

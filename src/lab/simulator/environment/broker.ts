@@ -10,7 +10,7 @@
  * The broker knows the source and destination host of each frame, so that links can be cut individually, as between the
  * servers of a NATS cluster.
  */
-import type { LinkFrame } from "../../../lib/raft/ports/nats-link.ts";
+import type { LinkFrame } from "../../../lib/nats/link.ts";
 import type { Rng } from "../../rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";

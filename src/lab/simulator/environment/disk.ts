@@ -4,7 +4,7 @@
  * A sync takes effect only when it completes, so a crash before then finds the data missing or partly written. A sync
  * never completes for a dead process.
  */
-import type { File, FileLock, FileSystem, OpenMode } from "../../../lib/raft/ports/file-system.ts";
+import type { File, FileLock, FileSystem, OpenMode } from "../../../lib/storage/file-system.ts";
 import type { SlowLine } from "../../faults/slow-line.ts";
 import type { Rng } from "../../rng.ts";
 import type { Host } from "./host.ts";

@@ -6,7 +6,7 @@
  * connection that is merely clogged, frames arrive late and in one burst. Once the client has noticed a loss, it sends
  * nothing until it has reconnected and subscribed again.
  */
-import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../lib/raft/ports/nats-link.ts";
+import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../../lib/nats/link.ts";
 import type { Rng } from "../../rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";

@@ -13,10 +13,10 @@ import { FEATURE_LEVEL_MAX, type Member, type Preferences, sameMember } from "..
 import type { Driver } from "../../../lib/raft/driver/driver.ts";
 import type { Announcement } from "../../../lib/raft/driver/driver-deps.ts";
 import type { ClientRequest, Consistency, Respond } from "../../../lib/raft/ports/client-listener.ts";
-import type { FormationWait } from "../../../lib/raft/ports/formation.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import type { StateMachineFactory } from "../../../lib/raft/ports/state-machine.ts";
 import type { Formation } from "../../../lib/raft/ports/storage.ts";
+import type { FormationWait } from "../../../lib/wire/formation-types.ts";
 import type { Rng } from "../../rng.ts";
 import type { Checkers } from "./checkers.ts";
 import type { DiskState } from "./disk.ts";

@@ -6,13 +6,13 @@
 
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { LogPosition, Member } from "../../../lib/raft/core/types.ts";
-import type { Codec } from "../../../lib/raft/ports/codec.ts";
 import type { SnapshotStore } from "../../../lib/raft/ports/snapshots.ts";
 import type { StateMachine } from "../../../lib/raft/ports/state-machine.ts";
 import type { Storage, StorageBatch } from "../../../lib/raft/ports/storage.ts";
 import type { StoreBacklog } from "../../../lib/raft/ports/store.ts";
 import { SLICE_STEPS } from "../../../lib/store/backlog.ts";
 import { Store } from "../../../lib/store/store.ts";
+import type { Codec } from "../../../lib/wire/codec-types.ts";
 import type { Checkers, CommandKind } from "./checkers.ts";
 import type { Host } from "./host.ts";
 

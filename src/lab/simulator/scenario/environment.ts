@@ -7,7 +7,7 @@ import { termAt } from "../../../lib/raft/core/log.ts";
 import { BATCH_ENTRIES_MAX, TRAILING_ENTRIES } from "../../../lib/raft/core/state.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../../lib/raft/core/types.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../../../lib/raft/driver/snapshots/snapshot-manager.ts";
-import type { FormationWait } from "../../../lib/raft/ports/formation.ts";
+import type { FormationWait } from "../../../lib/wire/formation-types.ts";
 import { KvHistory } from "../../checkers/history.ts";
 import { Rng } from "../../rng.ts";
 import type { ClusterView, GrantedVote, ScenarioNode } from "../../scenario/backend.ts";

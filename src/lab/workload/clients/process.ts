@@ -1,8 +1,9 @@
 /**
  * The process of a client, as a backend provides it: a clock and a connection to NATS, and the faults that hit them.
  */
+
+import type { NatsLink } from "../../../lib/nats/link.ts";
 import type { Clock } from "../../../lib/raft/ports/clock.ts";
-import type { NatsLink } from "../../../lib/raft/ports/nats-link.ts";
 
 export interface ScenarioProcess {
   readonly cluster: string;

@@ -5,6 +5,7 @@
 
 import { invalidOption } from "../../errors.ts";
 import { connectNats, type NatsOptions } from "../../nats/connection.ts";
+import type { NatsLink } from "../../nats/link.ts";
 import { NATS_ACCESS_OPTIONS } from "../../nats/option-checks.ts";
 import { proposals, reads } from "../../nats/subjects.ts";
 import { realClock } from "../../platform/real-clock.ts";
@@ -12,7 +13,6 @@ import { emitWarning } from "../../platform/stderr.ts";
 import { warnOfIgnored } from "../../platform/unknown-options.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { REMOVAL_TIMEOUT_MS } from "../../raft/ports/members.ts";
-import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { isClientResponse } from "../../wire/client-batches.ts";
 import { createCallerCodec } from "../../wire/client-codec.ts";

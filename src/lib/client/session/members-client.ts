@@ -8,6 +8,7 @@
 
 import { clientClosed, GraftError, invalidOption } from "../../errors.ts";
 import { natsRefused } from "../../nats/errors.ts";
+import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { members } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { namingCluster } from "../../platform/timeouts.ts";
@@ -15,7 +16,6 @@ import { hostNowMs, setTimeout } from "../../platform/timers.ts";
 import { withResolvers } from "../../platform/with-resolvers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { MembersReport, MembersRequest } from "../../raft/ports/members.ts";
-import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
 import {
   answerFrom,
   encodeMembersMessage,

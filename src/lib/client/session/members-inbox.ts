@@ -4,10 +4,11 @@
  * allow that inbox. A change of members is never sent twice, so a harmless status request tests the inbox first. A
  * connection that has its own inbox prefix keeps that prefix, and needs no test.
  */
+
+import type { NatsLink } from "../../nats/link.ts";
 import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { withResolvers } from "../../platform/with-resolvers.ts";
-import type { NatsLink } from "../../raft/ports/nats-link.ts";
 
 export class MembersInbox {
   readonly #link: NatsLink;

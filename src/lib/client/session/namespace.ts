@@ -1,7 +1,7 @@
 /** The checks, inboxes and errors of a client whose namespace is not `default`. */
 import { type GraftError, invalidOption } from "../../errors.ts";
+import type { NatsLink } from "../../nats/link.ts";
 import { isNamespaceInbox, namespaceInboxes } from "../../nats/subjects.ts";
-import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { isName } from "../../wire/names.ts";
 

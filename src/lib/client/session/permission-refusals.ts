@@ -5,8 +5,8 @@
  */
 
 import type { GraftError } from "../../errors.ts";
+import { RETRY_WAIT_MS } from "../../nats/link.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
-import { RETRY_WAIT_MS } from "../../raft/ports/nats-link.ts";
 
 export class PermissionRefusals {
   readonly #clock: Clock;

@@ -9,8 +9,8 @@
  * lapsed because its renewals got no answer.
  */
 import { GraftError } from "../../errors.ts";
+import type { NatsLink } from "../../nats/link.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
-import type { NatsLink } from "../../raft/ports/nats-link.ts";
 
 /**
  * How long attempts must fail before the cluster counts as having no leader. It outlasts an election, which takes about

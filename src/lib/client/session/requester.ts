@@ -23,10 +23,10 @@
 import type { GraftError } from "../../errors.ts";
 import { tooLarge } from "../../errors.ts";
 import { natsRefused, refusedInNamespace } from "../../nats/errors.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { directSubject, eventSender, reads, subscriptionToEvents, whoListens } from "../../nats/subjects.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
 import { LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";

@@ -12,6 +12,8 @@ import type { Member } from "../../raft/core/types.ts";
 import { supervised } from "../../raft/driver/driver-errors.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { DepartureHost } from "../../raft/ports/departure-host.ts";
+import type { Logger } from "../../raft/ports/log.ts";
+import type { Formation } from "../../raft/ports/storage.ts";
 import type {
   FormationMessage,
   FormationRequest,
@@ -19,9 +21,7 @@ import type {
   FormationTransport,
   FormationWait,
   FormedBody,
-} from "../../raft/ports/formation.ts";
-import type { Logger } from "../../raft/ports/log.ts";
-import type { Formation } from "../../raft/ports/storage.ts";
+} from "../../wire/formation-types.ts";
 import { Departures } from "./departures.ts";
 import {
   type CommittedMembership,

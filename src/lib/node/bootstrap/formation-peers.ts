@@ -3,7 +3,7 @@
  * a message of any age shows that a cluster exists or may exist.
  */
 import { type Index, type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
-import type { FormationMessage, FormationProposal, FormationWait, FormedBody } from "../../raft/ports/formation.ts";
+import type { FormationMessage, FormationProposal, FormationWait, FormedBody } from "../../wire/formation-types.ts";
 
 /** The interval between the status messages of a node that is not in a cluster yet. */
 export const ANNOUNCE_PERIOD_MS = 250;

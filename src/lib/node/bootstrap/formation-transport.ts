@@ -8,14 +8,14 @@
 
 import type { GraftError } from "../../errors.ts";
 import { natsRefused, natsUnreachable } from "../../nats/errors.ts";
+import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { formationSender, formationSubject, subscriptionToFormation } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
-import type { FormationMessage, FormationTransport } from "../../raft/ports/formation.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import { createFormationCodec, type FormationCodec } from "../../wire/formation-codec.ts";
+import type { FormationMessage, FormationTransport } from "../../wire/formation-types.ts";
 import type { KeySource } from "../../wire/signature.ts";
 
 export interface FormationTransportOptions {

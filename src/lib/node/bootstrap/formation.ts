@@ -37,6 +37,7 @@ import {
   type Member,
   sameMember,
 } from "../../raft/core/types.ts";
+import type { Formation } from "../../raft/ports/storage.ts";
 import type {
   FormationAim,
   FormationBody,
@@ -44,8 +45,7 @@ import type {
   FormationProposal,
   FormationRecord,
   FormationWait,
-} from "../../raft/ports/formation.ts";
-import type { Formation } from "../../raft/ports/storage.ts";
+} from "../../wire/formation-types.ts";
 import {
   ANNOUNCE_PERIOD_MS,
   byId,

@@ -11,8 +11,8 @@
 import { withResolvers } from "../../platform/with-resolvers.ts";
 import type { Member } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
-import type { FormationBody, FormationMessage, FormationTransport } from "../../raft/ports/formation.ts";
 import type { Formation } from "../../raft/ports/storage.ts";
+import type { FormationBody, FormationMessage, FormationTransport } from "../../wire/formation-types.ts";
 import { clusterExists, namesOf } from "./formation-driver.ts";
 import { ANNOUNCE_PERIOD_MS } from "./formation-peers.ts";
 

@@ -19,17 +19,17 @@
  */
 
 import { GraftError } from "../../errors.ts";
+import type { NatsLink } from "../../nats/link.ts";
 import { noLog } from "../../nats/log.ts";
 import { hasNoResponders } from "../../nats/no-responders.ts";
 import { formationSubject } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import type { Member, NodeId, Term, Timing } from "../../raft/core/types.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
-import type { FormationMessage, FormationTransport } from "../../raft/ports/formation.ts";
 import type { Logger } from "../../raft/ports/log.ts";
-import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import { type FolderVerdict, verdictError } from "../../storage/verdict-file.ts";
 import { createFormationCodec } from "../../wire/formation-codec.ts";
+import type { FormationMessage, FormationTransport } from "../../wire/formation-types.ts";
 import type { KeySource } from "../../wire/signature.ts";
 import { clusterExists } from "./formation-driver.ts";
 import { ANNOUNCE_PERIOD_MS } from "./formation-peers.ts";

@@ -15,7 +15,7 @@
 import { join } from "node:path";
 import { codeOf, GraftError, isGraftError, reasonOf } from "../../errors.ts";
 import type { NodeId } from "../../raft/core/types.ts";
-import type { File, FileLock, FileSystem } from "../../raft/ports/file-system.ts";
+import type { File, FileLock, FileSystem } from "../../storage/file-system.ts";
 import { fileError, folderUnreadable } from "../../storage/storage-errors.ts";
 import type { Ballot, BallotStore } from "./ports.ts";
 import { decodeBallot, encodeBallot } from "./state-file.ts";

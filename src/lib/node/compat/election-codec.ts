@@ -9,8 +9,8 @@
  * available. Go nodes accept any term up to 2^64 - 1, and our nodes do not follow them beyond the limit.
  */
 import type { Term } from "../../raft/core/types.ts";
-import type { DecodeProblem } from "../../raft/ports/codec.ts";
 import { boundsProblem } from "../../wire/bounds.ts";
+import type { DecodeProblem } from "../../wire/codec-types.ts";
 import { checkedCount, isCount } from "../../wire/counts.ts";
 import { checkedName, isName } from "../../wire/names.ts";
 import { bytesFrom, copyOf } from "../../wire/protobuf.ts";

@@ -13,12 +13,12 @@
 
 import type { GraftError } from "../../errors.ts";
 import { natsRefused, natsUnreachable } from "../../nats/errors.ts";
+import type { LinkFrame, NatsLink } from "../../nats/link.ts";
+import { RETRY_WAIT_MS } from "../../nats/link.ts";
 import { within } from "../../platform/deadline.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../../raft/ports/clock.ts";
-import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
-import { RETRY_WAIT_MS } from "../../raft/ports/nats-link.ts";
 import { decodeElection, encodeElection, lastTermAt } from "./election-codec.ts";
 import { heartbeats, isVoteResponses, voteRequests, voteResponses } from "./election-subjects.ts";
 import type { ElectionCounters, ElectionHandlers, ElectionMessage, ElectionTransport } from "./ports.ts";

@@ -12,6 +12,7 @@ import { adoptNats, connectNats } from "../../nats/connection.ts";
 import { securityFor } from "../../nats/credentials.ts";
 import { checkNatsOption, warnOfUnknownNats } from "../../nats/option-checks.ts";
 import type { NatsOptions } from "../../nats/options.ts";
+import type { NatsSecurity } from "../../nats/security.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../platform/listeners.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import { emitWarning } from "../../platform/stderr.ts";
@@ -26,9 +27,8 @@ import {
   timingProblem,
 } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
-import type { FileSystem } from "../../raft/ports/file-system.ts";
-import type { NatsSecurity } from "../../raft/ports/nats.ts";
-import { realFileSystem } from "../../storage/file-system.ts";
+import type { FileSystem } from "../../storage/file-system.ts";
+import { realFileSystem } from "../../storage/real-file-system.ts";
 import { isGoCluster, isName } from "../../wire/names.ts";
 import type { NatsConnection } from "../environment.ts";
 import { type ElectionFolder, openElectionFolder } from "./data-folder.ts";

@@ -21,8 +21,8 @@ import { checkOptionNames } from "../../platform/unknown-options.ts";
 import { CheckedStateMachine } from "../../raft/driver/apply/checked-state-machine.ts";
 import { Sessions } from "../../raft/driver/apply/sessions.ts";
 import { latestChunks } from "../../raft/driver/snapshots/snapshot-manager.ts";
-import type { FileSystem } from "../../raft/ports/file-system.ts";
 import type { StateMachine } from "../../raft/ports/state-machine.ts";
+import type { FileSystem } from "../../storage/file-system.ts";
 import { takeLock } from "../../storage/open-storage.ts";
 import { type FolderContents, readFolder } from "../../storage/read-folder.ts";
 import {

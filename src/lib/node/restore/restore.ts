@@ -16,7 +16,7 @@ import { type BackupReader, openBackup } from "../../operations/backup/backup-re
 import { nearestExisting } from "../../platform/file-owner.ts";
 import type { InputSource } from "../../platform/input.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
-import type { FileLock, FileSystem } from "../../raft/ports/file-system.ts";
+import type { FileLock, FileSystem } from "../../storage/file-system.ts";
 import { takeLock } from "../../storage/open-storage.ts";
 import { readFolder } from "../../storage/read-folder.ts";
 import { finishedName, refuseUnfinished, UNFINISHED_RESTORE } from "../../storage/restore-marker.ts";

@@ -23,6 +23,7 @@
  * Clients are served by fair queuing (`flow/`).
  */
 
+import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { noLog, type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import {
   ANY_NAMESPACE,
@@ -36,6 +37,7 @@ import {
   reads,
   whoListens,
 } from "../../nats/subjects.ts";
+import type { ClientLoad, ClientUse } from "../../operations/client-load.ts";
 import { freeIfLarge } from "../../platform/large-buffers.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import {
@@ -49,13 +51,11 @@ import {
   type OnRequest,
   type Respond,
 } from "../../raft/ports/client-listener.ts";
-import type { ClientLoad, ClientUse } from "../../raft/ports/client-load.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
-import type { DecodeProblem } from "../../raft/ports/codec.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { canonicalRequest } from "../../wire/canonical-request.ts";
 import { COMMAND_BYTES_MAX, RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";
+import type { DecodeProblem } from "../../wire/codec-types.ts";
 import {
   batchFrom,
   type ClientCodec,

@@ -6,11 +6,11 @@
  * logs that.
  */
 
+import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { mayReplyTo, members } from "../../nats/subjects.ts";
 import type { ClientListener, OnRequest } from "../../raft/ports/client-listener.ts";
 import type { MembersHost, MembersRequest } from "../../raft/ports/members.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { encodeMembersMessage, errorAnswer, type MembersAnswer, requestFrom } from "../../wire/members-messages.ts";
 

@@ -17,9 +17,9 @@
  * starts again when another node announces that it listens.
  */
 
+import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { events, isAnswerable, LEADERS, subscriptionToEvents } from "../../nats/subjects.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
-import type { LinkFrame, LinkSubscription, NatsLink } from "../../raft/ports/nats-link.ts";
 import { objectIn } from "../../wire/json.ts";
 
 /**

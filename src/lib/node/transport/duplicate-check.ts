@@ -8,15 +8,15 @@
  * (`duplicate-watch.ts`). In that case the duplicate is notified too.
  */
 
+import type { NatsLink } from "../../nats/link.ts";
 import { noLog } from "../../nats/log.ts";
 import { hasNoResponders } from "../../nats/no-responders.ts";
 import { liveness, subscriptionToOwnName } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { withResolvers } from "../../platform/with-resolvers.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
-import type { Codec } from "../../raft/ports/codec.ts";
-import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import type { TransportIdentity } from "../../raft/ports/transport.ts";
+import type { Codec } from "../../wire/codec-types.ts";
 import { Endpoint, newTransportCounters } from "./endpoint.ts";
 
 /** A duplicate node answers within about 50 ms. */

@@ -15,8 +15,8 @@ import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import type { Addresses } from "../../nats/subjects.ts";
 import type { Message } from "../../raft/core/message.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
-import type { Codec, DecodeProblem, Frame } from "../../raft/ports/codec.ts";
 import type { TransportCounters, TransportHandlers, TransportIdentity } from "../../raft/ports/transport.ts";
+import type { Codec, DecodeProblem, Frame } from "../../wire/codec-types.ts";
 import { DuplicateWatch } from "./duplicate-watch.ts";
 
 /** The counters are separate from the endpoint, because they can be read before a transport is started. */

@@ -12,12 +12,12 @@
  * 503 proves nothing, because an observer may subscribe to all subjects.
  */
 
+import type { LinkFrame, NatsLink } from "../../nats/link.ts";
+import { connectionName } from "../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { DISCONNECTS, liveness } from "../../nats/subjects.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
-import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
-import { connectionName } from "../../raft/ports/nats-link.ts";
 import type { DetectorReport, HintSources } from "../../raft/ports/transport.ts";
 import { objectIn } from "../../wire/json.ts";
 

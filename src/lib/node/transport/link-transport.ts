@@ -12,6 +12,8 @@
 
 import { GraftError } from "../../errors.ts";
 import { natsRefused } from "../../nats/errors.ts";
+import type { LinkFrame, NatsLink } from "../../nats/link.ts";
+import { RETRY_WAIT_MS } from "../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { appliedBy, subscriptionToAll, subscriptionToOne, subscriptionToOwnName } from "../../nats/subjects.ts";
 import { freeIfLarge } from "../../platform/large-buffers.ts";
@@ -19,9 +21,6 @@ import { type Resolvers, withResolvers } from "../../platform/with-resolvers.ts"
 import type { Message } from "../../raft/core/message.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
-import type { Codec } from "../../raft/ports/codec.ts";
-import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
-import { RETRY_WAIT_MS } from "../../raft/ports/nats-link.ts";
 import {
   ALL_HINTS,
   type DetectorReport,
@@ -30,6 +29,7 @@ import {
   type TransportHandlers,
   type TransportIdentity,
 } from "../../raft/ports/transport.ts";
+import type { Codec } from "../../wire/codec-types.ts";
 import { Endpoint, newTransportCounters } from "./endpoint.ts";
 import { FailureDetector } from "./failure-detector.ts";
 

@@ -6,6 +6,7 @@
  */
 import type { MessagePort } from "node:worker_threads";
 import type { ErrorCode, ErrorValues } from "../../errors.ts";
+import type { NatsSecurity } from "../../nats/security.ts";
 import type { WhyUpdate } from "../../operations/diagnostics/leader-change/history.ts";
 import type { Observation, TransferBy } from "../../operations/diagnostics/leader-change/observation.ts";
 import type { NodeSample } from "../../operations/probes/sample.ts";
@@ -15,12 +16,11 @@ import type { StateHash } from "../../raft/driver/apply/state-hash.ts";
 import type { Announcement } from "../../raft/driver/driver-deps.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
 import type { ClientRequest, ClientResponse } from "../../raft/ports/client-listener.ts";
-import type { FormationRequest, FormationWait } from "../../raft/ports/formation.ts";
-import type { NatsSecurity } from "../../raft/ports/nats.ts";
 import type { Formation } from "../../raft/ports/storage.ts";
+import type { FormationRequest, FormationWait } from "../../wire/formation-types.ts";
 import type { NodeOptions, RecordingSettings } from "../environment.ts";
 
-export type { FormationWait } from "../../raft/ports/formation.ts";
+export type { FormationWait } from "../../wire/formation-types.ts";
 
 export const LOG_LEVELS = ["trace", "debug", "info", "warn", "error", "fatal", "silent"] as const;
 /** The lowest level that a node logs. */

@@ -10,7 +10,7 @@ import { basename, dirname, join } from "node:path";
 import { codeOf } from "../../errors.ts";
 import { READ_ONLY } from "../../platform/input.ts";
 import { PRIVATE_FILE } from "../../platform/permissions.ts";
-import { realFileSystem } from "../../storage/file-system.ts";
+import { realFileSystem } from "../../storage/real-file-system.ts";
 import { backupNotWritten, notReplaced } from "./backup-errors.ts";
 import { type BackupWriter, encodeBackup } from "./backup-format.ts";
 import { BACKUP_MAGIC } from "./backup-header.ts";

@@ -7,12 +7,12 @@
  */
 
 import { causedError, reasonError } from "../../errors.ts";
+import type { NatsLink } from "../../nats/link.ts";
 import { within } from "../../platform/deadline.ts";
 import { clearTimeout, setTimeout } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { WallClock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";
-import type { NatsLink } from "../../raft/ports/nats-link.ts";
 import type { PinnedSnapshot, SnapshotSupplier } from "../../raft/ports/snapshots.ts";
 import type { OperatorHandler } from "../operator/listener.ts";
 import {

@@ -7,7 +7,6 @@
  */
 import { GraftError, invalidOption, limitExceeded, reasonError } from "../../errors.ts";
 import type { ClientResponse, Respond } from "../../raft/ports/client-listener.ts";
-import type { ClientUse } from "../../raft/ports/client-load.ts";
 import type { OperatorHost } from "../../raft/ports/store.ts";
 import type { StoredLease } from "../../store/leases.ts";
 import { limitList } from "../../store/limits.ts";
@@ -31,6 +30,7 @@ import {
   type StoreRefusal,
   storeResults,
 } from "../../wire/store-codec.ts";
+import type { ClientUse } from "../client-load.ts";
 import type { OperatorHandler } from "../operator/listener.ts";
 import {
   type ChangeRequest,

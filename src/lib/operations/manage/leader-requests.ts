@@ -7,11 +7,11 @@
 
 import { abortablePause } from "../../client/calls/signals.ts";
 import { clientClosed, GraftError, isGraftError } from "../../errors.ts";
+import type { LinkFrame } from "../../nats/link.ts";
 import { within } from "../../platform/deadline.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import { hostNowMs } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
-import type { LinkFrame } from "../../raft/ports/nats-link.ts";
 import { type Addressee, addresseeOf } from "../operator/addressing.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
 import { statusFrom } from "../operator/node-status.ts";

@@ -2,7 +2,7 @@
  * The JSON messages of the operator's verb `manage`, with which the leader lists and changes namespaces, limits and
  * clients. A list is answered with one page, a change with `{}`, and a failure as for every verb.
  */
-import type { ClientUse } from "../../raft/ports/client-load.ts";
+
 import { NAMESPACE_LIMIT_RANGES, type NamespaceLimits } from "../../store/limits.ts";
 import type { ListedClaim, ListedClient, ListedLock, ListedNamespace, ListingPage } from "../../store/listings.ts";
 import { isCount } from "../../wire/counts.ts";
@@ -21,6 +21,7 @@ import {
   tagged,
 } from "../../wire/json-checks.ts";
 import { isName } from "../../wire/names.ts";
+import type { ClientUse } from "../client-load.ts";
 
 export const MANAGE_VERB = "manage";
 

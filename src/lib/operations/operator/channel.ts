@@ -5,13 +5,13 @@
 import { randomBytes } from "node:crypto";
 import { checkClientOptions, OPTIONS } from "../../client/session/connect.ts";
 import { clientClosed, GraftError, invalidOption } from "../../errors.ts";
+import type { NatsClientConnection } from "../../nats/client-connection.ts";
 import { adoptNats, connectNats, type NatsOptions } from "../../nats/connection.ts";
 import { natsRefused, natsUnreachable } from "../../nats/errors.ts";
+import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { queueMicrotask } from "../../platform/timers.ts";
-import type { NatsClientConnection } from "../../raft/ports/nats-connection.ts";
-import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
 import { answerFrom, membersErrorOf } from "../../wire/members-messages.ts";
 import { type Addressee, addressed, replyOf } from "./addressing.ts";
 

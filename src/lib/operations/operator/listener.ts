@@ -9,10 +9,10 @@
  * To add a verb, write an `OperatorHandler` in a file of its own and add it to the table in `node/open-node.ts`.
  */
 import { type GraftError, reasonError } from "../../errors.ts";
+import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { onceLog, type TransportLog } from "../../nats/log.ts";
 import { isOperatorInbox, operatorVerb, subscriptionsToOperator } from "../../nats/subjects.ts";
 import type { Member } from "../../raft/core/types.ts";
-import type { LinkFrame, NatsLink } from "../../raft/ports/nats-link.ts";
 import { encodeMembersMessage, errorAnswer } from "../../wire/members-messages.ts";
 import { incarnationIn, marked } from "./addressing.ts";
 

@@ -2,10 +2,10 @@
 
 import type { Member } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
-import type { FormationWait } from "../../raft/ports/formation.ts";
 import type { MemoryUsage } from "../../raft/ports/memory.ts";
 import type { DetectorReport, TransportCounters } from "../../raft/ports/transport.ts";
 import { isCount } from "../../wire/counts.ts";
+import type { FormationWait } from "../../wire/formation-types.ts";
 import {
   isFlag,
   isKnownOrLater,

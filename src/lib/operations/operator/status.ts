@@ -7,11 +7,11 @@
  */
 
 import type { GraftError } from "../../errors.ts";
+import type { LinkFrame } from "../../nats/link.ts";
 import { members as membersSubject } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { MembersReport } from "../../raft/ports/members.ts";
-import type { LinkFrame } from "../../raft/ports/nats-link.ts";
 import { objectIn } from "../../wire/json.ts";
 import { answerFrom } from "../../wire/members-messages.ts";
 import { isName } from "../../wire/names.ts";

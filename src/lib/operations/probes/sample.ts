@@ -3,7 +3,7 @@
  */
 
 import type { ErrorCode } from "../../errors.ts";
-import type { ClientLoad } from "../../raft/ports/client-load.ts";
+import type { ClientLoad } from "../client-load.ts";
 import type { MetricValues } from "../diagnostics/metrics/node-metrics.ts";
 import type { JobsReport } from "../jobs/report.ts";
 import type { NodeStatus, NotReadyReason } from "../operator/node-status.ts";

@@ -5,7 +5,7 @@ import { Sentinel } from "../../../../src/lab/checkers/sentinel/sentinel.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 import type { Body } from "../../../../src/lib/raft/core/message.ts";
 import type { Index, NodeId, Term } from "../../../../src/lib/raft/core/types.ts";
-import type { Frame } from "../../../../src/lib/raft/ports/codec.ts";
+import type { Frame } from "../../../../src/lib/wire/codec-types.ts";
 
 export const memberOf = (id: NodeId) => ({ id, incarnation: `inc-${id}` });
 

@@ -8,7 +8,7 @@ import {
   connectMembers,
   kvOver,
 } from "../../../../src/lib/client/session/connect.ts";
-import type { LinkFrame } from "../../../../src/lib/raft/ports/nats-link.ts";
+import type { LinkFrame } from "../../../../src/lib/nats/link.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { nobodysAddress } from "../../../support/live-cluster.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";

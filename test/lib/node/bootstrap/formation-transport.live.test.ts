@@ -2,13 +2,13 @@
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../../src/lib/nats/connection.ts";
+import type { LinkWatcher } from "../../../../src/lib/nats/link.ts";
 import { formationSender, formationSubject, subscriptionToFormation } from "../../../../src/lib/nats/subjects.ts";
 import { FormationDriver } from "../../../../src/lib/node/bootstrap/formation-driver.ts";
 import { LinkFormationTransport } from "../../../../src/lib/node/bootstrap/formation-transport.ts";
 import { realClock } from "../../../../src/lib/platform/real-clock.ts";
-import type { FormationMessage } from "../../../../src/lib/raft/ports/formation.ts";
-import type { LinkWatcher } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { createFormationCodec } from "../../../../src/lib/wire/formation-codec.ts";
+import type { FormationMessage } from "../../../../src/lib/wire/formation-types.ts";
 import { noKeys } from "../../../../src/lib/wire/signature.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { MEMBER_ANNOUNCE_PERIOD_MS, PROPOSAL_MS } from "../../../../src/lib/node/bootstrap/formation.ts";
 import { ANNOUNCE_PERIOD_MS } from "../../../../src/lib/node/bootstrap/formation-peers.ts";
 import { type Configuration, configurationOfVoters, type Member } from "../../../../src/lib/raft/core/types.ts";
-import type { FormationMessage } from "../../../../src/lib/raft/ports/formation.ts";
+import type { FormationMessage } from "../../../../src/lib/wire/formation-types.ts";
 import { type Action, brokenInvariant, FormationLab } from "../../raft/driver/formation-lab.ts";
 
 const NODES_MAX = 6;

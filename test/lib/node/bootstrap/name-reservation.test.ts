@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { ANNOUNCE_PERIOD_MS } from "../../../../src/lib/node/bootstrap/formation-peers.ts";
 import { reserveName } from "../../../../src/lib/node/bootstrap/name-reservation.ts";
 import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
-import type { FormationMessage } from "../../../../src/lib/raft/ports/formation.ts";
+import type { FormationMessage } from "../../../../src/lib/wire/formation-types.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 
 const ONE_WAY_MS = 5;

@@ -11,7 +11,7 @@ import {
   STATE_FILE,
 } from "../../../../src/lib/node/compat/data-folder.ts";
 import { decodeBallot, encodeBallot } from "../../../../src/lib/node/compat/state-file.ts";
-import { realFileSystem } from "../../../../src/lib/storage/file-system.ts";
+import { realFileSystem } from "../../../../src/lib/storage/real-file-system.ts";
 import { dropRootForTest, skipOnWindows } from "../../../support/platform.ts";
 import { FOLDER, STATE_PATH } from "./rig.ts";
 

@@ -1,10 +1,10 @@
 /** The transport of protocol `graft`, over a NATS link that the test controls. */
 
 import { describe, expect, test } from "vitest";
+import { RETRY_WAIT_MS } from "../../../../src/lib/nats/link.ts";
 import { encodeElection } from "../../../../src/lib/node/compat/election-codec.ts";
 import { createElectionTransport } from "../../../../src/lib/node/compat/election-transport.ts";
 import type { ElectionMessage } from "../../../../src/lib/node/compat/ports.ts";
-import { RETRY_WAIT_MS } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { ScriptedLink } from "../../../support/scripted-link.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";
 

@@ -2,11 +2,11 @@
 import { expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../../src/lib/nats/connection.ts";
+import type { NatsLink } from "../../../../src/lib/nats/link.ts";
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import { MembersListener } from "../../../../src/lib/node/server/members-listener.ts";
 import { MeteredListener } from "../../../../src/lib/operations/diagnostics/metrics/metered-listener.ts";
 import { atOnce, type ClientRequest, type OnRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
-import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { unknownNamespace } from "../../../../src/lib/raft/ports/store.ts";
 import { encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";

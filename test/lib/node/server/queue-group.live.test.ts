@@ -2,10 +2,10 @@
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../../src/lib/nats/connection.ts";
+import type { NatsLink } from "../../../../src/lib/nats/link.ts";
 import { LEADERS } from "../../../../src/lib/nats/subjects.ts";
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import { CLEAN_REQUESTS, EXTRA_MEMBERS, ROLL_CALL_MS } from "../../../../src/lib/node/server/queue-group.ts";
-import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { listenerIn } from "../../../../src/lib/wire/listener-events.ts";
 import { VirtualClock } from "../transport/virtual-clock.ts";

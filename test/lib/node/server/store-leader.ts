@@ -1,9 +1,10 @@
 /**
  * The built-in store and its coordinator without Raft, in virtual time. A command is applied as soon as it is issued.
  */
+
+import type { NatsLink } from "../../../../src/lib/nats/link.ts";
 import { StoreCoordinator } from "../../../../src/lib/node/server/coordinator/coordinator.ts";
 import { atOnce, type ClientResponse } from "../../../../src/lib/raft/ports/client-listener.ts";
-import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../../../src/lib/raft/ports/store.ts";
 import { limitList, type NamespaceLimits } from "../../../../src/lib/store/limits.ts";
 import { Store } from "../../../../src/lib/store/store.ts";

@@ -1,7 +1,7 @@
 /** The checks that a node's endpoint makes of each frame, with the production transport on an in-memory server. */
 import { describe, expect, test } from "vitest";
-import type { Codec, Frame } from "../../../../src/lib/raft/ports/codec.ts";
 import { createCodec } from "../../../../src/lib/wire/codec.ts";
+import type { Codec, Frame } from "../../../../src/lib/wire/codec-types.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
 import { heartbeat, identityOf, plainTransport, Recorder } from "./node.ts";
 import { VirtualClock } from "./virtual-clock.ts";

@@ -1,8 +1,8 @@
 import { afterEach, describe, expect, test } from "vitest";
 import { startBroker } from "../../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../../src/lib/nats/connection.ts";
+import type { NatsLink } from "../../../../src/lib/nats/link.ts";
 import { FailureDetector } from "../../../../src/lib/node/transport/failure-detector.ts";
-import type { NatsLink } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { ALL_HINTS } from "../../../../src/lib/raft/ports/transport.ts";
 import { ScriptedLink } from "../../../support/scripted-link.ts";
 import { VirtualClock } from "./virtual-clock.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { RETRY_WAIT_MS } from "../../../../src/lib/nats/link.ts";
 import { LinkTransport } from "../../../../src/lib/node/transport/link-transport.ts";
-import { RETRY_WAIT_MS } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { createCodec } from "../../../../src/lib/wire/codec.ts";
 import { ScriptedLink } from "../../../support/scripted-link.ts";
 import { heartbeat, identityOf, Recorder } from "./node.ts";

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { Requester, type RequestOutcome } from "../../../../src/lib/client/session/requester.ts";
+import type { LinkWatcher } from "../../../../src/lib/nats/link.ts";
+import { RETRY_WAIT_MS } from "../../../../src/lib/nats/link.ts";
 import { directSubject, events, LEADERS, whoListens } from "../../../../src/lib/nats/subjects.ts";
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
-import type { LinkWatcher } from "../../../../src/lib/raft/ports/nats-link.ts";
-import { RETRY_WAIT_MS } from "../../../../src/lib/raft/ports/nats-link.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { MemoryLink, MemoryNats } from "../../../support/memory-nats.ts";
 import { VirtualClock } from "../../raft/driver/virtual-clock.ts";

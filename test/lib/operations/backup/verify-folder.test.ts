@@ -4,10 +4,10 @@ import { basename, join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { verify } from "../../../../src/lib/operations/backup/verify.ts";
-import { realFileSystem } from "../../../../src/lib/storage/file-system.ts";
 import { lockFolder, lockFromWithin } from "../../../../src/lib/storage/folder-lock.ts";
 import { openStorage } from "../../../../src/lib/storage/open-storage.ts";
 import { readFolder } from "../../../../src/lib/storage/read-folder.ts";
+import { realFileSystem } from "../../../../src/lib/storage/real-file-system.ts";
 import { recover } from "../../../../src/lib/storage/recovery.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
 

@@ -2,7 +2,7 @@
 import { expect, test, vi } from "vitest";
 import { failureMessage } from "../../../../src/i18n/error-message.ts";
 import { FormationDriver } from "../../../../src/lib/node/bootstrap/formation-driver.ts";
-import type { FormationAim, FormedBody } from "../../../../src/lib/raft/ports/formation.ts";
+import type { FormationAim, FormedBody } from "../../../../src/lib/wire/formation-types.ts";
 
 const pods = (from: number, to: number) =>
   Array.from({ length: to - from }, (_, at) => ({ id: `pod-${from + at}`, incarnation: "old" }));

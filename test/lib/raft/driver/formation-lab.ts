@@ -14,8 +14,8 @@ import {
   stepFormation,
 } from "../../../../src/lib/node/bootstrap/formation.ts";
 import type { Configuration, Member } from "../../../../src/lib/raft/core/types.ts";
-import type { FormationAim, FormationMessage, FormationWait } from "../../../../src/lib/raft/ports/formation.ts";
 import type { Formation } from "../../../../src/lib/raft/ports/storage.ts";
+import type { FormationAim, FormationMessage, FormationWait } from "../../../../src/lib/wire/formation-types.ts";
 
 export type Action =
   | { readonly type: "deliver"; readonly to: number; readonly which: number; readonly keep: boolean }

@@ -9,7 +9,7 @@
  * `crash` and `kill` invalidate all open files and locks, so the previous user's further operations on them fail.
  */
 import { posix } from "node:path";
-import type { File, FileLock, FileSystem, OpenMode } from "../../../../lib/raft/ports/file-system.ts";
+import type { File, FileLock, FileSystem, OpenMode } from "../../../../lib/storage/file-system.ts";
 import {
   type Choose,
   changeInode,

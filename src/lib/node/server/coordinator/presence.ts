@@ -6,7 +6,7 @@
  * A 503 also comes when the client is merely cut off, which is why the option is only for work that is fenced. A client
  * in another NATS account would always seem gone, so it gets no such lease (`subject-rules.ts`).
  */
-import type { LinkSubscription, NatsLink } from "../../../raft/ports/nats-link.ts";
+import type { LinkSubscription, NatsLink } from "../../../nats/link.ts";
 import type { StoredLease } from "../../../store/leases.ts";
 import type { StoreState } from "../../../store/state.ts";
 

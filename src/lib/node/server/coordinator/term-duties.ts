@@ -5,9 +5,10 @@
  *
  * The duties begin when the leader has applied an entry of its own term, and so knows all commands of earlier leaders.
  */
+
+import type { NatsLink } from "../../../nats/link.ts";
 import { mayReplyTo } from "../../../nats/subjects.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
-import type { NatsLink } from "../../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE, type LeaderCommand } from "../../../raft/ports/store.ts";
 import type { StoredLease } from "../../../store/leases.ts";
 import type { Namespace } from "../../../store/namespaces.ts";

@@ -3,7 +3,7 @@
  * client is identified by its reply subject without the last token, because a NATS client receives all its replies
  * under one prefix.
  */
-import type { ClientUse } from "../../../raft/ports/client-load.ts";
+import type { ClientUse } from "../../../operations/client-load.ts";
 import { DEFAULT_NAMESPACE } from "../../../raft/ports/store.ts";
 
 /** The busiest clients are reported for the last complete period of this length. */

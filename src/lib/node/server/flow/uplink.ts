@@ -9,9 +9,10 @@
  * Invariant: the window counts only the answers that are subject to it. Other traffic, such as the replies to writes,
  * can make the window smaller, but can neither fill it nor keep one of its probes from ending.
  */
+
+import type { NatsLink } from "../../../nats/link.ts";
 import { FlowWindow } from "../../../platform/flow-window.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
-import type { NatsLink } from "../../../raft/ports/nats-link.ts";
 
 /**
  * The options of the window. The server answers pings at once, so a low gain fills the link. More would only delay

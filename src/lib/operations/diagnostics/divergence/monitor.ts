@@ -20,7 +20,6 @@ import type {
   RangeDigests,
   StateDigest,
 } from "../../../raft/ports/divergence.ts";
-import type { EventBus } from "../../../raft/ports/event-bus.ts";
 import type { Logger } from "../../../raft/ports/log.ts";
 import {
   DIFFERENCES_MAX,
@@ -29,6 +28,7 @@ import {
   STATE_DIGESTS_MAX,
 } from "../../../wire/digest-report.ts";
 import type { KeySource } from "../../../wire/signature.ts";
+import type { EventBus } from "../event-bus.ts";
 import { describeDivergence } from "./alarm.ts";
 import { type DifferingPair, oddNodes } from "./odd-nodes.ts";
 import { PeerComparison } from "./peer-comparison.ts";

@@ -3,11 +3,11 @@
  * is too long, or has a subject that names no node.
  */
 
+import type { LinkFrame, NatsLink } from "../../../nats/link.ts";
 import { onceLog, type TransportLog } from "../../../nats/log.ts";
 import { eventSender, events, subscriptionToEvents } from "../../../nats/subjects.ts";
-import type { EventBus } from "../../../raft/ports/event-bus.ts";
-import type { LinkFrame, NatsLink } from "../../../raft/ports/nats-link.ts";
 import { objectIn } from "../../../wire/json.ts";
+import type { EventBus } from "../event-bus.ts";
 
 const EVENT_BYTES_MAX = 8_192;
 

@@ -6,8 +6,9 @@
  * A sample costs two system calls. The timer does not wake a thread that handles heartbeats anyway, because `beat`
  * takes a sample too. `stallsSince` checks the clock first, so it reports a stall even before the late timer has fired.
  */
+
+import type { ThreadMeter, ThreadUse } from "../../../platform/thread-meter.ts";
 import type { Clock, Timer } from "../../../raft/ports/clock.ts";
-import type { ThreadMeter, ThreadUse } from "../../../raft/ports/thread-meter.ts";
 
 export interface EventLoopStall {
   readonly kind: "paused" | "blocked" | "starved" | "stood";

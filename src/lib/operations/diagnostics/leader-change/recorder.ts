@@ -7,6 +7,8 @@
  * observation that was not delivered (the connection was down) or may not have been (there was a partition) is sent
  * again once there is a leader.
  */
+
+import type { ThreadMeter } from "../../../platform/thread-meter.ts";
 import type { Effect, RoleStatus } from "../../../raft/core/effect.ts";
 import type { Event } from "../../../raft/core/event.ts";
 import { isOutpaced } from "../../../raft/core/extensions/slow-leader.ts";
@@ -17,10 +19,9 @@ import { isVoter } from "../../../raft/core/quorum.ts";
 import { isCampaigning, type Leader, type ServerState } from "../../../raft/core/state.ts";
 import type { NodeId, Term } from "../../../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../../../raft/ports/clock.ts";
-import type { EventBus } from "../../../raft/ports/event-bus.ts";
 import type { LeaderChangeObserver, NodeConditions, TransferBy } from "../../../raft/ports/leader-change.ts";
 import type { Collection } from "../../../raft/ports/memory.ts";
-import type { ThreadMeter } from "../../../raft/ports/thread-meter.ts";
+import type { EventBus } from "../event-bus.ts";
 import { BusyTime } from "./busy-time.ts";
 import { EventLoopMonitor } from "./event-loop-monitor.ts";
 import type { LeaderTerm } from "./explain.ts";

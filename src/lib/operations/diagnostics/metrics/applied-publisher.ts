@@ -1,8 +1,8 @@
 /** Publishes the digests of a node's applied entries on NATS. Digests are dropped while the connection is down. */
 
+import type { NatsLink } from "../../../nats/link.ts";
 import { appliedBy } from "../../../nats/subjects.ts";
 import type { AppliedBlock, AppliedMessage } from "../../../raft/ports/applied.ts";
-import type { NatsLink } from "../../../raft/ports/nats-link.ts";
 import { encodeAppliedMessage } from "../../../wire/applied-message.ts";
 import type { KeySource } from "../../../wire/signature.ts";
 

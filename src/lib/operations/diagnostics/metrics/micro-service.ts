@@ -10,10 +10,10 @@
  * and `read`, and `data.open` shows whether this node currently serves them.
  */
 
+import type { LinkFrame, NatsLink } from "../../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../../nats/log.ts";
 import { LEADERS, mayReplyTo, proposals, reads } from "../../../nats/subjects.ts";
 import type { Clock, WallClock } from "../../../raft/ports/clock.ts";
-import type { LinkFrame, NatsLink } from "../../../raft/ports/nats-link.ts";
 import { DEFAULT_NAMESPACE } from "../../../raft/ports/store.ts";
 import type { EndpointTally, MeteredListener } from "./metered-listener.ts";
 

@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { GraftError, isGraftError, reasonOf } from "../../../errors.ts";
-import type { FileSystem } from "../../../raft/ports/file-system.ts";
+import type { FileSystem } from "../../../storage/file-system.ts";
 
 /** The most automatically named recordings of one node in one folder. */
 const FILES_MAX = 10;

@@ -4,7 +4,7 @@ import {
   type Choose,
   MemoryFileSystem,
 } from "../../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
-import type { File } from "../../../../../src/lib/raft/ports/file-system.ts";
+import type { File } from "../../../../../src/lib/storage/file-system.ts";
 import { chooser, keepPrefix, loseAll } from "../../../../lib/storage/support.ts";
 
 const keepAll: Choose = (bound) => (bound === 2 || bound === 4 ? 1 : bound - 1);

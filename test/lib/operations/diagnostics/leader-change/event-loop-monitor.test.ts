@@ -1,8 +1,8 @@
 /** How long a thread stalled and why, with a clock and a CPU meter that the test controls. */
 import { describe, expect, test } from "vitest";
 import { EventLoopMonitor } from "../../../../../src/lib/operations/diagnostics/leader-change/event-loop-monitor.ts";
+import type { ThreadUse } from "../../../../../src/lib/platform/thread-meter.ts";
 import type { Clock } from "../../../../../src/lib/raft/ports/clock.ts";
-import type { ThreadUse } from "../../../../../src/lib/raft/ports/thread-meter.ts";
 
 class Bench implements Clock {
   #nowMs = 0;

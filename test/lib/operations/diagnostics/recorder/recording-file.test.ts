@@ -3,7 +3,7 @@ import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { saveAs, saveInFolder } from "../../../../../src/lib/operations/diagnostics/recorder/recording-file.ts";
-import type { FileSystem } from "../../../../../src/lib/raft/ports/file-system.ts";
+import type { FileSystem } from "../../../../../src/lib/storage/file-system.ts";
 
 const BYTES = Uint8Array.of(1, 2, 3);
 

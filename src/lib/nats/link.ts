@@ -1,7 +1,7 @@
 /**
  * The port to NATS. Transports, listeners and clients use it, whether a real connection or the simulator is behind it.
  */
-import type { GraftError } from "../../errors.ts";
+import type { GraftError } from "../errors.ts";
 
 /** How long to wait before retrying an operation that the server refused. */
 export const RETRY_WAIT_MS = 3000;

@@ -2,8 +2,8 @@
  * The port that converts frames to bytes and back. `decode` never throws. It checks the size and range of all input, so
  * the core can trust every value that it returns.
  */
-import type { Message } from "../core/message.ts";
-import type { Member } from "../core/types.ts";
+import type { Message } from "../raft/core/message.ts";
+import type { Member } from "../raft/core/types.ts";
 
 export interface Frame {
   readonly clusterId: string;

@@ -5,8 +5,8 @@
  * - A node announces a `FormationRecord` only after it is durable, so a crash never retracts an announcement.
  * - A proposal's `clusterId` is never reused, so a statement about a proposal stays true forever.
  */
-import type { Index, Member, NodeId } from "../core/types.ts";
-import type { Formation } from "./storage.ts";
+import type { Index, Member, NodeId } from "../raft/core/types.ts";
+import type { Formation } from "../raft/ports/storage.ts";
 
 /** A proposal for a new cluster. */
 export interface FormationProposal {
