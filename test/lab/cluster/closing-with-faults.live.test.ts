@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { ClusterNode } from "../../../src/lab/cluster/cluster-node.ts";
+import { withResolvers } from "../../../src/lib/platform/with-resolvers.ts";
 import { STEADY, settledLeader } from "../../support/live-cluster.ts";
 
 const FORCED = { force: true, forMs: null };
@@ -39,5 +40,24 @@ test.each<[string, (cluster: Cluster) => Promise<void>]>([
   const closed = cluster.close();
   const nextTurn = () => new Promise((resolve) => setImmediate(resolve, "still pending"));
   expect(await Promise.race([written, nextTurn().then(nextTurn)])).toMatch(/^(CLIENT_CLOSED|UNCERTAIN)$/);
+  await closed;
+});
+
+test("while a node is being added beside a crashed follower, a lock's work can still make its last write", async () => {
+  const { cluster, client } = await clusterWithClient();
+  await cluster.node(cluster.nodeIds.find((id) => id !== cluster.leader)).crash();
+  const granted = withResolvers();
+  const closing = withResolvers();
+  const written = client.locks.request("job", async () => {
+    granted.resolve();
+    await closing.promise;
+    return client.kv.put("key", "last");
+  });
+  await granted.promise;
+  cluster.add().catch(() => undefined);
+  while (cluster.nodeIds.length < 4) await new Promise(setImmediate);
+  const closed = cluster.close();
+  closing.resolve();
+  expect(await written).toBeGreaterThan(0);
   await closed;
 });

@@ -227,11 +227,15 @@ export class FaultInjector {
       void this.#cluster.faultyBroker().then((broker) => broker.thaw());
   }
 
-  /** Whether a majority still works after `close`, which starts neither a node nor the broker. */
+  /**
+   * Whether a majority may still work after `close`, which starts neither a node nor the broker. A node with a new disk
+   * may or may not vote already, so it counts only if it runs.
+   */
   get hasQuorumLeft(): boolean {
-    const { nodeIds: nodes } = this.#cluster;
     if (this.faults.some(({ fault }) => fault.type === "brokerStop" || fault.type === "broker")) return false;
-    const running = nodes.filter((id) => this.#cluster.faultyNode(id).running && this.#copies.isWhole(id));
+    const { nodeIds } = this.#cluster;
+    const running = nodeIds.filter((id) => this.#cluster.faultyNode(id).running);
+    const nodes = nodeIds.filter((id) => running.includes(id) || !this.#copies.isLearning(id));
     return shortageOf({ nodes, running, faults: [] }) === null;
   }
 

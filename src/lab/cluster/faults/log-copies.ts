@@ -45,6 +45,10 @@ export class LogCopies {
     return this.#damaged.has(id);
   }
 
+  isLearning(id: NodeId): boolean {
+    return this.#learning.has(id);
+  }
+
   isLost(id: NodeId): boolean {
     return this.#lost.has(id);
   }
