@@ -13,12 +13,11 @@ import type { ClusterStatus } from "../../../lib/operations/operator/cluster-sta
 import { requestStatusWithJobs } from "../../../lib/operations/operator/status.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
-import type { JobEnvironment, WallClockSource } from "../../environment.ts";
+import type { JobEnvironment, StoppableEnvironment, WallClockSource } from "../../environment.ts";
 import { type ExitCode, reportFailure } from "../../framework/command.ts";
 import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
-import { suspendGroup, thisProcess } from "../../framework/this-process.ts";
+import { thisProcess } from "../../framework/this-process.ts";
 import { isInBackground } from "../../inherited/background.ts";
-import { JobControl } from "../../terminal/job-control.ts";
 import { failureFields } from "../../terminal/json-lines.ts";
 import { Screen, terminalSize } from "../../terminal/screen.ts";
 import { isShortOfMemory, statusLines } from "../../terminal/status-lines.ts";
@@ -33,7 +32,10 @@ export interface StatusSource {
   close(): Promise<void>;
 }
 
-export interface StatusEnvironment extends JobEnvironment, WallClockSource {
+export interface StatusEnvironment
+  extends StoppableEnvironment,
+    WallClockSource,
+    Pick<JobEnvironment, "isInBackground"> {
   readonly connect: (target: ClusterTarget) => Promise<StatusSource>;
 }
 
@@ -66,7 +68,6 @@ export const STATUS_COMMAND = defineCommand<StatusSettings, StatusEnvironment>({
   processEnvironment: () => ({
     ...thisProcess,
     isInBackground,
-    suspend: suspendGroup,
     async connect({ nats: servers, security, name: cluster, timeoutMs }) {
       const channel = await openOperatorChannel({ ...security, servers, cluster, name: "graft-status" });
       return { status: () => requestStatusWithJobs(channel, timeoutMs), close: () => channel.close() };
@@ -94,15 +95,14 @@ interface Round {
 
 /**
  * A terminal is redrawn, a pipe gets the status whenever more than its numbers change, and `--json` gets every round.
- * A background job prints as into a pipe.
+ * A background job prints as into a pipe, and leaves its last table alone, because the shell has written below it.
  */
 async function watch(run: CommandRun, source: StatusSource, environment: StatusEnvironment): Promise<ExitCode> {
   const signalled = new AbortController();
   const stops = new StopSignals(environment, () => signalled.abort());
   run.stdout.whenBroken(() => stops.requestStop());
-  const job = run.stdout.isTTY && !run.json ? new JobControl(environment) : null;
-  const screen = new Screen(run.stdout, false);
-  job?.onChange(() => screen.erase());
+  const mayDraw = (): boolean => run.stdout.isTTY && !run.json && !environment.isInBackground();
+  let screen: Screen | null = null;
   const stopped = stops.stop.then(() => null);
   let last: Round | null = null;
   let cancel = (): void => undefined;
@@ -116,8 +116,8 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
       run.emitJson(...round.json);
       const lines = [formatTime(environment.wallMs()), ...round.lines];
       const { columns, rows } = terminalSize(run.stdout);
-      if (job?.isInForeground)
-        screen.draw(lines.slice(0, rows - 1).map((line) => clipSpans([span(line)], columns - 1)));
+      screen = mayDraw() ? (screen ?? new Screen(run.stdout, false)) : null;
+      if (screen !== null) screen.draw(lines.slice(0, rows - 1).map((line) => clipSpans([span(line)], columns - 1)));
       else if (round.essence !== last?.essence) run.print(`${lines.join("\n")}\n`);
       last = round;
       await run.stdout.waitForReader(signalled.signal);
@@ -126,10 +126,10 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
   } finally {
     cancel();
     stops.close();
-    job?.close();
-    screen.erase();
+    if (!mayDraw()) screen = null;
+    screen?.erase();
   }
-  if (job !== null && last !== null) run.print(last.lines.join("\n"));
+  if (screen !== null && last !== null) run.print(last.lines.join("\n"));
   return last?.exitCode ?? 130;
 }
 

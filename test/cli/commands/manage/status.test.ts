@@ -166,3 +166,16 @@ test("a watch in the background of a terminal prints plain lines, and redraws af
   fake.signal("SIGINT");
   expect([await exitCode, fake.timersArmed]).toEqual([0, 0]);
 });
+
+test("a watch that is sent to the background erases nothing, because the shell has written below its table", async () => {
+  const options = { args: ["--watch"], terminal: { columns: 100, rows: 30 } };
+  const { fake, exitCode } = start(options, healthyAt(10), healthyAt(11));
+  await fake.settle();
+  fake.stdout.take();
+  fake.signal("SIGTSTP");
+  fake.isInBackground = true;
+  await fake.advance(1000);
+  fake.signal("SIGINT");
+  await exitCode;
+  expect(fake.stdout.text).not.toContain("\x1b");
+});
