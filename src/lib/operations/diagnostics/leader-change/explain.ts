@@ -363,7 +363,7 @@ function othersThatFailed(known: Facts, lost: Lost): Verdict | null {
   const ended = new Set(all.filter(indicatesEnd).map((one) => one.node));
   const ends = [...ended].sort().flatMap((id) => endWithin(id, time, known, lost) ?? []);
   const ran = [leads, ...missed].filter((one) => one.node !== node).sort((a, b) => (a.node < b.node ? -1 : 1));
-  const stops = ran.flatMap((one) => stallWithin(one, time) ?? []);
+  const stops = ran.filter((one) => !wasAbsent(one.node, lost)).flatMap((one) => stallWithin(one, time) ?? []);
   const isEndInDoubt = ends.flatMap(({ blamed }) => blamed).every((id) => mayHaveJustStarted(id, time, known));
   const failed = isEndInDoubt ? stops : [...ends, ...stops];
   const [first] = failed;
@@ -397,14 +397,15 @@ const wasAbsent = (id: NodeId, { node, answering }: Lost): boolean =>
   id !== node && answering !== undefined && !answering.includes(id);
 
 /**
- * Returns whether an absent node started during the outage, while the nodes that had been answering have not reported
+ * Returns whether an absent node came back during the outage, while the nodes that had been answering have not reported
  * since. Their silence may then be a crash as well as a partition.
  */
 function endedByNewcomer({ leads, missed, all }: Facts, lost: Lost): boolean {
   const fromMs = lost.atMs - (lost.quorumSilenceMs ?? 0);
   const starts = all.filter(({ type, atMs }) => type === "started" && atMs > fromMs && atMs <= leads.atMs);
-  const hasReport = [leads, ...missed].some(({ node }) => lost.answering?.includes(node));
-  return !hasReport && starts.some(({ node }) => wasAbsent(node, lost));
+  const reports = [leads, ...missed];
+  const hasReport = reports.some(({ node }) => lost.answering?.includes(node));
+  return !hasReport && [...starts, ...reports].some(({ node }) => wasAbsent(node, lost));
 }
 
 /**

@@ -612,6 +612,12 @@ describe("the cause of a leader change", () => {
       expect(whyWith()).toMatchObject({ cause: "unknown", blamed: [], final: false });
     });
 
+    test("is unknown too if n2 had been paused instead of down", () => {
+      const resumed = { ...missed("n2"), health: hurt({ stops: [stop("paused", 13_000)] }) };
+      const why = explain(won, { node: "n1", term: 1 }, [led, alone, resumed, won]);
+      expect(why).toMatchObject({ cause: "unknown", blamed: [] });
+    });
+
     test("is the crash of n3 alone if n3 has restarted too", () => {
       expect(whyWith(started("n3", T - 400))).toMatchObject({ cause: "crash", blamed: ["n3"] });
     });
