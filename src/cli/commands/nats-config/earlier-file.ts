@@ -75,7 +75,7 @@ function commandIn(file: string, content: string): RecordedCommand {
 function settingsOf(file: string, { line, flags }: RecordedCommand): EarlierFile["settings"] {
   const words = shellWords(flags) ?? [];
   const parsed = parseCommandLine(words, {}, CONFIG_FLAGS, (given, _, every) =>
-    configChoicesOf({ given, every }, false),
+    configChoicesOf({ given, every }, true),
   );
   if (parsed.type === "run" && parsed.settings.keyFolder !== null)
     return { ...configSettingsOf(parsed.settings), keyFolder: resolve(dirname(file), parsed.settings.keyFolder) };

@@ -93,12 +93,8 @@ export function configSettingsOf(choices: ConfigChoices, recorded?: ConfigSettin
   };
 }
 
-/**
- * Where there is no list to clear, an empty value probably comes from an unset variable of the shell. Two empty lists
- * are accepted, because that is how `commandFor` records a configuration without clients.
- */
+/** Where there is no list to clear, an empty value probably comes from an unset variable of the shell. */
 function refuseEmptyList({ every }: TypedFlags): void {
-  if (ACCESS_OPTIONS.every((option) => every(option).includes(""))) return;
   const option = ACCESS_OPTIONS.find((name) => every(name).includes(""));
   if (option !== undefined) throw new UsageError({ type: "missingValue", option });
 }

@@ -4,6 +4,7 @@
  */
 
 import { once } from "node:events";
+import { writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { formatSpan } from "../../../i18n/format.ts";
@@ -39,7 +40,7 @@ import {
 } from "./arguments.ts";
 import { timingChart } from "./chart.ts";
 import { assumedDelays, MEASURE_FLAGS, measureCluster, measuredConditions, measuredTargetOf } from "./measured.ts";
-import { prepareOutFolder, replaceFile } from "./out-folder.ts";
+import { prepareOutFolder } from "./out-folder.ts";
 import {
   adviceLines,
   clientDefaultsOf,
@@ -233,8 +234,8 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   if (sweep.out !== null) {
     const json = join(sweep.out, OUT_FILES.json);
     const svg = join(sweep.out, OUT_FILES.svg);
-    replaceFile(json, `${JSON.stringify({ format: 1, ...report })}\n`);
-    replaceFile(svg, timingChart(translate, rows, highlights));
+    await writeFile(json, `${JSON.stringify({ format: 1, ...report })}\n`);
+    await writeFile(svg, timingChart(translate, rows, highlights));
     run.printVerbatim(`${translate("written", { json: printable(json), svg: printable(svg) })}\n`);
   }
   run.emitJson("timing", report);
