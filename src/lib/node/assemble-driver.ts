@@ -29,7 +29,7 @@ import type { MembersHost } from "../raft/ports/members.ts";
 import type { Formation } from "../raft/ports/storage.ts";
 import { ALL_HINTS } from "../raft/ports/transport.ts";
 import { isRejection } from "../store/machine/format.ts";
-import { descentOf } from "./bootstrap/lineage.ts";
+import { descentOf } from "../wire/lineage.ts";
 import type { NodeEnvironment, NodeOptions, NodeSizes } from "./environment.ts";
 import type { NodeInspector } from "./inspector.ts";
 import { type NodeResources, warningsOf } from "./resources.ts";

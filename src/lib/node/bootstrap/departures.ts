@@ -23,6 +23,8 @@ import { REMOVAL_TIMEOUT_MS_MAX } from "../../wire/members-messages.ts";
 
 /** The interval between two requests. The leader turns a request down while another change is under way. */
 const REQUEST_PERIOD_MS = 100;
+/** A member that has not repeated its request for this long may have been restarted, and is no longer removed. */
+const REQUEST_LAPSES_MS = REMOVAL_TIMEOUT_MS;
 /**
  * After a refusal the leader ignores the member for this long, because more of its requests may be in transit. Before
  * version 0.11 a request does not name its attempt.
@@ -62,6 +64,8 @@ export class Departures {
   readonly #refusedAttempts = new Map<NodeId, string>();
   /** For each member, until when the leader ignores its repeated requests. Infinity while its removal is pending. */
   readonly #ignoredUntilMs = new Map<NodeId, number>();
+  /** For each member, when it last asked to leave. */
+  readonly #askedAtMs = new Map<NodeId, number>();
   #isClosed = false;
 
   constructor(deps: DepartureDeps) {
@@ -161,9 +165,11 @@ export class Departures {
   /** The member repeats its request, so `done` is called only on success, with null, and on a final refusal. */
   #remove(host: DepartureHost, member: Member, timeoutMs: number, done: (refusal: GraftError | null) => void): void {
     const { clock } = this.#deps;
+    this.#askedAtMs.set(member.id, clock.nowMs());
     if (clock.nowMs() < (this.#ignoredUntilMs.get(member.id) ?? Number.NEGATIVE_INFINITY)) return;
     this.#ignoredUntilMs.set(member.id, Number.POSITIVE_INFINITY);
-    host.removeMember(member, timeoutMs).then(
+    const isWanted = (): boolean => clock.nowMs() - (this.#askedAtMs.get(member.id) ?? 0) < REQUEST_LAPSES_MS;
+    host.removeMember(member, timeoutMs, isWanted).then(
       () => {
         this.#ignoredUntilMs.delete(member.id);
         done(null);

@@ -251,7 +251,8 @@ function handleMessage(
 /**
  * Learns from another member whether this node is still a member. Only a sender with the id of a known member is
  * believed. Its incarnation may differ, because that member may have been replaced too, and because NATS permissions
- * prove only the id.
+ * prove only the id. A sender with this node's own id is not believed: after copies of all folders were put back, it
+ * may be a replacement that has been undone.
  */
 function handleAsMember(
   state: FormationState,
@@ -262,7 +263,7 @@ function handleAsMember(
 ): void {
   if (body.type !== "formed" || body.clusterId !== clusterId || state.aim === "answer") return;
   const known = [configuration, latest ?? configuration].flatMap(allMembers);
-  if (!known.some(({ id }) => id === from.id)) return;
+  if (from.id === state.self.id || !known.some(({ id }) => id === from.id)) return;
   noteMembership(state, body.changeIndex, body);
   const { memberAtIndex, self } = state;
   if (memberAtIndex !== null && body.changeIndex > memberAtIndex && !includesMember(body, self))

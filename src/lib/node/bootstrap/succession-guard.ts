@@ -4,7 +4,7 @@
  *
  * Before a member starts, it asks on the formation subject who runs under its cluster's name. That subject is signed
  * with the cluster key and open under every server configuration, and members of all versions answer there. The cluster
- * ids tell which of two clusters replaces the other (`lineage.ts`).
+ * ids tell which of two clusters replaces the other (`wire/lineage.ts`).
  *
  * Invariants:
  * - A successor does not start while a node of the old cluster answers, unless other members of
@@ -30,11 +30,11 @@ import type { Logger } from "../../raft/ports/log.ts";
 import { type FolderVerdict, verdictError } from "../../storage/verdict-file.ts";
 import { createFormationCodec } from "../../wire/formation-codec.ts";
 import type { FormationMessage, FormationTransport } from "../../wire/formation-types.ts";
+import { hasNeverRun, isRestored, supersedes } from "../../wire/lineage.ts";
 import type { KeySource } from "../../wire/signature.ts";
 import { clusterExists } from "./formation-driver.ts";
 import { ANNOUNCE_PERIOD_MS } from "./formation-peers.ts";
 import { LinkFormationTransport } from "./formation-transport.ts";
-import { hasNeverRun, isRestored, supersedes } from "./lineage.ts";
 
 /** A restored cluster asks this many times, and any other once, unless a member of its own answers sooner. */
 const RESTORED_QUESTIONS = 4;

@@ -21,8 +21,8 @@ import { takeLock } from "../../storage/open-storage.ts";
 import { readFolder } from "../../storage/read-folder.ts";
 import { finishedName, refuseUnfinished, UNFINISHED_RESTORE } from "../../storage/restore-marker.ts";
 import { onDisk } from "../../storage/storage-errors.ts";
+import { hasNeverRun } from "../../wire/lineage.ts";
 import { isName } from "../../wire/names.ts";
-import { hasNeverRun } from "../bootstrap/lineage.ts";
 import { must } from "../option-checks.ts";
 import { duringStep } from "./disk-failure.ts";
 import {

@@ -23,7 +23,7 @@ import { VERDICT_FILE } from "../../storage/verdict-file.ts";
 import { LEASE_TTL_MS_MAX } from "../../store/limits.ts";
 import { MARKERS, type MachineKind } from "../../store/machine/folder-marker.ts";
 import { hasNamespaceData } from "../../store/snapshot.ts";
-import { successorId } from "../bootstrap/lineage.ts";
+import { successorId } from "../../wire/lineage.ts";
 import { isWhole, must } from "../option-checks.ts";
 import { firstPosition, type LeaseSummary, leaseSummary, type OldState, successorData } from "./successor-state.ts";
 

@@ -22,6 +22,11 @@ import { isManageAnswer, MANAGE_VERB } from "./messages.ts";
 const FIRST_ATTEMPT_MS = 1000;
 const SEARCH_MS = 500;
 const RETRY_MS = 100;
+/**
+ * A leader is asked again without a search only this soon after its last answer. A process that has taken its place
+ * would stay silent, and so cost a whole attempt.
+ */
+const LEADER_KNOWN_MS = 250;
 
 /** After these errors the request was certainly not executed, and may succeed later. */
 const NOT_EXECUTED: readonly string[] = ["NOT_LEADER", "NO_LEADER", "OVERLOADED", "NODE_STOPPED"];
@@ -33,7 +38,7 @@ export class LeaderRequests {
   readonly #channel: OperatorChannel;
   readonly #timeoutMs: number;
   readonly #closing = new AbortController();
-  #leader: Addressee | null = null;
+  #lastAnswer: { readonly from: Addressee; readonly atMs: number } | null = null;
 
   constructor(channel: OperatorChannel, timeoutMs: number) {
     this.#channel = channel;
@@ -52,17 +57,18 @@ export class LeaderRequests {
       let isSent = false;
       try {
         this.#closing.signal.throwIfAborted();
-        const leader = this.#leader ?? (await this.#findLeader(leftMs));
+        const leader = this.#knownLeader() ?? (await this.#findLeader(leftMs));
         this.#closing.signal.throwIfAborted();
-        this.#leader = leader;
         isSent = true;
-        return await this.#channel
+        const answer = await this.#channel
           .request(MANAGE_VERB, leader, bytes, Math.min(attemptMs, leftMs()), isManageAnswer)
           .catch(byName(leader.id));
+        this.#lastAnswer = { from: leader, atMs: hostNowMs() };
+        return answer;
       } catch (error) {
         if (!isGraftError(error) || ABOUT_THE_STATE.includes(error.code)) throw error;
         const { code, values } = error;
-        this.#leader = null;
+        this.#lastAnswer = null;
         if (code === "TIMED_OUT") attemptMs *= 2;
         isInDoubt ||= kind === "change" && isSent && (IN_DOUBT.includes(code) || code === "CLIENT_CLOSED");
         const mayPass = (NOT_EXECUTED.includes(code) || IN_DOUBT.includes(code)) && values.reason !== NO_CLUSTER;
@@ -80,6 +86,11 @@ export class LeaderRequests {
   async close(): Promise<void> {
     this.#closing.abort(clientClosed());
     await this.#channel.close();
+  }
+
+  #knownLeader(): Addressee | null {
+    const last = this.#lastAnswer;
+    return last !== null && hostNowMs() - last.atMs < LEADER_KNOWN_MS ? last.from : null;
   }
 
   /** The first node that says that it leads is taken at its word. A deposed leader then refuses the request. */

@@ -6,6 +6,7 @@
 import { majority } from "../../raft/core/quorum.ts";
 import { type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
+import { supersedes } from "../../wire/lineage.ts";
 import type { NodeStatus } from "./node-status.ts";
 
 /** Another cluster whose nodes answer under the same name. */
@@ -34,14 +35,17 @@ export const isStranger = (report: NodeReport, newest: NodeReport): boolean =>
 
 /**
  * Returns the clusters that have answered. The first one is taken for the real cluster: one with a quorum goes before
- * one without. Terms of two clusters say nothing about each other, so the higher term merely breaks a tie.
+ * one without, unless it has been replaced by a restored cluster that answers too. Otherwise the higher term decides,
+ * and a restored cluster has a higher term than the one that it replaces.
  */
 export function clustersIn(statuses: readonly NodeStatus[]): AnsweringCluster[] {
   const clusterIds = new Set(statuses.flatMap(({ report }) => report?.clusterId ?? []));
   const clusters = [...clusterIds].flatMap(
     (clusterId) => clusterOf(statuses.filter(({ report }) => report?.clusterId === clusterId)) ?? [],
   );
-  return clusters.sort((a, b) => Number(b.hasQuorum) - Number(a.hasQuorum) || newestFirst(a.newest, b.newest));
+  const isPreferred = ({ clusterId, hasQuorum }: OtherCluster): boolean =>
+    hasQuorum && !clusters.some((other) => supersedes(other.clusterId, clusterId));
+  return clusters.sort((a, b) => Number(isPreferred(b)) - Number(isPreferred(a)) || newestFirst(a.newest, b.newest));
 }
 
 function clusterOf(statuses: readonly NodeStatus[]): AnsweringCluster | null {

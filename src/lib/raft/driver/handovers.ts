@@ -99,7 +99,7 @@ export class Handovers implements DepartureHost {
   }
 
   /** See `Driver.changeMembers`. The time of a drain does not count towards `timeoutMs`. */
-  async changeMembers(change: MemberChange, timeoutMs: number): Promise<void> {
+  async changeMembers(change: MemberChange, timeoutMs: number, isWanted = (): boolean => true): Promise<void> {
     const { state, clock } = this.#deps;
     const problem = problemOf(change) ?? problemOfTime(timeoutMs);
     if (problem !== null) throw problem;
@@ -116,6 +116,7 @@ export class Handovers implements DepartureHost {
         : this.#changes.open(change, timeoutMs, spentMs);
     if (!configurationIn(state).voters.some(({ id }) => id === idOf(change))) return submit();
     await check();
+    if (!isWanted()) throw noLongerWanted(idOf(change), spentMs);
     if (this.#drain === null || idOf(change) !== state.self.id) return submit();
     return this.#drain.before(async (hasWaited) => {
       // A voter may have failed while the work was returning.
@@ -128,12 +129,12 @@ export class Handovers implements DepartureHost {
     return knownLeader(this.#deps.state)?.id ?? null;
   }
 
-  async removeMember(member: Member, timeoutMs: number): Promise<void> {
+  async removeMember(member: Member, timeoutMs: number, isWanted?: () => boolean): Promise<void> {
     const change = { type: "remove", id: member.id } as const;
     const members = allMembers(configurationIn(this.#deps.state));
     // Another incarnation may have taken over the id.
     if (!members.some((other) => sameMember(other, member))) throw changeRefused("unknownMember", change);
-    await this.changeMembers(change, timeoutMs);
+    await this.changeMembers(change, timeoutMs, isWanted);
   }
 
   afterDrain(action: () => Promise<void>): Promise<void> {
@@ -267,6 +268,9 @@ export class Handovers implements DepartureHost {
     }
   }
 }
+
+const noLongerWanted = (node: NodeId, timeoutMs: number): GraftError =>
+  new GraftError("TIMED_OUT", `${node} has stopped asking to leave: nothing was changed`, { node, timeoutMs });
 
 function stillReplaying(to: NodeId | null): GraftError {
   const message = `${to ?? "every other voter"} is still replaying its log, so leadership was not transferred: try again later`;

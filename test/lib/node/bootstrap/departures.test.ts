@@ -95,14 +95,14 @@ test("repeated requests start no second removal while the first is pending", asy
 test.each([500, 60_000])("the leader checks for as long as the follower waits, here %i ms", (timeoutMs) => {
   const removeMember = vi.fn(() => new Promise(() => undefined));
   leave(removeMember, { timeoutMs });
-  expect(removeMember.mock.calls).toEqual([[member("n2"), timeoutMs]]);
+  expect(removeMember.mock.calls).toEqual([[member("n2"), timeoutMs, expect.any(Function)]]);
 });
 
 test("the leader checks for 20 s if the request is from an earlier release, which names no time", () => {
   const removeMember = vi.fn(() => new Promise(() => undefined));
   const { nodes } = leave(removeMember);
   nodes[0].receive({ from: member("n3") }, { isLeaving: true });
-  expect(removeMember).toHaveBeenLastCalledWith(member("n3"), 20_000);
+  expect(removeMember).toHaveBeenLastCalledWith(member("n3"), 20_000, expect.any(Function));
 });
 
 test("a follower that reads its refusal late is not removed, although it has kept asking", async () => {
@@ -148,6 +148,17 @@ test("a new attempt to leave is checked anew, and a late refusal of the earlier 
   deliver();
   expect([removeMember.mock.calls.length, nodes[1].confirm()]).toEqual([2, true]);
   await again;
+});
+
+test("a request to leave lapses 20 s after the follower has stopped repeating it, however long its timeout is", async () => {
+  const removeMember = vi.fn(() => new Promise(() => undefined));
+  const { clock, nodes } = leave(removeMember, { timeoutMs: 600_000 });
+  const [[, , isWanted]] = removeMember.mock.calls;
+  clock.pass(30_000);
+  expect(isWanted()).toBe(true);
+  nodes[1].close();
+  clock.pass(20_000);
+  expect(isWanted()).toBe(false);
 });
 
 test("a former incarnation cannot remove the member that has its id", async () => {

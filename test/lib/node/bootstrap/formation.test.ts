@@ -435,14 +435,17 @@ describe("removal from the cluster", () => {
     expect(sentBy({ id: "n1", incarnation: "n1-1" })).toBe("removed");
   });
 
-  test.each(["n1", "n3"])("a node believes the replacement of %s, which it has never met, about its removal", (id) => {
+  test.each([
+    ["n1", "removed"],
+    ["n3", "formed"],
+  ])("n3 believes another member's replacement about its removal, but not its own: %s", (id, outcome) => {
     const lab = committed(0, {});
     const [clusterId = ""] = clusterIds(lab);
     const replacements = members.map((member) => ({ ...member, incarnation: `${member.id}-2` }));
     const body = { type: "formed", clusterId, members: replacements, learners: [], isClosed: false, changeIndex: 9 };
     lab.at(2).inbox = [{ from: { id, incarnation: `${id}-2` }, size: 3, leaseMs: 300, body }];
     lab.do({ type: "deliver", to: 2, which: 0, keep: false });
-    expect(lab.at(2).outcome?.type).toBe("removed");
+    expect(lab.at(2).outcome?.type).toBe(outcome);
   });
 
   test("two nodes that each exclude the other do not exchange messages endlessly", () => {

@@ -1,9 +1,9 @@
 /** A restore and a rescue are cut off after each of their file operations, by a kill or by a loss of power. */
 import { describe, expect, test } from "vitest";
 import { type Choose, MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
-import { isRestored } from "../../../../src/lib/node/bootstrap/lineage.ts";
 import { rescueFolder } from "../../../../src/lib/node/restore/rescue.ts";
 import { restoreBackup } from "../../../../src/lib/node/restore/restore.ts";
+import { isRestored } from "../../../../src/lib/wire/lineage.ts";
 import { repeats } from "../../../support/repeats.ts";
 import { backupOf, busyReplica, diskWith, environmentOn, FOLDER, imageOf, startOn } from "./old-cluster.ts";
 

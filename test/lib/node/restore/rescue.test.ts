@@ -3,12 +3,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
-import { supersedes } from "../../../../src/lib/node/bootstrap/lineage.ts";
 import { type RescueOptions, rescueFolder } from "../../../../src/lib/node/restore/rescue.ts";
 import { loadMachine, machineUrl } from "../../../../src/lib/node/state-machine-module.ts";
 import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
 import { encodeEnvelope, encodeLoggedCommand } from "../../../../src/lib/raft/driver/apply/envelope.ts";
 import { encodeCommand } from "../../../../src/lib/store/keys/format.ts";
+import { supersedes } from "../../../../src/lib/wire/lineage.ts";
 import { diskWith, environmentOn, FOLDER, imageOf, NOW_MS, OLD_ID, RELEASED, startOn } from "./old-cluster.ts";
 
 const COUNTER = "examples/counter-machine.js";

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
-import { supersedes } from "../../../../src/lib/node/bootstrap/lineage.ts";
 import { type RestoreOptions, restoreBackup } from "../../../../src/lib/node/restore/restore.ts";
 import { loadMachine, machineUrl } from "../../../../src/lib/node/state-machine-module.ts";
 import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
 import { VERDICT_FILE, writeVerdict } from "../../../../src/lib/storage/verdict-file.ts";
+import { supersedes } from "../../../../src/lib/wire/lineage.ts";
 import { ClaimState, LockKind, RefusalCode } from "../../../../src/lib/wire/store-codec.ts";
 import {
   backupOf,

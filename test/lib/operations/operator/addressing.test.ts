@@ -16,11 +16,11 @@ const NOT_LEADER = '{"type":"error","code":"NOT_LEADER","message":"","values":{}
 const EMPTY = new Uint8Array();
 
 /** Runs this version's listener. `answer` returns the reply to `manage`, or throws. */
-function current(nats, status, answer) {
+function current(nats, status, answer, link = nats.connect()) {
   const { incarnation } = status.report;
   const named = { ...status, incarnation };
   listenToOperator(
-    { link: nats.connect(), clusterName: "graft", self: { id: "n1", incarnation }, log: noLog },
+    { link, clusterName: "graft", self: { id: "n1", incarnation }, log: noLog },
     {
       status: (_, reply) => reply(encodeStatus(named)),
       manage: async (_, reply) => reply(Buffer.from(await answer())),
@@ -85,4 +85,19 @@ test("a request of an earlier release, which names no incarnation, gets an answe
   const answer = new Promise((resolve) => link.subscribe("graft-operator.graft.a", resolve, expect.fail));
   link.publish("graft.graft.operator.manage.n1", Buffer.from('{"type":"namespaces"}'), "graft-operator.graft.a");
   expect(Buffer.from((await answer).bytes).toString()).toBe("{}");
+});
+
+test("an idle operator's next change succeeds at its first attempt, after the leader was replaced under its id", async () => {
+  const nats = new MemoryNats(realClock);
+  const link = nats.connect();
+  current(nats, statusOf("n1"), async () => "{}", link);
+  // The timeout leaves no time for a second attempt.
+  const operator = new Operator(new OperatorChannel(nats.connect(), "graft"), 1_000);
+  onTestFinished(() => operator.close());
+  await operator.evict({ namespace: "default", leaseId: "first" });
+  await link.close();
+  // A replacement takes at least a second, because the leader first waits for the silent member.
+  await new Promise((resolve) => setTimeout(resolve, 1_000));
+  current(nats, statusOf("n1", { incarnation: "new" }), async () => "{}");
+  await operator.evict({ namespace: "default", leaseId: "second" });
 });

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { statusLines } from "../../../../src/cli/terminal/status-lines.ts";
 import { sourcesIn } from "../../../../src/lib/operations/backup/backup.ts";
 import { isComplete, latestAnswer } from "../../../../src/lib/operations/operator/cluster-status.ts";
+import { successorId } from "../../../../src/lib/wire/lineage.ts";
 import { judged, statusOf } from "./statuses.ts";
 
 const [n1, n2, n3] = ["n1", "n2", "n3"].map((id) => statusOf(id));
@@ -87,4 +88,13 @@ describe("a node of another cluster", () => {
     expect(textOf(status)).toMatch(/Two clusters answer under this name. This status describes (11|earlier), and/);
     expect(textOf(status)).not.toContain("Stop each");
   });
+});
+
+test("a restored cluster without a quorum is not called the stranger beside the old cluster, which has one", () => {
+  const term = 1_800_000_000_000;
+  const clusterId = successorId("11", term, "1".repeat(32));
+  const status = judged([n1, n2, n3, ofEarlierCluster("n1", { clusterId, term })]);
+  expect(status).toMatchObject({ clusterId, state: "noQuorum", otherClusters: [{ clusterId: "11", hasQuorum: true }] });
+  expect(textOf(status)).not.toContain("Stop each");
+  expect(sourcesIn(status).map(({ detail }) => detail.report.clusterId)).toEqual([clusterId]);
 });

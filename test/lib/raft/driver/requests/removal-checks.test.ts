@@ -102,3 +102,11 @@ test("a check ends with NOT_LEADER when the node is deposed or closed, and leave
     expect(rig.clock.alarms).toBe(0);
   }
 });
+
+test("a removal that is no longer wanted when its check passes changes nothing", async () => {
+  const { rig, pass } = await cluster();
+  const outcome = rig.driver.departureHost.removeMember(member("n2"), TIMEOUT_MS, () => false).catch((error) => error);
+  await pass(1_000);
+  expect(rig.driver.report().voters).toHaveLength(3);
+  expect(await outcome).toMatchObject({ code: "TIMED_OUT" });
+});

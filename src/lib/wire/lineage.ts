@@ -9,7 +9,7 @@
  * wall clock, so it also orders two clusters that were restored from one backup.
  */
 import { createHash } from "node:crypto";
-import type { Term } from "../../raft/core/types.ts";
+import type { Term } from "../raft/core/types.ts";
 
 const RESTORED_ID = /^([0-9a-f]{12})-([0-9a-z]{1,11})-[0-9a-f]{10}$/;
 
