@@ -13,7 +13,7 @@ import { adoptNats } from "../../src/lib/nats/connection.ts";
 import type { LinkFrame, LinkWatcher } from "../../src/lib/nats/link.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
 import { encodeCommand } from "../../src/lib/store/keys/format.ts";
-import { WeakLine } from "../lib/node/transport/weak-line.ts";
+import { FaultyProxy } from "../lib/node/transport/faulty-proxy.ts";
 import { QUICK, testFolder } from "../support/live-cluster.ts";
 import { natsServerMissing, skipNote } from "./servers.ts";
 
@@ -114,7 +114,7 @@ describe.each([
   });
 
   test("is down while it reconnects, and gets the status 503 in an inbox under its prefix afterwards", async () => {
-    const line = await closedLater(WeakLine.start((await closedLater(startBroker())).port));
+    const line = await closedLater(FaultyProxy.start((await closedLater(startBroker())).port));
     const { link, next } = await linkOver(line.url, { inboxPrefix: "_INBOX_app" });
     const inbox = link.newInbox();
     const answer = new Promise<LinkFrame>((resolve) => link.subscribe(inbox, resolve, ignore));

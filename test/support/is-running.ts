@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 
 /**
- * A zombie cannot, and neither can a process that has SIGKILL pending or has begun to exit. Only
- * Linux tells these apart.
+ * Returns false for a zombie too, and for a process that has SIGKILL pending or is exiting. Only Linux shows these
+ * states.
  */
 export function isRunning(pid: number): boolean {
   try {

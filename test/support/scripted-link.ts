@@ -11,7 +11,7 @@ export class ScriptedLink implements NatsLink {
   readonly listeners = new Map<string, (frame: LinkFrame) => void>();
   readonly flushes: { resolve: () => void; reject: (error: Error) => void }[] = [];
   readonly watchers: LinkWatcher[] = [];
-  /** By subject. */
+  /** The callbacks that report a refused subscription, by subject. */
   readonly refusals = new Map<string, (reason: string) => void>();
   /** A request to one of these subjects gets a "no responders" reply. */
   readonly deserted = new Set<string>();

@@ -14,15 +14,16 @@ import { expectAccessible } from "./accessibility.ts";
 
 const LESSONS_FILE = join(ROOT, "dist", LESSONS_PAGE);
 const DESKTOP = { viewport: { width: 1280, height: 720 }, locale: "en-US" };
-/** What a browser's own bars leave of a screen of 390 x 844. */
+/** The viewport that a browser's toolbars leave on a screen of 390 x 844. */
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 const WHOLE_SCREEN = { ...PHONE, viewport: { width: 390, height: 844 } };
 const STILL = { reducedMotion: "reduce" } as const;
 
 /**
- * What each step rests on. A node is its role's initial (D if it is down, R if it is removed), its term, and the terms
- * of its entries, with `?` after those that it has not committed. Only the latest four indexes count, because a phone
- * shows no more. The messages that wait on the links follow, with `!` if they are held.
+ * The expected picture at the end of each step. A node is written as its role's initial (D if it is down, R if it is
+ * removed), its term, and the terms of its entries, with `?` after those that it has not committed. Only the latest
+ * four indexes count, because a phone shows no more. The messages that wait on the links follow, with `!` if they are
+ * held.
  */
 const PICTURES = {
   election: [

@@ -1,4 +1,4 @@
-/** The lessons hold on today's core, and a scenario's run becomes a replay that shows what really happened. */
+/** The lessons pass on the current core, and the replay of a scenario shows what happened in its run. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { LESSONS } from "../../../scripts/lessons.mjs";

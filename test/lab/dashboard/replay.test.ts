@@ -160,7 +160,7 @@ test.each([3, 4, 5])("in a ring of %i nodes, the way between the client and a no
 });
 
 describe("the history", () => {
-  test("answers what each node was at any moment", () => {
+  test("returns the state of each node at any moment", () => {
     const { history } = modelOf(ELECTION);
     const rolesAt = (atMs: number) => history.nodesAt(atMs).map((node) => (node.isDown ? "down" : node.view?.role));
     expect(rolesAt(999)).toEqual(["leader", "follower", "follower"]);

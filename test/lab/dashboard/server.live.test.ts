@@ -38,7 +38,7 @@ interface Requested {
   readonly body?: string;
 }
 
-/** `fetch` lets nobody choose the Host. */
+/** Uses node:http, because `fetch` cannot set the Host header. */
 function statusOf(
   url: string,
   { method = "GET", headers = {}, body = "" }: Requested = {},
@@ -52,7 +52,7 @@ function statusOf(
   });
 }
 
-/** What it has said once there are so many lines. */
+/** Returns the messages of the stream once the given number of lines has arrived. */
 async function linesOf(
   { base, secret }: { base: string; secret: string },
   count: number,
@@ -99,7 +99,7 @@ test("a request with a foreign Host or Origin header is refused", async () => {
 });
 
 test("on port 80 the server accepts a Host and Origin without a port, as browsers send them", async (context) => {
-  // Not everybody may have that port, and somebody else may.
+  // Port 80 may need privileges, or be in use.
   const { base, secret } = await served(80).catch(() => context.skip());
   const headers = { authorization: `Bearer ${secret}`, origin: "http://127.0.0.1" };
   expect((await fetch(base)).status).toBe(200);
@@ -137,7 +137,10 @@ test("closing the dashboard ends the stream, and a port in use is refused", asyn
     language: "en",
     labels: {},
     onWatched: () => {},
+    onTraced: () => {},
+    greeting: () => [],
     onCommand: () => {},
+    onAction: () => {},
   });
   await expect(second).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option: "dashboard" } });
   const lines = linesOf(all, 5);

@@ -31,15 +31,15 @@ interface Greeter {
 }
 
 interface GreeterOptions {
-  /** How long each of its connections waits for that. */
+  /** The delay before the greeting, for each connection in turn. */
   readonly greetsAfterMs?: readonly number[];
   readonly info?: string;
-  /** Where it asks for TLS. */
+  /** The certificate, if the server requires TLS. */
   readonly signed?: Signed;
   readonly isTlsFirst?: boolean;
 }
 
-/** A server that greets those of its connections that it is told to, by their number. */
+/** Starts a server that sends its greeting only on the connections whose numbers the test gives. */
 async function greeter(
   greets: (connection: number) => boolean,
   { info = INFO, signed, greetsAfterMs = [], isTlsFirst = false }: GreeterOptions = {},
@@ -110,7 +110,7 @@ test("a server that was away when the client first connected is found once it is
   let isBack = false;
   const away = await greeter(() => isBack);
   const there = await greeter(() => !isBack);
-  const random = vi.spyOn(Math, "random").mockReturnValue(0.999); // the client keeps the order of its servers
+  const random = vi.spyOn(Math, "random").mockReturnValue(0.999); // The client then keeps the order of its servers.
   const link = await connectNats({ servers: [away.url, there.url], name: "n1", timeoutMs: 500 });
   random.mockRestore();
   onTestFinished(() => link.close());
@@ -204,7 +204,7 @@ test("an attempt that times out before the TLS handshake leaves no socket open",
   for (const { closed } of accepted) await closed;
 });
 
-test("a server that is slow to greet is not taken for one that wants TLS first", async () => {
+test("a server that is slow to send INFO is not mistaken for one that expects TLS first", async () => {
   const { url } = await greeter(() => true, { greetsAfterMs: [1000, 0] });
   const link = await connectNats({ servers: [url], name: "n1", timeoutMs: 5000 });
   await link.close();
@@ -359,7 +359,7 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
 
   test("a server that another one announces is verified against its own IP address", async () => {
     const authority = new Authority(await testFolder(), "ca");
-    const reported = await secured("IP:0.0.0.0", authority); // another number of this very machine
+    const reported = await secured("IP:0.0.0.0", authority); // 0.0.0.0 is another address of this host.
     const urls = [reported.url.replace("nats://127.0.0.1", "0.0.0.0")];
     const given = await secured("IP:127.0.0.1", authority, { connect_urls: urls });
     const link = await connectNats({ servers: [given.url], name: "n1", tls: { caFile: authority.cert } });

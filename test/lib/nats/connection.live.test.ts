@@ -15,8 +15,8 @@ import { realClock } from "../../../src/lib/platform/real-clock.ts";
 import type { TransportIdentity } from "../../../src/lib/raft/ports/transport.ts";
 import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { useFakeHostTime } from "../../support/fake-timers.ts";
+import { FaultyProxy } from "../node/transport/faulty-proxy.ts";
 import { heartbeat, identityOf, Recorder } from "../node/transport/node.ts";
-import { WeakLine } from "../node/transport/weak-line.ts";
 
 const codec = createCodec();
 const cleanups: (() => Promise<void>)[] = [];
@@ -62,8 +62,8 @@ async function join(id: string, options: JoinOptions = {}): Promise<Peer> {
   return { link, transport, reported };
 }
 
-async function weakLine(): Promise<WeakLine> {
-  const line = await WeakLine.start(broker.port);
+async function faultyProxy(): Promise<FaultyProxy> {
+  const line = await FaultyProxy.start(broker.port);
   cleanups.push(() => line.close());
   return line;
 }
@@ -74,7 +74,10 @@ const nonMember = async () => {
   return connection;
 };
 
-/** `ended` resolves when the broker next says that a client has gone. In an object, since `await` would wait for it. */
+/**
+ * `ended` resolves when the broker next reports a disconnect. It is wrapped in an object so that `await` does not wait
+ * for it.
+ */
 async function nextDisconnect(): Promise<{ ended: Promise<void> }> {
   const watcher = await nonMember();
   const ended = new Promise<void>((resolve) => {
@@ -103,7 +106,7 @@ async function listening(server: Server): Promise<string> {
   return `127.0.0.1:${address.port}`;
 }
 
-/** A server that says INFO, then one line to each PING. */
+/** Returns a server that sends INFO, and then answers each PING with `line`. */
 const refusing = (info: object, line: string): Server =>
   createServer((socket) => {
     socket.on("error", () => {});
@@ -116,7 +119,7 @@ const refusing = (info: object, line: string): Server =>
   });
 
 describe("messages", () => {
-  test("a broadcast reaches all others, a direct message its receiver alone, each once", async () => {
+  test("a broadcast reaches every other node once, and a direct message only its receiver", async () => {
     const n1 = await join("n1");
     const n2 = await join("n2");
     const n3 = await join("n3");
@@ -140,7 +143,7 @@ describe("messages", () => {
       from: heartbeat("n1", 1).from,
       message: heartbeat("n1", 1, "n2"),
     }).length;
-    expect(n1.transport.counters.framesSent).toBe(2); // With the presence at its start.
+    expect(n1.transport.counters.framesSent).toBe(2); // This includes the presence that was sent at the start.
     expect(n2.transport.counters.framesReceived - before.framesReceived).toBe(1);
     expect(n2.transport.counters.bytesReceived - before.bytesReceived).toBe(bytes);
   });
@@ -190,14 +193,14 @@ describe("connecting", () => {
     const address = await listening(refusing({ auth_required: true }, "-ERR 'Authorization Violation'\r\n"));
     const error = await errorOf(connectNats({ servers: [`nats://me:secret@${address}`], name: "n1" }));
     expect(error.code).toBe("NATS_REFUSED");
-    expect(error.values).toEqual({ servers: `nats://${address}`, reason: "'Authorization Violation'" });
+    expect(error.values).toEqual({ servers: `nats://${address}`, reason: "'Authorization Violation'", login: "user" });
     expect(`${error.message} ${JSON.stringify(error.values)} ${String(error.cause)}`).not.toContain("secret");
   });
 
   test("fails with NATS_REFUSED and the reason when the server is at its connection limit", async () => {
     const server = createServer((socket) => {
       socket.on("error", () => {});
-      socket.setNoDelay(); // in two packets, as it happens
+      socket.setNoDelay(); // The reply can then arrive in two packets.
       socket.write('INFO {"server_id":"x","version":"2.9.0","proto":1,"max_payload":1024} \r\n');
       setTimeout(() => socket.end("-ERR 'maximum connections exceeded'\r\n"), 10);
     });
@@ -292,7 +295,7 @@ test("a server that lowers max_payload below the frame size counts as a lost con
 
 describe("when the connection is lost", () => {
   test("the node is notified at once, publishes nothing meanwhile, and is notified again after the reconnect", async () => {
-    const line = await weakLine();
+    const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url });
     const n2 = await join("n2");
     line.cut();
@@ -310,15 +313,15 @@ describe("when the connection is lost", () => {
     expect(n1.transport.counters.reconnects).toBe(1);
   });
 
-  test("nothing published before or during the next handshake is sent after it (SCENARIO 17)", async () => {
-    const line = await weakLine();
+  test("nothing published before or during the next handshake is sent after it", async () => {
+    const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url });
     const n2 = await join("n2");
     line.hold();
     line.cut();
     await n1.reported.until(() => n1.reported.count("disconnected") === 1);
     n1.transport.send(heartbeat("n1", 1));
-    // The client has sent CONNECT and waits for its PONG: what is published now, it would keep and send.
+    // The client has sent CONNECT and waits for the PONG. It would buffer anything published now, and send it later.
     await line.heldSomething();
     for (let round = 2; round < 100; round += 1) n1.transport.send(heartbeat("n1", round));
     line.release();
@@ -330,7 +333,7 @@ describe("when the connection is lost", () => {
   });
 
   test("nothing published between the socket's close and the client's notice of it is sent later", async () => {
-    const line = await weakLine();
+    const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url });
     const n2 = await join("n2");
     const { emit } = Socket.prototype;
@@ -364,7 +367,7 @@ describe("when the connection is lost", () => {
   });
 
   test("the node reconnects at once, even if the wall clock was set back", async () => {
-    const line = await weakLine();
+    const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url });
     const earlier = Date.now() - 3_600_000;
     const clock = vi.spyOn(Date, "now").mockImplementation(() => earlier);
@@ -376,7 +379,7 @@ describe("when the connection is lost", () => {
   }, 5000);
 
   test("silently, with the socket still open, unanswered pings detect it", async () => {
-    const line = await weakLine();
+    const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url, nats: { pingIntervalMs: 30 } });
     line.die();
     await n1.reported.until(() => n1.reported.count("disconnected") === 1);
@@ -436,7 +439,7 @@ describe("when the connection is lost", () => {
     const received: string[] = [];
     connection.subscribe("graft.zy.>", { callback: (_, message) => received.push(message.subject) });
     await connection.flush();
-    const line = await weakLine();
+    const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url });
     await n1.link.flush();
     line.cut();
@@ -447,7 +450,7 @@ describe("when the connection is lost", () => {
   });
 });
 
-describe("duplicate node ids (SCENARIO 22)", () => {
+describe("duplicate node ids", () => {
   test("both nodes detect the duplicate, even if each closes as soon as it does", async () => {
     const twins = [await join("n1", { boot: "boot-a" }), await join("n1", { boot: "boot-b" })];
     const closed = twins.map(async ({ reported, transport }) => {
@@ -473,7 +476,7 @@ describe("duplicate node ids (SCENARIO 22)", () => {
     n2.transport.send(heartbeat("n2", 2));
     await n1.reported.until(() => n1.reported.rounds.includes(2));
     expect(n1.reported.events).toEqual(["connected", "message of n2"]);
-    // Two echoes, once each; a presence and a heartbeat.
+    // Four frames have arrived: the two echoes, once each, a presence and a heartbeat.
     expect(n1.transport.counters.framesReceived - receivedBefore).toBe(4);
   });
 });
@@ -492,7 +495,7 @@ describe("closing", () => {
     expect(n1.reported.events).toEqual(["connected"]);
   });
 
-  test("twice is the same as once", async () => {
+  test("a second call has no further effect", async () => {
     const n1 = await join("n1");
     await Promise.all([n1.transport.close(), n1.transport.close()]);
   });
@@ -505,8 +508,8 @@ describe("closing", () => {
   });
 
   test("does not hang when the server is silent with its connections open", async () => {
-    const line = await weakLine();
-    // Without pings, nothing but the limit of `close` ends the wait.
+    const line = await faultyProxy();
+    // Pings are too rare to detect the dead server, so only the time limit of `close` ends the wait.
     const n1 = await join("n1", { url: line.url, nats: { pingIntervalMs: 600_000 } });
     line.die();
     n1.transport.send(heartbeat("n1", 1));
@@ -515,7 +518,7 @@ describe("closing", () => {
   });
 
   test("while a reconnect is under way leaves no connection behind when that succeeds later", async () => {
-    const line = await weakLine();
+    const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url });
     line.hold();
     line.cut();
@@ -527,8 +530,8 @@ describe("closing", () => {
     expect(n1.reported.events.map((event) => event.split(":")[0])).toEqual(["connected", "disconnected"]);
   });
 
-  test("before the start was answered rejects the start", async () => {
-    const line = await weakLine();
+  test("during the start makes the start reject", async () => {
+    const line = await faultyProxy();
     const link = await connectNats({ servers: [line.url], name: "n1" });
     const transport = transportOver({ link, codec, boot: "b" });
     line.die();
@@ -552,7 +555,7 @@ test("an adopted connection is left open, without our subscriptions", async () =
   await connection.flush();
   expect(connection.isClosed()).toBe(false);
   expect(reported.rounds).toEqual([1]);
-  expect(broker.stats().subscriptions).toBe(6); // Those of n2.
+  expect(broker.stats().subscriptions).toBe(6); // Only the subscriptions of n2 are left.
 });
 
 test("an adopted connection echoes the node's applied digests, which are not counted as malformed", async () => {
@@ -569,7 +572,7 @@ test("an adopted connection echoes the node's applied digests, which are not cou
 });
 
 test("an adopted connection that is away is down until it is back", async () => {
-  const line = await weakLine();
+  const line = await faultyProxy();
   const connection = await connect({ servers: line.url, reconnectTimeWait: 100 });
   cleanups.push(() => connection.close());
   const statuses = connection.status()[Symbol.asyncIterator]();

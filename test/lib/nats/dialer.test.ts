@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { LoginRefused } from "../../../src/lib/nats/diagnosis.ts";
 import { Dialer } from "../../../src/lib/nats/dialer.ts";
-import { VirtualClock } from "../node/transport/virtual-clock.ts";
+import { VirtualClock } from "../../support/virtual-clock.ts";
 
 /** A number is the time in ms that the login takes. */
 type Behaviour = number | "silent" | "down" | "refuses" | "lame";
@@ -51,7 +51,7 @@ function network(
     work.then(keep, keep);
     for (let passed = 0; passed <= ms; passed += 10) {
       await new Promise(setImmediate);
-      if (passed < ms) clock.advance(10);
+      if (passed < ms) clock.pass(10);
     }
     return outcome;
   };
@@ -89,7 +89,7 @@ test("silent addresses cost a fraction of a second, and closed ports nothing", a
   expect(await silent.run(silent.dialer.connect(), 450)).toMatchObject({ ip: "c" });
   const down = network({ a: "down", b: "down", c: 0 });
   expect(await down.run(down.dialer.connect(), 10)).toMatchObject({ ip: "c" });
-  expect([silent.clock.waiting, down.clock.waiting]).toEqual([0, 0]);
+  expect([silent.clock.pending, down.clock.pending]).toEqual([0, 0]);
 });
 
 test("all IP addresses of a name are tried, under that name", async () => {
@@ -136,7 +136,7 @@ test("a server in lame duck mode is used for a reconnect, but is not chosen as a
   const moving = dialer.findOther(search.signal);
   expect([await run(moving, 3100), open.size]).toEqual(["pending", 0]);
   search.abort();
-  expect([await run(moving, 0), clock.waiting]).toEqual([null, 0]);
+  expect([await run(moving, 0), clock.pending]).toEqual([null, 0]);
   expect(
     await run(
       dialer.reconnect(never, () => {}),

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { LivenessMonitor } from "../../../src/lib/nats/liveness.ts";
-import { VirtualClock } from "../node/transport/virtual-clock.ts";
-import { VirtualClock as BlockedClock } from "../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../support/virtual-clock.ts";
 
 const KIB = 1024;
 
@@ -41,7 +40,7 @@ function connection(bytesPerSecond: number, probe: () => Promise<void> = async (
   const run = async (seconds: number, eachSecond = (): void => {}): Promise<void> => {
     for (let second = 0; second < seconds; second += 1) {
       eachSecond();
-      clock.advance(1000);
+      clock.pass(1000);
       await new Promise(setImmediate);
     }
   };
@@ -53,7 +52,7 @@ const noGreeting = (): Promise<void> => Promise.reject(new Error("no answer"));
 test("a silent server is dead after three intervals, and no timer is left", async () => {
   const { clock, state, run } = connection(0);
   await run(10);
-  expect([state.deadAfterMs, state.probes, clock.waiting]).toEqual([3000, 0, 0]);
+  expect([state.deadAfterMs, state.probes, clock.pending]).toEqual([3000, 0, 0]);
 });
 
 test("incoming bytes keep a connection whose pongs wait behind them", async () => {
@@ -98,7 +97,7 @@ test.each([
 });
 
 test("a server is not dead if its answer is still unread because timers kept the event loop from its sockets", () => {
-  const clock = new BlockedClock();
+  const clock = new VirtualClock();
   const state = { received: 0, isDead: false };
   new LivenessMonitor({
     clock,

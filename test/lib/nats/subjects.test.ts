@@ -40,7 +40,7 @@ test("the sender is parsed from an event subject, and other subjects give null",
     expect(eventSender(other), other).toBeNull();
 });
 
-test("a subject reads back as the names it was made of, even where a name is a word of the subject", () => {
+test("a subject parses back to its names, even if a name equals a fixed token of the subject", () => {
   const tricky = fc.oneof(name, fc.constantFrom("all", "to", "from", "graft"));
   fc.assert(
     fc.property(tricky, tricky, tricky, (cluster, from, to) => {

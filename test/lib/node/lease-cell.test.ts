@@ -3,13 +3,13 @@ import { describe, expect, test } from "vitest";
 import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
 import type { Lease } from "../../../src/lib/raft/core/effect.ts";
 
-/** Both clocks in the hands of the test; `driverMs` has another origin, as `performance.now` has. */
+/** Fake monotonic and wall clocks. `driverMs` has a different origin, as `performance.now` does. */
 class Clocks {
   nowMs = 1_000;
   wallAheadMs = 1_700_000_000_000;
-  /** Passes with each look at the shared clock: the thread is preempted there. */
+  /** The time that passes at each reading of the shared clock, as if the thread were preempted there. */
   lagMs = 0;
-  /** Or it is for long, at one look alone: the one that comes after so many. */
+  /** After this many readings, the thread is preempted once for 20 ms. */
   readsBeforeStop = Number.POSITIVE_INFINITY;
 
   readonly shared = {
@@ -29,7 +29,7 @@ function fresh() {
   const buffer = newLeaseBuffer();
   const writer = new LeaseCell(buffer, clocks.shared);
   const reader = new LeaseCell(buffer, clocks.shared);
-  /** `fromMs` and `untilMs` from now on. */
+  /** Returns a lease whose `fromMs` and `untilMs` are given relative to now. */
   const lease = (fromMs: number, untilMs: number, term = 7): Lease => {
     const nowMs = clocks.driverMs();
     return { fromMs: nowMs + fromMs, untilMs: nowMs + untilMs, term, marginMs: 6 };
@@ -156,7 +156,7 @@ describe("the shared lease cell", () => {
       clocks.nowMs += 10;
       return atMs;
     });
-    // In truth it begins in 30 ms and ends in 280.
+    // The lease really begins in 30 ms and ends in 280 ms.
     expect(reader.read()).toEqual({ term: 7, beginsInMs: 40, endsInMs: 270 });
   });
 

@@ -3,7 +3,7 @@ import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
 import { LeaseGuard } from "../../../src/lib/node/lease-guard.ts";
 import { useFakeHostTime } from "../../support/fake-timers.ts";
 
-/** The clocks are those of the fake timers, so that a lease passes as timers fire. */
+/** These clocks follow the fake timers, so advancing the timers also runs down the lease. */
 const CLOCKS = { monotonicNs: () => BigInt(Date.now()) * 1_000_000n, wallMs: () => Date.now() };
 
 class Node {
@@ -18,14 +18,14 @@ class Node {
     this.guard = new LeaseGuard("n1", new LeaseCell(buffer, readerClocks));
   }
 
-  /** Written, as the node's thread does it, without a word to anybody. */
+  /** Writes a lease to the cell, as the node's thread does, but does not notify the guard. */
   renew(forMs: number, { term = 3, inMs = 0 } = {}): void {
     const nowMs = Date.now();
     const lease = { fromMs: nowMs + inMs, untilMs: nowMs + forMs, term, marginMs: 6 };
     this.#cell.write(lease, () => Date.now());
   }
 
-  /** The same, and tells of it where that is due. */
+  /** Writes a lease to the cell, and notifies the guard if the cell asks for that. */
   renewAndNotify(forMs: number, how: { readonly inMs?: number } = {}): void {
     const nowMs = Date.now();
     const lease = { fromMs: nowMs + (how.inMs ?? 0), untilMs: nowMs + forMs, term: 3, marginMs: 6 };
@@ -37,7 +37,7 @@ class Node {
   }
 }
 
-/** Work that notes what happens to it, and ends when it is told to. */
+/** Returns work that records its events, and that ends when the test says so. */
 function work() {
   const seen: string[] = [];
   let finish: (() => void) | null = null;
@@ -53,7 +53,7 @@ function work() {
   };
 }
 
-/** How often `call` settles before the event loop goes on; 1000 at most. */
+/** Counts how often `call` settles within one turn of the event loop, up to 1000. */
 async function roundsInATurn(call: () => Promise<void>): Promise<number> {
   let isOver = false;
   setImmediate(() => {
@@ -271,8 +271,8 @@ describe("lead()", () => {
 
 describe.each([0, 1, 2, 3, 4, 5])("when the thread is preempted after %i clock readings", (checks) => {
   /**
-   * `lead` has been called under such a lease; then the guard checks, and `meanwhile` happens in the
-   * middle of that, or behind it.
+   * Calls `lead` under a lease that begins in `inMs`, and polls the guard. `meanwhile` runs at one of the poll's clock
+   * readings, or just after the poll.
    */
   async function interrupted(inMs: number, meanwhile: (node: Node) => void) {
     let left = Number.POSITIVE_INFINITY;

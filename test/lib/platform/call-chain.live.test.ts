@@ -1,4 +1,4 @@
-/** Finding the work that waits for the current code. */
+/** Tests how running code finds the work that is awaiting it. */
 
 import { execFileSync } from "node:child_process";
 import { EventEmitter } from "node:events";

@@ -8,17 +8,14 @@ const OPTIONS = { ...BATCHED_PATH, latencyMs: () => 1, targetMs: 20, gain: 2, by
 interface Conditions {
   readonly bytesPerMs?: number;
   readonly roundTripMs?: number;
-  /** Behind the line is a disk. All that arrives during a sync shares the next one. */
+  /** The sync time of a disk at the far end of the link. Messages that arrive during a sync share the next one. */
   readonly syncMs?: () => number;
-  /** The time between two messages of the sender. By default it always has one. */
+  /** The time between two messages of the sender. By default the sender always has a message ready. */
   readonly everyMs?: number;
   readonly bytes?: number;
 }
 
-/**
- * Returns a function that lets time pass on a path. It returns the use of the line, and the longest wait
- * of a message in that time.
- */
+/** Returns a function that simulates a path for some time, and reports the link's utilization and the longest delay. */
 function newPath(gain = OPTIONS.gain) {
   const window = new FlowWindow({ ...OPTIONS, gain });
   const flights = new Fifo<{ flight: Flight; madeMs: number; arrivalMs: number }>();
@@ -59,7 +56,7 @@ test.each([
   [12_500, 1],
   [12_500, 80],
 ])(
-  "a line of %i bytes per ms with a round trip of %i ms stays full, and its queue short",
+  "a link of %i bytes per ms with a round trip of %i ms stays full, and its queue stays short",
   (bytesPerMs, roundTripMs) => {
     const pass = newPath();
     pass(4000, { bytesPerMs, roundTripMs });
@@ -69,14 +66,14 @@ test.each([
   },
 );
 
-test("the window shrinks when the line becomes slower", () => {
+test("the window shrinks when the link becomes slower", () => {
   const pass = newPath();
   pass(1000);
   pass(4000, { bytesPerMs: 1000 });
   expect(pass(1000, { bytesPerMs: 1000 }).longestMs).toBeLessThan(35);
 });
 
-test("large messages on a line that has become slower are not sent at the rate of the old line", () => {
+test("large messages on a link that has become slower are not sent at its old rate", () => {
   const pass = newPath();
   pass(1000, { bytes: 100_000 });
   expect(pass(5000, { bytes: 100_000, bytesPerMs: 1000 }).longestMs).toBeLessThan(600);
@@ -89,7 +86,7 @@ test("the window does not grow far beyond what was ever carried", () => {
   expect(window.limitBytes).toBe(OPTIONS.bytesMin);
 });
 
-test("a message that travels alone teaches the window that the path has become longer", () => {
+test("the window adapts to a longer round trip from a message that is sent alone", () => {
   const window = new FlowWindow(OPTIONS);
   window.acknowledge(window.send(100, 0), 1);
   window.acknowledge(window.send(100, 10), 90);
@@ -102,32 +99,41 @@ test.each([
   [1, 100],
   [40, 110],
   [100, 1],
-])("5 s after the round trip goes from %i to %i ms, the line is full and its queue short", (beforeMs, roundTripMs) => {
-  const pass = newPath();
-  pass(3000, { roundTripMs: beforeMs });
-  pass(5000, { roundTripMs });
-  const { use, longestMs } = pass(4000, { roundTripMs });
-  expect(use).toBeGreaterThan(0.8);
-  expect(longestMs).toBeLessThan(1.5 * (2 * roundTripMs + OPTIONS.targetMs));
-});
+])(
+  "5 s after the round trip goes from %i to %i ms, the link is full and its queue is short",
+  (beforeMs, roundTripMs) => {
+    const pass = newPath();
+    pass(3000, { roundTripMs: beforeMs });
+    pass(5000, { roundTripMs });
+    const { use, longestMs } = pass(4000, { roundTripMs });
+    expect(use).toBeGreaterThan(0.8);
+    expect(longestMs).toBeLessThan(1.5 * (2 * roundTripMs + OPTIONS.targetMs));
+  },
+);
 
-test.each([60, 300, 1200])("5 s or 20 syncs after syncs begin to take %i ms, a sender fills the line again", (ms) => {
-  const pass = newPath(BATCHED_PATH.gain);
-  const slow = { bytesPerMs: 1000, syncMs: () => ms };
-  pass(1000, { bytesPerMs: 1000 });
-  pass(Math.max(5000, 20 * ms), slow);
-  expect(pass(100 * ms, slow).use).toBeGreaterThan(0.8);
-});
+test.each([60, 300, 1200])(
+  "when syncs begin to take %i ms, the sender fills the link again within 5 s or 20 syncs",
+  (ms) => {
+    const pass = newPath(BATCHED_PATH.gain);
+    const slow = { bytesPerMs: 1000, syncMs: () => ms };
+    pass(1000, { bytesPerMs: 1000 });
+    pass(Math.max(5000, 20 * ms), slow);
+    expect(pass(100 * ms, slow).use).toBeGreaterThan(0.8);
+  },
+);
 
-test.each([60, 1200, 5000])("8 syncs after syncs begin to take %i ms, a steady load waits for two of them", (ms) => {
-  const pass = newPath(BATCHED_PATH.gain);
-  const load = { everyMs: 16, bytes: 4000 };
-  pass(1000, load);
-  pass(8 * ms, { ...load, syncMs: () => ms });
-  const { use, longestMs } = pass(100 * ms, { ...load, syncMs: () => ms });
-  expect(use * 12_500).toBeCloseTo(4000 / 16, -1);
-  expect(longestMs).toBeLessThan(2.1 * ms);
-});
+test.each([60, 1200, 5000])(
+  "when syncs begin to take %i ms, a steady load waits for only two syncs once eight have passed",
+  (ms) => {
+    const pass = newPath(BATCHED_PATH.gain);
+    const load = { everyMs: 16, bytes: 4000 };
+    pass(1000, load);
+    pass(8 * ms, { ...load, syncMs: () => ms });
+    const { use, longestMs } = pass(100 * ms, { ...load, syncMs: () => ms });
+    expect(use * 12_500).toBeCloseTo(4000 / 16, -1);
+    expect(longestMs).toBeLessThan(2.1 * ms);
+  },
+);
 
 test("a steady load is carried by a disk whose syncs vary between 10 and 100 ms", () => {
   const pass = newPath(BATCHED_PATH.gain);

@@ -1,4 +1,4 @@
-/** Many timers on one of Node's: when each fires, and how often Node has to wake up. */
+/** Many timers share one Node.js timer. These tests check when each fires, and how often Node.js wakes up. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { SharedTimer } from "../../../src/lib/platform/shared-timer.ts";
@@ -12,7 +12,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-/** What was asked of Node, and what has fired: as "name@ms". */
+/** Returns a shared timer that records its calls of `setTimeout`, and each callback that fires as "name@ms". */
 function start() {
   const timer = new SharedTimer(Date.now);
   const startedMs = Date.now();

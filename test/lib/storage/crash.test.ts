@@ -22,7 +22,7 @@ import {
   vote,
 } from "./support.ts";
 
-/** Several rolls, reuse of both segments, and a checkpoint that outgrows them. */
+/** These batches cause several rolls, reuse both segments, and end with a checkpoint that is larger than a segment. */
 const SCRIPT: readonly StorageBatch[] = [
   vote(1, null),
   vote(1, "n1"),
@@ -49,12 +49,12 @@ const STATES: readonly Remembered[] = SCRIPT.reduce<Remembered[]>(
 );
 
 interface Run {
-  /** Batches acknowledged; -1: not even the folder was. */
+  /** The number of acknowledged batches, or -1 if the folder did not even open. */
   acknowledged: number;
   begun: number;
 }
 
-/** Appends the script until it ends or the disk refuses. */
+/** Appends the batches of `SCRIPT` until they end or the disk fails. */
 async function run(disk: MemoryFileSystem): Promise<Run> {
   const result = { acknowledged: -1, begun: 0 };
   try {
@@ -109,7 +109,7 @@ async function expectGoesOn(disk: MemoryFileSystem, before: Recovered, where: st
   expect(after.formation, where).toEqual(before.formation);
 }
 
-/** Recovery is cut short as well, up to `cuts` times. */
+/** Recovers the storage, and interrupts the recovery with up to `cuts` further crashes. */
 async function recoverThroughCrashes(disk: MemoryFileSystem, choose: Choose, cuts: number): Promise<Recovered> {
   for (let cut = 0; cut < cuts; cut++) {
     cutAfter(disk, 1 + choose(9));

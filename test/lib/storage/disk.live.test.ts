@@ -51,7 +51,7 @@ async function startProcess(options: ForkOptions = {}): Promise<{ child: ChildPr
   return { child, message };
 }
 
-/** A process that shares the disk, and no network, as a container does. */
+/** Options for a process that shares the disk but has its own network namespace, like a container. */
 const apart: ForkOptions = { execPath: "unshare", execArgv: ["-rn", process.execPath] };
 const hasNetworksApart = spawnSync("unshare", ["-rn", "true"]).status === 0;
 
@@ -62,7 +62,7 @@ async function kill(child: ChildProcess): Promise<void> {
   await exited;
 }
 
-/** What a holder leaves that is killed. */
+/** Leaves a stale socket file at `path`, as a killed lock holder does. */
 async function leaveSocket(path: string): Promise<void> {
   const script = `require("net").createServer().listen(${JSON.stringify(path)}, () => process.kill(process.pid, "SIGKILL"))`;
   const child = spawn(process.execPath, ["-e", script]);

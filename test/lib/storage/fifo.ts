@@ -1,4 +1,4 @@
-/** A FIFO blocks each thread that opens it for reading, until the test ends or lets go. */
+/** Uses a FIFO to block every thread that opens it for reading, until the test releases them or ends. */
 import { execFileSync, spawnSync } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,7 +9,8 @@ export const hasFifos = process.platform !== "win32" && spawnSync("mkfifo").erro
 if (!hasFifos) process.stdout.write("skipped: the tests of blocked file system calls need mkfifo\n");
 
 /**
- * `block` opens the FIFO, and resolves once it has closed it again. Returns the function that lets those opens return.
+ * Calls `block` with the path of a FIFO. `block` must open the FIFO, and resolve once it has closed it. Returns a
+ * function that unblocks the opens.
  */
 export function blockOnFifo(block: (path: string) => Promise<unknown>): () => Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "graft-fifo-"));

@@ -30,7 +30,7 @@ async function watched() {
   return { storage, target, folder, check };
 }
 
-/** With a snapshot, and a log in which segment-0.log is sealed and segment-1.log is being written. */
+/** Returns a storage with a snapshot, in which segment-0.log is sealed and segment-1.log is being written. */
 async function filled() {
   const found = await watched();
   await append(found.storage, { ...NOTHING, formation });

@@ -1,6 +1,6 @@
 /**
- * The format, byte for byte. Invariant: a change of what is written shows here first. The fixture holds a whole folder:
- * each file's length, and its bytes up to the last that is not zero.
+ * Pins the storage format byte for byte. The fixture holds a whole folder: each file's length, and its bytes without
+ * the trailing zeros.
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
@@ -75,7 +75,7 @@ async function fill(disk: MemoryFileSystem): Promise<void> {
   await sink.commit();
   storage.forget({ index: 2, term: 5 });
   await append(storage, vote(6, "n4"));
-  // One that rolls, and one behind it.
+  // The first append rolls to a new segment, and the second follows it there.
   await append(storage, { ...vote(6, "n4"), formation: formed });
   await append(storage, vote(6, "n4"));
   await settle();

@@ -1,7 +1,7 @@
 /**
- * The power is cut after every single operation of a log with entries, overwrites, rolls, snapshots, forgetting
- * and a restart. What is recovered must be the log after one of the batches, none older than the last
- * acknowledged, and good to go on with.
+ * Cuts the power after every single file operation of a run with appends, overwrites, rolls, snapshots, compaction and
+ * a log reset. The recovered log must be the log after one of the batches, no older than the last acknowledged one, and
+ * must accept further writes.
  */
 import { describe, expect, test } from "vitest";
 import {
@@ -57,7 +57,7 @@ interface State {
   readonly entries: readonly Entry[];
 }
 
-/** Naive: every entry that was ever in the log and not replaced, from the latest restart on. */
+/** Applies a batch to a naive model, which keeps every entry since the last log reset unless it was overwritten. */
 function after(state: State, { hardState, entries, restartFrom }: StorageBatch): State {
   const first = entries[0]?.index ?? Number.POSITIVE_INFINITY;
   const kept = restartFrom === null ? state.entries.filter(({ index }) => index < first) : [];
@@ -100,7 +100,7 @@ async function run(disk: MemoryFileSystem): Promise<Run> {
   return result;
 }
 
-/** The disk was full for a moment: nothing else may come of it. */
+/** Runs `work`, and retries it once if the disk was full. */
 async function onceThereIsSpace(storage: Storage, work: () => Promise<void>): Promise<void> {
   try {
     await work();
@@ -112,7 +112,7 @@ async function onceThereIsSpace(storage: Storage, work: () => Promise<void>): Pr
   }
 }
 
-/** As the driver does: what rests on entries waits, a vote does not. */
+/** Appends a batch, and retries it once if the disk was full. */
 const appendOnceThereIsSpace = (storage: Storage, batch: StorageBatch): Promise<void> =>
   onceThereIsSpace(storage, () => append(storage, batch));
 
@@ -142,9 +142,7 @@ async function countOperations(): Promise<number> {
   return count;
 }
 
-/**
- * What was recovered is `state`, less what its base has replaced; or an installed snapshot took the place of all of it.
- */
+/** Whether the recovered log equals `state` after its base, or an installed snapshot has replaced the whole log. */
 function shows(recovered: Recovered, state: State, installed: readonly LogPosition[]): boolean {
   if (JSON.stringify(recovered.hardState) !== JSON.stringify(state.hardState)) return false;
   const behind = state.entries.filter(({ index }) => index > recovered.base.index);
@@ -265,7 +263,7 @@ describe("the recovered log", () => {
   });
 });
 
-/** A sync is never tried again; nor is the end of a segment that has a successor, for which space was kept. */
+/** Whether the storage must survive ENOSPC in this operation. It never retries a sync or the write of a seal. */
 function goesOnAfter({ type, path, bytes }: FileOperation, { acknowledged }: Run): boolean {
   if (acknowledged === 0) return false;
   if (type === "write") return path.includes("snapshot") || bytes > SEAL_BYTES + END_MARK_BYTES;

@@ -41,7 +41,7 @@ const termAt = ({ base, entries }: Twin, index: number): number => entries[index
 
 type Append = Step & { type: "append" };
 
-/** `fixed`: what a snapshot holds is committed, and never replaced. */
+/** Applies an append to the model. Entries up to `fixed` are in a snapshot, so they are never overwritten. */
 function appended(twin: Twin, step: Append, term: number, fixed: number): { twin: Twin; entries: Entry[] } {
   const kept = Math.max(0, fixed - twin.base.index, twin.entries.length - step.back);
   const first = twin.base.index + kept + 1;
@@ -49,7 +49,7 @@ function appended(twin: Twin, step: Append, term: number, fixed: number): { twin
   return { twin: { base: twin.base, entries: [...twin.entries.slice(0, kept), ...entries] }, entries };
 }
 
-/** What was recovered is what the twin holds; the log may reach further back, as forgetting takes its time. */
+/** Checks the recovered log against the model. The log may begin earlier, because compaction is lazy. */
 function expectSame(storage: Wal, twins: readonly Twin[]): Twin {
   const { base, entries } = storage.recovered;
   const shown = JSON.stringify(entries);

@@ -31,7 +31,7 @@ const generationOf = (disk: MemoryFileSystem, path: string): number => {
   return header.type === "valid" ? header.generation : 0;
 };
 
-/** Those in use, oldest first. */
+/** Returns the segments in use, oldest first. */
 async function chainOf(disk: MemoryFileSystem): Promise<string[]> {
   const paths = (await segmentsOf(disk)).filter((path) => generationOf(disk, path) > 0);
   return paths.sort((a, b) => generationOf(disk, a) - generationOf(disk, b));
@@ -40,7 +40,7 @@ async function chainOf(disk: MemoryFileSystem): Promise<string[]> {
 const flip = (disk: MemoryFileSystem, path: string, at: number): void =>
   disk.corrupt(path, at, Buffer.from([disk.contents(path).readUInt8(at) ^ 0x10]));
 
-/** Until the disk has no space for the next segment; the store has seen it. */
+/** Appends until the storage reports that the disk has no space for the next segment. */
 async function fillUp(storage: Storage): Promise<void> {
   for (let index = 1; !storage.full && index < 200; index++) {
     await append(storage, write(...commands(1, index, index)));
@@ -200,7 +200,7 @@ describe("log compaction", () => {
   });
 });
 
-/** What somebody who opened a copy of the folder would find. */
+/** Opens a copy of the folder, and returns what it recovers. */
 async function reopenCopy(disk: MemoryFileSystem) {
   const copy = new MemoryFileSystem();
   await copy.makeFolder(FOLDER);
@@ -222,7 +222,7 @@ describe("a log reset to a snapshot", () => {
     expect((await chainOf(disk)).length).toBeLessThan(3);
   });
 
-  test("takes effect even if the power was cut before the log recorded it (SCENARIO 12)", async () => {
+  test("takes effect even if the power was cut before the log recorded it", async () => {
     const disk = await diskWith(30);
     const storage = await open(disk);
     await takeSnapshot(storage, { index: 30, term: 4 });
@@ -236,14 +236,14 @@ describe("a log reset to a snapshot", () => {
   });
 });
 
-describe("damage (SCENARIO 6)", () => {
+describe("damage", () => {
   test("in a sealed segment gives LOG_DAMAGED with the file and the batch's offset", async () => {
     const disk = await diskWith(30);
     const chain = await chainOf(disk);
     expect(chain.length).toBeGreaterThan(3);
     for (const path of chain.slice(0, -1)) {
       const batches = [...findBatches(disk.contents(path), 0)];
-      // The seal, the last of them, only says again what the successor says.
+      // The last batch is the seal. It is skipped because damage to a seal is repaired from the next segment.
       for (const { position, end } of batches.slice(0, -1)) {
         for (const at of [position, position + 20, end - 1]) {
           flip(disk, path, at);
@@ -408,7 +408,7 @@ describe("disk space", () => {
       refused = true;
       return noSpace();
     };
-    // Too large for what is left of the first segment, not for the spare one.
+    // The batch is too large for the rest of the first segment, but fits into the spare one.
     let index = 0;
     const fill = async (): Promise<void> => {
       for (; index < 90; index++) await append(storage, write(...commands(1, index + 1, index + 1)));
@@ -429,12 +429,12 @@ describe("disk space", () => {
       if (type === "write") written.push(path);
       return type === "write" || type === "create" ? noSpace() : null;
     };
-    // Too large for what is left of the first segment.
+    // The batch is too large for the rest of the first segment.
     expect((await refusal(append(storage, write(...commands(2, 25, 50))))).code).toBe("DISK_FULL");
     expect((await refusal(append(storage, vote(2, "n2")))).code).toBe("DISK_FULL");
     expect(new Set(written), "nothing goes behind what may be believed").toEqual(new Set([`${FOLDER}/segment-1.log`]));
     expect(storage.full).toBe(true);
-    // Killed now, it may have been under way.
+    // After a kill at this point, the refused batch may be recovered, like any write that was in progress.
     expect((await reopenCopy(disk)).entries).toEqual([...commands(1, 1, 24), ...commands(2, 25, 50)]);
     disk.failOperation = null;
     await append(storage, vote(3, "n3"));
@@ -454,7 +454,7 @@ describe("disk space", () => {
     disk.onOperation = ({ type, path }) => {
       if (type === "sync" && !path.endsWith(".new")) disk.powerOff();
     };
-    // Too large for what is left of the first segment.
+    // The batch is too large for the rest of the first segment.
     const taken = { ...vote(2, "n2"), entries: [...commands(1, 4, 6), ...commands(2, 7, 90)] };
     expect((await refusal(append(storage, taken))).code).toBe("STORAGE_FAILED");
     disk.onOperation = null;

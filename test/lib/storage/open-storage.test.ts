@@ -226,7 +226,7 @@ describe("a torn tail", () => {
       disk.corrupt(SEGMENT_0, position + kept, Buffer.alloc(end - position - kept));
       const recovered = await reopen(disk);
       if (recovered.hardState.term === 3) {
-        // The bytes that were cut away are zeros of the batch itself.
+        // The batch is complete, because the bytes that were lost were zeros anyway.
         expect(recovered.tornBytes, `${kept} kept`).toBe(0);
         continue;
       }

@@ -1,4 +1,4 @@
-/** A folder on the real disk that lasts as long as the test. */
+/** Creates a folder on the real disk, which is removed when the test ends. */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

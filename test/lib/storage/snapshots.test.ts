@@ -32,12 +32,12 @@ async function dataOf({ snapshots }: Storage): Promise<string> {
 }
 
 interface Held {
-  /** Somebody waits for it. */
+  /** Resolves when the snapshot has reached the held step. */
   readonly reached: Promise<void>;
   goOn(): void;
 }
 
-/** The disk takes its time over the next snapshot: over making its file, or over syncing it. */
+/** Holds up the next snapshot, either when its file is created or when it is synced. */
 function holdSnapshot(disk: MemoryFileSystem, step: "create" | "sync"): Held {
   let reach = (): void => undefined;
   let goOn = (): void => undefined;

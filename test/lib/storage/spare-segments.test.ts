@@ -1,4 +1,6 @@
-/** The size of the writes that create a spare segment. On a slow disk, their number is how long that takes. */
+/**
+ * Tests the size of the writes that create a spare segment. On a slow disk, their number decides how long that takes.
+ */
 import { expect, test, vi } from "vitest";
 import { io } from "../../../src/lib/storage/io.ts";
 import { DiskFileSystem } from "../../../src/lib/storage/real-file-system.ts";

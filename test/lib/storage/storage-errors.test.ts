@@ -1,4 +1,4 @@
-/** What the storage makes of the host's errors. test/long/disk-faults.live.test.ts gives them to running nodes. */
+/** How the storage reports the host's errors. test/long/disk-faults.live.test.ts injects them into running nodes. */
 import { chmodSync, chownSync, mkdirSync, writeFileSync } from "node:fs";
 import { constants, userInfo } from "node:os";
 import { join } from "node:path";
@@ -29,7 +29,7 @@ describe("a node that is refused its folder names the owner and its own user", (
   const isRoot = process.geteuid?.() === 0;
   const owner = isRoot ? "root (uid 0)" : expect.stringContaining(`uid ${userInfo().uid}`);
 
-  /** Returns the error of `start`, for which root becomes another user. */
+  /** Returns the error of `start`. If root runs the test, `start` runs as another user. */
   async function refusalOf(start: () => Promise<unknown>): Promise<unknown> {
     dropRootForTest();
     const error = await start().catch((refusal: unknown) => refusal);

@@ -1,6 +1,4 @@
-/**
- * What the storage tests share: a folder in memory, states that cannot be mistaken for each other, and seeded choices.
- */
+/** Helpers for the storage tests: an in-memory folder, distinguishable states, and seeded random choices. */
 
 import type { Choose } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
@@ -24,7 +22,7 @@ export const formation: Formation = {
 
 export const NOTHING: StorageBatch = { formation: null, hardState: null, entries: [], restartFrom: null };
 
-/** Commands of one term from `first` to `last`, each of `bytes` bytes that name it. */
+/** Returns command entries of one term, from index `first` to `last`. Each has `bytes` bytes that identify it. */
 export const commands = (term: number, first: number, last: number, bytes = 40): Entry[] =>
   Array.from({ length: last - first + 1 }, (_, i) => {
     const index = first + i;
@@ -34,7 +32,7 @@ export const commands = (term: number, first: number, last: number, bytes = 40):
 
 export const write = (...entries: Entry[]): StorageBatch => ({ ...NOTHING, entries });
 
-/** A batch and its end mark, whatever its records say. */
+/** Encodes a batch and its end mark, without validating the records. */
 export function encodeBatch(at: BatchPlace, records: Buffer): Buffer {
   const length = BATCH_HEADER_BYTES + records.length;
   const bytes = Buffer.alloc(length + zerosAfter(at, length, 1));
@@ -43,7 +41,7 @@ export function encodeBatch(at: BatchPlace, records: Buffer): Buffer {
   return bytes;
 }
 
-/** A snapshot that ends at `last`, of `data`. */
+/** Writes and commits a snapshot of `data` that ends at `last`. */
 export async function takeSnapshot(
   storage: Storage,
   last: LogPosition,
@@ -74,14 +72,14 @@ export const open = (fileSystem: FileSystem, options: Partial<StorageOptions> = 
 export const append = (storage: Storage, batch: StorageBatch): Promise<void> =>
   new Promise((done, fail) => storage.append(batch, (error) => (error === null ? done() : fail(error))));
 
-/** Opens, reads what was recovered, and closes again. */
+/** Opens and closes the storage, and returns what it recovered. */
 export async function reopen(fileSystem: FileSystem, options: Partial<StorageOptions> = {}): Promise<Recovered> {
   const storage = await open(fileSystem, options);
   await storage.close();
   return storage.recovered;
 }
 
-/** What an operation was refused with. */
+/** Returns the code and the values of the error with which `promise` rejects. */
 export async function refusal(promise: Promise<unknown>): Promise<{ code: string; values: Record<string, unknown> }> {
   try {
     await promise;
@@ -92,7 +90,7 @@ export async function refusal(promise: Promise<unknown>): Promise<{ code: string
   throw new Error("nothing was refused");
 }
 
-/** mulberry32: equal seeds choose equally. */
+/** Returns a random number generator (mulberry32). Equal seeds give equal choices. */
 export function chooser(seed: number): Choose {
   let state = seed >>> 0;
   return (bound) => {
@@ -103,13 +101,13 @@ export function chooser(seed: number): Choose {
   };
 }
 
-/** Nothing unsynced survives. */
+/** A crash that loses everything that was not synced. */
 export const loseAll: Choose = () => 0;
-/** Each unsynced write survives up to its byte `length`, and each unsynced name does. */
+/** A crash that keeps the first `length` bytes of each unsynced write, and every unsynced file name. */
 export const keepPrefix =
   (length: number): Choose =>
   (bound) =>
     bound === 4 ? 2 : bound === 2 ? 1 : Math.min(length, bound - 1);
 
-/** Lets what goes on in the background come to its end, as a process that dies takes it along. */
+/** Lets the storage's background work finish. */
 export const settle = (): Promise<void> => new Promise((done) => setImmediate(done));

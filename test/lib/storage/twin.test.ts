@@ -12,7 +12,7 @@ interface Sent {
 }
 
 interface Twin {
-  /** The last entry is the newest; the log must hold `said[oldest]` or a later one. */
+  /** The appended states, newest last. The log must hold `sent[oldest]` or a later one. */
   sent: Sent[];
   oldest: number;
 }
@@ -61,7 +61,7 @@ function send(twin: Twin, batch: StorageBatch): void {
   });
 }
 
-/** Opens, and takes from now on what was recovered for the only truth. */
+/** Opens the storage, and resets the model to the recovered state. */
 async function resume(disk: MemoryFileSystem, twin: Twin): Promise<Storage> {
   const storage = await open(disk);
   const { formation: formed, hardState } = storage.recovered;

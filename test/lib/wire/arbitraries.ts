@@ -10,7 +10,7 @@ const NAME_CHARACTERS = [..."ABCXYZabcxyz0123456789_-"];
 
 export const name = fc.string({ unit: fc.constantFrom(...NAME_CHARACTERS), minLength: 1, maxLength: 64 });
 
-/** Terms, indexes, rounds; the limits come up often. */
+/** Generates terms, indexes and rounds, with a bias towards the limits. */
 export const count = fc.oneof(
   fc.constantFrom(0, 1, 127, 128, 2 ** 31, 2 ** 32 - 1, 2 ** 32, Number.MAX_SAFE_INTEGER - 1, Number.MAX_SAFE_INTEGER),
   fc.maxSafeNat(),
@@ -42,7 +42,7 @@ const content: fc.Arbitrary<Content> = fc.oneof(
   fc.record({ type: fc.constant("configuration" as const), configuration }),
 );
 
-/** A leader's term, and a batch that it may send: terms climb from prev's to its own. */
+/** Generates a leader's term and a valid batch, whose terms rise from the term of `prev` to at most the leader's. */
 const batch = fc
   .record({
     first: fc.integer({ min: 1, max: 2 ** 40 }),
@@ -75,7 +75,7 @@ const chunk = fc
     };
   });
 
-/** Those that stand in any term. */
+/** Generates the bodies that are valid in any term. */
 const freeBody: fc.Arbitrary<Body> = fc.oneof(
   fc.record({
     type: fc.constant("preVoteRequest" as const),

@@ -1,7 +1,4 @@
-/**
- * Protobuf by hand, for frames that our encoder would never make. A naive twin: nothing of it
- * comes from `src/lib/wire`.
- */
+/** Builds protobuf by hand, for frames that our encoder would never write. It uses no code from `src/lib/wire`. */
 
 export const toHex = (bytes: Uint8Array): string => Buffer.from(bytes).toString("hex");
 export const fromHex = (hex: string): Uint8Array => new Uint8Array(Buffer.from(hex, "hex"));
@@ -55,7 +52,7 @@ export const FIELD = {
   readIndexResponse: 38,
 } as const;
 
-/** Version and names of a valid envelope, without term and body. */
+/** Returns the version and name fields of a valid envelope, without a term or a body. */
 export const head = (): number[] => [
   ...varintField(FIELD.version, 1n),
   ...textField(FIELD.clusterId, "c1"),
@@ -64,6 +61,6 @@ export const head = (): number[] => [
   ...textField(FIELD.boot, "b1"),
 ];
 
-/** A frame with a zero tag around these bytes. */
+/** Wraps the bytes of an envelope in a frame whose tag is zero. */
 export const frameBytes = (...envelope: readonly number[]): Uint8Array =>
   new Uint8Array([...new Array<number>(32).fill(0), ...envelope]);

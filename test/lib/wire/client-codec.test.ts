@@ -41,7 +41,7 @@ test("a decoded result is not a view of the input", () => {
   expect(decoded).toEqual({ ok: true, response: { type: "ok", index: 1, result: Uint8Array.of(7) } });
 });
 
-/** A command is a view of what was decoded: a copy of it as it is now. */
+/** Returns a copy of the decoded command, because the command itself is a view of the input. */
 function commandOf(decoded: DecodedRequest): Uint8Array | null {
   return decoded.ok && decoded.request.type === "propose" ? new Uint8Array(decoded.request.command) : null;
 }

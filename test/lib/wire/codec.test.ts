@@ -75,7 +75,7 @@ describe("round trip", () => {
 describe("encode", () => {
   const unsafe = [-1, 0.5, 2 ** 53, Number.NaN, Number.POSITIVE_INFINITY];
 
-  test("throws on a term that is no safe integer, instead of sending another", () => {
+  test("throws on a term that is not a safe integer, instead of sending a rounded one", () => {
     for (const term of unsafe) {
       expect(() => codec.encode(saying({ type: "timeoutNow" }, term))).toThrow(RangeError);
     }
@@ -115,7 +115,7 @@ describe("encode", () => {
     expect(() => codec.encode(saying({ type: "heartbeat", round: bad as number, commitIndex: 0 }))).toThrow(RangeError);
   });
 
-  test("throws on a name that could not stand in a subject", () => {
+  test("throws on a name that is not valid in a subject", () => {
     for (const bad of ["", "a.b", "a b", "*", ">", "ä", "x".repeat(65)]) {
       expect(() => codec.encode({ ...heartbeat(), clusterId: bad })).toThrow(TypeError);
       expect(() => codec.encode({ ...heartbeat(), boot: bad })).toThrow(TypeError);
@@ -150,7 +150,7 @@ describe("decode", () => {
     expect(small.decode(unread)).toEqual({ ok: false, problem: "tooLarge" });
   });
 
-  test("refuses what is too short to hold a tag and an envelope", () => {
+  test("refuses input that is too short for a tag and an envelope", () => {
     for (let length = 0; length <= 32; length += 1) expect(problemOf(new Uint8Array(length))).toBe("malformed");
   });
 
@@ -214,7 +214,7 @@ describe("decode", () => {
     });
   });
 
-  test("takes the last of a repeated field and the last of several bodies, as protobuf has it", () => {
+  test("uses the last of a repeated field and the last of several bodies, as protobuf specifies", () => {
     const bytes = frameBytes(
       ...head(),
       ...varintField(FIELD.term, 4n),
@@ -277,7 +277,7 @@ describe("decode", () => {
 });
 
 describe("integers around 2^53", () => {
-  /** The most that is right, and everything above it that a careless reader would round or cut. */
+  /** The largest valid values, followed by larger ones that a careless decoder would round or truncate. */
   const accepted: [string, number[], number][] = [
     ["2^53 - 1", [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x0f], Number.MAX_SAFE_INTEGER],
     ["2^53 - 2", [0xfe, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x0f], Number.MAX_SAFE_INTEGER - 1],
@@ -350,7 +350,7 @@ describe("integers around 2^53", () => {
   });
 });
 
-test("bodies of the property tests cover every type", () => {
+test("the property tests generate every type of body", () => {
   const seen = new Set(fc.sample(anySaid, 2000).map(({ body }) => body.type));
   expect(seen.size).toBe(14);
   expect(fc.sample(name, 10).every((text) => text.length > 0)).toBe(true);

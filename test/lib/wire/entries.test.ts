@@ -32,7 +32,9 @@ const outcome = (bytes: Uint8Array): string => {
   return decoded.ok ? "accepted" : decoded.problem;
 };
 
-/** Entries given as their fields, behind {5, 2}, of a leader of term 3. */
+/**
+ * Returns an AppendEntries frame of term 3 whose `prev` is index 5 of term 2. Each entry is given as encoded fields.
+ */
 const carrying = (...entries: number[][]): Uint8Array =>
   frameBytes(
     ...head(),

@@ -1,6 +1,6 @@
 /**
- * Frames that nobody should send. Replay a failure with `TEST_SEED=<seed>` and the same command; FUZZ_FRAMES sets
- * how many.
+ * Fuzzes the decoders with damaged frames. Replay a failure with `TEST_SEED=<seed>` and the same command. FUZZ_FRAMES
+ * sets the number of frames.
  */
 import { expect, test } from "vitest";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
@@ -16,7 +16,7 @@ import { toHex } from "./bytes.ts";
 
 const FRAMES = Number(process.env.FUZZ_FRAMES ?? repeats(200_000, 1_000_000));
 
-/** xorshift32; state is never 0. */
+/** Returns a random number generator (xorshift32), whose state must never be 0. */
 function randomOf(seed: number): (bound: number) => number {
   let state = seed === 0 ? 0x9e3779b9 : seed;
   return (bound) => {
@@ -80,8 +80,8 @@ const EXTREMES = [
 const scratch = new Uint8Array(2048);
 
 /**
- * One hostile frame, a view of `scratch`. Most keep the first `kept` bytes: behind a tag that is not
- * zero nothing is reached.
+ * Returns a damaged frame as a view of `scratch`. Most frames keep their first `kept` bytes, because the decoder stops
+ * at a tag that is not zero.
  */
 function hostile(random: (bound: number) => number, valid: readonly Uint8Array[], kept: number): Uint8Array {
   const base = valid[random(valid.length)] ?? scratch;
@@ -168,7 +168,7 @@ function chunkIsValid({ last, configuration, totalBytes, offset, data }: Install
   return within && ownBytes(data) && configurationIsValid(configuration);
 }
 
-/** What the core may rely on, said without the codec's own words. */
+/** Checks what the core relies on in a body, without using the codec's own validation. */
 function bodyIsValid(body: Body, term: number): boolean {
   switch (body.type) {
     case "preVoteRequest":
@@ -233,7 +233,7 @@ test(`decoding ${FRAMES - SHARE} mutated frames never throws and yields only val
     }
     outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
   }
-  // A fuzz that never gets past the first check proves nothing: every way out must have been taken.
+  // Every outcome must have occurred, or the frames may never have passed the first check.
   for (const outcome of ["accepted", "malformed", "unknownVersion", "unknownBody", "outOfRange"]) {
     expect(outcomes.get(outcome) ?? 0, `TEST_SEED=${SEED} ${outcome}`).toBeGreaterThan(FRAMES / 10_000);
   }
@@ -265,7 +265,7 @@ function requestIsValid(request: ClientRequest): boolean {
   if (request.type === "register") return true;
   if (request.type === "read") return /^(linearizable|stale)$/.test(request.consistency) && ownBytes(request.query);
   const { clientId, sequence, command } = request;
-  const isWhole = command instanceof Uint8Array; // a view: who keeps it copies it
+  const isWhole = command instanceof Uint8Array; // The command is a view of the input, so it need not own its bytes.
   return safe(clientId) && safe(sequence) && (clientId === 0) === (sequence === 0) && isWhole;
 }
 

@@ -1,6 +1,6 @@
 /**
- * One frame of each body in hex: the wire, as other processes of other versions see it. A change here is a change of
- * the protocol. To accept one, run vitest with `-u` and say in raft.proto why old nodes can live with it.
+ * Pins the wire format with one frame of each body in hex. A change here is a change of the protocol. To accept one,
+ * run vitest with `-u`, and explain in raft.proto why old nodes can handle it.
  */
 import { expect, test } from "vitest";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
@@ -21,7 +21,7 @@ function frameOf(body: Body | null, to: string | null): Frame {
 
 const last = { index: 12, term: 299 };
 
-/** Behind the tag: version, cluster id, from, incarnation, boot. */
+/** The fields after the tag: version, cluster id, sender, incarnation and boot id. */
 const HEAD = "08011203636964" + "1a026e31" + "2203696e63" + "2a04626f6f74";
 const TO_N2 = "32026e32";
 const TERM_300 = "38ac02";

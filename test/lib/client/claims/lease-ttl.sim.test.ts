@@ -4,7 +4,7 @@ import { ClientLease } from "../../../../src/lib/client/claims/lease.ts";
 import { LeaseTtl } from "../../../../src/lib/client/claims/lease-ttl.ts";
 import { remainingMsOf } from "../../../../src/lib/client/claims/work.ts";
 import { ClusterTiming } from "../../../../src/lib/client/session/cluster-timing.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { type Client, present, type Simulation, simulated } from "../simulated.ts";
 
 const SLOW = "cluster of 3, election timeout 6s..8s";

@@ -5,7 +5,7 @@ import type { StoreAccess } from "../../../../src/lib/client/calls/store-access.
 import { ClientLease } from "../../../../src/lib/client/claims/lease.ts";
 import { LeaseTtl } from "../../../../src/lib/client/claims/lease-ttl.ts";
 import { ClusterTiming } from "../../../../src/lib/client/session/cluster-timing.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { deferred } from "../simulated.ts";
 
 const microtasks = () => new Promise(setImmediate);

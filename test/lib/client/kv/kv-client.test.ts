@@ -10,7 +10,7 @@ import { encodeCommand, VALUE_BYTES_MAX } from "../../../../src/lib/store/keys/f
 import { Store } from "../../../../src/lib/store/store.ts";
 import { COMMAND_BYTES_MAX } from "../../../../src/lib/wire/client-codec.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 /** The outcome of one request: it is executed and answered ("done"), or it fails in one of these ways. */
 type Fate =

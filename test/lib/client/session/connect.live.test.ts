@@ -12,7 +12,7 @@ import type { LinkFrame } from "../../../../src/lib/nats/link.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { nobodysAddress } from "../../../support/live-cluster.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 /** No server listens at this address, so an attempt to connect would fail with NATS_UNREACHABLE. */
 const options = { servers: ["nats://127.0.0.1:1"], name: "test", cluster: "zy" };

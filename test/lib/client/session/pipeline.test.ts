@@ -8,7 +8,7 @@ import { encodeCommand, encodeQuery, encodeResult } from "../../../../src/lib/st
 import { ownProposalOf } from "../../../../src/lib/wire/client-codec.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { storeCommands } from "../../../../src/lib/wire/store-codec.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const codec = createClientCodec();
 const ok = (index = 1, result: Uint8Array = new Uint8Array()): Reply => ({

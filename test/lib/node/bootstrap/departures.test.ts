@@ -6,8 +6,8 @@ import type { DepartureHost } from "../../../../src/lib/raft/ports/departure-hos
 import { createFormationCodec } from "../../../../src/lib/wire/formation-codec.ts";
 import type { FormedBody } from "../../../../src/lib/wire/formation-types.ts";
 import { noKeys } from "../../../../src/lib/wire/signature.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { member, readyLeader } from "../../raft/driver/rig.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
 
 const codec = createFormationCodec("c", noKeys);
 

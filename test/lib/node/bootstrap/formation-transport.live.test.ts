@@ -11,7 +11,7 @@ import { createFormationCodec } from "../../../../src/lib/wire/formation-codec.t
 import type { FormationMessage } from "../../../../src/lib/wire/formation-types.ts";
 import { noKeys } from "../../../../src/lib/wire/signature.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
-import { VirtualClock } from "../transport/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const messageOf = (id: string): FormationMessage => ({
   from: { id, incarnation: `${id}-1` },

@@ -67,7 +67,7 @@ describe("formation under random faults", () => {
     fc.assert(
       fc.property(schedule(calmAction), (actions) => {
         const lab = runFormation(4, 3, actions);
-        // Who had been told that it is full has ended, and is started once more.
+        // A node that was told that the cluster is full has stopped, so it is restarted.
         for (const each of lab.nodes)
           if (each.outcome?.type === "full") lab.do({ type: "crash", node: lab.nodes.indexOf(each), written: false });
         for (const each of lab.nodes) lab.start(each);
@@ -280,7 +280,7 @@ describe("formation, step by step", () => {
 });
 
 describe("joining an existing cluster", () => {
-  /** n1 to n3 are formed; n4 and n5 are down. */
+  /** Returns a lab in which n1 to n3 have formed a cluster, and n4 and n5 are down. */
   function formed(): FormationLab {
     const lab = runFormation(5, 3, []);
     for (const at of [3, 4]) lab.do({ type: "crash", node: at, written: false });
@@ -376,7 +376,7 @@ describe("removal from the cluster", () => {
   const rest = members.slice(0, 2);
   const N3 = members.slice(2);
 
-  /** n1 to n3 are of one cluster, and have committed `configuration` at `index`; but n3 what it was formed with. */
+  /** Returns a cluster in which n1 and n2 have committed `configuration` at `index`. n3 still has the initial one. */
   function committed(index: number, configuration: Partial<Configuration>): FormationLab {
     const lab = runFormation(3, 3, []);
     lab.calm(1_000);
@@ -453,7 +453,7 @@ describe("removal from the cluster", () => {
   });
 });
 
-/** Until n1 has proposed to n2 and n3, and both are bound; n1 has not heard of it. */
+/** Runs until n2 and n3 have accepted the proposal of n1. Their answers have not reached n1 yet. */
 function proposedByFirst(lab: FormationLab): void {
   const first = lab.at(0);
   for (let round = 0; round < 20 && lab.at(2).disk.type !== "bound"; round += 1) {

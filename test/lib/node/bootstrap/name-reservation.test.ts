@@ -4,7 +4,7 @@ import { ANNOUNCE_PERIOD_MS } from "../../../../src/lib/node/bootstrap/formation
 import { reserveName } from "../../../../src/lib/node/bootstrap/name-reservation.ts";
 import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
 import type { FormationMessage } from "../../../../src/lib/wire/formation-types.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const ONE_WAY_MS = 5;
 

@@ -91,7 +91,7 @@ async function meet(count, oldState, newState) {
   return { newServes, oldServes, lost: acknowledged.filter((key) => !stored.includes(key)).length };
 }
 
-/** The words with which the manual states each gap. */
+/** The phrases with which the manual describes each case that is not protected. */
 const UP_FIRST = "is up before the new cluster";
 const PARTITION = "was merely cut off";
 
@@ -121,7 +121,7 @@ test.each(TABLE.filter((row) => row[3] === null))(
 );
 
 test.each(TABLE.filter((row) => row[3] !== null))(
-  "with %i of the old nodes %s, and the new cluster %s, the manual states the gap, and only an old majority can lose writes",
+  "with %i of the old nodes %s, and the new cluster %s, the manual describes the risk, and only an old majority can lose writes",
   async (count, oldState, newState, gap) => {
     const harm = count > 1 ? { oldServes: true } : { oldServes: false, lost: 0 };
     expect(await meet(count, oldState, newState)).toMatchObject({ newServes: gap === PARTITION, ...harm });
@@ -245,7 +245,7 @@ describe("a second restore of one backup", () => {
 
   test("is refused if the first cluster restarts while it asks", async () => {
     const site = await restoredTwice();
-    // A third process listens, so that neither node takes itself to be alone.
+    // A third process subscribes, so that neither node concludes that it is alone.
     site.first.kill();
     site.service("joining", "n3").start();
     await site.pass(100);

@@ -1,6 +1,6 @@
 /**
- * Whole nodes on virtual time, with their formation and their guard. Each runs as `examples/deploy/graft.service` runs
- * it: after a failure it is started again 2 s later.
+ * Runs whole nodes in virtual time, including cluster formation and the succession guard. As under
+ * `examples/deploy/graft.service`, a node that fails is restarted 2 s later.
  */
 import { Rng } from "../../../../src/lab/rng.ts";
 import { CLUSTER_NAME, SimulatedEnvironment } from "../../../../src/lab/simulator/environment/environment.ts";
@@ -144,7 +144,12 @@ export async function siteWithCluster() {
   async function restored(name: string, from: Service): Promise<Service> {
     await pass(10);
     const fileSystem = from.disk.copy();
-    const surroundings = { fileSystem, wallMs: () => 1_800_000_000_000 + loop.nowMs, randomHex: () => rng.hex() };
+    const surroundings = {
+      fileSystem,
+      removeEmptyFolder: async () => undefined,
+      wallMs: () => 1_800_000_000_000 + loop.nowMs,
+      randomHex: () => rng.hex(),
+    };
     await rescueFolder(FOLDER, { confirm: true, maxTtlMs: 0 }, surroundings);
     return service(name, from.id, fileSystem);
   }

@@ -8,7 +8,7 @@ import { STARTING_MS, SuccessionGuard } from "../../../../src/lib/node/bootstrap
 import { configurationOfVoters, DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 import { type KeySource, noKeys } from "../../../../src/lib/wire/signature.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
-import { VirtualClock } from "../transport/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const OLD = "0".repeat(32);
 const FIRST_TERM = 1_800_000_000_000;
@@ -73,9 +73,9 @@ function network() {
   }
 
   async function pass(ms: number): Promise<void> {
-    for (const endMs = clock.nowMs() + ms; clock.nowMs() < endMs; clock.advance(50))
+    for (const endMs = clock.nowMs() + ms; clock.nowMs() < endMs; clock.pass(50))
       for (let turn = 0; turn < 4; turn += 1) {
-        clock.advance(0);
+        clock.pass(0);
         await new Promise(setImmediate);
       }
   }
@@ -101,7 +101,7 @@ describe("a restored cluster", () => {
 
   test("that has never run stops no old member that starts at the same moment", async () => {
     const { start, pass } = network();
-    start("x", UNRELATED); // With a listener, neither node takes itself to be alone.
+    start("x", UNRELATED); // With a third subscriber, neither node concludes that it is alone.
     await pass(100);
     const successor = start("n1", NEW, { term: FIRST_TERM });
     const old = start("n2", OLD);
@@ -148,7 +148,7 @@ describe("an old member", () => {
 
   test("gives way if it starts at the same moment as a successor that has run", async () => {
     const { start, pass } = network();
-    start("x", UNRELATED); // With a listener, neither node takes itself to be alone.
+    start("x", UNRELATED); // With a third subscriber, neither node concludes that it is alone.
     await pass(100);
     const nodes = [start("n2", OLD), start("n1", NEW)];
     await pass(1500);

@@ -34,7 +34,7 @@ const messages: fc.Arbitrary<ElectionMessage> = fc.oneof(
 );
 
 describe("decoding the wire format of Go", () => {
-  /** By hand from the proto that Go compiles: field 1 varint, 2 string or bool, 3 bytes. */
+  /** These bytes were encoded by hand from Go's proto file: field 1 is a varint, 2 a string or bool, and 3 bytes. */
   test.each<[string, ElectionMessage]>([
     ["08ac021202613a1a020102", { type: "voteRequest", term: 300, candidate: "a:", position: bytesOf("0102") }],
     ["0807120161", { type: "voteRequest", term: 7, candidate: "a", position: new Uint8Array() }],
@@ -88,7 +88,7 @@ describe("the codec refuses", () => {
     for (const term of [7, 2 ** 32, wallMs]) expect(at(term, wallMs)).toMatchObject({ ok: true, message: { term } });
     for (const term of [wallMs + 1, TERM_MAX]) expect(at(term, wallMs)).toEqual({ ok: false, problem: "outOfRange" });
     expect(at(wallMs + 1, wallMs + 1).ok).toBe(true);
-    // A machine that does not know the date takes part in every cluster that nobody has led astray.
+    // A host whose clock is far behind still accepts terms of an ordinary size.
     expect([at(5000, early).ok, at(wallMs, early).ok]).toEqual([true, false]);
   });
 

@@ -6,7 +6,7 @@ import { encodeElection } from "../../../../src/lib/node/compat/election-codec.t
 import { createElectionTransport } from "../../../../src/lib/node/compat/election-transport.ts";
 import type { ElectionMessage } from "../../../../src/lib/node/compat/ports.ts";
 import { ScriptedLink } from "../../../support/scripted-link.ts";
-import { VirtualClock } from "../transport/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 function joined(timeoutMs = 10_000) {
   const link = new ScriptedLink();
@@ -97,17 +97,17 @@ describe("protocol graft over NATS", () => {
     await link.answer();
     await starting;
     link.refuse("graft.zy.heartbeat");
-    clock.advance(RETRY_WAIT_MS);
+    clock.pass(RETRY_WAIT_MS);
     link.refuse("graft.zy.heartbeat");
     await link.answer();
     expect(reported).toEqual([
       "connected",
       "disconnected: NATS at nats://test refused a subscription: Permissions Violation",
     ]);
-    clock.advance(RETRY_WAIT_MS);
+    clock.pass(RETRY_WAIT_MS);
     await link.answer();
     link.deliver("graft.zy.heartbeat", encodeElection(beat));
-    expect([reported.slice(2), clock.waiting]).toEqual([["connected", beat], 0]);
+    expect([reported.slice(2), clock.pending]).toEqual([["connected", beat], 0]);
   });
 
   test("counts as disconnected when its own publication is refused, and ignores refusals on other subjects", async () => {
@@ -117,7 +117,7 @@ describe("protocol graft over NATS", () => {
     link.watchers[0]?.onPublicationRefused?.("orders.new", "Permissions Violation");
     expect(reported).toEqual(["connected"]);
     link.watchers[0]?.onPublicationRefused?.("graft.n9.vote_response", "Permissions Violation");
-    clock.advance(RETRY_WAIT_MS);
+    clock.pass(RETRY_WAIT_MS);
     await link.answer();
     const refused = "disconnected: NATS at nats://test refused a publication: Permissions Violation";
     expect(reported).toEqual(["connected", refused, "connected"]);

@@ -80,7 +80,7 @@ describe("a vote", () => {
     await beats(50);
     const refused = rig.codesOf("a").filter((code) => code === "STATE_NOT_SAVED").length;
     expect(refused).toBeGreaterThan(1);
-    expect(refused).toBeLessThanOrEqual(11); // 5 s, and 500 ms at least between two
+    expect(refused).toBeLessThanOrEqual(11); // The test runs for 5 s, and attempts are at least 500 ms apart.
     expect([node.leader, reported]).toEqual([null, []]);
     refuseWrites(rig.disk("a"), false);
     await beats(7);
@@ -150,7 +150,7 @@ describe("votes for a candidate", () => {
     expect(node.report()).toMatchObject({ role: "leader", promise: "onePerTerm", votes: { named: ["a", "b", "c"] } });
   });
 
-  test("that name no voter are all counted, and the report then promises nothing", async () => {
+  test("that name no voter are all counted, and the report names no guarantee", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const fake = rig.peer();
@@ -381,9 +381,7 @@ test("a sync that failed stops the node, and nothing is written after it", async
   expect(rig.network.of("voteResponse")).toEqual([]);
 });
 
-/**
- * Any events in any order to one server, its disk sometimes failing: no invariant is ever broken, no vote given twice.
- */
+/** One server gets random events in random order, and its disk sometimes fails. */
 test("under random events, a server votes once per term and breaks no invariant", () => {
   const name = fc.constantFrom("a", "b", "c");
   const term = fc.nat(6);
@@ -465,7 +463,6 @@ test("under random events, a server votes once per term and breaks no invariant"
   );
 });
 
-/** Five of ours, messages doubled, everybody restarted at random: one leader a term, and somebody leads in the end. */
 test("five graft-ts nodes elect at most one leader per term, despite duplicated messages and crashes", async () => {
   rig = new Rig(5);
   rig.network.copies = 2;

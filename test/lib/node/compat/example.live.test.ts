@@ -27,7 +27,7 @@ class Terminal {
     });
   }
 
-  /** Resolves with the next line of that form, or one that is there. */
+  /** Resolves with a line that matches `form`, whether it was already printed or comes later. */
   async see(form: RegExp): Promise<string> {
     const wants = (line: string): boolean => form.test(line);
     if (!this.lines.some(wants)) await new Promise<void>((resolve) => this.#waiting.push({ wants, resolve }));

@@ -1,7 +1,4 @@
-/**
- * Nodes of protocol `graft` over NATS, by the public entry point; the original's own test of that among
- * them (nats_rpc_test.go).
- */
+/** Tests nodes of protocol `graft` over NATS through the public API. Includes the test ported from nats_rpc_test.go. */
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,9 +24,7 @@ afterEach(async () => {
 });
 
 const timing = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
-/**
- * This protocol has no PreVote, so one node that a busy machine holds up for an election timeout deposes the leader.
- */
+/** This protocol has no PreVote, so a node that a busy host stalls for an election timeout would depose the leader. */
 const steadyTiming = { ...timing, electionTimeoutMinMs: 750, electionTimeoutMaxMs: 1_500 };
 
 async function start(id: string, nats: GraftNodeOptions["nats"], size = 3): Promise<GraftNode> {
@@ -40,7 +35,7 @@ async function start(id: string, nats: GraftNodeOptions["nats"], size = 3): Prom
   return node;
 }
 
-/** Resolves when a node says, to everybody's knowledge, who leads. */
+/** Resolves with the leader's id once `node` knows a leader other than `not`. */
 const leaderOf = (node: GraftNode, not: string | null = null): Promise<string> =>
   new Promise((resolve) => {
     const check = ({ leader }: Pick<LeaderChange, "leader">): void => {

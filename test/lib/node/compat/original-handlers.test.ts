@@ -1,4 +1,4 @@
-/** The original's own tests of its handlers, each by its name there (handler_test.go). */
+/** The tests ported from handler_test.go of nats-io/graft, under their original names. */
 import { normalize } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import type { StateChange } from "../../../../src/lib/node/compat/graft-node.ts";
@@ -94,7 +94,7 @@ test("a removed handler gets no more events, and a handler that is too far behin
 test("an error without a listener becomes a process warning", async () => {
   rig = new Rig(1);
   const warned = new Promise<Error>((resolve) => process.once("warning", resolve));
-  await rig.startUnheard("a");
+  await rig.startWithoutHandlers("a");
   refuseWrites(rig.disk("a"), true);
   await rig.pass(1500);
   expect(await warned).toMatchObject({ code: "STATE_NOT_SAVED" });

@@ -1,4 +1,4 @@
-/** The original's own tests of heartbeats, each by its name there (heartbeat_test.go). */
+/** The tests ported from heartbeat_test.go of nats-io/graft, under their original names. */
 import { afterEach, expect, test } from "vitest";
 import type { GraftNode } from "../../../../src/lib/node/compat/graft-node.ts";
 import { Rig, refuseWrites } from "./rig.ts";

@@ -1,4 +1,4 @@
-/** The original's own tests of a node, each by its name there (node_test.go); README.md has the table. */
+/** The tests ported from node_test.go of nats-io/graft, under their original names. README.md lists them. */
 import { afterEach, describe, expect, test } from "vitest";
 import { isGraftError } from "../../../../src/lib/errors.ts";
 import { type GraftNodeOptions, startGraftNode } from "../../../../src/lib/node/compat/graft-node.ts";
@@ -15,7 +15,7 @@ const good: GraftNodeOptions = {
   dataDir: "/data/node",
 };
 
-/** As a caller without types may give them. */
+/** Returns options that lack the named fields, as a JavaScript caller could pass them. */
 const without = (...names: readonly string[]): GraftNodeOptions => {
   const copy = { ...good };
   for (const name of names) Reflect.deleteProperty(copy, name);

@@ -1,4 +1,4 @@
-/** The original's own tests of its state file, each by its name there (log_test.go). */
+/** The tests ported from log_test.go of nats-io/graft, under their original names. */
 
 import { createHash } from "node:crypto";
 import { normalize } from "node:path";
@@ -29,7 +29,7 @@ const refusalOn = async (bytes: Uint8Array): Promise<unknown> => {
   return result;
 };
 
-/** As a node of Go wrote it: term 7, a vote for another. */
+/** A state file that a Go node wrote, with term 7 and a vote for another node. */
 const BY_GO =
   '{"SHA":"eyJDdXJyZW50VGVybSI6NywiVm90ZWRGb3IiOiI1ZjFjIn3aOaPuXmtLDTJVv++VYBiQr9gHCQ==",' +
   '"Data":"eyJDdXJyZW50VGVybSI6NywiVm90ZWRGb3IiOiI1ZjFjIn0="}';

@@ -1,4 +1,4 @@
-/** The original's own tests of vote requests, each by its name there (vote_req_test.go). */
+/** The tests ported from vote_req_test.go of nats-io/graft, under their original names. */
 import { afterEach, describe, expect, test } from "vitest";
 import type { GraftNode } from "../../../../src/lib/node/compat/graft-node.ts";
 import { quorumOf } from "../../../../src/lib/node/compat/state.ts";
@@ -8,7 +8,7 @@ import { FOLDER, indexIn, positionOf, Rig, refuseWrites, STATE_PATH } from "./ri
 let rig = new Rig(3);
 afterEach(() => rig.closeAll());
 
-/** On a disk that says that it was in `term` and voted for nobody there. */
+/** Starts a node whose disk holds `term` and no vote. */
 async function inTerm(term: number, options: Parameters<Rig["start"]>[1] = {}): Promise<GraftNode> {
   rig = new Rig(3);
   const disk = rig.disk("a");

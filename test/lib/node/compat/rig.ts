@@ -1,6 +1,6 @@
 /**
- * Nodes of protocol `graft` in virtual time, over a network and disks in memory. Invariant: nothing runs but at the
- * test's word, and everything that was said can be looked at afterwards.
+ * Runs nodes of protocol `graft` in virtual time, with an in-memory network and in-memory disks. Nothing happens until
+ * the test advances the rig, and every message is recorded.
  */
 
 import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
@@ -20,7 +20,7 @@ import type {
 } from "../../../../src/lib/node/compat/ports.ts";
 import { decodeBallot } from "../../../../src/lib/node/compat/state-file.ts";
 import type { RoleName } from "../../../../src/lib/raft/core/effect.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const TRAVEL_MS = 1;
 
@@ -30,10 +30,10 @@ export interface Sent {
   readonly message: ElectionMessage;
 }
 
-/** Everybody who has joined, and who can hear whom. */
+/** An in-memory network that connects the nodes, and that a test can partition. */
 export class Network {
   readonly sent: Sent[] = [];
-  /** Copies of each message that arrive. */
+  /** How many times each message is delivered. */
   copies = 1;
   readonly #clock: VirtualClock;
   readonly #peers = new Map<string, ElectionHandlers>();
@@ -55,12 +55,12 @@ export class Network {
     return this.#peers.has(id);
   }
 
-  /** Those of `group` hear each other, the others each other. */
+  /** Partitions the network into `group` and all other nodes. */
   split(group: readonly string[]): void {
     this.#group = new Set(group);
   }
 
-  /** NATS goes away, or comes back, for one. */
+  /** Reports to one node that it has lost or regained its NATS connection. */
   emit(id: string, event: "connected" | "disconnected"): void {
     const peer = this.#peers.get(id);
     if (event === "connected") peer?.onConnected();
@@ -73,7 +73,7 @@ export class Network {
       this.#clock.at(this.#clock.now + TRAVEL_MS, () => this.#deliver(from, message));
   }
 
-  /** Straight into one node's ear, now. */
+  /** Delivers a message to one node at once. */
   deliver(to: string, message: ElectionMessage): void {
     this.#peers.get(to)?.onMessage(message);
   }
@@ -126,7 +126,7 @@ class NetworkTransport implements ElectionTransport {
   }
 }
 
-/** Somebody of whom only the messages are there; like a Go node where it votes without its name. */
+/** A peer whose messages the test writes by hand. Like a Go node, it can vote without giving its name. */
 export class FakePeer {
   readonly received: ElectionMessage[] = [];
   readonly id: string;
@@ -194,9 +194,9 @@ export class Rig {
     return disk;
   }
 
-  /** On the disk that this id had before. */
+  /** Starts a node. A node that has run before under this id gets its old disk. */
   async start(id: string, options: Partial<GraftNodeOptions> = {}): Promise<GraftNode> {
-    const node = await this.startUnheard(id, options);
+    const node = await this.startWithoutHandlers(id, options);
     this.errors.set(id, []);
     this.changes.set(id, []);
     node.on("error", (error) => this.errors.get(id)?.push(error));
@@ -205,8 +205,8 @@ export class Rig {
     return node;
   }
 
-  /** The same, and nobody listens to it. */
-  async startUnheard(id: string, options: Partial<GraftNodeOptions> = {}): Promise<GraftNode> {
+  /** Starts a node without attaching any event handlers. */
+  async startWithoutHandlers(id: string, options: Partial<GraftNodeOptions> = {}): Promise<GraftNode> {
     const fileSystem = this.disk(id);
     const node = await startGraftNode(
       { protocol: "graft", cluster: this.#cluster, nats: { servers: "memory" }, dataDir: FOLDER, id, ...options },
@@ -236,7 +236,7 @@ export class Rig {
     return this.nodes.filter((node) => node.state === role);
   }
 
-  /** Lets everybody do what needs no time. */
+  /** Runs all pending work that needs no time to pass. */
   async flush(): Promise<void> {
     for (let round = 0; round < 3; round++) {
       await new Promise((resolve) => setImmediate(resolve));
@@ -255,7 +255,7 @@ export class Rig {
     await this.flush();
   }
 
-  /** In steps of 5 ms; at most 10 s. */
+  /** Advances time in steps of 5 ms until `holds` returns true, for at most 10 s. */
   async until(holds: () => boolean): Promise<void> {
     for (let passedMs = 0; !holds(); passedMs += 5) {
       if (passedMs > 10_000) throw new Error("it did not come about within 10 s");
@@ -263,7 +263,7 @@ export class Rig {
     }
   }
 
-  /** Elects `node` of three by the vote of a peer. */
+  /** Makes `node` the leader of a three-node cluster with the vote of `peer`. */
   async elect(node: GraftNode, peer: FakePeer): Promise<void> {
     await this.until(() => node.state === "candidate");
     await this.pass(5);
@@ -282,13 +282,13 @@ export class Rig {
   }
 }
 
-/** Refuses writes as a folder without permission does, until it is told otherwise. */
+/** Makes the disk refuse writes, like a folder without write permission, or accept them again. */
 export function refuseWrites(disk: MemoryFileSystem, refuse: boolean): void {
   const denied = Object.assign(new Error("EACCES: permission denied"), { code: "EACCES" });
   disk.failOperation = refuse ? ({ type }) => (type === "create" ? denied : null) : null;
 }
 
-/** A position as four bytes, the larger the further. */
+/** Encodes a log position as four bytes. A larger index is further ahead. */
 export const positionOf = (index: number): Uint8Array => {
   const bytes = Buffer.alloc(4);
   bytes.writeUInt32BE(index);

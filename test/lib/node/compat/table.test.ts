@@ -1,4 +1,4 @@
-/** The table of the original's tests (README.md) against the tests that are there. */
+/** Checks that the table of ported tests in README.md matches the tests in this folder. */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -8,11 +8,11 @@ import type { ErrorCode } from "../../../../src/lib/errors.ts";
 const HERE = dirname(fileURLToPath(import.meta.url));
 const read = (...path: readonly string[]): string => readFileSync(join(HERE, ...path), "utf8");
 
-/** Name in Go, and the file here. */
+/** Returns each row of the table as the Go test's name and the file that has its port. */
 const rowsOf = (document: string): string[] =>
   [...read(document).matchAll(/^\| `(Test\w+)`[^|]*\| ([\w-]+) \|/gm)].map(([, name, file]) => `${file} ${name}`);
 
-/** Named in the title of a test, or of a group of tests. */
+/** The Go test names that appear in the title of a test or of a group. */
 const present = readdirSync(HERE)
   .filter((name) => name.endsWith(".test.ts"))
   .flatMap((name) =>

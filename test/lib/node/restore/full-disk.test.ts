@@ -23,7 +23,9 @@ const KEPT_IN = `${FOLDER}/before-rescue-1-130`;
 
 type Run = (disk: MemoryFileSystem) => Promise<unknown>;
 
-/** Fails each change of the disk in turn, and yields the disk with the error. The same run must then succeed. */
+/**
+ * Makes each modifying disk operation fail in turn, and yields the disk with the error. A second run must then succeed.
+ */
 async function* failures(initial: MemoryFileSystem, code: string, run: Run) {
   const whole = initial.copy();
   await run(whole);

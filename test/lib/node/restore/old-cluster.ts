@@ -1,6 +1,5 @@
 /**
- * What the tests of restore and rescue start from: the state of a busy cluster, backups of it, and
- * the released data folders.
+ * Fixtures for the tests of restore and rescue: the state of a busy cluster, its backups, and released data folders.
  */
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
@@ -78,7 +77,10 @@ export class Replica {
   }
 }
 
-/** Has a session, a watch's history, a plain and an ephemeral key, and a lease of 20 s that holds the lock "job". */
+/**
+ * Returns a replica with a session, a watch history, a plain key, an ephemeral key, and a 20 s lease that holds the
+ * lock "job".
+ */
 export function busyReplica(machine: StateMachine | null = null): Replica {
   const replica = new Replica(machine);
   replica.sessions.apply(encodeRegistration(OLD_CLIENT), ++replica.index);

@@ -6,8 +6,8 @@ import { NatsClientListener } from "../../../../src/lib/node/server/client-liste
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
-import { VirtualClock } from "../transport/virtual-clock.ts";
-import { WeakLine } from "../transport/weak-line.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
+import { FaultyProxy } from "../transport/faulty-proxy.ts";
 
 const codec = createClientCodec();
 const cleanups: (() => Promise<void>)[] = [];
@@ -39,7 +39,7 @@ async function node(name: string) {
   return { link, clientListener, requests, serve };
 }
 
-/** All that was said until now, and what that led to, has been heard. */
+/** Waits until all messages sent so far, and the replies to them, have been delivered. */
 async function settled(...links: NatsLink[]): Promise<void> {
   for (const link of [...links, ...links]) await link.flush();
 }
@@ -47,7 +47,7 @@ async function settled(...links: NatsLink[]): Promise<void> {
 async function client() {
   const link = await linkTo("client");
   const requester = new Requester({ link, clusterName: "zy" });
-  // It has asked who listens.
+  // The requester has asked which node is listening. Wait for that message to be delivered.
   await link.flush();
   return { link, requester };
 }
@@ -125,7 +125,7 @@ describe("the listener", () => {
 
   test.each([
     ["an old and a new leader", "n2", PROPOSE],
-    // Another cluster's, or one that was replaced and wakes up: one would refuse what the other executes.
+    // The second node belongs to another cluster or was replaced. One node could refuse what the other executes.
     ["two nodes of one name", "n1", "graft.zy.propose.n1"],
   ])("answers each request once when %s are both listening", async (_, name, subject) => {
     const older = await node("n1");
@@ -184,7 +184,7 @@ describe("the listener", () => {
   test("answers NOT_LEADER to a request that arrives just as it closes", async () => {
     const { link, clientListener, requests, serve } = await node("n1");
     const { link: requesting, requester } = await client();
-    // Answers in the order in which they are asked: the first shuts the listener before the second is read.
+    // The requests are handled in order, so the first one closes the listener before the second is read.
     clientListener.open((request, respond) => {
       serve(request, respond);
       clientListener.close();
@@ -239,7 +239,7 @@ describe("the listener", () => {
   });
 
   test("publishes no answer while NATS is away, and counts it", async () => {
-    const line = await WeakLine.start(broker.port);
+    const line = await FaultyProxy.start(broker.port);
     cleanups.push(() => line.close());
     const link = await linkTo("n1", line.url);
     const clientListener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
@@ -293,10 +293,10 @@ describe("a requester", () => {
     const requester = new Requester({ link: other, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
     const settled: RequestOutcome[] = [];
     const requested = requester.request(PROPOSE, new Uint8Array([1]), 100).then((outcome) => settled.push(outcome));
-    clock.advance(99);
+    clock.pass(99);
     await other.flush();
     expect([settled, requester.waiting]).toEqual([[], 1]);
-    clock.advance(2);
+    clock.pass(2);
     await requested;
     await link.flush();
     link.publish(replies[0] ?? "", new Uint8Array([2]));
@@ -313,7 +313,7 @@ describe("a requester", () => {
       () => {},
     );
     await link.flush();
-    const line = await WeakLine.start(broker.port);
+    const line = await FaultyProxy.start(broker.port);
     cleanups.push(() => line.close());
     const other = await linkTo("client", line.url);
     const requester = new Requester({ link: other, clusterName: "zy" });

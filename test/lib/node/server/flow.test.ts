@@ -17,7 +17,7 @@ import {
 } from "../../../../src/lib/node/server/flow/read-scheduler.ts";
 import type { ClientResponse, Enqueue, OnRequest, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { storeQueries } from "../../../../src/lib/wire/store-codec.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const ok = (bytes = 0): ClientResponse => ({ type: "ok", index: 1, result: new Uint8Array(bytes) });
 const codeOf = (response: ClientResponse) => (response.type === "ok" ? "ok" : response.code);
@@ -60,7 +60,7 @@ describe("commands", () => {
       );
       command.fill(255); // The socket's buffer is reused.
     };
-    /** Executes what is in the log, one at a time and slowly, and returns the names in that order. */
+    /** Slowly executes the commands in the log one at a time, and returns their names in that order. */
     const executeAll = () => {
       for (const { respond } of log) {
         clock.freeze(100);

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { ClientAccounts } from "../../../../src/lib/node/server/flow/client-accounts.ts";
 
-test("a lease has the use of its own client in the last complete period, and none in another namespace", () => {
+test("a lease shows its own client's load in the last complete period, and no load from another namespace", () => {
   const accounts = new ClientAccounts(0);
   Object.assign(accounts.of("a.1", 0, "shop"), { leaseId: "x", requests: 50 });
   Object.assign(accounts.of("b.1", 0, "mail"), { leaseId: "x", requests: 10 });

@@ -1,4 +1,4 @@
-/** An entry that removes many keys or claims takes several turns, and nobody sees the state in between. */
+/** An entry that removes many keys or claims is applied over several turns, and no read sees the state in between. */
 import { expect, test } from "vitest";
 import { DEFERRED_READS_MAX, READS_FIRST_MS } from "../../../../src/lib/node/server/coordinator/deferred-reads.ts";
 import { POLL_PROBES_MAX } from "../../../../src/lib/node/server/coordinator/presence.ts";

@@ -11,7 +11,7 @@ import { ReadScheduler, WAITING_READS_MAX } from "../../../../src/lib/node/serve
 import { READS_MAX } from "../../../../src/lib/raft/core/read-index.ts";
 import type { OnRequest, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { type StoreQuery, storeQueries } from "../../../../src/lib/wire/store-codec.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 let clients = 0;
 const newClient = (namespace: string) => new ClientAccount(`c${++clients}`, namespace);

@@ -11,7 +11,7 @@ import { unknownNamespace } from "../../../../src/lib/raft/ports/store.ts";
 import { encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { type StoreQuery, storeQueries } from "../../../../src/lib/wire/store-codec.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const codec = createClientCodec();
 const SHOP = "graft.zy.ns.shop";

@@ -8,7 +8,7 @@ import { NatsClientListener } from "../../../../src/lib/node/server/client-liste
 import { CLEAN_REQUESTS, EXTRA_MEMBERS, ROLL_CALL_MS } from "../../../../src/lib/node/server/queue-group.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { listenerIn } from "../../../../src/lib/wire/listener-events.ts";
-import { VirtualClock } from "../transport/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const codec = createClientCodec();
 const PROPOSAL = codec.encodeRequest({ type: "propose", clientId: 0, sequence: 0, command: new Uint8Array([1]) });
@@ -42,7 +42,7 @@ async function connect(): Promise<NatsLink> {
 async function settle(): Promise<void> {
   for (let round = 0; round < 5; round++) {
     for (const link of links) await link.flush();
-    clock.advance(0);
+    clock.pass(0);
   }
 }
 
@@ -93,7 +93,7 @@ async function send(subject: string, count: number, inboxPrefix = ""): Promise<R
   );
   for (const reply of answers.keys()) link.publish(subject, subject.includes("read") ? READ : PROPOSAL, reply);
   await settle();
-  clock.advance(ROLL_CALL_MS);
+  clock.pass(ROLL_CALL_MS);
   await settle();
   const counts: Record<string, number> = {};
   for (const key of [...answers.values()].map((all) => all.join() || "none")) counts[key] = (counts[key] ?? 0) + 1;

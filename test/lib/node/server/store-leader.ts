@@ -53,7 +53,7 @@ export class StoreLeader {
   readonly issued: string[] = [];
   readonly logged: { level: string; message: string; values: object }[] = [];
   readonly probed: string[] = [];
-  /** Counts the readings of the clock, of which every poll of a namespace makes one. */
+  /** Counts the clock readings. Each poll of a namespace reads the clock once. */
   clockReadings = 0;
   #draws = 0;
 

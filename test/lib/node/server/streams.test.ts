@@ -67,7 +67,7 @@ test("a stream ends when its credit or its time is used up, and a read without c
   expect([streams[2].ends, leader.coordinator.watcherCount]).toEqual([1, 0]);
 });
 
-test("a stream without a place under the limit of watchers gets the changes that exist, and ends", () => {
+test("a stream beyond the limit of watchers gets the existing changes, and ends", () => {
   const leader = new StoreLeader();
   leader.execute("default", { setLimits: { limits: [{ name: "watchers", value: 1 }] } });
   const query = watchOf(leader, "");

@@ -6,8 +6,8 @@ import { NatsClientListener } from "../../../../src/lib/node/server/client-liste
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { answersFrom, encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
 import { batchFrom, createClientCodec, encodeAnswers } from "../../../../src/lib/wire/listener-codec.ts";
-import { VirtualClock } from "./virtual-clock.ts";
-import { WeakLine } from "./weak-line.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
+import { FaultyProxy } from "./faulty-proxy.ts";
 
 const codec = createClientCodec();
 const PROPOSE = "graft.zy.propose";
@@ -69,7 +69,7 @@ async function leader() {
 async function newRequester(clock?: VirtualClock, url?: string) {
   const link = await linkTo(url);
   const requester = new Requester({ link, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
-  // It has asked who listens.
+  // The requester has asked which node is listening. Wait for that message to be delivered.
   await link.flush();
   const outcomes: RequestOutcome[] = [];
   const sendRequest = (bytes: Uint8Array, timeoutMs = WAIT_MS): void => {
@@ -82,7 +82,7 @@ async function newRequester(clock?: VirtualClock, url?: string) {
   return { link, requester, outcomes, sendRequest };
 }
 
-/** All that was sent until now has been read. */
+/** Waits until all messages sent so far have been delivered. */
 async function settled(...links: NatsLink[]): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));
   for (const link of [...links, ...links]) await link.flush();
@@ -167,11 +167,11 @@ describe("the requests of a turn", () => {
     const clock = new VirtualClock();
     const client = await newRequester(clock);
     for (const timeoutMs of [300, 100, 200]) client.sendRequest(proposal(1), timeoutMs);
-    clock.advance(0);
+    clock.pass(0);
     await settled(client.link, link);
     const waiting: number[] = [];
     for (const byMs of [99, 2, 98, 2, 98, 2]) {
-      clock.advance(byMs);
+      clock.pass(byMs);
       waiting.push(client.requester.waiting);
     }
     expect(waiting).toEqual([3, 2, 2, 1, 1, 0]);
@@ -187,9 +187,9 @@ describe("the requests of a turn", () => {
     const client = await newRequester(clock);
     client.sendRequest(proposal(1), 100);
     clock.at(clock.nowMs() + 100, () => client.sendRequest(proposal(2), 200));
-    clock.advance(100);
+    clock.pass(100);
     expect(client.requester.waiting).toBe(1);
-    clock.advance(200);
+    clock.pass(200);
     expect(client.requester.waiting).toBe(0);
   });
 
@@ -197,15 +197,15 @@ describe("the requests of a turn", () => {
     const clock = new VirtualClock();
     const client = await newRequester(clock);
     for (const command of [1, 2, 3]) client.sendRequest(proposal(command));
-    clock.advance(0);
-    expect(clock.waiting).toBe(1);
+    clock.pass(0);
+    expect(clock.pending).toBe(1);
     await settled(client.link);
-    expect([client.requester.waiting, clock.waiting]).toEqual([0, 0]);
+    expect([client.requester.waiting, clock.pending]).toEqual([0, 0]);
   });
 
   test("fail as disconnected when the link drops, with wasSent false for those still being batched", async () => {
     const { link, messages } = await leader();
-    const line = await WeakLine.start(broker.port);
+    const line = await FaultyProxy.start(broker.port);
     cleanups.push(() => line.close());
     const clock = new VirtualClock();
     const client = await newRequester(clock, line.url);
@@ -216,7 +216,7 @@ describe("the requests of a turn", () => {
     line.hold();
     line.cut();
     await down;
-    clock.advance(0);
+    clock.pass(0);
     expect(client.outcomes).toEqual([
       { kind: "disconnected", wasSent: true },
       { kind: "disconnected", wasSent: false },

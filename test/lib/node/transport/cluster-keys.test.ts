@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { isGraftError } from "../../../../src/lib/errors.ts";
 import { openClusterKeys } from "../../../../src/lib/node/transport/cluster-keys.ts";
-import { VirtualClock } from "./virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "graft-keys-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -13,7 +13,7 @@ const A = "a1".repeat(32);
 const B = "B2".repeat(32);
 const C = "c3".repeat(40);
 
-/** As an editor does: aside, then renamed. */
+/** Writes a file as an editor does: to a temporary name first, and then renames it. */
 function put(name: string, text: string): string {
   const path = join(folder, name);
   writeFileSync(`${path}.new`, text);
@@ -65,9 +65,9 @@ describe("the file of a cluster's keys", () => {
     );
     put("changing", `${A}\n${B}\n`);
     expect(hex(keys())).toEqual([A]);
-    clock.advance(1000);
+    clock.pass(1000);
     expect(hex(keys())).toEqual([A, B.toLowerCase()]);
-    clock.advance(5000);
+    clock.pass(5000);
     keys();
     expect(reported).toHaveLength(1);
     expect(reported[0]).toContain('"keys":2');
@@ -82,11 +82,11 @@ describe("the file of a cluster's keys", () => {
     const reported: string[] = [];
     const keys = openClusterKeys(put("spoilt", A), clock, (message) => reported.push(message));
     spoil("spoilt");
-    clock.advance(1000);
+    clock.pass(1000);
     expect(hex(keys())).toEqual([A]);
     expect(reported).toEqual(["the cluster's keys could not be reloaded, so the previous keys stay in use"]);
     put("spoilt", C);
-    clock.advance(1000);
+    clock.pass(1000);
     expect(hex(keys())).toEqual([C]);
   });
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { DuplicateWatch, PRESENCE_GAP_MS } from "../../../../src/lib/node/transport/duplicate-watch.ts";
-import { VirtualClock } from "./virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 class Twin {
   readonly presencesMs: number[] = [];
@@ -29,7 +29,7 @@ describe("a frame with this node's id and another boot id", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     twin.watch.handleForeignBoot("other", false);
-    clock.advance(10_000);
+    clock.pass(10_000);
     expect([twin.named, twin.found]).toEqual([["other"], 0]);
   });
 
@@ -38,7 +38,7 @@ describe("a frame with this node's id and another boot id", () => {
     const twin = new Twin(clock);
     for (let ms = 0; ms < 5_000; ms += 1) {
       twin.watch.handleForeignBoot("other", false);
-      clock.advance(1);
+      clock.pass(1);
     }
     expect(twin.found).toBe(0);
     twin.watch.handleForeignBoot("other", true);
@@ -49,17 +49,17 @@ describe("a frame with this node's id and another boot id", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     for (const boot of ["first", "second", "third"]) twin.watch.handleForeignBoot(boot, false);
-    clock.advance(PRESENCE_GAP_MS);
+    clock.pass(PRESENCE_GAP_MS);
     expect(twin.named).toEqual(["first", "third"]);
   });
 });
 
-test("presences in answer are 50 ms apart or more, however many frames come", () => {
+test("presences sent in answer are at least 50 ms apart, however many frames arrive", () => {
   const clock = new VirtualClock();
   const twin = new Twin(clock);
   for (let boots = 0; boots < 500; boots += 1) {
     twin.watch.handleForeignBoot(`run-${boots}`, false);
-    clock.advance(1);
+    clock.pass(1);
   }
   const gaps = twin.presencesMs.slice(1).map((atMs, index) => atMs - (twin.presencesMs[index] ?? 0));
   expect(gaps.length).toBeGreaterThan(5);
@@ -71,7 +71,7 @@ test("a duplicate node is reported once", () => {
   const twin = new Twin(clock);
   for (let count = 0; count < 10; count += 1) {
     twin.watch.handleForeignBoot("other", true);
-    clock.advance(60);
+    clock.pass(60);
   }
   expect(twin.found).toBe(1);
 });
@@ -88,14 +88,14 @@ test("silent() waits for the last presences after a duplicate, and resolves at o
   });
   await Promise.resolve();
   expect(isSilent).toBe(false);
-  clock.advance(1000);
+  clock.pass(1000);
   await silent;
-  expect(clock.waiting).toBe(0);
+  expect(clock.pending).toBe(0);
   const stopped = new Twin(clock);
   stopped.watch.handleForeignBoot("x", true);
   stopped.watch.stop();
   await stopped.watch.silent();
-  expect(clock.waiting).toBe(0);
+  expect(clock.pending).toBe(0);
 });
 
 test("two duplicate nodes both detect each other and then stop sending, whatever the delays and the order", () => {
@@ -123,10 +123,10 @@ test("two duplicate nodes both detect each other and then stop sending, whatever
           send(0, back)("");
           twins[1]?.watch.presencePublished();
         }
-        clock.advance(2000);
+        clock.pass(2000);
         expect(twins.map((twin) => twin.found)).toEqual([1, 1]);
         for (const twin of twins) expect(twin.presencesMs.length).toBeLessThan(12);
-        expect(clock.waiting).toBe(0);
+        expect(clock.pending).toBe(0);
       },
     ),
     { numRuns: 500 },

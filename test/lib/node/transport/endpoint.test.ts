@@ -3,14 +3,14 @@ import { describe, expect, test } from "vitest";
 import { createCodec } from "../../../../src/lib/wire/codec.ts";
 import type { Codec, Frame } from "../../../../src/lib/wire/codec-types.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { heartbeat, identityOf, plainTransport, Recorder } from "./node.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 function newNetwork(codec: Codec = createCodec()) {
   const clock = new VirtualClock();
   const nats = new MemoryNats(clock);
   const logged: string[] = [];
-  const flush = (): void => clock.advance(0);
+  const flush = (): void => clock.pass(0);
   async function join(id: string, changes = {}, boot = `${id}-boot`) {
     const link = nats.connect();
     const transport = plainTransport({ link, clock, boot, codec, log: (message) => logged.push(message) });
@@ -23,7 +23,7 @@ function newNetwork(codec: Codec = createCodec()) {
   }
   async function pass(forMs: number): Promise<void> {
     for (let passedMs = 0; passedMs < forMs; passedMs += 1) {
-      clock.advance(1);
+      clock.pass(1);
       await Promise.resolve();
     }
   }
@@ -81,7 +81,7 @@ describe("a node that loses its connection", () => {
 });
 
 describe("a node drops and counts", () => {
-  /** Encodes what a test wants to be sent instead. */
+  /** Returns a codec that applies `change` to each frame before it encodes it. */
   const lying = (change: (frame: Frame) => Frame): Codec => {
     const codec = createCodec();
     return { encode: (frame) => codec.encode(change(frame)), decode: (bytes) => codec.decode(bytes) };
@@ -116,7 +116,7 @@ describe("a node drops and counts", () => {
     }
   });
 
-  test("a frame of another cluster of the same name, logged once (SCENARIO 19)", async () => {
+  test("a frame of another cluster of the same name, logged once", async () => {
     const { network, n1, n2, logged } = await three();
     const outsider = await network.join("n9", { clusterId: "c2" });
     for (const round of [1, 2, 3]) outsider.transport.send(heartbeat("n9", round));
@@ -124,7 +124,7 @@ describe("a node drops and counts", () => {
     expect([n1.reported.messages, n2.reported.messages]).toEqual([[], []]);
     expect(n1.transport.counters.otherCluster).toBe(4);
     const lines = logged.filter((line) => line.startsWith("another cluster"));
-    expect(lines.length).toBe(3); // Each of n1, n2, n3 says it once.
+    expect(lines.length).toBe(3); // Each of the three nodes logs it once.
   });
 
   test("a frame of another cluster that uses its node id, without reporting a duplicate node", async () => {
@@ -133,7 +133,7 @@ describe("a node drops and counts", () => {
     for (let count = 0; count < 5; count += 1) {
       outsider.transport.send(heartbeat("n1", 1));
       network.flush();
-      clock.advance(60);
+      clock.pass(60);
     }
     expect([n1.reported.count("duplicate"), outsider.reported.count("duplicate")]).toEqual([0, 0]);
   });
@@ -152,7 +152,7 @@ describe("a node drops and counts", () => {
   });
 });
 
-describe("two hosts with the same node id (SCENARIO 22)", () => {
+describe("two hosts with the same node id", () => {
   test("both report a duplicate node, even if one closes at once, and neither handles the other's messages", async () => {
     const network = newNetwork();
     const twins = [await network.join("n1", {}, "boot-a")];
@@ -166,7 +166,7 @@ describe("two hosts with the same node id (SCENARIO 22)", () => {
     expect(twins.map(({ reported }) => reported.count("duplicate"))).toEqual([1, 1]);
     expect(twins.map(({ reported }) => reported.messages.length)).toEqual([0, 0]);
     await Promise.all(closing);
-    expect(network.clock.waiting).toBe(0);
+    expect(network.clock.pending).toBe(0);
     expect(twins.every(({ transport }) => transport.counters.framesSent < 12)).toBe(true);
   });
 

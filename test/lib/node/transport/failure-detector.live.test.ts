@@ -5,7 +5,7 @@ import type { NatsLink } from "../../../../src/lib/nats/link.ts";
 import { FailureDetector } from "../../../../src/lib/node/transport/failure-detector.ts";
 import { ALL_HINTS } from "../../../../src/lib/raft/ports/transport.ts";
 import { ScriptedLink } from "../../../support/scripted-link.ts";
-import { VirtualClock } from "./virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const NOTHING = new Uint8Array();
 
@@ -89,7 +89,7 @@ describe('a "no responders" answer to a probe', () => {
       detector.handleHeartbeat("n2");
       detector.probe("n2");
       await turn();
-      clock.advance(100);
+      clock.pass(100);
     }
     expect([gone, detector.report.noResponders]).toEqual([[], "broken"]);
     expect(logged).toEqual(["NATS reports no responders for a node that sends heartbeats"]);
@@ -108,7 +108,7 @@ describe('a "no responders" answer to a probe', () => {
     await handle();
     expect(detector.report.noResponders).toBe("broken");
     link.deserted.clear();
-    clock.advance(1001);
+    clock.pass(1001);
     await handle();
     expect(detector.report.noResponders).toBe("proven");
     link.deserted.add(ALIVE);

@@ -32,7 +32,7 @@ const commands = (bytes: number, count: number): Entry[] =>
     command: new Uint8Array(bytes),
   }));
 
-/** As the leader cuts it from its log. */
+/** Returns the AppendEntries that a leader would build from these entries. */
 function batch(entries: readonly Entry[]): Body {
   const base = { index: (entries[0]?.index ?? 1) - 1, term: LARGEST };
   const log = recoveredLog(base, configurationOfVoters([]), []);

@@ -3,8 +3,8 @@ import { RETRY_WAIT_MS } from "../../../../src/lib/nats/link.ts";
 import { LinkTransport } from "../../../../src/lib/node/transport/link-transport.ts";
 import { createCodec } from "../../../../src/lib/wire/codec.ts";
 import { ScriptedLink } from "../../../support/scripted-link.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { heartbeat, identityOf, Recorder } from "./node.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 function scripted() {
   const link = new ScriptedLink();
@@ -87,11 +87,11 @@ describe("recovery after an operator corrects the server", () => {
     await link.answer(0);
     link.refusals.get(REFUSED)?.("Permissions Violation");
     link.refusals.delete(REFUSED);
-    clock.advance(RETRY_WAIT_MS);
+    clock.pass(RETRY_WAIT_MS);
     link.refusals.get(REFUSED)?.("Permissions Violation");
     await link.answer(1);
     expect(reported.events).toEqual(["connected", "disconnected: Permissions Violation"]);
-    clock.advance(RETRY_WAIT_MS);
+    clock.pass(RETRY_WAIT_MS);
     await link.answer(2);
     expect(reported.events.at(-1)).toBe("connected");
     expect(logged).toEqual(["NATS refused a subscription"]);
@@ -106,7 +106,7 @@ describe("recovery after an operator corrects the server", () => {
     link.rise();
     expect(link.refusals.has(REFUSED)).toBe(true);
     await link.answer(1);
-    expect([reported.events.at(-1), reported.count("connected"), clock.waiting]).toEqual(["connected", 2, 0]);
+    expect([reported.events.at(-1), reported.count("connected"), clock.pending]).toEqual(["connected", 2, 0]);
   });
 
   test("a server whose max_payload is too small is checked again on a new connection", async () => {
@@ -116,17 +116,17 @@ describe("recovery after an operator corrects the server", () => {
     link.fall();
     link.rise();
     await link.answer(1);
-    clock.advance(RETRY_WAIT_MS);
+    clock.pass(RETRY_WAIT_MS);
     expect(link.renewals).toBe(1);
     link.fall();
     link.rise();
     await link.answer(2);
     link.payloadBytesMax = 1000;
-    clock.advance(RETRY_WAIT_MS);
+    clock.pass(RETRY_WAIT_MS);
     link.fall();
     link.rise();
     await link.answer(3);
-    expect([reported.count("connected"), link.renewals, logged.length, clock.waiting]).toEqual([2, 2, 1, 0]);
+    expect([reported.count("connected"), link.renewals, logged.length, clock.pending]).toEqual([2, 2, 1, 0]);
   });
 
   test("a retry on a draining connection causes no unhandled rejection", async () => {
@@ -139,7 +139,7 @@ describe("recovery after an operator corrects the server", () => {
     const unhandled = vi.fn();
     process.prependOnceListener("unhandledRejection", unhandled);
     onTestFinished(() => void process.off("unhandledRejection", unhandled));
-    clock.advance(RETRY_WAIT_MS);
+    clock.pass(RETRY_WAIT_MS);
     await new Promise((resolve) => setImmediate(resolve));
     expect(unhandled).not.toHaveBeenCalled();
     expect(reported.events.at(-1)).toBe("disconnected: Permissions Violation");
@@ -150,7 +150,7 @@ describe("recovery after an operator corrects the server", () => {
     await link.answer(0);
     link.refusals.get(REFUSED)?.("Permissions Violation");
     await transport.close();
-    expect(clock.waiting).toBe(0);
+    expect(clock.pending).toBe(0);
   });
 });
 
@@ -176,7 +176,7 @@ describe("a node without permission to publish", () => {
     expect(reported.events).toEqual(["connected"]);
     refuse(link, "graft.zy.from.n1.to.n2");
     expect(reported.events).toEqual(["connected", "disconnected: Permissions Violation"]);
-    clock.advance(RETRY_WAIT_MS);
+    clock.pass(RETRY_WAIT_MS);
     await link.answer(1);
     expect(reported.events.at(-1)).toBe("connected");
   });
@@ -252,7 +252,7 @@ test("a node without permission to probe its leader tries once, and does not rel
     link.listeners.get("graft.zy.from.*.all")?.({ subject, bytes, reply: "", isNoResponders: false });
     await Promise.resolve();
     expect(transport.detector?.noResponders).not.toBe("proven");
-    clock.advance(500);
+    clock.pass(500);
   }
   expect(link.published.filter((subject) => subject === alive)).toHaveLength(1);
   expect(logged).toEqual(["NATS does not let this node detect failures"]);

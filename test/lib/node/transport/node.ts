@@ -1,4 +1,4 @@
-/** A node as a transport sees it: an identity, and handlers that remember and can be waited for. */
+/** A stand-in for a node in transport tests: an identity, and handlers that record the events. */
 
 import { isGraftError } from "../../../../src/lib/errors.ts";
 import { LinkTransport, type LinkTransportOptions } from "../../../../src/lib/node/transport/link-transport.ts";
@@ -74,7 +74,7 @@ export class Recorder implements TransportHandlers {
     return this.events.filter((event) => event.startsWith(start)).length;
   }
 
-  /** Resolves when `holds` does, looked at after each event. */
+  /** Resolves once `holds` returns true. It is checked after each event. */
   until(holds: () => boolean): Promise<void> {
     if (holds()) return Promise.resolve();
     return new Promise((resolve) => {

@@ -6,14 +6,14 @@ import { directSubject, events, LEADERS, whoListens } from "../../../../src/lib/
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
 import { MemoryLink, MemoryNats } from "../../../support/memory-nats.ts";
-import { VirtualClock } from "../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const PROPOSE = "graft.zy.propose";
 const READ = "graft.zy.read";
 
-/** To a server that does not let us do all, until it is told otherwise. */
+/** A link whose server refuses some subjects, until the test grants the permission. */
 class GuardedLink extends MemoryLink {
-  /** How the subjects begin. */
+  /** The prefix of the refused subjects. */
   refused = "";
   readonly #nats: MemoryNats;
   readonly #reported: LinkWatcher[] = [];
@@ -50,7 +50,7 @@ class GuardedLink extends MemoryLink {
 
 test.each<[string, string, RequestOutcome]>([
   ["publish requests", PROPOSE, { kind: "timedOut" }],
-  // Known before it was sent.
+  // The refusal is known before the request is sent.
   ["subscribe to answers", "_INBOX.", { kind: "disconnected", wasSent: false }],
 ])(
   "a client without permission to %s gets NATS_REFUSED, and is served once the permission is granted",
@@ -101,7 +101,7 @@ test("the requests of one turn are batched only up to the server's max_payload",
 describe("a leader that has announced itself", () => {
   const clock = new VirtualClock();
 
-  /** An old leader that hangs is subscribed first, so this server gives it all that is for any leader. */
+  /** A hung former leader subscribed first, so this server gives it every request on the shared subject. */
   function scene() {
     const nats = new MemoryNats(clock);
     const received: string[] = [];
@@ -171,7 +171,7 @@ describe("a leader that has announced itself", () => {
 });
 
 describe("a client that knows no leader", () => {
-  /** n1 has led and hangs: this server gives it all that is for any leader. n2 leads once its listener is open. */
+  /** n1 is a hung former leader, which gets every request on the shared subject. n2 leads once its listener is open. */
   function scene() {
     const clock = new VirtualClock();
     const nats = new MemoryNats(clock);

@@ -6,7 +6,7 @@ import { GraftError, isGraftError } from "../../../../src/lib/errors.ts";
 import { installErrorTransfer, thrownByWorker } from "../../../../src/lib/node/worker/error-transfer.ts";
 
 interface Thrower {
-  /** Throws the error that was agreed on. */
+  /** Throws the value that the test has chosen. */
   fail(): Promise<void>;
 }
 
@@ -17,7 +17,7 @@ afterEach(() => {
   for (const port of ports.splice(0)) port.close();
 });
 
-/** What arrives at the other end of a channel where `thrown` is thrown at this one. */
+/** Throws `thrown` at one end of a channel, and returns what arrives at the other end. */
 async function across(thrown: unknown, end: "port1" | "port2" = "port1"): Promise<unknown> {
   const channel = new MessageChannel();
   ports.push(channel.port1, channel.port2);

@@ -84,7 +84,7 @@ describe("a call to a worker", () => {
     expect(await errorOf(worker.call((api) => api.report()))).toMatchObject(STOPPED);
     setFlagsFromString("--expose-gc");
     const collectGarbage: () => void = runInNewContext("gc");
-    // A weak reference holds until the end of the turn in which it was made or looked at.
+    // A weak reference keeps its target alive until the end of the turn in which it was created or read.
     await new Promise((resolve) => setImmediate(resolve));
     collectGarbage();
     expect(calls.filter((call) => call.deref() !== undefined)).toEqual([]);

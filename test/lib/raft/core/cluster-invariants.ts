@@ -1,6 +1,6 @@
 /**
- * What only a whole cluster can be asked, over all the runs of its servers. Invariant: each method throws where its
- * invariant is broken, and says whose and in which term.
+ * Checks the election invariants that span all servers and their restarts. Each method throws if its invariant is
+ * broken, and names the server and the term.
  */
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 import type { Message } from "../../../../src/lib/raft/core/message.ts";
@@ -19,12 +19,12 @@ interface Server {
   readonly member: Member;
   readonly disk: HardState;
   readonly entries: readonly Entry[];
-  /** Where the log does not lead up to it, a start takes it for the whole log. */
+  /** The latest snapshot. If the log does not reach it, it replaces the whole log at the next start. */
   readonly snapshot: SnapshotMeta | null;
 }
 
 export class ClusterInvariants {
-  /** Who has led each term. */
+  /** The leader of each term so far. */
   readonly leaders = new Map<Term, Member>();
   readonly #votes = new Map<string, Member>();
 
@@ -45,7 +45,10 @@ export class ClusterInvariants {
     this.#votes.set(key, disk.votedFor);
   }
 
-  /** An answer's term, a vote that it gives, and a leader's own vote for its term are on disk as the message leaves. */
+  /**
+   * Checks that a message is sent only after what it promises is on disk: the term of a response, a granted vote, or a
+   * leader's vote for itself.
+   */
   promiseIsDurable({ id, disk, member, entries, snapshot }: Server, { body, term, to }: Message): void {
     if (body.type === "preVoteRequest" || body.type === "voteRequest" || body.type === "readIndexRequest") return;
     if (disk.term < term) throw new Error(`durable before it leaves: ${id} says ${body.type} of term ${term}`);

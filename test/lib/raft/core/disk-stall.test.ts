@@ -26,7 +26,7 @@ import {
 
 const LIMIT_MS = TIMING.electionTimeoutMaxMs;
 
-/** Beats until `untilMs`, and b and c answer each round at once: nothing but the disk can cost it leadership. */
+/** Runs the leader until `untilMs`. b and c answer each heartbeat at once, so only its disk can cost it leadership. */
 function beat(state: ServerState, untilMs: number): void {
   while (state.role.name === "leader" && state.wakeAtMs <= untilMs) {
     const { nowMs } = expire(state);
@@ -35,7 +35,7 @@ function beat(state: ServerState, untilMs: number): void {
   }
 }
 
-describe("scenario 16: a leader whose disk stalls", () => {
+describe("a leader whose disk stalls", () => {
   test("steps down with the cause diskStalled after the maximum election timeout, although a majority answers", () => {
     const { state, nowMs } = leader();
     beat(state, nowMs + LIMIT_MS - TIMING.heartbeatMs);
@@ -129,7 +129,7 @@ describe("scenario 16: a leader whose disk stalls", () => {
   });
 });
 
-describe("scenario 16: a candidate whose disk stalls", () => {
+describe("a candidate whose disk stalls", () => {
   test("sends nothing once its own vote is overdue, and wins when the write completes", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteGranted, nowMs);

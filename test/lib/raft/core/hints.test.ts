@@ -27,7 +27,7 @@ interface FollowerOptions {
   readonly entries?: readonly Entry[];
 }
 
-/** Follows n1 in term 3, whose heartbeat came at 1000. */
+/** Returns a follower of n1 in term 3, which received a heartbeat at 1000 ms. */
 function follower({
   id = "n2",
   ids = IDS.slice(0, 3),
@@ -75,7 +75,7 @@ const preVotes = (effects: readonly Effect[]) =>
 const probes = (effects: readonly Effect[]) =>
   effects.flatMap((effect) => (effect.type === "probePeer" ? [effect.to] : []));
 
-/** n3 asks, in term 3, whether it would be elected in term 4. */
+/** Delivers a PreVote request for term 4 from n3, which is in term 3. */
 const preVoteFromN3 = (state: ServerState, atMs: number, isHinted: boolean): Effect[] => {
   const body = { type: "preVoteRequest", nextTerm: 4, last: { index: 0, term: 0 }, isHinted, tiebreaker: 0 } as const;
   return step(state, { type: "receive", message: from("n3", body, 3) }, atMs);
@@ -138,10 +138,7 @@ describe("the successor of a leader that is gone", () => {
   });
 });
 
-/**
- * The leader's last words reached one follower alone, so that it alone can win; the successor does
- * not know, and campaigns.
- */
+/** The leader's last entry reached only one follower, so only that one can win. The successor campaigns anyway. */
 describe("a follower whose log is ahead of the successor's", () => {
   const campaignOfN2 = (state: ServerState, atMs: number): Effect[] => {
     const body = { type: "voteRequest", last: { index: 1, term: 3 }, transfer: false } as const;

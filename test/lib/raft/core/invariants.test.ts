@@ -52,7 +52,7 @@ function withGrants(state: ServerState, ids: readonly string[]): ServerState {
   return { ...state, role: { ...role, granted: new Set(ids) } };
 }
 
-/** The same candidate after its time has run out: it asks for PreVotes, and still counts votes. */
+/** Lets a candidate time out. It then asks for PreVotes, but still counts the votes of its term. */
 function overdue(state: ServerState): ServerState {
   const { role } = preCandidate().state;
   if (state.role.name !== "candidate" || role.name !== "preCandidate") throw new Error("it does not campaign");

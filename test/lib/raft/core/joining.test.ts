@@ -1,7 +1,7 @@
 /** Which ids the leader accepts from a node that asks to join. */
 import { expect, test } from "vitest";
 import { mayJoin } from "../../../../src/lib/raft/core/membership.ts";
-import { ledByN1, THREE } from "./scenario-lab.ts";
+import { ledByN1, THREE } from "./cluster-setups.ts";
 
 test("the leader admits a new incarnation under a member's id only after that member has gone silent", () => {
   const lab = ledByN1({ ids: THREE });

@@ -1,7 +1,4 @@
-/**
- * What the lab knows of a server, and what it is told about a cluster. Invariant: these are plain values;
- * the lab alone changes them.
- */
+/** The lab's options, and its record of each server. These are plain values that only the lab changes. */
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 import type { Event } from "../../../../src/lib/raft/core/event.ts";
@@ -19,13 +16,13 @@ import type { Arriving } from "./lab-snapshots.ts";
 
 export type Persist = Extract<Effect, { type: "persist" }>;
 
-/** Asked for, and not on disk yet. */
+/** A write that the core has requested and that is not durable yet. */
 export interface Write {
   readonly effect: Persist;
   readonly dueAtMs: number;
 }
 
-/** One step as it was taken, for replay. */
+/** A recorded step, which a test can replay. */
 export interface Taken {
   readonly event: Event;
   readonly nowMs: number;
@@ -42,19 +39,19 @@ export interface Instance {
 export interface LabNode {
   readonly id: NodeId;
   member: Member;
-  /** What a crash leaves. */
+  /** The hard state on disk, which survives a crash. */
   disk: HardState;
-  /** And the log there, with what a snapshot holds of it: entries[i] has the index i + 1. */
+  /** The log on disk, including the entries that a snapshot covers. entries[i] has the index i + 1. */
   entries: Entry[];
-  /** The latest that is on disk. */
+  /** The latest snapshot on disk. */
   snapshot: SnapshotMeta | null;
   /** The received part of a leader's snapshot. A crash loses it. */
   arriving: Arriving | null;
-  /** What it will be told after the step under way. */
+  /** The events that the server receives after the current step. */
   news: Event[];
-  /** What its state machine has applied since it started. */
+  /** The entries that the state machine has applied since the server started. */
   applied: Entry[];
-  /** null: it is down. */
+  /** Null while the server is down. */
   state: ServerState | null;
   writes: Write[];
   wakeAtMs: number;
@@ -67,23 +64,23 @@ export interface LabOptions {
   readonly ids: readonly NodeId[];
   readonly seed: number;
   readonly timing?: Timing;
-  /** What is on the disks before the first start; nothing by default. */
+  /** The hard state on each disk before the first start. By default the disks are empty. */
   readonly disks?: Readonly<Record<NodeId, HardState>>;
-  /** Who the members are at first; all by default. The others wait to be added, and know of nobody. */
+  /** The initial voters, by default all servers. The others start without a configuration and wait to be added. */
   readonly voters?: readonly NodeId[];
-  /** Where the logs end; all of their entries are of that term. */
+  /** The last position of each initial log. All entries of such a log have the term of that position. */
   readonly lasts?: Readonly<Record<NodeId, LogPosition>>;
-  /** Logs of several terms, entry by entry. */
+  /** Initial logs that span several terms, given as the term of each entry. */
   readonly logs?: Readonly<Record<NodeId, readonly Term[]>>;
-  /** Writes are on disk as soon as they are asked for; otherwise they wait for `persist` or `run`. */
+  /** Makes every write durable at once. Otherwise writes wait for `persist` or `run`. */
   readonly promptDisk?: boolean;
-  /** The share of messages that is lost on the way; 0 by default. */
+  /** The fraction of messages that are lost. The default is 0. */
   readonly lossRate?: number;
-  /** 0 by default: no leases. */
+  /** The default is 0, which turns leases off. */
   readonly leaseMs?: number;
-  /** Clocks run at any rate from 1 less this to 1 and this; 0 by default. */
+  /** Each clock runs at a rate between 1 - drift and 1 + drift. The default is 0. */
   readonly drift?: number;
   readonly priorities?: Readonly<Record<NodeId, number>>;
-  /** Keep all steps, for replay. */
+  /** Records every step, so that a test can replay it. */
   readonly record?: boolean;
 }

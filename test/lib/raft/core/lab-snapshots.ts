@@ -1,11 +1,9 @@
 /**
- * Snapshots in the lab. Invariant: what a snapshot holds is what has been committed up to its last entry, so
- * the lab keeps no bytes of its own, only how many of them have arrived. A chunk is saved as soon as it
- * comes, if it is the next one.
+ * Simulates snapshots for the lab. A snapshot always holds the committed entries up to its last index, so the lab
+ * stores no bytes and only counts how many have arrived. A chunk is saved at once if it is the next one.
  *
- * A server that starts with a snapshot begins its log right behind it, as one does that was sent the snapshot by
- * a leader: so a test gets a leader whose log does not reach back, without the thousands of entries that are
- * kept behind one otherwise.
+ * A server that starts with a snapshot begins its log right after it, as if a leader had sent the snapshot. A test can
+ * thus get a leader with a compacted log without first writing thousands of entries.
  */
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
@@ -29,7 +27,7 @@ const CHUNK_BYTES = 40;
 export class LabSnapshots {
   readonly #committed: readonly Entry[];
 
-  /** `committed` grows with what the invariants of the log have seen. */
+  /** `committed` is the list of committed entries, which the log invariants extend as the test runs. */
   constructor(committed: readonly Entry[]) {
     this.#committed = committed;
   }
@@ -44,7 +42,7 @@ export class LabSnapshots {
     return { type: "snapshotSaved", snapshot: node.snapshot };
   }
 
-  /** null: another snapshot has taken its place. */
+  /** Returns the requested chunk, or null if a newer snapshot has replaced the requested one. */
   chunk(node: LabNode, state: ServerState, wanted: Extract<Effect, { type: "sendSnapshot" }>): Message | null {
     const { to, last, offset } = wanted;
     if (node.snapshot?.last.index !== last.index) return null;
@@ -67,14 +65,14 @@ export class LabSnapshots {
     return { type: "snapshotReceived", snapshot: node.snapshot };
   }
 
-  /** What a state machine holds that has taken the snapshot up. */
+  /** Returns the entries that a state machine holds after it has restored the snapshot. */
   contents({ last }: Pick<SnapshotMeta, "last">): Entry[] {
     return this.#committed.slice(0, last.index);
   }
 
   /**
-   * The whole log of a server that starts: where what is on disk does not lead up to the snapshot,
-   * that stands for all of it.
+   * Returns the log with which a server starts. If the stored log does not reach the snapshot, the snapshot replaces
+   * it.
    */
   recovered({ snapshot, entries }: LabNode): Entry[] {
     if (snapshot === null || entries[snapshot.last.index - 1]?.term === snapshot.last.term) return entries;

@@ -1,14 +1,12 @@
 /**
- * A virtual cluster over the pure core: time, links and disks are in the hands of the test, and
- * one seed decides the rest.
+ * A virtual cluster of Raft cores. The test controls time, links and disks, and one seed decides everything else.
  *
- * Invariants: it does a driver's duties and no more (what is held leaves only after its write is on disk; a crash
- * loses what is not); and after each step it asks the core's invariants and those that only a cluster has: one
- * leader a term, one vote a term and member over all its runs, nothing promised that is not on the promiser's disk,
- * and the invariants of the log.
+ * The lab acts as each core's driver: it sends a held message only after its write is durable, and a crash loses the
+ * writes that are not. After each step it checks the invariants of the core and those of the cluster: one leader per
+ * term, one vote per member and term across restarts, no promise before it is durable, and the log invariants.
  *
- * Two ways to let things happen. By hand: `deliver`, `persist`, `tick`, each in the order the test chooses. By itself:
- * `run`, where messages arrive and writes are done after small random delays.
+ * A test can order the events by hand with `deliver`, `persist` and `tick`. Or it can call `run`, which delivers
+ * messages and completes writes after small random delays.
  */
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
@@ -67,7 +65,7 @@ export class Lab {
   /** The text of every change of role, term or leader. */
   readonly changes: string[] = [];
   readonly timing: Timing;
-  /** Counted by who invents commands. */
+  /** The number of commands generated so far, which keeps their texts distinct. */
   proposed = 0;
   readonly #options: LabOptions;
   readonly #random: RandomState;
@@ -129,7 +127,7 @@ export class Lab {
       this.instances.push({ first: structuredClone(node.state), taken: [], state: node.state });
   }
 
-  /** Who joins later starts without a configuration, and is told. */
+  /** Returns the voters of a server's initial configuration. A server that joins later starts with none. */
   #foundersKnownTo({ id }: LabNode): readonly NodeId[] {
     const { ids, voters = ids } = this.#options;
     return voters.includes(id) ? voters : [];
@@ -148,7 +146,7 @@ export class Lab {
     return state;
   }
 
-  // What happens to servers.
+  // Events at a server.
 
   connect(...ids: NodeId[]): void {
     for (const id of ids) this.#step(this.node(id), { type: "connected" });
@@ -166,14 +164,14 @@ export class Lab {
     this.#step(this.node(id), { type: "transferLeadership", requestId: this.#newRequest(), to });
   }
 
-  /** Each text a command; texts are best distinct, so that an entry tells whose it is. */
+  /** Proposes each text as a command. Use distinct texts, so that each entry can be traced to its proposal. */
   propose(id: NodeId, ...texts: string[]): number[] {
     const proposals = texts.map((text) => ({ requestId: this.#newRequest(), command: commandOf(text) }));
     this.#step(this.node(id), { type: "propose", proposals });
     return proposals.map(({ requestId }) => requestId);
   }
 
-  /** Whatever it is answered must not be older than what has been committed anywhere by now. */
+  /** Starts a linearizable read. The lab checks that its result includes everything that is committed by now. */
   read(id: NodeId): number {
     const requestId = this.#newRequest();
     this.log.readBegins(requestId);
@@ -181,7 +179,7 @@ export class Lab {
     return requestId;
   }
 
-  /** `id` is asked to add a server, as it is now, to the members. */
+  /** Asks `id` to add the current incarnation of `joiner` to the cluster. */
   add(id: NodeId, joiner: NodeId): number {
     return this.#changeMembers(id, { type: "add", member: this.node(joiner).member });
   }
@@ -201,7 +199,7 @@ export class Lab {
     return this.#requestId;
   }
 
-  /** What a request was answered, in words; undefined: nothing yet. */
+  /** Returns the answer to a request as text, or undefined if there is none yet. */
   answerTo(requestId: number | undefined): string | undefined {
     return this.#answers.get(requestId ?? 0);
   }
@@ -230,7 +228,7 @@ export class Lab {
     this.#start(node);
   }
 
-  /** Down, and up again with an empty disk: another member under the same id. */
+  /** Restarts a server with an empty disk, which makes it a new incarnation with the same id. */
   wipe(id: NodeId): void {
     const node = this.node(id);
     this.crash(id);
@@ -241,7 +239,7 @@ export class Lab {
     this.restart(id);
   }
 
-  /** The clock moves to the deadline of `id`, and only `id` wakes: the others are late. */
+  /** Moves the clock to the deadline of `id` and wakes only that server, as if the timers of the others were late. */
   expire(id: NodeId): void {
     const node = this.node(id);
     if (!Number.isFinite(node.wakeAtMs)) throw new Error(`${id} waits for nothing`);
@@ -249,7 +247,7 @@ export class Lab {
     this.#wake(node);
   }
 
-  /** Time passes: deadlines come, but nothing arrives, and (unless the disk is prompt) nothing is written. */
+  /** Advances time and fires timers. No message is delivered, and no write completes unless `promptDisk` is set. */
   tick(ms: number): void {
     const untilMs = this.nowMs + ms;
     for (let node = this.#nextToWake(); node.wakeAtMs <= untilMs; node = this.#nextToWake()) {
@@ -265,19 +263,19 @@ export class Lab {
     return this.network.flights;
   }
 
-  /** Delivers the chosen messages that are on their way now, in order; not those that they give rise to. */
+  /** Delivers the chosen messages that are in flight now, in order. Messages that they cause stay in flight. */
   deliver(choose: Choose = () => true): number {
     const chosen = this.network.take(choose);
     for (const flight of chosen) this.arrive(flight);
     return chosen.length;
   }
 
-  /** Delivers, and what that gives rise to, until no chosen message is on its way. */
+  /** Delivers the chosen messages, including those that they cause, until none is left in flight. */
   settle(choose: Choose = () => true): void {
     for (let rounds = 0; this.deliver(choose) > 0; rounds += 1) if (rounds > 100) throw new Error("never settles");
   }
 
-  /** `flight` reaches its server, however it came there. */
+  /** Delivers `flight` to its server. The test may have built or changed the message itself. */
   arrive({ to, message }: Flight): void {
     const node = this.node(to);
     if (node.state === null) this.#trace(`${to} is down: lost ${messageText(message)}`);
@@ -287,8 +285,8 @@ export class Lab {
   // Disks.
 
   /**
-   * The first `count` waiting writes are synced, what they held leaves, and the server learns of it. Each is held to
-   * its own state of the disk: what one acknowledges, the next may overwrite for a newer leader.
+   * Completes the first `count` pending writes, sends the messages that waited for them, and notifies the server. Each
+   * write's messages are checked before the next write, which may overwrite the entries that they acknowledge.
    */
   persist(id: NodeId, count = Infinity): void {
     const node = this.node(id);
@@ -301,7 +299,7 @@ export class Lab {
     if (writeId !== undefined) this.#step(node, { type: "persisted", writeId });
   }
 
-  /** What is asked of it from now on it never does, and never refuses. */
+  /** Makes the server's disk hang: from now on its writes neither complete nor fail. */
   stallDisk(id: NodeId): void {
     this.#stalled.add(id);
   }
@@ -311,23 +309,23 @@ export class Lab {
     this.#step(this.node(id), { type: "persistFailed" });
   }
 
-  // By itself.
+  // Running automatically.
 
-  /** Everything takes its course for `ms`: what is on the way arrives, what waits is written, deadlines come. */
+  /** Runs the cluster for `ms`: messages arrive, writes complete and timers fire. */
   run(ms: number): void {
     const untilMs = this.nowMs + ms;
     while (this.#oneThing(untilMs));
     this.nowMs = untilMs;
   }
 
-  /** `run`, until `holds`. False: not within `limitMs`. */
+  /** Runs the cluster until `holds` returns true. Returns false if that does not happen within `limitMs`. */
   runUntil(holds: () => boolean, limitMs: number): boolean {
     const untilMs = this.nowMs + limitMs;
     while (!holds()) if (!this.#oneThing(untilMs)) return false;
     return true;
   }
 
-  /** What is due first; of things due together the inbox comes before the disk, and that before the deadlines. */
+  /** Performs the event that is due first. At equal times, messages come before writes, and writes before timers. */
   #oneThing(untilMs: number): boolean {
     const flight = this.network.next();
     let writer: LabNode | null = null;
@@ -344,7 +342,7 @@ export class Lab {
     return true;
   }
 
-  /** The servers that lead now, as they think. */
+  /** Returns the servers that believe that they are the leader. */
   leading(): NodeId[] {
     return [...this.nodes.values()].filter(({ state }) => state?.role.name === "leader").map(({ id }) => id);
   }
@@ -462,7 +460,7 @@ export class Lab {
   }
 }
 
-/** When a clock shows `atMs`, or just after. */
+/** Converts a time on a node's clock to true time, rounding up. */
 const trueMs = ({ clockRate }: LabNode, atMs: number): number =>
   clockRate === 1 ? atMs : atMs / clockRate + Number.EPSILON * Math.abs(atMs) * 4;
 

@@ -16,7 +16,7 @@ const COMMAND = new Uint8Array(8 * 1024);
 
 const big = (index: number): Entry => ({ type: "command", index, term: 1, command: COMMAND });
 
-/** In the order in which they were sent to `to`. */
+/** Returns the entries that were sent to `to`, in order. */
 const sentTo = (to: Member, effects: readonly Effect[]): Entry[] =>
   sentMessages(effects).flatMap((message) =>
     message.to === to.id && message.body.type === "appendEntries" ? message.body.entries : [],
@@ -24,7 +24,7 @@ const sentTo = (to: Member, effects: readonly Effect[]): Entry[] =>
 
 const bytesOf = (entries: readonly Entry[]): number => entries.reduce((sum, entry) => sum + entryBytes(entry), 0);
 
-/** a leads a, b and c with a long log, and has just learnt that the learner d has nothing of it. */
+/** Returns the leader a, which has a long log and has just learned that the log of the learner d is empty. */
 function learning(): { state: ServerState; nowMs: number; effects: readonly Effect[] } {
   const entries = Array.from({ length: ENTRIES }, (_, place) => big(place + 1));
   const { state, nowMs } = leader({ voters: [a, b, c], hardState: { term: 1, votedFor: null }, entries });
@@ -35,7 +35,7 @@ function learning(): { state: ServerState; nowMs: number; effects: readonly Effe
   return { state, nowMs, effects: receiveFrom(state, d, state.term, appendRefusal(index - 1), nowMs) };
 }
 
-/** All that is said is answered at once; as time passes, up to `untilMs`. Gives back what d was sent. */
+/** Runs until `untilMs` while d acknowledges each batch at once. Returns the entries that d received. */
 function catchUp(state: ServerState, fromMs: number, untilMs: number, first: readonly Effect[]): Entry[] {
   const got: Entry[] = [];
   let fresh = sentTo(d, first);
@@ -63,7 +63,7 @@ describe("a learner", () => {
 
   test("receives the whole log, because the leader sets a timer for each delayed batch", () => {
     const { state, nowMs, effects } = learning();
-    // The first batch is small, and the log has grown by the learner's configuration: a second one follows at once.
+    // The first batch is small, so the second one follows at once. Only the third is delayed.
     const second = receiveFrom(state, d, state.term, appendAck(sentTo(d, effects).at(-1)?.index ?? 0), nowMs);
     const held = receiveFrom(state, d, state.term, appendAck(sentTo(d, second).at(-1)?.index ?? 0), nowMs);
     expect(sentTo(d, held)).toEqual([]);

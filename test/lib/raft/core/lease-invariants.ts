@@ -1,4 +1,4 @@
-/** Leases, in true time. Invariant: no two servers hold one at the same moment. */
+/** Tracks the leases in true time, and checks that no two servers hold one at the same moment. */
 import type { Lease } from "../../../../src/lib/raft/core/effect.ts";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";
 
@@ -14,13 +14,13 @@ interface Held {
 }
 
 export class LeaseInvariants {
-  /** How many leases were taken up anew. */
+  /** The number of leases taken, not counting renewals. */
   taken = 0;
-  /** How often one was to begin only after its election. */
+  /** The number of leases whose start was delayed after the election. */
   delayed = 0;
   readonly #held = new Map<NodeId, Held>();
 
-  /** A server says at `nowMs`, true time, what lease it holds from now on. */
+  /** Records the lease that a server reports at the true time `nowMs`. */
   set({ id, clockRate }: Clocked, lease: Lease | null, nowMs: number): void {
     const before = this.#held.get(id);
     this.#held.delete(id);
@@ -35,12 +35,12 @@ export class LeaseInvariants {
     this.#held.set(id, held);
   }
 
-  /** It is down: nobody reads its word any more. */
+  /** Ends the lease of a server that has gone down. */
   lost(server: Clocked, nowMs: number): void {
     this.set(server, null, nowMs);
   }
 
-  /** Ended, but perhaps not before one that another server takes up was to begin. */
+  /** Leases that have ended. They are kept because a lease that is reported later may still overlap them. */
   #past: Held[] = [];
 
   #close(held: Held): void {

@@ -41,14 +41,14 @@ const spec = { configuration };
 const leasesIn = (effects: readonly Effect[]): (Lease | null)[] =>
   effects.flatMap((effect) => (effect.type === "setLease" ? [effect.lease] : []));
 
-/** Elected in time, and its disk is done. */
+/** Returns a leader that was elected without an early vote and has no pending write. */
 function settled() {
   const { state, nowMs } = leader(spec);
   persisted(state, nowMs);
   return { state, nowMs };
 }
 
-/** Elected by b; the vote of b, or its own, was early. */
+/** Returns a leader that was elected with an early vote from b. */
 function electedEarly() {
   const { state, nowMs } = candidate(spec);
   persisted(state, nowMs);

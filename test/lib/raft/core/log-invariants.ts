@@ -1,7 +1,7 @@
 /**
- * The invariants of the log that only a whole cluster can be asked (Figure 3): log matching, leader completeness,
- * state-machine safety, and that what is committed is on the disks of a majority and stays there. Invariant: each
- * method throws where its invariant is broken, and says whose and at which index.
+ * Checks the log invariants that span all servers (Figure 3): Log Matching, Leader Completeness and State Machine
+ * Safety. It also checks that committed entries are on the disks of a majority and stay there. Each method throws if
+ * its invariant is broken, and names the server and the index.
  */
 import type { RoleName } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
@@ -24,7 +24,7 @@ interface Server {
   readonly applied: Entry[];
 }
 
-/** What a step is compared with. */
+/** The part of a server's state from before a step that the checks need. */
 export interface Before {
   readonly role: RoleName;
   readonly commitIndex: Index;
@@ -32,15 +32,17 @@ export interface Before {
 }
 
 export class LogInvariants {
-  /** All that was ever committed by anybody: committed[i] has the index i + 1. */
+  /** Every entry that any server has committed. committed[i] has the index i + 1. */
   readonly committed: Entry[] = [];
-  /** Reads that were served, for the tests that count them. */
+  /** The number of reads served. */
   reads = 0;
   readonly #known = new Map<string, string>();
   readonly #disks = new Map<string, readonly Entry[]>();
   readonly #readFloors = new Map<number, Index>();
 
-  /** Log matching: (index, term) names one entry, and one entry before it, so by induction one log up to there. */
+  /**
+   * Log Matching: an index and a term identify one entry and its predecessor, and by induction the whole log up to it.
+   */
   matches(id: NodeId, entries: readonly Entry[], termBefore: Term | null): void {
     let prevTerm = termBefore;
     for (const entry of entries) {
@@ -61,8 +63,8 @@ export class LogInvariants {
   }
 
   /**
-   * What a server newly takes for committed is what everybody does; if a leader says so, it is on a majority's disks.
-   * Of what it has in a snapshot only that much is asked: that it is committed.
+   * Checks that the entries which a server has just committed equal those that others committed. An entry that a leader
+   * commits first must be on the disks of a majority. An entry inside a snapshot only has to be committed already.
    */
   commits(id: NodeId, state: ServerState, before: Before): void {
     for (let index = before.commitIndex + 1; index <= state.commitIndex; index += 1) {
@@ -78,7 +80,7 @@ export class LogInvariants {
 
   #commitsFirst(id: NodeId, state: ServerState, before: Before, entry: Entry): void {
     const what = entryText(entry);
-    // A leader that is no member any more steps down as it commits that.
+    // A leader that has been removed steps down in the step that commits its removal.
     if (before.role !== "leader") throw new Error(`${id} follows, and commits ${what} before any leader has`);
     const { voters, outgoing } = configurationAt(state.log, before.lastIndex);
     const side = (voters: readonly Member[]): boolean => {
@@ -90,12 +92,12 @@ export class LogInvariants {
     this.committed.push(entry);
   }
 
-  /** As it was when last written, also where the disk is lost since. */
+  /** Whether the member's disk held the entry after its last write, even if the disk has been wiped since. */
   #holds({ incarnation }: Member, { index, term }: Entry): boolean {
     return this.#disks.get(incarnation)?.[index - 1]?.term === term;
   }
 
-  /** What was committed is never dropped by the disk that it stood on. */
+  /** Checks that a write removes no committed entry from the disk. */
   diskKeepsCommitted({ id, member, entries }: Server, after: readonly Entry[]): void {
     for (const { index, term } of this.committed)
       if (entries[index - 1]?.term === term && after[index - 1]?.term !== term)
@@ -103,7 +105,7 @@ export class LogInvariants {
     this.#disks.set(member.incarnation, after);
   }
 
-  /** State machine safety: what each has applied is a prefix of what is committed, each entry once. */
+  /** State Machine Safety: each server applies a prefix of the committed entries, and each entry once. */
   applies({ id, applied }: Server, entries: readonly Entry[]): void {
     for (const entry of entries) {
       applied.push(entry);
@@ -117,7 +119,7 @@ export class LogInvariants {
     this.#readFloors.set(requestId, this.committed.length);
   }
 
-  /** Linearizable: at least all that was committed anywhere before the read was asked for. */
+  /** Checks that a read's index covers everything that was committed anywhere before the read began. */
   readIsServed(requestId: number, index: Index): void {
     const floor = this.#readFloors.get(requestId) ?? 0;
     this.reads += 1;

@@ -1,7 +1,4 @@
-/**
- * The links of the lab. Invariant: a link keeps no promise but one: what arrives was sent, once or
- * more often, and not before.
- */
+/** The network of the lab. It may lose, duplicate, delay and reorder messages, but it never invents one. */
 import type { Message } from "../../../../src/lib/raft/core/message.ts";
 import { nextBetween, nextRandom, type RandomState } from "../../../../src/lib/raft/core/random.ts";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";
@@ -15,7 +12,7 @@ export interface Flight {
 
 export type Choose = (flight: Flight) => boolean;
 
-/** Chooses by link, written as "n1>n2", and by the type of message; what is left out matches all. */
+/** Selects messages by link, written as "n1>n2", and by type. An omitted argument matches everything. */
 export const flightsOf =
   (link: string | null, type: Message["body"]["type"] | null = null): Choose =>
   ({ to, message }) =>
@@ -24,7 +21,7 @@ export const flightsOf =
 const LATENCY_MS = { low: 0.2, high: 3 };
 
 export class Network {
-  /** In the order in which they were sent. */
+  /** The messages in flight, in the order in which they were sent. */
   flights: Flight[] = [];
   readonly #random: RandomState;
   readonly #lossRate: number;
@@ -36,7 +33,7 @@ export class Network {
     this.#lossRate = lossRate;
   }
 
-  /** False: it is lost. */
+  /** Sends a message. Returns false if it is lost. */
   post(message: Message, to: NodeId, nowMs: number): boolean {
     const link = `${message.from.id}>${to}`;
     if (this.#cuts.has(link) || this.#isLost()) return false;
@@ -49,7 +46,7 @@ export class Network {
     return this.#lossRate > 0 && nextRandom(this.#random) < this.#lossRate;
   }
 
-  /** The one that arrives first. */
+  /** Returns the message that is due first. */
   next(): Flight | null {
     let first: Flight | null = null;
     for (const flight of this.flights) if (first === null || flight.dueAtMs < first.dueAtMs) first = flight;
@@ -67,13 +64,13 @@ export class Network {
     this.flights.push(...this.flights.filter(choose).map((flight) => ({ ...flight })));
   }
 
-  /** The chosen messages change places: the last of them comes first. */
+  /** Reverses the order of the chosen messages. */
   reverse(choose: Choose): void {
     const last = this.flights.filter(choose).reverse();
     this.flights = this.flights.map((flight) => (choose(flight) ? (last.shift() ?? flight) : flight));
   }
 
-  /** What is sent from now on is lost. */
+  /** Drops all messages that are sent on this link from now on. */
   cut(from: NodeId, to: NodeId): void {
     this.#cuts.add(`${from}>${to}`);
   }
@@ -82,7 +79,7 @@ export class Network {
     this.#cuts.clear();
   }
 
-  /** What is sent from now on is kept on its way, until `thaw` lets it arrive all at once. */
+  /** Holds back the messages that are sent on this link from now on, until `thaw` releases them together. */
   freeze(from: NodeId, to: NodeId): void {
     this.#frozen.add(`${from}>${to}`);
   }

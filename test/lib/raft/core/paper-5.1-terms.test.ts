@@ -1,4 +1,4 @@
-/** §5.1 of the Raft paper, one test per sentence: terms, how they spread, and what is done about a stale one. */
+/** §5.1 of the Raft paper, one test per sentence: how terms spread, and how a stale term is handled. */
 import { describe, expect, test } from "vitest";
 import type { Body } from "../../../../src/lib/raft/core/message.ts";
 import {
@@ -209,7 +209,7 @@ describe("§5.1: a term may end without a leader, and the next one begins", () =
   });
 });
 
-/** Wakes it at each of its deadlines, repeats included, until the role changes. */
+/** Wakes the server at each deadline, including those for retries, until its role changes. */
 function expireFully(state: Parameters<typeof expire>[0]): number {
   const { name } = state.role;
   for (let wakes = 0; wakes < 100; wakes += 1) {

@@ -1,4 +1,4 @@
-/** §5.2 of the Raft paper, one test per sentence: how an election begins, and its three ends. */
+/** §5.2 of the Raft paper, one test per sentence: how an election begins, and its three possible outcomes. */
 import { describe, expect, test } from "vitest";
 import { InvariantBroken } from "../../../../src/lib/raft/core/invariants.ts";
 import { deadlineMs } from "../../../../src/lib/raft/core/turn.ts";

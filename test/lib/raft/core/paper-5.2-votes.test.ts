@@ -31,7 +31,7 @@ import {
 const FIVE = [a, b, c, d, e];
 
 describe("§5.2 (a): a candidate wins with votes from a majority of the whole cluster in the same term", () => {
-  test("two of five are not enough, three are", () => {
+  test("a candidate needs three votes of five, and does not win with two", () => {
     const { state, nowMs } = candidate({ voters: FIVE });
     persisted(state, nowMs);
     receiveFrom(state, b, 1, voteGranted, nowMs);
@@ -40,7 +40,7 @@ describe("§5.2 (a): a candidate wins with votes from a majority of the whole cl
     expect(state.role.name).toBe("leader");
   });
 
-  test("two of four are not enough", () => {
+  test("a candidate does not win with two votes of four", () => {
     const { state, nowMs } = candidate({ voters: [a, b, c, d] });
     persisted(state, nowMs);
     receiveFrom(state, b, 1, voteGranted, nowMs);

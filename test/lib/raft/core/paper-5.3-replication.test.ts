@@ -54,7 +54,7 @@ const propose = (state: ServerState, nowMs: number, ...texts: string[]): Effect[
   );
 
 describe("Figure 2, AppendEntries, receiver", () => {
-  test("1: a request of an older term is refused, and changes nothing", () => {
+  test("rule 1: a request of an older term is refused, and changes nothing", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1) });
     const effects = receiveFrom(state, c, 4, appendEntries(at(1, 1), [command(2, 4)]), 10);
     expect(messages(effects)).toMatchObject([{ to: "c", term: 5, body: { type: "appendRefusal" } }]);
@@ -65,7 +65,7 @@ describe("Figure 2, AppendEntries, receiver", () => {
     ["has no entry at prev", [1], at(3, 2), at(1, 1)],
     ["has an entry of another term there", [1, 1, 1], at(3, 2), at(3, 1)],
     ["has a run of a newer term there: the hint skips all of it", [1, 3, 3, 3], at(4, 2), at(1, 1)],
-  ])("2: a request is refused when the follower %s", (_, own, prev, hint) => {
+  ])("rule 2: a request is refused when the follower %s", (_, own, prev, hint) => {
     const state = followerOf(b, 5, 0, { entries: logOf(...own) });
     const effects = receiveFrom(state, b, 5, appendEntries(prev, [command(prev.index + 1, 5)]), 10);
     expect(messages(effects)).toMatchObject([{ body: appendRefusal(prev.index, hint) }]);
@@ -73,34 +73,34 @@ describe("Figure 2, AppendEntries, receiver", () => {
     expect(state.verifiedIndex).toBe(0);
   });
 
-  test("3: an entry that conflicts is deleted, with all that follow it", () => {
+  test("rule 3: an entry that conflicts is deleted, with all that follow it", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 2, 2, 2) });
     const effects = receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 4)]), 10);
     expect(terms(state)).toEqual([1, 4]);
     expect(effects).toContainEqual(expect.objectContaining({ type: "persist", entries: [command(2, 4)] }));
   });
 
-  test("3: a delayed request for entries that are already in the log truncates nothing", () => {
+  test("rule 3: a delayed request for entries that are already in the log truncates nothing", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 5, 5) });
     const effects = receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 5)]), 10);
     expect(terms(state)).toEqual([1, 5, 5]);
     expect(messages(effects)).toMatchObject([{ body: appendAck(2) }]);
   });
 
-  test("3: a request that would overwrite a committed entry throws", () => {
+  test("rule 3: a request that would overwrite a committed entry throws", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 1) });
     receiveFrom(state, b, 5, appendEntries(at(2, 1), [], 2), 10);
     expect(() => receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 5)]), 11)).toThrow("committedIsKept");
   });
 
-  test("4: entries that are not there are appended, and acknowledged once they are on disk", () => {
+  test("rule 4: entries that are not there are appended, and acknowledged once they are on disk", () => {
     const state = followerOf(b, 5, 0);
     const effects = receiveFrom(state, b, 5, appendEntries(NO_LOG, [command(1, 5), command(2, 5)]), 10);
     expect(sentMessages(effects)).toEqual([]);
     expect(held(effects)).toMatchObject([{ to: "b", body: appendAck(2) }]);
   });
 
-  test("4: a repeated request is not acknowledged until the first one's write completes", () => {
+  test("rule 4: a repeated request is not acknowledged until the first one's write completes", () => {
     const state = followerOf(b, 5, 0);
     const request = appendEntries(NO_LOG, [command(1, 5)]);
     receiveFrom(state, b, 5, request, 10);
@@ -109,7 +109,7 @@ describe("Figure 2, AppendEntries, receiver", () => {
     expect(sentMessages(receiveFrom(state, b, 5, request, 13))).toMatchObject([{ body: appendAck(1) }]);
   });
 
-  test("5: commitIndex follows the leader's, as far as this request has verified the log", () => {
+  test("rule 5: commitIndex follows the leader's, as far as this request has verified the log", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 1, 1) });
     expect(applied(receiveFrom(state, b, 5, appendEntries(at(2, 1), [], 9), 10))).toEqual([1, 2]);
     expect(state.commitIndex).toBe(2);
@@ -135,7 +135,7 @@ describe("verifiedIndex", () => {
     expect(state.commitIndex).toBe(1);
   });
 
-  test("is reset in a new term, so the new leader's heartbeat commits nothing (scenario 23)", () => {
+  test("is reset in a new term, so the new leader's heartbeat commits nothing", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 5) });
     receiveFrom(state, b, 5, appendEntries(at(2, 5)), 10);
     expect(state.verifiedIndex).toBe(2);
@@ -151,7 +151,7 @@ describe("verifiedIndex", () => {
   });
 });
 
-describe("write completions and truncation (scenario 13)", () => {
+describe("write completions and truncation", () => {
   test("the completion of an overwritten write does not advance durableIndex", () => {
     const log = recoveredLog(NO_LOG, configurationOfVoters([a]), []);
     append(log, [command(1, 1)]);
@@ -198,7 +198,7 @@ describe("§5.3: the leader", () => {
     );
   });
 
-  test("counts its own copy only once it is durable (scenario 14)", () => {
+  test("counts its own copy only once it is durable", () => {
     const { state, nowMs } = leader();
     receiveFrom(state, b, 1, appendAck(1), nowMs);
     expect(state.commitIndex).toBe(0);
@@ -213,7 +213,7 @@ describe("§5.3: the leader", () => {
     expect(applied(effects)).toEqual([1]);
   });
 
-  test("ignores an acknowledgement from another incarnation (scenario 8), from a non-member, or beyond its own log", () => {
+  test("ignores an acknowledgement from another incarnation, from a non-member, or beyond its own log", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, member("b", "b-disk-2"), 1, appendAck(1), nowMs);
@@ -245,7 +245,7 @@ describe("§5.3: the leader", () => {
     persisted(state, nowMs);
     receiveFrom(state, b, term, appendAck(4), nowMs);
     propose(state, nowMs, "x");
-    // It has restarted, and verified nothing since; its log ends sooner than it did.
+    // b has restarted, so it reports a verified index of 0, although it had acknowledged entry 4.
     on(state, { type: "wake" }, nowMs + 100);
     expect(sentMessages(receiveFrom(state, b, term, heartbeatAck(2, 0), nowMs + 101))).toMatchObject([
       { body: { prev: at(4, term) } },

@@ -1,4 +1,4 @@
-/** §5.4.2, Figure 8 (scenario 4): an entry of an older term is not committed by counting its copies. */
+/** §5.4.2, Figure 8: an entry of an older term is not committed by counting its copies. */
 import { expect, test } from "vitest";
 import { entryAt } from "../../../../src/lib/raft/core/log.ts";
 import { Lab } from "./lab.ts";
@@ -6,7 +6,7 @@ import { flightsOf } from "./network.ts";
 
 const FIVE = ["n1", "n2", "n3", "n4", "n5"];
 
-/** n1 wrote entry 1 of t2, which is on n1 and n2; n5 has written another in t3; all have heard of t3. */
+/** Sets up Figure 8. n1 and n2 have entry 1 of term 2, n5 has another entry 1 of term 3, and all are in term 3. */
 function figure8(): Lab {
   const disk = { term: 3, votedFor: null };
   const lab = new Lab({
@@ -25,7 +25,9 @@ function figure8(): Lab {
   return lab;
 }
 
-/** The no-op of t4 is taken off all that n1 sends, as though it had not come that far: (c). */
+/**
+ * Replicates only the entry of term 2 from n1 to `id`, without the no-op of term 4. This is state (c) of the figure.
+ */
 function sendOldEntryTo(lab: Lab, id: string): void {
   const isAppend = flightsOf(`n1>${id}`, "appendEntries");
   lab.deliver(isAppend);
@@ -37,7 +39,7 @@ function sendOldEntryTo(lab: Lab, id: string): void {
   }
 }
 
-/** `id` has the old entry. It is asked for that alone, and says so. */
+/** Makes `id` acknowledge only the entry of term 2, which it already has, by emptying the AppendEntries of n1. */
 function acknowledgeOldEntryBy(lab: Lab, id: string): void {
   for (const { message } of lab.network.take(flightsOf(`n1>${id}`, "appendEntries"))) {
     if (message.body.type !== "appendEntries") continue;
@@ -51,7 +53,7 @@ function matchIndexOf(lab: Lab, id: string): number | undefined {
   return role.name === "leader" ? role.progress.get(id)?.matchIndex : undefined;
 }
 
-test("scenario 4, Figure 8 (d): an entry of an older term on a majority is not committed, and another leader overwrites it", () => {
+test("Figure 8 (d): an entry of an older term on a majority is not committed, and another leader overwrites it", () => {
   const lab = figure8();
   sendOldEntryTo(lab, "n3");
   acknowledgeOldEntryBy(lab, "n2");
@@ -66,7 +68,7 @@ test("scenario 4, Figure 8 (d): an entry of an older term on a majority is not c
   lab.restart("n5");
   lab.connect("n5");
   lab.nowMs += 600;
-  // The first time it learns the term from those who refuse.
+  // The first attempt fails, but n5 learns the current term from the refusals.
   for (let times = 0; times < 2; times += 1) {
     lab.expire("n5");
     lab.settle();
@@ -75,7 +77,7 @@ test("scenario 4, Figure 8 (d): an entry of an older term on a majority is not c
   expect(entryAt(lab.state("n3").log, 1)).toMatchObject({ term: 3 });
 });
 
-test("scenario 4, Figure 8 (e): an entry of the leader's term on a majority commits the older entry too, and both survive", () => {
+test("Figure 8 (e): an entry of the leader's term on a majority commits the older entry too, and both survive", () => {
   const lab = figure8();
   lab.run(400);
   expect(lab.log.committed.map(({ term }) => term)).toEqual([2, 4]);

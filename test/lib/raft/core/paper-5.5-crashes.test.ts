@@ -1,7 +1,6 @@
 /**
- * §5.5: "If a follower or candidate crashes, … Raft handles these failures by retrying indefinitely; … Raft
- * RPCs are idempotent, so this causes no harm." And §5.2, thesis 3.8: what a server that starts knows is
- * what it had made durable.
+ * §5.5: "If a follower or candidate crashes, … Raft handles these failures by retrying indefinitely; … Raft RPCs are
+ * idempotent, so this causes no harm." §5.2 and thesis 3.8: a restarted server knows only what it had made durable.
  */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
@@ -87,7 +86,7 @@ describe("§5.5: a follower crashes", () => {
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
     on(state, { type: "wake" }, nowMs + 100);
-    receiveFrom(state, b, 1, heartbeatAck(2, 0), nowMs + 101); // it has restarted, and is asked
+    receiveFrom(state, b, 1, heartbeatAck(2, 0), nowMs + 101); // b has restarted, so the leader probes its log.
     const toB = (effects: readonly Effect[]): unknown[] => sentMessages(effects).filter(({ to }) => to === "b");
     const propose = () =>
       on(state, { type: "propose", proposals: [{ requestId: 7, command: new Uint8Array(1) }] }, nowMs + 102);

@@ -1,6 +1,6 @@
 /**
- * §6: cluster membership changes, one test per rule. Whole changes, the leader that is not in C_new, and removed
- * servers (the second and third issue) are in thesis-4-membership and thesis-4.2.3-disruption.
+ * §6: cluster membership changes, one test per rule. thesis-4-membership.test.ts covers complete changes and a leader
+ * that is not in C_new. thesis-4.2.3-disruption.test.ts covers removed servers.
  */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
@@ -56,7 +56,7 @@ const change = (state: ServerState, what: MemberChange, nowMs: number): Effect[]
   on(state, { type: "changeMembers", requestId: 1, change: what }, nowMs);
 const members = (state: ServerState): string => configurationText(configurationIn(state));
 
-/** `a` leads all of the joint configuration; its no-op is on its own disk. */
+/** Returns `a` as the leader of a joint configuration, with its no-op on its own disk. */
 function jointLeader(): { state: ServerState; nowMs: number } {
   const { state, nowMs } = preCandidate({ configuration: JOINT });
   for (const voter of [b, d]) receiveFrom(state, voter, 0, preVoteGranted(1), nowMs);
@@ -167,7 +167,7 @@ describe("§6: a removed server no longer campaigns once it knows that its remov
       "from a later heartbeat",
       (state) => {
         receiveFrom(state, b, 1, appendEntries(NO_LOG, [joint, without], 1), 10);
-        expect(Number.isFinite(deadlineMs(state))).toBe(true); // it may yet have to finish the change
+        expect(Number.isFinite(deadlineMs(state))).toBe(true); // The server may still have to finish the change.
         receiveFrom(state, b, 1, heartbeat(2, 2), 20);
       },
     ],
@@ -233,7 +233,7 @@ describe("§6: a campaigning server receives a snapshot", () => {
 });
 
 describe("§6, first issue: new servers have no log entries", () => {
-  /** `a` leads b and c; d is being added; all but d have everything. */
+  /** Returns `a` as the leader of b and c, while d is being added. Every server except d has the whole log. */
   function adding(commands: number): { state: ServerState; nowMs: number; lastIndex: number } {
     const { state, nowMs } = leader();
     persisted(state, nowMs);

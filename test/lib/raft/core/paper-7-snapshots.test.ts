@@ -1,7 +1,6 @@
 /**
- * §7 and Figure 13: log compaction, one test per rule. How chunks are put together on disk is in
- * test/lib/raft/driver/snapshots, how they get lost and are resumed in the scripts snapshot.txt
- * and snapshot-conflict.txt.
+ * §7 and Figure 13: log compaction, one test per rule. test/lib/raft/driver/snapshots covers how chunks are assembled
+ * on disk. The scripts snapshot.txt and snapshot-conflict.txt cover lost chunks and resumed transfers.
  */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
@@ -48,14 +47,14 @@ const typesOf = (effects: readonly Effect[]): string[] => effects.map(({ type })
 const installedUpTo = (lastIndex: number) => ({ type: "snapshotAck", lastIndex, offset: 0, installed: true });
 
 describe("Figure 13, InstallSnapshot, receiver", () => {
-  test("1: a chunk of an older term is not saved, and its sender is not taken as leader", () => {
+  test("rule 1: a chunk of an older term is not saved, and its sender is not taken as leader", () => {
     const state = followerOf(b, 5, 0);
     expect(typesOf(receiveFrom(state, c, 4, chunk(at(9, 4)), 10))).not.toContain("saveSnapshotChunk");
     expect(state).toMatchObject({ term: 5, role: { leader: b } });
     expect(messages(receiveFrom(state, c, 4, heartbeat(1), 10))).toMatchObject([{ to: "c", term: 5 }]);
   });
 
-  test("2-4: a chunk is saved, and then acknowledged with the offset reached", () => {
+  test("rules 2-4: a chunk is saved, and then acknowledged with the offset reached", () => {
     const state = followerOf(b, 5, 0);
     const effects = receiveFrom(state, b, 5, chunk(at(9, 4)), 10);
     expect(typesOf(effects)).toContain("saveSnapshotChunk");
@@ -73,7 +72,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(state.leaderContactAtMs).toBe(400);
   });
 
-  test("5: a snapshot older than the latest one is ignored", () => {
+  test("rule 5: a snapshot older than the latest one is ignored", () => {
     const state = followerOf(b, 5, 0);
     received(state, at(9, 4));
     on(state, { type: "snapshotSaved", snapshot: meta(at(7, 4)) }, 11);
@@ -91,7 +90,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(state).toMatchObject({ commitIndex: 3, verifiedIndex: 3 });
   });
 
-  test("6: the log is also retained if the matching entry arrived while the last chunk was being written", () => {
+  test("rule 6: the log is also retained if the matching entry arrived while the last chunk was being written", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1) });
     receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 4), command(3, 4), command(4, 5)]), 10);
     persisted(state, 10);
@@ -121,7 +120,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect([...next, ...persisted(state, 12)]).toContainEqual({ type: "apply", entries: [command(5, 5)] });
   });
 
-  test("8: when a second snapshot is restored in place of the first, applying resumes after the second one's last index", () => {
+  test("rule 8: when a second snapshot is restored in place of the first, applying resumes after the second one's last index", () => {
     const state = followerOf(b, 5, 0);
     received(state, at(4, 4));
     persisted(state, 11);
@@ -137,7 +136,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(persisted(state, 16)).toContainEqual({ type: "apply", entries: [command(7, 5)] });
   });
 
-  test("6: a received snapshot commits the entries that it covers, even when no leader is known", () => {
+  test("rule 6: a received snapshot commits the entries that it covers, even when no leader is known", () => {
     const state = follower({ entries: logOf(1, 4, 4, 5), hardState: { term: 5, votedFor: null } });
     on(state, { type: "snapshotReceived", snapshot: meta(at(3, 4)) }, 10);
     expect(state).toMatchObject({ commitIndex: 3, snapshot: { last: at(3, 4) } });
@@ -163,7 +162,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
 });
 
 describe("§7: the leader", () => {
-  /** It has as many entries as this, all committed, in term 1. */
+  /** Returns a leader of term 1 that has committed `count` entries. */
   function withCommitted(count: number): { state: ServerState; nowMs: number } {
     const { state, nowMs } = leader();
     const proposals = Array.from({ length: count - 1 }, (_, requestId) => ({ requestId, command: new Uint8Array(1) }));
@@ -203,7 +202,9 @@ describe("§7: the leader", () => {
     expect(state.log.base.index).toBe(0);
   });
 
-  /** What c was sent first was lost, and the log has been cut since. The answer to a heartbeat tells the leader. */
+  /**
+   * Returns a leader that has compacted its log, and has just learned from a heartbeat's answer that c has no entries.
+   */
   function laggard(): { state: ServerState; nowMs: number; last: LogPosition; effects: Effect[] } {
     const count = TRAILING_ENTRIES + 100;
     const { state, nowMs } = withCommitted(count);

@@ -1,5 +1,5 @@
 /**
- * Figure 2 of the paper, box by box. What has a test of its own elsewhere is named here; the rest is tested here.
+ * Figure 2 of the paper, box by box. The table says which file tests each box.
  *
  *   State, persistent            paper-5.1-terms, paper-5.2-votes, paper-5.3-replication (4),
  *                                paper-5.5-crashes (thesis 3.8)
@@ -13,7 +13,7 @@
  *   Rules, leaders               paper-5.2-elections (heartbeats),
  *                                test/lib/raft/driver/clients ("respond after entry applied"), here
  *
- * Figure 3's properties are asked by the lab (cluster-invariants, log-invariants) after every step of every
+ * Figure 3's properties are checked by the lab (cluster-invariants, log-invariants) after every step of every
  * history. §5.6 is in timing.
  */
 import { describe, expect, test } from "vitest";
@@ -110,7 +110,7 @@ describe("Figure 2, State, volatile on leaders", () => {
   test('nextIndex: "initialized to leader last log index + 1", matchIndex: "initialized to 0", for each other server', () => {
     const { state, effects } = leader({ entries: logOf(1, 1, 2), hardState: { term: 2, votedFor: null } });
     expect(progressOf(state, "c")).toMatchObject({ matchIndex: 0, nextIndex: 4 });
-    // Who has voted is sent more before it has answered: the no-op is behind it.
+    // b voted for the leader, so the leader pipelines to it, and its nextIndex is already past the no-op.
     expect(progressOf(state, "b")).toMatchObject({ matchIndex: 0, nextIndex: 5 });
     expect(sentMessages(effects).filter(({ body }) => body.type === "appendEntries")).toMatchObject(
       ["b", "c"].map((to) => ({ to, body: { prev: at(3, 2), entries: [{ index: 4 }] } })),

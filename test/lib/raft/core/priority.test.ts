@@ -25,7 +25,9 @@ const ackOf = (state: ServerState, priority: number): Body => {
   return { ...heartbeatAck(state.role.round, 1), priority } as Body;
 };
 
-/** Beats for `ms`; those in `heard` answer each round with their priority. Gives back what left. */
+/**
+ * Runs the leader for `ms`, while `responders` answer each heartbeat with their priority. Returns the messages sent.
+ */
 function beat(state: ServerState, ms: number, responders: readonly (readonly [ReturnType<typeof member>, number])[]) {
   const untilMs = state.wakeAtMs + ms;
   const left = [];
@@ -38,7 +40,7 @@ function beat(state: ServerState, ms: number, responders: readonly (readonly [Re
   return left.filter(({ body }) => body.type === "timeoutNow").map(({ to }) => to);
 }
 
-/** Its no-op is committed; a's own priority is 1. */
+/** Returns the leader a, which has priority 1 and has committed its no-op. */
 function settled() {
   const { state, nowMs } = leader({ priority: 1 });
   persisted(state, nowMs);
@@ -141,7 +143,7 @@ describe("priority", () => {
     }
   });
 
-  test("a preferred server that reaches only the leader unseats it ever more rarely", () => {
+  test("a preferred server that can reach only the leader is offered leadership less and less often", () => {
     const lab = new Lab({ ids: ["n1", "n2", "n3", "n4", "n5"], seed: 1, priorities: { n1: 10, n2: 5 } });
     for (const id of ["n3", "n4", "n5"]) {
       lab.network.cut("n1", id);

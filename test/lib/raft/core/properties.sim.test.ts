@@ -42,7 +42,7 @@ describe("with random message loss, duplication, reordering, partitions, crashes
       }),
       { ...BOUNDED, numRuns: 1_000 },
     );
-    // A property over histories in which nothing happens would hold as well.
+    // The property would also hold if nothing happened, so check that the histories were eventful.
     expect(seen.leaders).toBeGreaterThan(200);
     expect(seen.terms).toBeGreaterThan(400);
     expect(seen.lost).toBeGreaterThan(30);
@@ -76,7 +76,9 @@ describe("a follower that needs a snapshot", () => {
   });
 });
 
-/** Takes the steps of one run again, on a copy, and changes horses in the middle: a copy of that copy. */
+/**
+ * Replays the steps of one run on a clone of its first state, clones that again halfway, and expects the same results.
+ */
 function replay({ first, taken, state }: Instance): void {
   let twin = structuredClone(first);
   taken.forEach(({ event, nowMs, effects }, place) => {
@@ -111,7 +113,7 @@ describe("determinism", () => {
   });
 });
 
-/** The one server that leads and that all members follow; null where there is none. Who was removed may not know it. */
+/** Returns the leader that all members follow, or null if there is none. Removed servers are ignored. */
 function soleLeader(lab: Lab): string | null {
   const [leader, ...others] = lab.leading();
   if (leader === undefined || others.length > 0) return null;
@@ -123,7 +125,7 @@ function soleLeader(lab: Lab): string | null {
 const membersAsOf = (lab: Lab, id: string): string[] =>
   allMembers(configurationOf(lab.state(id).log)).map((member) => member.id);
 
-/** All logs and all that was applied are the same, and nothing accepted and committed was lost or done twice. */
+/** Checks that all logs and applied entries are equal, and that no committed command was lost or applied twice. */
 function expectConverged(lab: Lab, leader: string): void {
   const { committed } = lab.log;
   const last = lastPosition(lab.state(leader).log);
@@ -136,7 +138,7 @@ function expectConverged(lab: Lab, leader: string): void {
   expect(new Set(invented).size).toBe(invented.length);
 }
 
-/** Nothing is written meanwhile: what it is to apply again, it must be told without. */
+/** Restarts a follower while no client writes, so it must learn the commit index without any new entry. */
 function restartOneFollower(lab: Lab, leader: string): void {
   const id = membersAsOf(lab, leader).find((member) => member !== leader);
   if (id === undefined) return;
@@ -145,16 +147,10 @@ function restartOneFollower(lab: Lab, leader: string): void {
   lab.run(CALM_MS);
 }
 
-/**
- * Three of the longest election timeouts; the worst of 20,000 histories had a leader after
- * 1.6 s, one in two after 13 ms.
- */
+/** Three maximum election timeouts. In 20,000 histories, an election took 13 ms at the median and 1.6 s at worst. */
 const CALM_MS = 3000;
 
-/**
- * By then a preferred server that could not take leadership was asked again: five of the longest
- * election timeouts, and drift.
- */
+/** The time within which a leader retries a failed transfer by priority: five maximum election timeouts, plus drift. */
 const OFFERS_MS = 6000;
 
 describe("liveness", () => {

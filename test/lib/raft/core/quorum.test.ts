@@ -17,10 +17,10 @@ const configuration = fc
       leaseMs: 0,
     }),
   );
-/** Ids of voters and of others. */
+/** Generates sets of ids, which may include non-members. */
 const someIds = fc.subarray([...IDS, "x", "y"]).map((ids) => new Set(ids));
 
-/** More yes than no, among the voters, and while joint among the outgoing ones as well. */
+/** A quorum needs more yes than no among the voters, and in a joint configuration among the outgoing voters too. */
 const naiveQuorum = ({ voters, outgoing }: Configuration, granted: ReadonlySet<string>): boolean =>
   moreYesThanNo(voters, granted) && (outgoing.length === 0 || moreYesThanNo(outgoing, granted));
 
@@ -46,7 +46,7 @@ describe("a majority", () => {
     expect(majority(voters)).toBe(least);
   });
 
-  test("is reached when more voters grant than do not, ignoring non-members", () => {
+  test("is reached when more than half of the voters grant, ignoring non-members", () => {
     fc.assert(
       fc.property(configuration, someIds, (voters, granted) => {
         fc.pre(voters.voters.length > 0);

@@ -1,4 +1,4 @@
-/** Random clusters and random histories for the properties: what may happen, and how to make it happen. */
+/** Generates random clusters and sequences of actions for the property tests, and plays them in the lab. */
 import fc from "fast-check";
 import { DRIFT_MAX, type NodeId } from "../../../../src/lib/raft/core/types.ts";
 import { Lab } from "./lab.ts";
@@ -31,7 +31,7 @@ const KINDS = [
 
 export type Kind = (typeof KINDS)[number];
 
-/** `x` and `y` choose among what is there when its turn comes. */
+/** `x` and `y` are random numbers that select the action's targets, such as a server or a message, when it runs. */
 export interface Action {
   readonly kind: Kind;
   readonly x: number;
@@ -104,7 +104,7 @@ export const histories = ({ actionsMax, without = [] }: Bounds): fc.Arbitrary<Hi
         Object.fromEntries(logs.slice(0, voters.length).map((log, place) => [`n${place + 1}`, value(log)]));
       const lasts = each(({ index, term }) => ({ index, term }));
       return {
-        // Everybody has heard of the newest term in a log: somebody was elected in it, and nobody may be again.
+        // Every server starts at or above the newest term of any log, so that no second leader is elected in that term.
         options: {
           ids,
           voters,
@@ -119,7 +119,7 @@ export const histories = ({ actionsMax, without = [] }: Bounds): fc.Arbitrary<Hi
       };
     });
 
-/** The cluster after `actions`, all its servers connected at first. */
+/** Connects all servers of a new cluster, performs `actions`, and returns the cluster. */
 export function play({ options, actions }: History, record = false): Lab {
   const lab = new Lab({ ...options, record });
   lab.connectAll();
@@ -127,15 +127,15 @@ export function play({ options, actions }: History, record = false): Lab {
   return lab;
 }
 
-/** What may happen to a cluster whose members and disks stay. */
+/** Generates actions that neither change the members nor wipe a disk. */
 export const actionsOf = (actionsMax: number): fc.Arbitrary<Action[]> => {
   const kinds = KINDS.filter((kind) => !["wipe", "add", "remove"].includes(kind));
   return fc.array(action(kinds), { maxLength: actionsMax, size: "max" });
 };
 
 /**
- * n3 has missed what n1 and n2 hold in a snapshot alone, and its own log, if it has any, is of a
- * term that was overruled.
+ * Returns a cluster in which n3 needs a snapshot, because n1 and n2 have compacted the entries that it lacks. Any
+ * entries that n3 has conflict with theirs.
  */
 export function laggard(seed: number): Lab {
   const disk = { term: 1, votedFor: null };
@@ -212,29 +212,27 @@ export function perform(lab: Lab, { kind, x, y }: Action): void {
   }
 }
 
-/** From now on it has no entries for who lacks them. */
+/** Takes a snapshot and restarts the server, so that its log no longer has the entries that the snapshot covers. */
 function beginBehindSnapshot(lab: Lab, id: NodeId): void {
   lab.snapshot(id);
   lab.restart(id);
   lab.connect(id);
 }
 
-/**
- * One of those that take themselves for leaders, as most clients would ask; `id` where there is none, and now and then.
- */
+/** Picks a server that believes that it leads. Returns `id` if there is none, and one time in eight anyway. */
 function leaderOr(lab: Lab, id: NodeId, y: number): NodeId {
   const leading = lab.leading();
   return y % 8 === 7 ? id : (leading[y % Math.max(1, leading.length)] ?? id);
 }
 
-/** Commands unlike all others. */
+/** Returns `count` commands that differ from all earlier ones. */
 const textsOf = (lab: Lab, count: number): string[] =>
   Array.from({ length: count }, () => {
     lab.proposed += 1;
     return `c${lab.proposed}`;
   });
 
-/** Every fault ends: links whole, all servers up and connected. What is on the way still arrives. */
+/** Ends every fault: heals the links, and starts and connects all servers. Messages in flight still arrive. */
 export function calm(lab: Lab): void {
   lab.network.heal();
   for (const { id } of lab.nodes.values()) {

@@ -1,8 +1,8 @@
 /**
- * The language of the scripts, and the shape of their files.
+ * Parses and runs the scripts in `scripts/`.
  *
- * A file is a row of blocks: comments (`#`) and commands, a line `----`, and the trace that they must leave, up to an
- * empty line. Invariant: what a script cannot mean, it says by an error; nothing is guessed.
+ * A script is a sequence of blocks. A block has comments (`#`) and commands, then a line `----`, and then the expected
+ * trace, up to an empty line. A command that is not understood throws an error.
  */
 import { configurationOf, lastPosition } from "../../../../src/lib/raft/core/log.ts";
 import type { Message } from "../../../../src/lib/raft/core/message.ts";
@@ -46,7 +46,7 @@ export function parseBlocks(text: string): Block[] {
 export const printBlocks = (blocks: readonly Block[]): string =>
   `${blocks.map(({ source, golden }) => [...source, ...(golden.length > 0 ? ["----", ...golden] : [])].join("\n")).join("\n\n")}\n`;
 
-/** Runs the blocks one after the other on one cluster, and returns them with the traces that they left. */
+/** Runs the blocks in order on one cluster, and returns them with the traces that they produced. */
 export function runBlocks(blocks: readonly Block[]): Block[] {
   const script = new Script();
   return blocks.map(({ source }) => {
@@ -102,7 +102,7 @@ function parseDisk(word: string): HardState {
   return { term: Number(term), votedFor: votedFor === undefined ? null : memberOf(votedFor) };
 }
 
-/** The terms of a log's entries: all of them ("1,1,2"), or of a log of one term its end ("3:t1"). */
+/** Parses a log into the terms of its entries. "1,1,2" lists each term, and "3:t1" means three entries of term 1. */
 function parseLog(word: string): Term[] {
   const [, index, term] = /^(\d+):t(\d+)$/.exec(word) ?? [];
   if (index !== undefined && term !== undefined) return Array.from({ length: Number(index) }, () => Number(term));

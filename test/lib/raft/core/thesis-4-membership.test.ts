@@ -80,7 +80,7 @@ describe("§6: a change of voters", () => {
     expect(lab.state("n1").commitIndex).toBe(commitIndex);
   });
 
-  test("does not count a new incarnation's acknowledgement for the old voter with the same id (scenario 8)", () => {
+  test("does not count a new incarnation's acknowledgement for the old voter with the same id", () => {
     const { state, nowMs } = leader({ voters: [a, b, c, d] });
     persisted(state, nowMs);
     for (const voter of [b, c]) receiveFrom(state, voter, state.term, appendAck(1), nowMs);
@@ -108,7 +108,7 @@ describe("§6: a change of voters", () => {
     expect(lab.state("n1").commitIndex).toBe(commitIndex);
   });
 
-  test("a transfer to a learner is refused (scenario 16)", () => {
+  test("a transfer to a learner is refused", () => {
     const lab = led();
     lab.add("n1", "n4");
     const lines = lab.lines.length;
@@ -117,7 +117,7 @@ describe("§6: a change of voters", () => {
   });
 });
 
-describe("scenario 3: no change before the leader has committed in its own term", () => {
+describe("no change before the leader has committed in its own term", () => {
   test("a membership change is refused before the leader's first commit, and accepted after it", () => {
     const lab = new Lab({ ids: FOUR, voters: FOUR.slice(0, 3), seed: 1 });
     lab.connectAll();
@@ -181,7 +181,7 @@ describe("thesis 4.1", () => {
   });
 });
 
-test("scenario 11: a server that was isolated, removed and reconnected changes no leader, even with a newer term", () => {
+test("a server that was isolated, removed and reconnected changes no leader, even with a newer term", () => {
   const lab = led();
   const others = FOUR.filter((id) => id !== "n3");
   lab.transfer("n1", "n3");

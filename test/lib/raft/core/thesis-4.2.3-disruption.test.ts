@@ -27,7 +27,7 @@ import {
 } from "./unit.ts";
 
 describe("thesis 4.2.3: stickiness", () => {
-  test("stickiness: a server ignores a vote request and its term soon after hearing from a leader", () => {
+  test("a server ignores a vote request and its term soon after hearing from a leader", () => {
     const state = followerOf(b, 1, 0);
     expect(receiveFrom(state, c, 2, voteRequest(), 499)).toEqual([]);
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: b } });

@@ -25,10 +25,7 @@ import {
 const FIVE = [a, b, c, d, e];
 const LIMIT_MS = TIMING.electionTimeoutMaxMs;
 
-/**
- * Wakes the leader at each of its deadlines until `untilMs`; `heard` says whose answers come back, at once. Its disk is
- * prompt.
- */
+/** Runs the leader until `untilMs`. `responders` answer each heartbeat at once, and every write completes at once. */
 function lead(state: ServerState, untilMs: number, responders: readonly (typeof a)[] = []): void {
   while (state.role.name === "leader" && state.wakeAtMs <= untilMs) {
     const { nowMs } = expire(state);

@@ -24,7 +24,7 @@ import {
 const read = (state: ServerState, nowMs: number, ...requestIds: number[]): Effect[] =>
   on(state, { type: "readIndex", requestIds }, nowMs);
 
-/** It has committed the no-op of its term; its first heartbeat is round 1. */
+/** Returns a leader that has committed its no-op. Its first heartbeat was round 1. */
 function settled(): { readonly state: ServerState; readonly nowMs: number } {
   const { state, nowMs } = leader();
   persisted(state, nowMs);
@@ -42,7 +42,7 @@ describe("thesis 6.4: the leader", () => {
     expect(answers(receiveFrom(state, b, 1, heartbeatAck(2, 1), nowMs))).toEqual(["read at 1"]);
   });
 
-  test("lets no other incarnation and no non-member confirm a round (scenario 8)", () => {
+  test("lets no other incarnation and no non-member confirm a round", () => {
     const { state, nowMs } = settled();
     read(state, nowMs, 7);
     for (const from of [member("b", "b-disk-2"), member("x")])

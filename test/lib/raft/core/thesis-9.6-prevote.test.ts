@@ -29,7 +29,7 @@ import {
 } from "./unit.ts";
 
 const FIVE = [a, b, c, d, e];
-/** Larger than any that is drawn. */
+/** Larger than any tiebreaker that a server can draw. */
 const LOT_MAX = 2 ** 32;
 const ANSWER_GRANTED = { type: "preVoteResponse", granted: true };
 const ANSWER_REFUSED = { type: "preVoteResponse", granted: false };

@@ -1,4 +1,4 @@
-/** How the lab tells what happens: one line an event, its effects indented below it. */
+/** Formats the lab's trace: one line for each event, with its effects indented below it. */
 import type { Answer, Effect, RoleStatus } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 import type { Event } from "../../../../src/lib/raft/core/event.ts";
@@ -27,7 +27,7 @@ export function entryText(entry: Entry): string {
   }
 }
 
-/** Long rows by their ends. */
+/** Lists up to four entries in full, and abbreviates a longer list to its first and last entry. */
 function entriesText(entries: readonly Entry[]): string {
   const [first] = entries;
   const last = entries.at(-1);
@@ -80,7 +80,7 @@ export function roleStatusText({ role, term, leader }: RoleStatus): string {
   return role === "follower" && leader !== null ? `follower t${term} of ${leader}` : `${role} t${term}`;
 }
 
-/** null: not worth a line. */
+/** Returns null for an event that the trace omits. */
 export function eventText(id: NodeId, event: Event): string | null {
   switch (event.type) {
     case "wake":
@@ -134,7 +134,7 @@ export function answerText(answer: Answer): string {
   }
 }
 
-/** null: not worth a line. Deadlines are left out: they are drawn at random. */
+/** Returns null for an effect that the trace omits. Deadlines are omitted because they are random. */
 export function effectText(id: NodeId, effect: Effect): string | null {
   switch (effect.type) {
     case "send":
@@ -153,7 +153,7 @@ export function effectText(id: NodeId, effect: Effect): string | null {
       return `  ${id} applies ${entriesText(effect.entries)}`;
     case "sendSnapshot":
     case "saveSnapshotChunk":
-      return null; // told as a message, and as what is there then
+      return null; // The trace shows the resulting message or event instead.
     case "restoreSnapshot":
       return `  ${id} takes up snapshot ${position(effect.snapshot.last)}`;
     case "compactLog":

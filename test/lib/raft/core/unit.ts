@@ -1,8 +1,7 @@
 /**
- * One server under glass: states reached by steps alone, and what a step's effects say, as plain lists.
+ * Helpers for tests of a single Raft core. They bring a server into a role, build messages, and filter effects.
  *
- * Invariant: no test writes into a state. What a test needs, it reaches as a cluster would, by events, so that it
- * tests a state that can exist.
+ * No test modifies a state directly. Each state is reached through events, so it is one that a real cluster can reach.
  */
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
@@ -39,7 +38,7 @@ export interface ServerSpec {
   readonly voters?: readonly Member[];
   readonly hardState?: HardState;
   readonly configuration?: Configuration;
-  /** The log: `entries`, or as many of one term as this says. */
+  /** The last position of the initial log, whose entries all have that term. `entries` takes precedence. */
   readonly last?: LogPosition;
   readonly entries?: readonly Entry[];
   readonly seed?: number;
@@ -55,11 +54,11 @@ export const command = (index: number, term: number, text = `${index}@${term}`):
   command: new TextEncoder().encode(text),
 });
 
-/** A log that one leader wrote: up to `last`, all of its term. */
+/** Returns a log that ends at the given position, and whose entries all have that position's term. */
 export const entriesUpTo = ({ index, term }: LogPosition): Entry[] =>
   Array.from({ length: index }, (_, place) => command(place + 1, term));
 
-/** A log of these terms, from index 1 on. */
+/** Returns a log with one entry for each of the given terms, starting at index 1. */
 export const logOf = (...terms: number[]): Entry[] => terms.map((term, place) => command(place + 1, term));
 
 /** Returns a server that has no connection yet. Like a running cluster, it has the highest feature level. */
@@ -82,7 +81,7 @@ export function recordedByVersion01(state: ServerState): ServerState {
   return recorded as ServerState;
 }
 
-/** Every step of a test is followed by the invariants. */
+/** Steps the server with `event`, checks the invariants, and returns the effects. */
 export function on(state: ServerState, event: Parameters<typeof step>[1], nowMs: number): Effect[] {
   const before = captureBeforeStep(state);
   const effects = step(state, event, nowMs);
@@ -97,14 +96,14 @@ export const receiveFrom = (state: ServerState, from: Member, term: number, body
 export const persisted = (state: ServerState, nowMs: number): Effect[] =>
   on(state, { type: "persisted", writeId: state.writeId }, nowMs);
 
-/** Connected, at 0 ms, with everything on disk. */
+/** Returns a follower that connected at 0 ms and has no pending write. */
 export function follower(spec: ServerSpec = {}): ServerState {
   const state = started(spec);
   on(state, { type: "connected" }, 0);
   return state;
 }
 
-/** Following `leader` in `term`, which it heard at `nowMs`. */
+/** Returns a follower that received a heartbeat from `leader` in `term` at `nowMs`. */
 export function followerOf(leader: Member, term: number, nowMs: number, spec: ServerSpec = {}): ServerState {
   const state = follower(spec);
   receiveFrom(state, leader, term, heartbeat(1), nowMs);
@@ -112,7 +111,7 @@ export function followerOf(leader: Member, term: number, nowMs: number, spec: Se
   return state;
 }
 
-/** Its timeout has run out: wakes it at its deadline. */
+/** Wakes the server at its next deadline, and returns that time with the effects. */
 export function expire(state: ServerState): { readonly nowMs: number; readonly effects: Effect[] } {
   const nowMs = deadlineMs(state);
   return { nowMs, effects: on(state, { type: "wake" }, nowMs) };
@@ -123,7 +122,7 @@ export function preCandidate(spec: ServerSpec = {}): { readonly state: ServerSta
   return { state, nowMs: expire(state).nowMs };
 }
 
-/** The least number of others whose grants make a majority, with this server's own where it votes. */
+/** Returns just enough other voters to form a majority, counting this server if it is a voter. */
 const others = (state: ServerState): Member[] => {
   const { voters } = configurationIn(state);
   const rest = voters.filter(({ id }) => id !== state.self.id);
@@ -131,7 +130,7 @@ const others = (state: ServerState): Member[] => {
   return rest.slice(0, Math.floor(voters.length / 2) + 1 - own);
 };
 
-/** Its own vote is not on disk yet; `effects` are those of the step in which it campaigned. */
+/** Returns a candidate whose own vote is not durable yet, and the effects of the step in which it campaigned. */
 export function candidate(spec: ServerSpec = {}): {
   readonly state: ServerState;
   readonly nowMs: number;
@@ -144,7 +143,7 @@ export function candidate(spec: ServerSpec = {}): {
   return { state, nowMs, effects };
 }
 
-/** Elected just now by as few as can; `effects` are those of the step in which it won. */
+/** Returns a leader that a bare majority has just elected, and the effects of the step in which it won. */
 export function leader(spec: ServerSpec = {}): {
   readonly state: ServerState;
   readonly nowMs: number;
@@ -166,8 +165,8 @@ export const heartbeatAck = (round: number, verifiedIndex = 0, matchIndex = veri
   status: { featureLevel: FEATURE_LEVEL_MAX, leaseMs: 0, appliedIndex: 0, isReplaying: false },
 });
 /**
- * A client reads, and both followers answer the round that goes out for it; c has not verified a thing. What
- * c's answer gives rise to.
+ * Starts a read, and lets b and c answer its heartbeat round. c reports a verified index of 0. Returns the effects of
+ * c's answer.
  */
 export function readRound(state: ServerState, nowMs: number): Effect[] {
   on(state, { type: "readIndex", requestIds: [nowMs] }, nowMs);
@@ -207,15 +206,15 @@ export const preVoteGranted = (nextTerm: number): Body => ({ type: "preVoteRespo
 export const preVoteRefused = (nextTerm: number): Body => ({ type: "preVoteResponse", nextTerm, granted: false });
 export const timeoutNow: Body = { type: "timeoutNow" };
 
-/** What leaves at once. */
+/** Returns the messages that are sent at once. */
 export const sentMessages = (effects: readonly Effect[]): Message[] =>
   effects.flatMap((effect) => (effect.type === "send" ? [effect.message] : []));
 
-/** What waits for the disk. */
+/** Returns the messages that are held back until a write is durable. */
 export const held = (effects: readonly Effect[]): Message[] =>
   effects.flatMap((effect) => (effect.type === "persist" ? effect.release : []));
 
-/** All messages of a step, whenever they leave. */
+/** Returns all messages of a step, both sent and held. */
 export const messages = (effects: readonly Effect[]): Message[] => [...sentMessages(effects), ...held(effects)];
 
 export const written = (effects: readonly Effect[]): HardState[] =>

@@ -130,7 +130,7 @@ test("a leader with a slow state machine refuses excess commands with OVERLOADED
       if (response.type === "ok") waitedMs.push(rig.clock.now - nowMs);
       else if (response.code === "OVERLOADED" && !response.mayHaveExecuted) refused += 1;
     });
-  // Twice as many as the machine can do.
+  // Commands arrive twice as fast as the state machine can apply them.
   const arrive = (): void => {
     rig.clock.freeze(1);
     const passedMs = rig.clock.now - startMs;
@@ -167,7 +167,7 @@ describe("an entry is not applied before it is durable", () => {
     expect(rig.sentOf("appendAck").map(({ body }) => body.matchIndex)).toEqual([1]);
   });
 
-  test("on a single voter, which answers the client only after the sync (scenario 14)", async () => {
+  test("on a single voter, which answers the client only after the sync", async () => {
     const rig = await settledLeader({ size: 1 });
     const requested = rig.propose("a");
     rig.clock.settle();
@@ -301,7 +301,7 @@ describe("the client listener", () => {
   test("opens on a candidate, which serves the waiting requests once it is elected", async () => {
     const rig = await candidate();
     rig.sync();
-    const answers = rig.clientListener.knock({ type: "register" });
+    const answers = rig.clientListener.request({ type: "register" });
     rig.clock.settle();
     expect([rig.role, answers]).toEqual(["candidate", []]);
     rig.grant("n2", 1);
@@ -319,8 +319,8 @@ describe("the client listener", () => {
   test("of a defeated candidate refuses a waiting command with NOT_LEADER and forwards a waiting read to the leader", async () => {
     const rig = await candidate();
     rig.sync();
-    const command = rig.clientListener.knock({ type: "register" });
-    const read = rig.clientListener.knock({ type: "read", consistency: "linearizable", query: utf8("count") });
+    const command = rig.clientListener.request({ type: "register" });
+    const read = rig.clientListener.request({ type: "read", consistency: "linearizable", query: utf8("count") });
     rig.receiveHeartbeat("n2", 1);
     expect(command).toMatchObject([{ code: "NOT_LEADER", mayHaveExecuted: false }]);
     expect([rig.clientListener.journal, rig.state.log.entries]).toEqual([["open", "shut"], []]);
@@ -334,7 +334,7 @@ describe("the client listener", () => {
     const rig = await candidate();
     rig.sync();
     if (rig.state.role.name === "candidate") rig.state.role.electionDeadlineMs = 60_000;
-    const answers = rig.clientListener.knock({ type: "register" });
+    const answers = rig.clientListener.request({ type: "register" });
     while (answers.length === 0 && rig.clock.now < 30_000) rig.clock.pass(TIMING.heartbeatMs);
     expect([rig.role, answers]).toMatchObject(["candidate", [{ code: "NOT_LEADER", mayHaveExecuted: false }]]);
     rig.grant("n2", 1);
@@ -374,7 +374,7 @@ describe("the client listener", () => {
 
   test("passes a request to the log and returns its answer", async () => {
     const rig = await settledLeader({ size: 1 });
-    const answers = rig.clientListener.knock({ type: "register" });
+    const answers = rig.clientListener.request({ type: "register" });
     rig.clock.settle();
     rig.sync();
     expect(answers).toMatchObject([{ type: "ok", index: levelOneClientId(2) }]);
@@ -411,7 +411,7 @@ describe("local snapshots", () => {
     expect(rig.logged).toContainEqual({ level: "error", message: expect.stringContaining("snapshot() gave String") });
     const reported = rig.logged.length;
     for (let i = 0; i < 10; i++) expect(await execute()).toMatchObject({ code: "OVERLOADED" });
-    expect(rig.logged).toHaveLength(reported); // they do not keep the machine at it
+    expect(rig.logged).toHaveLength(reported); // The refused commands cause no further log lines.
     expect([rig.role, rig.stopped]).toEqual(["leader", []]);
     Object.assign(rig.machine, { snapshot });
     rig.clock.pass(1000);

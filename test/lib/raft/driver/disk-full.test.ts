@@ -24,7 +24,7 @@ const commandAt = (index: number, term: number): Entry => ({
   command: Uint8Array.of(index),
 });
 
-/** Hears of an entry behind those it has. */
+/** Delivers an AppendEntries from n2 with one new entry at `index`. */
 const append = (rig: Rig, index: number): void =>
   rig.receive("n2", 1, {
     type: "appendEntries",
@@ -33,7 +33,7 @@ const append = (rig: Rig, index: number): void =>
     commitIndex: 0,
   });
 
-/** A majority answers every round, as it does while the leader's disk is full. */
+/** Runs the leader for `rounds` heartbeats, each of which a majority answers. */
 function lead(rig: Rig, rounds: number): void {
   for (let i = 0; i < rounds; i++) {
     rig.clock.pass(TIMING.heartbeatMs);
@@ -66,7 +66,7 @@ describe("a leader whose disk is full", () => {
     const rig = await readyLeader();
     rig.storage.full = true;
     lead(rig, 1);
-    await settled(); // it has taken a snapshot
+    await settled(); // The node has now taken a snapshot.
     lead(rig, 1);
     rig.sync();
     const before = rig.storage.spaceChecks;
@@ -199,7 +199,7 @@ describe("a leader whose disk is full", () => {
 describe("the leadership of a node whose disk is full", () => {
   const timeouts = (count: number): number => (count * TIMING.electionTimeoutMaxMs) / TIMING.heartbeatMs;
 
-  /** Both others are caught up, and answer each round. */
+  /** Returns a leader with a full disk, whose two followers have caught up. */
   async function fullLeader(): Promise<Rig> {
     const rig = await readyLeader();
     rig.acknowledge("n3", 1, 1);
@@ -231,7 +231,7 @@ describe("the leadership of a node whose disk is full", () => {
 
   test("is not offered to a follower that lacks entries", async () => {
     const rig = await fullLeader();
-    lead(rig, timeouts(2)); // n3 does not answer
+    lead(rig, timeouts(2)); // n3 does not answer.
     expect(offered(rig)).toEqual(["n2"]);
     const behind = await readyLeader();
     behind.propose("a");
@@ -253,7 +253,7 @@ describe("the leadership of a node whose disk is full", () => {
 });
 
 describe("a leader whose log has filled the disk", () => {
-  /** Has applied a command behind the no-op, and is about to take a snapshot, which waits for `goOn`. */
+  /** Returns a leader that has applied one command and is about to take a snapshot. The snapshot waits for `goOn`. */
   async function fullLeader() {
     const rig = await readyLeader();
     rig.propose("a");

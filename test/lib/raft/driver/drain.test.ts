@@ -126,7 +126,7 @@ describe("when its timer fires late after a pause", () => {
 });
 
 describe("applying committed entries", () => {
-  /** Drains, each of which is put off until the input has been read. */
+  /** Returns the number of drains that `work` schedules. */
   function drainsOf(rig: Awaited<ReturnType<typeof follower>>, work: () => void): number {
     const requested = vi.spyOn(rig.clock, "afterInput");
     work();

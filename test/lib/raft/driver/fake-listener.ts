@@ -1,4 +1,4 @@
-/** Where clients come in, in the hands of the test. Invariant: a request that comes while it is shut finds nobody. */
+/** A client listener through which the test sends requests. Sending a request while it is closed throws. */
 import {
   atOnce,
   type ClientListener,
@@ -8,7 +8,7 @@ import {
 } from "../../../../src/lib/raft/ports/client-listener.ts";
 
 export class FakeListener implements ClientListener {
-  /** What was done to it, in order. */
+  /** The calls that the listener has received, in order. */
   readonly journal: string[] = [];
   #onRequest: OnRequest | null = null;
 
@@ -26,8 +26,8 @@ export class FakeListener implements ClientListener {
     this.#onRequest = null;
   }
 
-  /** Gives back the answers as they come. */
-  knock(request: ClientRequest): ClientResponse[] {
+  /** Sends a request, and returns an array that collects its answers. */
+  request(request: ClientRequest): ClientResponse[] {
     if (this.#onRequest === null) throw new Error("nobody is subscribed");
     const answers: ClientResponse[] = [];
     this.#onRequest(request, (response) => answers.push(response), atOnce);

@@ -1,6 +1,6 @@
 /**
- * A disk that does what the test says. Invariant: a batch is durable when `sync` says so, and not before; what the port
- * forbids its callers (two writes at once, a write after an error or a close) throws here.
+ * A storage that the test controls. A batch becomes durable only when the test calls `sync`. Misuse of the port throws,
+ * such as two writes at once, or a write after an error or after `close`.
  */
 
 import { GraftError } from "../../../../src/lib/errors.ts";
@@ -9,7 +9,7 @@ import type { HardState, LogPosition } from "../../../../src/lib/raft/core/types
 import type { Recovered, Storage, StorageBatch } from "../../../../src/lib/raft/ports/storage.ts";
 import { MemorySnapshots } from "./memory-snapshots.ts";
 
-/** What a node starts from: a new folder's, or what a loss of power has left. */
+/** The stored state from which a node starts: that of a new folder, or what has survived a power cut. */
 export interface Disk {
   readonly hardState: HardState;
   readonly base: LogPosition;
@@ -33,16 +33,16 @@ export class FakeStorage implements Storage {
   readonly recovered: Recovered;
   readonly appended: StorageBatch[] = [];
   readonly snapshots: MemorySnapshots;
-  /** Where the log was allowed to be cut, in order. */
+  /** The positions up to which the driver has allowed the log to be compacted, in order. */
   readonly forgotten: LogPosition[] = [];
-  /** What a loss of power leaves. */
+  /** The hard state that would survive a power cut. */
   durable: HardState;
   #base: LogPosition;
   #entries: readonly Entry[];
   closed = 0;
   /** Called when a write has begun. */
   onAppend: () => void = () => undefined;
-  /** Rejects `close`. */
+  /** If set, `close` rejects with this error. */
   closeError: Error | null = null;
   #write: Write | null = null;
   #failed = false;
@@ -61,17 +61,15 @@ export class FakeStorage implements Storage {
 
   readonly bytesOnDisk = 4096;
   full = false;
-  /** How often space was asked for. */
+  /** How often the driver has checked for free space. */
   spaceChecks = 0;
 
-  /** The durable log, as (index, term) in words. */
+  /** The index and term of each durable entry, as text. */
   get log(): readonly string[] {
     return this.#entries.map(({ index, term }) => `${index}@${term}`);
   }
 
-  /**
-   * What is there after a loss of power: a snapshot that the log does not reach, or contradicts, stands for all of it.
-   */
+  /** Returns what survives a power cut. A snapshot replaces a log that ends before it or conflicts with it. */
   afterCrash(): Disk {
     const snapshots = this.snapshots.afterCrash();
     const last = snapshots.latest?.last ?? this.#base;
@@ -96,7 +94,7 @@ export class FakeStorage implements Storage {
     this.onAppend();
   }
 
-  /** The write under way is durable. False: there is none. */
+  /** Completes the pending write. Returns false if there is none. */
   sync(): boolean {
     const write = this.#write;
     if (write === null) return false;
@@ -127,7 +125,7 @@ export class FakeStorage implements Storage {
     this.#base = base;
   }
 
-  /** The write under way is refused for want of space: it left no trace, and the disk goes on. */
+  /** Fails the pending write for lack of space. Nothing is stored, and the storage stays usable. */
   refuse(): void {
     const write = this.#write;
     if (write === null) throw new Error("nothing is being written");
@@ -156,7 +154,7 @@ export class FakeStorage implements Storage {
   }
 }
 
-/** The term, then the entries: "1", "- 4..6". */
+/** Describes a batch by its term and its range of entries, such as "1" or "- 4..6". */
 function describe({ hardState, entries }: StorageBatch): string {
   const term = String(hardState?.term ?? "-");
   return entries.length === 0 ? term : `${term} ${entries[0]?.index}..${entries.at(-1)?.index}`;

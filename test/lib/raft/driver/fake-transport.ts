@@ -1,7 +1,4 @@
-/**
- * A link in the hands of the test. Invariant: it keeps what was sent, in order, and delivers
- * only what the test gives it.
- */
+/** A transport that records the messages sent, in order, and delivers only those that the test passes in. */
 import type { Message } from "../../../../src/lib/raft/core/message.ts";
 import type {
   Transport,
@@ -28,9 +25,9 @@ export class FakeTransport implements Transport {
   readonly sent: Message[] = [];
   identity: TransportIdentity | null = null;
   closed = 0;
-  /** Rejects `close`. */
+  /** If set, `close` rejects with this error. */
   closeError: Error | null = null;
-  /** Sees each message as it leaves. */
+  /** Called with each message that is sent. */
   onSend: (message: Message) => void = () => undefined;
   #handlers: TransportHandlers | null = null;
   readonly #journal: string[];

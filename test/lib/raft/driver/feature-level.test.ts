@@ -13,7 +13,7 @@ const levelOf = (rig: Rig) => featureLevelOf(configurationIn(rig.state));
 const report = (rig: Rig, id: string, status?: typeof NEW) =>
   rig.receive(id, 1, { ...heartbeatAck(1), ...(status && { status }) });
 
-/** The raise is entry 2, and is not committed. */
+/** Returns a leader that has appended the raise of the feature level as entry 2, but has not committed it. */
 async function raisingLeader() {
   const rig = await readyLeader({ preferences: NEW });
   report(rig, "n2", NEW);
@@ -75,7 +75,7 @@ describe("the feature level", () => {
     ["two members postpone it", NEW, POSTPONED, POSTPONED, "n2, n3"],
     ["the leader postpones it", POSTPONED, NEW, NEW, "n1"],
   ])(
-    "is named as the cause of a refusal only once all members have reported, and until then the answer is NOT_LEADER, if %s",
+    "is given as the reason for a refusal only after all members have reported, with NOT_LEADER until then, if %s",
     async (_, own, first, second, nodes) => {
       const rig = await readyLeader({ preferences: own });
       report(rig, "n3", first);
@@ -85,7 +85,7 @@ describe("the feature level", () => {
     },
   );
 
-  test("is refused in the name of a member that stays silent for an election timeout", async () => {
+  test("is refused with an error that names a member that stays silent for an election timeout", async () => {
     const rig = await readyLeader({ preferences: NEW });
     for (let ms = 0; ms <= TIMING.electionTimeoutMaxMs; ms += TIMING.heartbeatMs) {
       rig.clock.pass(TIMING.heartbeatMs);

@@ -1,6 +1,6 @@
 /**
- * Unformed nodes with disks that crash, on a network that loses, duplicates and reorders; and the invariants
- * that hold whatever happens.
+ * Simulates cluster formation and checks its invariants. The nodes can crash, and the network can lose, duplicate and
+ * reorder messages.
  */
 
 import {
@@ -30,12 +30,12 @@ export interface LabNode {
   readonly id: string;
   run: number;
   disk: FormationStatus;
-  /** null: it is down. */
+  /** Null while the node is down. */
   state: FormationState | null;
   inbox: FormationMessage[];
   outcome: FormationEffect | null;
   waits: FormationWait | null;
-  /** Where it has committed something else than the others. */
+  /** The membership that this node has committed, if it differs from that of the others. */
   knows: CommittedMembership | null;
 }
 
@@ -49,18 +49,18 @@ export class FormationLab {
   readonly #size: number;
   nowMs = 0;
   #ids = 0;
-  /** All that was ever formed, by cluster id: also of folders that are lost. */
+  /** Every formation that any node has stored, including those on disks that were wiped since. */
   readonly formed: { readonly by: string; readonly formation: Formation }[] = [];
 
-  /** What the members have committed since; null: nobody runs. */
+  /** The configuration that the members have committed since the formation, or null if Raft is not running. */
   configuration: Configuration | null = null;
   /** The index of the entry that made the change. */
   changeIndex = 0;
 
-  /** Who wanted to be a member, as each member heard it. */
+  /** The join requests that the members have received. */
   readonly requested: Member[] = [];
 
-  /** Invariants of single steps that were broken. */
+  /** The invariant violations that were found in single steps. */
   readonly broken: string[] = [];
 
   constructor(starters: number, size: number) {
@@ -123,7 +123,7 @@ export class FormationLab {
     this.#step(node, { type: "wake" });
   }
 
-  /** Everything arrives, in order, and every disk works; those who are down stay so. */
+  /** Runs for `ms` without faults: messages arrive in order and every write succeeds. Crashed nodes stay down. */
   calm(ms: number): void {
     for (const endMs = this.nowMs + ms; this.nowMs < endMs; this.nowMs += CALM_STEP_MS) {
       for (const node of this.nodes)
@@ -155,8 +155,8 @@ export class FormationLab {
   }
 
   /**
-   * A yes binds for as long as its proposer holds the proposal, and for ever where that was formed; but not where a
-   * member is of another cluster, and so never says yes.
+   * Checks that a node keeps an accepted proposal while the proposer holds it, and for good once that cluster is
+   * formed. The exception is a proposal that can never complete, because one of its members belongs to another cluster.
    */
   #checkLetGo({ id, disk }: LabNode, next: FormationStatus): void {
     if (disk.type !== "bound") return;
@@ -174,7 +174,8 @@ export class FormationLab {
   }
 
   /**
-   * The proposer is the first to form, and has the yes of every disk then; one that was wiped has given its own before.
+   * Checks that a proposer forms the cluster only when every member has stored its acceptance. Members whose disks were
+   * wiped since are skipped.
    */
   #checkAllBound({ id, disk }: LabNode, clusterId: string): void {
     if (disk.type !== "proposing") return;
@@ -186,7 +187,7 @@ export class FormationLab {
     }
   }
 
-  /** What is said is what the disk holds. */
+  /** Checks that a message agrees with what its sender has on disk. */
   #checkSent({ id, disk, state }: LabNode, { body }: FormationMessage): void {
     if (body.type === "abandoned") {
       const held = disk.type === "proposing" ? disk.proposal.clusterId : "";

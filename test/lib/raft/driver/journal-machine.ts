@@ -1,6 +1,6 @@
 /**
- * A state machine that remembers every command, in order: two nodes agree when their journals do. Invariant: what it
- * gives as a snapshot is the state of that moment, and `restore` replaces all that was there.
+ * A state machine that records every command in order, so two nodes agree if their journals are equal. A snapshot holds
+ * the state at the time of the call, and `restore` replaces the whole journal.
  */
 import type { StateMachine } from "../../../../src/lib/raft/ports/state-machine.ts";
 
@@ -14,9 +14,9 @@ export class JournalMachine implements StateMachine {
   onApply: (command: string, index: number) => void = () => undefined;
   /** Called before a query is answered. */
   onQuery: () => void = () => undefined;
-  /** Until it resolves, a restore waits. */
+  /** A restore waits until this promise resolves. */
   restoreGate: Promise<void> = Promise.resolve();
-  /** Bytes in a chunk of a snapshot. */
+  /** The size of each snapshot chunk. */
   readonly chunkBytes: number;
 
   constructor(chunkBytes = 1 << 20) {
@@ -30,7 +30,7 @@ export class JournalMachine implements StateMachine {
     return encoder.encode(`${text}@${index}`);
   }
 
-  /** How many commands there have been. */
+  /** Returns the number of commands applied. */
   query(query: Uint8Array): Uint8Array {
     this.onQuery();
     if (decoder.decode(query) !== "count") throw new Error("no such query");

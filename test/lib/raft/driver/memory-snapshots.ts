@@ -1,6 +1,6 @@
 /**
- * Snapshots in memory, with what the port promises and nothing more. Invariant: the latest is replaced only by
- * `commit`; a sink is good until the next `begin`, and its use after that throws.
+ * An in-memory snapshot store that guarantees only what the port requires. Only `commit` replaces the latest snapshot.
+ * A sink is valid until the next `begin`, and throws if it is used after that.
  */
 
 import { crc32 } from "node:zlib";
@@ -19,13 +19,13 @@ interface Whole {
 }
 
 export class MemorySnapshots implements SnapshotStore {
-  /** begin, write and commit, in order. */
+  /** The calls of `begin`, `write` and `commit`, in order. */
   readonly journal: string[] = [];
   #whole: Whole | null;
   #open: SnapshotSink | null = null;
-  /** Until it resolves, a write waits. */
+  /** A write waits until this promise resolves. */
   writeGate: Promise<void> = Promise.resolve();
-  /** There is no space for a write. */
+  /** If true, writes fail for lack of space. */
   full = false;
 
   constructor(whole: Whole | null = null) {
@@ -36,7 +36,7 @@ export class MemorySnapshots implements SnapshotStore {
     return this.#whole?.meta ?? null;
   }
 
-  /** What a loss of power leaves: the latest whole one. */
+  /** Returns what survives a power cut, which is the latest complete snapshot. */
   afterCrash(): MemorySnapshots {
     return new MemorySnapshots(this.#whole);
   }

@@ -1,9 +1,8 @@
 /**
- * A few nodes on one memory network and one virtual clock: real drivers, cores, codec and transports; disks worked by
- * hand, or prompt.
+ * Runs several nodes with the real driver, core, codec and transport, on an in-memory network and one virtual clock.
+ * Writes complete either automatically or when the test syncs them.
  *
- * Invariant: a node that is crashed is only forgotten, with its disk as the last sync left it. What it had asked for
- * besides never comes to pass.
+ * A crashed node keeps its disk as of the last sync. Its pending writes never complete.
  */
 
 import type { GraftError } from "../../../../src/lib/errors.ts";
@@ -16,12 +15,12 @@ import { latestChunks } from "../../../../src/lib/raft/driver/snapshots/snapshot
 import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
 import { type InFlight, type MemoryLink, MemoryNats } from "../../../support/memory-nats.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { plainTransport } from "../../node/transport/node.ts";
 import { FakeListener } from "./fake-listener.ts";
 import { type Disk, FakeStorage, newDisk } from "./fake-storage.ts";
 import { JournalMachine } from "./journal-machine.ts";
 import { makeDriver } from "./rig.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 const QUIET: Logger = { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined };
 
@@ -37,13 +36,13 @@ export interface Instance {
 }
 
 export interface NetworkOptions {
-  /** How many voters the configuration names. */
+  /** The number of voters. */
   readonly size: number;
-  /** Frames arrive by themselves after this, Infinity: never; without it they wait for `flush`. */
+  /** The delay after which a frame arrives, or Infinity to lose it. Without this option, frames wait for `flush`. */
   readonly delayMs?: number | ((frame: InFlight) => number);
   /** Default: never. */
   readonly snapshotEvery?: number;
-  /** Bytes in a chunk of a snapshot, as the machine gives it. */
+  /** The size of the snapshot chunks that the state machine produces. */
   readonly chunkBytes?: number;
   /** Default: the short timing of `rig.ts`. */
   readonly timing?: Timing;
@@ -55,7 +54,7 @@ export class NetworkRig {
   readonly clock = new VirtualClock();
   /** These nodes neither send nor receive. */
   readonly isolated = new Set<NodeId>();
-  /** Who has ever led, and in which term. */
+  /** Every leader so far, with its term. */
   readonly led: { readonly id: NodeId; readonly term: Term }[] = [];
   /** Called with each message that a node sends. */
   onSend: (message: Message) => void = () => undefined;
@@ -110,13 +109,13 @@ export class NetworkRig {
     return { id, storage, listener, machine, state, link, driver, stopped };
   }
 
-  /** The power is cut: what is left is on the disk. */
+  /** Cuts a node's power, and returns what survives on its disk. */
   crash({ storage, link }: Instance): Disk {
     link.drop("disconnected");
     return storage.afterCrash();
   }
 
-  /** All that is on its way arrives, and what that gives rise to. Nothing is synced, and no time passes. */
+  /** Delivers all frames in flight, including those that they cause. Nothing is synced, and no time passes. */
   flush(): void {
     this.clock.settle();
     while (this.#unflushed.length > 0) {
@@ -130,7 +129,7 @@ export class NetworkRig {
     this.clock.settle();
   }
 
-  /** Time in small steps, with time for promises to run out between them. */
+  /** Advances time in small steps, and lets pending promises settle between them. */
   async pass(forMs: number): Promise<void> {
     for (let passedMs = 0; passedMs < forMs; passedMs++) {
       this.clock.pass(1);
@@ -147,5 +146,5 @@ export class NetworkRig {
   }
 }
 
-/** Every promise that can settle has done so. */
+/** Resolves after all pending microtasks have run. */
 export const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));

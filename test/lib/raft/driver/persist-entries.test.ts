@@ -42,7 +42,7 @@ function bench() {
   return { storage, persister, confirmed };
 }
 
-/** The batch that these writes of one drain become. */
+/** Returns the batch into which the writes of one drain are merged. */
 function batchOf(...effects: PersistEffect[]) {
   const { storage, persister } = bench();
   for (const effect of effects) persister.add(effect);
@@ -90,7 +90,7 @@ test("entries are confirmed after their sync, not before", () => {
 });
 
 type Act =
-  /** Entries from `back` before the end of the log on. */
+  /** Writes entries that start `back` positions before the end of the log. */
   | { readonly do: "append"; readonly back: number; readonly count: number }
   | { readonly do: "restart"; readonly ahead: number; readonly count: number }
   | { readonly do: "flush" | "sync" };
@@ -105,7 +105,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   { weight: 3, arbitrary: fc.record({ do: fc.constantFrom("flush" as const, "sync" as const) }) },
 );
 
-/** A log that takes each write as it is asked for, one after the other. */
+/** A model of the log that applies each write at once, without batching. */
 class NaiveLog {
   base = 0;
   terms: number[] = [];

@@ -15,7 +15,7 @@ const answerOf = (term: number): Message => ({
   body: { type: "voteResponse", granted: true, early: false },
 });
 
-/** A write of `writeId` as its term, releasing one answer. */
+/** Returns a write whose term is `writeId`, and which holds back one message. */
 const write = (writeId: number, hardState: HardState | null = { term: writeId, votedFor: null }): PersistEffect => ({
   type: "persist",
   writeId,
@@ -39,7 +39,7 @@ class Fixture {
     broken: (error) => this.bugs.push(error),
   });
 
-  /** A drain that asks for these writes. */
+  /** Runs one drain that requests these writes. */
   drain(...effects: PersistEffect[]): void {
     for (const effect of effects) this.persister.add(effect);
     this.persister.flush();

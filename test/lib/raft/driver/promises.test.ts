@@ -7,13 +7,13 @@ import { type Disk, newDisk } from "./fake-storage.ts";
 import { NetworkRig } from "./network-rig.ts";
 import { heartbeat, member, type Rig, startedNode, TIMING } from "./rig.ts";
 
-/** Where the node is cut off from power: it starts again from what its disk holds. */
+/** Cuts the node's power, and starts a new node from its disk. */
 const afterCrash = (rig: Rig): Promise<Rig> => startedNode({ hardState: rig.storage.durable });
 
 const granted = (rig: Rig): NodeId[] =>
   rig.sentOf("voteResponse").flatMap(({ to, body }) => (body.granted && to !== null ? [to] : []));
 
-describe("scenario 2: the durability of a vote", () => {
+describe("the durability of a vote", () => {
   test("after a power cut before the sync, the vote was not sent and another candidate may get it", async () => {
     const first = await startedNode();
     first.requestVote("n2", 1);
@@ -59,8 +59,8 @@ describe("scenario 2: the durability of a vote", () => {
   });
 });
 
-/** Over all runs of a node: what it has told others, against what its disk would give back. */
-class Conscience {
+/** Checks, across restarts, that every term and vote that a node sends is on its disk. */
+class PromiseChecker {
   readonly votes = new Map<Term, NodeId>();
   readonly led = new Set<Term>();
 
@@ -69,7 +69,7 @@ class Conscience {
     return rig;
   }
 
-  /** `expect` is slow, and this is asked often. */
+  /** Used instead of `expect`, which is too slow for so many calls. */
   #must(holds: boolean, invariant: string): void {
     if (!holds) expect.fail(invariant);
   }
@@ -115,7 +115,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   { weight: 6, arbitrary: fc.record({ do: fc.constantFrom("sync", "crash", "settle") }) },
 ) as fc.Arbitrary<Act>;
 
-/** The others keep to Raft as well: `leaders` is who can win each term, n1 once another has voted for it. */
+/** Performs one action. `leaders` holds the only possible winner of each term, so that the peers obey Raft too. */
 function perform(rig: Rig, act: Act, leaders: Map<Term, NodeId>): void {
   const { term } = rig.state;
   if (act.do === "ask")
@@ -144,16 +144,16 @@ test("under random events and crashes, every vote sent is on disk, and the node 
   const tally = { votes: 0, led: 0 };
   await fc.assert(
     fc.asyncProperty(fc.array(act, { minLength: 60, maxLength: 160 }), fc.integer(), async (acts, seed) => {
-      const conscience = new Conscience();
+      const checker = new PromiseChecker();
       const leaders = new Map<Term, NodeId>();
-      let rig = conscience.watch(await startedNode({ seed }));
+      let rig = checker.watch(await startedNode({ seed }));
       for (const act of acts) {
-        if (act.do === "crash") rig = conscience.watch(await startedNode({ hardState: rig.storage.durable, seed }));
+        if (act.do === "crash") rig = checker.watch(await startedNode({ hardState: rig.storage.durable, seed }));
         else perform(rig, act, leaders);
         for (const error of rig.stopped) throw error ?? new Error("stopped");
       }
-      tally.votes += conscience.votes.size;
-      tally.led += conscience.led.size;
+      tally.votes += checker.votes.size;
+      tally.led += checker.led.size;
     }),
     { numRuns: 100 },
   );
@@ -161,12 +161,12 @@ test("under random events and crashes, every vote sent is on disk, and the node 
   expect(tally.led).toBeGreaterThan(10);
 });
 
-describe("scenario 24: the candidate's own vote", () => {
+describe("the candidate's own vote", () => {
   const { earlyStartStepMs } = TIMING;
 
   /**
-   * n3 campaigns in term 1 with the durable vote of n2; its own is still being written. n2 goes, and
-   * n1 has heard of nothing.
+   * n3 campaigns in term 1 and gets the durable vote of n2, while its own vote is still being written. n2 then goes
+   * down, and n1 has received nothing.
    */
   async function campaign() {
     const rig = new NetworkRig({ size: 3 });
@@ -214,7 +214,7 @@ describe("scenario 24: the candidate's own vote", () => {
   });
 });
 
-describe("scenario 22: duplicate node ids", () => {
+describe("duplicate node ids", () => {
   test("two nodes on copies of one folder both stop with DUPLICATE_ID and close their storage", async () => {
     const rig = new NetworkRig({ size: 3, delayMs: 1 });
     await rig.start("n2", undefined, true);

@@ -4,7 +4,7 @@ import { configurationIn } from "../../../../src/lib/raft/core/state.ts";
 import { beginTurn } from "../../../../src/lib/raft/core/turn.ts";
 import { follower, heartbeatAck, member, type Rig, readyLeader, statusOf, TIMING } from "./rig.ts";
 
-/** The member has stored the whole log. */
+/** Answers a heartbeat for a member that has stored the whole log. */
 function answer(rig: Rig, id: string, isReplaying: boolean, priority = 0) {
   const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 0;
   const storedIndex = rig.state.log.entries.length;

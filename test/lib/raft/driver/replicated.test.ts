@@ -9,10 +9,10 @@ import { type Instance, NetworkRig } from "./network-rig.ts";
 import { utf8 } from "./rig.ts";
 
 const IDS: readonly NodeId[] = ["n1", "n2", "n3"];
-/** More than the entries that a leader keeps behind its snapshot for those who lag. */
+/** More than the number of entries that a leader keeps after a snapshot for lagging followers. */
 const TRAILING = 4_096;
 
-/** The same for each run: which of a thousand frames are lost. */
+/** Returns a deterministic function that drops `perMille` of every thousand frames. */
 function losing(perMille: number): () => boolean {
   let seed = 12_345;
   return () => {
@@ -70,10 +70,10 @@ class Cluster {
 
   propose(text: string): ClientResponse[] {
     if (this.leader === undefined) throw new Error("nobody leads");
-    return this.leader.listener.knock({ type: "propose", clientId: 0, sequence: 0, command: utf8(text) });
+    return this.leader.listener.request({ type: "propose", clientId: 0, sequence: 0, command: utf8(text) });
   }
 
-  /** All that are up have applied the same, as far as the log goes. */
+  /** Waits until every running node has applied the whole log. */
   async converge(): Promise<void> {
     const instances = [...this.instances.values()];
     const same = (): boolean =>
@@ -125,7 +125,7 @@ test("all nodes apply the acknowledged commands once and in the same order, desp
 
 const KIB = "x".repeat(1_000);
 
-/** A leader that has left a follower behind the beginning of its log: only a snapshot can help that one. */
+/** Makes the leader compact entries that one follower lacks, so that this follower needs a snapshot. */
 async function laggard(cluster: Cluster) {
   await cluster.start();
   const leader = await cluster.elect();
@@ -155,7 +155,7 @@ describe("a follower that needs entries that were compacted", () => {
     expect(instance.machine.journal).toHaveLength(5 + 700 + TRAILING + 100);
   });
 
-  test("scenario 18: gets the snapshot despite a slow disk and message loss, without restarting the transfer", async () => {
+  test("gets the snapshot despite a slow disk and message loss, without restarting the transfer", async () => {
     const cluster = new Cluster({ snapshotEvery: 4_500, chunkBytes: 64 * 1024 });
     const { id, restart, leader } = await laggard(cluster);
     const { term } = leader.state;
@@ -178,7 +178,7 @@ describe("a follower that needs entries that were compacted", () => {
     expect(leader.state.term).toBe(term);
   });
 
-  test("scenario 12: discards a log that conflicts with the snapshot, and converges after one restore", async () => {
+  test("discards a log that conflicts with the snapshot, and converges after one restore", async () => {
     const cluster = new Cluster({ snapshotEvery: 4_500, chunkBytes: 64 * 1024 });
     await cluster.start();
     const old = await cluster.elect();

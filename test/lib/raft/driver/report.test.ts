@@ -106,7 +106,7 @@ test("a stopped node still reports, and why it stopped", async () => {
   expect(rig.driver.report()).toMatchObject({ role: "stopped", leader: null, lastCause: "closed" });
 });
 
-test("a report is a value: it is cloneable, and does not change with the node", async () => {
+test("a report can be cloned, and does not change when the node does", async () => {
   const rig = await follower();
   const report = rig.driver.report();
   const copy = structuredClone(report);

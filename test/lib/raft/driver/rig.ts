@@ -1,8 +1,8 @@
 /**
- * One node on the bench: the real driver and core over a virtual clock, a disk and a link that the test works by hand.
+ * Runs one node, n1, with the real driver and core. The test controls its clock, storage and transport.
  *
- * Invariant: nothing happens by itself. A message is heard after `hear` and `settle`, a write is durable after `sync`.
- * The journal keeps what reached disk and link, in order.
+ * Nothing happens by itself. A message is handled after `arrive` and `clock.settle`, and a write is durable after
+ * `sync`. `journal` records the writes and the sent messages in order.
  */
 
 import { createHash } from "node:crypto";
@@ -34,12 +34,12 @@ import type { OpenMemoryMeter } from "../../../../src/lib/raft/ports/memory.ts";
 import type { Storage } from "../../../../src/lib/raft/ports/storage.ts";
 import type { Transport } from "../../../../src/lib/raft/ports/transport.ts";
 import { Store } from "../../../../src/lib/store/store.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { FakeListener } from "./fake-listener.ts";
 import { FakeStorage, newDisk } from "./fake-storage.ts";
 import { FakeTransport } from "./fake-transport.ts";
 import { idleCoordinator } from "./idle-coordinator.ts";
 import { JournalMachine } from "./journal-machine.ts";
-import { VirtualClock } from "./virtual-clock.ts";
 
 export const TIMING: Timing = {
   electionTimeoutMinMs: 100,
@@ -51,7 +51,7 @@ export const TIMING: Timing = {
 export const member = (id: NodeId): Member => ({ id, incarnation: `${id}-disk` });
 
 export interface RigOptions {
-  /** Up to 5. */
+  /** The number of voters, at most 5. */
   readonly size?: number;
   readonly hardState?: HardState;
   readonly seed?: number;
@@ -73,7 +73,7 @@ export interface RigOptions {
   readonly openMemoryMeter?: OpenMemoryMeter;
 }
 
-/** Repeatable, and never the same twice in one process. */
+/** Makes `randomHex` deterministic, without repeating a value in one process. */
 let draws = 0;
 const randomHex = (): string => createHash("md5").update(String(draws++)).digest("hex");
 
@@ -103,12 +103,12 @@ export const statusOf = (given: Partial<FollowerStatus> = {}): FollowerStatus =>
 
 export const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text);
 
-/** What a client has been told; the invariant is that it is one answer. */
+/** The answers that a request has received. There must never be more than one. */
 export interface Requested {
   readonly answers: ClientResponse[];
 }
 
-export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferences"> {
+export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferences" | "announcedByAll"> {
   readonly id: NodeId;
   /** n1 to n`size` are the voters. */
   readonly size: number;
@@ -130,7 +130,7 @@ export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferenc
   readonly observer: DriverObserver;
 }
 
-/** As a node is put together: the core from what the disk holds, the machine from the latest snapshot. */
+/** Builds a driver as a node does, with a core that starts from the stored log and the latest snapshot. */
 export function makeDriver({
   id,
   size,
@@ -238,7 +238,7 @@ export class Rig {
     return { debug: keep("debug"), info: keep("info"), warn: keep("warn"), error: keep("error") };
   }
 
-  /** Puts a message into the inbox; it is heard with the next `settle`. */
+  /** Puts a message into the inbox. The driver handles it at the next `clock.settle`. */
   arrive(from: NodeId, term: number, body: Body): void {
     this.transport.handlers.onMessage({ from: member(from), to: "n1", term, body });
   }
@@ -252,7 +252,7 @@ export class Rig {
     this.receive(from, term, heartbeat(round, commitIndex));
   }
 
-  /** A client's request; it reaches the core with the next `settle`. */
+  /** Submits a client's request, which reaches the core at the next `clock.settle`. */
   request(request: ClientRequest): Requested {
     const requested: Requested = { answers: [] };
     this.driver.request(request, (response) => requested.answers.push(response));
@@ -263,7 +263,7 @@ export class Rig {
     return this.request({ type: "propose", clientId: 0, sequence: 0, command: utf8(text) });
   }
 
-  /** This follower has all up to `matchIndex` on its disk. */
+  /** Delivers a follower's acknowledgement that it has stored the log up to `matchIndex`. */
   acknowledge(from: NodeId, term: number, matchIndex: number): void {
     this.receive(from, term, { type: "appendAck", matchIndex });
   }
@@ -296,7 +296,7 @@ export class Rig {
   }
 }
 
-/** Heard by nobody yet: connected, following nobody, its early start still to come. */
+/** Returns a connected node that knows no leader and has not started its first PreVote. */
 export async function startedNode(options: RigOptions = {}): Promise<Rig> {
   const rig = new Rig(options);
   await rig.driver.start();
@@ -304,7 +304,7 @@ export async function startedNode(options: RigOptions = {}): Promise<Rig> {
   return rig;
 }
 
-/** Follows n2, which leads term 1; the term is durable. */
+/** Returns a follower of n2 in term 1. The term is durable. */
 export async function follower(options: RigOptions = {}): Promise<Rig> {
   const rig = await startedNode(options);
   rig.receiveHeartbeat("n2", 1);
@@ -312,10 +312,10 @@ export async function follower(options: RigOptions = {}): Promise<Rig> {
   return rig;
 }
 
-/** The fewest others that make a majority with n1. */
+/** Returns just enough other voters to form a majority with n1. */
 const enough = ({ size = 3 }: RigOptions): NodeId[] => ["n2", "n3"].slice(0, Math.floor(size / 2));
 
-/** Asks for votes in term 1; its own is being written. */
+/** Returns a candidate in term 1 whose own vote is still being written. */
 export async function candidate(options: RigOptions = {}): Promise<Rig> {
   const rig = await startedNode(options);
   rig.clock.pass(TIMING.earlyStartStepMs);
@@ -323,7 +323,7 @@ export async function candidate(options: RigOptions = {}): Promise<Rig> {
   return rig;
 }
 
-/** Leads term 1 by the votes of the fewest; its no-op, entry 1, is being written. */
+/** Returns a leader that a bare majority has elected in term 1. Its no-op, entry 1, is still being written. */
 export async function leader(options: RigOptions = {}): Promise<Rig> {
   const rig = await candidate(options);
   rig.sync();
@@ -331,14 +331,14 @@ export async function leader(options: RigOptions = {}): Promise<Rig> {
   return rig;
 }
 
-/** Leads term 1, and its no-op is durable here; with `size` above 1 it is not committed. */
+/** Returns a leader of term 1 whose no-op is on its own disk. The no-op is committed only if `size` is 1. */
 export async function settledLeader(options: RigOptions = {}): Promise<Rig> {
   const rig = await leader(options);
   rig.sync();
   return rig;
 }
 
-/** Leads term 1; its no-op is committed and applied. */
+/** Returns a leader of term 1 whose no-op is committed and applied. */
 export async function readyLeader(options: RigOptions = {}): Promise<Rig> {
   const rig = await settledLeader(options);
   for (const id of enough(options)) rig.acknowledge(id, 1, 1);

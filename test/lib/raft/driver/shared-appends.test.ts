@@ -34,7 +34,7 @@ async function settledCluster() {
     appends.length = 0;
     for (let done = 0; done < count; done += 1) {
       const before = leader.state.commitIndex;
-      leader.listener.knock({ type: "propose", clientId: 0, sequence: 0, command: Buffer.from("x") });
+      leader.listener.request({ type: "propose", clientId: 0, sequence: 0, command: Buffer.from("x") });
       await rig.pass(4);
       expect(leader.state.commitIndex).toBe(before + 1);
     }
@@ -43,7 +43,7 @@ async function settledCluster() {
   return { rig, leader, n3, deaf, start, write };
 }
 
-test("followers at the same place get one publication", async () => {
+test("followers at the same log position share one publication", async () => {
   const { leader, n3, write } = await settledCluster();
   expect(await write()).toEqual(["n2 as all", "n3 as all"]);
   expect(n3.state.log.durableIndex).toBe(leader.state.commitIndex);

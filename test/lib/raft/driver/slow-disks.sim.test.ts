@@ -208,7 +208,7 @@ describe("the node with the highest priority", () => {
     expect(leaders()).toEqual(["n1", "n2", "n1"]);
   });
 
-  test.each([800, 2_000])("leads ever more rarely if its syncs take %d ms whenever it leads", async (ms) => {
+  test.each([800, 2_000])("leads less and less often if its syncs take %d ms whenever it leads", async (ms) => {
     const { syncMs, load, leaders, nodes } = await running(3, { priorities: [5] });
     syncMs[0] = () => (nodes[0].state.role.name === "leader" ? ms : 1);
     load(200_000);

@@ -52,7 +52,7 @@ async function catchUp({ link, entries, entryBytes, bySnapshot = false, syncMs =
   const write = async (count: number, bytes: number): Promise<void> => {
     const command = Buffer.alloc(bytes, "x");
     const last = leader.state.commitIndex + count;
-    for (let i = 0; i < count; i++) leader.listener.knock({ type: "propose", clientId: 0, sequence: 0, command });
+    for (let i = 0; i < count; i++) leader.listener.request({ type: "propose", clientId: 0, sequence: 0, command });
     await until(() => leader.state.appliedIndex >= last);
   };
   if (!bySnapshot) await write(20, 100_000);

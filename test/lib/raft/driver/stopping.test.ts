@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { candidate, follower, heartbeat, leader, Rig, startedNode, TIMING } from "./rig.ts";
 
-/** Lets the promises of a stop run out: they wait for nothing but each other. */
-const letGo = (rig: Rig): Promise<void> => rig.driver.close();
+/** Waits until the driver has finished stopping, which needs no timer or disk. */
+const untilStopped = (rig: Rig): Promise<void> => rig.driver.close();
 
 const codes = (rig: Rig): (string | null)[] => rig.stopped.map((error) => error?.code ?? null);
 
@@ -14,7 +14,7 @@ describe("a disk that fails", () => {
     rig.requestVote("n3", 2);
     rig.storage.fail();
     rig.clock.settle();
-    await letGo(rig);
+    await untilStopped(rig);
     expect(rig.sent).toEqual([]);
     expect(rig.storage.appended).toHaveLength(1);
     expect(codes(rig)).toEqual(["STORAGE_FAILED"]);
@@ -25,7 +25,7 @@ describe("a disk that fails", () => {
   test("makes the node close its storage and transport and ignore all later messages", async () => {
     const rig = await candidate();
     rig.storage.fail();
-    await letGo(rig);
+    await untilStopped(rig);
     expect([rig.transport.closed, rig.storage.closed]).toEqual([1, 1]);
     rig.requestVote("n2", 7);
     rig.clock.pass(10 * TIMING.electionTimeoutMaxMs);
@@ -38,7 +38,7 @@ describe("a disk that fails", () => {
     const rig = await candidate();
     const error = new Error("EIO: i/o error, fdatasync");
     rig.storage.fail(error);
-    await letGo(rig);
+    await untilStopped(rig);
     expect(rig.stopped[0]).toBeInstanceOf(GraftError);
     expect(rig.stopped[0]).toMatchObject({ code: "STORAGE_FAILED", values: { reason: error.message }, cause: error });
   });
@@ -48,7 +48,7 @@ describe("a broken invariant", () => {
   test("stops the node with INVARIANT_BROKEN and logs an error", async () => {
     const rig = await leader();
     rig.receiveHeartbeat("n2", 1);
-    await letGo(rig);
+    await untilStopped(rig);
     expect(codes(rig)).toEqual(["INVARIANT_BROKEN"]);
     expect(rig.stopped[0]?.message).toContain("electionSafety");
     expect(rig.logged).toContainEqual({ level: "error", message: expect.stringContaining("electionSafety") });
@@ -62,7 +62,7 @@ describe("a broken invariant", () => {
     rig.arrive("n3", 2, heartbeat(1));
     rig.arrive("n3", 3, { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false });
     rig.clock.settle();
-    await letGo(rig);
+    await untilStopped(rig);
     expect(codes(rig)).toEqual(["INVARIANT_BROKEN"]);
     expect(rig.journal).toEqual([...before, "transport closed", "storage closed"]);
   });
@@ -73,7 +73,7 @@ describe("a broken invariant", () => {
       throw new RangeError("the entry 7 does not follow the entry 3");
     };
     rig.receiveHeartbeat("n2", 1);
-    await letGo(rig);
+    await untilStopped(rig);
     expect(codes(rig)).toEqual(["INVARIANT_BROKEN"]);
     expect(rig.stopped[0]?.message).toContain("does not follow");
     expect(rig.sent).toEqual([]);
@@ -87,7 +87,7 @@ describe("a broken invariant", () => {
       throw new TypeError("nobody expected a follower");
     };
     rig.sync();
-    await letGo(rig);
+    await untilStopped(rig);
     expect(codes(rig)).toEqual(["INVARIANT_BROKEN"]);
     rig.requestVote("n3", 2);
     expect(rig.storage.appended).toHaveLength(1);
@@ -98,7 +98,7 @@ describe("a broken invariant", () => {
     rig.receiveHeartbeat("n2", 1);
     rig.receiveHeartbeat("n2", 1, 2);
     rig.receiveHeartbeat("n3", 1);
-    await letGo(rig);
+    await untilStopped(rig);
     rig.storage.sync();
     rig.clock.settle();
     expect(codes(rig)).toEqual(["INVARIANT_BROKEN"]);
@@ -111,7 +111,7 @@ describe("a node that receives its own id from another node", () => {
     const rig = await follower();
     rig.transport.handlers.onDuplicateId();
     rig.transport.handlers.onDuplicateId();
-    await letGo(rig);
+    await untilStopped(rig);
     expect(codes(rig)).toEqual(["DUPLICATE_ID"]);
     expect(rig.stopped[0]?.values).toEqual({ node: "n1" });
     expect([rig.transport.closed, rig.storage.closed]).toEqual([1, 1]);
@@ -124,7 +124,7 @@ describe("a node that receives its own id from another node", () => {
       throw new GraftError("NATS_UNREACHABLE", "closed before NATS answered");
     };
     await expect(rig.driver.start()).rejects.toMatchObject({ code: "DUPLICATE_ID" });
-    await letGo(rig);
+    await untilStopped(rig);
   });
 
   test("does not send a vote that was still being written", async () => {
@@ -133,7 +133,7 @@ describe("a node that receives its own id from another node", () => {
     rig.transport.handlers.onDuplicateId();
     rig.storage.sync();
     rig.clock.settle();
-    await letGo(rig);
+    await untilStopped(rig);
     expect(rig.sentOf("voteResponse")).toEqual([]);
   });
 });
@@ -154,7 +154,7 @@ describe("closing the driver", () => {
     rig.onAnnounce = () => void rig.driver.close();
     rig.transport.handlers.onDisconnected("gone");
     rig.clock.settle();
-    await letGo(rig);
+    await untilStopped(rig);
     expect(codes(rig)).toEqual([null]);
     expect(rig.announced.filter(({ to }) => to.role === "stopped")).toHaveLength(1);
   });

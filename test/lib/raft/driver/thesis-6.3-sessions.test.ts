@@ -33,7 +33,7 @@ const command = (clientId: number, sequence: number, text: string) =>
   ({ type: "propose", clientId, sequence, command: utf8(text) }) as const;
 
 async function registered(cluster: Cluster): Promise<number> {
-  const answers = (await leaderOf(cluster)).listener.knock({ type: "register" });
+  const answers = (await leaderOf(cluster)).listener.request({ type: "register" });
   await cluster.rig.pass(20);
   const [answer] = answers;
   if (answer?.type !== "ok") throw new Error("not registered");
@@ -51,8 +51,8 @@ describe("thesis 6.3: a command that is retried at a new leader", () => {
     const cluster = await started();
     const clientId = await registered(cluster);
     const first = await leaderOf(cluster);
-    const unheard = first.listener.knock(command(clientId, 1, "pay"));
-    // The others have the entry on disk; the acknowledgements are on their way when the leader dies.
+    const unheard = first.listener.request(command(clientId, 1, "pay"));
+    // The followers have stored the entry. Their acknowledgements are in flight when the leader crashes.
     await cluster.rig.pass(1);
     expect(unheard).toEqual([]);
     cluster.rig.crash(first);
@@ -60,7 +60,7 @@ describe("thesis 6.3: a command that is retried at a new leader", () => {
     const next = await leaderOf(cluster);
     await cluster.rig.pass(20);
     expect(next.machine.journal).toEqual(["pay"]);
-    const again = await answered(cluster, next.listener.knock(command(clientId, 1, "pay")));
+    const again = await answered(cluster, next.listener.request(command(clientId, 1, "pay")));
     expect(again).toMatchObject({ type: "ok", index: 3 });
     await cluster.rig.pass(100);
     for (const { machine } of cluster.instances.values()) expect(machine.journal).toEqual(["pay"]);
@@ -70,11 +70,11 @@ describe("thesis 6.3: a command that is retried at a new leader", () => {
     const cluster = await started();
     const clientId = await registered(cluster);
     const first = await leaderOf(cluster);
-    first.listener.knock(command(clientId, 1, "pay"));
+    first.listener.request(command(clientId, 1, "pay"));
     cluster.rig.crash(first);
     cluster.instances.delete(first.id);
     const next = await leaderOf(cluster);
-    expect(await answered(cluster, next.listener.knock(command(clientId, 1, "pay")))).toMatchObject({ type: "ok" });
+    expect(await answered(cluster, next.listener.request(command(clientId, 1, "pay")))).toMatchObject({ type: "ok" });
     await cluster.rig.pass(100);
     for (const { machine } of cluster.instances.values()) expect(machine.journal).toEqual(["pay"]);
   });
@@ -85,12 +85,12 @@ describe("thesis 6.3: a command that is retried at a new leader", () => {
     for (const text of ["a", "b"]) {
       const sequence = text === "a" ? 1 : 2;
       for (let times = 0; times < 3; times += 1)
-        await answered(cluster, (await leaderOf(cluster)).listener.knock(command(clientId, sequence, text)));
+        await answered(cluster, (await leaderOf(cluster)).listener.request(command(clientId, sequence, text)));
     }
     const disks = [...cluster.instances].map(([id, instance]) => [id, cluster.rig.crash(instance)] as const);
     for (const [id, disk] of disks) cluster.instances.set(id, await cluster.rig.start(id, disk, true));
     const leader = await leaderOf(cluster);
-    const again = await answered(cluster, leader.listener.knock(command(clientId, 2, "b")));
+    const again = await answered(cluster, leader.listener.request(command(clientId, 2, "b")));
     expect(again).toMatchObject({ type: "ok" });
     await cluster.rig.pass(200);
     for (const { machine } of cluster.instances.values()) expect(machine.journal).toEqual(["a", "b"]);

@@ -14,7 +14,7 @@ import type { Divergence } from "../../../../../src/lib/raft/ports/divergence.ts
 import { isRejection } from "../../../../../src/lib/store/machine/format.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 import { MemoryNats } from "../../../../support/memory-nats.ts";
-import { VirtualClock } from "../../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../../support/virtual-clock.ts";
 
 export interface Replica {
   readonly host: StateMachineHost;

@@ -6,7 +6,7 @@ import type { Effect, RoleStatus } from "../../../../../src/lib/raft/core/effect
 import type { Event } from "../../../../../src/lib/raft/core/event.ts";
 import { initialState } from "../../../../../src/lib/raft/core/state.ts";
 import { configurationOfVoters, DEFAULT_TIMING, type NodeId } from "../../../../../src/lib/raft/core/types.ts";
-import { VirtualClock } from "../../../raft/driver/virtual-clock.ts";
+import { VirtualClock } from "../../../../support/virtual-clock.ts";
 
 type Cause = Extract<Effect, { type: "announce" }>["cause"];
 

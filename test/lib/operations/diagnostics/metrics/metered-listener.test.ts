@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
 import { MeteredListener } from "../../../../../src/lib/operations/diagnostics/metrics/metered-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../../src/lib/raft/ports/client-listener.ts";
-import { VirtualClock } from "../../../node/transport/virtual-clock.ts";
+import { VirtualClock } from "../../../../support/virtual-clock.ts";
 
 const READ: ClientRequest = { type: "read", consistency: "stale", query: new Uint8Array() };
 const OK: ClientResponse = { type: "ok", index: 1, result: new Uint8Array() };
 
 test("the metered listener counts requests, answers, errors and latency across reopenings", () => {
   const clock = new VirtualClock();
-  let knock: (request: ClientRequest, respond: Respond) => void = () => {};
+  let submit: (request: ClientRequest, respond: Respond) => void = () => {};
   let shut = 0;
   const inner = {
-    open(onRequest: typeof knock) {
-      knock = onRequest;
+    open(onRequest: typeof submit) {
+      submit = onRequest;
     },
     close() {
       shut += 1;
@@ -23,14 +23,14 @@ test("the metered listener counts requests, answers, errors and latency across r
   const received: ClientResponse[] = [];
   listener.open((_, respond) => waiting.push(respond));
   expect(listener.isOpen).toBe(true);
-  for (const request of [{ type: "register" } as const, READ, READ]) knock(request, (answer) => received.push(answer));
-  clock.advance(5);
+  for (const request of [{ type: "register" } as const, READ, READ]) submit(request, (answer) => received.push(answer));
+  clock.pass(5);
   const error = { type: "error", code: "OVERLOADED", message: "full", mayHaveExecuted: false, leader: null } as const;
   waiting[0]?.(OK);
   waiting[1]?.(error);
   listener.close();
   listener.open((_, respond) => respond(OK));
-  knock(READ, (answer) => received.push(answer));
+  submit(READ, (answer) => received.push(answer));
   expect(received).toEqual([OK, error, OK]);
   expect([listener.isOpen, shut]).toEqual([true, 1]);
   expect(listener.proposals).toEqual({ requests: 1, answered: 1, errors: 0, lastError: "", totalMs: 5 });

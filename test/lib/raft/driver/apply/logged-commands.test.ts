@@ -1,4 +1,4 @@
-/** Envelope 7, and the memory alarm that it carries. */
+/** Tests the log envelope of kind 7, which carries a leader's own commands, such as the memory alarm. */
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";

@@ -6,11 +6,11 @@ import type { ClientRequest } from "../../../../../src/lib/raft/ports/client-lis
 import type { StateMachine } from "../../../../../src/lib/raft/ports/state-machine.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 
-/** The limits of the releases. Stored logs apply as they did only while these are the defaults. */
+/** The limits that released versions use. Changing these defaults would change how stored logs are applied. */
 const SESSIONS_MAX = 10_000;
 const RESULTS_BYTES_MAX = 64 * 1024 * 1024;
 
-/** Remembers all that it was told, so that no difference can hide. */
+/** Records every call, so that any difference between two replicas shows. */
 class Recorder implements StateMachine {
   lines: string[] = [];
 
@@ -133,7 +133,7 @@ describe("a session", () => {
     const one = rig();
     const restored = rig();
     for (let index = 1; index <= SESSIONS_MAX; index += 1) one.apply({ type: "register" }, index);
-    // All are used but the third: the first, then the others from the last on.
+    // Use every session except the third, which then is the least recently used one.
     const others = Array.from({ length: SESSIONS_MAX }, (_, at) => SESSIONS_MAX - at).filter(
       (id) => id !== 1 && id !== 3,
     );
@@ -206,7 +206,9 @@ describe("a session", () => {
   });
 });
 
-/** A log in which each client goes on only after its command, while old copies of it may turn up at any later place. */
+/**
+ * Generates logs in which each client sends its commands in order, and copies of old commands can appear at any time.
+ */
 const history = fc
   .array(fc.record({ client: fc.integer({ min: 1, max: 3 }), isRetry: fc.boolean(), back: fc.nat(4) }), {
     maxLength: 40,

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { StateHash } from "../../../../../src/lib/raft/driver/apply/state-hash.ts";
 import { type Rig, readyLeader } from "../rig.ts";
 
-/** The one voter has executed these, in a session of its own where a sequence is given. */
+/** Returns a single-node cluster that has registered a session and executed `commands`. */
 async function after(...commands: readonly string[]): Promise<Rig> {
   const rig = await readyLeader({ size: 1 });
   rig.request({ type: "register" });
@@ -14,7 +14,7 @@ async function after(...commands: readonly string[]): Promise<Rig> {
   return rig;
 }
 
-/** `meanwhile` is called in each turn of the event loop that it takes. */
+/** Computes the state hash, and calls `meanwhile` in each turn of the event loop until it is ready. */
 async function hashOf(rig: Rig, meanwhile = (): void => undefined): Promise<StateHash> {
   const computed: StateHash[] = [];
   const done = rig.driver.stateHash().then((hash) => computed.push(hash));

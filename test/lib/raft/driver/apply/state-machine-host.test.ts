@@ -7,9 +7,9 @@ import { StateMachineHost } from "../../../../../src/lib/raft/driver/apply/state
 import { PendingProposals } from "../../../../../src/lib/raft/driver/requests/pending-proposals.ts";
 import type { ClientResponse } from "../../../../../src/lib/raft/ports/client-listener.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
+import { VirtualClock } from "../../../../support/virtual-clock.ts";
 import { JournalMachine } from "../journal-machine.ts";
 import { settledLeader, utf8 } from "../rig.ts";
-import { VirtualClock } from "../virtual-clock.ts";
 
 const command = (index: number, text = `c${index}`, term = 1): Entry => ({
   type: "command",
@@ -31,7 +31,7 @@ beforeEach(() => {
   host = new StateMachineHost(new Sessions(machine, new Store()), proposals, 0, clock);
 });
 
-/** The bytes of a snapshot after these commands. */
+/** Returns the chunks of a snapshot that is taken after these commands. */
 async function snapshotOf(...texts: string[]): Promise<Uint8Array[]> {
   const other = new StateMachineHost(new Sessions(new JournalMachine(), new Store()), proposals, 0, clock);
   other.apply(texts.map((text, i) => command(i + 1, text)));

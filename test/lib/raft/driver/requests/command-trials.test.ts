@@ -243,7 +243,7 @@ describe("a trial", () => {
     call("setSize", 5, client, 1);
     append();
     depose();
-    const entries = [{ type: "noop", index: prev.index + 1, term: 2 } as const];
+    const entries = [{ type: "noOp", index: prev.index + 1, term: 2 } as const];
     rig.receive("n2", 2, { type: "appendEntries", prev, entries, commitIndex: prev.index });
     append();
     elect();
@@ -312,7 +312,7 @@ describe("clients that share the trials", () => {
     });
     commit();
     expect(answers).toMatchObject([OK]);
-    // The others that are level with the new client may take one turn each.
+    // Each other client that has used as little time as the new one may take one turn first.
     expect(runs.indexOf("1 to 9")).toBeLessThanOrEqual(2 * count - 1);
   });
 

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { MemberChange } from "../../../../../src/lib/raft/core/event.ts";
 import { PendingConfChanges } from "../../../../../src/lib/raft/driver/requests/pending-conf-changes.ts";
+import { VirtualClock } from "../../../../support/virtual-clock.ts";
 import {
   follower,
   heartbeatAck,
@@ -13,17 +14,16 @@ import {
   TIMING,
   utf8,
 } from "../rig.ts";
-import { VirtualClock } from "../virtual-clock.ts";
 
 const add = (id: string): MemberChange => ({ type: "add", member: member(id) });
 const remove = (id: string): MemberChange => ({ type: "remove", id });
 
 interface Outcome {
-  /** "done", or the error's code; null: neither yet. */
+  /** "done", the error's code, or null while the change is pending. */
   result: string | null;
 }
 
-/** Asks the node, and lets the core hear of it. */
+/** Requests a membership change, and lets the core handle it. */
 function request(rig: Rig, change: MemberChange, timeoutMs?: number): Outcome {
   const outcome: Outcome = { result: null };
   rig.driver.changeMembers(change, timeoutMs).then(

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import type { Answer, Refusal } from "../../../../../src/lib/raft/core/effect.ts";
 import { PendingTransfers } from "../../../../../src/lib/raft/driver/requests/pending-transfers.ts";
+import { VirtualClock } from "../../../../support/virtual-clock.ts";
 import { follower, heartbeat, heartbeatAck, leader, readyLeader, startedNode, TIMING } from "../rig.ts";
-import { VirtualClock } from "../virtual-clock.ts";
 
 const TIMEOUT_MS = TIMING.electionTimeoutMinMs;
 

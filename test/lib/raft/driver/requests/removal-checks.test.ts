@@ -36,14 +36,14 @@ async function cluster() {
 
 const REFUSED = { code: "TOO_FEW_VOTERS", node: "n2", nodes: "n3", voters: 3 };
 
-test("a voter that has just died is named after a second, and at once from then on", async () => {
+test("a removal is refused because of a dead voter after a second, and at once from then on", async () => {
   const { stores, outcomeOf } = await cluster();
   delete stores.n3;
   expect(await outcomeOf()).toMatchObject({ ...REFUSED, reason: "silent", seconds: 1 });
   expect(await outcomeOf()).toMatchObject({ ...REFUSED, reason: "silent", seconds: 0 });
 });
 
-test("a voter that answers and stores nothing is named shortly before the timeout", async () => {
+test("a removal is refused shortly before its timeout because of a voter that answers but stores nothing", async () => {
   const { stores, outcomeOf } = await cluster();
   stores.n3 = () => 1;
   const outcome = await outcomeOf();
@@ -51,7 +51,7 @@ test("a voter that answers and stores nothing is named shortly before the timeou
   expect(outcome.message).not.toMatch(/try again/i);
 });
 
-test("a voter that is still catching up at the timeout is a reason to try again", async () => {
+test("a removal fails with a retryable error if a voter is still catching up at the timeout", async () => {
   const { rig, stores, outcomeOf } = await cluster();
   for (let count = 0; count < 50; count++)
     rig.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("a") });
@@ -62,7 +62,7 @@ test("a voter that is still catching up at the timeout is a reason to try again"
   expect(await outcomeOf()).toMatchObject({ ...REFUSED, reason: "catchingUp", seconds: 9, message });
 });
 
-test("a voter that stores entries counts while it is replaying", async () => {
+test("a voter that is replaying its log counts towards the remaining majority if it stores entries", async () => {
   const { status, outcomeOf } = await cluster();
   status.isReplaying = true;
   expect(await outcomeOf()).toMatchObject({ code: "done", voters: 2, seconds: 0 });

@@ -25,7 +25,10 @@ export function fillDisk({ files }: FileNode, freeBytes: number): void {
     type === "write" && files.contents(path).length + bytes > freeBytes ? diskError("ENOSPC") : null;
 }
 
-/** The leader is idle, and has compacted its whole log. The third node has not started, and will need the snapshot. */
+/**
+ * Returns a cluster whose idle leader has compacted its whole log. The third node has not started, and will need the
+ * snapshot.
+ */
 export async function compactedCluster() {
   const errors: string[] = [];
   const log = { error: (_: object, message: string) => void errors.push(message) };

@@ -15,11 +15,11 @@ import {
   SnapshotManager,
 } from "../../../../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
+import { VirtualClock } from "../../../../support/virtual-clock.ts";
 import { JournalMachine } from "../journal-machine.ts";
 import { MemorySnapshots } from "../memory-snapshots.ts";
 import { settled } from "../network-rig.ts";
 import { member, TIMING, utf8 } from "../rig.ts";
-import { VirtualClock } from "../virtual-clock.ts";
 
 const CHUNK_BYTES = 64 * 1024;
 const configuration = configurationOfVoters([member("n1"), member("n2")]);
@@ -74,7 +74,7 @@ class Fixture {
     this.manager = new SnapshotManager(this.state, store, this.host, every, handlers, chunkBytes);
   }
 
-  /** The machine applies all up to `index`, one entry at a time. */
+  /** Applies the entries up to `index`, one at a time. */
   applyTo(index: number): void {
     while (this.host.appliedIndex < index) {
       this.host.apply([command(this.host.appliedIndex + 1)]);
@@ -102,7 +102,7 @@ class Fixture {
     };
   }
 
-  /** What the last answer to a chunk said. */
+  /** The offset in the latest answer to a chunk. */
   get offset(): number | null {
     const last = this.events.at(-1);
     return last?.type === "snapshotChunkSaved" ? last.offset : null;
@@ -132,7 +132,7 @@ const snapshotBytes = async (): Promise<Uint8Array> => {
   return Buffer.concat(chunks);
 };
 
-/** The snapshot `data` cut at these offsets. */
+/** Returns the chunk of the snapshot `data` between the offsets `from` and `to`. */
 const chunkOf = (data: Uint8Array, from: number, to: number, index = 500): InstallSnapshot => ({
   type: "installSnapshot",
   last: { index, term: 1 },
@@ -495,7 +495,7 @@ describe("a requested snapshot chunk", () => {
     expect(await sentOnceItHas(1)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
     expect(await sentOnceItHas(2)).toEqual([9]);
     expect(await sentOnceItHas(4)).toEqual([10, 11]);
-    // Asked for once more: it was lost, and what came behind it was not taken.
+    // The same offset is requested again, so that chunk was lost and the receiver dropped the later ones.
     expect(await sentOnceItHas(4)).toEqual([4]);
     expect(await sentOnceItHas(5)).toEqual([5, 6, 7, 8, 9, 10, 11, 12]);
     expect(await sentOnceItHas(18)).toEqual([18, 19]);

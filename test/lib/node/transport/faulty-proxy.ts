@@ -1,7 +1,7 @@
-/** A TCP connection by way of us, which can be made to fail as networks do. */
+/** A TCP proxy with which a test can cut, delay or silence connections. */
 import { connect, createServer, type Server, type Socket } from "node:net";
 
-export class WeakLine {
+export class FaultyProxy {
   readonly url: string;
   readonly #server: Server;
   readonly #targetPort: number;
@@ -18,12 +18,12 @@ export class WeakLine {
     server.on("connection", (client) => this.#accept(client));
   }
 
-  static async start(targetPort: number): Promise<WeakLine> {
+  static async start(targetPort: number): Promise<FaultyProxy> {
     const server = createServer({ noDelay: true });
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const address = server.address();
     if (address === null || typeof address === "string") throw new Error("no port");
-    return new WeakLine(server, address.port, targetPort);
+    return new FaultyProxy(server, address.port, targetPort);
   }
 
   /** Ends every connection at once. */
@@ -31,25 +31,25 @@ export class WeakLine {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  /** From now on, what clients say is kept; they are heard by nobody, and still hear. */
+  /** Starts to buffer what the clients send. Data from the server still reaches them. */
   hold(): void {
     this.#isHolding = true;
   }
 
-  /** Passes on what was kept. */
+  /** Forwards the buffered data to the server. */
   release(): void {
     this.#isHolding = false;
     for (const { to, bytes } of this.#held) to.write(bytes);
     this.#held = [];
   }
 
-  /** From now on, nothing passes in either direction or is even read, with connections left open: a dead machine. */
+  /** Imitates a dead host: the connections stay open, but nothing is read or forwarded in either direction. */
   die(): void {
     this.#isDeaf = true;
     for (const socket of this.#sockets) socket.pause();
   }
 
-  /** Resolves once a client has said something that is kept. */
+  /** Resolves once some data from a client has been buffered. */
   heldSomething(): Promise<void> {
     if (this.#held.length > 0) return Promise.resolve();
     return new Promise((resolve) => this.#waiting.push(resolve));

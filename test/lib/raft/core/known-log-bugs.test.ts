@@ -1,17 +1,16 @@
 /**
- * Bugs in the log, snapshots and reads that real Raft systems have shipped, replayed on the virtual cluster. The
- * numbers are those of the project's list of scenarios. After every step the lab checks the election and log
- * invariants.
+ * Bugs in the log, snapshots and reads that real Raft systems have shipped, replayed on the virtual cluster. After
+ * every step the lab checks the election and log invariants.
  */
 import { describe, expect, test } from "vitest";
 import { entryAt } from "../../../../src/lib/raft/core/log.ts";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";
+import { appliedBy, elect, FIVE, ledByN1, part, THREE, texts } from "./cluster-setups.ts";
 import { Lab, memberOf } from "./lab.ts";
 import { flightsOf } from "./network.ts";
-import { appliedBy, elect, FIVE, ledByN1, part, THREE, texts } from "./scenario-lab.ts";
 import { entryText } from "./trace.ts";
 
-describe("scenario 5: lazy fsync", () => {
+describe("a power cut with unsynced writes", () => {
   const seeds = Array.from({ length: 12 }, (_, place) => place + 1);
 
   test.each(seeds)(
@@ -36,7 +35,7 @@ describe("scenario 5: lazy fsync", () => {
   );
 });
 
-describe("scenario 12: a snapshot over a conflicting log", () => {
+describe("a snapshot over a conflicting log", () => {
   test.each([4, 5, 9])("replaces a log of %i entries that has another term at the snapshot's last index", (length) => {
     const disk = { term: 1, votedFor: null };
     const lab = new Lab({
@@ -66,7 +65,7 @@ describe("scenario 12: a snapshot over a conflicting log", () => {
   });
 });
 
-describe("scenario 13: stale acknowledgements", () => {
+describe("stale acknowledgements", () => {
   test("AppendEntries of an older term that arrives after a vote in a newer term is neither stored nor acknowledged", () => {
     const lab = ledByN1({ promptDisk: true });
     lab.propose("n1", "late");
@@ -106,7 +105,7 @@ describe("scenario 13: stale acknowledgements", () => {
   });
 });
 
-describe("scenario 14: commit or apply before durable", () => {
+describe("nothing is committed or applied before it is durable", () => {
   test("a single voter commits and applies only durable entries, and loses the others in a restart", () => {
     const lab = new Lab({ ids: ["n1"], seed: 1 });
     lab.connectAll();
@@ -139,7 +138,7 @@ describe("scenario 14: commit or apply before durable", () => {
   });
 });
 
-test("scenario 18: a slow snapshot transfer never restarts from the beginning, and causes no election", () => {
+test("a slow snapshot transfer never restarts from the beginning, and causes no election", () => {
   const lab = ledByN1();
   part(lab, ["n3"], ["n1", "n2"]);
   lab.propose("n1", "a", "b");
@@ -154,7 +153,7 @@ test("scenario 18: a slow snapshot transfer never restarts from the beginning, a
   const { term } = lab.state(leader);
   lab.network.heal();
   const answer = flightsOf(`n3>${leader}`, "snapshotAck");
-  // Within the leader's patience, and beyond it: then the same chunk is sent again, and no other.
+  // One delay is shorter than the leader's retry time, and one longer. A retry must repeat only the same chunk.
   for (const waitMs of [250, 650]) {
     expect(lab.runUntil(() => lab.flights.some(answer), 3000)).toBe(true);
     const late = lab.network.take(answer);
@@ -174,7 +173,7 @@ test("scenario 18: a slow snapshot transfer never restarts from the beginning, a
   expect(lab.state("n3").term).toBe(term);
 });
 
-test("scenario 23: a follower does not commit on a new leader's heartbeat what it verified in an earlier term", () => {
+test("a follower does not commit on a new leader's heartbeat what it verified in an earlier term", () => {
   const lab = ledByN1({ ids: FIVE, promptDisk: true });
   lab.propose("n1", "b", "c", "d");
   lab.run(200);

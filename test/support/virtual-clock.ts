@@ -1,8 +1,8 @@
 /**
- * Time in the hands of the test. Invariant: nothing runs but at the test's word. `pass` is a thread that is awake: each
- * timer fires at its time, then what waits for input. `freeze` is one that is not: time goes by, nothing runs.
+ * A clock that advances only when the test says so. `pass` imitates a running event loop, which fires each timer at its
+ * time. `freeze` imitates a blocked thread: time goes by, but no callback runs.
  */
-import type { Clock, Timer, WallClock } from "../../../../src/lib/raft/ports/clock.ts";
+import type { Clock, Timer, WallClock } from "../../src/lib/raft/ports/clock.ts";
 
 interface Alarm {
   readonly atMs: number;
@@ -13,11 +13,11 @@ const ROUNDS_MAX = 10_000;
 
 export class VirtualClock implements Clock, WallClock {
   #nowMs = 5_000;
-  /** The wall clock less the clock. */
+  /** How far the wall clock is ahead of the monotonic clock. */
   #wallAheadMs = 1_700_000_000_000;
   #alarms: Alarm[] = [];
   #afterInput: (() => void)[] = [];
-  /** Called after the time has been read, before the reader goes on. */
+  /** Called by `nowMs` after it has read the time and before it returns. */
   onReading: () => void = () => undefined;
 
   nowMs(): number {
@@ -44,12 +44,17 @@ export class VirtualClock implements Clock, WallClock {
     return this.#alarms.length;
   }
 
-  /** How many wait for input to be read. */
+  /** The number of pending `afterInput` callbacks. */
   get waiting(): number {
     return this.#afterInput.length;
   }
 
-  /** The time of the first alarm; Infinity: there is none. */
+  /** The number of pending callbacks of either kind. */
+  get pending(): number {
+    return this.alarms + this.waiting;
+  }
+
+  /** The time of the earliest timer, or Infinity if there is none. */
   get nextAlarmMs(): number {
     return Math.min(Number.POSITIVE_INFINITY, ...this.#alarms.map(({ atMs }) => atMs));
   }
@@ -58,15 +63,15 @@ export class VirtualClock implements Clock, WallClock {
     return this.#nowMs;
   }
 
-  /** The input that is ready has been read: runs who waited for that, and who does so because of it. */
+  /** Runs the pending `afterInput` callbacks, including any that they add. */
   settle(): void {
     for (let rounds = 0; this.#afterInput.length > 0; rounds++) {
-      if (rounds > ROUNDS_MAX) throw new Error("never settles");
+      if (rounds > ROUNDS_MAX) throw new Error("afterInput callbacks keep adding more of them");
       for (const callback of this.#afterInput.splice(0)) callback();
     }
   }
 
-  /** The machine sleeps, or its wall clock is set: the clock stands still. */
+  /** Advances only the wall clock, as when the host is suspended or its date is set. */
   sleep(forMs: number): void {
     this.#wallAheadMs += forMs;
   }
@@ -75,7 +80,7 @@ export class VirtualClock implements Clock, WallClock {
     this.#nowMs += forMs;
   }
 
-  /** Fires what is due, as the event loop does before it reads its sockets. */
+  /** Fires the timers that are due, as the event loop does before it reads its sockets. */
   fireDue(): void {
     for (const alarm of this.#alarms.filter(({ atMs }) => atMs <= this.#nowMs)) {
       this.#forget(alarm);
@@ -87,7 +92,7 @@ export class VirtualClock implements Clock, WallClock {
     const untilMs = this.#nowMs + forMs;
     this.settle();
     for (let rounds = 0; this.nextAlarmMs <= untilMs; rounds++) {
-      if (rounds > ROUNDS_MAX) throw new Error("an alarm is set anew for ever");
+      if (rounds > ROUNDS_MAX) throw new Error("timers keep setting new timers");
       this.#nowMs = Math.max(this.#nowMs, this.nextAlarmMs);
       this.fireDue();
       this.settle();

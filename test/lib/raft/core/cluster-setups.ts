@@ -1,4 +1,4 @@
-/** What the scenarios of the log and of the members share: how a cluster comes to where their bug begins. */
+/** Cluster setups that the tests of known log bugs and known membership bugs share. */
 import { expect } from "vitest";
 import { configurationOf } from "../../../../src/lib/raft/core/log.ts";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";
@@ -9,7 +9,7 @@ import { configurationText, entryText } from "./trace.ts";
 export const THREE = ["n1", "n2", "n3"];
 export const FIVE = ["n1", "n2", "n3", "n4", "n5"];
 
-/** n1, whose rank is 0, leads all who may vote, and has committed in its term. */
+/** Returns a cluster in which n1 is the leader and has committed an entry of its term. */
 export function ledByN1(options: Partial<LabOptions> = {}): Lab {
   const lab = new Lab({ ids: THREE, seed: 1, ...options });
   lab.connectAll();
@@ -27,7 +27,7 @@ export function part(lab: Lab, some: readonly NodeId[], others: readonly NodeId[
   lab.network.take(({ to, message }) => some.includes(to) !== some.includes(message.from.id));
 }
 
-/** `id` campaigns once its time is up, and wins with the help of `voters`; nothing of its log goes out yet. */
+/** Lets `id` time out and win an election with the votes of `voters`. None of its entries is delivered yet. */
 export function elect(lab: Lab, id: NodeId, voters: readonly NodeId[]): void {
   const among = (link: { to: NodeId; from: NodeId }): boolean =>
     (link.to === id && voters.includes(link.from)) || (link.from === id && voters.includes(link.to));

@@ -1,6 +1,6 @@
 /**
- * Faults that real Raft systems have shipped, replayed on whole nodes: client, log, disk, network with the real codec,
- * and state machine, on a virtual clock. The numbers are those of the project's list of such scenarios.
+ * Bugs that real Raft systems have shipped, replayed on whole nodes: client, log, disk, network with the real codec,
+ * and state machine, on a virtual clock.
  */
 import { describe, expect, test } from "vitest";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";
@@ -22,7 +22,7 @@ async function started(ids: readonly NodeId[], snapshotEvery = Number.POSITIVE_I
   return { rig, instances };
 }
 
-/** The power of all is cut at once, and comes back. */
+/** Cuts the power of all nodes at once, and restarts them. */
 async function restartAll({ rig, instances }: Cluster): Promise<void> {
   const disks = [...instances].map(([id, instance]) => [id, rig.crash(instance)] as const);
   for (const [id, disk] of disks) instances.set(id, await rig.start(id, disk, true));
@@ -38,9 +38,9 @@ async function leaderOf({ rig, instances }: Cluster): Promise<Instance> {
 }
 
 const propose = ({ listener }: Instance, text: string): ClientResponse[] =>
-  listener.knock({ type: "propose", clientId: 0, sequence: 0, command: utf8(text) });
+  listener.request({ type: "propose", clientId: 0, sequence: 0, command: utf8(text) });
 
-/** A linearizable read, of whatever node. */
+/** Sends a linearizable read to a node, and collects the answer in `answers`. */
 const count = ({ driver }: Instance, answers: ClientResponse[]): void =>
   driver.request({ type: "read", consistency: "linearizable", query: utf8("count") }, (answer) => answers.push(answer));
 
@@ -53,7 +53,7 @@ async function acknowledged({ rig }: Cluster, leader: Instance, texts: readonly 
 const results = (answers: readonly ClientResponse[]): string[] =>
   answers.map((answer) => (answer.type === "ok" ? Buffer.from(answer.result).toString() : answer.code));
 
-/** Every node is asked in every ms: the answers, each once, of those that did not refuse. */
+/** Reads from every node once a millisecond, and returns the distinct results of the reads that succeeded. */
 async function readByAll({ rig, instances }: Cluster): Promise<string[]> {
   const requested = [...instances.values()].map((instance) => ({ instance, answers: [] as ClientResponse[] }));
   for (let passedMs = 0; passedMs < 400; passedMs += 1) {
@@ -65,7 +65,7 @@ async function readByAll({ rig, instances }: Cluster): Promise<string[]> {
   return [...new Set(each.flat())];
 }
 
-describe("scenario 14: commit or apply before durable", () => {
+describe("reads and applied state after a restart", () => {
   test("a single node, restarted, serves no read from a state that lacks what was acknowledged", async () => {
     const cluster = await started(["n1"]);
     await acknowledged(cluster, await leaderOf(cluster), ["a", "b", "c"]);
@@ -104,7 +104,7 @@ describe("scenario 14: commit or apply before durable", () => {
   });
 });
 
-describe("scenario 16: a full disk", () => {
+describe("a full disk", () => {
   test("stops the leader, whose client learns that the outcome is uncertain, and the other nodes continue", async () => {
     const cluster = await started(THREE);
     const full = await leaderOf(cluster);

@@ -9,10 +9,10 @@ import { flightsOf } from "./network.ts";
 const LEASE_MS = 400;
 
 /**
- * n1 leads five, and has given up a transfer to n2 whose TimeoutNow is still on its way. It holds a lease when it is
- * cut off from all of them, and n2 hears the TimeoutNow.
+ * Returns five servers, in which n1 has abandoned a transfer to n2 whose TimeoutNow was delayed. n1 is then cut off
+ * while it holds a lease, and the TimeoutNow reaches n2.
  */
-function unseatedInSecret(): Lab {
+function leaderCutOffWithLease(): Lab {
   const lab = new Lab({ ids: ["n1", "n2", "n3", "n4", "n5"], seed: 25, leaseMs: LEASE_MS });
   lab.connectAll();
   lab.run(900);
@@ -37,14 +37,14 @@ function electByTransfer(lab: Lab, from: string, to: string): void {
   expect(lab.runUntil(() => lab.leading().includes(to), 100)).toBe(true);
 }
 
-/** Until somebody holds a lease that is not n1's. */
+/** Runs until a server other than n1 holds a lease. */
 function runUntilNextLease(lab: Lab): void {
   const holds = () => ["n3", "n4", "n5"].some((id) => lab.state(id).lease !== null);
   expect(lab.runUntil(holds, 3000)).toBe(true);
 }
 
-test("scenario 25: no leases overlap when a delayed TimeoutNow elects a second leader, which transfers to a third", () => {
-  const lab = unseatedInSecret();
+test("no leases overlap when a delayed TimeoutNow elects a second leader, which transfers to a third", () => {
+  const lab = leaderCutOffWithLease();
   electByTransfer(lab, "n2", "n3");
   lab.crash("n2");
   expect(lab.leading()).toEqual(["n1", "n3"]);
@@ -52,8 +52,8 @@ test("scenario 25: no leases overlap when a delayed TimeoutNow elects a second l
   expect(lab.leases.delayed).toBeGreaterThan(0);
 });
 
-test("scenario 25: no leases overlap when the voters restart and forget which leader they acknowledged", () => {
-  const lab = unseatedInSecret();
+test("no leases overlap when the voters restart and forget which leader they acknowledged", () => {
+  const lab = leaderCutOffWithLease();
   lab.crash("n2");
   lab.network.take(() => true);
   for (const id of ["n3", "n4", "n5"]) {
@@ -64,7 +64,7 @@ test("scenario 25: no leases overlap when the voters restart and forget which le
   expect(lab.leases.delayed).toBeGreaterThan(0);
 });
 
-test("scenario 25: a successor that gets no waiver leads at once, and its lease starts when the old lease has ended", () => {
+test("a successor that gets no waiver leads at once, and its lease starts when the old lease has ended", () => {
   const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 1, leaseMs: LEASE_MS });
   lab.connectAll();
   lab.run(900);

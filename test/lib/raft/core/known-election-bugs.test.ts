@@ -1,7 +1,6 @@
 /**
- * Election bugs that real Raft systems have shipped, replayed on the virtual cluster. The numbers are those of the
- * project's list of scenarios. After every step the lab checks its invariants: one leader per term, one vote per term
- * across restarts, and no answer before its write is durable. Each test checks the rest.
+ * Election bugs that real Raft systems have shipped, replayed on the virtual cluster. After every step the lab checks
+ * its invariants: one leader per term, one vote per term across restarts, and no answer before its write is durable.
  */
 import { describe, expect, test } from "vitest";
 import { Lab, memberOf } from "./lab.ts";
@@ -13,7 +12,7 @@ const FIVE = ["n1", "n2", "n3", "n4", "n5"];
 
 const request = (lab: Lab): void => lab.settle(({ message }) => message.body.type.startsWith("preVote"));
 
-/** All connected, and n1, whose rank is 0, leads. */
+/** Returns a connected cluster whose leader is n1. */
 function ledByN1(options: Partial<LabOptions> = {}): Lab {
   const lab = new Lab({ ids: THREE, seed: 1, ...options });
   lab.connectAll();
@@ -22,9 +21,7 @@ function ledByN1(options: Partial<LabOptions> = {}): Lab {
   return lab;
 }
 
-/**
- * n1 and n3 have not heard each other ask, and campaign in term 1 at the same time; their vote requests are on the way.
- */
+/** Returns a cluster in which n1 and n3 both campaign in term 1. Their vote requests are still in flight. */
 function twoCandidates(options: Partial<LabOptions> = {}): Lab {
   const lab = new Lab({ ids: THREE, seed: 1, promptDisk: true, ...options });
   lab.connectAll();
@@ -36,7 +33,7 @@ function twoCandidates(options: Partial<LabOptions> = {}): Lab {
   return lab;
 }
 
-test("scenario 1: a vote given in a term is not erased when its leader's heartbeat steps the voter down", () => {
+test("a vote given in a term is not erased when its leader's heartbeat steps the voter down", () => {
   const lab = twoCandidates();
   lab.deliver(flightsOf("n1>n2", "voteRequest"));
   lab.deliver(flightsOf("n2>n1"));
@@ -52,7 +49,7 @@ test("scenario 1: a vote given in a term is not erased when its leader's heartbe
   ]);
 });
 
-describe("scenario 2: a vote either survives a crash or was never sent", () => {
+describe("a vote either survives a crash or was never sent", () => {
   test("after a power cut before the sync, the vote was not sent and the server may vote for another candidate", () => {
     const lab = twoCandidates({ promptDisk: false });
     lab.deliver(flightsOf("n1>n2", "voteRequest"));
@@ -79,7 +76,7 @@ describe("scenario 2: a vote either survives a crash or was never sent", () => {
   });
 });
 
-test("scenario 8: a voter that has lost its disk is a new incarnation, whose vote is not counted and which does not campaign", () => {
+test("a voter that has lost its disk is a new incarnation, whose vote is not counted and which does not campaign", () => {
   const lab = new Lab({ ids: THREE, seed: 1, lasts: { n1: { index: 9, term: 0 }, n2: { index: 9, term: 0 } } });
   lab.connectAll();
   lab.run(3000);
@@ -98,7 +95,7 @@ test("scenario 8: a voter that has lost its disk is a new incarnation, whose vot
   expect(lab.leading()).toEqual(["n1"]);
 });
 
-describe("scenario 9: one broken link", () => {
+describe("one broken link", () => {
   test("leader and term do not change when the leader and one follower cannot reach each other", () => {
     const lab = ledByN1();
     lab.network.cut("n1", "n3");
@@ -146,7 +143,7 @@ describe("scenario 9: one broken link", () => {
   });
 });
 
-describe("scenario 10: PreVote never locks a majority out", () => {
+describe("PreVote never locks a majority out", () => {
   const logs = [
     { index: 0, term: 0 },
     { index: 1, term: 1 },
@@ -184,7 +181,7 @@ describe("scenario 10: PreVote never locks a majority out", () => {
   });
 });
 
-test("scenario 13: duplicated vote replies elect nobody", () => {
+test("duplicated vote replies elect nobody", () => {
   const lab = new Lab({ ids: FIVE, seed: 1, promptDisk: true });
   lab.connectAll();
   lab.expire("n1");
@@ -198,7 +195,7 @@ test("scenario 13: duplicated vote replies elect nobody", () => {
   expect(lab.leading()).toEqual(["n1"]);
 });
 
-test("scenario 15: when the last terms are equal, the server with the shorter log is never elected", () => {
+test("when the last terms are equal, the server with the shorter log is never elected", () => {
   for (let seed = 1; seed <= 20; seed += 1) {
     const disk = { term: 3, votedFor: null };
     const lab = new Lab({
@@ -214,7 +211,7 @@ test("scenario 15: when the last terms are equal, the server with the shorter lo
   }
 });
 
-test("scenario 17: a burst of messages delayed for seconds changes neither the term nor the leader", () => {
+test("a burst of messages delayed for seconds changes neither the term nor the leader", () => {
   const lab = ledByN1();
   for (const id of ["n1", "n2"]) {
     lab.network.freeze(id, "n3");
@@ -232,7 +229,7 @@ test("scenario 17: a burst of messages delayed for seconds changes neither the t
   expect(lab.state("n3")).toMatchObject({ term: 1, role: { name: "follower", leader: memberOf("n1") } });
 });
 
-test("scenario 17: a burst of delayed messages from and to a deposed leader does not restore its leadership", () => {
+test("a burst of delayed messages from and to a deposed leader does not restore its leadership", () => {
   const lab = ledByN1();
   for (const id of ["n2", "n3"]) {
     lab.network.freeze("n1", id);
@@ -252,7 +249,7 @@ test("scenario 17: a burst of delayed messages from and to a deposed leader does
   expect(THREE.map((id) => lab.state(id).term)).toEqual([term, term, term]);
 });
 
-test("scenario 20: ten minutes with 1% loss and pauses of a follower change no leader", () => {
+test("ten minutes with 1% loss and pauses of a follower change no leader", () => {
   const lab = ledByN1({ ids: FIVE, lossRate: 0.01 });
   const changes = lab.changes.length;
   for (let second = 0; second < 600; second += 1) {
@@ -265,7 +262,7 @@ test("scenario 20: ten minutes with 1% loss and pauses of a follower change no l
   expect(lab.changes.slice(changes)).toEqual([]);
 });
 
-test("scenario 24: a candidate that crashes before its own vote is durable never led, and may vote for another in that term", () => {
+test("a candidate that crashes before its own vote is durable never led, and may vote for another in that term", () => {
   const lab = twoCandidates({ promptDisk: false });
   lab.deliver(flightsOf("n1>n2", "voteRequest"));
   lab.persist("n2");
@@ -282,7 +279,7 @@ test("scenario 24: a candidate that crashes before its own vote is durable never
   expect(lab.invariants.leaders.get(1)).toEqual(memberOf("n3"));
 });
 
-describe("scenario 25: a delayed TimeoutNow", () => {
+describe("a delayed TimeoutNow", () => {
   test("starts an election with a single winner if it arrives in the same term after the transfer was abandoned", () => {
     const lab = ledByN1();
     lab.network.freeze("n1", "n3");

@@ -1,15 +1,15 @@
 /**
- * Membership bugs that real Raft systems have shipped, replayed on the virtual cluster. The numbers are those of the
- * project's list of scenarios. After every step the lab checks the election and log invariants.
+ * Membership bugs that real Raft systems have shipped, replayed on the virtual cluster. After every step the lab checks
+ * the election and log invariants.
  */
 import { describe, expect, test } from "vitest";
 import { configurationOf } from "../../../../src/lib/raft/core/log.ts";
 import { isJoint } from "../../../../src/lib/raft/core/types.ts";
+import { appliedBy, elect, FIVE, ledByN1, members, part, THREE, texts } from "./cluster-setups.ts";
 import type { Lab } from "./lab.ts";
 import { flightsOf } from "./network.ts";
-import { appliedBy, elect, FIVE, ledByN1, members, part, THREE, texts } from "./scenario-lab.ts";
 
-test("scenario 3: a leader changes no members before an entry of its own term is committed", () => {
+test("a leader changes no members before an entry of its own term is committed", () => {
   const four = FIVE.slice(0, 4);
   const lab = ledByN1({ ids: FIVE, voters: four, promptDisk: true });
   part(lab, ["n1", "n5"], ["n2", "n3", "n4"]);
@@ -29,7 +29,7 @@ test("scenario 3: a leader changes no members before an entry of its own term is
   expect(members(lab, lab.leading()[0] ?? "")).toBe("n2,n3,n4");
 });
 
-describe("scenario 7: membership, partition and kills", () => {
+describe("membership changes during partitions and crashes", () => {
   test("a minority cannot remove the crashed majority, and no acknowledged entry is lost", () => {
     const lab = ledByN1({ ids: FIVE });
     lab.transfer("n1", "n5");
@@ -86,7 +86,7 @@ describe("scenario 7: membership, partition and kills", () => {
   });
 });
 
-describe("scenario 8: a voter with an empty disk", () => {
+describe("a voter with an empty disk", () => {
   test("does not help to elect a server that lacks acknowledged entries", () => {
     const lab = ledByN1();
     part(lab, ["n3"], ["n1", "n2"]);
@@ -125,7 +125,7 @@ describe("scenario 8: a voter with an empty disk", () => {
   });
 });
 
-test("scenario 16: a transfer to a learner is refused, and the leader keeps accepting commands", () => {
+test("a transfer to a learner is refused, and the leader keeps accepting commands", () => {
   const lab = ledByN1({ ids: [...THREE, "n4"], voters: THREE, promptDisk: true });
   part(lab, ["n2", "n3"], ["n1"]);
   lab.add("n1", "n4");

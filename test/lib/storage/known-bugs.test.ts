@@ -1,4 +1,4 @@
-/** Bugs that real systems shipped, replayed against the log alone. */
+/** Storage bugs that real systems have shipped, replayed against the write-ahead log alone. */
 import { normalize } from "node:path";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
@@ -24,7 +24,7 @@ import {
 const SEGMENT_0 = `${FOLDER}/segment-0.log`;
 const SEGMENT_1 = `${FOLDER}/segment-1.log`;
 
-/** Puts an append on its way, cuts the power before its sync. */
+/** Starts an append, and cuts the power before its sync. */
 async function cutBeforeSync(disk: MemoryFileSystem, storage: Storage, term: number, votedFor: string): Promise<void> {
   disk.onOperation = ({ type }) => {
     if (type === "write") disk.powerOff();
@@ -33,7 +33,7 @@ async function cutBeforeSync(disk: MemoryFileSystem, storage: Storage, term: num
   disk.onOperation = null;
 }
 
-describe("scenario 2: vote not durable", () => {
+describe("the durability of a vote", () => {
   test("a vote that was acknowledged is there after a loss of power, and after a graceful restart", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
@@ -63,7 +63,7 @@ describe("scenario 2: vote not durable", () => {
   });
 });
 
-describe("scenario 5: lazy fsync", () => {
+describe("a power cut with unsynced writes", () => {
   test("every acknowledged entry survives a power cut at any point", async () => {
     for (let seed = 0; seed < 40; seed++) {
       const disk = new MemoryFileSystem();
@@ -89,7 +89,7 @@ describe("scenario 5: lazy fsync", () => {
   });
 });
 
-describe("scenario 6: minority corruption", () => {
+describe("a flipped bit on one node", () => {
   test("a node with a flipped bit under an acknowledged vote refuses to start, and deletes nothing", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096 });
@@ -123,8 +123,8 @@ describe("scenario 6: minority corruption", () => {
   });
 });
 
-describe("scenario 21: a segment's previous generation", () => {
-  /** Rolls until segment 0, whose first run voted for A, is in use again, and stops right after that roll. */
+describe("the old contents of a reused segment", () => {
+  /** Rolls until segment 0 is reused, and stops right after that roll. The segment's old contents hold a vote for A. */
   async function reused(disk: MemoryFileSystem): Promise<{ storage: Storage; term: number }> {
     const storage = await open(disk, { segmentBytes: 1024 });
     const rolls: string[] = [];
@@ -233,13 +233,13 @@ describe("scenario 21: a segment's previous generation", () => {
   });
 });
 
-describe("scenario 21, with entries", () => {
+describe("a reused segment with entries", () => {
   test("old entries in a reused segment are not read after the last new batch", async () => {
     for (let seed = 0; seed < 30; seed++) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk, { segmentBytes: 1024, segmentBytesMax: 1024 });
       let index = 0;
-      // Over and over through the same few files, so that all that stands behind a batch once was one.
+      // Reuse the same few segments many times, so that old batches lie after every new one.
       while (index < 120 + seed) {
         index += 1;
         await append(storage, write(...commands(1 + (index >> 4), index, index)));
@@ -264,7 +264,7 @@ describe("scenario 21, with entries", () => {
   });
 });
 
-describe("scenario 22: duplicate node ids", () => {
+describe("duplicate node ids", () => {
   test("a copied folder keeps its incarnation, so that the duplicate nodes can detect each other", async () => {
     const original = await open(new MemoryFileSystem());
     const disk = new MemoryFileSystem();
