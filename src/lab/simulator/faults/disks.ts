@@ -19,6 +19,9 @@ interface Place {
 
 const SNAPSHOT_NAMES = [SNAPSHOT_NAME, UNFINISHED_SNAPSHOT_NAME];
 
+/** Most single bits lie in data that no client reads again, where no checker would see that damage has spread. */
+const DECAYED_BITS = 8;
+
 export function diskFaults(tools: FaultTools): FaultTable {
   const { rng, cluster, loop } = tools;
 
@@ -104,9 +107,10 @@ export function diskFaults(tools: FaultTools): FaultTable {
       if (victim.instance !== instance) return;
       if (tools.isCalm || loop.nowMs >= endsAtMs) return victim.die("kill");
       // The last batch may not be durable yet, so the one before it may still become the last.
-      const place = rng.chance(0.02) ? segmentOf(victim, 2) : snapshotOf(victim, rng.pick(SNAPSHOT_NAMES));
-      if (place !== null) flipBitIn(victim, place);
-      loop.after(tools.timing.heartbeatMs * rng.scaled(0.2, 2), decay);
+      const places = rng.chance(0.02) ? [segmentOf(victim, 2)] : SNAPSHOT_NAMES.map((name) => snapshotOf(victim, name));
+      for (const place of places)
+        for (let bit = 0; bit < DECAYED_BITS && place !== null; bit += 1) flipBitIn(victim, place);
+      loop.after(tools.timing.heartbeatMs * rng.scaled(0.1, 1), decay);
     };
     decay();
     return `${victim.id}, while ${laggard.id} lags`;
