@@ -155,9 +155,12 @@ function answeredNode(detail: NodeStatus, newest: NodeReport | null): MemberStat
   const { term, appliedIndex } = report;
   if (report.clusterId !== newest.clusterId)
     return { id, problem: "otherCluster", role: report.role, term, appliedIndex, lag: null, version, detail };
-  // A node that was removed or replaced while it was cut off still finds itself in its own log.
-  const problem = isStranger(report, newest) ? "notMember" : notReady;
-  const role = newest.learners.some((learner) => sameMember(learner, report)) ? "learner" : report.role;
+  const isLearner = newest.learners.some((learner) => sameMember(learner, report));
+  const role = isLearner ? "learner" : report.role;
+  // A learner may not have stored the entry that added it, and a node that was removed or replaced while it was cut off
+  // still finds itself in its own log.
+  const ownProblem = isLearner && notReady === "notMember" ? "catchingUp" : notReady;
+  const problem = isStranger(report, newest) ? "notMember" : ownProblem;
   const lag = Math.max(newest.commitIndex, report.commitIndex) - appliedIndex;
   return { id, problem, role, term, appliedIndex, lag: Math.max(0, lag), version, detail };
 }

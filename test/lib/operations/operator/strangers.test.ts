@@ -98,3 +98,10 @@ test("a restored cluster without a quorum is not called the stranger beside the 
   expect(textOf(status)).not.toContain("Stop each");
   expect(sourcesIn(status).map(({ detail }) => detail.report.clusterId)).toEqual([clusterId]);
 });
+
+test("a learner that has not stored the entry which added it is catching up, and no stranger", () => {
+  const leader = statusOf("n1", { learners: votersOf("00", ["n4"]) });
+  const status = judged([leader, n2, n3, statusOf("n4", {}, { notReady: "notMember" })]);
+  expect(rows(status).at(-1)).toBe("n4 catchingUp");
+  expect(textOf(status)).not.toContain("Stop each");
+});
