@@ -396,11 +396,13 @@ export class Driver {
   report(): NodeReport {
     const { state, identity, storage, transport, clock } = this.#deps;
     const { clusterName, clusterId } = identity;
+    // Without a leader no chunk arrives, so the node would not notice that space has been freed.
+    const lacksSpaceForSnapshot = this.#parts.snapshots.lacksSpaceToReceive && this.#announced.leader !== null;
     return this.#counters.report(state, this.#announced, this.#parts.persister.durable, {
       clusterName,
       clusterId,
       syncs: this.#parts.persister.syncs,
-      diskFull: this.#parts.diskSpace.full || this.#parts.snapshots.lacksSpaceToReceive,
+      diskFull: this.#parts.diskSpace.full || lacksSpaceForSnapshot,
       logBytes: storage.bytesOnDisk,
       traffic: transport.counters,
       detector: transport.detector,

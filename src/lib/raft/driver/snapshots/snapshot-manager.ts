@@ -289,6 +289,12 @@ export class SnapshotManager {
       this.#take("backup");
       await this.#queue;
     }
+    // The previous snapshot is kept only to spare a follower a new start, so it gives its space to the backup.
+    if (!isCovered() && this.#withheld !== null && isDiskFull(this.#missedBy)) {
+      this.#reportWithheld();
+      this.#take("backup");
+      await this.#queue;
+    }
     if (isCovered()) return this.#noticingDamage(this.#store.pin());
     const reason = "the node cannot take a snapshot now";
     throw this.#missedBy ?? reasonError("OVERLOADED", reason);
@@ -348,7 +354,7 @@ export class SnapshotManager {
     return this.#writing?.offset ?? 0;
   }
 
-  /** Whether the node needs the leader's snapshot, and has no space for it. */
+  /** Whether the node needs the leader's snapshot, and had no space for it when the last chunk arrived. */
   get lacksSpaceToReceive(): boolean {
     return this.#receiver.lacksSpace;
   }

@@ -22,7 +22,9 @@ interface Transfer {
   /** The follower has acknowledged all bytes before this offset. */
   readonly offset: number;
   readonly sentTo: number;
-  /** When the transfer began or last advanced. */
+  /** The follower's `matchIndex` when it was last looked at. After the snapshot, it shows the follower's progress. */
+  readonly matchIndex?: Index;
+  /** When the transfer began, or the follower last stored more of the snapshot or of the log after it. */
   readonly advancedAtMs: number;
 }
 
@@ -65,12 +67,16 @@ export class SnapshotSender {
   isNeededToReach(index: Index, nowMs: number): boolean {
     const { role } = this.#deps.state;
     if (role.name !== "leader" || this.#offered === null || !this.#deps.isReadable(this.#offered.meta)) return false;
-    return [...this.#transfers].some(([id, { advancedAtMs }]) => {
+    let isNeeded = false;
+    for (const [id, before] of this.#transfers) {
       const progress = role.progress.get(id);
-      if (progress === undefined || progress.matchIndex >= index) return false;
-      const activeAtMs = progress.mode === "snapshot" ? advancedAtMs : progress.answeredMs;
-      return nowMs - activeAtMs < STALL_MS_MAX;
-    });
+      if (progress === undefined || progress.matchIndex >= index) continue;
+      const { mode, matchIndex } = progress;
+      const hasAdvanced = mode !== "snapshot" && matchIndex !== before.matchIndex;
+      if (hasAdvanced) this.#transfers.set(id, { ...before, matchIndex, advancedAtMs: nowMs });
+      isNeeded ||= hasAdvanced || nowMs - before.advancedAtMs < STALL_MS_MAX;
+    }
+    return isNeeded;
   }
 
   /**

@@ -2,6 +2,12 @@
 import { describe, expect, test } from "vitest";
 import { compactedCluster, fillDisk, flipBit, STATE_BYTES } from "./file-cluster.ts";
 
+/** Advances time in one step, and then lets the messages that it has caused arrive. */
+async function passWithHeartbeats(rig, ms: number): Promise<void> {
+  rig.clock.pass(ms - 4);
+  await rig.pass(4);
+}
+
 describe("a follower whose disk is too small for the leader's snapshot", () => {
   test.each([
     ["its first megabyte", 1000],
@@ -23,6 +29,16 @@ describe("a follower whose disk is too small for the leader's snapshot", () => {
     await catchUp(joiner);
     expect(joiner.driver.report().diskFull).toBe(false);
   });
+});
+
+test("a follower that lacked space for a snapshot reports no full disk without a leader, who would make it check", async () => {
+  const { rig, start, until } = await compactedCluster();
+  const joiner = await start("n3");
+  fillDisk(joiner, 1000);
+  await until(() => joiner.driver.report().diskFull);
+  rig.isolated.add("n3");
+  await until(() => joiner.driver.report().leader === null);
+  expect(joiner.driver.report().diskFull).toBe(false);
 });
 
 test("a node whose own snapshot does not fit reports no full disk, and stores entries", async () => {
@@ -82,6 +98,33 @@ describe("backups of the leader during a transfer", () => {
       expect(leader.state.log.base.index).toBe(written);
     },
   );
+
+  test("keep the previous snapshot for 30 s if the follower has installed it, and then only answers heartbeats", async () => {
+    const { rig, leader, joiner, index, written, until } = await interrupted();
+    rig.isolated.clear();
+    await until(() => leader.state.role.progress.get("n3").matchIndex === index);
+    joiner.storage.append = () => undefined;
+    for (let ms = 0; ms < 29_000; ms += 100) await passWithHeartbeats(rig, 100);
+    expect(leader.state.log.base.index).toBe(index);
+    for (let ms = 0; ms < 2_000; ms += 100) await passWithHeartbeats(rig, 100);
+    expect([leader.state.role.name, leader.state.log.base.index]).toEqual(["leader", written]);
+  });
+
+  test("give up the previous snapshot if the next backup needs its space", async () => {
+    const { leader, original, write, backUp } = await interrupted();
+    const isKept = () =>
+      original.read(0, 1).then(
+        () => true,
+        () => false,
+      );
+    const begin = leader.storage.snapshots.begin.bind(leader.storage.snapshots);
+    leader.storage.snapshots.begin = async (...at) => {
+      fillDisk(leader, (await isKept()) ? 0 : Number.POSITIVE_INFINITY);
+      return begin(...at);
+    };
+    const written = await write("third");
+    expect((await backUp(leader)).meta.last.index).toBe(written);
+  });
 
   test("do not delay a compaction that cannot wait", async () => {
     const { rig, leader, joiner, written, catchUp } = await interrupted();
