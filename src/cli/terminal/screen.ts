@@ -84,6 +84,11 @@ export class Screen {
   /** Removes the block and the input line, and shows the cursor. */
   erase(): void {
     if (this.#drawn.length > 0 || this.#inputLine !== null) this.#output.write(this.#toTop() + CLEAR_SCREEN_REST);
+    this.forget();
+  }
+
+  /** Leaves what was drawn on the screen, and shows the cursor. The next block is drawn where the cursor is then. */
+  forget(): void {
     this.#drawn = [];
     this.#text = "";
     this.#inputLine = null;

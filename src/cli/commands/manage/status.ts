@@ -102,7 +102,7 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
   const stops = new StopSignals(environment, () => signalled.abort());
   run.stdout.whenBroken(() => stops.requestStop());
   const mayDraw = (): boolean => run.stdout.isTTY && !run.json && !environment.isInBackground();
-  let screen: Screen | null = null;
+  const screen = new Screen(run.stdout, false);
   const stopped = stops.stop.then(() => null);
   let last: Round | null = null;
   let cancel = (): void => undefined;
@@ -116,9 +116,11 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
       run.emitJson(...round.json);
       const lines = [formatTime(environment.wallMs()), ...round.lines];
       const { columns, rows } = terminalSize(run.stdout);
-      screen = mayDraw() ? (screen ?? new Screen(run.stdout, false)) : null;
-      if (screen !== null) screen.draw(lines.slice(0, rows - 1).map((line) => clipSpans([span(line)], columns - 1)));
-      else if (round.essence !== last?.essence) run.print(`${lines.join("\n")}\n`);
+      if (mayDraw()) screen.draw(lines.slice(0, rows - 1).map((line) => clipSpans([span(line)], columns - 1)));
+      else {
+        screen.forget();
+        if (round.essence !== last?.essence) run.print(`${lines.join("\n")}\n`);
+      }
       last = round;
       await run.stdout.waitForReader(signalled.signal);
       if ((await Promise.race([due, stopped])) === null) break;
@@ -126,10 +128,10 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
   } finally {
     cancel();
     stops.close();
-    if (!mayDraw()) screen = null;
-    screen?.erase();
+    if (mayDraw()) screen.erase();
+    else screen.forget();
   }
-  if (screen !== null && last !== null) run.print(last.lines.join("\n"));
+  if (mayDraw() && last !== null) run.print(last.lines.join("\n"));
   return last?.exitCode ?? 130;
 }
 

@@ -167,7 +167,7 @@ test("a watch in the background of a terminal prints plain lines, and redraws af
   expect([await exitCode, fake.timersArmed]).toEqual([0, 0]);
 });
 
-test("a watch that is sent to the background erases nothing, because the shell has written below its table", async () => {
+test("a watch that is sent to the background shows the cursor, and erases nothing of what the shell has written", async () => {
   const options = { args: ["--watch"], terminal: { columns: 100, rows: 30 } };
   const { fake, exitCode } = start(options, healthyAt(10), healthyAt(11));
   await fake.settle();
@@ -177,5 +177,5 @@ test("a watch that is sent to the background erases nothing, because the shell h
   await fake.advance(1000);
   fake.signal("SIGINT");
   await exitCode;
-  expect(fake.stdout.text).not.toContain("\x1b");
+  expect(fake.stdout.text).toBe("\x1b[?25h");
 });
