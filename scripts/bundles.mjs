@@ -60,15 +60,18 @@ const lazyStringWidth = {
 
 /**
  * Comlink draws the ids of its calls from `Math.random`, and `nats` a part of its ids. A test that pins that function
- * would make the ids equal, so both get a source that tests leave alone.
+ * would make the ids equal, so both get a source that tests leave alone. Each file loads that source at its start,
+ * because Comlink also draws an id during garbage collection, when Jest may no longer allow a `require`.
  */
 const ownRandomness = {
   name: "own-randomness",
   setup(bundler) {
-    const random = '(require("node:crypto").randomInt(2 ** 47) / 2 ** 47)';
-    bundler.onLoad({ filter: /[\\/]node_modules[\\/](comlink|nats)[\\/].*\.js$/ }, ({ path }) => ({
-      contents: readFileSync(path, "utf8").replaceAll("Math.random()", random),
-    }));
+    const load = 'const __randomInt = require("node:crypto").randomInt;';
+    bundler.onLoad({ filter: /[\\/]node_modules[\\/](comlink|nats)[\\/].*\.js$/ }, ({ path }) => {
+      const source = readFileSync(path, "utf8");
+      if (!source.includes("Math.random()")) return undefined;
+      return { contents: load + source.replaceAll("Math.random()", "(__randomInt(2 ** 47) / 2 ** 47)") };
+    });
   },
 };
 

@@ -57,3 +57,28 @@ test("with Math.random pinned, overlapping calls to a node get their own answers
   const output = execFileSync(process.execPath, ["--enable-source-maps", "--eval", program], options);
   expect(JSON.parse(output)).toEqual({ values: ["1", "2"], dependencies: [] });
 }, 60_000);
+
+// Jest fails a run in which `require` is called after a test file has ended, and Comlink releases its proxies that late.
+test("the garbage collection of a closed cluster loads no module", () => {
+  const program = `(async () => {
+    const { setImmediate } = require("node:timers/promises");
+    const loaded = [];
+    let isCollected = false;
+    const registry = new FinalizationRegistry(() => (isCollected = true));
+    await (async () => {
+      const { startCluster } = await import("./dist/lab.js");
+      const cluster = await startCluster({ size: 1, logLevel: "silent" });
+      registry.register(cluster.node("n1"));
+      await cluster.close();
+    })();
+    require("node:module").prototype.require = (name) => void loaded.push(name);
+    // Each turn of the event loop runs the callbacks of only some registries, so further turns follow the collection.
+    for (let turnsLeft = 20; turnsLeft > 0; turnsLeft -= isCollected ? 1 : 0) {
+      gc();
+      await setImmediate();
+    }
+    console.log(JSON.stringify(loaded));
+  })()`;
+  const options = { encoding: "utf8", timeout: 50_000 } as const;
+  expect(JSON.parse(execFileSync(process.execPath, ["--expose-gc", "--eval", program], options))).toEqual([]);
+}, 60_000);
