@@ -1,5 +1,5 @@
 /** Two processes run under the id n1, and the operator's requests must reach only the member. */
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { noLog } from "../../../../src/lib/nats/log.ts";
 import { Operator } from "../../../../src/lib/operations/manage/operator.ts";
@@ -8,6 +8,7 @@ import { OperatorChannel } from "../../../../src/lib/operations/operator/channel
 import { listenToOperator } from "../../../../src/lib/operations/operator/listener.ts";
 import { encodeStatus } from "../../../../src/lib/operations/operator/node-status.ts";
 import { realClock } from "../../../../src/lib/platform/real-clock.ts";
+import { useFakeHostTime } from "../../../support/fake-timers.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
 import { statusOf } from "./statuses.ts";
 
@@ -29,7 +30,7 @@ function current(nats, status, answer, link = nats.connect()) {
   return named;
 }
 
-/** Answers as version 0.10 does: to every request for its id, and without a mark. */
+/** Answers as version 0.10 does: to every request for its id, and without the leading "@". */
 function released(nats, status, answer) {
   const link = nats.connect();
   link.subscribe("graft.graft.operator.status", ({ reply }) => link.publish(reply, encodeStatus(status)));
@@ -44,13 +45,13 @@ const STRANGER = statusOf("n1", { incarnation: "old", role: "follower" });
 const later = (text) => () => new Promise((resolve) => setTimeout(resolve, 20, text));
 
 const MIXES = [
-  ["this version", "this version", current, current],
-  ["this version", "0.10", current, released],
-  ["0.10", "this version", released, current],
+  ["this release", "this release", current, current],
+  ["this release", "release 0.10", current, released],
+  ["release 0.10", "this release", released, current],
 ];
 
 test.each(MIXES)(
-  "a change that a leader of %s has made succeeds at the first attempt, beside a stranger of %s that would refuse it",
+  "an operator's change succeeds at the first attempt if the leader runs %s, although an old process with its id runs %s and would refuse it",
   async (_member, _stranger, startMember, startStranger) => {
     const nats = new MemoryNats(realClock);
     let changes = 0;
@@ -67,7 +68,7 @@ test.each(MIXES)(
 );
 
 test.each(MIXES)(
-  "the answer of a member of %s is taken, although a stranger of %s would answer sooner",
+  "the operator takes the answer of a member that runs %s, although an old process with its id runs %s and would answer sooner",
   async (_member, _stranger, startMember, startStranger) => {
     const nats = new MemoryNats(realClock);
     startStranger(nats, STRANGER, async () => "stranger");
@@ -78,7 +79,7 @@ test.each(MIXES)(
   },
 );
 
-test("a request of an earlier release, which names no incarnation, gets an answer without a mark", async () => {
+test("a request from an operator of an earlier release names no incarnation, and its answer has no leading @", async () => {
   const nats = new MemoryNats(realClock);
   current(nats, statusOf("n1"), async () => "{}");
   const link = nats.connect();
@@ -88,16 +89,19 @@ test("a request of an earlier release, which names no incarnation, gets an answe
 });
 
 test("an idle operator's next change succeeds at its first attempt, after the leader was replaced under its id", async () => {
+  useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "performance"] });
   const nats = new MemoryNats(realClock);
   const link = nats.connect();
   current(nats, statusOf("n1"), async () => "{}", link);
-  // The timeout leaves no time for a second attempt.
-  const operator = new Operator(new OperatorChannel(nats.connect(), "graft"), 1_000);
+  // Time stands still during the calls, so an attempt that gets no answer would never end.
+  const operator = new Operator(new OperatorChannel(nats.connect(), "graft"), PATIENCE_MS);
   onTestFinished(() => operator.close());
   await operator.evict({ namespace: "default", leaseId: "first" });
   await link.close();
   // A replacement takes at least a second, because the leader first waits for the silent member.
-  await new Promise((resolve) => setTimeout(resolve, 1_000));
-  current(nats, statusOf("n1", { incarnation: "new" }), async () => "{}");
+  await vi.advanceTimersByTimeAsync(1_000);
+  const replacement = vi.fn(async () => "{}");
+  current(nats, statusOf("n1", { incarnation: "new" }), replacement);
   await operator.evict({ namespace: "default", leaseId: "second" });
+  expect(replacement).toHaveBeenCalledOnce();
 });
