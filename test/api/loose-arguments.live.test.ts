@@ -13,7 +13,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.close());
 
-test("a string given to list or listKeys is the prefix", async () => {
+test("list and listKeys accept a plain string as the key prefix", async () => {
   const { nats } = await cluster.access();
   const { client, close } = await connectKv({ ...nats, name: "test", cluster: cluster.name, callTimeoutMs: 20_000 });
   onTestFinished(close);
@@ -31,25 +31,25 @@ test.each([
   [{}, "linearizable"],
   ["stale", "stale"],
   [{ consistency: "stale" }, "stale"],
-])("get with the consistency %j reads %s", async (given, consistency) => {
+])("get, given %j as its consistency argument, makes a %s read", async (given, consistency) => {
   const rejectWithConsistency = (_: Uint8Array, requested?: string) => Promise.reject(requested);
   const client = new KvClient({ execute: rejectWithConsistency, query: rejectWithConsistency });
   await expect(client.get("key", untyped(given))).rejects.toBe(consistency);
 });
 
-test("slow accepts forMs inside its first argument too", async () => {
+test("a node's slow() fault accepts the option forMs inside its first argument", async () => {
   onTestFinished(() => cluster.heal());
   await cluster.node("n1").slow({ busyMs: 1, forMs: "2h" });
   expect(cluster.faults.map(({ fault }) => fault)).toMatchObject([{ busyMs: 1, forMs: 7_200_000 }]);
 });
 
-test("a refused call of clock changes nothing", async () => {
+test("a node's clock() fault injects nothing if one of its options is invalid", async () => {
   const changing = cluster.node("n1").clock({ rate: 1.001, jumpMs: Number.NaN });
   await expect(changing).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option: "jumpMs" } });
   expect(cluster.faults).toEqual([]);
 });
 
-test("chaos takes numbers as strings and a duration as a text, and limits its clients", async () => {
+test("runChaos accepts numbers and a duration that are given as strings, and refuses too many clients", async () => {
   const given = { level: "gentle", seed: "7", clients: "2", durationMs: "3s" };
   expect(checkChaosOptions(untyped(given))).toEqual({ level: "gentle", seed: 7, clients: 2, durationMs: 3000 });
   await expect(runChaos(cluster, { level: "gentle", clients: 1001 })).rejects.toMatchObject({
@@ -57,7 +57,7 @@ test("chaos takes numbers as strings and a duration as a text, and limits its cl
   });
 });
 
-test("a node of protocol graft takes timeouts from environment variables, and tls: false", async () => {
+test("startNode with protocol graft accepts timeouts as strings, as they come from environment variables, and tls: false", async () => {
   const { nats } = await cluster.access();
   const node = await startNode({
     protocol: "graft",
@@ -74,16 +74,19 @@ test.each([
   ["5000", 'got "5000",'],
   [5, "got 5,"],
   ["5s", "got 5s,"],
-])("the error for the ttlMs %j puts quotes around a string that looks like a number", async (ttlMs, text) => {
-  await expect(cluster.connect({ ttlMs: untyped(ttlMs) })).rejects.toMatchObject({
-    message: expect.stringContaining(text),
-    values: { value: ttlMs },
-  });
-});
+])(
+  "the error message for the invalid ttlMs %j quotes the value only if it is a string that looks like a number",
+  async (ttlMs, text) => {
+    await expect(cluster.connect({ ttlMs: untyped(ttlMs) })).rejects.toMatchObject({
+      message: expect.stringContaining(text),
+      values: { value: ttlMs },
+    });
+  },
+);
 
 test.each([
   ["3", 'got "3",'],
   [0, "got 0,"],
-])("the error for the size %j puts quotes around the value only if it is a string", async (size, text) => {
+])("the error message for the invalid cluster size %j quotes the value only if it is a string", async (size, text) => {
   await expect(startCluster({ size: untyped(size) })).rejects.toThrow(text);
 });

@@ -30,38 +30,44 @@ export interface Parameter {
   readonly variants: readonly Variant[];
 }
 
-/** A parameter that refuses every sample but those listed. The listed ones are not tried. */
+/**
+ * Describes a parameter that must refuse every value in SAMPLES, except those named in `fitting`, which are not tried.
+ */
 export function only(valid: unknown, ...fitting: Sample[]): Parameter {
   const wrong = Object.entries(SAMPLES).filter(([label]) => !fitting.some((name) => name === label));
   return { valid, variants: wrong.map(([label, value]) => ({ label, value, mustFail: true })) };
 }
 
-/** The listed samples may get an answer instead of a GraftError. */
+/** Relaxes a parameter: a call with one of the named sample values may succeed instead of failing with a GraftError. */
 export const tolerating = ({ valid, variants }: Parameter, ...samples: Sample[]): Parameter => ({
   valid,
   variants: variants.map((one) => (samples.some((name) => name === one.label) ? { ...one, mustFail: false } : one)),
 });
 
-/** The listed samples are not tried. */
+/** Returns the parameter without the named sample values, so that no call is made with them. */
 export const skipping = ({ valid, variants }: Parameter, ...samples: Sample[]): Parameter => ({
   valid,
   variants: variants.filter(({ label }) => !samples.some((name) => name === label)),
 });
 
-/** `undefined` is valid, and `null` may mean the same. */
+/** Makes a parameter optional: `undefined` is valid, and `null` may be either accepted or refused. */
 export const optional = (parameter: Parameter): Parameter => tolerating(skipping(parameter, "undefined"), "null");
 
-/** Any value may get an answer. */
+/** Describes a parameter that may accept any of the sample values. */
 export const anything = (valid?: unknown): Parameter => tolerating(only(valid), ...(Object.keys(SAMPLES) as Sample[]));
 
-/** No other string is tried, so no call can reach an address or a path that the test did not choose. */
+/**
+ * Describes a string parameter. Only the string `valid` is passed, so no call can reach an address or a path that the
+ * test did not choose.
+ */
 export const text = (valid?: string): Parameter => only(valid, "string");
 export const number = (valid?: number): Parameter => only(valid, "number");
 export const flag = (valid?: boolean): Parameter => only(valid, "boolean");
 export const callback = (valid?: () => unknown): Parameter => only(valid, "function");
 
 /**
- * An object whose fields are tried one at a time. An object without them is tried too, unless all fields are optional.
+ * Describes an object parameter, whose fields get wrong values one at a time. If a field is required, an object that
+ * lacks all the fields is tried too.
  */
 export function record(fields: Readonly<Record<string, Parameter>>): Parameter {
   const entries = Object.entries(fields);
@@ -76,7 +82,7 @@ export function record(fields: Readonly<Record<string, Parameter>>): Parameter {
   return { valid, variants: [...whole.variants, ...inner] };
 }
 
-/** The parameter is left out while other parameters are tried. */
+/** Makes a parameter optional, and leaves it `undefined` in the calls that pass a wrong value for another parameter. */
 export const absent = (parameter: Parameter): Parameter => ({ ...optional(parameter), valid: undefined });
 
 export interface Call {

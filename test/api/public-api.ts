@@ -16,9 +16,9 @@ import {
   tolerating,
 } from "./parameters.ts";
 
-/** What the valid arguments refer to. */
+/** The running cluster, clients and addresses from which the valid arguments are made. */
 export interface Environment {
-  /** A running cluster of one node, in which a fault that would stop the node is refused for the sake of the quorum. */
+  /** A running cluster of one node. It refuses any fault that would stop the node, because the quorum would be lost. */
   readonly cluster: Cluster;
   readonly commands: CommandClient;
   /** The address of that cluster's broker. */
@@ -60,7 +60,7 @@ const timing = absent(
 
 const natsFields = (servers: string): Record<string, Parameter> => ({
   servers: text(servers),
-  // The NATS client calls a credential that is a function.
+  // The NATS client accepts a function as a credential and calls it, so a function need not be refused.
   user: tolerating(absent(text()), "function"),
   token: tolerating(absent(text()), "function"),
   nkeyFile: absent(text()),
@@ -83,7 +83,7 @@ const clientOptions = ({ servers, cluster }: Environment): Parameter[] => [
 const operatorOptions = ({ servers, cluster }: Environment): Parameter[] => [
   record({
     ...natsFields(servers),
-    // Without servers, the call would connect to the default address.
+    // `undefined` and `null` are not tried, because the call would then connect to the default NATS address.
     servers: skipping(text(servers), "undefined", "null"),
     cluster: text(cluster.name),
     callTimeoutMs: absent(number()),
@@ -99,13 +99,16 @@ const coordinationFields = {
   signal,
 };
 
-/** The coordination client refuses fields that it does not know. */
+/** Describes an options object that must also refuse unknown fields, as the client that `connect` returns does. */
 const strict = (fields: Record<string, Parameter>): Parameter => {
   const { valid, variants } = record(fields);
   return { valid, variants: [...variants, { label: "an unknown field", value: { unknown: 1 }, mustFail: true }] };
 };
 
-/** Nothing releases an acquired lock here, so no call waits for one, and neither does `close`. */
+/**
+ * The options of a lock request. The test never releases a lock, so `ifAvailable` keeps requests from waiting, and
+ * `drainMs: 0` keeps `close` from waiting.
+ */
 const lockOptions = strict({
   signal,
   ifAvailable: optional(flag(true)),
@@ -114,7 +117,10 @@ const lockOptions = strict({
   drainMs: skipping(number(0), "undefined", "null"),
 });
 
-/** Version 0.1 starts with these values in place of an object, so they cause a warning instead of an error. */
+/**
+ * Lets an object parameter accept values that are not objects. Release 0.1.0 started with such values, so for
+ * compatibility they cause a warning instead of an error.
+ */
 const warnedOf = (parameter: Parameter): Parameter =>
   tolerating(parameter, "boolean", "number", "NaN", "string", "array", "function", "symbol");
 
@@ -130,7 +136,9 @@ const raftFields = {
   onLog: handler,
 };
 
-/** A name in parentheses tells several rows of one function apart. */
+/**
+ * The exported functions and their parameters. If a function has several rows, a note in parentheses tells them apart.
+ */
 const FUNCTIONS: Methods = {
   GraftError: [anything("TIMED_OUT"), anything("late"), anything({}), anything()],
   isGraftError: [anything()],
@@ -352,7 +360,7 @@ const NODE: Methods = {
   report: [],
   stateHash: [],
   lead: [work, absent(record({ signal }))],
-  // The signal is aborted, so that a call that is accepted returns.
+  // The valid signal is already aborted, so that an accepted call of `run` returns at once.
   run: [work, skipping(record({ signal: only(ABORTED, "undefined", "null") }), "undefined", "null")],
   transferLeadership: [absent(nodeId)],
   changeMembers: [change, absent(number())],
@@ -370,7 +378,10 @@ const RAFT_NODE: Methods = {
   off,
 };
 
-/** The rows run in this order, so those that stop something come last. */
+/**
+ * The table of all public functions and methods. The tests call them in this order, so those that stop a node or a
+ * client come last.
+ */
 export const PUBLIC_API = {
   exports: FUNCTIONS,
   KvClient: KV_CLIENT,

@@ -1,4 +1,4 @@
-/** A wait that times out names its cluster and the last thing that blocked it. */
+/** When a call times out, its error names the cluster and what the call was last waiting for. */
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.close());
 
-test("connect rejects with the reason of its signal, which says that NATS could not be reached", async () => {
+test("connect that times out rejects with its signal's reason, and adds to the message that NATS could not be reached", async () => {
   const { signal, reason, expire } = timeout();
   let attempts = 0;
   const server = createServer((socket) => {
@@ -51,7 +51,7 @@ test("a startNode that times out says how many nodes it has seen", async () => {
   );
 });
 
-test("a lead that times out names the node's role, but a timeout inside the work is passed on unchanged", async () => {
+test("node.lead() names the node's role when it times out, but passes on a timeout from inside its callback unchanged", async () => {
   const options = { id: "n1", cluster: { name: "single", size: 1 }, nats: { servers }, dataDir: await testFolder() };
   const node = await startNode({ ...options, thread: "same" });
   onTestFinished(() => node.close());
@@ -75,7 +75,7 @@ test("a backup that times out names the node that it was copying from", async ()
   );
 });
 
-test("a members client that finds no leader names the cluster", async () => {
+test("a client from connectMembers that finds no leader names the cluster in its error", async () => {
   const { client, close } = await connectMembers({ cluster: "biling", servers, name: "test", callTimeoutMs: 200 });
   onTestFinished(close);
   await expect(client.list()).rejects.toMatchObject({
@@ -85,7 +85,7 @@ test("a members client that finds no leader names the cluster", async () => {
   });
 });
 
-test("waitForLeader names the cluster and says that its nodes are down", async () => {
+test("waitForLeader that times out names the cluster and the node that is down", async () => {
   await cluster.node("n1").stop();
   await expect(cluster.waitForLeader({ timeoutMs: 1 })).rejects.toThrow(
     /: n1 is down; active faults: none \(cluster billing\)/,

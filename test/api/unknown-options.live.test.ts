@@ -1,5 +1,6 @@
 /**
- * No public call drops an option silently. It is refused if the result depends on it, and otherwise named in a warning.
+ * No public function ignores an unknown option silently. The option is refused if ignoring it would change the result,
+ * and is otherwise named in a warning.
  */
 import { join } from "node:path";
 import { connect as connectNats } from "nats";
@@ -74,7 +75,7 @@ test.each<[string, () => Promise<unknown>]>([
       await closed(graft.connect({ cluster: cluster.name, connection, token: "x" })).finally(() => connection.close());
     },
   ],
-])("the option %s is ignored with one warning", async (option, action) => {
+])("a call with the unsupported option %s ignores that option, and emits one warning", async (option, action) => {
   expect(await warningsOf(action)).toEqual([option]);
 });
 
@@ -98,7 +99,7 @@ test.each<[string, (options: object) => Promise<unknown>]>([
   expect(warnings).toEqual([`timeout of ${name}`, `timeoutMs of ${name}`, `callTimeoutMs of ${name}`]);
 });
 
-test("other options still apply beside an ignored timeout, also for JSON values", async () => {
+test("a kv call that ignores an unsupported timeout option still applies its other options, also through kv.json()", async () => {
   const json = client.kv.json("json/", ANY);
   await warningsOf(async () => {
     await call(json, "put", "a", 1, { ttlMs: 600_000, timeoutMs: 1 });
@@ -117,11 +118,11 @@ test.each<[string, () => Promise<unknown>]>([
   ["a consistency for put", () => call(client.kv, "put", "a", "x", { consistency: "stale" })],
   ["a revision for get", () => call(client.kv, "get", "a", { revision: 1, timeoutMs: 1 })],
   ["a timeout for a lock", () => call(client.locks, "request", "a", { timeoutMs: 1 }, () => {})],
-])("%s is refused", async (_, action) => {
+])("a client call fails with INVALID_OPTION if it is given %s", async (_, action) => {
   await warningsOf(() => expect(action()).rejects.toMatchObject({ code: "INVALID_OPTION" }));
 });
 
-test("a call that is repeated warns only once, and options that are known or undefined do not warn", async () => {
+test("an unsupported option causes one warning however often the call is repeated, and a known or undefined option causes none", async () => {
   const warnings = await warningsOf(async () => {
     for (let times = 0; times < 3; times++) await call(client.kv, "delete", "a", { timeoutMs: 5, other: undefined });
     await cluster.node("n1").disk("slow", { ms: 1, forMs: 1 });
@@ -144,11 +145,11 @@ test.each<[string, string, () => Promise<unknown>]>([
     "ephemeral",
     () => call(unconnected(), "compareAndSet", "a", { type: "absent" }, "x", { ephemeral: true }),
   ],
-])("%s refuses the option %s, without which the result would differ", async (_, value, action) => {
+])("%s refuses the unknown option %s, because ignoring it would change the result", async (_, value, action) => {
   await expect(action()).rejects.toMatchObject({ code: "INVALID_OPTION", values: { value } });
 });
 
-test("a node refuses a misspelt leave, and keeps running", async () => {
+test("node.close() refuses a misspelling of the option leave, and the node keeps running", async () => {
   const node = (await call(graft, "startNode", await nodeOptions("leaving"))) as graft.RaftNode;
   onTestFinished(() => node.close());
   await expect(call(node, "close", { laeve: true })).rejects.toMatchObject({ values: { value: "laeve" } });

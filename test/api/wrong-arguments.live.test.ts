@@ -18,7 +18,7 @@ import { ANY_JSON, type Environment, NOT_PUBLIC, PUBLIC_API } from "./public-api
 
 type Owner = keyof typeof PUBLIC_API;
 
-/** The codes that blame an argument. */
+/** The error codes that mean that an argument was wrong. */
 const REFUSALS: readonly string[] = ["INVALID_OPTION", "UNKNOWN_NODE"];
 const CONSTRUCTORS = ["GraftError", "KvClient"];
 /** A call that takes this long is taken to hang. */
@@ -46,12 +46,12 @@ beforeEach(async () => {
   const folder = mkdtempSync(join(tmpdir(), "graft-arguments-"));
   opened.unshift({ close: async () => rmSync(folder, { recursive: true, force: true }) });
   const quiet = { logLevel: "silent", record: true } as const;
-  // Only a cluster with a key lets its messages be corrupted.
+  // The cluster gets a key, because the fault that corrupts messages is refused on a cluster without one.
   const clusterKeyFile = join(folder, "cluster.key");
   writeFileSync(clusterKeyFile, "ab".repeat(32), { mode: 0o600 });
   const cluster = await kept(graft.startCluster({ size: 1, clusterKeyFile, ...quiet }));
   const servers = (await cluster.access()).nats.servers.join(",");
-  // A function that falls back on the environment for its servers stays with this test's broker.
+  // A function that reads its servers from NATS_URL must connect to this test's broker.
   vi.stubEnv("NATS_URL", servers);
   const access = { servers, name: "test", cluster: cluster.name };
   const node = (name: string) => ({
@@ -97,7 +97,8 @@ async function closeAll(): Promise<void> {
   for (const each of opened.splice(0)) await within(each.close(), PATIENCE_MS).catch(() => undefined);
 }
 
-// A call that was wrongly accepted may have damaged a node, so the next row gets new ones.
+// A call that was wrongly accepted may have damaged a node, so after a failure the next test gets new nodes and
+// clients.
 afterEach(({ task }) => (task.result?.state === "fail" ? closeAll() : undefined));
 afterAll(closeAll);
 
@@ -150,7 +151,7 @@ async function problemWith(owner: Owner, name: string, { args, expected }: Call)
   }
 }
 
-test("the table has every class that the package exports, as a value or as a type", () => {
+test("the table PUBLIC_API covers every class that the package exports, as a value or as a type", () => {
   const index = SOURCES.find(({ path }) => path === "src/index.ts")?.text ?? "";
   const exported = [...index.matchAll(/\{([^}]*)\} from "\.\/(.*?)"/g)].flatMap(([, names = "", file]) => {
     const text = SOURCES.find(({ path }) => path === `src/${file}`)?.text ?? "";
@@ -167,7 +168,7 @@ describe.each(Object.keys(PUBLIC_API) as Owner[])("%s", (owner) => {
     PUBLIC_API[owner],
   );
 
-  test("has a row for each public method", () => {
+  test("has no public method that is missing from the table PUBLIC_API", () => {
     const internal = NOT_PUBLIC[withoutNote(owner)] ?? [];
     const methods = publicMethodsOf(targets[owner]).filter((name) => !internal.includes(name));
     expect(new Set(rows.map(([row]) => withoutNote(row)))).toEqual(new Set(methods));

@@ -1,10 +1,13 @@
-/** The comparison with releases measures what happens in a story, and marks only what got worse. */
+/**
+ * Tests the tool that compares the current client with earlier releases in simulated situations, and flags the
+ * measurements that got worse.
+ */
 import { expect, test } from "vitest";
 import { graftOver } from "../../src/lib/client/graft.ts";
 import { compare, tableOf } from "./compare.ts";
 import { Ledger } from "./ledger.ts";
 
-test("a table marks fewer completed ticks and more deaths, but neither a gain nor a small difference", () => {
+test("the comparison table flags fewer completed ticks and more crashes as WORSE, but not an improvement or a small difference", () => {
   const table = tableOf([
     { version: "1.0.0", figures: { completed: 100, repeated: 9, deaths: 0, messages: 1000 } },
     { version: "2.0.0", figures: { completed: 100, repeated: 9, deaths: 3, messages: 1000 } },
@@ -16,7 +19,7 @@ test("a table marks fewer completed ticks and more deaths, but neither a gain no
   ]);
 });
 
-test("the ledger distinguishes a tick that was given up from one that was skipped or still runs", () => {
+test("Ledger counts a schedule's tick as given up only if a run of it began and the schedule moved on without a success", () => {
   const ledger = new Ledger(0);
   ledger.beginRun("job", 1000, "a", 1000);
   ledger.beginRun("job", 1000, "b", 1500).isComplete = true;
@@ -34,7 +37,7 @@ test("the ledger distinguishes a tick that was given up from one that was skippe
   });
 });
 
-test("the comparison detects a client whose dead replicas keep their shards longer than today's client", async () => {
+test("the comparison reports the current client as WORSE than a release that reassigns a crashed replica's shards sooner", async () => {
   const releases = [
     { version: "faster", graftOver: (deps) => graftOver({ ...deps, ttlMs: 2000 }) },
     { version: "same", graftOver },

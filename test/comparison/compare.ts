@@ -1,4 +1,7 @@
-/** Plays one story with today's client and with those of releases, and describes the result as a table. */
+/**
+ * Simulates one situation from stories.ts with the current client and with the clients of earlier releases, and formats
+ * the measurements as a table.
+ */
 import { graftOver } from "../../src/lib/client/graft.ts";
 import { MEASURES, mean } from "./ledger.ts";
 import { Service } from "./service.ts";
@@ -8,7 +11,7 @@ export { STORIES };
 
 /** Two versions draw different random numbers, so a relative difference below this value is noise. */
 const TOLERANCE = 0.1;
-/** A count of completed ticks varies far less. */
+/** The tolerance for the number of completed ticks, which varies far less than the other measurements. */
 const TOLERANCE_OF_COMPLETED = 0.01;
 
 const LABEL_WIDTH = 34;
@@ -25,7 +28,7 @@ export async function compare(title: string, releases, seeds: number): Promise<s
   return `${title}\n${tableOf(columns)}`;
 }
 
-/** The last column is today's. */
+/** Formats the measurements as a table with one column for each version. The last column must be the current code. */
 export function tableOf(columns): string {
   const today = columns.at(-1).figures;
   const row = (label, cells) =>

@@ -1,8 +1,11 @@
-/** Records what the users of a service would feel, and sums it up. All times are true wall-clock times. */
+/**
+ * Records and sums up how well a simulated service runs its schedules and shards. All times are true wall-clock times,
+ * without any replica's clock skew.
+ */
 
 /**
- * The measures, in the order of the report. `slack` is a difference that does not matter however small the figures are,
- * and a higher figure is worse unless `moreIsBetter`.
+ * The quantities that are measured, in the order of the report. A difference of at most `slack` is always ignored. A
+ * higher value is worse, unless `moreIsBetter` is set.
  */
 export const MEASURES = {
   completed: { label: "ticks completed", slack: 0.5, moreIsBetter: true },
@@ -17,7 +20,10 @@ export const MEASURES = {
   messages: { label: "messages from the replicas", slack: 50 },
 };
 
-/** With fewer ticks, the shares of the hosts are a matter of luck. */
+/**
+ * The fewest ticks for which the busiest host's share of the runs is reported. With fewer, that share is a matter of
+ * luck.
+ */
 const TICKS_FOR_SHARE_MIN = 30;
 
 export const mean = (values: number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
@@ -49,9 +55,9 @@ export class Ledger {
   }
 
   /**
-   * Counts the ticks of a job at the end of the story. A tick was given up if it was begun, and the schedule has moved
-   * past it to `nextMs` without a success. A tick is late until the job begins it or a later tick, so a job that
-   * stands still counts too.
+   * Counts the ticks (due times) of a job when the simulation ends. A tick was given up if a run of it began, and the
+   * schedule has moved past it to `nextMs` without a success. A tick is late until the job begins it or a later tick,
+   * so a job that is stuck counts as late too.
    */
   endJob(job: string, ticks: number[], nextMs: number, endMs: number) {
     const ofJob = this.#runs.filter((run) => run.job === job);
@@ -65,7 +71,7 @@ export class Ledger {
     }
   }
 
-  /** Leaves out the measures of schedules or of shards if the story has none. */
+  /** Returns the measurements. Those of schedules or of shards are left out if the simulated service ran none. */
   measures() {
     const ofSchedules = this.#lateMs.length > 0 && {
       ...this.#ticks,

@@ -12,7 +12,7 @@ const SAMPLE_MS = 100;
 const STORY_MS_MAX = 3_600_000;
 const SILENT = { debug() {}, info() {}, warn() {}, error() {} };
 
-/** Each story begins at midnight, so a job with these times has one tick, after 10 s. */
+/** A daily schedule that is due once, 10 s into the simulation, because each simulation begins at midnight. */
 export const DAILY = { cron: "10 0 0 * * *" };
 const BEGINS_MS = Date.parse("2030-01-01T00:00:00Z");
 
@@ -74,7 +74,7 @@ class Replica extends SimulatedProcess {
 
   #end() {
     this.kill();
-    // The rest of the current event still runs, and must send nothing.
+    // Close the NATS link too: the callback that is running continues after the kill, and must not send anything.
     void this.link.close();
   }
 
@@ -120,7 +120,7 @@ export class Service {
     return this.#replicas.filter(({ isAlive }) => isAlive);
   }
 
-  /** Returns the measures of the story. */
+  /** Runs `story`, which simulates one situation on this service, and returns the measurements. */
   async play(story: (service: Service) => Promise<void>) {
     const { environment } = this;
     await environment.form();
@@ -147,7 +147,9 @@ export class Service {
     return Array.from({ length: count }, () => this.start(program));
   }
 
-  /** Starts a successor for each replica, and closes the replica `stepMs` later. */
+  /**
+   * Performs a rolling deployment: starts a replacement for each replica, and closes the old replica `stepMs` later.
+   */
   async deploy(replicas: readonly Replica[], stepMs: number) {
     for (const old of replicas) {
       this.start(old.program);
@@ -167,12 +169,12 @@ export class Service {
     return new Promise((resolve) => this.environment.loop.after(ms, resolve));
   }
 
-  /** Waits until this many seconds have passed since the story began. */
+  /** Waits until this many seconds have passed since the simulation began. */
   untilSecond(second: number) {
     return this.sleep(BEGINS_MS + 1000 * second - this.wallMs);
   }
 
-  /** Leaves all that has happened so far out of the measures. */
+  /** Discards the measurements that were taken so far. */
   measureFromNow() {
     this.ledger = new Ledger(this.wallMs);
   }
@@ -195,7 +197,7 @@ export class Service {
   }
 }
 
-/** Returns the times of a job's ticks since the story began. */
+/** Returns the times at which a job was due since the simulation began. */
 function ticksOf({ everyMs }, untilMs: number): number[] {
   if (everyMs === undefined) return [BEGINS_MS + 10_000];
   return Array.from({ length: Math.floor((untilMs - BEGINS_MS) / everyMs) }, (_, at) => BEGINS_MS + (at + 1) * everyMs);

@@ -1,6 +1,6 @@
 /**
- * Ordinary situations in the life of a service with schedules and shards. A story asserts nothing, because
- * only its measures count.
+ * Each story simulates one ordinary situation, such as a crash, in a service with schedules and shards. A story asserts
+ * nothing: its measurements are compared between releases.
  */
 import { DAILY, type Job, type Service } from "./service.ts";
 
@@ -13,7 +13,10 @@ const jobsOf = (count: number, options: object, work: Job["work"]): Job[] =>
 
 const MIXED_PROGRAM = { jobs: jobsOf(12, { everyMs: 5000 }, takes(300)), shards: 30 };
 
-/** Three replicas run the mixed program for a minute, which begins with `disturb`. */
+/**
+ * Returns a story in which three replicas run both schedules and shards. After a warm-up it calls `disturb`, and
+ * measures for a minute.
+ */
 const inMixedService = (disturb) => async (service: Service) => {
   const replicas = service.startMany(3, MIXED_PROGRAM);
   await service.untilSecond(65.1);

@@ -1,6 +1,6 @@
 /**
- * A connection that the application lends behaves the same whichever NATS client made it. This file
- * also checks their types.
+ * An application can pass its own NATS connection to a node or a client. Connections of `nats` 2 and of
+ * `@nats-io/transport-node` 3 must behave the same, and the types of both must be accepted.
  */
 import { once } from "node:events";
 import { connect as connect3 } from "@nats-io/transport-node";
@@ -36,7 +36,7 @@ async function startOver(connection: Connection) {
 describe.each([
   ["nats 2", connect2],
   ["@nats-io/transport-node 3", connect3],
-])("a connection of %s", (_, connect) => {
+])("the application's own connection, made with %s", (_, connect) => {
   const open = (servers: string, more: object = {}): Promise<Connection> =>
     closedLater<Connection>(connect({ servers, reconnectTimeWait: 10, maxReconnectAttempts: -1, ...more }));
 
@@ -58,7 +58,7 @@ describe.each([
     await expect(startOver(connection)).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
   });
 
-  test("ends a client's election, observer, watch and lock request with NATS_CLOSED when it is closed", async () => {
+  test("makes a client's pending election, observer, watch and lock request fail with NATS_CLOSED when it is closed", async () => {
     const { url } = await closedLater(startBroker());
     await startOver(await open(url));
     const connection = await open(url);
@@ -71,7 +71,7 @@ describe.each([
     await new Promise<void>((held) => calls.push(graft.election("e").run(holdUntilLost(held))));
     await new Promise<void>((held) => graft.locks.request("a", holdUntilLost(held)).catch(ignore));
     calls.push(graft.locks.request("a", ignore));
-    // Commands are answered in order, so the request is queued after this.
+    // Commands are answered in order, so once this put returns, the second lock request is waiting in the lock's queue.
     await graft.kv.put("a", "0");
     for (const iterator of [graft.kv.watch(), graft.election("e").observe()]) {
       await iterator.next();
@@ -83,7 +83,7 @@ describe.each([
     await expect(graft.kv.put("a", "1")).rejects.toMatchObject({ code: "NATS_CLOSED" });
   });
 
-  test("keeps no listener of a link that has been closed", async () => {
+  test("is left with no status listeners after the NatsLinks that wrapped it are closed", async () => {
     const connection = await open((await closedLater(startBroker())).url);
     const internals = connection as unknown as { listeners?: unknown[]; protocol: { listeners: unknown[] } };
     const { listeners = internals.protocol.listeners } = internals;
@@ -106,14 +106,14 @@ describe.each([
     await connection.flush();
   });
 
-  test("is refused with noEcho, and if it was not awaited", async () => {
+  test("is refused by startNode if it has the option noEcho, or if its promise is passed without await", async () => {
     const { url } = await closedLater(startBroker());
     const opening = open(url, { noEcho: true });
     await expect(startOver(opening as never)).rejects.toMatchObject({ values: { option: "nats.connection" } });
     await expect(startOver(await opening)).rejects.toMatchObject({ values: { option: "noEcho" } });
   });
 
-  test("is down while it reconnects, and gets the status 503 in an inbox under its prefix afterwards", async () => {
+  test("refuses to publish while it reconnects, and afterwards receives 'no responders' replies under its inbox prefix", async () => {
     const line = await closedLater(FaultyProxy.start((await closedLater(startBroker())).port));
     const { link, next } = await linkOver(line.url, { inboxPrefix: "_INBOX_app" });
     const inbox = link.newInbox();
@@ -142,7 +142,7 @@ describe.each([
     test.each([
       ["publish", "Publish"],
       ["subscribe", "Subscription"],
-    ])("a node that may not %s does not start", async (operation, word) => {
+    ])("a node fails to start with NATS_REFUSED if it lacks the permission to %s", async (operation, word) => {
       const connection = await open(await permitting(`${operation}: { deny: ["graft.zy.from.>"] }`));
       await expect(startOver(connection)).rejects.toMatchObject({
         code: "NATS_REFUSED",
@@ -150,7 +150,7 @@ describe.each([
       });
     });
 
-    test("a node answers its own program although it may not subscribe to _INBOX.>", async () => {
+    test("node.propose() works although the connection may not subscribe to _INBOX.>", async () => {
       const url = await permitting('subscribe: { deny: ["_INBOX.>"] }');
       const node = await startOver(await open(url, { inboxPrefix: "_INBOX_app" }));
       await node.propose(encodeCommand({ type: "put", key: "a", value: NOTHING }));

@@ -146,7 +146,7 @@ for (const kind of SERVER_KINDS) {
     });
     afterAll(() => server.close());
 
-    test("in random conversations each message reaches exactly its subscribers, once", async () => {
+    test("when several clients subscribe and publish at random, each message reaches exactly its subscribers, once", async () => {
       const random = randomOf(SEED);
       const watcher = await RawClient.connect(server.port);
       await watcher.exchange(`${CONNECT}SUB graft.disconnect 1\r\n`);

@@ -1,4 +1,7 @@
-/** Real servers in lame duck mode. Their grace period is longer than a test may take, so nobody is thrown out. */
+/**
+ * Tests against real servers in lame duck mode. The grace period is longer than a test may take, so the server itself
+ * disconnects no client.
+ */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type NatsServer, startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { connectNats } from "../../src/lib/nats/connection.ts";

@@ -36,7 +36,7 @@ for (const kind of SERVER_KINDS) {
   describe.skipIf(kind.missing)(kind.name, () => {
     const start = async (limits: ServerLimits = {}): Promise<TestServer> => kept(await kind.start(0, limits));
 
-    test("a message of INFO's max_payload is delivered, and one byte more closes the connection", async () => {
+    test("a message of exactly max_payload bytes is delivered, and one that is a byte larger closes the connection", async () => {
       const server = await start({ payloadBytesMax: 1000, pendingBytesMax: 64 * MIB });
       const client = await RawClient.connect(server.port);
       const greedy = await RawClient.connect(server.port);
@@ -135,7 +135,7 @@ for (const kind of SERVER_KINDS) {
       ["a wrong password", { user: "me", pass: "wrong" }],
       ["an unknown user", { user: "you", pass: "right" }],
       ["no credentials", {}],
-    ])("%s is refused with Authorization Violation, and the connection is closed", async (_, input) => {
+    ])("a client with %s is refused with Authorization Violation, and its connection is closed", async (_, input) => {
       const executable = kind.executable ?? "";
       const configuration = 'authorization { user: "me", password: "right" }\n';
       const server = kept(await startNatsServer({ executable, configuration }));

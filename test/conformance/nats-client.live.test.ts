@@ -1,4 +1,4 @@
-/** The `nats` package as it is published, against each server. */
+/** Runs the unmodified `nats` client from npm against the embedded broker and against each installed nats-server. */
 import { connect, Events, headers, type NatsConnection, StringCodec } from "nats";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { SERVER_KINDS, type TestServer } from "./servers.ts";
@@ -23,7 +23,7 @@ for (const kind of SERVER_KINDS) {
       return connection;
     }
 
-    test("publishes and subscribes, with wildcards", async () => {
+    test("subscriptions with the wildcards * and > receive the messages on matching subjects", async () => {
       const one = await client();
       const two = await client();
       const star = one.subscribe("a.*.c", { max: 1 });
@@ -37,7 +37,7 @@ for (const kind of SERVER_KINDS) {
       expect(received).toEqual(["* a.x.c first", "> a.x.c first", "> a.x second"]);
     });
 
-    test("a queue group shares requests, each answered once", async () => {
+    test("the members of a queue group share the requests, and each request is answered once", async () => {
       const requester = await client();
       const members = [await client(), await client()];
       const seen = members.map(() => 0);
@@ -72,7 +72,7 @@ for (const kind of SERVER_KINDS) {
       });
     });
 
-    test("headers arrive", async () => {
+    test("a subscriber receives the headers that a message was published with", async () => {
       const connection = await client();
       const subscription = connection.subscribe("h", { max: 1 });
       const sent = headers();
@@ -84,7 +84,7 @@ for (const kind of SERVER_KINDS) {
       }
     });
 
-    test("a drain delivers what was sent before it", async () => {
+    test("drain() delivers all messages that were published before it was called", async () => {
       const one = await client();
       const two = await client();
       const received: string[] = [];
@@ -140,7 +140,7 @@ for (const kind of SERVER_KINDS) {
       }
     });
 
-    test("reconnects after a restart on the same port, and is subscribed again", async () => {
+    test("the client reconnects and subscribes again after the server restarts on the same port", async () => {
       const first = await kind.start();
       const connection = await connect({ servers: first.url, reconnectTimeWait: 20, maxReconnectAttempts: -1 });
       connections.push(connection);

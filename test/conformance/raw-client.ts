@@ -28,9 +28,9 @@ export class RawClient {
   info: Readonly<Record<string, unknown>> = {};
   closed = false;
   #changed: (() => void)[] = [];
-  /** The received part of a line that may be INFO. */
+  /** The start of an incomplete line, which is held back from `output` because it may turn out to be an INFO line. */
   #held = "";
-  /** The length of the output that `news` has already returned. */
+  /** How many characters of `output` the method `news` has already returned. */
   #reported = 0;
 
   private constructor(socket: Socket) {

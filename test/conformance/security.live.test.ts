@@ -227,12 +227,15 @@ describe("before connecting", () => {
       { tls: { certFile: file("cert2.pem", "s3cret"), keyFile: file("key2.pem", "s3cret") } },
       "tls.certFile",
     ],
-  ])("%s is refused with the option's name, and without repeating the secret", async (_, security, option) => {
-    const error: unknown = await connectNats({ servers: [nowhere], name: "test", ...security }).catch(
-      (reason: unknown) => reason,
-    );
-    if (!isGraftError(error)) throw new Error(String(error));
-    expect([error.code, error.values.option]).toEqual(["INVALID_OPTION", option]);
-    expectNoSecrets(error, "s3cret", seed, typo);
-  });
+  ])(
+    "a configuration with %s is refused by an error that names the option and contains no secret",
+    async (_, security, option) => {
+      const error: unknown = await connectNats({ servers: [nowhere], name: "test", ...security }).catch(
+        (reason: unknown) => reason,
+      );
+      if (!isGraftError(error)) throw new Error(String(error));
+      expect([error.code, error.values.option]).toEqual(["INVALID_OPTION", option]);
+      expectNoSecrets(error, "s3cret", seed, typo);
+    },
+  );
 });

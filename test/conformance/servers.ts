@@ -83,7 +83,7 @@ export const SERVER_KINDS: readonly ServerKind[] = [
 /** The kinds of server without the embedded broker. */
 export const REAL_SERVERS = SERVER_KINDS.filter(({ embedded }) => !embedded);
 
-/** For slow tests: the newest nats-server that is there, or all of them in the soak. */
+/** The servers for slow tests: the newest installed nats-server, or every nats-server under `npm run soak`. */
 export const SAMPLED_SERVERS = REAL_SERVERS.toSorted((a, b) => Number(b.missing) - Number(a.missing)).slice(
   -repeats(1, REAL_SERVERS.length),
 );

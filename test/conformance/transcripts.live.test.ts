@@ -45,13 +45,13 @@ for (const kind of SERVER_KINDS) {
       });
     }
 
-    test("a conversation sent one byte at a time gets the same responses", async () => {
+    test("the server gives the same responses when a client's input arrives one byte at a time", async () => {
       const transcript = TRANSCRIPTS.find(({ name }) => name === "headers are handed on together with a reply subject");
       if (transcript === undefined) throw new Error("no such transcript");
       expect(await replay(server.port, transcript, [...transcript.input])).toBe(transcript.answer);
     });
 
-    test("a conversation gets the same responses however it is split into packets", async () => {
+    test("the server gives the same responses however a client's input is split into packets", async () => {
       const seed = SEED;
       const random = randomOf(seed);
       const short = TRANSCRIPTS.filter(

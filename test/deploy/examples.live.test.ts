@@ -26,12 +26,12 @@ test.each(UNITS)("%s restarts after every failure, also after the exit code 2 of
   expect(settings).not.toHaveProperty("RestartPreventExitStatus");
 });
 
-test("graft-elect.service sends SIGTERM to graft alone, and campaigns again after the program has ended", () => {
+test("graft-elect.service sends SIGTERM only to its main process, and is restarted even after a clean exit", () => {
   expect(settingsOf("graft-elect.service")).toMatchObject({ KillMode: "mixed", Restart: "always" });
 });
 
 test.each([...UNITS, "graft.env", "Dockerfile", "compose.yaml", "kubernetes.yaml"])(
-  "every variable in %s stands for a flag",
+  "every GRAFT_ environment variable in %s corresponds to a flag of graft node",
   (name) => {
     const used = readFileSync(example(name), "utf8").match(/\bGRAFT_\w+/g) ?? [];
     expect(used).not.toEqual([]);
@@ -42,7 +42,7 @@ test.each([...UNITS, "graft.env", "Dockerfile", "compose.yaml", "kubernetes.yaml
 const noShell = missingTools("sh");
 
 test.skipIf(noShell !== null)(
-  `the Dockerfile installs its one tarball, and refuses two${skipNoteFor(noShell)}`,
+  `the Dockerfile installs the package's tarball, and fails if it finds two tarballs${skipNoteFor(noShell)}`,
   async () => {
     const cwd = await testFolder();
     const [, folder = "", step = ""] =
@@ -61,12 +61,12 @@ test.skipIf(noShell !== null)(
   },
 );
 
-test("the hosted workflow uses only actions that are known to run on Node.js 24", () => {
+test("the GitHub workflow uses only actions that are known to run on Node.js 24", () => {
   const used = readFileSync(example("../../.github/workflows/ci.yml"), "utf8").match(/(?<=uses: )\S+/g);
   expect(new Set(used)).toEqual(new Set(["actions/checkout@v6", "actions/setup-go@v6", "actions/setup-node@v6"]));
 });
 
-test("every alert rule has a case in which it fires, and a row in the manual", () => {
+test("every Prometheus alert rule has a test case in which it fires, and a row in monitoring.md", () => {
   const alerts = readFileSync(example("alerts.yml"), "utf8").match(/(?<=- alert: )\w+/g) ?? [];
   expect(alerts).toContain("GraftNoLeader");
   for (const alert of alerts) {
@@ -81,10 +81,13 @@ for (const [what, tool, ...args] of [
   ["the units", "systemd-analyze", "verify", ...UNITS.map(example)],
 ] as const) {
   const missing = missingTools(tool);
-  test.skipIf(missing !== null)(`${tool} accepts ${what}${skipNoteFor(missing)}`, () => {
-    const { status, stdout, stderr } = spawnSync(tool, args, { encoding: "utf8" });
-    expect(status, stdout + stderr).toBe(0);
-    // systemd-analyze only warns of a setting that it does not know.
-    for (const unit of UNITS) expect(stderr).not.toContain(unit);
-  });
+  test.skipIf(missing !== null)(
+    `the example deployment is valid: ${tool} accepts ${what}${skipNoteFor(missing)}`,
+    () => {
+      const { status, stdout, stderr } = spawnSync(tool, args, { encoding: "utf8" });
+      expect(status, stdout + stderr).toBe(0);
+      // For an unknown setting, systemd-analyze only prints a warning, so stderr is checked too.
+      for (const unit of UNITS) expect(stderr).not.toContain(unit);
+    },
+  );
 }

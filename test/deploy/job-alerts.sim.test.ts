@@ -10,7 +10,7 @@ import { testFolder } from "../support/live-cluster.ts";
 import { missingTools, skipNoteFor } from "../support/tools.ts";
 
 const RULES = join(import.meta.dirname, "../../examples/deploy/alerts.yml");
-/** These are numbers of scrapes, which are 15 s apart. */
+/** The start and end of the node's outage, and the end of the recording, counted in scrapes that are 15 s apart. */
 const OUTAGE_FROM = 24;
 const OUTAGE_UNTIL = 27;
 const END = 31;
@@ -56,7 +56,10 @@ async function startJobs(sim: Simulation): Promise<void> {
   await leaving.close();
 }
 
-/** The values of each series. The target has a label `group`, so Prometheus renames that of the metrics. */
+/**
+ * The scraped values of each time series. The scrape target has a label `group`, so the metrics' own label `group`
+ * becomes `exported_group`, as in Prometheus.
+ */
 const recording = new Map<string, string[]>();
 
 async function record(sim: Simulation): Promise<void> {
@@ -90,9 +93,9 @@ const EXPECTED = [
 
 const missing = missingTools("promtool");
 
-describe.skipIf(missing !== null)(`the alerts of jobs${skipNoteFor(missing)}`, () => {
+describe.skipIf(missing !== null)(`the Prometheus alerts for schedules and shards${skipNoteFor(missing)}`, () => {
   beforeAll(async () => {
-    // Virtual time would run on while the module loads.
+    // Load the module before the simulation starts, because virtual time would advance during the import.
     await import("../../src/lib/operations/probes/prometheus.ts");
     await simulated(record, "cluster of 1")();
   });
@@ -100,7 +103,7 @@ describe.skipIf(missing !== null)(`the alerts of jobs${skipNoteFor(missing)}`, (
   test.each([
     ["name the bad jobs, and never a retry, one burst of failures or a deployment", "[1h]) > 0"],
     ["last through an outage of a minute", `[${15 * (END - OUTAGE_FROM) + 1}s]) > ${END - OUTAGE_FROM}`],
-  ])("%s", async (_, condition) => {
+  ])("fire as expected on the metrics of a simulated node: they %s", async (_, condition) => {
     const expr = `count by (alertname, schedule, shard_group) (count_over_time(ALERTS{alertstate="firing",alertname=~"GraftS[ch].*"}${condition})`;
     const check = { expr, eval_time: `${15 * END}s`, exp_samples: EXPECTED.map((labels) => ({ labels, value: 1 })) };
     const input = [...recording].map(([series, values]) => ({ series, values: values.join(" ") }));

@@ -10,8 +10,8 @@ const MANIFEST = readFileSync(join(EXAMPLES, "kubernetes.yaml"), "utf8").replace
 const PODS = ["graft-0", "graft-1", "graft-2"];
 
 /**
- * Each outdated pod is a file in `outdated`. As a disruption budget does, the stub evicts only
- * $DOWN while that pod is down.
+ * A shell script that stands in for `kubectl`. Each outdated pod is a file in the folder `outdated`. While the pod
+ * $DOWN is down, the script refuses to evict any other pod, as a disruption budget would.
  */
 const KUBECTL = `#!/bin/sh
 [ "$1 $2" = "--namespace billing" ] || exit 64
@@ -45,12 +45,12 @@ function rollOut(env: Readonly<Record<string, string>>): { status: number | null
   return { status, stderr, outdated: readdirSync(join(cwd, "outdated")).sort() };
 }
 
-test("the StatefulSet restarts no pod by itself, and its budget allows one pod to be down", () => {
+test("the StatefulSet restarts no pod by itself on an update, and its disruption budget allows one pod to be down", () => {
   expect(MANIFEST).toMatch(/^ {2}updateStrategy:\n {4}type: OnDelete$/m);
   expect(MANIFEST).toMatch(/kind: PodDisruptionBudget\nmetadata:\n {2}name: graft\nspec:\n {2}maxUnavailable: 1\n/);
 });
 
-test("the budget lets a pod that is not ready be replaced, even if no pod is ready", () => {
+test("the disruption budget lets an unready pod be evicted, even if no pod is ready", () => {
   expect(MANIFEST).toMatch(/^ {2}unhealthyPodEvictionPolicy: AlwaysAllow$/m);
 });
 
@@ -68,7 +68,7 @@ describe.skipIf(process.platform === "win32")("kubernetes-rollout.sh", () => {
     expect(rollOut({})).toEqual({ status: 0, stderr: "", outdated: [] });
   });
 
-  test("replaces only the pod that is down while it stays down, and then reports the refusal", () => {
+  test("replaces only the pod that is down if that pod stays down, and reports that the disruption budget blocks the others", () => {
     expect(rollOut({ DOWN: "graft-1" })).toEqual({
       status: 1,
       stderr: "No progress for 3 s: of 3 pods, 1 are up to date and 2 are ready. violates the budget\n",

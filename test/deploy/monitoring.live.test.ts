@@ -26,7 +26,8 @@ let firstIndex: number;
 
 beforeAll(async () => {
   cluster = await GraftCluster.start({ size: 0 });
-  // Noon in UTC is the same day in Shanghai, and 20:00 is not.
+  // The state machine counts dates by local day. 20:00 UTC is already the next day in Shanghai, so that date makes n3
+  // diverge. 12:00 UTC does not.
   nodes = Object.entries({ n1: "UTC", n2: "UTC", n3: "Asia/Shanghai" }).map(([id, TZ]) =>
     cluster.spawn(["node", "--data", join(cluster.folder, id), "--size", "3", ...NODE_ARGS], { TZ }),
   );
@@ -41,22 +42,27 @@ beforeAll(async () => {
   firstIndex = (await count("20:00")).index;
   await count("20:00");
   await close();
-  // The rules name series that exist only for a job. These names need escaping.
+  // The alert rules use metrics that exist only if there is a schedule and a shard group, so create one of each. Their
+  // names also test the escaping of labels.
   await cluster.run("kv", "put", '_graft/schedules/"a\\\n} 1', "damaged");
   await cluster.run("kv", "put", '_graft/shards/"邮件"/list', "[0]");
 }, TIMEOUT.timeout);
 afterAll(() => cluster.close());
 
-test("every node logs the diverged node and the first index, and has them in its metrics", TIMEOUT, async () => {
-  for (const node of nodes) {
-    await node.prints(new RegExp(`n3 has diverged: its result of entry ${firstIndex} differs from that of n1, n2`));
-    const lines = (await metricsOf(node)).split("\n").filter((line) => /^graft_.*diverged/.test(line));
-    expect(lines).toEqual([
-      'graft_alarm{type="diverged",member="n3"} 1',
-      `graft_diverged_index{member="n3"} ${firstIndex}`,
-    ]);
-  }
-});
+test(
+  "every node reports in its log and its metrics which node has diverged, and at which log index",
+  TIMEOUT,
+  async () => {
+    for (const node of nodes) {
+      await node.prints(new RegExp(`n3 has diverged: its result of entry ${firstIndex} differs from that of n1, n2`));
+      const lines = (await metricsOf(node)).split("\n").filter((line) => /^graft_.*diverged/.test(line));
+      expect(lines).toEqual([
+        'graft_alarm{type="diverged",member="n3"} 1',
+        `graft_diverged_index{member="n3"} ${firstIndex}`,
+      ]);
+    }
+  },
+);
 
 test("graft status names the diverged node and the index, and reports the cluster as degraded", TIMEOUT, async () => {
   const status = await cluster.run("status", "--json");
@@ -74,7 +80,7 @@ describe.skipIf(noPrometheus !== null)(`Prometheus${skipNoteFor(noPrometheus)}`,
       expect(execFileSync("promtool", ["check", "metrics"], { input: await metricsOf(node) }).toString()).toBe("");
   });
 
-  test("scrapes the nodes, finds every metric that the rules name, and raises the alert", async () => {
+  test("scrapes the nodes, finds every metric that the alert rules use, and raises the alert for the diverged node", async () => {
     const file = join(cluster.folder, "prometheus.json");
     const scrape = { job_name: "graft", static_configs: [{ targets: await Promise.all(nodes.map(addressOf)) }] };
     const global = { scrape_interval: "1s", evaluation_interval: "1s" };

@@ -11,7 +11,7 @@ describe.each(["docs/reference/commands.md", "docs/zh/reference/commands.md"])("
   const [overview = "", shared = "", ...sections] = read(page).split(/^## /m);
 
   test.each(subcommands)(
-    "has every flag and subcommand of graft $name, and no other flag",
+    "documents every flag and subcommand of graft $name, and no flag that the command lacks",
     ({ name, command, modes }) => {
       const section = sections.find((text) => text.startsWith(`\`graft ${name}\``)) ?? expect.unreachable("no section");
       expect(overview).toContain(`(#graft-${name})`);

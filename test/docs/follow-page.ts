@@ -64,7 +64,10 @@ export class Terminal {
     expect(code, `${this.#command}\n${this.output}`).toBe(0);
   }
 
-  /** A program that is still loading has no handler yet, and ends by the signal itself. */
+  /**
+   * Sends SIGINT, as Ctrl-C does. The command must exit with code 0, or else die of the signal, as it does if it is
+   * still loading and has no handler yet.
+   */
   async interrupt(): Promise<void> {
     this.#signal("SIGINT");
     const [, signal] = await this.#exited;

@@ -31,7 +31,8 @@ async function streamsOf(server: NatsServer): Promise<string[]> {
 }
 
 /**
- * Returns the printed configuration with its variables, the login of its user `client`, and a setting for JetStream.
+ * Returns the output of `graft nats-config` with new keys, the login of its user `client`, and a configuration line
+ * that enables JetStream.
  */
 async function newSetup() {
   const folder = await testFolder();
@@ -40,7 +41,7 @@ async function newSetup() {
   return { printed, client, jetstream: `jetstream { store_dir: ${JSON.stringify(folder)} }\n` };
 }
 
-test("both languages show the same settings", () => {
+test("the English and the Chinese security.md show the same nats-server settings", () => {
   expect(settingsOf("docs/zh/security.md")).toEqual([USER_LIST, OWN_ACCOUNT]);
 });
 
@@ -53,48 +54,60 @@ describe.each(REAL_SERVERS)("$name", ({ executable }) => {
     return server;
   }
 
-  serverTest("refuses the output beside a single user or a token", async () => {
-    const { printed } = await newSetup();
-    await expect(start(SINGLE_USER + printed)).rejects.toThrow("Can not have a single user/pass");
-    await expect(start(`authorization { token: "secret" }\n${printed}`)).rejects.toThrow("Can not have a token");
-  });
+  serverTest(
+    "refuses to start if the output of graft nats-config is added to a configuration with a single user or a token",
+    async () => {
+      const { printed } = await newSetup();
+      await expect(start(SINGLE_USER + printed)).rejects.toThrow("Can not have a single user/pass");
+      await expect(start(`authorization { token: "secret" }\n${printed}`)).rejects.toThrow("Can not have a token");
+    },
+  );
 
-  serverTest("with the user in a list, admits that user and the printed ones, and nobody else", async () => {
-    const { printed, client } = await newSetup();
-    const server = await start(USER_LIST + printed);
-    await logIn(server, APP);
-    await logIn(server, client);
-    await expect(logIn(server, {})).rejects.toThrow(/Authorization Violation/);
-  });
+  serverTest(
+    "with a list of users plus the output of graft nats-config, admits the users of both, and refuses a client without a login",
+    async () => {
+      const { printed, client } = await newSetup();
+      const server = await start(USER_LIST + printed);
+      await logIn(server, APP);
+      await logIn(server, client);
+      await expect(logIn(server, {})).rejects.toThrow(/Authorization Violation/);
+    },
+  );
 
-  serverTest("with no_auth_user, admits a client without a login, which cannot reach the cluster", async () => {
-    const { printed, client } = await newSetup();
-    const server = await start(`${USER_LIST}no_auth_user: app\n${printed}`);
-    const inside = await logIn(server, client);
-    inside.subscribe("_INBOX.inside", { callback: (_, message) => message.respond() });
-    await inside.flush();
-    const outside = await logIn(server, {});
-    await expect(outside.request("_INBOX.inside")).rejects.toMatchObject({ code: "503" });
-  });
+  serverTest(
+    "with no_auth_user plus the output of graft nats-config, admits a client without a login, but keeps it from the cluster's subjects",
+    async () => {
+      const { printed, client } = await newSetup();
+      const server = await start(`${USER_LIST}no_auth_user: app\n${printed}`);
+      const inside = await logIn(server, client);
+      inside.subscribe("_INBOX.inside", { callback: (_, message) => message.respond() });
+      await inside.flush();
+      const outside = await logIn(server, {});
+      await expect(outside.request("_INBOX.inside")).rejects.toMatchObject({ code: "503" });
+    },
+  );
 
-  serverTest("keeps JetStream only for a user in an account, where the earlier streams are absent", async () => {
-    const { printed, client, jetstream } = await newSetup();
-    const before = await start(jetstream + SINGLE_USER);
-    const manager = await (await logIn(before, APP)).jetstreamManager();
-    await manager.streams.add({ name: "orders" });
-    expect(await streamsOf(before)).toEqual(["orders"]);
-    await before.close();
+  serverTest(
+    "with the output of graft nats-config added, gives an existing user JetStream only in its own account, and without its old streams",
+    async () => {
+      const { printed, client, jetstream } = await newSetup();
+      const before = await start(jetstream + SINGLE_USER);
+      const manager = await (await logIn(before, APP)).jetstreamManager();
+      await manager.streams.add({ name: "orders" });
+      expect(await streamsOf(before)).toEqual(["orders"]);
+      await before.close();
 
-    const withList = await start(jetstream + USER_LIST + printed);
-    await expect(streamsOf(withList)).rejects.toMatchObject({ code: "503" });
-    await withList.close();
+      const withList = await start(jetstream + USER_LIST + printed);
+      await expect(streamsOf(withList)).rejects.toMatchObject({ code: "503" });
+      await withList.close();
 
-    const withAccount = await start(jetstream + printed.replace("accounts {\n", `accounts {\n${OWN_ACCOUNT}`));
-    expect(await streamsOf(withAccount)).toEqual([]);
-    await logIn(withAccount, client);
-  });
+      const withAccount = await start(jetstream + printed.replace("accounts {\n", `accounts {\n${OWN_ACCOUNT}`));
+      expect(await streamsOf(withAccount)).toEqual([]);
+      await logIn(withAccount, client);
+    },
+  );
 
-  serverTest("forgets the users of an earlier accounts block", async () => {
+  serverTest("ignores the users of an accounts block that comes before the output of graft nats-config", async () => {
     const { printed, jetstream } = await newSetup();
     const server = await start(`${jetstream}accounts {\n${OWN_ACCOUNT}}\n${printed}`);
     await expect(logIn(server, APP)).rejects.toThrow(/Authorization Violation/);

@@ -75,7 +75,7 @@ class Command {
 
 const clusterOf = (line: string): string | undefined => /--name (\S+)/.exec(line)?.[1];
 
-/** The terminals of a reader. */
+/** The terminal windows in which a reader of the guides types the commands. */
 class Terminals {
   readonly #start: (line: string) => Command;
   /** The commands that are still running, by the number of their terminal. */
@@ -143,14 +143,14 @@ class Terminals {
     const nodes = [...this.#running.values()].filter(
       ({ line }) => line.includes("graft node") && clusterOf(line) === clusterOf(status),
     );
-    // Each try starts a process, so the tries begin only when they can succeed.
+    // Each try of `graft status` starts a process, so the polling begins only when all nodes have started.
     for (const node of nodes) await node.prints(" started\n");
     await expect
       .poll(async () => {
         const command = this.#start(status);
         const code = await command.exited;
         const ready = command.output.match(/ ready$/gm)?.length;
-        // The outputs explain a failure.
+        // The outputs are returned only so that a failed assertion shows them.
         return { code, ready, outputs: [command, ...nodes].map(({ output }) => output) };
       })
       .toEqual({ code: 0, ready: nodes.length, outputs: expect.anything() });
@@ -173,8 +173,8 @@ function environmentIn(folder: string, natsServer: string, port: number): NodeJS
 }
 
 /**
- * Returns a reader in an empty folder. `follow` types the sections at the given links, and `followWithoutReload` does
- * so like a reader who forgets to reload the server.
+ * Simulates a reader of the guides who starts in an empty folder. `follow` runs the commands of the sections at the
+ * given links. `followWithoutReload` runs them too, but leaves out the reload of nats-server.
  */
 async function newReader(natsServer: string) {
   const folder = await testFolder();
@@ -206,7 +206,10 @@ async function newReader(natsServer: string) {
   return { folder, terminals, follow, followWithoutReload, loginOf };
 }
 
-/** Runs `tasks` while a client holds a lock and counts. The client must keep the lock, and no write may fail. */
+/**
+ * Runs `tasks` while a client holds a lock and keeps writing a counter. The client must keep the lock, and no write may
+ * fail.
+ */
 async function underWritingHolder(login: ConnectOptions, tasks: () => Promise<void>): Promise<void> {
   const graft = await connect({ ...login, ttlMs: 30_000, callTimeoutMs: 30_000 });
   onTestFinished(() => graft.close());
@@ -230,20 +233,21 @@ const noTools = missingTools("bash", "cmp", "gzip", "openssl");
 
 for (const { name, executable } of SAMPLED_SERVERS) {
   test.skipIf(executable === null || noTools !== null)(
-    `the guides lead from an empty folder to a restore, and their further tasks work, on ${name}${skipNoteFor(noTools)}`,
+    `the commands of the operator's guides work in order, from an empty folder to a restore and the later tasks, on ${name}${skipNoteFor(noTools)}`,
     { timeout: 300_000 },
     async () => {
       const { terminals, follow } = await newReader(executable ?? "");
       await follow(...STEPS, ...FURTHER_TASKS);
 
-      // The first key has outlasted the restore and the rescue, and its user has outlasted the reload.
+      // The key `greeting`, which was written at the start, has survived the restore and the rescue. The user `client`
+      // has survived the server's reload.
       expect(await terminals.type("graft kv get greeting --nkey client.nk")).toMatch(/^hello$/m);
       await expect(terminals.type("graft kv get greeting")).rejects.toThrow(/Authorization Violation/i);
     },
   );
 
   test.skipIf(executable === null || noTools !== null)(
-    `a client keeps its lock and writes while the size, the users and the credentials change, on ${name}${skipNoteFor(noTools)}`,
+    `a client keeps its lock and goes on writing while the guides' commands change the cluster's size, users and credentials, on ${name}${skipNoteFor(noTools)}`,
     { timeout: 400_000 },
     async () => {
       const { folder, terminals, follow, followWithoutReload, loginOf } = await newReader(executable ?? "");
@@ -278,7 +282,7 @@ for (const { name, executable } of SAMPLED_SERVERS) {
   );
 }
 
-test("the blocks of node.md that use the node work on the node of that page", async () => {
+test("the code examples of node.md run against a node that is started as that page shows", async () => {
   const broker = await startBroker();
   onTestFinished(() => broker.close());
   const [program = "", ...uses] = ["one-process-at-a-time", "use-the-store-and-follow-the-leader", "inspect-a-node"]

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { CHANGES, FURTHER_TASKS, GUIDES, NOT_TYPED, STEPS, sectionsOf, TURN_ON_TLS } from "./operator-steps.ts";
 import { codeBlocksOf, read } from "./pages.ts";
 
-test("every section with commands is typed by the live test, or is listed as an exception", () => {
+test("every section of the operator's guides that has commands is run by the live test, or is listed as an exception", () => {
   const withCommands = GUIDES.flatMap(sectionsOf).filter(({ blocks }) =>
     blocks.some(({ language }) => language === "sh"),
   );

@@ -37,7 +37,9 @@ export const STEPS = sectionAt("deployment.md#from-an-empty-host-to-a-restore")
   .flatMap(localLinksOf)
   .map((link) => link.replace(/^#/, "deployment.md#"));
 
-/** These tasks work on the cluster that the steps leave running. */
+/**
+ * Links to further sections, whose commands run on the cluster that the numbered steps of deployment.md leave running.
+ */
 export const FURTHER_TASKS = [
   "security.md#log-in",
   "security.md#give-an-application-its-own-namespace",
@@ -67,7 +69,10 @@ export const CHANGES = {
 
 export const TURN_ON_TLS = "nats.md#turn-on-tls";
 
-/** These sections need root, containers or several hosts. `npm run check:package` tests an installation. */
+/**
+ * The sections whose commands are not run, because they need root, containers or several hosts. `npm run check:package`
+ * tests an installation.
+ */
 export const NOT_TYPED = [
   "deployment.md#install",
   "deployment.md#systemd",

@@ -57,7 +57,8 @@ function headingAnchorsOf(text: string): string[] {
 }
 
 /**
- * Returns the anchors of the headings, and those that the page sets itself so that links outlast a heading's wording.
+ * Returns all anchors of a page: those of its headings, and the explicit ones that keep links working when a heading is
+ * reworded.
  */
 export const anchorsOf = (text: string): string[] => [
   ...headingAnchorsOf(text),

@@ -27,7 +27,7 @@ describe("docs/internals/raft-explained.md", () => {
   const TEST_LINK = /\[([^\]]+)\]\((?:\.\.\/)+(test\/\S+?\.test\.ts)\)/g;
   const text = read("docs/internals/raft-explained.md");
 
-  test("names functions that their files declare", () => {
+  test("links to functions that exist in the linked source files", () => {
     const links = matchesOf(text, FUNCTION_LINK);
     const isDeclared = ([name, file = ""]: string[]) =>
       new RegExp(`^(export )?(function|const|class) ${name}\\b`, "m").test(read(file));
@@ -35,7 +35,7 @@ describe("docs/internals/raft-explained.md", () => {
     expect(links.filter((link) => !isDeclared(link))).toEqual([]);
   });
 
-  test("quotes the titles of tests in their files", () => {
+  test("quotes test titles that exist in the linked test files", () => {
     const links = matchesOf(text, TEST_LINK);
     const titlesIn = (file: string) => matchesOf(read(file), /(?:\btest|\bdescribe|\))\(\s*(["'].+)/g).flat();
     const isTitle = ([words = "", file = ""]: string[]) => titlesIn(file).some((title) => title.includes(words));
@@ -43,13 +43,13 @@ describe("docs/internals/raft-explained.md", () => {
     expect(links.filter((link) => !isTitle(link))).toEqual([]);
   });
 
-  test("names the same functions and tests in Chinese", () => {
+  test("links to the same functions and tests as its Chinese translation", () => {
     for (const pattern of [FUNCTION_LINK, TEST_LINK])
       expect(matchesOf(read("docs/zh/internals/raft-explained.md"), pattern)).toEqual(matchesOf(text, pattern));
   });
 });
 
-test("every path of the repository that a page names exists", () => {
+test("every repository path that is mentioned in the docs exists", () => {
   const missing = PAGES.flatMap((page) =>
     matchesOf(read(page), /`((?:src|test|examples|proto|bench|docs|\.ci)\/[\w./-]+)`/g)
       .flat()
@@ -59,7 +59,7 @@ test("every path of the repository that a page names exists", () => {
   expect(missing).toEqual([]);
 });
 
-test("every page that a message or a comment of the source names exists", () => {
+test("every docs page that is mentioned in the source code exists", () => {
   const named = sourcesUnder("src").flatMap(({ text }) => matchesOf(text, /\b(docs\/[\w/-]+\.md)/g).flat());
   expect(named.length).toBeGreaterThan(30);
   expect(named.filter((page) => !PAGES.includes(page))).toEqual([]);

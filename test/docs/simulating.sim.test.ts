@@ -18,7 +18,7 @@ test.each([GUIDE, REFERENCE])("%s has the same programs in both languages", (pag
   expect(blocksOf(chineseOf(page))).toEqual(blocksOf(page));
 });
 
-describe("the test", () => {
+describe("the example tests of the simulation guide", () => {
   async function run(program: string) {
     const cwd = await testFolder();
     mkdirSync(join(cwd, "node_modules"));
@@ -27,11 +27,11 @@ describe("the test", () => {
     return spawnSync(process.execPath, ["--test", "--test-reporter=tap", "guide.test.mjs"], { cwd, encoding: "utf8" });
   }
 
-  test("of a payment without an idempotency key fails with the story that the guide shows", async () => {
+  test("the test of a payment without an idempotency key fails, and prints the sequence of events that the guide shows", async () => {
     const { status, stdout } = await run(blockWith("// pay.test.mjs"));
     const shapeOf = (text: string): string => text.replace(/ *\d+(\.\d+)?/g, "N");
     expect([status, stdout]).toEqual([1, expect.stringContaining("SIMULATION_FAILED")]);
-    // Which fault comes first depends on what the seeds draw.
+    // The line about a frozen replica is not compared, because the seeds decide which fault comes first.
     const lines = blockWith("arrives from").split("\n");
     for (const line of lines.filter((line) => !line.includes("freezes")))
       expect(shapeOf(stdout)).toContain(shapeOf(line));
@@ -44,7 +44,7 @@ describe("the test", () => {
     });
   });
 
-  test("of the nightly job fails with one retry", async () => {
+  test("the test of the nightly job fails if its retries are reduced from 5 to 1", async () => {
     const { status, stdout } = await run(blockWith("// report.test.mjs").replace("retries: 5", "retries: 1"));
     expect([status, stdout]).toEqual([1, expect.stringContaining("passes an error to onError: TimeoutError")]);
   });
@@ -81,7 +81,7 @@ test.each([
     ["POST", "/pay", "a"],
   ],
 ])(
-  "the recipe %s works as its client does, and its calls go through services",
+  "the documented fake %s behaves like the client that it replaces, and the simulator sees its calls",
   async (name, stateOf, use, expected) => {
     const recipe = new Function(`${blockWith(`function ${name}(`)}\nreturn ${name};`)();
     const create = ({ service }) => {

@@ -92,7 +92,7 @@ test("the snippets of all pages compile", () => {
 
   const compiler = join(ROOT, "node_modules/typescript/bin/tsc");
   const { stdout } = spawnSync(process.execPath, [compiler, "--pretty", "false"], { cwd: folder, encoding: "utf8" });
-  // The source code has its own check, with stricter options.
+  // Only errors in the snippets count. The source code has its own type check, with stricter options.
   const errors = stdout.split("\n").filter((line) => /^[\w.-]+\(\d|^error/.test(line));
   expect(snippets.length).toBeGreaterThan(50);
   expect(errors).toEqual([expect.stringMatching(/^wrong\.ts\(1,/)]);

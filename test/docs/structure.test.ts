@@ -23,7 +23,7 @@ function resolved(page: string, link: string): { path: string; anchor: string | 
 function isBroken(page: string, link: string): boolean {
   const { path, anchor } = resolved(page, link);
   if (!existsSync(join(ROOT, path))) return true;
-  // The fragment of a replay file names one of its scenarios.
+  // In a link to an HTML replay, the part after # must name one of the scenarios in that file.
   if (path.endsWith(".html")) return anchor !== undefined && !read(path).includes(`{"name":"${anchor}",`);
   return anchor !== undefined && !anchorsOf(read(path)).includes(anchor);
 }
@@ -54,24 +54,27 @@ describe("links", () => {
     expect(wrong).toEqual([]);
   });
 
-  test.each(["README.md", "README.zh-CN.md"])("%s lists every page", (readme) => {
+  test.each(["README.md", "README.zh-CN.md"])("%s links to every page of the docs in its language", (readme) => {
     const pages = PAGES.filter((page) => page !== readme && isChinese(page) === isChinese(readme));
     expect(pages.filter((page) => !linkedFrom(readme).includes(page))).toEqual([]);
   });
 });
 
-describe("the two languages", () => {
+describe("the English and the Chinese docs", () => {
   test("have the same pages", () => {
     expect(PAGES.filter(isChinese).sort()).toEqual(ENGLISH_PAGES.map(chineseOf).sort());
   });
 
-  test.each(ENGLISH_PAGES)("%s has the same headings and code blocks in both, and they link to each other", (page) => {
-    const outlineOf = (text: string) => ({
-      headings: headingsOf(text).map(({ level }) => level),
-      blocks: codeBlocksOf(text).map(({ language }) => language),
-    });
-    expect(outlineOf(read(chineseOf(page)))).toEqual(outlineOf(read(page)));
-    expect(linkedFrom(page)).toContain(chineseOf(page));
-    expect(linkedFrom(chineseOf(page))).toContain(page);
-  });
+  test.each(ENGLISH_PAGES)(
+    "have the same outline of headings and code blocks in %s, whose two versions link to each other",
+    (page) => {
+      const outlineOf = (text: string) => ({
+        headings: headingsOf(text).map(({ level }) => level),
+        blocks: codeBlocksOf(text).map(({ language }) => language),
+      });
+      expect(outlineOf(read(chineseOf(page)))).toEqual(outlineOf(read(page)));
+      expect(linkedFrom(page)).toContain(chineseOf(page));
+      expect(linkedFrom(chineseOf(page))).toContain(page);
+    },
+  );
 });

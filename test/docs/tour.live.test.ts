@@ -62,8 +62,8 @@ function originalOf(excerpt: string, source: string): string {
 }
 
 /**
- * Returns a pattern for the quoted lines, in their order, with any lines between them. `…` matches any text. The
- * numbers of terms depend on timing, so each may stand for another number, but for the same one throughout.
+ * Returns a pattern that matches the quoted lines in order, with any lines between them. `…` matches any text. Raft
+ * term numbers depend on timing, so a quoted term matches any number, but always the same one.
  */
 function patternOf(log: string): RegExp {
   const terms = new Set<string>();
@@ -99,19 +99,19 @@ async function play(section: string, mutant: Mutant | null, folder: string): Pro
   return { status, output: [stdout, stderr, ...found].join("\n") };
 }
 
-describe("the excerpts of the tour", () => {
+describe("the code excerpts in the tour of Raft", () => {
   const excerpts = excerptsOf(tour);
 
-  test("each name their file", () => {
+  test("each link to the source file that they quote", () => {
     expect(excerpts.length).toBeGreaterThanOrEqual(7);
     expect(excerpts.length).toBe(blocksOf(tour, "typescript").length);
   });
 
-  test.each(excerpts)("equal the source: $path, $firstLine", ({ path, code }) => {
+  test.each(excerpts)("match the current source code: $path, $firstLine", ({ path, code }) => {
     expect(code, `Copy the code of ${path} into ${PAGE} and ${chineseOf(PAGE)}`).toBe(originalOf(code, read(path)));
   });
 
-  test("differ from a source in which a line was changed, added or removed", () => {
+  test("are detected as outdated if a line of the source is changed, added or removed", () => {
     const excerpt = "f() {\n  a();\n}";
     expect(originalOf(excerpt, "class C {\n  f() {\n    a();\n  }\n}")).toBe(excerpt);
     for (const source of ["f() {\n  b();\n}", "f() {\n  a();\n  b();\n}", "f() {\n}", "g() {\n  a();\n}"])
@@ -119,13 +119,13 @@ describe("the excerpts of the tour", () => {
   });
 });
 
-describe("the commands of the tour", () => {
+describe("the commands in the tour of Raft", () => {
   test.each([
     { title: "1. Election", mutant: null },
     { title: "Break the rule by hand", mutant: "old-term-commit" },
     { title: "Put the rule back", mutant: null },
     { title: "5. Snapshots", mutant: null },
-  ])("print the lines that $title quotes", async ({ title, mutant }) => {
+  ])("print the output that is quoted in the section $title", async ({ title, mutant }) => {
     const section = sectionOf(title);
     const edit = mutant === null ? null : mutantNamed(mutant);
     const { status, output }: Run = await withScratchFolder((folder: string) => play(section, edit, folder));
@@ -135,13 +135,13 @@ describe("the commands of the tour", () => {
     expect(status).toBe(mutant === null ? 0 : 1);
   });
 
-  test("name mutants that the simulator's seeds catch", () => {
+  test("name only mutants (deliberate bugs) that a seeded simulation catches", () => {
     const names = [...tour.matchAll(/test:mutants -- --only ([\w-]+)/g)].map(([, name = ""]) => name);
     expect(names.length).toBeGreaterThan(3);
     expect(names.filter((name) => !mutantNamed(name).catchers.some(({ kind }) => kind === "seeds"))).toEqual([]);
   });
 
-  test("have the reader make the edit of the mutant old-term-commit, and run the test that catches it", () => {
+  test("have the reader introduce the same bug as the mutant old-term-commit, and run the unit test that catches it", () => {
     const section = sectionOf("Break the rule by hand");
     const mutant = mutantNamed("old-term-commit");
     const [, before = "", after = ""] = /^-(.+)\n\+(.+)\n$/.exec(blocksOf(section, "diff").join("")) ?? [];

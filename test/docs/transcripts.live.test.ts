@@ -37,30 +37,33 @@ describe.each([
     return { status, output: shapeOf(stdout + stderr) };
   }
 
-  test.skipIf(!hasTerminal)("shows a crash at the prompt (needs script of util-linux)", async () => {
-    const { args, lines } = transcriptOf("cluster");
-    // With a long timeout, NATS reports the crash first on a busy host too.
-    const terminal = new Terminal([...args, "--election-timeout", "3000-6000"]);
-    await terminal.seen(THREE_NODES_COMMITTED);
-    terminal.type("crash leader\r");
-    // If the election is faster than the report of the crash, the first cause is only that a connection has ended.
-    for (const line of lines.map((line) => line.replace(/(because|起因：).*/, "$1")))
-      await expect.poll(() => shapeOf(terminal.text())).toContain(line);
-    terminal.type("quit\r");
-    expect(await terminal.exitCode()).toBe(0);
-  });
+  test.skipIf(!hasTerminal)(
+    "shows what graft cluster really prints after `crash leader` is typed (needs script of util-linux)",
+    async () => {
+      const { args, lines } = transcriptOf("cluster");
+      // A long election timeout ensures that, even on a busy host, NATS reports the crash before a follower times out.
+      const terminal = new Terminal([...args, "--election-timeout", "3000-6000"]);
+      await terminal.seen(THREE_NODES_COMMITTED);
+      terminal.type("crash leader\r");
+      // The cause after "because" is not compared, since it differs if the election ends before the crash is reported.
+      for (const line of lines.map((line) => line.replace(/(because|起因：).*/, "$1")))
+        await expect.poll(() => shapeOf(terminal.text())).toContain(line);
+      terminal.type("quit\r");
+      expect(await terminal.exitCode()).toBe(0);
+    },
+  );
 
-  test("shows the table of the benchmark", { timeout: 200_000 }, async () => {
+  test("shows the table that graft bench really prints, apart from the numbers", { timeout: 200_000 }, async () => {
     const { args, lines } = transcriptOf("bench");
     const { status, output } = await run("bench", args);
     for (const line of lines) expect(output).toContain(line);
     expect(status).toBe(0);
   });
 
-  test("shows the double payment that the simulator finds", { timeout: 200_000 }, async () => {
+  test("shows what graft simulate really prints when it finds a double payment", { timeout: 200_000 }, async () => {
     const { args, lines } = transcriptOf("simulate");
     const { status, output } = await run("simulate", args);
-    // Which fault comes first, and how often it makes a replica pay, depends on what the seeds draw.
+    // The frozen replica and the number of payments are not compared, because they depend on the seeds.
     for (const line of lines.filter((line) => !/freezes|冻结/.test(line)))
       expect(output).toContain(line.replace(/ N !== N$/, ""));
     expect(status).toBe(1);

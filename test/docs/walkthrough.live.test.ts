@@ -16,7 +16,7 @@ test.each(
     { page: `${folder}/locks.md`, commands: 4, outputs: 4 },
     { page: `${folder}/schedules-and-shards.md`, commands: 11, outputs: 3 },
   ]),
-)("$page works as it is written", async ({ page, ...counts }) => {
+)("the commands and programs in the tutorial $page run, and print what the page shows", async ({ page, ...counts }) => {
   expect(await follow(page)).toEqual(counts);
 });
 
@@ -27,15 +27,18 @@ test.each([
   ]),
   { page: "docs/reference/go-graft.md", commands: 3, outputs: 1 },
   { page: "docs/zh/reference/go-graft.md", commands: 3, outputs: 1 },
-])("the first section of $page works as it is written", async ({ page, ...counts }) => {
-  const [, section = ""] = read(page).split(/^## /m);
-  // What follows the first output explains the program, in fragments that do not run alone.
-  const [task = section] = /^.*?```text\n.*?```/s.exec(section) ?? [];
-  expect(await follow(page, task)).toEqual(counts);
-});
+])(
+  "the commands and programs in the first section of $page run, and print what the page shows",
+  async ({ page, ...counts }) => {
+    const [, section = ""] = read(page).split(/^## /m);
+    // Run the section only up to its first output block. The code blocks after it are fragments that do not run alone.
+    const [task = section] = /^.*?```text\n.*?```/s.exec(section) ?? [];
+    expect(await follow(page, task)).toEqual(counts);
+  },
+);
 
 test.each(["docs/client.md", "docs/zh/client.md"])(
-  "the HTTP service of %s answers a request that waits for a lock at Ctrl-C, and then exits",
+  "on Ctrl-C, the example HTTP service of %s first answers a request that is waiting for a lock, and then exits",
   async (page) => {
     const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent" });
     onTestFinished(() => cluster.close());

@@ -16,13 +16,16 @@ async function shapeOf(path: string): Promise<Record<string, string[]>> {
   return Object.fromEntries(messages.map(([key, text]) => [key, [...new Set(placeholdersOf(text))].sort()]));
 }
 
-test.each(readdirSync(new URL("en", FOLDER)))("%s has the same keys and placeholders in Chinese", async (file) => {
-  const english = await shapeOf(`en/${file}`);
-  expect(Object.keys(english)).not.toEqual([]);
-  expect(await shapeOf(`zh/${file}`)).toEqual(english);
-});
+test.each(readdirSync(new URL("en", FOLDER)))(
+  "the message catalog %s has the same keys and placeholders in English and in Chinese",
+  async (file) => {
+    const english = await shapeOf(`en/${file}`);
+    expect(Object.keys(english)).not.toEqual([]);
+    expect(await shapeOf(`zh/${file}`)).toEqual(english);
+  },
+);
 
-test("a count of one gets the singular, and a value that looks like a plural form stays as it is", () => {
+test("fill chooses the singular for a count of 1, and does not expand plural syntax inside an inserted value", () => {
   const filled = [0, 1, "1", 2].map((count) =>
     fill("{count} {count|key|keys} in {file}", { count, file: "{count|a|b}" }),
   );
@@ -35,7 +38,8 @@ test.each(readdirSync(new URL("en", FOLDER)))(
     const nouns =
       "keys|leases|bytes|nodes|voters|votes|entries|holders|faults|violations|operations|seeds|events|steps";
     const wrong = new RegExp(`\\b1 (client )?(${nouns})\\b|\\(s\\)|\\{\\w+\\|`);
-    // Limits get the sample 2, because they are never 1. So does a node, whose name may precede a verb.
+    // Placeholders are filled with 1, except for limits, which are never 1, and node names, which may precede a verb
+    // such as "votes". Those are filled with 2.
     const sampleOf = (name: string): number => (/Max$|^(allowed|needed)Bytes$|^node$/.test(name) ? 2 : 1);
     const texts = (await messagesOf(`en/${file}`)).map(([, text]) =>
       fill(text, Object.fromEntries(placeholdersOf(text).map((name) => [name, sampleOf(name)]))),

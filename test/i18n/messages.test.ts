@@ -123,10 +123,10 @@ const ROLES: Readonly<Record<RoleName, true>> = {
 };
 const CHINESE_TEXT = /\p{Script=Han}/u;
 
-describe("the catalogues", () => {
+describe("the English and Chinese message catalogs", () => {
   test("have the same keys in the same order", () => expect(Object.keys(ZH)).toEqual(Object.keys(EN)));
 
-  test.each(keys)("%s is not empty in either language, and has the same placeholders", (key) => {
+  test.each(keys)("both have a text for %s, with the same placeholders", (key) => {
     expect(EN[key].trim()).not.toBe("");
     expect(ZH[key].trim()).not.toBe("");
     expect(placeholdersOf(ZH[key]).sort()).toEqual(placeholdersOf(EN[key]).sort());
@@ -138,13 +138,13 @@ describe("the catalogues", () => {
     expect(untranslated).toEqual([]);
   });
 
-  test("use one Chinese term for a revision", () => {
+  test("always translate 'revision' with the same Chinese word", () => {
     const named = keys.filter((key) => EN[key].includes("{revision}"));
     expect(named.length).toBeGreaterThan(1);
     for (const key of named) expect(ZH[key], key).toContain("版本");
   });
 
-  test("name every cause, role and error code", () => {
+  test("have a message for every cause of a leader change, every role and every error code", () => {
     const named = [
       ...Object.keys(CAUSES).map((cause) => `cause.${cause}`),
       ...Object.keys(ROLES).map((role) => `role.${role}`),
@@ -188,9 +188,9 @@ describe("the catalogues", () => {
   });
 });
 
-describe("an operating error", () => {
+describe("the translated message of an error", () => {
   test.each(Object.entries(ERRORS) as [ErrorCode, ErrorValues][])(
-    "%s is one line with its values in both languages",
+    "with the code %s is one line that contains the error's values, in both languages",
     (code, values) => {
       const english = operatingErrorMessage("en", { code, values, message: "fallback" });
       const chinese = operatingErrorMessage("zh", { code, values, message: "fallback" });
@@ -202,7 +202,7 @@ describe("an operating error", () => {
     },
   );
 
-  test("falls back to its own message if a placeholder has no value", () =>
+  test("falls back to the error's original message if a placeholder has no value", () =>
     expect(operatingErrorMessage("zh", { code: "LOG_DAMAGED", values: { file: "f" }, message: "bad log\nmore" })).toBe(
       "bad log",
     ));
@@ -215,12 +215,12 @@ describe("an operating error", () => {
     expect(operatingErrorMessage("en", { code: "INVALID_OPTION", values: long, message: "" }).length).toBeLessThan(300);
   });
 
-  test("with an unknown code from a later version falls back to its own message", () => {
+  test("with an unknown code from a later version falls back to the error's original message", () => {
     const error = JSON.parse('{ "code": "MOON_TOO_FULL", "values": { "phase": 1 }, "message": "wait a week" }');
     expect(operatingErrorMessage("zh", error)).toBe("wait a week");
   });
 
-  test("about another node's folder names both owners", () => {
+  test("about another node's data folder names both the folder's owner and the node that tried to open it", () => {
     const values = {
       folder: "/d",
       expectedClusterName: "a",
@@ -233,7 +233,7 @@ describe("an operating error", () => {
     expect(operatingErrorMessage("zh", error)).toContain("/d 属于 集群 b 的 n2，而不是 集群 a 的 n1；");
   });
 
-  test("about a dead worker gives the cause", () =>
+  test("about a failed worker thread gives the cause of the failure", () =>
     expect(
       operatingErrorMessage("en", {
         code: "NODE_STOPPED",
@@ -242,7 +242,7 @@ describe("an operating error", () => {
       }),
     ).toBe("its worker failed: out of memory"));
 
-  test("has control characters in its values escaped", () => {
+  test("escapes control characters in the error's values", () => {
     const error = new GraftError("STORAGE_FAILED", "m", { reason: "a\nb\x1b[2J" });
     expect(failureMessage("en", error)).not.toMatch(/\p{Cc}/u);
   });
@@ -258,13 +258,16 @@ test.each([
     /缺少权限/,
   ],
   ["an inbox", "maximum subscriptions exceeded", /accepted the connection, but/, /接受了连接/],
-])("a refusal of %s because of %s says what was refused", (what, reason, english, chinese) => {
-  const error = natsRefused(["nats://h:1"], what, reason);
-  expect(operatingErrorMessage("en", error)).toMatch(english);
-  expect(operatingErrorMessage("zh", error)).toMatch(chinese);
-});
+])(
+  "when NATS refuses %s with %s, the error message says what was refused, in both languages",
+  (what, reason, english, chinese) => {
+    const error = natsRefused(["nats://h:1"], what, reason);
+    expect(operatingErrorMessage("en", error)).toMatch(english);
+    expect(operatingErrorMessage("zh", error)).toMatch(chinese);
+  },
+);
 
-test("an unexpected failure is one line with its source location and no stack", () => {
+test("the message for an unexpected exception is one line with its source location and no stack", () => {
   const message = failureMessage("en", new Error("boom\n    at secret (file.js:1:1)"));
   expect(message).toMatch(/^unexpected failure: boom \(at messages\.test\.ts:\d+:\d+\)\.$/);
   expect(failureMessage("zh", new Error("boom"))).toMatch(/^意外故障：boom（出处 messages\.test\.ts:\d+:\d+）。$/);
@@ -278,7 +281,7 @@ test("fill returns null if a placeholder has no value", () => {
   expect(fill("{a} and {b}", { a: "{b}", b: "$&" })).toBe("{b} and $&");
 });
 
-test("values are inserted unchanged, whatever they contain", () => {
+test("a translator inserts values into a message unchanged, whatever they contain", () => {
   fc.assert(
     fc.property(fc.string(), (node) => {
       expect(translatorFor("en")("line.nodeStarted", { node })).toBe(`${node} started`);
@@ -286,7 +289,7 @@ test("values are inserted unchanged, whatever they contain", () => {
   );
 });
 
-test("a translator can be made for any pair of catalogs", () => {
+test("createTranslator works with any pair of English and Chinese catalogs", () => {
   const inLanguage = createTranslator({
     en: { up: "{node} started", idle: "idle" },
     zh: { up: "{node} 已启动", idle: "空闲" },
@@ -297,7 +300,7 @@ test("a translator can be made for any pair of catalogs", () => {
   expect(inLanguage("zh")("up")).toBe("{node} 已启动");
 });
 
-describe("the language", () => {
+describe("environmentLanguage", () => {
   test.each([
     [{}, "en"],
     [{ LANG: "zh_CN.UTF-8" }, "zh"],
@@ -309,11 +312,13 @@ describe("the language", () => {
     [{ LANG: "en_US", LC_MESSAGES: "zh_TW" }, "zh"],
     [{ LANG: "zh_CN", LC_MESSAGES: "zh_CN", LC_ALL: "C.UTF-8" }, "en"],
     [{ LANG: "zh_CN", LC_ALL: "" }, "zh"],
-  ])("of %j is %s", (env, language) => expect(environmentLanguage(env)).toBe(language));
+  ])("given the environment variables %j, chooses the language %s", (env, language) =>
+    expect(environmentLanguage(env)).toBe(language),
+  );
 });
 
-describe("the help", () => {
-  test.each(LANGUAGES)("lists every option and its default in %s", (language) => {
+describe("the help text of graft cluster", () => {
+  test.each(LANGUAGES)("lists every option and its default in the language %s", (language) => {
     const help = CLUSTER_COMMAND.help(translatorFor(language), "graft cluster");
     for (const flag of FLAGS) {
       const line = help.split("\n").find((text) => new RegExp(`--${flag.name}(?![a-z-])`).test(text.slice(0, 40)));

@@ -91,12 +91,12 @@ const KINDS = [
 ] as const;
 
 describe.skipIf(isMissing).each(KINDS)(
-  "$kind (skipped where there is no Go or no nats-server)",
+  "the implementation $kind (skipped where there is no Go or no nats-server)",
   ({ kind, start, end, isFaulty }) => {
     async function placed(name: string): Promise<{ readonly place: NodePlace; readonly node: NodeProcess }> {
       const cluster = `${name}-${kind}`;
       const place = { cluster, size: 3, url: server.url, folder: join(folder, cluster) };
-      // Go does not flush its subscriptions, so only its first vote request shows that it is listening.
+      // The Go node does not flush its subscriptions, so only its first vote request shows that it is listening.
       const requester = firstRequest(cluster);
       const node = start(place);
       cleanups.push(() => node.kill());
@@ -116,7 +116,8 @@ describe.skipIf(isMissing).each(KINDS)(
       expect(await isGranted(cluster, "other", term)).toBe(isFaulty);
       await connection.flush();
       await observer.settled();
-      // The observer of the mixed clusters must detect this too: two leaders, and two votes from one Go node.
+      // The Observer, on which the tests of mixed clusters rely, must detect this too: two leaders in one term, and two
+      // votes from one Go node.
       const ours = new Set(["one", "two", "other", ...(isFaulty ? [] : [candidate])]);
       const goVotes = isFaulty ? 2 : 0;
       expect(observer.rivalries(ours)).toEqual([{ term, leaders: ["one", "two"], goVotes }]);
@@ -134,7 +135,7 @@ describe.skipIf(isMissing).each(KINDS)(
       expect(await isGranted(place.cluster, "second", 50)).toBe(isFaulty);
     });
 
-    test(`two copies of one request get ${isFaulty ? "two votes" : "one vote"}`, async () => {
+    test(`a vote request that is delivered twice gets ${isFaulty ? "two votes" : "one vote"}`, async () => {
       const { place } = await placed("copies");
       let grants = 0;
       const refused = new Promise<void>((resolve) => void onAnswersTo("last", () => resolve()));

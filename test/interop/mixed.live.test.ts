@@ -1,10 +1,10 @@
 /**
- * Clusters that nodes of ours share with nodes of nats-io/graft (Go), over nats-server.
+ * Tests clusters that mix our nodes with nodes of nats-io/graft (Go), over nats-server.
  *
- *     npm run test:interop                        10 kills of the leader in each mix
- *     INTEROP_KILLS=100 npm run test:interop      as many as the protocol is measured by, some ten minutes
+ *     npm run test:interop                        kills the leader 10 times in each cluster
+ *     INTEROP_KILLS=100 npm run test:interop      kills it 100 times, which takes about ten minutes
  *
- * Skipped, with a line, where there is no Go or no nats-server.
+ * The tests are skipped, with a note, if Go or nats-server is not installed.
  */
 import { copyFile, mkdir, mkdtemp, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -89,7 +89,10 @@ async function killAndCheck(mix: Mix, kills: number): Promise<void> {
   expect(others.filter(({ what }) => [...ours].some((id) => what.includes(id)))).toEqual([]);
 }
 
-/** Starts a sentinel, which receives the same messages as the observer and must report the same violations. */
+/**
+ * Starts the product's own safety monitor (the sentinel). It receives the same messages as the test's Observer, and
+ * must report the same violations.
+ */
 async function watching(cluster: string): Promise<{ watch: SentinelWatch; breaches: SentinelViolation[] }> {
   const breaches: SentinelViolation[] = [];
   const watch = await watchCluster({ servers: [server.url], name: "sentinel", cluster, protocol: "graft" }, (breach) =>
@@ -145,7 +148,7 @@ describe.skipIf(missing.length > 0)("mixed clusters (skipped where there is no G
 describe.skipIf(missing.length > 0)("state files (skipped where there is no Go or no nats-server)", () => {
   const timing = { electionTimeoutMinMs: 60, electionTimeoutMaxMs: 90, heartbeatMs: 20 };
 
-  test("Go reads our file, and gets the same term and vote", async () => {
+  test("a Go node reads our node's state file, and gets the same term and vote", async () => {
     const nats = { servers: server.url };
     const dataDir = join(folder, "written-by-us");
     const node = await startNode({ protocol: "graft", cluster: { name: "ours", size: 1 }, nats, dataDir, timing });
@@ -157,7 +160,7 @@ describe.skipIf(missing.length > 0)("state files (skipped where there is no Go o
     expect(await other.started()).toMatchObject({ term: node.term, votedFor: node.id });
   });
 
-  test("our node reads Go's file, and gets the same term and vote", async () => {
+  test("our node reads a Go node's state file, and gets the same term and vote", async () => {
     const place = { cluster: "go-alone", size: 1, url: server.url, folder: join(folder, "written-by-go") };
     const observer = await Observer.of(server.url, place.cluster);
     const other = startGo(program, place);
@@ -173,7 +176,7 @@ describe.skipIf(missing.length > 0)("state files (skipped where there is no Go o
     expect([node.term, node.report().votedFor]).toEqual([1, id]);
   });
 
-  test("Go deletes its file on a graceful close, and our node keeps its own", async () => {
+  test("a Go node deletes its state file on a graceful close, whereas our node keeps it", async () => {
     const place = { cluster: "closing", size: 3, url: server.url, folder: join(folder, "closing") };
     const own = startOurs(place);
     const other = startGo(program, place);

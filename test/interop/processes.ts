@@ -25,7 +25,7 @@ export async function findGo(): Promise<string | null> {
   return null;
 }
 
-/** Builds the program into `folder`, and gives its path. */
+/** Builds the Go node's executable into `folder`, and returns its path. */
 export async function buildGoNode(go: string, folder: string): Promise<string> {
   const path = join(folder, "gonode");
   await promisify(execFile)(go, ["build", "-o", path, "."], { cwd: GO_SOURCE });

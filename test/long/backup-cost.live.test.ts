@@ -1,6 +1,6 @@
 /**
  * Measures what a backup costs, on three node processes and a nats-server: the leader must keep its lease, and
- * neither a node nor the command may grow by 100 MB. The state has 8 MiB, or 1 GiB in the soak;
+ * neither a node nor the command may grow by 100 MB. The state has 8 MiB, or 1 GiB under `npm run soak`;
  * GRAFT_BACKUP_MIB sets another size.
  *
  * The command copies from a follower. A second transfer then copies from the leader, as it would if
@@ -32,7 +32,8 @@ const MIB = 2 ** 20;
 const STATE_MIB = Number(process.env.GRAFT_BACKUP_MIB ?? repeats(8, 1024));
 const EXTRA_BYTES_MAX = 100e6;
 /**
- * A large run has the machine to itself and keeps the default lease of 300 ms. A small one must pass on a busy machine.
+ * A run with a large state has the host to itself, and keeps the default leader lease of 300 ms. A run with a small
+ * state gets longer timeouts, because it must pass on a busy host.
  */
 const TIMING = STATE_MIB > 8 ? { leaseMs: 300 } : { timing: STEADY, leaseMs: 1400 };
 const TARGET = { cluster: "graft", name: "load", callTimeoutMs: 60_000 };
@@ -78,7 +79,7 @@ async function machineLoad(servers: string): Promise<Write> {
   return () => client.execute(Uint8Array.of(0));
 }
 
-/** Returns 0 if the process has ended. */
+/** Returns the resident memory of a process in bytes, or 0 if the process has ended. */
 function residentBytes(pid: number): number {
   try {
     return 1024 * Number(/VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? 0);
@@ -113,7 +114,7 @@ const SHAPES = [
 
 describe.skipIf(natsServerMissing || process.platform !== "linux")("on Linux with a nats-server", () => {
   test.each(SHAPES)(
-    `backing up ${STATE_MIB} MiB of $shape costs no lease and little memory`,
+    `backing up ${STATE_MIB} MiB of $shape needs little extra memory, and the leader keeps its lease`,
     { timeout: 600_000 },
     async ({ shape, seed, loadOf, options }) => {
       const folder = await testFolder();
@@ -134,7 +135,8 @@ describe.skipIf(natsServerMissing || process.platform !== "linux")("on Linux wit
           expect(nodes.map(({ lines }) => lines.at(-1))).toContain("gained");
           return status;
         });
-      // Loading a large state can take longer than a poll waits.
+      // Wait for a node to gain the leader's lease first, because loading a large state can outlast the timeout of
+      // `settled`.
       await Promise.any(nodes.map((node) => node.shows("gained")));
       await settled();
       const pids = nodes.map(({ lines }) => Number(lines[0]));
@@ -144,7 +146,8 @@ describe.skipIf(natsServerMissing || process.platform !== "linux")("on Linux wit
         const cost = await measured([...pids, command.child.pid ?? 0], command.ended);
         return { ...cost, info: command.json[0] };
       };
-      // This run finds no cluster, so it shows what the command needs before it copies anything.
+      // This backup command finds no cluster, so it measures the memory that the command needs before it copies
+      // anything.
       const empty = await runCommand("--name", "none");
       const write = await loadOf(servers);
       const { leader, clusterId } = await settled();

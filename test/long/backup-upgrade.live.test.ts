@@ -1,4 +1,4 @@
-/** Backups of a cluster whose nodes run the released version. */
+/** Backups of a cluster whose nodes run release 0.1.0, which cannot serve a backup. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { backup } from "../../src/lib/operations/backup/backup.ts";
@@ -7,7 +7,7 @@ import { releasedMissing, releasedSkipNote } from "./released.ts";
 import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 
 test.skipIf(releasedMissing)(
-  `a backup of released nodes fails with a clear error, and works once one node is upgraded${releasedSkipNote}`,
+  `a backup fails with a clear error while all nodes run release 0.1.0, and works once one node is upgraded${releasedSkipNote}`,
   async () => {
     const cluster = await MixedCluster.open();
     const ids = ["n1", "n2", "n3"];

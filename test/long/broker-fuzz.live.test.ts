@@ -1,6 +1,6 @@
 /**
- * Malformed byte streams: the broker neither dies nor grows. The soak sends a million, and
- * TEST_SEED=<seed> replays a run.
+ * Sends malformed byte streams to the embedded broker, which must neither crash nor leak memory. `npm run soak` sends a
+ * million streams, and TEST_SEED=<seed> replays a run.
  */
 import { setImmediate as turn } from "node:timers/promises";
 import { setFlagsFromString } from "node:v8";
@@ -25,7 +25,8 @@ function usedBytes(): number {
 }
 
 /**
- * Returns the lowest of several memory readings, because a buffer is freed only in a turn after its garbage collection.
+ * Returns the lowest of several memory readings, because a buffer is freed only in an event-loop turn after its garbage
+ * collection.
  */
 async function settledBytes(): Promise<number> {
   let least = usedBytes();

@@ -17,7 +17,7 @@ const HEAD = "MSG load 1 128\r\n";
 const MESSAGE_BYTES = HEAD.length + 128 + 2;
 const MIB = 1024 * 1024;
 
-/** Each payload begins with its number. */
+/** Returns a batch of messages to publish. Each payload begins with its sequence number, counted from `first`. */
 function batchFrom(first: number): Buffer {
   const filler = "x".repeat(128 - DIGITS);
   let text = "";

@@ -1,6 +1,6 @@
 /**
- * Chaos on five nodes, as a user starts it: rough, then brutal, each for half of GRAFT_CHAOS_SECONDS (default 20).
- * TEST_SEED plans the same faults again.
+ * Runs the chaos command on five nodes, as a user would: at the level "rough" and then at "brutal", each for half of
+ * GRAFT_CHAOS_SECONDS (default 20). The same TEST_SEED gives the same plan of faults.
  */
 import { expect, test } from "vitest";
 import { Running } from "../e2e/run-cluster.ts";
@@ -10,7 +10,7 @@ import { SEED } from "../support/seed.ts";
 const SECONDS = Number(process.env.GRAFT_CHAOS_SECONDS ?? repeats(20, 120)) / 2;
 
 test.each(["rough", "brutal"])(
-  `%s chaos with seed ${SEED} finds no violation`,
+  `random faults at the chaos level %s, with seed ${SEED}, cause no safety violation in a cluster of five nodes`,
   {
     timeout: (SECONDS + 240) * 1000,
   },

@@ -22,7 +22,7 @@ function statesOf(graft: Graft) {
 }
 
 test.skipIf(natsServerMissing)(
-  `a lost majority is reported within the TTL of a lease and within 10 s by a mirror, and both clients recover${skipNote}`,
+  `when the majority is killed, a client with a lease reports noLeader within its TTL and a client with a mirror within 10 s, and both recover later${skipNote}`,
   { timeout: 120_000 },
   async () => {
     const cluster = await MixedCluster.open();
@@ -53,12 +53,12 @@ test.skipIf(natsServerMissing)(
   },
 );
 
-describe.skipIf(releasedMissing)(`ping${releasedSkipNote}`, { timeout: 240_000 }, () => {
+describe.skipIf(releasedMissing)(`the current client's ping()${releasedSkipNote}`, { timeout: 240_000 }, () => {
   test.each([
     ["0.1.0", "the built-in store", {}],
     ["0.1.0", "its own state machine", { stateMachine: MACHINE }],
     ["0.2.0", "its own state machine", { stateMachine: MACHINE }],
-  ] as const)("is answered by a cluster of version %s with %s", async (version, _, options) => {
+  ] as const)("is answered by a cluster that runs the old release %s with %s", async (version, _, options) => {
     await distOf(version);
     const cluster = await MixedCluster.open();
     await cluster.start("n1", version, { ...options, cluster: { name: CLUSTER, size: 1 } });

@@ -1,6 +1,6 @@
 /**
- * A replica that raises a counter while it leads an election. It reads and then writes, so only its claim keeps two
- * replicas from making the same step. Its argument is the JSON of the options of `connect`.
+ * An application process that increments a counter while it leads an election. It reads and then writes, so only the
+ * election keeps two processes from writing the same count. Its argument is the JSON of the options of `connect`.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect } from "graft-ts";

@@ -19,7 +19,7 @@ const CONCURRENT_CALLS = 256;
 
 const example = (name: string): string => fileURLToPath(new URL(`../../examples/${name}`, import.meta.url));
 
-/** A step of the counter, as coordination-replica.mjs writes it. */
+/** One increment of the counter, as coordination-replica.mjs writes it. */
 interface Step {
   readonly count: number;
   readonly replica: string;
@@ -28,7 +28,8 @@ interface Step {
 }
 
 /**
- * Passes on each change of the store from now on. Returns a function that throws if the watch has failed or was reset.
+ * Watches the store, and calls `onChange` for each change from now on. Returns a function that throws if the watch has
+ * failed or was reset.
  */
 async function follow(graft: Graft, onChange: (change: KvChange) => void): Promise<() => void> {
   const watch = graft.kv.watch();
@@ -70,21 +71,24 @@ class Calls {
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
 
 describe.skipIf(natsServerMissing)(`coordination${skipNote}`, { timeout: repeats(180_000, 900_000) }, () => {
-  test("ten replicas run one job through every fault, under examples/nats-server.conf", async () => {
+  test("ten replicas elect one writer of a counter, and no increment is lost or repeated when replicas die or freeze, or the Raft leader dies", async () => {
     const cluster = await MixedCluster.open(EXAMPLE);
     const startNodeProcess = (id: string) => cluster.start(id, "current", { snapshotEvery: 100_000 });
     await Promise.all(IDS.map(startNodeProcess));
     const graft = await cluster.connect();
 
     const steps: Step[] = [];
-    /** Maps each other key to "put", or to the cause of its deletion. */
+    /** The last change of each key other than "counter": "put", or the cause of its deletion. */
     const states = new Map<string, string>();
     const checkWatch = await follow(graft, (change) => {
       if (change.key === "counter" && change.type === "put") steps.push(change.json());
       else states.set(change.key, change.type === "put" ? "put" : change.cause);
     });
     const untilKey = (key: string, state: string) => eventually(() => expect(states.get(key), key).toBe(state));
-    /** Waits for three more steps, of which the last is by a replica that passes the check. Returns that replica. */
+    /**
+     * Waits for at least three more increments, until `check` accepts the replica that made the last one. Returns that
+     * replica's name.
+     */
     const untilSteps = (check: (replica: string) => boolean = () => true): Promise<string> => {
       const target = steps.length + 3;
       return eventually(() => {
@@ -136,12 +140,14 @@ describe.skipIf(natsServerMissing)(`coordination${skipNote}`, { timeout: repeats
     await untilSteps();
     await startNodeProcess(leader);
 
-    // The replica that was paused remains, so it must have campaigned again by itself.
+    // Stop all replicas except the one that was paused. It can take over only if it has rejoined the election by
+    // itself.
     const surplus = [...replicas.keys()].filter((name) => ![killed, terminated, paused].includes(name));
     await Promise.all(surplus.map(terminate));
     await untilSteps((replica) => replica === paused);
 
-    // This replica's TTL outlasts the test, so only its disconnect can pass the claim on.
+    // This replica's TTL outlasts the test, so after it is killed only `releaseOnDisconnect` can let another replica
+    // lead.
     await startReplica("eager", { ttlMs: 600_000, releaseOnDisconnect: true });
     await terminate(paused);
     await startReplica("last");
@@ -164,7 +170,7 @@ describe.skipIf(natsServerMissing)(`coordination${skipNote}`, { timeout: repeats
     expect(cluster.failures).toEqual([]);
   });
 
-  test(`puts and proposals run once and in order through ${LEADER_KILLS} leader kills, and every watcher sees that`, async () => {
+  test(`puts and proposals are applied once and in order while the leader is killed ${LEADER_KILLS} times, and every watcher sees the puts in order`, async () => {
     const cluster = await MixedCluster.open();
     // Without snapshots every node keeps the whole history, so no watcher has a reason for a reset.
     const options = { stateMachine: example("counter-machine.js"), snapshotEvery: 1_000_000 };

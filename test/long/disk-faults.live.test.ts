@@ -189,7 +189,7 @@ describe.skipIf(missing)("on the real file system", () => {
     await expectKept(data, node.acknowledged);
   });
 
-  test("commands that a full disk has compacted out of the log are restored from the snapshot", async () => {
+  test("a node that compacts its log because the disk is full restores the compacted commands from its snapshot after a restart", async () => {
     const data = newData();
     const node = await start(data);
     await node.propose(20, 300);
@@ -215,7 +215,10 @@ describe.skipIf(missing)("on the real file system", () => {
   });
 });
 
-/** Makes the host refuse something to a process, and returns the function that ends the refusal. */
+/**
+ * Makes a process run out of a resource, such as file descriptors or disk space. Returns the function that ends the
+ * shortage.
+ */
 type Refusal = (pid: number | undefined) => () => void;
 
 const refuseDescriptors: Refusal = (pid) => {
@@ -235,7 +238,9 @@ const refuseWrites =
   };
 
 const SNAPSHOT_EVERY = 100;
-/** How long a refusal lasts. An idle node checks its memory and its folder once a second, so each check meets it. */
+/**
+ * How long a shortage lasts. An idle node checks its memory and its folder once a second, so both checks run during it.
+ */
 const REFUSED_MS = 2_000;
 
 const PROGRAMS = {
@@ -263,7 +268,7 @@ class Writer {
     this.#kv = kv;
   }
 
-  /** Writes enough for a snapshot. Rejects if a write fails. */
+  /** Writes enough keys to make the node take a snapshot. Rejects if a write fails. */
   async write(): Promise<void> {
     const keys = Array.from({ length: SNAPSHOT_EVERY }, () => `key/${this.#written++}`);
     await Promise.all(keys.map((key) => this.#kv.put(key, "value").then(() => this.acknowledged.push(key))));
@@ -273,14 +278,14 @@ class Writer {
 const noPrlimit = missingTools("prlimit");
 
 describe.skipIf(missing || noPrlimit !== null).each(["graft node", "startNode"] as const)(
-  `%s${skipNoteFor(noPrlimit)}`,
+  `a node that is started with %s${skipNoteFor(noPrlimit)}`,
   (form) => {
     test.each([
       ["descriptors", "EIO", refuseDescriptors],
       ["space", "ENOSPC", refuseWrites(ENOSPC)],
       ["quota", "EDQUOT", refuseWrites(EDQUOT)],
     ] as const)(
-      "survives a lack of %s, both while idle and while writing, but stops if a sync fails with %s",
+      "survives running out of %s, both while idle and while writing, but stops if a sync to disk fails with %s",
       async (_, syncError, refuse) => {
         const cluster = await GraftCluster.start({ size: 0 });
         onTestFinished(() => cluster.close());

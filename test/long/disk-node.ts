@@ -1,6 +1,6 @@
 /**
- * A cluster of one node in a process of its own, on the real file system, worked by lines on stdin. Invariant: what it
- * prints as `acknowledged` the node has told a client.
+ * Runs a cluster of one node as a process, on the real file system. It is controlled by the lines below, on stdin. It
+ * prints `acknowledged` only for a command that the node has acknowledged to a client.
  *
  *   node disk-node.mjs FOLDER       propose COUNT BYTES | snapshot | report | journal | close
  */
@@ -48,7 +48,8 @@ const self = { id: "n1", incarnation: "1".repeat(32) };
 const timing = { electionTimeoutMinMs: 100, electionTimeoutMaxMs: 200, heartbeatMs: 20, earlyStartStepMs: 5 };
 const machine = new JournalMachine();
 const stateMachine = new Sessions(machine, new Store());
-// A full disk makes the node take a snapshot and compact its log, whatever `snapshotEvery` says.
+// There may be a snapshot to restore whatever `snapshotEvery` says, because a full disk makes the node take one and
+// compact its log.
 const snapshot = storage.snapshots.latest;
 if (snapshot !== null) await stateMachine.restore(latestChunks(storage.snapshots));
 const driver = new Driver({

@@ -1,6 +1,7 @@
 /**
- * The application of the test namespace-flood that asks for too much. The parent names a flood or a limit over IPC,
- * and gets the outcomes of the calls: "ok", the code of an error, or the limit that refused one.
+ * The application that overloads its namespace in namespace-flood.release.test.ts. Over IPC, the parent names a kind of
+ * flood to send or a limit to exceed. The reply lists the outcomes of the calls: "ok", an error code, or the name of
+ * the limit that refused a call.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { connect as connectNats } from "@nats-io/transport-node";
@@ -11,13 +12,16 @@ const { servers, namespace, scale } = JSON.parse(process.argv[2]);
 const LARGE = new Uint8Array(250 * 1024);
 const connection = await connectNats({ servers });
 
-/** A flood goes on, and the clients keep what they have taken, until the next step begins. */
+/**
+ * The state of the step that the parent last requested. Its flood continues, and its clients keep their locks and
+ * watches, until the parent requests the next step.
+ */
 let clients = [];
 let outcomes = new Set();
 let stop = new AbortController();
 let flooding = Promise.resolve();
 
-/** These clients are patient, so that a slow machine does not keep them from reaching a limit. */
+/** Connects a client with very long timeouts, so that it reaches a limit even on a slow machine. */
 async function open(options = { connection }) {
   const graft = await connect({ cluster: "graft", namespace, ttlMs: 600_000, callTimeoutMs: 300_000, ...options });
   clients.push(graft);
@@ -26,7 +30,7 @@ async function open(options = { connection }) {
 
 const outcomeOf = (error) => error.values?.limit ?? error.code ?? String(error);
 
-/** Calls that the next step ends have no outcome. */
+/** Records the outcome of a call, unless the call ended only after the parent's next request had aborted it. */
 async function note(call) {
   const seen = outcomes;
   const { signal } = stop;
@@ -39,19 +43,24 @@ const times = (count, make) => Array.from({ length: count }, (_, at) => make(at)
 /** Starts all calls at once. */
 const all = (count, call) => Promise.all(times(count, (at) => note(call(at))));
 
-/** For calls that each need a client of their own. Thousands of clients that start at once would only time out. */
+/**
+ * Starts the calls 50 at a time, for calls that each connect a client. Thousands of clients that connect at once would
+ * only time out.
+ */
 async function inBatches(count, call) {
   for (let from = 0; from < count; from += 50) await all(Math.min(50, count - from), (at) => call(from + at));
 }
 
-/** For calls that wait for ever unless they are refused. */
+/**
+ * Starts all calls at once, and resolves when the first one ends. This is for calls that wait forever unless refused.
+ */
 const untilOneEnds = (count, call) => Promise.race(times(count, (at) => note(call(at))));
 
 async function follow(watch) {
   for await (const _ of watch);
 }
 
-/** Each function runs one round. */
+/** The kinds of flood, by name. Each function sends one round of calls. */
 const floods = {
   "large puts": ({ kv }, signal) => all(20 * scale, (at) => kv.put(`large/${at % 16}`, LARGE, { signal })),
   "small puts": ({ kv }, signal) => all(2000 * scale, (at) => kv.put(`small/${at % 500}`, "v", { signal })),
@@ -75,7 +84,7 @@ async function repeat(round, graft, signal) {
   while (!signal.aborted) await round(graft, signal);
 }
 
-/** Each function asks for more than the limit, whose value is `max`. */
+/** For each namespace limit, a function that tries to exceed it. `max` is the value of the limit. */
 const excesses = {
   leaseTtlMs: async (_, max) => note((await open({ connection, ttlMs: max + 1 })).locks.acquire("lock")),
   transactionOperations: ({ kv }, max) =>
@@ -89,7 +98,10 @@ const excesses = {
   },
   watchers: ({ kv }, max) => untilOneEnds(max + 1, (at) => follow(kv.watch({ prefix: `tenant/${at}/` }))),
   sessions: (_, max) => inBatches(max + 1, async () => (await open()).kv.put("small/0", "v")),
-  /** A failed comparison returns the value that it has found, and the session keeps that result. */
+  /**
+   * Fills the session with large cached results: a failed compare-and-set returns the value that it found, and the
+   * session keeps that result.
+   */
   resultBytes: (_, max) =>
     all(Math.ceil(max / LARGE.length) + 1, async () =>
       (await open()).kv.compareAndSet("large/0", { type: "absent" }, "v"),

@@ -9,7 +9,7 @@ import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 const IDS = ["n1", "n2", "n3"];
 const PROCESSES = repeats(4, 20);
 const LEADER_KILLS = repeats(2, 20);
-/** The increments between two kills. */
+/** The number of increments between two kills of the leader. */
 const ROUND = 100;
 
 describe.skipIf(natsServerMissing)(`increments${skipNote}`, { timeout: repeats(180_000, 900_000) }, () => {

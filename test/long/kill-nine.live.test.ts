@@ -1,7 +1,7 @@
 /**
  * Runs a whole cluster in one process, kills it repeatedly with SIGKILL under load, and restarts it on the same data.
  * Every write that any run has acknowledged must be there in the last run. GRAFT_KILLS sets the number of kills (3 by
- * default, and 30 in the soak).
+ * default, and 30 under `npm run soak`).
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -52,7 +52,8 @@ test(`seed ${SEED}: nothing acknowledged is lost in ${KILLS} kills of the whole 
     const connections = await Promise.all(Array.from({ length: WRITERS }, () => connected(nats, 800)));
     const writers = connections.map((one, i) => new Writer(one.client, `run-${round}-w${i}-`, 10));
     const writing = Promise.all(writers.map((writer) => writer.run()));
-    // On a busy host, the first writes of a run take longer than the whole time of the load.
+    // Wait for each writer's first writes before timing the load, because on a busy host they can take longer than the
+    // load.
     await expect.poll(() => writers.every(({ acknowledged }) => acknowledged > 1)).toBe(true);
     await pause(LOAD_MS_MIN + chance() * (LOAD_MS_MAX - LOAD_MS_MIN));
     running.child.kill("SIGKILL");

@@ -1,4 +1,7 @@
-/** Plays the scenarios on worker threads and a real nats-server, so slowly that a stall of the host changes nothing. */
+/**
+ * Plays the scenario files on worker threads and a real nats-server. Their times are stretched, so that a brief stall
+ * of the host does not change the result.
+ */
 import { expect, test } from "vitest";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
 import { playLive } from "../../src/lab/scenario/live/backend.ts";
@@ -7,11 +10,11 @@ import { SEED } from "../support/seed.ts";
 import { steadyScenario } from "../support/steady-scenario.ts";
 import { LEADER_FLAP, LIVE_SCENARIOS, PLAY_MS_MAX } from "./scenario-files.ts";
 
-test("a live cluster supports many of the scenarios", () => {
+test("more than 25 of the scenario files can be played on a live cluster", () => {
   expect(LIVE_SCENARIOS.length).toBeGreaterThan(25);
 });
 
-test("slowing a scenario down multiplies its times and their defaults, and no other number", () => {
+test("steadyScenario multiplies a scenario's durations and default timeouts, and leaves its other numbers unchanged", () => {
   const lines = ["cluster of 3, priority n1 5", "after 1s pause n2 for 2s", "write 7 keys"];
   expect(steadyScenario(parseScenario(lines.join("\n")))).toMatchObject({
     cluster: {
@@ -39,7 +42,9 @@ function turnToStart(): Promise<() => void> {
 }
 
 for (const { name, text } of LIVE_SCENARIOS.filter(({ name }) => name !== LEADER_FLAP))
-  test.concurrent(`${name} passes with nats-server`, { timeout: PLAY_MS_MAX }, async () => {
+  test.concurrent(`the scenario ${name} passes on a live cluster with nats-server`, {
+    timeout: PLAY_MS_MAX,
+  }, async () => {
     const scenario = steadyScenario(parseScenario(text));
     const endTurn = await turnToStart();
     const options = { nats: null, broker: "nats-server", seed: SEED, onStatement: endTurn } as const;

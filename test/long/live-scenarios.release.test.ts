@@ -14,9 +14,9 @@ afterAll(() => rmSync(folder, { recursive: true }));
 for (const { name, text } of LIVE_SCENARIOS) {
   const path = join(folder, name);
   writeFileSync(path, text);
-  // The gate plays the other scenarios with nats-server.
+  // Only LEADER_FLAP runs on nats-server here, because live-scenarios.live.test.ts plays the other scenarios on it.
   test.concurrent.for(name === LEADER_FLAP ? ["embedded", "nats-server"] : ["embedded"])(
-    `${name} passes with %s`,
+    `the scenario ${name} passes at its original speed on a live cluster with the broker %s`,
     { timeout: PLAY_MS_MAX },
     async (broker, { signal }) => {
       const args = [command, "--scenario", path, "--broker", broker, "--seed", String(SEED), "--lang", "en"];

@@ -1,6 +1,6 @@
 /**
- * The clients of namespaces.live.test.ts, which run in a namespace of their own. The parent calls the
- * functions of `calls` over IPC.
+ * The clients of namespaces.live.test.ts, which run in a network namespace of their own. The parent calls
+ * the functions of `calls` over IPC.
  *
  * There is one client for each NATS server. Each has a worker that creates keys and reads them back,
  * and one that takes a lock.
@@ -66,7 +66,7 @@ const calls = {
     failures = [];
     return taken;
   },
-  /** Stops the workers, and compares the store with what they were told. */
+  /** Stops the workers, and compares the store's contents with the writes that were acknowledged to them. */
   async finish() {
     isStopped = true;
     await Promise.all(workers);

@@ -2,7 +2,7 @@
  * One namespace floods a cluster of three processes with default options, and then uses up each of its limits. An
  * application in another namespace holds a lock, waits for it, watches and writes all the time.
  *
- * In the soak each flood is larger and lasts longer, and the limits keep the values of a new namespace.
+ * Under `npm run soak` each flood is larger and lasts longer, and the limits keep the values of a new namespace.
  */
 import { fork } from "node:child_process";
 import { once } from "node:events";
@@ -37,8 +37,8 @@ const LIMITS: NamespaceLimits = IS_FULL
     };
 
 /**
- * The outcomes that the flooder gets when it exceeds each limit. Sessions and results make room by expiring, and the
- * history makes room by resetting watches.
+ * For each limit, the outcomes that flooder.mjs must report when it exceeds that limit. Some limits refuse nothing: old
+ * sessions and results expire instead, and a full history resets watches.
  */
 const BEYOND: Record<keyof NamespaceLimits, string[]> = {
   leaseTtlMs: ["leaseTtlMs"],
@@ -68,7 +68,9 @@ async function startFlooder(servers: string, namespace: string): Promise<(step: 
   };
 }
 
-/** A new client takes one more of everything that a limit counts, and resumes a watch from `cursor`. */
+/**
+ * Checks that a new client can still take one of each resource that has a limit, and can resume a watch from `cursor`.
+ */
 async function expectServed(graft: Graft, cursor: string): Promise<void> {
   const { kv, locks } = graft;
   const watch = kv.watch({ prefix: "new/", after: cursor });
@@ -83,7 +85,7 @@ async function expectServed(graft: Graft, cursor: string): Promise<void> {
   await graft.close();
 }
 
-test("a namespace that floods the leader and uses up its limits changes no result in another, resets no watch and costs no claim", {
+test("while one namespace floods the leader and exceeds its limits, the clients of another namespace keep their locks and watches, and their calls succeed", {
   timeout: 330_000,
 }, async () => {
   const cluster = await GraftCluster.start();
@@ -103,7 +105,7 @@ test("a namespace that floods the leader and uses up its limits changes no resul
     connectQuiet(),
     startFlooder(cluster.url, "noisy"),
   ]);
-  // The flooder uses this name too.
+  // flooder.mjs uses the same lock name in its own namespace, which must not affect this lock.
   const holder = await Holder.start(graft, "lock");
   await holder.watch();
   const nextToken = successor.locks.request(holder.name, ({ fencingToken }) => fencingToken);

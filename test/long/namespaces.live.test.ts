@@ -134,7 +134,8 @@ function the(hosts: readonly Host[]): Host {
 const except = (hosts: readonly Host[], ...others: Host[]): Host[] => hosts.filter((host) => !others.includes(host));
 
 /**
- * The minority can still be probed: it is live, but not ready. The rest goes on, and afterwards all are ready again.
+ * Partitions a minority of the nodes from the rest, and then heals the partition. The health probes of the minority
+ * must report live but not ready, the majority must keep serving, and afterwards all nodes must be ready again.
  */
 async function cutOff(deployment: Deployment, minority: Host[], minorityServers: Host[]): Promise<void> {
   const { nodes, servers } = deployment;
@@ -154,7 +155,7 @@ async function cutOff(deployment: Deployment, minority: Host[], minorityServers:
 }
 
 test.skipIf(unavailable !== null)(
-  `partitions lose nothing, and a rolling restart paced by /readyz fails no call${skipNoteFor(unavailable)}`,
+  `network partitions lose no acknowledged write, and no call fails during a rolling restart that waits for /readyz${skipNoteFor(unavailable)}`,
   { timeout: 180_000 },
   async () => {
     const folder = await testFolder();
@@ -166,15 +167,15 @@ test.skipIf(unavailable !== null)(
     await deployment.call("start", deployment.urls());
     await deployment.progress("every");
 
-    // The leader loses every server.
+    // Cut the leader off from every NATS server.
     await cutOff(deployment, [await deployment.leader()], []);
 
-    // A site with the leader, its server and one more node loses the rest.
+    // Cut off the leader, its NATS server and one more node together from all other hosts.
     const leader = await deployment.leader();
     await cutOff(deployment, [leader, ...except(nodes, leader).slice(0, 1)], [await deployment.serverOf(leader)]);
 
-    // Only the routes of the leader's server fail. Every connection stays up, so only the clients on the
-    // majority's side are served.
+    // Cut only the routes between the leader's NATS server and the other servers. Every client connection stays up, so
+    // only the clients on the majority's side are served.
     const server = await deployment.serverOf(await deployment.leader());
     deployment.note(`cutting the routes of ${server.name}`);
     const heal = await partition([server], except(servers, server));

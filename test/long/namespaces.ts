@@ -46,7 +46,8 @@ class Namespace {
 
   static async create(): Promise<Namespace> {
     const holder = spawnUntilTestEnds(["unshare", "--net", "sh", "-c", "echo; exec cat"], ["pipe", "pipe", "inherit"]);
-    // Until the holder prints, it may still be in the namespace of the test.
+    // Wait for the first output of the `unshare` process. Until then it may still be in the test's own network
+    // namespace.
     if (holder.stdout === null || holder.pid === undefined) throw new Error("unshare did not start");
     await once(holder.stdout, "data");
     return new Namespace(holder.pid);

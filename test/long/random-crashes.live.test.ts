@@ -1,8 +1,8 @@
 /**
  * Crashes a random one of five nodes every 200 ms while clients write, with real workers, disks and messages. In the
  * end every acknowledged write must be there, all state machines must be equal, and no term may have had two leaders.
- * GRAFT_CRASHES sets the number of crashes (25 by default, and 300 in the soak). TEST_SEED repeats the choices of a
- * run, but not its timing.
+ * GRAFT_CRASHES sets the number of crashes (25 by default, and 300 under `npm run soak`). TEST_SEED repeats the
+ * choices of a run, but not its timing.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
@@ -17,7 +17,10 @@ import { SEED } from "../support/seed.ts";
 
 const CRASHES = Number(process.env.GRAFT_CRASHES ?? repeats(25, 300));
 const CRASH_EVERY_MS = 200;
-/** On a slow host nodes start more slowly than they crash, so after this many crashes the next waits for new writes. */
+/**
+ * After this many crashes, the test waits for new writes before the next crash. On a slow host, nodes would otherwise
+ * crash faster than they restart.
+ */
 const CRASHES_IN_A_ROW = 8;
 const DOWN_MS_MAX = 100;
 const WRITERS = 16;

@@ -18,7 +18,10 @@ import { natsServerMissing } from "../conformance/servers.ts";
 export type Release = keyof typeof RELEASES;
 export type Version = Release | "current";
 
-/** The types are those of the current code. Use only the parts that the release has too. */
+/**
+ * The type of an old release's exports. It is borrowed from the current code, so use only the parts that the release
+ * has too.
+ */
 export type Library = typeof import("../../src/index.ts");
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -79,12 +82,12 @@ async function install(sources: string, names: readonly string[]): Promise<void>
   const manifest = JSON.parse(await readFile(file, "utf8"));
   const devDependencies = Object.fromEntries(names.map((name) => [name, manifest.devDependencies[name]]));
   await writeFile(file, JSON.stringify({ ...manifest, devDependencies }));
-  // The registry may need the certificates that vitest.config.ts keeps from the other processes.
+  // npm may need the extra CA certificates, which vitest.config.ts hides from all other processes.
   const env = { ...process.env, NODE_EXTRA_CA_CERTS: process.env.GRAFT_NPM_CA_CERTS };
   await run("npm", ["ci", "--include=dev", "--ignore-scripts", "--prefer-offline"], { cwd: sources, env });
 }
 
-/** The build is renamed into place, so the cache never holds half of one. */
+/** Adds a finished build to the cache. It is renamed into place, so the cache never holds a partial build. */
 async function addToCache(sources: string, target: string): Promise<void> {
   await mkdir(CACHE, { recursive: true });
   const staged = await mkdtemp(join(CACHE, ".staged-"));

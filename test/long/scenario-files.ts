@@ -1,4 +1,4 @@
-/** The scenario files that a live cluster supports. The simulator plays all files elsewhere. */
+/** Lists the scenario files that a live cluster can play. Other tests play all scenario files in the simulator. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseScenario } from "../../src/lab/scenario/language/parse.ts";
@@ -17,7 +17,10 @@ export const LIVE_SCENARIOS = [
   ...files.filter(({ text }) => parseScenario(text).simulatorOnly === null),
 ];
 
-/** This scenario takes four minutes, and its subject is the default timing. Only the release tier plays it live. */
+/**
+ * This scenario takes four minutes and tests the default timing, so it cannot be slowed down. Only
+ * live-scenarios.release.test.ts plays it on a live cluster.
+ */
 export const LEADER_FLAP = "20-leader-flap.scenario";
 
 export const PLAY_MS_MAX = 360_000;

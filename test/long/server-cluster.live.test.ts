@@ -158,7 +158,7 @@ for (const kind of SAMPLED_SERVERS) {
       }
     }, 180_000);
 
-    test("after all servers are down for 10 s, the cluster has one leader, with no stale frames and few new terms", async () => {
+    test("after all NATS servers were down for 10 s, the nodes agree on one leader within three terms, and that leader stays", async () => {
       const { nats, five, client } = await setup();
       const before = await five.agreed();
       const changes = five.leads.length;

@@ -2,7 +2,7 @@
  * Runs five node processes on three nats-servers that are joined by routes. Servers and nodes are killed at random with
  * SIGKILL while clients write, swap, delete and read. No acknowledged write may be lost, all state machines must be
  * equal, and the history must be linearizable. GRAFT_KILL_SECONDS sets the duration (25 by default, and 600 in the
- * soak). TEST_SEED repeats the choices of a run, but not its timing.
+ * nightly soak run). TEST_SEED repeats the choices of a run, but not its timing.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

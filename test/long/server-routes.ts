@@ -50,7 +50,10 @@ class RoutedServer {
     return connections.map(({ name = "" }) => name);
   }
 
-  /** Counts servers and not connections, because newer servers pool several connections. */
+  /**
+   * Returns the number of other servers to which this server has a route. It does not count connections, because newer
+   * servers pool several for one route.
+   */
   async routes(): Promise<number> {
     const { routes = [] }: { routes?: { remote_id: string }[] } = await this.#query("routez");
     return new Set(routes.map(({ remote_id }) => remote_id)).size;

@@ -20,9 +20,9 @@ import { withNewKeys } from "../support/nats-keys.ts";
 import { libraryUrl, releasedLibrary, type Version } from "./released.ts";
 
 const PROGRAM = fileURLToPath(new URL("upgrade-node.mjs", import.meta.url));
-/** examples/nats-server.conf allows this name only. */
+/** The cluster's name. The permissions in examples/nats-server.conf allow no other. */
 export const CLUSTER = "graft";
-/** Nothing takes this long unless it is stuck, even on a busy machine. */
+/** The timeout of a call. Even on a busy machine, only a call that is stuck takes this long. */
 const PATIENCE_MS = 30_000;
 
 type Method = "report" | "stateHash" | "transferLeadership" | "changeMembers" | "close";
@@ -109,14 +109,14 @@ export class NodeProcess {
   }
 }
 
-/** The calls of one feature, which a test makes at each stage of an upgrade from version 0.2.0. */
+/** The checks of one feature, which a test runs during and after a rolling upgrade from release 0.2.0. */
 export interface UpgradeChecks {
-  /** `oldNode` is the last node of version 0.2.0. */
+  /** Runs while the cluster has both versions. `oldNode` is the last node that still runs release 0.2.0. */
   whileMixed(oldNode: string, isLeader: boolean): Promise<void>;
   afterwards(): Promise<void>;
 }
 
-/** Everything that it starts is stopped and removed when the test ends. */
+/** A cluster whose nodes may run different versions. Its processes and folders are removed when the test ends. */
 export class MixedCluster {
   readonly url: string;
   readonly #folder: string;
@@ -138,7 +138,7 @@ export class MixedCluster {
     return cluster;
   }
 
-  /** Like `open`, for a test that expects a stable leader: every node gets the timing `STEADY`. */
+  /** Like `open`, but every node gets long election timeouts (`STEADY`), for a test that expects a stable leader. */
   static async openSteady(): Promise<MixedCluster> {
     const cluster = await MixedCluster.open();
     cluster.#nodeOptions = { timing: STEADY };

@@ -18,13 +18,16 @@ import { lockChecks } from "./upgrade-locks.ts";
 
 const CONFIGURATION = new URL("../released/fixtures/nats-server-d01bc547.conf", import.meta.url);
 const IDS = ["n1", "n2", "n3"];
-/** The writes of each client between two steps. */
+/** The number of writes that each client makes between two steps of the upgrade. */
 const ROUNDS = 10;
 
 const entriesOf = async ({ kv }: Graft): Promise<string[]> =>
   (await kv.list()).items.map((entry) => `${entry.key} ${entry.revision} ${entry.string()}`);
 
-/** The operator's tools of both versions must understand the nodes of both. */
+/**
+ * Checks that `clusterStatus`, of both the current code and release 0.2.0, reports a healthy cluster whose nodes are
+ * all at feature level 2, the highest that release 0.2.0 supports.
+ */
 async function expectHealthyAtLevel2(cluster: MixedCluster): Promise<void> {
   for (const library of [{ clusterStatus }, await releasedLibrary("0.2.0")])
     await eventually(async () => {
@@ -34,7 +37,8 @@ async function expectHealthyAtLevel2(cluster: MixedCluster): Promise<void> {
 }
 
 /**
- * Checks that the operator finds `default` alone, and that it has all the keys that a client of that namespace sees.
+ * Checks that the operator's client lists only the namespace `default`, with as many keys as a client of that namespace
+ * counts.
  */
 async function expectAllInDefault(cluster: MixedCluster): Promise<Operator> {
   const operator = await connectOperator({ cluster: CLUSTER, ...cluster.login("admin"), callTimeoutMs: 30_000 });
@@ -48,7 +52,7 @@ async function expectAllInDefault(cluster: MixedCluster): Promise<Operator> {
 describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNote}`, { timeout: 180_000 }, () => {
   beforeAll(() => distOf("0.2.0"), 180_000);
 
-  test("costs no client its lock, its place in a queue, its ephemeral key or a change of its watch, and enables the new calls at its end", async () => {
+  test("preserves every client's locks, queued lock requests, ephemeral keys and watches, and enables the new calls once all nodes are upgraded", async () => {
     const cluster = await MixedCluster.open(CONFIGURATION);
     await Promise.all(IDS.map((id) => cluster.start(id, "0.2.0")));
     const [old, current] = await Promise.all([
@@ -68,7 +72,8 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNot
     );
     const load = new Load([old.graft.kv, current.graft.kv]);
     await load.progress(ROUNDS);
-    // The upgraded nodes must find the leases and the claims in a snapshot that the old version wrote.
+    // Write enough to trigger a snapshot, so that the upgraded nodes must load the leases and locks from a snapshot of
+    // the old release.
     await Promise.all(Array.from({ length: 200 }, (_, n) => old.graft.kv.put("filler", String(n))));
     for (const id of IDS)
       await eventually(async () => expect((await cluster.node(id).call("report")).snapshotIndex).toBeGreaterThan(0));
@@ -127,7 +132,7 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.2.0${releasedSkipNot
     expect(cluster.failures).toEqual([]);
   });
 
-  test("restores a backup that version 0.2.0 wrote as the namespace default, and serves the clients of both versions from it", async () => {
+  test("can restore a backup of the old release into the default namespace, where both old and current clients find its data", async () => {
     const cluster = await MixedCluster.open(CONFIGURATION);
     const alone = { cluster: { name: CLUSTER, size: 1 } };
     await cluster.start("n1", "0.2.0", alone);

@@ -1,6 +1,6 @@
 /**
- * Members compare their replicas under the released server configuration, and a released member
- * is not disturbed by that.
+ * Upgraded nodes compare the results of their state machines to detect divergence. This must work under the NATS
+ * permissions of release 0.1.0, and must not disturb a node that still runs that release.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -20,10 +20,10 @@ const machineThatAnswers = (answer: string): string => `export const createState
   restore: async () => {},
 });`;
 
-describe.skipIf(releasedMissing)(`beside a released node${releasedSkipNote}`, () => {
+describe.skipIf(releasedMissing)(`in a cluster where one node still runs release 0.1.0${releasedSkipNote}`, () => {
   beforeAll(() => distOf("0.1.0"), 180_000);
 
-  test("two upgraded members detect their divergence, and the released member is not disturbed", {
+  test("the two upgraded nodes detect that their state machines have diverged, and the old node is not disturbed", {
     timeout: 60_000,
   }, async () => {
     const folder = await testFolder();

@@ -1,12 +1,15 @@
 /**
- * The commands of feature level 3 during an upgrade, in which a leader of version 0.2.0 has
- * followers that understand them.
+ * Checks `increment`, `deletePrefix` and `count` during a rolling upgrade from release 0.2.0, which lacks them. They
+ * must be refused until the last node is upgraded.
  */
 import { expect } from "vitest";
 import type { Graft } from "../../src/index.ts";
 import type { UpgradeChecks } from "./upgrade-cluster.ts";
 
-/** Returns "ok" for each call, or its error's code, the call that it names and the nodes. */
+/**
+ * Returns one string for each call: "ok" if it succeeded, and otherwise the error's code, the name of the refused
+ * method, and the nodes that are too old for that method.
+ */
 const outcomesOf = (calls: readonly Promise<unknown>[]): Promise<string[]> =>
   Promise.all(
     calls.map((call) =>
@@ -17,7 +20,10 @@ const outcomesOf = (calls: readonly Promise<unknown>[]): Promise<string[]> =>
     ),
   );
 
-/** Makes new calls among released ones in one turn, so that they share a session and a batch. */
+/**
+ * Checks that the calls that release 0.2.0 lacks are refused, and that the puts between them succeed. All calls start
+ * in one event-loop turn, so that they share a session and a batch.
+ */
 async function expectRefusals(graft: Graft, nodes: string, nodesOfQuery: string): Promise<void> {
   const { kv } = graft;
   const puts: Promise<number>[] = [];

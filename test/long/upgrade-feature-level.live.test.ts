@@ -1,4 +1,7 @@
-/** What nodes and clients of version 0.1.0 meet once a cluster has raised its feature level. */
+/**
+ * How nodes and clients of release 0.1.0 fare once a cluster has raised its feature level above 1, and so uses kinds of
+ * log entries that this release does not know.
+ */
 import { cpSync, rmSync } from "node:fs";
 import { beforeAll, describe, expect, test } from "vitest";
 import { eventually } from "../support/eventually.ts";
@@ -13,10 +16,10 @@ function replaceFolder(folder: string, source: string) {
   cpSync(source, folder, { recursive: true, filter: (path) => !path.endsWith(".sock") });
 }
 
-describe.skipIf(releasedMissing)(`a feature level above 1${releasedSkipNote}`, { timeout: 120_000 }, () => {
+describe.skipIf(releasedMissing)(`raising the feature level${releasedSkipNote}`, { timeout: 120_000 }, () => {
   beforeAll(() => distOf("0.1.0"), 180_000);
 
-  test("can be postponed, and once it is raised no released node takes part", async () => {
+  test("can be postponed with the option featureLevel, but once it is raised, nodes of the old release 0.1.0 cannot take part", async () => {
     const cluster = await MixedCluster.openSteady();
     await Promise.all(IDS.map((id) => cluster.start(id, "current", id === "c" ? { featureLevel: 1 } : {})));
     const client = await cluster.releasedClient();
@@ -48,7 +51,7 @@ describe.skipIf(releasedMissing)(`a feature level above 1${releasedSkipNote}`, {
     expect((await leader.call("report")).learners).toEqual([]);
   });
 
-  test("keeps the sessions of released clients apart across a restore", async () => {
+  test("prevents two clients of the old release 0.1.0 from sharing a session after the data folders are restored from older copies", async () => {
     const cluster = await MixedCluster.open();
     const startAll = () => Promise.all(IDS.map((id) => cluster.start(id, "current")));
     const killAll = () => Promise.all(IDS.map((id) => cluster.node(id).kill()));
@@ -63,7 +66,8 @@ describe.skipIf(releasedMissing)(`a feature level above 1${releasedSkipNote}`, {
     for (const id of IDS) replaceFolder(cluster.dataDir(id), cluster.dataDir(`backup-${id}`));
     await startAll();
 
-    // With a shared session, web's second command would be answered with the result of job's second one.
+    // If the clients `web` and `job` got the same session id, the second put of `web` would be taken for a retry of the
+    // second put of `job`, and would not be executed.
     const job = await cluster.releasedClient();
     await job.put("job-1", VALUE);
     await job.put("job-2", VALUE);

@@ -7,14 +7,14 @@ import { eventually } from "../support/eventually.ts";
 import type { Release } from "./released.ts";
 import type { MixedCluster } from "./upgrade-cluster.ts";
 
-/** This lease outlasts any pause of a busy machine. */
+/** A lease TTL that outlasts any stall of a busy machine. */
 export const LONG_TTL_MS = 120_000;
-/** A client may lose a short lease on a busy machine. The test then tries the next TTL. */
+/** The lease TTLs that `expectRenewals` tries in turn, because a client may lose a short lease on a busy machine. */
 const SHORT_TTLS_MS = [600, 2_500, 10_000];
 
 /**
- * Checks that the leader understands the renewals of both versions: a client of each holds a lock
- * for longer than its TTL.
+ * Checks that the leader accepts lease renewals from both an old and a current client: each must hold a lock for longer
+ * than its TTL.
  */
 export const expectRenewals = (
   cluster: MixedCluster,
@@ -38,7 +38,7 @@ export const expectRenewals = (
 
 export class Holder {
   readonly graft: Graft;
-  /** The name of the lock, and the ephemeral key. */
+  /** The name of both the lock and the ephemeral key. */
   readonly name: string;
   readonly lock: Grant;
   /** Every change since the watch began. */
@@ -47,7 +47,7 @@ export class Holder {
   #resets = 0;
   #watchError: unknown = null;
 
-  /** The lock is held until the client is closed. */
+  /** Acquires the lock and writes the ephemeral key. The lock is held until the client is closed. */
   static async start(graft: Graft, name: string): Promise<Holder> {
     const lock = await new Promise<Grant>((granted, failed) => {
       const hold = (held: Grant): Promise<unknown> => {
@@ -84,7 +84,7 @@ export class Holder {
     expect(await this.graft.kv.get(this.name), "the ephemeral key").toMatchObject({ revision: this.#keyRevision });
   }
 
-  /** Waits until the watch has reported such a change. */
+  /** Waits until the watch has reported a change with the given fields. */
   async sees(change: Partial<Record<"key" | "revision" | "cause", unknown>>): Promise<void> {
     const matches = (seen: KvChange): boolean =>
       Object.entries(change).every(([field, value]) => Reflect.get(seen, field) === value);

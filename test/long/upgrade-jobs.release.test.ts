@@ -13,18 +13,21 @@ beforeAll(async () => {
   if (!releasedMissing) await Promise.all(earlierSince("0.3.0").map(releasedLibrary));
 });
 
-test.skipIf(releasedMissing)(`schedules and shards work on a cluster of version 0.3.0${releasedSkipNote}`, async () => {
-  const cluster = await (await releasedLibrary("0.3.0")).startCluster({ size: 1, logLevel: "silent" });
-  onTestFinished(() => cluster.close());
-  const env = { NATS_URL: (await cluster.access()).nats.servers.join(), EVERY_MS: "200" };
-  const cron = new Program("examples/cron.js", [], env);
-  const replicas = [1, 2].map(() => new Program("examples/shards.js", [], env));
-  await expect.poll(() => new Set(cron.lines).size).toBeGreaterThan(2);
-  await expect.poll(() => replicas.map(({ lines }) => lines.at(-1)?.split(" ").at(-1))).toEqual(["15", "15"]);
-});
+test.skipIf(releasedMissing)(
+  `the current client's schedules and shards work on a cluster whose nodes run the old release 0.3.0${releasedSkipNote}`,
+  async () => {
+    const cluster = await (await releasedLibrary("0.3.0")).startCluster({ size: 1, logLevel: "silent" });
+    onTestFinished(() => cluster.close());
+    const env = { NATS_URL: (await cluster.access()).nats.servers.join(), EVERY_MS: "200" };
+    const cron = new Program("examples/cron.js", [], env);
+    const replicas = [1, 2].map(() => new Program("examples/shards.js", [], env));
+    await expect.poll(() => new Set(cron.lines).size).toBeGreaterThan(2);
+    await expect.poll(() => replicas.map(({ lines }) => lines.at(-1)?.split(" ").at(-1))).toEqual(["15", "15"]);
+  },
+);
 
 test.skipIf(releasedMissing)(
-  `a replica of version 0.4.0 shares its schedule with a new one${releasedSkipNote}`,
+  `a replica of the old release 0.4.0 and a current replica run one schedule together, and no tick is repeated or skipped${releasedSkipNote}`,
   async () => {
     const { old, current } = await oldAndNew("0.4.0");
     const times = { everyMs: 200, catchUp: "all" } as const;
@@ -39,13 +42,14 @@ test.skipIf(releasedMissing)(
     await expect.poll(() => ticks.length).toBe(2);
     void run(current);
 
-    // Requests that arrive during a run of the old replica must not make it repeat its tick.
+    // A cancel or a trigger that arrives while the old replica is running a tick must not make it run that tick again.
     const schedule = current.schedule("job");
     await expect(schedule.cancel()).rejects.toThrow("version 0.4.0");
     await schedule.trigger();
     secondRun.resolve();
     expect(await schedule.trigger({ wait: true })).toMatchObject({ runner: "new", outcome: "failed" });
-    // The old replica queues early, so it may win every tick until it leaves.
+    // A replica of release 0.4.0 takes the schedule's lock before a tick is due, so it may run every tick until it is
+    // closed. The test therefore expects further ticks only from the old replica.
     const before = ticks.length;
     await expect.poll(() => ticks.slice(before).filter(({ client }) => client === old).length).toBeGreaterThan(2);
     expect(ticks.map(({ dueMs }) => dueMs - (ticks[0]?.dueMs ?? 0))).toEqual(ticks.map((_, at) => at * 200));

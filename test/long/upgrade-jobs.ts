@@ -22,7 +22,7 @@ export async function oldAndNew(release: Release) {
 
 export function testSchedulesBeside(releases: readonly Release[]): void {
   test.skipIf(releasedMissing).each(releases)(
-    `replicas of version %s and new ones hand a schedule back and forth, and obey each other's requests${releasedSkipNote}`,
+    `a replica of release %s and a current replica take over a schedule from each other, and obey each other's pause and trigger${releasedSkipNote}`,
     async (release) => {
       const { old, current } = await oldAndNew(release);
       const ticks = [];
@@ -46,7 +46,8 @@ export function testSchedulesBeside(releases: readonly Release[]): void {
         expect(await schedule.pause()).toEqual({ ignoredBy: [] });
         expect(await schedule.trigger({ wait: true })).toMatchObject({ runner, outcome: "succeeded" });
         await schedule.resume();
-        // A runner that lags would otherwise be stopped between the skipped ticks and the first one after them.
+        // Wait for a tick that is due after the resume. A slow replica could otherwise be stopped before it has run
+        // one, and the count of skipped ticks would not add up.
         const resumedMs = Date.now();
         await expect.poll(() => ticks.at(-1)).toBeGreaterThan(resumedMs);
         await moreTicks();
@@ -62,7 +63,7 @@ export function testSchedulesBeside(releases: readonly Release[]): void {
 
 export function testShardsBeside(releases: readonly Release[]): void {
   test.skipIf(releasedMissing).each(releases)(
-    `a replica of version %s shares its shards with a new one, and takes one that fails there${releasedSkipNote}`,
+    `a replica of release %s splits the shards with a current replica, and takes over a shard that fails on the current one${releasedSkipNote}`,
     async (release) => {
       const { old, current } = await oldAndNew(release);
       const shards = current.shards("group", 6);

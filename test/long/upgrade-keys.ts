@@ -1,4 +1,7 @@
-/** The calls on keys that version 0.2.0 lacks, while a cluster of that version is upgraded. The keys begin with "n". */
+/**
+ * Checks the key-value calls that release 0.2.0 lacks, while a cluster of that release is upgraded. All keys here begin
+ * with "n".
+ */
 import { expect } from "vitest";
 import type { Graft } from "../../src/index.ts";
 import { eventually } from "../support/eventually.ts";
@@ -11,11 +14,12 @@ const NUMBER = {
 };
 
 /**
- * Updates, JSON keys and mirrors are served throughout. Afterwards the released client sees the
- * effects of the new calls.
+ * Checks that `update`, JSON keys and mirrors work throughout the upgrade. Afterwards the client of release 0.2.0 must
+ * see the effects of `increment` and `deletePrefix`.
  */
 export async function keyChecks({ kv }: Graft, old: Graft): Promise<UpgradeChecks> {
-  // The other keys of the prefix fill more than one page of an old leader's reset.
+  // The mirror below follows only the key "n". The large keys "n1" and "n2" share its prefix, so that an old leader
+  // needs more than one page to send the mirror's initial state.
   await eventually(() => kv.put("n", "0", { ttlMs: 3_600_000 }));
   await Promise.all(["n1", "n2"].map((key) => kv.put(key, new Uint8Array(200_000))));
   expect((await kv.getWithTtl("n", "linearizable"))?.ttlMs).toBe(0);
@@ -29,7 +33,7 @@ export async function keyChecks({ kv }: Graft, old: Graft): Promise<UpgradeCheck
     await kv.put("n3", "not a number");
     const entry = await numbers.update("n", (last) => (last?.value ?? 0) + 1);
     updates += 1;
-    // Under a stream of changes no answer is empty, and the age must still fall.
+    // The mirror's `ageMs` must be refreshed even while other keys change so often that no watch response is empty.
     await eventually(async () => {
       await kv.put("n3", "not a number");
       expect([[...mirror], mirror.invalid.size]).toEqual([[["n", entry]], 0]);

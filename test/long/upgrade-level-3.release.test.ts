@@ -1,6 +1,6 @@
 /**
- * Namespaces and the memory alarm need feature level 3. This is what clients and tools meet before and after
- * the last node is upgraded.
+ * Namespaces and the memory alarm need feature level 3, which a cluster reaches only when no node runs release 0.2.0.
+ * This tests what clients and tools see before and after the last node is upgraded.
  */
 import { beforeAll, describe, expect, test } from "vitest";
 import { eventually } from "../support/eventually.ts";
@@ -13,7 +13,7 @@ const SHORT_OF_MEMORY = { memoryLimitBytes: 16 * 2 ** 20 };
 describe.skipIf(releasedMissing)(`the last node of version 0.2.0${releasedSkipNote}`, { timeout: 180_000 }, () => {
   beforeAll(() => distOf("0.2.0"), 180_000);
 
-  test("keeps namespaces and the memory alarm off until it is upgraded, and the alarm then refuses clients of that version too", async () => {
+  test("keeps namespaces and the memory alarm disabled until it is upgraded, after which the alarm also refuses the writes of 0.2.0 clients", async () => {
     const cluster = await MixedCluster.open();
     await Promise.all([
       cluster.start("a", "current", SHORT_OF_MEMORY),

@@ -11,8 +11,8 @@ import { eventually } from "../support/eventually.ts";
 
 const PREFIX = "load/";
 /**
- * Unless a test waits for its progress, a worker pauses between rounds, and leaves the CPU to the
- * nodes that are starting.
+ * The pause of a worker between two rounds, which leaves the CPU to the nodes that are starting. A worker does not
+ * pause while a test waits in `progress`.
  */
 const PAUSE_MS = 120;
 
@@ -24,7 +24,7 @@ export class Load {
   readonly #rounds: number[];
   readonly #workers: Promise<void>[];
   readonly #errors: unknown[] = [];
-  /** The rounds that `progress` waits for. */
+  /** For each worker, the number of completed rounds that `progress` is waiting for. */
   #targets: readonly number[] = [];
   #isStopped = false;
   #resumed: Promise<unknown> = Promise.resolve();
@@ -48,7 +48,7 @@ export class Load {
     this.#throwFirstError();
   }
 
-  /** Begins no further round until `work` has ended. */
+  /** Keeps the workers from beginning another round until `work` has ended. */
   async paused(work: () => Promise<void>): Promise<void> {
     this.#resumed = work();
     await this.#resumed;

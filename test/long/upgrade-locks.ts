@@ -1,6 +1,6 @@
 /**
- * Shared locks, locks on several names and mixed limits, while a cluster and its clients are
- * upgraded from version 0.2.0.
+ * Checks shared locks, locks on several names, and semaphores whose holders ask for different limits, while a cluster
+ * and its clients are upgraded from release 0.2.0.
  */
 import { expect } from "vitest";
 import type { Graft, LockOptions } from "../../src/index.ts";
@@ -8,7 +8,8 @@ import { eventually } from "../support/eventually.ts";
 import type { UpgradeChecks } from "./upgrade-cluster.ts";
 
 /**
- * Holds a lock through `request`, which both versions have. Resolves, once granted, to the function that releases it.
+ * Acquires a lock with `locks.request`, which both the old and the current client have. Resolves to the function that
+ * releases the lock.
  */
 function request({ locks }: Graft, name: string, options: LockOptions = {}) {
   return new Promise<() => void>((granted, failed) => {
@@ -20,8 +21,8 @@ const expectQueue = (graft: Graft, prefix: string, holderCount: number, waiterCo
   eventually(async () => expect(await graft.locks.query({ prefix })).toMatchObject([{ holderCount, waiterCount }]));
 
 /**
- * Checks that the new kinds of lock are refused until all nodes are upgraded, and then share their queues with released
- * clients.
+ * Checks that the new kinds of lock are refused until all nodes are upgraded, and that they then wait in the same
+ * queues as the requests of old clients.
  */
 export async function lockChecks(current: Graft, old: Graft): Promise<UpgradeChecks> {
   const writer = await current.locks.acquire("doc");
@@ -40,7 +41,8 @@ export async function lockChecks(current: Graft, old: Graft): Promise<UpgradeChe
   };
 
   const afterwards = async (): Promise<void> => {
-    // A released writer waits for the readers before it, and a later claim on several names waits for that writer.
+    // An old client's exclusive request waits for the shared holders before it, and a later request for several names
+    // waits for that exclusive request.
     const readers = Promise.all([1, 2].map(() => current.locks.acquire("doc", { mode: "shared" })));
     await writer.release();
     const oldWriter = request(old, "doc");
@@ -54,8 +56,8 @@ export async function lockChecks(current: Graft, old: Graft): Promise<UpgradeChe
     releaseWriter();
     await (await both).release();
 
-    // The limit rises from 2 to 3 when the last holder with the old limit has left. A released
-    // client is still admitted.
+    // The semaphore's limit rises from 2 to 3 when the last holder that asked for the limit 2 has left. A client of the
+    // old release is still admitted.
     const raised = Promise.all([1, 2, 3].map(() => current.locks.acquire("api", { limit: 3 })));
     await early.release();
     await expectQueue(old, "api", 2, 2);

@@ -15,9 +15,9 @@ import { Load } from "./upgrade-load.ts";
 
 const CONFIGURATION = new URL("../released/fixtures/nats-server-93c15a27.conf", import.meta.url);
 const IDS = ["n1", "n2", "n3"];
-/** The writes of each client between two steps. */
+/** The number of writes that each client makes between two steps of the upgrade. */
 const ROUNDS = 5;
-/** This is more than one entry removes when it deletes a prefix or a namespace. */
+/** More keys than a single log entry removes when a prefix or a namespace is deleted. */
 const MANY_KEYS = 2_500;
 
 const inShop = (cluster: MixedCluster) => ({ ...cluster.login("shop"), namespace: "shop", ttlMs: LONG_TTL_MS });
@@ -65,7 +65,7 @@ async function startUser(cluster: MixedCluster, version: Version) {
   return { operator, graft, holder, reader, mirrored, expectWorking, backUp };
 }
 
-/** Makes the entries that remove many keys at once, which the nodes of both versions must apply alike. */
+/** Deletes many keys at once, to check that old and upgraded nodes apply such log entries in the same way. */
 async function removeManyKeys(cluster: MixedCluster): Promise<void> {
   const graft = await cluster.connect({ ttlMs: LONG_TTL_MS });
   const fill = (ephemeral: boolean): Promise<unknown> =>
@@ -96,7 +96,7 @@ export function testUpgradeFrom(release: Release): void {
 function defineTests(release: Release): void {
   beforeAll(() => distOf(release));
 
-  test("costs no client of a namespace its shared lock, its place in a queue, an increment or a change of its mirror", async () => {
+  test("preserves the shared locks, queued lock requests, increments and mirrors of the clients in a namespace", async () => {
     const cluster = await MixedCluster.open(CONFIGURATION);
     await Promise.all(IDS.map((id) => cluster.start(id, release)));
     const old = await startUser(cluster, release);
@@ -106,7 +106,8 @@ function defineTests(release: Release): void {
     const writerToken = writer.locks.request("document", ({ fencingToken }) => fencingToken);
     writerToken.catch(() => undefined); // A test that fails earlier closes the client.
     await expect.poll(() => writer.locks.query({ prefix: "document" })).toMatchObject([{ waiterCount: 1 }]);
-    // The upgraded nodes must find the namespace and its claims in a snapshot that the old version wrote.
+    // Write enough to trigger a snapshot, so that the upgraded nodes must load the namespace and its locks from a
+    // snapshot of the old release.
     await Promise.all(Array.from({ length: 200 }, () => old.graft.kv.increment("filler")));
     for (const id of IDS)
       await expect.poll(async () => (await cluster.node(id).call("report")).snapshotIndex).toBeGreaterThan(0);

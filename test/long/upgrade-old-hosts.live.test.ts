@@ -1,4 +1,7 @@
-/** Old hosts return beside a cluster, and either they or the members run version 0.10.0. */
+/**
+ * A node of an earlier cluster with the same name is started again beside the present cluster. One side runs release
+ * 0.10.0, and the other runs the current code.
+ */
 import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { thisProcess } from "../../src/cli/framework/this-process.ts";
@@ -13,47 +16,51 @@ import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 const OLD = "0.10.0";
 const IDS = ["n1", "n2", "n3"];
 
-describe.skipIf(releasedMissing)(`beside version ${OLD}${releasedSkipNote}`, { timeout: 120_000 }, () => {
+describe.skipIf(releasedMissing)(`with nodes of release ${OLD}${releasedSkipNote}`, { timeout: 120_000 }, () => {
   beforeAll(() => distOf(OLD), 180_000);
 
   test.each([
     ["current", OLD],
     [OLD, "current"],
-  ])("the operator reaches a %s leader, although a %s node of an earlier cluster has its id", async (members, old) => {
-    const cluster = await MixedCluster.openSteady();
-    await Promise.all(IDS.map((id) => cluster.start(id, old, { dataDir: cluster.dataDir(`old-${id}`) })));
-    await Promise.all(IDS.map((id) => cluster.node(id).kill()));
-    await Promise.all(IDS.map((id) => cluster.start(id, members)));
-    await cluster.atNewestLevel(IDS);
-    await cluster.makeLeader("n1");
-    const { clusterId } = await cluster.node("n1").call("report");
-    await cluster.start("n1", old, { dataDir: cluster.dataDir("old-n1") });
+  ])(
+    "the operator's tools reach the leader (version %s), although a leftover node (version %s) of an earlier cluster has the same id",
+    async (members, old) => {
+      const cluster = await MixedCluster.openSteady();
+      await Promise.all(IDS.map((id) => cluster.start(id, old, { dataDir: cluster.dataDir(`old-${id}`) })));
+      await Promise.all(IDS.map((id) => cluster.node(id).kill()));
+      await Promise.all(IDS.map((id) => cluster.start(id, members)));
+      await cluster.atNewestLevel(IDS);
+      await cluster.makeLeader("n1");
+      const { clusterId } = await cluster.node("n1").call("report");
+      await cluster.start("n1", old, { dataDir: cluster.dataDir("old-n1") });
 
-    const access = { cluster: CLUSTER, servers: cluster.url, callTimeoutMs: 30_000 };
-    const operator = await connectOperator(access);
-    onTestFinished(() => operator.close());
-    await operator.setLimits("default", { sessions: 77 });
-    expect(await operator.namespaces()).toMatchObject([{ limits: { sessions: 77 } }]);
-    expect(await backup(join(await testFolder(), "backup"), access)).toMatchObject({ clusterId });
-    await expect
-      .poll(() => clusterStatus(access))
-      .toMatchObject({ clusterId, leader: "n1", otherClusters: [{ nodes: ["n1"], hasQuorum: false }] });
+      const access = { cluster: CLUSTER, servers: cluster.url, callTimeoutMs: 30_000 };
+      const operator = await connectOperator(access);
+      onTestFinished(() => operator.close());
+      await operator.setLimits("default", { sessions: 77 });
+      expect(await operator.namespaces()).toMatchObject([{ limits: { sessions: 77 } }]);
+      expect(await backup(join(await testFolder(), "backup"), access)).toMatchObject({ clusterId });
+      await expect
+        .poll(() => clusterStatus(access))
+        .toMatchObject({ clusterId, leader: "n1", otherClusters: [{ nodes: ["n1"], hasQuorum: false }] });
 
-    const channel = await openOperatorChannel(access);
-    onTestFinished(() => channel.close());
-    const dashboard = await attachDashboard(channel, thisProcess, { port: 0, language: "en" });
-    onTestFinished(dashboard.close);
-    const { nodes } = await followDashboard(dashboard.url);
-    // A mix of the two processes' traces would show n1 in either role by turns.
-    const roles = [];
-    const latestRoles = () => {
-      roles.push(nodes().find(({ id }) => id === "n1")?.view?.role);
-      return roles.slice(-20);
-    };
-    await expect.poll(latestRoles).toEqual(Array(20).fill("leader"));
-  });
+      const channel = await openOperatorChannel(access);
+      onTestFinished(() => channel.close());
+      const dashboard = await attachDashboard(channel, thisProcess, { port: 0, language: "en" });
+      onTestFinished(dashboard.close);
+      const { nodes } = await followDashboard(dashboard.url);
+      // The dashboard must always show n1 as the leader. If it mixed up the two processes named n1, the role would
+      // alternate.
+      const roles = [];
+      const latestRoles = () => {
+        roles.push(nodes().find(({ id }) => id === "n1")?.view?.role);
+        return roles.slice(-20);
+      };
+      await expect.poll(latestRoles).toEqual(Array(20).fill("leader"));
+    },
+  );
 
-  test(`a node that a ${OLD} successor has superseded stays refused after that successor stops, and version ${OLD} still opens its folder`, async () => {
+  test(`after a rescued node on release ${OLD} has replaced the cluster, a former member refuses to start even when that node is down, unless it is downgraded to ${OLD}`, async () => {
     const cluster = await MixedCluster.openSteady();
     await Promise.all(IDS.map((id) => cluster.start(id, "current")));
     await Promise.all(IDS.map((id) => cluster.node(id).kill()));

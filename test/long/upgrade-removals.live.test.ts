@@ -1,4 +1,7 @@
-/** Removals in a cluster that mixes this build with version 0.9.0, whose leader does not check the remaining voters. */
+/**
+ * Removes members from a cluster that mixes the current code with release 0.9.0. A leader of that release does not
+ * check that enough live voters remain, so its membership change can get stuck.
+ */
 import { rm } from "node:fs/promises";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { clusterStatus, connectMembers, rescue } from "../../src/index.ts";
@@ -7,7 +10,10 @@ import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 
 const OLD = "0.9.0";
 
-/** n1 leads. The operator's client has the version of the other nodes. */
+/**
+ * Starts a cluster in which n1 is the leader and runs the version `leader`. The other nodes and the operator's client
+ * run the version `others`.
+ */
 async function start(leader: Version, others: Version, size = 3) {
   const cluster = await MixedCluster.openSteady();
   const ids = Array.from({ length: size }, (_, at) => `n${at + 1}`);
@@ -35,22 +41,25 @@ async function stuckChange() {
   return started;
 }
 
-describe.skipIf(releasedMissing)(`beside version ${OLD}${releasedSkipNote}`, { timeout: 120_000 }, () => {
+describe.skipIf(releasedMissing)(`with nodes of release ${OLD}${releasedSkipNote}`, { timeout: 120_000 }, () => {
   beforeAll(() => distOf(OLD), 180_000);
 
   test.each([
     ["current", OLD],
     [OLD, "current"],
-  ] as const)("a %s leader removes a %s follower, lets one leave, and removes itself", async (leader, others) => {
-    const { cluster, kv, client, members } = await start(leader, others, 5);
-    await client.remove("n5");
-    await cluster.node("n4").call("close", { leave: true });
-    await client.remove("n1");
-    await kv.put("after", "written");
-    expect(await members()).toEqual(["n2", "n3"]);
-  });
+  ] as const)(
+    "a leader (version %s) removes a follower (version %s), lets another follower leave, and removes itself",
+    async (leader, others) => {
+      const { cluster, kv, client, members } = await start(leader, others, 5);
+      await client.remove("n5");
+      await cluster.node("n4").call("close", { leave: true });
+      await client.remove("n1");
+      await kv.put("after", "written");
+      expect(await members()).toEqual(["n2", "n3"]);
+    },
+  );
 
-  test("a current leader refuses a removal and a departure beside a node that has just died", async () => {
+  test("a current leader refuses to remove a live follower, or to let it leave, when the third node has just died", async () => {
     const { cluster, kv, client, members } = await start("current", OLD);
     await cluster.node("n3").kill();
     await expect(client.remove("n2")).rejects.toMatchObject({ code: "TOO_FEW_VOTERS", values: { nodes: "n3" } });
@@ -60,14 +69,14 @@ describe.skipIf(releasedMissing)(`beside version ${OLD}${releasedSkipNote}`, { t
     await expect.poll(() => cluster.node("n1").log.join()).toMatch(/n2 may not leave: .* from n3/);
   });
 
-  test("a stuck change completes when the missing node returns", async () => {
+  test("a membership change that is stuck because a node is down completes when that node returns", async () => {
     const { cluster, kv, members } = await stuckChange();
     await cluster.start("n3", "current");
     await kv.put("after", "written");
     await expect.poll(members).toEqual(["n1", "n3"]);
   });
 
-  test("a rescue ends a stuck change whose missing node has lost its folder, and keeps the data", async () => {
+  test("rescue() recovers the cluster and its data when a membership change is stuck on a node that has lost its data folder", async () => {
     const { cluster, members, status } = await stuckChange();
     const join = (id: string) => cluster.start(id, "current", { cluster: { name: CLUSTER }, join: true });
     await rm(cluster.dataDir("n3"), { recursive: true });

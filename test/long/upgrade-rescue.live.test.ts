@@ -1,4 +1,7 @@
-/** A cluster of the released version is rescued by the current one, while a released client keeps running. */
+/**
+ * The current code rescues a cluster of release 0.1.0 from one node's data folder, while a client of that release keeps
+ * running.
+ */
 import { beforeAll, describe, expect, test } from "vitest";
 import { rescue } from "../../src/index.ts";
 import { distOf, releasedMissing, releasedSkipNote } from "./released.ts";
@@ -6,10 +9,10 @@ import { MixedCluster } from "./upgrade-cluster.ts";
 
 const VALUE = Buffer.from("v");
 
-describe.skipIf(releasedMissing)(`a rescue of a released cluster${releasedSkipNote}`, { timeout: 120_000 }, () => {
+describe.skipIf(releasedMissing)(`a node rescued from release 0.1.0${releasedSkipNote}`, { timeout: 120_000 }, () => {
   beforeAll(() => distOf("0.1.0"), 180_000);
 
-  test("does not start beside a released node, and then serves the released client", async () => {
+  test("refuses to start while a node of the old cluster runs, and afterwards serves the old cluster's client", async () => {
     const cluster = await MixedCluster.open();
     await Promise.all(["a", "b", "c"].map((id) => cluster.start(id, "0.1.0")));
     const client = await cluster.releasedClient();

@@ -1,4 +1,4 @@
-/** Appends that are published once for all reach the followers of the oldest release. */
+/** An append message that the leader publishes once for all followers reaches followers that run the oldest release. */
 import { testFollowersOf } from "./upgrade-shared-appends.ts";
 
 testFollowersOf("0.1.0");

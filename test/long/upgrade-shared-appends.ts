@@ -1,4 +1,7 @@
-/** Released followers take appends that are published once for all, under the permissions of the first release. */
+/**
+ * Followers that run an old release accept an append message that the leader publishes once for all of them, under the
+ * NATS permissions of the first release.
+ */
 import { beforeAll, describe, expect, test } from "vitest";
 import { eventually } from "../support/eventually.ts";
 import { distOf, type Release, releasedMissing, releasedSkipNote } from "./released.ts";
@@ -8,10 +11,12 @@ const RELEASED_CONFIGURATION = new URL("../released/fixtures/nats-server-2ca22b8
 const VALUE = Buffer.alloc(128 * 1024);
 
 export function testFollowersOf(release: Release): void {
-  describe.skipIf(releasedMissing)(`version ${release}${releasedSkipNote}`, () => {
+  describe.skipIf(releasedMissing)(`with followers that run the old release ${release}${releasedSkipNote}`, () => {
     beforeAll(() => distOf(release), 180_000);
 
-    test("two followers apply a value that the leader has sent once", { timeout: 60_000 }, async () => {
+    test("both followers apply a large value that the current leader has published only once", {
+      timeout: 60_000,
+    }, async () => {
       const cluster = await MixedCluster.open(RELEASED_CONFIGURATION);
       const followers = ["n2", "n3"];
       await Promise.all([cluster.start("n1", "current"), ...followers.map((id) => cluster.start(id, release))]);

@@ -1,4 +1,4 @@
-/** A cluster of version 0.1.0 is upgraded one node at a time, while released and current clients write and read. */
+/** A cluster of release 0.1.0 is upgraded one node at a time, while old and current clients write and read. */
 import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { clusterStatus, connectClient, connectKv, type Graft } from "../../src/index.ts";
@@ -9,10 +9,13 @@ import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
 import { Load } from "./upgrade-load.ts";
 
 const IDS = ["a", "b", "c"];
-/** The rounds that each worker does between two steps. With seven workers, every node takes a snapshot in that time. */
+/**
+ * The rounds of writes that each worker does between two steps of the upgrade. With seven workers, that is enough for
+ * every node to take a snapshot.
+ */
 const ROUNDS = 30;
 
-/** Each call uses one feature that the released version lacks, and resolves if the feature works. */
+/** Each call uses one feature that release 0.1.0 lacks, and resolves if the feature works. */
 const newFeatures = (graft: Graft): Record<string, () => Promise<unknown>> => ({
   ttl: () => graft.kv.put("new/ttl", "v", { ttlMs: 600_000 }),
   ephemeral: () => graft.kv.put("new/ephemeral", "v", { ephemeral: true }),
@@ -28,7 +31,10 @@ const newFeatures = (graft: Graft): Record<string, () => Promise<unknown>> => ({
   },
 });
 
-/** A released leader does not know the versions of the others, so only its own name can be given. */
+/**
+ * Checks that each new feature is refused with an error that names the nodes of release 0.1.0. If the leader is one of
+ * them, only the leader is named, because it does not know the versions of the others.
+ */
 async function expectRefusals(cluster: MixedCluster, graft: Graft): Promise<void> {
   const released = IDS.filter((id) => cluster.node(id).version === "0.1.0");
   for (const [feature, use] of Object.entries(newFeatures(graft))) {
@@ -44,7 +50,10 @@ async function expectRefusals(cluster: MixedCluster, graft: Graft): Promise<void
   expect((await graft.kv.list({ prefix: "new/" })).items).toEqual([]);
 }
 
-/** Nodes of the released version do not answer `status`, and must not be taken for nodes that are down. */
+/**
+ * Checks that the cluster is reported as healthy. Nodes of release 0.1.0 do not answer `status`, and must not be taken
+ * for nodes that are down.
+ */
 const expectHealthy = (cluster: MixedCluster): Promise<void> =>
   eventually(async () => {
     const { state, nodes } = await clusterStatus({ cluster: CLUSTER, servers: cluster.url, callTimeoutMs: 600 });
@@ -57,11 +66,13 @@ const expectHealthy = (cluster: MixedCluster): Promise<void> =>
 describe.skipIf(releasedMissing)(`an upgrade from version 0.1.0${releasedSkipNote}`, () => {
   beforeAll(() => distOf("0.1.0"), 180_000);
 
-  test("fails no call, loses no write, and enables new features at its end", { timeout: 180_000 }, async () => {
+  test("causes no failed call and no lost write, and enables the new features once all nodes are upgraded", {
+    timeout: 180_000,
+  }, async () => {
     const cluster = await MixedCluster.openSteady();
     await Promise.all(IDS.map((id) => cluster.start(id, "0.1.0")));
-    // This client opens its session now and is idle until the end, so only the released version's
-    // snapshots have the session.
+    // This client opens its session now and is idle until the end, so the upgraded nodes can learn of the session only
+    // from snapshots that release 0.1.0 wrote.
     const idle = await cluster.releasedClient();
     const firstRevision = await idle.put("idle", Buffer.from("before"));
     const [one, other, pooled] = await Promise.all([
@@ -115,7 +126,7 @@ describe.skipIf(releasedMissing)(`an upgrade from version 0.1.0${releasedSkipNot
     expect(cluster.failures).toEqual([]);
   });
 
-  test("never sends a key-value command to the released cluster's own state machine", async () => {
+  test("current clients refuse to send key-value commands to a not yet upgraded cluster that runs a custom state machine", async () => {
     const cluster = await MixedCluster.open();
     const stateMachine = fileURLToPath(new URL("upgrade-machine.mjs", import.meta.url));
     const options = { cluster: { name: CLUSTER, size: 1 }, stateMachine };

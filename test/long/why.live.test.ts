@@ -1,7 +1,8 @@
 /**
- * Injects random single faults that depose a leader, into real workers. The `why` record must name the fault in at
- * least 95% of the trials, and a final record must never blame another node. WHY_FAULTS sets the number of faults (10
- * by default) and TEST_SEED selects them. Both values are printed.
+ * Injects random faults that depose the leader, one at a time, into real worker threads. The record of each leader
+ * change (`why`) must name the fault as its cause in at least 95% of the trials, and a final record must never blame
+ * another node. WHY_FAULTS sets the number of faults (10 by default) and TEST_SEED selects them. Both values are
+ * printed.
  */
 import { expect, test } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
@@ -11,7 +12,7 @@ import { PAST_STEADY_TIMEOUT_MS, settledLeader } from "../support/live-cluster.t
 import { repeats } from "../support/repeats.ts";
 import { SEED } from "../support/seed.ts";
 
-/** A short run may miss more than 5% by chance, so this many misses are always allowed. */
+/** The number of wrongly explained faults that is always allowed, because a short run may exceed 5% by chance. */
 const MISSES_MIN = 2;
 const COUNT = Number(process.env.WHY_FAULTS ?? repeats(10, 40));
 
@@ -79,7 +80,7 @@ async function inject(cluster: Cluster, sabotage: Sabotage, leader: string, harm
 }
 
 test(
-  `the why record names the cause of ${COUNT} random single faults, and never blames the wrong node, seed ${SEED}`,
+  `after each of ${COUNT} random faults, the record of the leader change nearly always names the right cause, and never blames the wrong node (seed ${SEED})`,
   async () => {
     const roll = seededRandom(SEED);
     const sabotage = new Sabotage({ size: 3, restart: { max: 1_000, withinMs: 60_000 } });

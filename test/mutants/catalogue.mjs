@@ -1,4 +1,4 @@
-// Reads the mutants in catalogue/*.txt and applies their edits in memory.
+// Reads the mutants (deliberate bugs that the tests must catch) in catalogue/*.txt, and applies their edits in memory.
 // docs/internals/verification.md describes the format.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,9 +6,12 @@ import { ROOT } from "../../scripts/project.mjs";
 
 export const KINDS = ["unit", "seeds", "scenario", "chaos"];
 
-/** The profile of the seeds that draw their own workloads and faults. */
+/** The name of the simulation profile in which each seed chooses its own workload and faults. */
 export const MIXED = "mixed";
-/** A mutant that needs more seeds than this gets a scenario or a unit test. */
+/**
+ * The most simulation seeds that may be tried to catch one mutant. A mutant that needs more gets a scenario or a unit
+ * test instead.
+ */
 const BUDGET_MAX = 600;
 
 const FOLDER = join(ROOT, "test/mutants/catalogue");
@@ -19,7 +22,8 @@ const EDIT_LINE = /^([-+])(?: (.*))?$/;
 const readText = (path) => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
 
 /**
- * A catcher says what must catch a mutant. `target` is its text in the catalogue, and `file` is the file that it needs.
+ * Parses a catcher: the unit test, scenario, simulation or chaos run that must detect a mutant. In the result, `target`
+ * is the catcher's text in the catalogue, and `file` is its test or scenario file.
  */
 function parseCatcher(kind, target) {
   if (kind === "scenario") return { kind, target, file: `test/scenarios/${target}` };
@@ -76,7 +80,10 @@ export const readCatalogue = () =>
       parseCatalogue(readText(join(FOLDER, file))).map((mutant) => ({ ...mutant, area: file.slice(0, -4) })),
     );
 
-/** Returns the changed text of each file by absolute path, and a sentence for each edit that does not fit. */
+/**
+ * Applies a mutant's edits in memory. Returns the changed text of each file by absolute path, and a message for each
+ * edit that does not match the source.
+ */
 export function applyEdits({ edits }) {
   const sources = new Map();
   const problems = [];

@@ -1,4 +1,6 @@
-/** Running the mutants takes minutes. These tests only check that the catalogue still fits the code. */
+/**
+ * Running the mutants (deliberate bugs) takes minutes. These tests only check that their edits still apply to the code.
+ */
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -16,12 +18,12 @@ interface Mutant {
 const catalogue: readonly Mutant[] = readCatalogue();
 const scenarios = new URL("../scenarios/", import.meta.url);
 
-test("every mutant fits the code", () => {
+test("the edits of every mutant still apply to the source code, and the files that it names exist", () => {
   expect(catalogue.length).toBeGreaterThanOrEqual(250);
   expect(misfits(catalogue)).toEqual([]);
 });
 
-test("every mutant is valid syntax", async () => {
+test("the source code is still valid TypeScript after the edits of each mutant", async () => {
   const errors = catalogue.flatMap((mutant) =>
     [...applyEdits(mutant).sources.values()].map((source) =>
       transform(source, { loader: "ts" }).then(
@@ -33,7 +35,7 @@ test("every mutant is valid syntax", async () => {
   expect((await Promise.all(errors)).flat()).toEqual([]);
 });
 
-test("all mutants that do not fit are listed", () => {
+test("misfits reports each mutant whose text to replace is missing or ambiguous, or whose files have moved", () => {
   const mutants = parseCatalogue(
     [
       "[absent] A text is absent.\npackage.json\n- no such text\nseeds: mixed 1",
@@ -49,9 +51,14 @@ test("all mutants that do not fit are listed", () => {
   ]);
 });
 
-test.each(["84", "3 jobs", "mixed", "mixed 0", "mixed 601"])("the catcher `seeds: %s` is refused", (target) => {
-  expect(() => parseCatalogue(`[bug] A bug.\npackage.json\n- text\nseeds: ${target}`)).toThrow(/a budget of 1 to 600/);
-});
+test.each(["84", "3 jobs", "mixed", "mixed 0", "mixed 601"])(
+  "parseCatalogue refuses the line `seeds: %s`, which is not a profile followed by a count of 1 to 600",
+  (target) => {
+    expect(() => parseCatalogue(`[bug] A bug.\npackage.json\n- text\nseeds: ${target}`)).toThrow(
+      /a budget of 1 to 600/,
+    );
+  },
+);
 
 test.each([
   [3, [3, 1, 2, 4]],
@@ -59,12 +66,15 @@ test.each([
   [5, [1, 2, 3, 4]],
   [null, [1, 2, 3, 4]],
   [Number.NaN, [1, 2, 3, 4]],
-])("the last hit %s changes at most the order of the seeds in a budget", (lastHit, seeds) => {
-  const ranges: number[][] = searchOrder(1, 4, lastHit);
-  expect(ranges.flatMap(([first = 0, length = 0]) => Array.from({ length }, (_, at) => first + at))).toEqual(seeds);
-});
+])(
+  "searchOrder tries the seed that last caught a mutant (%s) first if it is in range, and still tries the same seeds",
+  (lastHit, seeds) => {
+    const ranges: number[][] = searchOrder(1, 4, lastHit);
+    expect(ranges.flatMap(([first = 0, length = 0]) => Array.from({ length }, (_, at) => first + at))).toEqual(seeds);
+  },
+);
 
-test("every scenario catches a mutant, and test/scenarios/README.md names the same ones", () => {
+test("every scenario is listed as catching some mutant, and test/scenarios/README.md lists the same pairs as the catalogue", () => {
   const pairs = catalogue.flatMap(({ name, catchers }) =>
     catchers.filter(({ kind }) => kind === "scenario").map(({ target }) => `${target} ${name}`),
   );
@@ -82,7 +92,7 @@ test.each([
   [["--kind", "fuzz"], /unit, seeds, scenario, chaos/],
   [["--seeds", "many"], /--seeds must be a whole number/],
   [["--kind", "chaos", "--only", "no-sessions"], /No selected mutant/],
-])("the runner refuses %j", (args, message) => {
+])("the mutant runner exits with a usage error for the arguments %j", (args, message) => {
   const runner = fileURLToPath(new URL("run.mjs", import.meta.url));
   const { status, stderr } = spawnSync(process.execPath, [runner, ...args], { encoding: "utf8" });
   expect(stderr).toMatch(message);

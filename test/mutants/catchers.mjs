@@ -1,5 +1,5 @@
-// Runs each kind of catcher against a mutant. The edits are applied while the code is loaded,
-// so no source file changes.
+// Runs a mutant (a deliberate bug) against a catcher: the unit test, scenario, simulation or chaos run that must detect
+// it. The mutant's edits are applied while the code is loaded, so no source file changes.
 //
 // A catcher's result is { outcome, detail }, plus `seed`, `seeds` and `checker` where they apply. The outcome is
 // "failed" if the catcher found a problem, "passed" if it found none, and "invalid" if the run proves nothing.
@@ -46,7 +46,10 @@ export class Catchers {
     this.#options = options;
   }
 
-  /** Runs `catcher`. If it has a `seed`, only that seed is tried. */
+  /**
+   * Runs the test or simulation `catcher` on the code with the mutant's edits. If `catcher` has a `seed`, only that
+   * seed is tried.
+   */
   async run(mutant, catcher) {
     try {
       if (catcher.kind === "unit") return await this.#runUnitTest(mutant, catcher);
@@ -65,7 +68,7 @@ export class Catchers {
     return outfile;
   }
 
-  /** Returns the path of simulator.ts, which is bundled once for each mutant. */
+  /** Returns the path of a bundle of simulator.ts with the mutant's edits. The bundle is built once for each mutant. */
   simulator(mutant) {
     if (!this.#simulators.has(mutant)) this.#simulators.set(mutant, this.bundle(mutant, "test/mutants/simulator.ts"));
     return this.#simulators.get(mutant);

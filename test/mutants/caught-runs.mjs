@@ -1,5 +1,5 @@
-// Remembers, outside git, which catchers have caught their mutants, so that `--resume` can leave them out. A record
-// holds only for as long as the product, the mutant and the catcher's file stay the same.
+// Remembers, outside git, which tests have already caught which mutants, so that `--resume` can skip them. A record is
+// valid only while the source code, the mutant and the test's file stay the same.
 import { createHash } from "node:crypto";
 import { appendFileSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -17,7 +17,10 @@ function hashOfProduct(root) {
   return hash.digest("hex");
 }
 
-/** A run is `{ mutant, catcher }`. `settings` are the options that change what a catcher does. */
+/**
+ * Returns the set of pairs `{ mutant, catcher }` in which the catcher (a test or simulation) has already detected the
+ * mutant. `settings` are the command-line options that affect the result.
+ */
 export function caughtRuns(settings, root = ROOT) {
   const file = join(root, ".ci/cache/mutants/caught");
   const product = hashOfProduct(root);

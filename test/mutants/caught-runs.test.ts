@@ -14,7 +14,7 @@ async function projectWithCaughtRun(): Promise<string> {
   return root;
 }
 
-test("a resumed run leaves out a caught mutant, but not another one, or one with other settings", async () => {
+test("a mutant that was caught is remembered for --resume, but only with the same edits and the same settings", async () => {
   const root = await projectWithCaughtRun();
   expect(caughtRuns({}, root).has(RUN)).toBe(true);
   expect(caughtRuns({}, root).has({ ...RUN, mutant: { edits: [] } })).toBe(false);
@@ -25,8 +25,11 @@ test.each([
   ["src/a.ts", false],
   ["catcher.ts", false],
   ["another-test.ts", true],
-])("after a change of %s, whether the mutant still counts as caught is %s", async (file, isCaught) => {
-  const root = await projectWithCaughtRun();
-  writeFileSync(join(root, file), "changed");
-  expect(caughtRuns({}, root).has(RUN)).toBe(isCaught);
-});
+])(
+  "the record of a caught mutant is dropped only if the source or the catching test changes (changed: %s, kept: %s)",
+  async (file, isCaught) => {
+    const root = await projectWithCaughtRun();
+    writeFileSync(join(root, file), "changed");
+    expect(caughtRuns({}, root).has(RUN)).toBe(isCaught);
+  },
+);

@@ -1,17 +1,18 @@
-// Parses the command line of the mutant runner.
+// Parses the command line of the mutant runner, which puts deliberate bugs (mutants) into the code and checks that
+// each is caught by the tests or simulations that the catalogue names for it.
 //
-// - `WORDS`: Selects the mutants whose area, name or sentence contains all the words.
+// - `WORDS`: Selects the mutants whose catalogue file, name or description contains all the words.
 // - `--only NAME,NAME`: Selects mutants by name.
-// - `--kind KIND,KIND`: Runs only these catchers: `unit`, `seeds`, `scenario`, `chaos`.
-// - `--seeds N`: Searches N seeds instead of each mutant's budget. With 0, only the last hit
-//   runs, or else the first seed.
-// - `--seed S`, `--faults PROFILE`: Searches from seed S instead of 1, or with another profile. Scenarios use S too.
+// - `--kind KIND,KIND`: Runs only these kinds of check: `unit`, `seeds`, `scenario`, `chaos`.
+// - `--seeds N`: Simulates up to N seeds, instead of the number that the catalogue gives for each mutant. With 0, runs
+//   only the seed that last caught the mutant, or else the first seed.
+// - `--seed S`, `--faults PROFILE`: Starts at seed S instead of 1, or uses another fault profile. Scenarios use S too.
 // - `--duration TIME`: Sets the length of a chaos run (15s).
-// - `--write-seeds`, `--write-docs`: Deprecated, because every run remembers its hits.
-// - `--model --only NAME [--depth D]`: Searches with the model check and prints the shortest path to the bug.
-// - `--jobs N`: Runs N catchers at a time (one for each core). Chaos runs always run alone.
-// - `--resume`: Leaves out the catchers that have caught their mutants in an earlier run of the same code.
-// - `--check`: Only checks that the mutants fit the code.
+// - `--write-seeds`, `--write-docs`: Deprecated, because every run remembers the seeds that caught the mutants.
+// - `--model --only NAME [--depth D]`: Runs the model checker, and prints the shortest path to the bug.
+// - `--jobs N`: Runs N checks at a time (by default one for each core). Chaos runs always run alone.
+// - `--resume`: Skips the checks that have caught their mutants in an earlier run of the same code.
+// - `--check`: Only checks that the mutants' edits still apply to the code.
 // - `--json`: Prints the results as one line of JSON.
 //
 // `npm run simulate -- --mutants` is the same runner with `--kind seeds`. With `--scenarios`
@@ -56,7 +57,8 @@ function parse(args) {
 }
 
 /**
- * `npm run simulate -- --mutants` passes its own flags on: --mutants selects the seeds, and --scenarios the scenarios.
+ * Returns the kinds of check to run. `npm run simulate -- --mutants` passes its own flags on: --mutants selects the
+ * kind `seeds`, and --scenarios the kind `scenario`.
  */
 function kindsOf({ kind, scenarios, mutants, model }) {
   if (kind !== undefined) return kind.split(",").map((name) => requireOneOf("kind", name, KINDS));

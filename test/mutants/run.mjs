@@ -1,6 +1,6 @@
-// Puts each known bug of the catalogue into the code, one at a time, and checks that the named test, seed, scenario or
-// chaos run catches it. Exits with code 1 if a mutant survives or does not fit the code. See
-// docs/internals/verification.md.
+// Puts each deliberate bug (mutant) of the catalogue into the code, one at a time, and checks that its catchers detect
+// it. A catcher is a unit test, a seeded simulation, a scenario or a chaos run. Exits with code 1 if a mutant survives,
+// or if its edits no longer apply. See docs/internals/verification.md.
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { withScratchFolder } from "../../scripts/project.mjs";
@@ -14,7 +14,10 @@ const UNCHANGED = { name: "unchanged", edits: [] };
 
 const print = (line) => process.stdout.write(`${line}\n`);
 
-/** Returns the selected mutants, each with only its catchers of the selected kinds. */
+/**
+ * Returns the mutants that the command line selects. Each keeps only those of its checks (`catchers`) that are of the
+ * selected kinds.
+ */
 function select(catalogue, { names, words, kinds }) {
   const known = catalogue.map(({ name }) => name);
   for (const name of names ?? []) requireOneOf("only", name, known);
@@ -42,8 +45,9 @@ async function searchModel(mutants, catchers, { depth, lang, json }) {
 }
 
 /**
- * Returns a function that runs a catcher on the unchanged code, because a catcher that fails there would catch any
- * mutant. Each seed and scenario runs once, and so does each test file, with all the titles that `mutants` name in it.
+ * Returns a function that runs a mutant's test or simulation on the unchanged code, because one that fails there would
+ * seem to catch any mutant. Each seed and scenario runs once. So does each test file, with all the titles that
+ * `mutants` name in it.
  */
 function baselineRunner(catchers, mutants) {
   const results = new Map();
@@ -63,7 +67,7 @@ function describe({ name, kind, target, caught, outcome, detail, seed, checker }
   return `${verdict.padEnd(8)} ${name} (${kind}: ${target}) [${progress}]\n         ${finding}`.trimEnd();
 }
 
-/** Runs every catcher of every mutant. Returns whether all of them caught their mutant. */
+/** Runs each mutant against every test or simulation that must catch it. Returns whether all of them did. */
 async function runCatchers(mutants, catchers, options) {
   const caughtEarlier = caughtRuns([options.seed, options.seeds, options.faults, options.duration]);
   const all = mutants.flatMap((mutant) => mutant.catchers.map((catcher) => ({ mutant, catcher })));

@@ -18,7 +18,7 @@ test("a client takes a lock, writes and watches under jsdom", async () => {
   }
 });
 
-test("connect names the remedy if signals are incomplete, as in the jsdom of Jest 29", async () => {
+test("connect suggests the node test environment if AbortSignal lacks throwIfAborted, as in the jsdom of Jest 29", async () => {
   delete AbortSignal.prototype.throwIfAborted;
   await expect(connect({ cluster: "a" })).rejects.toThrow("@jest-environment node");
 });

@@ -1,5 +1,5 @@
-// Runs the installed `graft lock` around `graft kv put`, which needs the watchdog's file and the
-// lazily loaded subcommands.
+// Runs `graft kv put` under `graft lock`, from the installed package. This shows that the package contains the script
+// of the lock's watchdog, and the subcommands that are loaded lazily.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";

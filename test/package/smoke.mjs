@@ -50,7 +50,7 @@ class NodeProcess {
   }
 }
 
-// Processes are left only after a failure, which their output may explain.
+// Child processes are still running at exit only after a failure. Print their output, which may explain it.
 process.on("exit", () => {
   for (const child of running) {
     process.stderr.write(child.output);
@@ -111,7 +111,7 @@ await step("a restart on the same folders, a backup, and a node with metrics", (
     const node = graft("node", ...alone, "--nats", url, "--listen", "127.0.0.1:0");
     const address = await node.prints(/http:\/\/[\d.:]+/);
     await (await connect({ cluster: "alone", servers: url })).close();
-    // Under Wine, `fetch` cannot connect.
+    // This uses `http.get`, because `fetch` cannot connect under Wine.
     const [response] = await once(get(`${address}/metrics`, { agent: false }), "response");
     assert.match(await text(response), /^# TYPE graft_/m);
     await node.kill();

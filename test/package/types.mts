@@ -56,7 +56,8 @@ interface Database {
 }
 
 /**
- * A service can stand in for a client whose methods return promises, and its synchronous methods return promises too.
+ * The simulator's `service()` wraps a fake object. The wrapper has the type of a client whose methods return promises,
+ * and the fake's synchronous methods return promises too.
  */
 export function useServices({ service }: SetupContext, fake: Database): Database {
   const cache = service("cache", {
@@ -75,7 +76,7 @@ export function useServices({ service }: SetupContext, fake: Database): Database
   return service("db", fake);
 }
 
-/** A fake may have a type parameter. */
+/** `service()` accepts a fake whose methods use a type parameter. */
 export function storeOf<T>(
   { service }: SetupContext,
   values: Map<string, T>,
@@ -90,7 +91,7 @@ interface Cache {
   get(key: string, callback: (value: string) => void): void;
 }
 
-/** A service returns a promise also from the form of a method that takes a callback. */
+/** The wrapper from `service()` returns a promise even from a method's overload that takes a callback. */
 export function useCache({ service }: SetupContext, fake: Cache): Promise<string> {
   const cache = service("cache", fake);
   cache.get("a", (value) => value.length) satisfies Promise<void>;
@@ -102,7 +103,10 @@ interface Bank {
   pay(this: { readonly secret: string }): Promise<void>;
 }
 
-/** A service calls each method on its fake, and returns a plain promise. */
+/**
+ * The wrapper from `service()` needs no `this` from its caller, and returns plain promises without the extra methods of
+ * the fake's promises.
+ */
 export function useBank({ service }: SetupContext, fake: Bank): Promise<void> {
   const bank = service("bank", fake);
   // @ts-expect-error The promise has no such method.
@@ -113,7 +117,9 @@ export function useBank({ service }: SetupContext, fake: Bank): Promise<void> {
 /** The members and the constructor that `vi.fn` and `jest.fn` add to a function. */
 type Mocked<Method> = Method & { new (...args: unknown[]): object; mock: { calls: unknown[] }; mockClear(): void };
 
-/** A method of a service is no mock, even if that of its fake is one. */
+/**
+ * If a fake's method is a mock function, the method of the wrapper from `service()` does not have the type of a mock.
+ */
 export function useMailer(
   { service }: SetupContext,
   send: Mocked<(to: string) => Promise<number>>,

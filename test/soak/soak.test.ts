@@ -1,4 +1,4 @@
-/** How the soak chooses its jobs and divides its time. */
+/** How `npm run soak`, the long nightly test run, chooses its jobs and divides its time among its parts. */
 import { expect, test } from "vitest";
 import { soakParts } from "../../scripts/soak/parts.mjs";
 import { runParts } from "../../scripts/soak/schedule.mjs";
@@ -18,19 +18,19 @@ function soak(parts: readonly object[], totalMs: number): { passed: string[]; fa
 
 const good = (share: number, count: number) => ({ share, jobs: Array(count).fill("good") });
 
-test("later parts share the time that an earlier part leaves", () => {
+test("when one part of the soak run finishes early, the later parts share the time that is left", () => {
   const results = soak([good(4, 2), good(1, 100), good(3, 100)], 42);
   expect(results.map(({ passed }) => passed.length)).toEqual([2, 10, 30]);
 });
 
-test("each part runs a job, even after a failure and after the time is over", () => {
+test("each part of the soak run executes at least one job, even after a failure or when the time is over", () => {
   expect(soak([{ share: 1, jobs: ["bad", "good"] }, good(1, 5)], 1)).toMatchObject([
     { passed: [], failed: ["bad"] },
     { passed: ["good"], failed: [] },
   ]);
 });
 
-test("a long soak runs every test file, every mutant and every profile", async () => {
+test("a long soak run covers every test file, every mutant and every fault profile of the simulator", async () => {
   const words = soak(await soakParts(12_345), 2_000).flatMap(({ passed }) =>
     passed.flatMap((job) => job.split(/[ ,]/)),
   );
@@ -40,7 +40,7 @@ test("a long soak runs every test file, every mutant and every profile", async (
   expect(names.filter((name) => !words.includes(name))).toEqual([]);
 });
 
-test("short soaks with different seeds share only the model check", async () => {
+test("two short soak runs with different seeds have no job in common except the model check", async () => {
   const jobsOf = async (seed: number) => soak(await soakParts(seed), 1).flatMap(({ passed }) => passed);
   const one = await jobsOf(1);
   const other = await jobsOf(102);

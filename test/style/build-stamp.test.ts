@@ -25,7 +25,7 @@ test.each([
   expect(buildStamp(root).isCurrent()).toBe(false);
 });
 
-test("a build is out of date if a source was saved while it ran", async () => {
+test("a build is out of date if a source file was saved while the build was running", async () => {
   const root = await testFolder();
   const stamp = buildStamp(root);
   write(join(root, "src/a.ts"));

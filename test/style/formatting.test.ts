@@ -5,7 +5,9 @@ import { type Source, withoutComments, writtenCode } from "./sources.ts";
 
 const COLUMNS_MAX = 120;
 
-/** Tools read these comments, and need each on one line. */
+/**
+ * Matches the comments that tools read, such as lint directives. They must stay on one line, so they may be too wide.
+ */
 const DIRECTIVE = /(\/\/|\*) (biome-ignore|@ts-|@type(def)? )/;
 
 /** The parts of an ESTree node that these checks read. */
@@ -30,7 +32,7 @@ function nodesIn(value: unknown): SyntaxNode[] {
 const spreadsLiteral = ({ type, argument }: SyntaxNode): boolean =>
   type === "SpreadElement" && (argument?.type === "ObjectExpression" || argument?.type === "ArrayExpression");
 
-/** Whether an array is made only to be taken apart again. An array with a spread collects values, and is allowed. */
+/** Whether an array literal is destructured at once, as in `[a, b] = [1, 2]`. A literal with a spread is allowed. */
 const isPacking = (target: SyntaxNode | undefined, value: SyntaxNode | null | undefined): boolean =>
   target?.type === "ArrayPattern" &&
   value?.type === "ArrayExpression" &&
@@ -63,7 +65,7 @@ function wideComments({ path, text }: Source): string[] {
 describe("the project's code", () => {
   const sources = writtenCode();
 
-  test("spreads no literal, and packs no declarations or assignments into an array", () => {
+  test("never spreads a literal, and never destructures an array literal to fit several assignments on one line", () => {
     expect(sources.flatMap(evasions)).toEqual([]);
   });
 
@@ -72,7 +74,7 @@ describe("the project's code", () => {
   });
 });
 
-describe("the checks", () => {
+describe("the formatting checks", () => {
   const problemsOf = (text: string) => [evasions, wideComments].flatMap((check) => check({ path: "x", text }));
   const words = "word ".repeat(24).trim();
 
@@ -84,7 +86,7 @@ describe("the checks", () => {
     ["a wide line comment", `// ${words}`],
     ["a wide doc comment", `/** ${words} */`],
     ["a wide comment after code", `f(); // ${words}`],
-  ])("report %s with its line", (_, text) => {
+  ])("report %s, and give its line number", (_, text) => {
     expect(problemsOf(`// 中文\n${text}\n`)).toEqual(["x:2"]);
   });
 
@@ -95,7 +97,7 @@ describe("the checks", () => {
     ["a program in a string", `const program = \`\nconst [a, b] = [1, 2];\n// ${words}\n\`;`],
     ["a wide directive", `// biome-ignore lint: ${words}`],
     ["a comment of the full width", `// ${"x".repeat(COLUMNS_MAX - 3)}`],
-  ])("allow %s", (_, text) => {
+  ])("do not report %s", (_, text) => {
     expect(problemsOf(text)).toEqual([]);
   });
 });

@@ -62,10 +62,13 @@ function importsOtherCommand(from: string, to: string): boolean {
   return own !== other && !COMMAND_IMPORTS[own]?.includes(other);
 }
 
-/** The features that each folder of the client may import. Every folder may import the parts that are no feature. */
+/**
+ * For each folder of the client, the feature folders (jobs, claims, kv, watch) that it may import. Any folder may
+ * import the client's other folders.
+ */
 const CLIENT_FOLDERS: Record<string, string[]> = {
   jobs: ["jobs", "claims", "kv", "watch"],
-  // Work under a claim uses keys, and keys use fences and leases, so these folders may import each other.
+  // `claims` and `kv` may import each other: a lock's callback uses keys, and keys use fencing tokens and leases.
   claims: ["claims", "kv", "watch"],
   kv: ["claims", "kv", "watch"],
   versions: ["claims", "watch"],
@@ -75,7 +78,10 @@ const CLIENT_FOLDERS: Record<string, string[]> = {
   session: [],
 };
 
-/** These files of the features hold only plain values, their checks, and the client of `connectKv`. */
+/**
+ * Any folder of the client may import these files, although they are in feature folders. They hold only plain values,
+ * their validation, and the client of `connectKv`.
+ */
 const CLIENT_BASICS = /\/(kv-arguments|kv-client|kv-entry|json-value|lease-ttl|lock-lost)\.ts$/;
 
 function breaksClientOrder(from: string, to: string): boolean {
@@ -115,7 +121,7 @@ const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
     within(from, "src/lib/") && !within(from, ...lib("node/")) && within(to, ...lib("raft/driver/driver.ts")),
 };
 
-/** Each package has one place, so that it can be replaced there. */
+/** For each npm dependency, the folders that may import it. Keeping it in one place makes it easy to replace. */
 const PACKAGES: Record<string, string[]> = {
   nats: lib("nats/"),
   protobufjs: lib("wire/"),
@@ -169,21 +175,21 @@ function cycles(sources: readonly Source[]): string[] {
 describe("the source", () => {
   const sources = sourcesUnder("src", "workers");
 
-  test("keeps the import rules", () => {
+  test("obeys the rules on which folder may import which", () => {
     expect(violations(sources)).toEqual([]);
   });
 
-  test("has only the known folders in the library", () => {
+  test("has no folder in src/lib that is missing from the list of layers", () => {
     expect(sources.filter(({ path }) => within(path, "src/lib/") && layerOf(path) < 0)).toEqual([]);
   });
 
-  test("has only the known folders in the lab and in its simulator", () => {
+  test("has no folder in src/lab or src/lab/simulator that is missing from the lists of layers", () => {
     const paths = sources.map(({ path }) => path);
     expect(paths.filter((path) => within(path, "src/lab/") && labLayerOf(path) < 0)).toEqual([]);
     expect(paths.filter((path) => within(path, SIMULATOR) && simulatorLayerOf(path) < 0)).toEqual([]);
   });
 
-  test("has only the known folders in the command line", () => {
+  test("has no folder in src/cli that is missing from the list of layers", () => {
     const paths = sources.map(({ path }) => path);
     expect(paths.filter((path) => within(path, "src/cli/") && cliLayerOf(path) < 0)).toEqual([]);
   });
@@ -198,7 +204,7 @@ describe("the source", () => {
     expect([...new Set(tops.filter((name) => !name.endsWith(".ts")))]).toEqual(["cli", "i18n", "lab", "lib"]);
   });
 
-  test("has no import that these checks overlook", () => {
+  test("has no import statement that the parser of these tests fails to find", () => {
     const overlooked = sources.filter(
       (source) =>
         !isGenerated(source) &&
@@ -208,7 +214,7 @@ describe("the source", () => {
   });
 });
 
-describe("the checks", () => {
+describe("the import checks", () => {
   test.each([
     ["src/lib/node/x.ts", 'import type { X } from "../../lab/cluster/cluster.ts";', "only the library"],
     ["workers/raft-node.ts", 'import "../src/lab/faults/fault-ports.ts";', "only the library"],
@@ -231,11 +237,11 @@ describe("the checks", () => {
     ["src/cli/x.ts", 'import { connect } from "nats";', "nats belongs elsewhere"],
     ["src/lib/nats/x.ts", 'import "nats/lib/src/connect.js";', "only the adapter"],
     ["src/cli/x.ts", 'import x from "left-pad";', "left-pad belongs elsewhere"],
-  ])("refuse in %s: %s", (path, text, problem) => {
+  ])("report a forbidden import in the file %s: %s", (path, text, problem) => {
     expect(violations([{ path, text }])).toEqual([expect.stringContaining(problem)]);
   });
 
-  test("find a cycle", () => {
+  test("find a cycle between two files that import each other", () => {
     const a = { path: "a.ts", text: 'import "./b.ts";' };
     const b = { path: "b.ts", text: 'import type { A } from "./a.ts";' };
     expect(cycles([a, b])).toEqual(["a.ts -> b.ts -> a.ts"]);

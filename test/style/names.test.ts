@@ -5,9 +5,9 @@ import { isGenerated, type Source, sourcesUnder, withoutComments } from "./sourc
 const EXEMPT = [
   // Each language has a catalog of the same name.
   /^src\/i18n\/(en|zh)\//,
-  // The entries wrap some functions, to load them on first use.
+  // The package's entry points wrap some functions under the same name, to load them on first use.
   /^src\/(lab\/)?index\.ts$/,
-  // These stand in for the timers of Node, under their names.
+  // These files replace Node's timer functions, and so export the same names.
   /^src\/lib\/platform\/bundled-/,
 ];
 

@@ -22,7 +22,7 @@ function impurities({ path, text }: Source): string[] {
 }
 
 describe("purity of the core", () => {
-  test("no file of it names a clock, randomness, a promise, or the platform", () => {
+  test("no file of the Raft core uses a clock, unseeded randomness, a promise, or a platform API", () => {
     const core = sourcesUnder("src/lib/raft/core");
     expect(core.length).toBeGreaterThan(10);
     expect(core.flatMap(impurities)).toEqual([]);
@@ -40,7 +40,7 @@ describe("purity of the core", () => {
     ["node:fs", 'import fs from "node:fs";'],
     ["nats", 'import { connect } from "nats";'],
     ["Date", ["const text = `$", "{new Date()}`;"].join("")],
-  ])("the check reports %s", (word, text) => {
+  ])("the check reports the impure code %s", (word, text) => {
     expect(impurities({ path: "core/x.ts", text })).toEqual([expect.stringContaining(word)]);
   });
 

@@ -1,4 +1,4 @@
-/** Every test file runs exactly once, in the gate or in the release tier. */
+/** Every test file runs exactly once in CI: either before each merge, or before each release. */
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -13,7 +13,7 @@ const listed = JSON.parse(execFileSync(process.execPath, LIST, { cwd: ROOT, enco
   ({ file, projectName }) => ({ path: withSlashes(relative(ROOT, file)), project: projectName }),
 );
 
-test("every file that is named like a test belongs to exactly one project", () => {
+test("every file that is named like a test belongs to exactly one Vitest project", () => {
   const files = ["src", "workers", "bench", "scripts", "test"]
     .flatMap((folder) => readdirSync(join(ROOT, folder), { recursive: true }).map((name) => `${folder}/${name}`))
     .map(withSlashes)
@@ -22,11 +22,11 @@ test("every file that is named like a test belongs to exactly one project", () =
   expect(listed.map(({ path }) => path).sort()).toEqual(files.sort());
 });
 
-test("no file has an unknown suffix, which would make it a unit test", () => {
+test("no test file has a suffix other than .sim, .live or .release, because it would silently run as a unit test", () => {
   expect(listed.filter(({ path }) => /\.(?!(sim|live|release)\.)[a-z]+\.test\.ts$/i.test(path))).toEqual([]);
 });
 
-test("exactly one command of .ci/run selects each project", () => {
+test("each Vitest project is run by exactly one command of .ci/run or npm test", () => {
   const commands = `${JSON.parse(read("package.json")).scripts.test}\n${read(".ci/run")}`;
   const patterns = [...commands.matchAll(/--project ["']?([a-z*-]+)/g)].map(
     ([, pattern]) => new RegExp(`^${pattern.replace("*", ".*")}$`),
@@ -35,7 +35,7 @@ test("exactly one command of .ci/run selects each project", () => {
   expect(projects.filter((project) => patterns.filter((pattern) => pattern.test(project)).length !== 1)).toEqual([]);
 });
 
-test("the workflow has a job for each stage of the gate", () => {
+test("the GitHub workflow has a job for each stage that .ci/run runs before a merge", () => {
   const [, stages] = /^gate=\((.*)\)$/m.exec(read(".ci/run"));
   expect(read(".github/workflows/ci.yml")).toContain(`'${JSON.stringify(stages.split(" "))}'`);
 });

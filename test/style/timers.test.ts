@@ -34,10 +34,13 @@ test.each([
   ["Date.now", "const clock = { wallMs: Date.now };"],
   ["new Date()", "const today = new Date();"],
   ["node:timers/promises", 'import { scheduler } from "node:timers/promises";'],
-])("the check reports %s", (name, text) => {
+])("the check for direct use of Node's timers and clocks reports %s", (name, text) => {
   expect(globalsUsed({ path: "x.ts", text })).toEqual([`x.ts: ${name}`]);
 });
 
-test.each(["socket.setTimeout(1);", "// setTimeout(work, 1);", "new Date(dueMs);"])("the check allows %s", (text) => {
-  expect(globalsUsed({ path: "x.ts", text })).toEqual([]);
-});
+test.each(["socket.setTimeout(1);", "// setTimeout(work, 1);", "new Date(dueMs);"])(
+  "the check for direct use of Node's timers and clocks allows %s",
+  (text) => {
+    expect(globalsUsed({ path: "x.ts", text })).toEqual([]);
+  },
+);

@@ -9,7 +9,10 @@ import { type HostTime, hostTime } from "../../src/lib/platform/host-time.ts";
 const closable = (timer: NodeJS.Timeout): NodeJS.Timeout =>
   "close" in timer ? timer : Object.assign(timer, { close: () => clearTimeout(timer) });
 
-/** Each function calls the global of the moment, which is a fake only if the test has asked for that. */
+/**
+ * Each function looks up the global timer or clock when it is called, so it uses Vitest's fake if the test has
+ * installed one.
+ */
 const globalTime: Partial<HostTime> = {
   setTimeout: (...args) => closable(setTimeout(...args)),
   setInterval: (...args) => closable(setInterval(...args)),

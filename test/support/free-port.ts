@@ -1,6 +1,6 @@
 /**
- * Ports for tests that leave one unused for a while. They lie below the range from which the system serves `listen(0)`
- * and outgoing connections, so a test that runs at the same time is not given one of them.
+ * Finds ports for tests that choose a port some time before they listen on it. The ports lie below the range that the
+ * system uses for `listen(0)` and outgoing connections, so a concurrent test is not given one of them.
  */
 import { createServer } from "node:net";
 

@@ -15,7 +15,10 @@ import { startBroker } from "../../src/lab/broker/server.ts";
 
 export const GRAFT = fileURLToPath(new URL("../../dist/graft.js", import.meta.url));
 
-/** The variables of the person who runs the tests must not become flags. */
+/**
+ * The environment of child processes. The developer's own GRAFT_, NATS_ and locale variables are removed, because
+ * `graft` would read them as settings.
+ */
 const INHERITED = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^(GRAFT_|NATS_|LC_|LANG)/.test(name)),
 );

@@ -33,10 +33,12 @@ export const STEADY: Timing = {
   electionTimeoutMaxMs: STEADY_FACTOR * DEFAULT_TIMING.electionTimeoutMaxMs,
 };
 
-/** A fault of this duration outlasts the election timeout of `STEADY`, even if a stall delays the timer. */
+/**
+ * A fault of this duration outlasts the long election timeout of the timing `STEADY`, even if a stall delays the timer.
+ */
 export const PAST_STEADY_TIMEOUT_MS = STEADY.electionTimeoutMaxMs + 1_500;
 
-/** `STEADY` as the flags of a command. */
+/** The command-line flags that set the long election timeouts of `STEADY`. */
 export const STEADY_FLAGS = ["--election-timeout", `${STEADY.electionTimeoutMinMs}-${STEADY.electionTimeoutMaxMs}`];
 
 /**

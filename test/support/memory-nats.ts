@@ -2,8 +2,9 @@
  * An in-memory NATS server for tests that run in one thread. It supports subscriptions, queue groups, "no responders"
  * replies and disconnect events.
  *
- * Each frame arrives in its own turn, in the order of sending. It reaches the current subscribers except the sender,
- * and one member of each queue group. Frames are lost only while a link is down, unless the test carries them itself.
+ * Each message (frame) arrives in its own event-loop turn, in the order of sending. It reaches the current subscribers
+ * except the sender, and one member of each queue group. A message is lost only while a connection is down, or if the
+ * test takes over the delivery and drops it.
  */
 
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../src/lib/nats/link.ts";
@@ -26,7 +27,7 @@ export interface InFlight {
   readonly bytes: Uint8Array;
 }
 
-/** Calls `arrive` when the frame is to be delivered, or never. */
+/** A test's own way to deliver a message: it calls `arrive` when the message is to arrive, or never, to drop it. */
 export type Carrier = (frame: InFlight, arrive: () => void) => void;
 
 const SERVER = "MEMORY";

@@ -1,4 +1,7 @@
-/** A reporter for the gate, which has everything that any test needs. A skipped test fails the run. */
+/**
+ * A Vitest reporter that fails the run if any test was skipped. CI uses it, because CI installs every tool that a test
+ * needs.
+ */
 import type { Reporter, TestModule } from "vitest/node";
 import { skippedTestsOf } from "./skipped-tests.ts";
 

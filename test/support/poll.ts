@@ -1,5 +1,5 @@
 /**
- * How long and how often `expect.poll` and `eventually` try, in milliseconds. A poll gives up before its test
- * does, to show its last value.
+ * How long and how often `expect.poll` and `eventually` retry, in milliseconds. They give up before the test times out,
+ * so that the failure shows the last value.
  */
 export const POLL = { timeout: 50_000, interval: 50 };

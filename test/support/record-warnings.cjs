@@ -6,7 +6,7 @@ const { appendFileSync } = require("node:fs");
 
 process.on("warning", (warning) => {
   const file = process.env.TEST_WARNINGS_FILE;
-  // The package's own warnings are a GraftWarning, or an error that had no listener.
+  // Leave out the package's own warnings. Each of those is a GraftWarning, or an error that had no listener.
   const isFromNode = warning.name.endsWith("Warning") && warning.name !== "GraftWarning";
   // Tests use the fake timers of node:test on purpose, and those are experimental before Node 23.
   const isExpected = warning.message.startsWith("The MockTimers API");

@@ -6,5 +6,5 @@ declare module "vitest" {
   }
 }
 
-/** Chooses the size of a test: the usual one, or the full one under `--mode soak`. */
+/** Chooses the size of a test, such as a number of repetitions: `full` under `npm run soak`, and otherwise `usual`. */
 export const repeats = <T = number>(usual: T, full: T): T => (inject("isSoak") ? full : usual);

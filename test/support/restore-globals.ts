@@ -1,11 +1,14 @@
 /**
- * Unit tests and simulations share their process, so no file may leave anything to the next one: a spy, a fake timer, a
- * trap of the determinism guard, or an async hook.
+ * Unit tests and simulations share their process, so no test file may leave a changed global to the next file: a spy, a
+ * fake timer, a function that the simulator has replaced to detect nondeterminism, or an async hook.
  */
 import crypto from "node:crypto";
 import { afterAll, expect, vi } from "vitest";
 
-/** The determinism guard replaces its functions all at once, so a few of each kind are enough. */
+/**
+ * The globals that must be unchanged after each file. The simulator replaces its timers, clocks and random functions
+ * all at once, so checking a few of each kind is enough.
+ */
 const globals = () => ({
   setTimeout,
   setInterval,

@@ -1,4 +1,4 @@
-/** A link without a server. It records what is published, and the test plays the server's part. */
+/** A fake NATS connection without a server. It records what is published, and the test plays the server's part. */
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../src/lib/nats/link.ts";
 
 export class ScriptedLink implements NatsLink {
@@ -83,7 +83,7 @@ export class ScriptedLink implements NatsLink {
     onRefused?.("Permissions Violation");
   }
 
-  /** Answers the flush with this number, or else all flushes. */
+  /** Completes the call of `flush` with the given index, or all calls if no index is given. */
   async answer(flush?: number): Promise<void> {
     for (const [at, { resolve }] of this.flushes.entries()) if (at === (flush ?? at)) resolve();
     await new Promise((resolve) => setImmediate(resolve));

@@ -1,6 +1,6 @@
 /**
- * The seed of every random choice in a test. The soak sets TEST_SEED. In a live test it repeats the
- * choices, but not the timing.
+ * The seed of every random choice in a test. `npm run soak` varies it through TEST_SEED. In a test with real processes,
+ * the same seed repeats the choices, but not the timing.
  */
 export const SEED = Number(process.env.TEST_SEED ?? 1);
 

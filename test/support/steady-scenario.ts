@@ -3,8 +3,9 @@ import type { Scenario } from "../../src/lab/scenario/language/syntax.ts";
 import { STEADY_FACTOR } from "./live-cluster.ts";
 
 /**
- * The name of every time in a scenario is `ms`, or ends with `Ms`. The broker's downtime stays as it is, because a
- * request must outlast both it and an election, and the live backend gives each request a fixed 9 s.
+ * Whether a field of a scenario is a duration to multiply. Every duration is named `ms` or ends with `Ms`. The broker's
+ * downtime is not multiplied, because a request must outlast both it and an election, and a live run gives each request
+ * a fixed 9 s.
  */
 const isStretched = (name: string): boolean => /^ms$|Ms$/.test(name) && name !== "downMs";
 
@@ -15,5 +16,8 @@ function stretched(value: unknown, name = ""): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, member]) => [key, stretched(member, key)]));
 }
 
-/** Multiplies the times, including the defaults, so that they keep their proportions. The lines keep their text. */
+/**
+ * Returns the scenario with all durations multiplied by STEADY_FACTOR, including the defaults. The source text that is
+ * stored with each statement is not changed.
+ */
 export const steadyScenario = (scenario: Scenario): Scenario => stretched(scenario) as Scenario;

@@ -49,7 +49,7 @@ export class VirtualClock implements Clock, WallClock {
     return this.#afterInput.length;
   }
 
-  /** The number of pending callbacks of either kind. */
+  /** The number of pending timers and `afterInput` callbacks together. */
   get pending(): number {
     return this.alarms + this.waiting;
   }

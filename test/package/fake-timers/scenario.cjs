@@ -6,7 +6,7 @@ const { join } = require("node:path");
 
 const TTL_MS = 2000;
 
-/** Waits for real time to pass, as measured by the cluster. */
+/** Waits in real time for longer than the client's lease, by letting a key with a longer TTL expire on the cluster. */
 async function outliveLease(client) {
   await client.kv.put("timer", "", { ttlMs: TTL_MS + 200 });
   for await (const _ of client.kv.watch({ prefix: "timer" })) if ((await client.kv.get("timer")) === null) return;

@@ -1,5 +1,5 @@
-// The tests that each test runner runs side by side. `sleep` and `randomUUID` are imported as a
-// user of that runner would.
+// The tests of `simulate` that are run under each supported test runner. The caller passes in `sleep` and `randomUUID`,
+// imported as a user of that runner would import them.
 const assert = require("node:assert/strict");
 
 module.exports = (test, simulate, sleep, randomUUID) => {
@@ -24,19 +24,19 @@ module.exports = (test, simulate, sleep, randomUUID) => {
 
   const briefly = (replica) => simulate(() => ({ replica }), { seeds: 1, replicas: 1, forMs: 0, calmMs: 100 });
 
-  test("a second payment is found", () =>
+  test("simulate finds the double payment in an application whose payments are not idempotent", () =>
     assert.rejects(simulate(application(false), { seeds: 100 }), ({ cause }) => cause.code === "ERR_ASSERTION"));
 
-  test("no invoice is paid twice", async () =>
+  test("simulate passes an application whose payments are idempotent", async () =>
     assert.equal((await simulate(application(true), { seeds: 2 })).seeds, 2));
 
-  test("an unhandled rejection fails the seed, and not the test run", () =>
+  test("an unhandled rejection in a replica makes simulate reject, and does not crash the test runner", () =>
     assert.rejects(
       briefly(() => void Promise.reject(new Error("forgotten"))),
       /replica-1 threw: forgotten/,
     ));
 
-  test("an endless loop is stopped", () =>
+  test("simulate stops a replica that is in an endless loop, and reports it", () =>
     assert.rejects(
       briefly(async ({ signal }) => {
         while (!signal.aborted) await Promise.resolve();
@@ -45,5 +45,5 @@ module.exports = (test, simulate, sleep, randomUUID) => {
     ));
 
   // biome-ignore lint/suspicious/noConsole: each runner has a console of its own
-  test("writing to the console does not count as real I/O", () => briefly(({ name }) => console.log(name)));
+  test("simulate does not count console.log as real I/O", () => briefly(({ name }) => console.log(name)));
 };
