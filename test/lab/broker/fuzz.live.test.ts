@@ -10,7 +10,7 @@ import { mangled, parseMangled } from "./mangled.ts";
 
 const STREAMS = Number(process.env.FUZZ_STREAMS ?? repeats(4_000, 20_000));
 
-test(`${STREAMS} mangled streams get responses that depend only on their bytes, and leak nothing in the broker`, async () => {
+test(`the broker's responses to ${STREAMS} malformed byte streams do not depend on packet boundaries, and the broker leaks nothing`, async () => {
   const fuzzed = await parseMangled(STREAMS, randomOf(SEED), turn).catch((error: unknown) => {
     throw new Error(`TEST_SEED=${SEED}`, { cause: error });
   });
@@ -21,7 +21,7 @@ test(`${STREAMS} mangled streams get responses that depend only on their bytes, 
   expect(fuzzed.delivered).toBeGreaterThan(STREAMS / 50);
 });
 
-test("500 mangled streams over real connections close no other connection, and the broker keeps serving", async () => {
+test("the broker keeps serving another client while 500 connections send it malformed byte streams", async () => {
   const broker = await startBroker({ lingerMs: 50 });
   const random = randomOf(SEED);
   const observer = await RawClient.connect(broker.port);

@@ -72,8 +72,8 @@ describe("a slow consumer", () => {
   });
 });
 
-describe("a client that the broker disconnects", () => {
-  test("is announced after the message that another client is receiving, not in the middle of it", async () => {
+describe("when the broker disconnects a client", () => {
+  test("the disconnect event reaches a subscriber after the message that is being sent to it, not in the middle", async () => {
     const slow = "MSG slow 1 2000\r\n";
     const received = "MSG x 1 5\r\n";
     const broker = await start({ pendingBytesTotalMax: slow.length + 2000 + 2 + received.length - 1 });
@@ -88,7 +88,7 @@ describe("a client that the broker disconnects", () => {
     await Promise.all([listener.end(), writer.end()]);
   });
 
-  test("for never reading its own responses counts as a slow consumer, and is announced once", async () => {
+  test("for never reading its responses, the broker counts a slow consumer and publishes one disconnect event", async () => {
     const limits = { payloadBytesMax: 500, controlLineBytesMax: 128, pendingBytesMax: 1024 };
     const broker = await start(limits);
     const watcher = await RawClient.connect(broker.port);
@@ -243,7 +243,7 @@ test("closing the broker ends every connection, frees the port, and is safe to c
   expect(again.serverId).not.toBe(broker.serverId);
 });
 
-test("statistics count each message once in, and once for each receiver out", async () => {
+test("the broker's statistics count a message once as incoming, and once per receiver as outgoing", async () => {
   const broker = await start();
   const client = await RawClient.connect(broker.port);
   await client.exchange(`${CONNECT}SUB a 1\r\nSUB * 2\r\nPUB a 3\r\nabc\r\nPUB b.c r 2\r\nde\r\n`);

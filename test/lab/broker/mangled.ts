@@ -141,7 +141,9 @@ export interface Fuzzed {
   readonly cacheEntries: number;
 }
 
-/** Throws at the first stream that the two brokers answer differently. `pause` is awaited at intervals. */
+/**
+ * Feeds `streams` malformed streams to two brokers, and throws if their answers differ. Awaits `pause` at intervals.
+ */
 export async function parseMangled(streams: number, random: Random, pause: () => Promise<void>): Promise<Fuzzed> {
   const whole = new House();
   const cut = new House();

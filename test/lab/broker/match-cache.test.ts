@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { MatchCache } from "../../../src/lab/broker/match-cache.ts";
 
-test("the match cache stays within its size limit, and keeps an entry that is read often", () => {
+test("the cache of subject matches stays within its size limit, and keeps an entry that is read often", () => {
   const cache = new MatchCache<number>(10);
   cache.set("hot", -1);
   for (let i = 0; i < 1000; i++) {
@@ -13,7 +13,7 @@ test("the match cache stays within its size limit, and keeps an entry that is re
   expect(cache.get("reply.0")).toBeUndefined();
 });
 
-test("the match cache deletes one key or all keys from both of its generations", () => {
+test("the cache of subject matches deletes one key or all keys, whether they were added recently or earlier", () => {
   const cache = new MatchCache<number>(4);
   for (const key of ["a", "b", "c"]) cache.set(key, 1);
   cache.delete("a");

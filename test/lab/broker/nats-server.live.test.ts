@@ -23,7 +23,7 @@ const isRunning = (pid: number): boolean => {
   }
 };
 
-/** A zombie, which has exited but has not been reaped, counts as ended. */
+/** Returns whether the process has ended. A zombie, which has exited but has not been reaped, counts as ended. */
 function hasEnded(pid: number): boolean {
   try {
     return / Z /.test(readFileSync(`/proc/${pid}/stat`, "utf8"));

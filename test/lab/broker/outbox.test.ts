@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Outbox } from "../../../src/lab/broker/outbox.ts";
 
-describe("the outbox", () => {
+describe("a connection's buffer of outgoing bytes", () => {
   test("returns all added bytes once and in order, for any sequence of adds and takes", () => {
     const segment = fc.oneof(
       fc.record({ text: fc.string({ unit: "binary-ascii", maxLength: 50 }) }),

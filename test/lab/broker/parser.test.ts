@@ -68,7 +68,7 @@ describe("the parser's result does not depend on packet boundaries", () => {
     );
   });
 
-  test("for every transcript, refusals included", () => {
+  test("for every sample transcript of the NATS protocol, including those that the parser refuses", () => {
     const limits = { payloadBytesMax: 1_048_576, controlLineBytesMax: 4096 };
     for (const { name, input } of TRANSCRIPTS) {
       const bytes = Buffer.from(input, "latin1");

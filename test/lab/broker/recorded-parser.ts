@@ -18,7 +18,10 @@ export function recordedParser(limits: ParserLimits = LIMITS): { readonly parser
   return { parser: new Parser(handlers, limits), record };
 }
 
-/** Each packet is overwritten after parsing, which exposes a parser that keeps a view of it. */
+/**
+ * Parses the packets, and returns the operations as text. Each packet is overwritten after parsing, which exposes a
+ * parser that keeps a reference to its bytes.
+ */
 export function parsed(packets: readonly Buffer[], limits: ParserLimits = LIMITS): string[] {
   const { parser, record } = recordedParser(limits);
   for (const packet of packets) {

@@ -124,7 +124,7 @@ describe("the subscription table", () => {
     expect(table.size).toBe(0);
   });
 
-  test("takes a hundred thousand subscriptions to one subject", () => {
+  test("can hold a hundred thousand subscriptions to one subject", () => {
     const table = new SubscriptionTable(10);
     for (let i = 0; i < 100_000; i++) table.insert(sub("a"));
     for (let i = 0; i < 100_000; i++) table.insert(sub(">"));
@@ -148,7 +148,7 @@ describe("subjects", () => {
     ["a.", false, false],
     [".a", false, false],
     ["a..b", false, false],
-  ])("%j is a valid pattern: %j, and a literal subject: %j", (text, asPattern, asLiteral) => {
+  ])("the text %j is classified correctly (valid pattern: %j, literal subject: %j)", (text, asPattern, asLiteral) => {
     expect(isPattern(text)).toBe(asPattern);
     expect(isLiteral(text)).toBe(asLiteral);
   });

@@ -1,10 +1,11 @@
-/** Chaos never overlaps a membership change with the replacement of a lost disk. */
+/** A chaos run never overlaps a membership change with the replacement of a lost disk. */
 import { expect, test } from "vitest";
 import { MembershipChurn } from "../../../src/lab/chaos/membership-churn.ts";
 import type { Cluster } from "../../../src/lab/cluster/cluster.ts";
 
 /**
- * A fake cluster that records the requests of chaos. A lost disk can be replaced only once `state.replaceable` is set.
+ * A fake cluster that records the requests of a chaos run. It refuses to replace a lost disk until `state.replaceable`
+ * is set.
  */
 function bench() {
   const requested: string[] = [];
@@ -58,7 +59,7 @@ function bench() {
   return { members, state, requested, refused, pass, lose };
 }
 
-test("chaos adds or removes no member until a lost disk has been replaced", async () => {
+test("a chaos run adds or removes no member until a lost disk has been replaced", async () => {
   const { members, state, requested, pass, lose } = bench();
   state.replaceable = true;
   const wiped = members.wipe("n1", 100, lose("n1"));
@@ -67,7 +68,7 @@ test("chaos adds or removes no member until a lost disk has been replaced", asyn
   expect(requested).toEqual(["wipe n1", "replace n1", "remove n2", "add"]);
 });
 
-test("if chaos ends while a disk is lost, removed members are replaced only after that disk", async () => {
+test("a chaos run that ends with a lost disk first replaces the disk, and then adds a node for the member that it had removed", async () => {
   const { members, state, requested, refused, pass, lose } = bench();
   const left = members.leave("n2", 100);
   await new Promise((resolve) => setImmediate(resolve));

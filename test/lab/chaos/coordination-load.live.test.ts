@@ -1,4 +1,4 @@
-/** The coordination load really makes the calls that its checkers judge. */
+/** The coordination workload of a chaos run really uses the locks and keys that its checkers are meant to verify. */
 import { expect, onTestFinished, test } from "vitest";
 import { connectOperator } from "../../../src/index.ts";
 import { CoordinationLoad } from "../../../src/lab/chaos/coordination-load.ts";
@@ -10,7 +10,7 @@ import { STEADY } from "../../support/live-cluster.ts";
 const LOCKS = ["lock", "semaphore", "election", "document", "pool", "account", "acquired"];
 const KEYS = [...LOCKS.map((name) => `fenced/${name}`), "bank/", "conditional/", "counter/", "sweep/"];
 
-test("the load uses every kind of lock and key in a namespace of its own, and deletes that namespace in the end", async () => {
+test("the coordination workload uses every kind of lock and key in its own namespace, and deletes the namespace when it ends", async () => {
   const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent" });
   onTestFinished(() => cluster.close());
   await cluster.waitForLeader();

@@ -1,9 +1,9 @@
-/** The chaos level `greedy` on a live cluster. */
+/** Tests the chaos level `greedy`, in which clients flood a live cluster with requests. */
 import { expect, onTestFinished, test } from "vitest";
 import { runChaos, startCluster } from "../../../src/lab/index.ts";
 import { STEADY } from "../../support/live-cluster.ts";
 
-test("the level `greedy` injects only greedy clients, and reports a new term as a violation", {
+test("the chaos level `greedy` injects no fault except clients that flood the cluster, and reports a leader change as a violation", {
   timeout: 120_000,
 }, async () => {
   const cluster = await startCluster({ size: 3, timing: STEADY, logLevel: "silent" });

@@ -28,7 +28,7 @@ function newHistory() {
   return { history, found, reported, clock };
 }
 
-/** Fills the key of the only slot, so that it is closed and checked. */
+/** Writes to the current key until the history moves on to a new key and checks the old one. Returns the old key. */
 function fill({ history }: ReturnType<typeof newHistory>, last: string): string {
   const key = history.key(0);
   for (let at = 0; history.key(0) === key; at += 1) history.begin("c1", 0, put(`${last}-${at}`))(done(at + 1));
@@ -62,7 +62,7 @@ describe("a history of operations", () => {
     expect(found).toEqual(["linearizability: no order of the operations on chaos-r1-0.0 explains their results:"]);
   });
 
-  test("retires a key after many operations, and still checks its final value", () => {
+  test("moves on to a new key after many operations, and still checks the final value of the old key", () => {
     const made = newHistory();
     const key = fill(made, "a");
     expect(made.history.key(0)).not.toBe(key);
@@ -72,7 +72,7 @@ describe("a history of operations", () => {
     expect(made.history.keys).toEqual([key]);
   });
 
-  test("checks a retired key only after its pending operations have ended", () => {
+  test("checks a key that is no longer used only after the pending operations on it have ended", () => {
     const made = newHistory();
     const late = made.history.begin("c2", 0, put("late"));
     const key = fill(made, "a");

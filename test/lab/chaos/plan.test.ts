@@ -44,7 +44,7 @@ function hurtByFault(fault: Fault<string>): readonly string[] {
 const faultsOf = (plan: readonly Planned[]) => plan.flatMap((one) => (one.type === "fault" ? [one] : []));
 
 describe("a chaos plan", () => {
-  test.each(LEVELS)("is the same for the same seed: %s", (level) => {
+  test.each(LEVELS)("is the same for the same seed, at level %s", (level) => {
     expect(planned(level, 7, 5, 200)).toEqual(planned(level, 7, 5, 200));
     expect(planned(level, 7, 5, 20)).not.toEqual(planned(level, 8, 5, 20));
   });
@@ -71,7 +71,7 @@ describe("a chaos plan", () => {
     );
   });
 
-  test("forces faults only at level brutal, which also includes broker faults", () => {
+  test("overrides the protection of the quorum only at level brutal, which also includes broker faults", () => {
     for (const level of ["gentle", "rough"] as const)
       expect(faultsOf(planned(level, 3, 5, 100)).filter(({ force }) => force)).toEqual([]);
     const brutal = faultsOf(planned("brutal", 3, 3, 300));
@@ -79,7 +79,7 @@ describe("a chaos plan", () => {
     expect(brutal.some(({ fault }) => fault.type === "broker")).toBe(true);
   });
 
-  test("never forces the loss of a disk, which could lose acknowledged writes", () => {
+  test("never overrides the protection of the quorum to wipe a disk, because that could lose acknowledged writes", () => {
     const wipes = faultsOf(planned("brutal", 3, 5, 400)).filter(({ fault }) => fault.type === "wipe");
     expect(wipes.length).toBeGreaterThan(3);
     expect(wipes.filter(({ force }) => force)).toEqual([]);

@@ -1,4 +1,7 @@
-/** Each checker, against a cluster that keeps its invariant and one that breaks it. */
+/**
+ * Each checker of a safety property is tested with node states that satisfy the property, and with some that violate
+ * it.
+ */
 import { beforeEach, describe, expect, test } from "vitest";
 import { ClientOutcomes } from "../../../src/lab/checkers/client-outcomes.ts";
 import { Commitment } from "../../../src/lab/checkers/commitment.ts";
@@ -34,12 +37,15 @@ describe("the election safety checker", () => {
     expect(found).toEqual([]);
   });
 
-  test.each(["n2#1", "n1#2"])("reports %s leading a term that n1#1 has led", (instance) => {
-    const checker = new ElectionSafety(report);
-    checker.check(view("n1#1", { term: 3, leads: true, entries: [] }));
-    checker.leads(instance, 3);
-    expect(found).toEqual([`n1#1 and ${instance} both lead term 3`]);
-  });
+  test.each(["n2#1", "n1#2"])(
+    "reports a second leader (%s) in a term that the first process of n1 has already led",
+    (instance) => {
+      const checker = new ElectionSafety(report);
+      checker.check(view("n1#1", { term: 3, leads: true, entries: [] }));
+      checker.leads(instance, 3);
+      expect(found).toEqual([`n1#1 and ${instance} both lead term 3`]);
+    },
+  );
 });
 
 describe("the one-vote checker", () => {
@@ -70,7 +76,7 @@ describe("the one-vote checker", () => {
     expect(found).toEqual([expect.stringContaining("votes for n3~1 in term 3, in which it has voted for n2~1")]);
   });
 
-  test("reports votes for two incarnations of one id in one term", () => {
+  test("reports two votes in one term for candidates that have the same id but different incarnations", () => {
     const checker = new OneVote(report);
     const first = grant("n2", 3);
     checker.onSend(first);
@@ -110,7 +116,7 @@ describe("the log matching checker", () => {
   test.each([
     ["of the same log", 1, []],
     ["of another, where the end stays as it was", 3, [expect.stringContaining("n2#1 holds 2:t2 no-op after t3")]],
-  ])("checks the entries again after a new log base %s", (_, term, expected) => {
+  ])("checks a node's entries again after its log is compacted to a snapshot %s", (_, term, expected) => {
     const checker = new LogMatching(report);
     const follower = view("n2#1", { term: 3, entries: [entry(1, 1), entry(2, 2)] });
     checker.check(follower);
@@ -145,7 +151,7 @@ describe("the log matching checker", () => {
   test.each<[string, Entry[]]>([
     ["another command under the same index and term", [entry(1, 1), command(2, 2, "b")]],
     ["another entry before the same one", [entry(1, 2), command(2, 2, "a")]],
-  ])("reports %s", (_, entries) => {
+  ])("reports two logs that disagree, where the second has %s", (_, entries) => {
     const checker = new LogMatching(report);
     checker.check(view("n1#1", { term: 3, entries: [entry(1, 1), command(2, 2, "a")] }));
     checker.check(view("n2#1", { term: 3, entries }));
@@ -319,7 +325,7 @@ describe("the state machine safety checker", () => {
 });
 
 describe("the lease checker", () => {
-  test("accepts holders that follow one another", () => {
+  test("accepts nodes that hold the lease one after another", () => {
     const checker = new LeaderLeases(report);
     checker.held("n1#1", 1, 2);
     checker.held("n1#1", 2, 4);
@@ -335,7 +341,7 @@ describe("the lease checker", () => {
     expect(found).toEqual(["n1#1 and n2#1 both hold a lease from 5.000 to 6.000 ms"]);
   });
 
-  test("reports two simultaneous holders once", () => {
+  test("reports only one violation when two nodes hold the lease at the same time", () => {
     const checker = new LeaderLeases(report);
     checker.held("n1#1", 1, 2);
     checker.held("n1#1", 2, 4);

@@ -51,8 +51,8 @@ const recovered = (entries: readonly Entry[], term = 3, votedFor: string | null 
 
 const NO_SNAPSHOT = { index: 0, term: 0 };
 
-describe("the model of durable state", () => {
-  test("replaces the log from the first written entry on, and treats a snapshot as covering the entries before its end", () => {
+describe("the checkers' model of each node's disk", () => {
+  test("overwrites the log from the first entry of a write onwards, and counts the entries in a snapshot as stored", () => {
     const durable = disks({ n1: [log(entry(1, 1), entry(2, 1), entry(3, 1)), log(entry(2, 2))] });
     expect([1, 2, 3].map((index) => durable.termAt(member("n1"), index))).toEqual([1, 2, null]);
     durable.snapshot(member("n1"), { index: 2, term: 2 });
@@ -113,7 +113,7 @@ describe("the model of durable state", () => {
   });
 });
 
-describe("the majority backing checker", () => {
+describe("the checker that elections and commits have a majority on disk", () => {
   const led = (commitIndex: number) =>
     view("n1#1", { term: 3, leads: true, commitIndex, entries: [entry(1, 1), entry(2, 3)] });
   const elected = { n1: [vote(3, "n1")], n2: [vote(3, "n1")] };
@@ -135,7 +135,7 @@ describe("the majority backing checker", () => {
       disks({ n1: [vote(3, "n1")], n2: [{ ...nothing, hardState: { term: 3, votedFor: member("n1", "new") } }] }),
     ],
     ["a vote in another term", disks({ n1: [vote(3, "n1")], n2: [vote(2, "n1")] })],
-  ])("reports a leader with %s", (_, durable) => {
+  ])("reports a leader that lacks a majority, because the disks show %s", (_, durable) => {
     new MajorityBacking(report, durable).check(led(0));
     expect(found).toEqual(["n1#1 leads term 3, for which no majority has voted"]);
   });
@@ -173,7 +173,7 @@ describe("the majority backing checker", () => {
   test.each<[string, StorageBatch]>([
     ["one copy", nothing],
     ["a copy of another entry", log(entry(1, 1), entry(2, 2))],
-  ])("reports a commit that is backed by the leader's own copy and %s", (_, other) => {
+  ])("reports a commit of an entry that only the leader has stored, while the disks hold %s", (_, other) => {
     const durable = disks(elected);
     const checker = new MajorityBacking(report, durable);
     checker.check(led(0));
@@ -228,7 +228,7 @@ describe("the persist-before-reply checker", () => {
   });
 });
 
-describe("the checker of verifiedIndex", () => {
+describe("the checker of verifiedIndex, up to which a follower's log must match the leader's", () => {
   const looked = (verifiedIndex: number, ...entries: Entry[]): string[] => {
     const checker = new VerifiedIndex(report);
     checker.check(view("n1#1", { term: 3, leads: true, entries: [entry(1, 1), entry(2, 3)] }));
@@ -238,7 +238,7 @@ describe("the checker of verifiedIndex", () => {
     return found;
   };
 
-  test("accepts a log that matches the leader's up to verifiedIndex, whatever follows", () => {
+  test("accepts a log that matches up to that index, whatever follows", () => {
     expect(looked(2, entry(1, 1), entry(2, 3), entry(3, 2))).toEqual([]);
     expect(looked(1, entry(1, 1), entry(2, 2))).toEqual([]);
     expect(looked(0, entry(1, 2))).toEqual([]);

@@ -1,4 +1,4 @@
-/** The histories of a schedule that its checker must reject. */
+/** The checker of schedules accepts correct histories of a scheduled job, and reports wrong ones. */
 import { expect, test } from "vitest";
 import { ScheduleChecker } from "../../../src/lab/checkers/jobs.ts";
 import { NO_CONTROL, type ScheduleControl } from "../../../src/lib/client/jobs/schedules/state.ts";
@@ -47,7 +47,7 @@ test.each<[string, Step[], string[]]>([
   ["a tick in a pause", [[1, "done"], { paused: true }, [2, "done"]], ["pause"]],
   ["a cancelled tick that is repeated", [[1, "died"], { cancel: 0 }, [1, "done"]], ["cancel"]],
   ["a trigger that never runs", ["trigger", [1, "done"]], ["no lost trigger"]],
-])("the checker judges %s", (_, steps, expected) => {
+])("the schedule checker reports the expected violations, if any, for a history with %s", (_, steps, expected) => {
   const found: string[] = [];
   const checker = new ScheduleChecker((name) => found.push(name));
   for (const [token, step] of steps.entries())
@@ -78,9 +78,12 @@ test.each([
   ["an ended tick that was claimed after the pause", [pause(1, 10), ended(11, 13)], ["pause"]],
   ["an ended tick that is new since the pause was seen", [pause(1, 10), pause(1, 10), ended(9, 12)], ["pause"]],
   ["an ended tick that was claimed between two pauses", [pause(1, 5), pause(2, 10), ended(8, 12)], []],
-])("the checker judges a reset with %s", (_, steps, expected) => {
-  const found: string[] = [];
-  const checker = new ScheduleChecker((name) => found.push(name));
-  for (const step of [ended(1, 3), ...steps]) step(checker);
-  expect(found).toEqual(expected);
-});
+])(
+  "the schedule checker decides whether a job ran while its schedule was paused, when a watch reset shows only %s",
+  (_, steps, expected) => {
+    const found: string[] = [];
+    const checker = new ScheduleChecker((name) => found.push(name));
+    for (const step of [ended(1, 3), ...steps]) step(checker);
+    expect(found).toEqual(expected);
+  },
+);

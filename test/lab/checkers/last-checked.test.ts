@@ -38,7 +38,7 @@ test.each<[string, (state: ServerState) => void]>([
       (state.snapshot = { last: { index: 1, term: 1 }, configuration: configurationOfVoters([self]), bytes: 1 }),
   ],
   ["the members", (state) => state.log.configurations.push({ index: 2, configuration: configurationOfVoters([self]) })],
-])("a change of %s causes exactly one new check of the node", (_, change) => {
+])("a change of %s in a node's state makes the log checkers check that node exactly once more", (_, change) => {
   const lastChecked = new LastChecked();
   const state = fresh();
   const isNew = (): boolean => lastChecked.isNew({ instance: "n1#1", id: "n1", incarnation: "one", state });
@@ -47,14 +47,14 @@ test.each<[string, (state: ServerState) => void]>([
   expect([isNew(), isNew()]).toEqual([true, false]);
 });
 
-test("a restarted node is due for a check although its state is unchanged", () => {
+test("the log checkers check a restarted node again, although its state is unchanged", () => {
   const lastChecked = new LastChecked();
   const state = fresh();
   const isNew = (instance: string): boolean => lastChecked.isNew({ instance, id: "n1", incarnation: "one", state });
   expect([isNew("n1#1"), isNew("n1#2"), isNew("n1#1")]).toEqual([true, true, false]);
 });
 
-test("members that differ in id or incarnation have separate entries", () => {
+test("the map ByMember keeps separate values for members that differ in id or incarnation", () => {
   const known = new ByMember<number>();
   known.set(self, 1);
   known.set({ ...self, incarnation: "two" }, 2);

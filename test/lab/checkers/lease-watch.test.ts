@@ -1,4 +1,6 @@
-/** The lease watch reports two simultaneous leases only when the overlap is certain. */
+/**
+ * LeaseWatch asks each node whether it holds the leader lease, and reports two holders only if the overlap is certain.
+ */
 import { expect, test } from "vitest";
 import { LeaseWatch } from "../../../src/lab/checkers/lease-watch.ts";
 
@@ -23,16 +25,16 @@ function watched(...nodes: readonly ReturnType<typeof holder>[]) {
   return { found, samples: watch.samples, held: watch.held };
 }
 
-test("a single lease holder is no violation", () => {
+test("LeaseWatch reports no violation if only one node holds the leader lease", () => {
   expect(watched(holder("n1", true), holder("n2", false))).toEqual({ found: [], samples: 2, held: 2 });
 });
 
-test("two simultaneous lease holders are reported once", () => {
+test("LeaseWatch reports one violation if two nodes hold the leader lease at the same time", () => {
   expect(watched(holder("n1", true), holder("n2", true), holder("n3", false)).found).toEqual([
     "n1 and n2 both hold a lease",
   ]);
 });
 
-test("a lease that ended between two polls is not reported as an overlap", () => {
+test("LeaseWatch reports no overlap if one node's lease ends while the nodes are being asked in turn", () => {
   expect(watched(holder("n1", true, false), holder("n2", true)).found).toEqual([]);
 });

@@ -207,7 +207,7 @@ test("a linearizable history of 10,000 operations of 50 clients on 20 keys is ac
   expect(linearizabilityViolation(history)).toBeNull();
 });
 
-test("one outdated read among 10,000 operations is found", () => {
+test("the linearizability checker finds one outdated read among 10,000 operations", () => {
   const history = longHistory(10_000, 50, 20);
   const reads = history.filter(({ outcome, key }) => outcome.type === "read" && outcome.value !== null && key === "k3");
   const early = reads[2];
@@ -241,7 +241,7 @@ test("a linearizable history in which most outcomes are unknown is accepted", ()
   expect(linearizabilityViolation(murkyHistory(300))).toBeNull();
 });
 
-test("an outdated read among writes of unknown outcome is found after trying all that could explain it", () => {
+test("the linearizability checker finds an outdated read that none of many writes of unknown outcome can explain", () => {
   const history = murkyHistory(20);
   const last = history.at(-1);
   if (last === undefined) throw new Error("no history");

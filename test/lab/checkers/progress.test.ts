@@ -1,4 +1,4 @@
-/** The progress checker. */
+/** Tests the progress checker, which requires each call of a client to succeed within a time limit. */
 import { expect, test } from "vitest";
 import { ProgressChecker, waitBounds } from "../../../src/lab/checkers/progress.ts";
 
@@ -10,19 +10,22 @@ test.each([
   [[10, 10, 10, 101], "the put of c at 30 ms has not succeeded within 100 ms"],
   [[10, 10, null], "the put of c at 20 ms has not succeeded within 100 ms"],
   [[10, 10, 30, 30], "the median put of c took 30 ms, and the limit is 20 ms"],
-])("for waits of %j ms, of which the first is before the check, the checker reports: %s", (waits, problem) => {
-  let nowMs = 0;
-  const progress = new ProgressChecker(() => nowMs);
-  for (const [at, tookMs] of waits.entries()) {
-    if (at === 1) progress.restart(true);
-    const succeeded = progress.begin("c", "put");
-    nowMs += tookMs ?? 101;
-    if (tookMs !== null) succeeded();
-  }
-  expect(progress.late(BOUNDS) ?? progress.slow(BOUNDS)).toBe(problem);
-});
+])(
+  "the progress checker ignores the first of puts that take %j ms, and gives this verdict on the others: %s",
+  (waits, problem) => {
+    let nowMs = 0;
+    const progress = new ProgressChecker(() => nowMs);
+    for (const [at, tookMs] of waits.entries()) {
+      if (at === 1) progress.restart(true);
+      const succeeded = progress.begin("c", "put");
+      nowMs += tookMs ?? 101;
+      if (tookMs !== null) succeeded();
+    }
+    expect(progress.late(BOUNDS) ?? progress.slow(BOUNDS)).toBe(problem);
+  },
+);
 
-test("a client is served only when a call of each kind has begun and succeeded since the restart", () => {
+test("the progress checker counts a client as served only when a call of each kind has begun and succeeded since checking restarted", () => {
   const progress = new ProgressChecker(() => 0);
   const earlier = progress.begin("c", "get");
   progress.restart(false);
@@ -34,13 +37,13 @@ test("a client is served only when a call of each kind has begun and succeeded s
   expect(progress.unserved("c")).toBeNull();
 });
 
-test("a lost lock is reported", () => {
+test("the progress checker reports a client that has lost its lock", () => {
   const progress = new ProgressChecker(() => 0);
   progress.lost("the lock was lost");
   expect(progress.late(BOUNDS)).toBe("the lock was lost");
 });
 
-test("a slow disk excuses slow puts, but no other slow calls", () => {
+test("a slow disk raises the progress checker's time limit for puts, but not for other calls", () => {
   const [fast, slow] = [1, 5000].map((syncMs) => waitBounds({ networkMs: 1, syncMs, spikeMs: 0, loadMs: 0 }));
   expect({ ...slow, put: fast?.put }).toEqual(fast);
   expect(slow?.put.longest).toBeGreaterThan(5000);

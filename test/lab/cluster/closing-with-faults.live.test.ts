@@ -1,4 +1,4 @@
-/** A fault that a test has left over does not make `close` wait for a timeout. */
+/** `cluster.close()` does not wait for a timeout because of a fault that a test has left active. */
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { ClusterNode } from "../../../src/lab/cluster/cluster-node.ts";
@@ -20,13 +20,13 @@ test.each<[string, (node: ClusterNode) => Promise<void>]>([
   ["stuck disks", (node) => node.disk("stuck", FORCED)],
   ["very slow disks", (node) => node.disk("slow", { ms: 60_000, ...FORCED })],
   ["clogged connections", (node) => node.clog(FORCED)],
-])("with %s, a pending write is answered, and each node stops by itself", async (_, inject) => {
+])("closing a cluster with %s lets a pending write succeed, and no node has to be terminated", async (_, inject) => {
   const { cluster, client, nodes } = await clusterWithClient();
   await Promise.all(nodes.map(inject));
   const written = client.kv.put("key", "1");
   await cluster.close();
   expect(await written).toBeGreaterThan(0);
-  // A worker that does not stop in time is terminated.
+  // Each worker has closed by itself. A worker that had not stopped in time would have been terminated instead.
   expect(nodes.map((node) => Reflect.get(node, "worker").end.how)).toEqual(["closed", "closed", "closed"]);
 });
 
@@ -43,7 +43,7 @@ test.each<[string, (cluster: Cluster) => Promise<void>]>([
   await closed;
 });
 
-test("while a node is being added beside a crashed follower, a lock's work can still make its last write", async () => {
+test("a lock holder can make its last write while the cluster closes, even if a follower is down and a node is being added", async () => {
   const { cluster, client } = await clusterWithClient();
   await cluster.node(cluster.nodeIds.find((id) => id !== cluster.leader)).crash();
   const granted = withResolvers();

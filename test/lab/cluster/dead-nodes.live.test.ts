@@ -1,4 +1,7 @@
-/** `waitForSync` fails if a node that was brought back has died of the application's state machine. */
+/**
+ * `waitForSync` fails if a node returns from a fault, and is then stopped by an error of the application's state
+ * machine.
+ */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -8,7 +11,10 @@ import { STEADY, settledLeader, testFolder } from "../../support/live-cluster.ts
 
 const PATIENT = { timeoutMs: "1m" };
 
-/** The snapshot forgets that "open" was applied, so "use" throws after a restore. A node's id kills that node. */
+/**
+ * The source of a faulty state machine. Its snapshot forgets that "open" was applied, so "use" throws after a restore.
+ * A command that equals a node's id throws on that node only.
+ */
 const forgetful = (restore: string) => `
   import { workerData } from "node:worker_threads";
   export function createStateMachine() {
@@ -62,18 +68,21 @@ test.each([
   ["node.heal", (_, node) => node.heal()],
   ["endFault", (cluster) => cluster.endFault(cluster.faults[0])],
   ["restart", (_, node) => node.restart()],
-])("a node that dies after %s fails waitForSync, until the test stops it", async (_, bringBack) => {
-  const { cluster, node, execute, takeSnapshot } = await started();
-  await takeSnapshot(node.id);
-  await node.crash();
-  await execute("use");
-  await bringBack(cluster, node);
-  await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject(diedOf("APPLY_FAILED", node.id, "is not open"));
-  await node.stop();
-  await cluster.waitForSync(PATIENT);
-});
+])(
+  "waitForSync fails if %s brings a node back and its state machine then throws, and passes once the test stops that node",
+  async (_, bringBack) => {
+    const { cluster, node, execute, takeSnapshot } = await started();
+    await takeSnapshot(node.id);
+    await node.crash();
+    await execute("use");
+    await bringBack(cluster, node);
+    await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject(diedOf("APPLY_FAILED", node.id, "is not open"));
+    await node.stop();
+    await cluster.waitForSync(PATIENT);
+  },
+);
 
-test("a node that dies of the snapshot that it receives after an isolation fails waitForSync", async () => {
+test("waitForSync fails if a node dies after an isolation, because the snapshot that it receives is faulty", async () => {
   const { cluster, leader, node, execute, takeSnapshot } = await started({ keepEntries: 0 });
   await node.isolate();
   for (let count = 0; count < 3; count += 1) await execute("open");
@@ -87,7 +96,7 @@ test.each([
   ["APPLY_FAILED", ""],
   ["SNAPSHOT_UNREADABLE", 'throw new Error("cannot restore");'],
 ])(
-  "a node that has lagged on a lossy link, and dies of a snapshot with %s, fails waitForSync",
+  "waitForSync fails with %s if a node falls behind on a lossy link, and then dies because of a faulty snapshot",
   async (code, restore) => {
     const { cluster, leader, node, execute, takeSnapshot } = await started({ keepEntries: 0 }, restore);
     await cluster.link(leader, node.id).drop(0.999_999);
@@ -99,7 +108,7 @@ test.each([
   },
 );
 
-test("a node that dies of a command that it has missed during an isolation fails waitForSync", async () => {
+test("waitForSync fails if a node dies while it applies a command that it had missed during an isolation", async () => {
   const { cluster, node, execute } = await started();
   await node.isolate();
   await execute(node.id);
@@ -107,17 +116,17 @@ test("a node that dies of a command that it has missed during an isolation fails
   await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject(diedOf("APPLY_FAILED", node.id, "on purpose"));
 });
 
-test("a node that cannot restore its snapshot when its crash ends fails waitForSync", async () => {
+test("waitForSync fails if a node cannot restore its snapshot when it restarts after a crash", async () => {
   const { cluster, node, takeSnapshot } = await started({}, 'throw new Error("cannot restore");');
   await takeSnapshot(node.id);
-  // The call itself restarts the node if the fault ends before the worker has exited.
+  // If the 1 ms crash ends before the worker has exited, `crash` itself restarts the node, and rejects when that fails.
   await node.crash(1).catch(() => undefined);
   await expect.poll(() => cluster.timeline()).toContain("cannot restore");
   const failure = diedOf("SNAPSHOT_UNREADABLE", node.id, "cannot restore");
   await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject(failure);
 });
 
-test("a node that cannot load its state machine when its crash ends fails waitForSync", async () => {
+test("waitForSync fails if a node cannot load its state machine when it restarts after a crash", async () => {
   const { cluster, node, stateMachine } = await started();
   await writeFile(stateMachine, 'throw new Error("cannot load");');
   await node.crash(1).catch(() => undefined);
@@ -125,7 +134,7 @@ test("a node that cannot load its state machine when its crash ends fails waitFo
   await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject(diedOf("MACHINE_UNUSABLE", node.id, "cannot load"));
 });
 
-test("waitForSync fails at once if the dead nodes leave no leader", async () => {
+test("waitForSync fails at once if so many nodes have died that there can be no leader", async () => {
   const { cluster, node, other, execute } = await started();
   for (const follower of [node, other]) {
     await follower.crash();
@@ -137,7 +146,7 @@ test("waitForSync fails at once if the dead nodes leave no leader", async () => 
   await expect(cluster.waitForSync({ timeoutMs: "1h" })).rejects.toMatchObject({ code: "APPLY_FAILED" });
 });
 
-test("a node that the test kills on purpose, without having brought it back, is not waited for", async () => {
+test("waitForSync ignores a node that the test kills on purpose with a command, if that node was never down or cut off before", async () => {
   const { cluster, node, other, execute } = await started();
   await other.crash();
   await node.disk("slow", { ms: 1 });

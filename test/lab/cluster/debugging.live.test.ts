@@ -1,4 +1,4 @@
-/** A test of an application fails when it should, and its output then says why. */
+/** An application's test on a lab cluster fails when the state machine has a bug, and the output says why. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -16,7 +16,10 @@ export default defineMachine({
   queries: { broken: (state) => state.missing.field, decode: (_, text) => atob(text) },
 });`;
 
-/** Its snapshots differ between nodes, which is allowed. It throws at the command "1". */
+/**
+ * The source of a state machine whose snapshots differ between nodes, which is allowed. It throws at the command byte
+ * 1.
+ */
 const BYTES = `export const createStateMachine = () => ({
   apply(command) { if (command[0] === 1) throw new Error("a bug"); return command; },
   query: (query) => query,
@@ -32,7 +35,7 @@ async function started(source: string | null, options: ClusterOptions = {}) {
   return cluster;
 }
 
-test("waitForSync passes on equal states, and names the nodes and the likely cause once they differ", async () => {
+test("waitForSync passes while the nodes' states are equal, and names the nodes and the likely cause once they differ", async () => {
   const cluster = await started(TYPED, { timing: STEADY });
   const { commands } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
   await commands.add(1);
@@ -44,7 +47,7 @@ test("waitForSync passes on equal states, and names the nodes and the likely cau
   });
 });
 
-test("the stack of STATE_DIVERGED leads to the test, and not to an earlier rejection", async () => {
+test("the stack of STATE_DIVERGED points to the test, and not to a handler that had rejected an earlier command", async () => {
   const cluster = await started(TYPED, { timing: STEADY });
   const { commands } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
   await commands.broken().catch(() => undefined);
@@ -55,10 +58,10 @@ test("the stack of STATE_DIVERGED leads to the test, and not to an earlier rejec
   expect(error.stack).toMatch(/^\s*at .*debugging\.live\.test/m);
 });
 
-test("the first typed command works although a member crashed as soon as the cluster had started", async () => {
+test("a typed state machine accepts its first command although a member crashed right after the cluster started", async () => {
   const cluster = await started(TYPED, { timing: STEADY });
   await cluster.node(cluster.leader ?? "n1").crash();
-  // A node that restarts must still know what the missing member had announced.
+  // Restart the other nodes too. They must still know which typed commands the crashed member had announced.
   for (const node of cluster.nodeIds.map((id) => cluster.node(id)).filter(({ running }) => running)) {
     await node.crash();
     await node.restart();
@@ -67,7 +70,7 @@ test("the first typed command works although a member crashed as soon as the clu
   expect(await (await cluster.connect({ callTimeoutMs: 50_000 })).machine().commands.add(1)).toBe(1);
 });
 
-test("the error of a typed handler reaches the caller and the timeline with its stack", async () => {
+test("an error that a typed state machine's handler throws reaches the caller and the timeline with its stack", async () => {
   const cluster = await started(TYPED, { size: 1 });
   const { commands } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
   const { queries } = (await cluster.connect({ name: "reader", callTimeoutMs: 50_000 })).machine();
@@ -80,7 +83,7 @@ test("the error of a typed handler reaches the caller and the timeline with its 
   expect(cluster.timeline()).toMatch(/n1: the state machine's handler broken threw\n +TypeError.*\n.*machine.mjs:4:/);
 });
 
-test("a DOMException of a typed handler keeps its stack too", async () => {
+test("a DOMException that a typed state machine's handler throws reaches the caller with its stack", async () => {
   const cluster = await started(TYPED, { size: 1 });
   const { queries } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
   await expect(queries.decode("%")).rejects.toMatchObject({
@@ -98,7 +101,7 @@ test("typed commands settle in the order of their calls, also if their handler t
   expect(settled).toEqual([...calls.keys()]);
 });
 
-test("the states of a byte-level state machine are not compared, and the node's stop event has the stack of its exception", async () => {
+test("waitForSync does not compare the snapshots of a byte-level state machine, and nodeStopped has the stack of an exception in apply", async () => {
   const events: ClusterEvent[] = [];
   const cluster = await started(BYTES, { timing: STEADY, onEvent: (event) => events.push(event) });
   await cluster.waitForSync(PATIENT);
@@ -113,7 +116,7 @@ test("the states of a byte-level state machine are not compared, and the node's 
   expect(cluster.timeline()).toMatch(/handler apply threw\n +Error: a bug\n.*machine.mjs:2:.*stopped: /s);
 });
 
-test("the timeline shows faults, leader changes, lost claims and a pending wait, also after close", async () => {
+test("cluster.timeline() shows faults, leader changes, lost locks and a pending wait, even after the cluster has closed", async () => {
   const cluster = await started(null, { timing: STEADY });
   const old = await settledLeader(cluster);
   const graft = await cluster.connect({ name: "worker" });

@@ -1,4 +1,7 @@
-/** The application's side of a drain, and the `run()` loop. Time is virtual. */
+/**
+ * Tests the drain, in which a leader waits for the application's work (the callback of `lead()` or `run()`) to return
+ * before it hands over or stops. Also tests the `run()` loop. Time is virtual.
+ */
 
 import { AsyncResource } from "node:async_hooks";
 import { beforeEach, describe, expect, test, vi } from "vitest";
@@ -43,7 +46,7 @@ function watch(promise: Promise<unknown>): { outcome: unknown } {
   return watched;
 }
 
-test("work does not start if the lease has ended since it was granted", async () => {
+test("the callback of lead() does not start if the lease has ended since it was granted", async () => {
   const { guard, setTerm, calls, work } = leader();
   setTerm(null);
   void guard.lead(work);
@@ -54,8 +57,8 @@ test("work does not start if the lease has ended since it was granted", async ()
   expect(calls).toEqual([]);
 });
 
-describe("a drain by the driver", () => {
-  test("aborts `signal`, and `lost` only when the lease ends", async () => {
+describe("the drain before a leadership transfer", () => {
+  test("aborts the callback's `signal` at once, but aborts its `lost` signal only when the lease ends", async () => {
     const { guard, driver, setTerm, calls, work } = leader();
     void guard.lead(work);
     await settle();
@@ -70,7 +73,7 @@ describe("a drain by the driver", () => {
     expect(driver.isRunning()).toBe(false);
   });
 
-  test("keeps work from starting until it ends, even work that was just granted the lease", async () => {
+  test("keeps work from starting in lead() until the drain ends, even if the lease was just granted", async () => {
     const { guard, driver, setTerm, calls, work } = leader();
     setTerm(null);
     void guard.lead(work);
@@ -84,7 +87,7 @@ describe("a drain by the driver", () => {
     expect(calls.map(({ signal }) => signal.aborted)).toEqual([false]);
   });
 
-  test("does not wait for work that asks for the hand-over, until that has failed", async () => {
+  test("does not wait for a lead() callback while that callback itself awaits the transfer, but does after the transfer has failed", async () => {
     const { guard, driver, work } = leader();
     let isAwaitedDuring = true;
     void guard.lead(async (lead) => {
@@ -100,7 +103,7 @@ describe("a drain by the driver", () => {
   });
 });
 
-test("a hand-over waits for work that has only triggered the listener which asks for it", async () => {
+test("a leadership transfer that an event listener requests waits for the lead() callback that emitted the event", async () => {
   const { guard, driver, work } = leader();
   const shutdown = new AbortController();
   shutdown.signal.addEventListener("abort", () => guard.exemptingCaller(() => new Promise(() => {})));
@@ -112,8 +115,8 @@ test("a hand-over waits for work that has only triggered the listener which asks
   expect(driver.isAwaited()).toBe(true);
 });
 
-describe("the drain before a stop", () => {
-  test("lets work that awaits it continue after the other work, and lasts until that work has returned too", async () => {
+describe("the drain of lead() callbacks before a node stops", () => {
+  test("lets work that awaits it continue once all other callbacks have returned, and then waits for that callback as well", async () => {
     const { guard, driver, calls, work } = leader();
     void guard.lead(work);
     await settle();
@@ -132,7 +135,7 @@ describe("the drain before a stop", () => {
     expect(drained.outcome).toBe("resolved");
   });
 
-  test("waits for work although it is begun by a listener that this work has created", async () => {
+  test("waits for a callback even if a signal listener that this callback has registered starts the drain", async () => {
     const { guard, calls, work } = leader();
     let onSignal = (): Promise<void> => Promise.reject(new Error("the work has not started"));
     void guard.lead((lead) => {
@@ -149,7 +152,7 @@ describe("the drain before a stop", () => {
     expect(closing.outcome).toBe("resolved");
   });
 
-  test("gives up after drainMs, and a later step of the stop does not wait for that work again", async () => {
+  test("gives up on a callback after drainMs, and a second drain does not wait for that callback again", async () => {
     const { guard, driver, work } = leader();
     void guard.lead(work);
     await settle();
@@ -157,7 +160,7 @@ describe("the drain before a stop", () => {
     await vi.advanceTimersByTimeAsync(DRAIN_MS - 1);
     expect(drained.outcome).toBe("pending");
     await vi.advanceTimersByTimeAsync(1);
-    // The driver's own drain still sees the work, and logs that it is overdue.
+    // The drain has given up, but the Raft driver still sees the running callback, and logs that it is overdue.
     expect([drained.outcome, driver.isAwaited()]).toEqual(["resolved", true]);
     await guard.drain();
     expect(driver.isAwaited()).toBe(false);
@@ -165,7 +168,7 @@ describe("the drain before a stop", () => {
 });
 
 describe("the run() loop", () => {
-  test("calls the work again after it returns and after each loss, and ignores errors that follow an abort", async () => {
+  test("calls its callback again after it returns and after each loss of leadership, and ignores errors that follow an abort", async () => {
     const { guard, setTerm, calls, work } = leader();
     const running = watch(guard.run(work));
     await settle();
@@ -179,13 +182,13 @@ describe("the run() loop", () => {
     expect([calls.map(({ fencingToken }) => fencingToken), running.outcome]).toEqual([[1, 1, 2], "pending"]);
   });
 
-  test("rejects with an error that the work throws by itself", async () => {
+  test("rejects if its callback throws without having been aborted", async () => {
     const { guard } = leader();
     await expect(guard.run(() => Promise.reject(new Error("mine")))).rejects.toThrow("mine");
   });
 
   test.each(["returns", "is overdue"])(
-    "aborts the work with its signal, and resolves when the work %s",
+    "aborts its callback when the caller's signal aborts, and resolves when the callback %s",
     async (how) => {
       const { guard, calls, work } = leader();
       const caller = new AbortController();
@@ -201,7 +204,7 @@ describe("the run() loop", () => {
     },
   );
 
-  test("resolves only when a closing node has stopped", async () => {
+  test("does not resolve while its node is closing, but only once the node has stopped", async () => {
     const { guard, calls, work } = leader();
     const running = watch(guard.run(work));
     await settle();

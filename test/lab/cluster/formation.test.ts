@@ -90,7 +90,7 @@ describe("the members of a stored cluster", () => {
     expect(rosterOf("data", nodes)?.members).toEqual(["n1", "n2", "n3", "n10"]);
   });
 
-  test("are given to a member with an empty folder as the latest configuration, not the first", () => {
+  test("are taken from the latest configuration, not the first, when a member starts with an empty folder", () => {
     const replaced = configurationOfVoters([disk("n1"), disk("n2"), { id: "n3", incarnation: "n3-second" }]);
     const nodes = new Map([node("n1", formed(3), { ...later, configuration: replaced }), node("n2", formed(3))]);
     expect(rosterOf("data", nodes)?.formation).toEqual({ clusterId: "first", configuration: replaced });

@@ -16,7 +16,7 @@ test("a frozen worker handles no call, not even one that was sent right after th
   await frozen;
   expect(await answer).toMatchObject(STOPPED);
   expect(performance.now() - fromMs).toBeGreaterThanOrEqual(forMs - 1);
-  // The promise resolves when the freeze begins, because this one has no end.
+  // For a freeze without an end, the promise resolves as soon as the freeze begins.
   await worker.freeze(null);
   worker.thaw();
 });

@@ -26,7 +26,7 @@ const remove = (answers: (ErrorCode | null)[], timeoutMs = 10_000): Promise<void
   changeThroughLeader(leaders(answers), { type: "remove", id: "n2" }, timeoutMs);
 
 describe("a membership change", () => {
-  test("that a lost leader began succeeds through the next leader, despite CHANGE_UNDER_WAY meanwhile", async () => {
+  test("succeeds through the next leader if the first leader is lost, even if retries get CHANGE_UNDER_WAY for a while", async () => {
     await remove(["UNCERTAIN", "CHANGE_UNDER_WAY", "CHANGE_UNDER_WAY", "UNKNOWN_NODE"]);
     await remove(["NODE_STOPPED", "CHANGE_UNDER_WAY", null]);
   });
@@ -41,7 +41,7 @@ describe("a membership change", () => {
     await expect(remove(answers, 70)).rejects.toMatchObject({ code: "UNCERTAIN" });
   });
 
-  test("that is in the log stays UNCERTAIN if no leader can confirm that the member votes", async () => {
+  test("that adds a member stays UNCERTAIN if its entry is in the log, but no leader can confirm that the member has become a voter", async () => {
     const { node } = leaders(["UNCERTAIN", "ALREADY_MEMBER"]);
     const left = ["n1", "n1"];
     const waitForLeader = async (): Promise<string> => left.shift() ?? Promise.reject(new GraftError("TIMED_OUT", ""));
@@ -94,7 +94,7 @@ describe("a membership change", () => {
   });
 });
 
-describe("the request for a new member's formation", () => {
+describe("the request for the cluster id and configuration that a new member starts with", () => {
   const formation: Formation = { clusterId: "c", configuration: configurationOfVoters([]) };
   const responding = (...answers: readonly (() => Promise<Formation>)[]): Leaders => {
     const left = [...answers];

@@ -44,7 +44,7 @@ function changing(changeMembers: Changes) {
   return { nodes, membership, reported, copies };
 }
 
-test("a node whose uncertain removal had succeeded is dropped from the cluster when it is removed again", async () => {
+test("removing a node that the leader no longer knows, as after an uncertain removal, succeeds and drops the node from the cluster", async () => {
   const { nodes, membership, reported } = refusing("UNKNOWN_NODE");
   await membership.remove("n1");
   expect(nodes.ids).toEqual(["n2", "n3"]);
@@ -96,7 +96,7 @@ test("a node whose replacement is refused gets its data folder back at once", as
 
 const strayed = (id: string) => ({ id, incarnation: `new disk of ${id}` });
 
-test("a member that returns with an empty folder is readmitted after the pending change, and only then counts as a copy", async () => {
+test("a member that returns with an empty folder is readmitted after a pending membership change, and only then counts as a copy of the log", async () => {
   let isFirst = true;
   const { membership, reported, copies } = changing(async () => {
     expect(copies.isWhole("n3")).toBe(false);

@@ -30,7 +30,7 @@ async function outcomeWithPreload(code: string): Promise<unknown> {
   return JSON.parse((await promisify(execFile)(process.execPath, args)).stdout);
 }
 
-test("a cluster serves and closes while its threads post foreign messages to their parent, as under --watch", async () => {
+test("a cluster serves and closes although a preload posts its own messages from the worker threads, as node --watch does", async () => {
   const post = `for (const message of [{ "watch:require": [] }, null, "ready", { type: "failed" }]) parentPort.postMessage(message);`;
   expect(await outcomeWithPreload(`${post} setInterval(() => { ${post} }, 20);`)).toEqual({ served: true });
 });
@@ -40,7 +40,7 @@ test.each([
   ["broker", "BROKER_FAILED", "process.exit(1)", "its thread has ended"],
   ["n1", "NODE_STOPPED", "if (workerData.nodeId) throw new Error('boom')", "boom"],
 ])(
-  "a preload that fails in the thread %s gives %s, which names the thread and the preload: %s",
+  "a preloaded module that fails in the thread %s gives the error %s, which names the thread and the module: %s",
   async (thread, code, preload, reason) => {
     expect(await outcomeWithPreload(preload)).toMatchObject({
       code,
@@ -50,7 +50,7 @@ test.each([
   },
 );
 
-test("a preload that fails in a thread of the simulator is named too", async () => {
+test("if a preloaded module fails in a thread of the simulator, the error mentions the preload", async () => {
   const preload = join(await testFolder(), "preload.cjs");
   writeFileSync(preload, `if (!require("node:worker_threads").isMainThread) throw new Error("boom");`);
   const args = ["--require", preload, "dist/graft.js", "simulate", "--seeds", "2", "--threads", "2"];
@@ -60,7 +60,7 @@ test("a preload that fails in a thread of the simulator is named too", async () 
   });
 });
 
-test("the preload is named once in the error of each thread of the simulator, and of those that replace them", async () => {
+test("the error of a simulator thread mentions the preloaded module exactly once, even in a thread that replaces a failed one", async () => {
   vi.stubEnv("NODE_OPTIONS", "--require node:os");
   onTestFinished(() => void vi.unstubAllEnvs());
   const pool = simulationPool(1);

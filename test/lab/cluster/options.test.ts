@@ -79,7 +79,7 @@ describe("valid cluster options", () => {
   });
 });
 
-describe("the option record", () => {
+describe("the cluster option `record`", () => {
   test("takes a size limit and a folder, by default 4 MiB and the data folder", () => {
     expect(checkOptions({ size: 3, record: true }).recording).toEqual({ bytes: 4 * 1024 * 1024, folder: null });
     expect(checkOptions({ size: 3, record: { bytes: 65_536, folder: "f" } }).recording).toEqual({
@@ -116,13 +116,13 @@ describe("the lease and priority options", () => {
 });
 
 describe("an invalid option is refused with its name, its value and what is allowed", () => {
-  test.each([0, -1, 1.5, CLUSTER_SIZE_MAX + 1, Number.NaN, Number.POSITIVE_INFINITY])("size %s", (size) => {
+  test.each([0, -1, 1.5, CLUSTER_SIZE_MAX + 1, Number.NaN, Number.POSITIVE_INFINITY])("for the size %s", (size) => {
     const error = refusal({ size });
     expect(error.code).toBe("INVALID_OPTION");
     expect(error.values).toEqual({ option: "size", value: String(size), allowed: `1 to ${CLUSTER_SIZE_MAX}` });
   });
 
-  test.each(["", "a b", "a.b", "*", ">", "ä", "x".repeat(65), "a\n"])("name %j", (name) => {
+  test.each(["", "a b", "a.b", "*", ">", "ä", "x".repeat(65), "a\n"])("for the name %j", (name) => {
     const error = refusal({ size: 3, name });
     expect(error.code).toBe("INVALID_OPTION");
     expect(error.values).toEqual({ option: "name", value: name, allowed: "[A-Za-z0-9_-]{1,64}" });
@@ -137,7 +137,7 @@ describe("an invalid option is refused with its name, its value and what is allo
     [{ keepEntries: -1 }, "keepEntries"],
     [{ keepEntries: 1.5 }, "keepEntries"],
     [{ dataDir: "" }, "dataDir"],
-  ])("%j, which has a wrong type or is out of range", (options, option) => {
+  ])("for %j, which has a wrong type or is out of range", (options, option) => {
     expect(refusal(JSON.parse(JSON.stringify(options)))).toMatchObject({ code: "INVALID_OPTION", values: { option } });
   });
 
@@ -149,7 +149,7 @@ describe("an invalid option is refused with its name, its value and what is allo
     [{ electionTimeoutMinMs: 1000 }, "timing.electionTimeoutMinMs"],
     [{ electionTimeoutMinMs: 2000 }, "timing.electionTimeoutMinMs"],
     [{ heartbeatMs: 167 }, "timing.heartbeatMs"],
-  ])("timing %j, as %s", (timing, option) => {
+  ])("for the timing %j, the error names the option %s", (timing, option) => {
     const error = refusal({ size: 3, timing });
     expect(error.code).toBe("INVALID_OPTION");
     expect(error.values.option).toBe(option);

@@ -1,10 +1,10 @@
-/** Which states `waitForSync` compares, and when it gives a comparison up. */
+/** Tests which state hashes `waitForSync` compares between nodes, and when it skips the comparison for lack of time. */
 import { expect, test, vi } from "vitest";
 import { digestsOf, divergenceIn } from "../../../src/lab/cluster/replica-digests.ts";
 
 const digest = (node: string, index: number, digest: string) => ({ node, index, digest, part: "machine" }) as const;
 
-test("digests differ only if they belong to the same index and part", () => {
+test("the state hashes of two nodes are compared only if they are of the same log index and the same part (store or state machine)", () => {
   const others = [digest("n2", 6, "b"), { ...digest("n3", 5, "c"), part: "store" } as const];
   expect(divergenceIn([digest("n1", 5, "a"), ...others])).toBeNull();
   expect(divergenceIn([digest("n1", 5, "a"), digest("n2", 5, "b"), digest("n3", 5, "a")])).toMatchObject({
@@ -25,14 +25,14 @@ function slowReplica(bytes: number) {
   return { within, capture, clock };
 }
 
-test("a state is hashed if there is time, and given up when the time is over", async () => {
+test("a node's state is hashed if there is enough time, and hashing stops when the time limit is reached", async () => {
   expect(await slowReplica(10).within(2000)).toMatchObject([{ part: "machine", index: 5 }]);
   const late = slowReplica(10);
   expect(await late.within(250)).toEqual([]);
   expect(late.clock.nowMs()).toBe(300);
 });
 
-test("a state that is too large for the time is not even captured", async () => {
+test("a node's state is not even captured if it is too large to be hashed within the time limit", async () => {
   const { within, capture } = slowReplica(1e9);
   expect(await within(10_000)).toEqual([]);
   expect(capture).not.toHaveBeenCalled();

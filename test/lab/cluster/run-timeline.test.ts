@@ -28,7 +28,7 @@ test("the timeline shows a leader that steps down, but no campaign", () => {
 const timesOut = (node: string, term: number) =>
   ({ type: "stateChange", node, term, from: "candidate", to: "preCandidate", cause: "electionTimeout" }) as const;
 
-test("the elections that fail between two leaders share a line", () => {
+test("the timeline shows all elections that fail between two leaders in one line", () => {
   const timeline = new RunTimeline();
   for (const event of [timesOut("n2", 2), timesOut("n3", 2), timesOut("n2", 3)]) timeline.observe(event);
   timeline.observe({ type: "leaderChange", node: "n1", term: 4 });
@@ -40,7 +40,7 @@ test("the elections that fail between two leaders share a line", () => {
   ]);
 });
 
-test("an election that some node has won is not shown as failed", () => {
+test("the timeline does not show an election as failed if some node has won it", () => {
   const timeline = new RunTimeline();
   timeline.observe(timesOut("n2", 2));
   timeline.observe({ type: "leaderChange", node: "n1", term: 2 });
@@ -48,7 +48,7 @@ test("an election that some node has won is not shown as failed", () => {
   expect(linesOf(timeline)).toEqual(["n1 leads term 2"]);
 });
 
-test("the claims that a client loses together share a line, and a name cannot add a line", () => {
+test("the timeline shows the locks that a client loses together in one line, even if a lock's name contains a newline", () => {
   const timeline = new RunTimeline();
   const lose = (client: string, name: string) =>
     timeline.claimLost(client, { kind: "lock", name, cause: lockLost(name, "notRenewed") });
@@ -60,7 +60,7 @@ test("the claims that a client loses together share a line, and a name cannot ad
   ]);
 });
 
-test("only the first error from each place in a handler is shown", () => {
+test("the timeline shows only the first error that each source line of a state machine's handler throws", () => {
   const timeline = new RunTimeline();
   for (const [message, line] of [
     ["one", 3],

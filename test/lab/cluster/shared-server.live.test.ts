@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../../src/lab/broker/server.ts";
 import { startCluster } from "../../../src/lab/cluster/cluster.ts";
 
-/** Returns "started" or the code of the error, for each cluster. */
+/** Starts the named clusters at once on one broker. Returns "started" or the error code for each cluster. */
 async function startTogether(...names: string[]): Promise<string[]> {
   const broker = await startBroker();
   onTestFinished(() => broker.close());
@@ -15,10 +15,10 @@ async function startTogether(...names: string[]): Promise<string[]> {
   return Promise.all(starts.map((start) => start.catch((error) => error.code)));
 }
 
-test("of two clusters of one name that start at once, at least one is refused", async () => {
+test("if two clusters with the same name start at once on one NATS server, at least one is refused", async () => {
   expect(await startTogether("graft", "graft")).toContain("CLUSTER_EXISTS");
 });
 
-test("two clusters of different names start at once", async () => {
+test("two clusters with different names can start at once on one NATS server", async () => {
   expect(await startTogether("a", "b")).toEqual(["started", "started"]);
 });

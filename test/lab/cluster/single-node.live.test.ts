@@ -1,4 +1,7 @@
-/** What a test can ask of one node: its log, a write and a read. It can also make the node need a snapshot. */
+/**
+ * Tests the methods with which a test reads one node's log, and writes or reads through that node. Also tests how to
+ * make a node need a snapshot.
+ */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -16,7 +19,7 @@ async function started(options: ClusterOptions = {}) {
   return { cluster, leader, followers };
 }
 
-test("log shows the last 16 entries and which are committed, beside a paused and a crashed node", async () => {
+test("node.log() shows the leader's last 16 entries and its commit index, while one follower is paused and one has crashed", async () => {
   const { leader, followers } = await started();
   const [paused, crashed] = followers;
   const revisions = await Promise.all(Array.from({ length: 20 }, (_, at) => leader.put(`key/${at}`, "1")));
@@ -76,7 +79,7 @@ test("an isolated follower refuses a linearizable get, and answers a stale one w
   expect((await followers[0].get("a", "stale"))?.string()).toBe("old");
 });
 
-test("put and get reach the store, and not the application's state machine", async () => {
+test("node.put() and node.get() use the key-value store, and not the application's state machine", async () => {
   const stateMachine = join(await testFolder(), "machine.mjs");
   const source = `const fail = () => { throw new Error("not for me"); };
     export const createStateMachine = () => ({ apply: fail, query: fail, snapshot: () => [], restore() {} });`;
@@ -90,7 +93,7 @@ test.each([
   { options: { keepEntries: 0 }, installs: true },
   { options: {}, installs: false },
 ])(
-  "with $options, whether a paused and a crashed follower install a snapshot is $installs",
+  "a paused and a crashed follower catch up by snapshot only if the log was compacted (options: $options, snapshot: $installs)",
   async ({ options, installs }) => {
     const { cluster, leader, followers } = await started({ size: 5, snapshotEvery: 100, ...options });
     const [paused, crashed] = followers;

@@ -31,8 +31,8 @@ const resources = (): string[] =>
     .filter((type) => !["Timeout", "Immediate", "FSReqPromise"].includes(type))
     .sort();
 
-describe("a folder in use", () => {
-  test("refuses the second cluster with DATA_FOLDER_IN_USE, and leaves the first as it is", async () => {
+describe("a data folder that a cluster is using", () => {
+  test("is refused to a second cluster with DATA_FOLDER_IN_USE, and the first cluster is not affected", async () => {
     const dataDir = await testFolder();
     const first = await started({ dataDir });
     const leader = await settledLeader(first);

@@ -28,7 +28,7 @@ describe("a worker that dies", () => {
     ["throw", { class: "TypeError", errorCode: "SABOTAGED", reason: "sabotage" }, "saboteur.mjs"],
     ["reject", { class: "RangeError", reason: "nobody waits for this" }, "saboteur.mjs"],
     ["exit", { exitCode: 7 }, null],
-  ])("of %s reports the cause to its supervisor, and is restarted", async (harm, values, place) => {
+  ])("through an unexpected %s reports the cause to its supervisor, and is restarted", async (harm, values, place) => {
     const sabotage = new Sabotage();
     const cluster = await sabotage.cluster;
     const { leader } = await sabotage.harmLeader(harm);
@@ -43,14 +43,14 @@ describe("a worker that dies", () => {
     expect(cluster.node(leader).running).toBe(true);
   });
 
-  test("more often than the restart limit allows is given up", async () => {
+  test("more often than the restart limit allows is not restarted again", async () => {
     const sabotage = new Sabotage({ restart: { max: 0, withinMs: 60_000 } });
     const { leader } = await sabotage.harmLeader("throw");
     const { error } = await sabotage.event(of("nodeGivenUp", leader));
     expect(error).toMatchObject({ code: "RESTARTS_EXHAUSTED", values: { node: leader, max: 0 } });
   });
 
-  test("on request is left down", async () => {
+  test("because the test has crashed it on purpose is not restarted", async () => {
     const sabotage = new Sabotage({ restart: { max: 0, withinMs: 60_000 } });
     const cluster = await sabotage.cluster;
     const { leader } = await leaderOf(cluster);
@@ -131,7 +131,7 @@ test("when a hung worker is crashed, nodeStopped is emitted before its pending c
   ]);
 });
 
-test("a hung worker is reported, and reported again when it answers", async () => {
+test("the supervisor emits nodeHung for a worker that hangs, and nodeAnswers when the worker responds again", async () => {
   const sabotage = new Sabotage({ hungAfterMs: 1_500 });
   const cluster = await sabotage.cluster;
   const { leader } = await sabotage.harmLeader("pause 4500");

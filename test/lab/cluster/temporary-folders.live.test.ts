@@ -1,4 +1,4 @@
-/** The next start removes the temporary folders of interrupted runs, and no other folder. */
+/** Starting a cluster deletes the temporary folders that interrupted runs have left behind, and no other folder. */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -21,7 +21,7 @@ const nextStart = async (named?: string): Promise<void> => (await openDataFolder
 
 const ENDED_PID = spawnSync(process.execPath, ["--version"]).pid;
 
-/** Returns a temporary folder whose owner has ended, unless `changes` says otherwise. */
+/** Returns a temporary folder whose owning process has ended. `changes` overrides fields of its temporary.json. */
 async function leftOver(changes: object = {}): Promise<string> {
   await ownTemporaryFolder();
   const folder = await openDataFolder(undefined);
@@ -31,7 +31,7 @@ async function leftOver(changes: object = {}): Promise<string> {
   return folder.path;
 }
 
-test("the folder of a cluster stays while its process runs, and goes with the next start after Ctrl-C", async () => {
+test("a cluster's temporary folder is kept while its process runs, and is deleted by the next cluster start after Ctrl-C", async () => {
   const temporary = await ownTemporaryFolder();
   const program = `import { startCluster } from "${new URL("../../../dist/lab.js", import.meta.url)}";
     await startCluster({ size: 1 });
@@ -51,7 +51,7 @@ test("the folder of a cluster stays while its process runs, and goes with the ne
   expect(folders()).toEqual([]);
 });
 
-test("a start on a named folder removes abandoned folders too, and several starts may do so at once", async () => {
+test("clusters that start with an explicit data folder delete abandoned temporary folders, even if several start at once", async () => {
   const path = await leftOver();
   await Promise.all([nextStart(join(path, "../a")), nextStart(join(path, "../b"))]);
   expect(existsSync(path)).toBe(false);
@@ -61,13 +61,13 @@ test.each([
   ["belongs to another container or host", { pidScope: "another" }],
   ["belongs to a running process", { pid: process.pid }],
   ["names no process", { pid: "none" }],
-])("a folder that %s stays", async (_, changes) => {
+])("the cleanup keeps a temporary folder that %s", async (_, changes) => {
   const path = await leftOver(changes);
   await nextStart();
   expect(existsSync(path)).toBe(true);
 });
 
-test("a copy of an abandoned folder stays, and so does a folder that only has a similar name", async () => {
+test("the cleanup keeps a copy of an abandoned temporary folder, and a folder that only has a similar name", async () => {
   const path = await leftOver();
   cpSync(path, join(path, "../graft-copied"), { recursive: true });
   mkdirSync(join(path, "../graft-backup"));
@@ -75,22 +75,25 @@ test("a copy of an abandoned folder stays, and so does a folder that only has a 
   expect(readdirSync(join(path, "..")).sort()).toEqual(["graft-backup", "graft-copied"]);
 });
 
-test.each([".", "n1"])("an abandoned folder stays once the user has named %s in it as a data folder", async (name) => {
-  const path = await leftOver();
-  mkdirSync(join(path, "n1"));
-  await nextStart(join(path, name));
-  await nextStart();
-  expect(readdirSync(path)).toEqual(["n1"]);
-});
+test.each([".", "n1"])(
+  "the cleanup keeps an abandoned temporary folder once the user has chosen the path %s inside it as a data folder",
+  async (name) => {
+    const path = await leftOver();
+    mkdirSync(join(path, "n1"));
+    await nextStart(join(path, name));
+    await nextStart();
+    expect(readdirSync(path)).toEqual(["n1"]);
+  },
+);
 
-test("a data folder that the user has named keeps the user's own file temporary.json", async () => {
+test("starting a cluster does not delete a file of the user's that happens to be named temporary.json", async () => {
   const path = await ownTemporaryFolder();
   writeFileSync(join(path, "temporary.json"), '{ "folder": "mine" }');
   await nextStart(path);
   expect(readdirSync(path)).toEqual(["temporary.json"]);
 });
 
-test("an abandoned folder stays while a node runs on its data", async () => {
+test("the cleanup keeps an abandoned temporary folder while a node is running on its data", async () => {
   const path = await leftOver();
   for (const name of ["n1", "n1.lost-1", "n2"]) mkdirSync(join(path, name));
   const lock = await lockFolder(join(path, "n2"));
@@ -101,32 +104,38 @@ test("an abandoned folder stays while a node runs on its data", async () => {
   expect(existsSync(path)).toBe(false);
 });
 
-test("an abandoned folder stays if the user has saved something in it", async () => {
+test("the cleanup keeps an abandoned temporary folder in which the user has saved something", async () => {
   const path = await leftOver();
   mkdirSync(join(path, "recordings"));
   await nextStart();
   expect(existsSync(path)).toBe(true);
 });
 
-test("a folder whose name the lab would not generate stays, whatever its temporary.json says", async () => {
+test("the cleanup keeps a folder whose name the lab would not generate, whatever its temporary.json says", async () => {
   const path = await leftOver({ folder: "mine" });
   renameSync(path, join(path, "../mine"));
   await nextStart();
   expect(readdirSync(join(path, ".."))).toEqual(["mine"]);
 });
 
-test.skipIf(process.platform === "win32")("a link to an abandoned folder that has been moved stays", async () => {
-  const path = await leftOver();
-  renameSync(path, join(path, "../mine"));
-  symlinkSync("mine", path);
-  await nextStart();
-  expect(readdirSync(join(path, "..")).sort()).toEqual([basename(path), "mine"]);
-});
+test.skipIf(process.platform === "win32")(
+  "the cleanup keeps an abandoned temporary folder that was moved, and the symbolic link in its old place",
+  async () => {
+    const path = await leftOver();
+    renameSync(path, join(path, "../mine"));
+    symlinkSync("mine", path);
+    await nextStart();
+    expect(readdirSync(join(path, "..")).sort()).toEqual([basename(path), "mine"]);
+  },
+);
 
-test.skipIf(process.platform === "win32")("the abandoned folder of another user stays", async () => {
-  const path = await leftOver();
-  const otherUser = process.getuid() + 1;
-  const getuid = vi.spyOn(process, "getuid").mockReturnValue(otherUser);
-  await nextStart().finally(() => getuid.mockRestore());
-  expect(existsSync(path)).toBe(true);
-});
+test.skipIf(process.platform === "win32")(
+  "the cleanup keeps an abandoned temporary folder that belongs to another user",
+  async () => {
+    const path = await leftOver();
+    const otherUser = process.getuid() + 1;
+    const getuid = vi.spyOn(process, "getuid").mockReturnValue(otherUser);
+    await nextStart().finally(() => getuid.mockRestore());
+    expect(existsSync(path)).toBe(true);
+  },
+);

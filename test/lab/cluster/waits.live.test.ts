@@ -1,7 +1,4 @@
-/**
- * What a first fault test needs: waits that mean what they say, timeouts that explain, and one way to
- * give a fault's duration.
- */
+/** Tests `waitForLeader` and `waitForSync`, the messages of their timeouts, and the ways to give a fault's duration. */
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { Duration, FaultOptions } from "../../../src/lab/cluster/faults/fault-api.ts";
@@ -20,7 +17,7 @@ async function started(options: ClusterOptions = {}) {
 const appliedBy = async (cluster: Cluster, id: string): Promise<number> =>
   (await cluster.node(id).report()).appliedIndex;
 
-test("waitForLeader with not returns the successor of an isolated, a paused and a removed leader", async () => {
+test("waitForLeader({ not }) returns the new leader after the old one is isolated, paused or removed", async () => {
   const { cluster } = await started();
   const faults = [
     (id: string) => cluster.node(id).isolate(),
@@ -52,7 +49,7 @@ test("waitForSync waits for an isolated follower until it is healed, and writes 
   expect(await appliedBy(cluster, one)).toBe(index);
 });
 
-test("waitForSync covers a commit that only the crashed leader knew of, and then a node that is starting", async () => {
+test("waitForSync waits for an entry that only the crashed leader knew to be committed, and for a node that is restarting", async () => {
   const { cluster, leader, one, other } = await started({ timing: STEADY });
   const { kv } = await cluster.connect();
   await cluster.link(leader, null).delay(200);
@@ -65,7 +62,7 @@ test("waitForSync covers a commit that only the crashed leader knew of, and then
   expect(await appliedBy(cluster, leader)).toBeGreaterThan(index);
 });
 
-test("a wait that times out describes each node and the faults, and closing ends a wait", async () => {
+test("the timeout error of a wait describes each node and the active faults, and closing the cluster rejects a pending wait", async () => {
   const { cluster, leader, one, other } = await started({ timing: STEADY });
   await cluster.node(leader).pause();
   await cluster.node(one).crash();
@@ -84,7 +81,7 @@ test("a wait that times out describes each node and the faults, and closing ends
   await waiting;
 });
 
-test("every fault takes its duration by itself or as forMs", async () => {
+test("every fault method takes its duration either as a plain argument or as the option forMs", async () => {
   const { cluster, leader, one, other } = await started({ timing: STEADY });
   await cluster.connect({ name: "worker" });
   const node = cluster.node(one);
@@ -116,7 +113,7 @@ test("every fault takes its duration by itself or as forMs", async () => {
     code: "FAULT_BREAKS_QUORUM",
   });
 
-  // Each method is a shorthand for `inject`, so the rest need not take effect.
+  // Each fault method only calls `inject`, so the remaining checks record those calls instead of injecting the faults.
   const injected: unknown[][] = [];
   cluster.inject = async (...given) => void injected.push(given);
   for (const fault of faults) for (const forMs of ["2s", 2000, { forMs: "2s" }]) await fault(forMs, { force: true });

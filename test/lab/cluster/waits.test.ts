@@ -1,10 +1,12 @@
-/** What a test runner shows of a wait that is pending or has failed. */
+/**
+ * Tests what the timeline and the errors say about a `waitForSync` or `waitForLeader` that is pending or has failed.
+ */
 import { describe, expect, test } from "vitest";
 import { ReturnedNodes } from "../../../src/lab/cluster/returned-nodes.ts";
 import { RunTimeline } from "../../../src/lab/cluster/text/run-timeline.ts";
 import { ClusterWaits } from "../../../src/lab/cluster/waits.ts";
 
-test("waitForSync stays in the timeline while the nodes hash their states", async () => {
+test("the timeline shows waitForSync as pending while the nodes hash their states", async () => {
   let finishHashing = () => {};
   const hashed = new Promise((resolve) => {
     finishHashing = () => resolve([]);
@@ -21,11 +23,11 @@ test("waitForSync stays in the timeline while the nodes hash their states", asyn
   expect(timeline.text("en")).toBe("");
 });
 
-describe("after a handler has rejected a command", () => {
+describe("after a state machine's handler has rejected a command", () => {
   const FRAME = "withdraw (file:///bank.mjs:4:9)";
   const FATAL_STACK = "Error: a bug\n    at apply (file:///bank.mjs:9:1)";
 
-  /** The cluster has no leader, and its node has died after a snapshot. */
+  /** Returns the waits of a cluster without a leader, whose only node has died after installing a snapshot. */
   function failingWaits() {
     const timeline = new RunTimeline();
     timeline.handlerThrew("n1", { handler: "withdraw", stack: `Error: no funds\n    at ${FRAME}` });
@@ -43,13 +45,16 @@ describe("after a handler has rejected a command", () => {
   test.each([
     ["TIMED_OUT", "forLeader"],
     ["APPLY_FAILED", "forSync"],
-  ])("%s quotes the handler's stack, but has only frames of its own", async (code, wait) => {
-    const error = await failingWaits()
-      [wait]({ timeoutMs: 1 })
-      .catch((thrown) => thrown);
-    expect(error).toMatchObject({ code, message: expect.stringContaining(FRAME) });
-    expect(error.stack).not.toMatch(/^\s*at .*bank/m);
-  });
+  ])(
+    "the error %s of a wait quotes the handler's stack in its message, but keeps those frames out of its own stack",
+    async (code, wait) => {
+      const error = await failingWaits()
+        [wait]({ timeoutMs: 1 })
+        .catch((thrown) => thrown);
+      expect(error).toMatchObject({ code, message: expect.stringContaining(FRAME) });
+      expect(error.stack).not.toMatch(/^\s*at .*bank/m);
+    },
+  );
 
   test("the cause of APPLY_FAILED has the stack of the exception that stopped the node", async () => {
     await expect(failingWaits().forSync({ timeoutMs: 1 })).rejects.toMatchObject({ cause: { stack: FATAL_STACK } });

@@ -73,12 +73,12 @@ describe("a node that dies unexpectedly", () => {
     expect(await dismissed(2)).toEqual({ tries: 2, reported: [] });
   });
 
-  test("is not given up while NATS is unreachable, and those attempts do not count toward the limit", async () => {
+  test("is retried for as long as NATS is unreachable, and those attempts do not count toward the restart limit", async () => {
     expect(await revived(1, ["NATS_UNREACHABLE", null])).toBe("runs");
     expect(await revived(2, ["NATS_UNREACHABLE", "NODE_STOPPED", null])).toBe("runs");
   });
 
-  test("is given up if it dies too often, and at once if its log is damaged", async () => {
+  test("is no longer restarted if it dies too often, or if its log is damaged", async () => {
     expect(await revived(2, ["NODE_STOPPED", "NODE_STOPPED", null])).toMatchObject(givenUp("RESTARTS_EXHAUSTED"));
     expect(await revived(3, ["LOG_DAMAGED", null])).toMatchObject(givenUp("LOG_DAMAGED"));
   });

@@ -1,4 +1,4 @@
-/** The answers to `show` and `log`. */
+/** Tests the output of the prompt commands `show` and `log`. */
 import { expect, test } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 import { logLines, stateLines } from "../../../src/lab/console/inspection-text.ts";

@@ -8,7 +8,7 @@ const started = (watch: NodeWatch, ...nodes: string[]): void => {
   for (const node of nodes) watch.observe({ type: "nodeStarted", node });
 };
 
-describe("the node watch", () => {
+describe("the console's view of the nodes", () => {
   test("lists nodes in numeric order, whatever order they started in", () => {
     const watch = new NodeWatch();
     started(watch, "n10", "n2", "n1");
@@ -36,7 +36,7 @@ describe("the node watch", () => {
     expect([...cluster.nodes.keys()]).toEqual(["n1"]);
   });
 
-  test("ignores an answer from the run before a restart", async () => {
+  test("ignores an answer that a node had sent before it restarted", async () => {
     const watch = new NodeWatch();
     const cluster = new FakeCluster();
     let answer = (_: NodeReport): void => {};

@@ -66,7 +66,7 @@ test("no cluster is started if the dashboard's port cannot be opened", async () 
   expect(fake.stderr.text).toContain('the setting --dashboard cannot be "80"');
 });
 
-test("nodes are polled only while a page is connected", async () => {
+test("the nodes are asked for their status only while a dashboard page is connected", async () => {
   const { fake, reported, page, end } = await run();
   const states = () => reported.filter(({ type }) => type === "state");
   const before = states().length;
@@ -82,7 +82,7 @@ test("nodes are polled only while a page is connected", async () => {
   await end();
 });
 
-test("a command from the page runs as at the prompt, and a mistake is marked at its position", async () => {
+test("a command from the dashboard page runs as if it were typed at the prompt, and a caret marks the position of a mistake", async () => {
   const { fake, page, lines, end } = await run();
   const injected: unknown[] = [];
   fake.cluster.inject = async (fault) => void injected.push(fault);

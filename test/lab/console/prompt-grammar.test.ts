@@ -148,7 +148,7 @@ describe("an invalid line is reported with its column and what was expected", ()
     ["__proto__", '1: there is no command "__proto__".'],
   ])("%s", (line, sentence) => expect(errorText(line)).toContain(sentence));
 
-  test("with all commands after an unknown word, and with an example after any other mistake", () => {
+  test("followed by the list of commands for an unknown word, or by an example for any other mistake", () => {
     const unknown = parsePromptLine("xyzzy", NODES);
     const mistaken = parsePromptLine("pause", NODES);
     if (unknown.type !== "problem" || mistaken.type !== "problem") throw new Error("understood");
@@ -157,7 +157,7 @@ describe("an invalid line is reported with its column and what was expected", ()
     expect(problemLines(translatorFor("en"), mistaken.problem, NODES)).toContain("For example: pause n2 3s");
   });
 
-  test("in Chinese as well", () => {
+  test("in Chinese, if that is the chosen language", () => {
     expect(errorText("crash n9", "zh")).toMatch(/^7: 此处应为 一个节点（n1 n2 n3 leader follower）/);
     expect(errorText("crsh", "zh")).toBe("1: 没有“crsh”这个命令。 是不是想写“crash”？");
   });
@@ -220,7 +220,7 @@ describe("an invalid line is reported with its column and what was expected", ()
   });
 });
 
-describe("a first guess", () => {
+describe("a user who guesses the syntax of a fault", () => {
   test.each([
     ["drop 2%", "drop 2%"],
     ["drop n1>n2 10%", "drop 10%"],
@@ -233,11 +233,11 @@ describe("a first guess", () => {
     ["delay 20ms..80ms", "delay 20ms..80ms"],
     ["duplicate 10%", "duplicate 10%"],
     ["reorder 10%", "reorder 50ms"],
-  ])("%s is answered with the command link and %s", (line, condition) => {
+  ])("by typing %s is pointed to the command `link` with %s", (line, condition) => {
     for (const language of LANGUAGES) expect(errorText(line, language)).toContain(`link all > all ${condition}`);
   });
 
-  test("at a partition gets an example that suits the size of the cluster", () => {
+  test("for a partition gets an example that suits the size of the cluster", () => {
     const translate = translatorFor("en");
     expect(sidesLines(translate, ["n2", "n3", "n4", "n5"]).at(-1)).toMatch(/: partition n2 n3 n4 \| n5$/);
     expect(sidesLines(translate, ["n1", "n2"]).at(-1)).toMatch(/: partition n1 \| n2 force$/);
@@ -245,7 +245,7 @@ describe("a first guess", () => {
   });
 });
 
-describe("completion", () => {
+describe("tab completion", () => {
   const KNOWN = { nodeIds: NODES, keys: ["color", "count"] };
   const offered = (line: string): readonly string[] => completionOf(line, KNOWN).offers;
 

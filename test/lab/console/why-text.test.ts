@@ -1,4 +1,7 @@
-/** The texts about one leader change: the answer to `why`, the line of the cluster, and the line of `graft node`. */
+/**
+ * Tests the texts that explain a leader change: the output of the command `why`, and the lines that a cluster and
+ * `graft node` print.
+ */
 import { expect, test } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
 import { whyNodeSentence, whySentence } from "../../../src/i18n/why-sentence.ts";
@@ -39,7 +42,7 @@ const UNKNOWN: Why = { ...CRASH, cause: "unknown", blamed: [], final: false, evi
 const english = translatorFor("en");
 const chinese = translatorFor("zh");
 
-test("`why` gives each fact about a crash a line", () => {
+test("the command `why` prints each fact about a leader's crash on its own line", () => {
   expect(whyLines(english, CRASH)).toEqual([
     "how n2 became the leader of term 2",
     "cause     n1 died",
@@ -73,20 +76,23 @@ test.each([
   [CRASH, true, /^updated cause of the election in term 2: n1 died; /],
   [FIRST, false, /^n2 was elected because the cluster had no leader yet$/],
   [UNKNOWN, false, /^n2 was elected, but the cause is not known; this explanation may still change$/],
-])("a cluster prints the new leader once, and then the cause (%#)", (why, refined, expected) => {
-  const lines = new EventLines();
-  const textOf = (event) => spansText(lines.lineFor(event, 0)("en").slice(1), false);
-  expect(textOf({ type: "leaderChange", node: "n2", term: why.term })).toBe(`n2 leads term ${why.term}`);
-  expect(textOf({ type: "why", why, refined })).toMatch(expected);
-});
+])(
+  "a cluster prints one line for a new leader, and then one line for the cause of the election (case %#)",
+  (why, refined, expected) => {
+    const lines = new EventLines();
+    const textOf = (event) => spansText(lines.lineFor(event, 0)("en").slice(1), false);
+    expect(textOf({ type: "leaderChange", node: "n2", term: why.term })).toBe(`n2 leads term ${why.term}`);
+    expect(textOf({ type: "why", why, refined })).toMatch(expected);
+  },
+);
 
-test("a Chinese sentence introduces its evidence once", () => {
+test('the Chinese explanation of a leader change says "in addition" only once before its list of evidence', () => {
   expect(whySentence(chinese, CRASH, false)).toBe(
     "n2 领导任期 2：n1 崩溃；另外，n2 已有 80 ms 没有收到原领导者的消息；NATS 通知该连接已结束",
   );
 });
 
-test("the line of `graft node` keeps its released wording in both languages", () => {
+test("`graft node` explains a leader change in the same words as the published release, in English and Chinese", () => {
   expect([english, chinese].map((translate) => whyNodeSentence(translate, CRASH, false))).toEqual([
     "n2 leads term 2: n1 died; n2 had received nothing from the previous leader for 80 ms; NATS reported that the connection had ended",
     "n2 领导任期 2：n1 崩溃；另外，n2 已有 80 ms 没有收到原领导者的消息；另外，NATS 通知该连接已结束",

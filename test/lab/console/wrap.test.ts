@@ -10,7 +10,7 @@ import { isFirstPreVote } from "../../../src/lib/operations/diagnostics/first-pr
 const rowsOf = (text: string, columns: number): string[] =>
   wrapSpans([span("   1.250  ", "dim"), span(text)], columns).map((row) => spansText(row, false));
 
-test("a line breaks between words, and continues under its text", () => {
+test("a long line is wrapped between words, and the following rows are indented past the timestamp", () => {
   expect(rowsOf("n2 leads term 2: n1 lost its connection to NATS", 32)).toEqual([
     "   1.250  n2 leads term 2: n1",
     "          lost its connection to",
@@ -18,19 +18,19 @@ test("a line breaks between words, and continues under its text", () => {
   ]);
 });
 
-test("Chinese breaks between characters, but not before punctuation or inside an id", () => {
+test("Chinese text is wrapped between characters, but not before punctuation or inside a node id", () => {
   expect(rowsOf("领导者已从网络上断开，n10 接任", 30)).toEqual([
     "   1.250  领导者已从网络上断",
     "          开，n10 接任",
   ]);
 });
 
-test("an address that is longer than a row stays whole", () => {
+test("a URL that is longer than a terminal row is not split", () => {
   const url = `http://127.0.0.1:8080/#${"a".repeat(32)}`;
   expect(rowsOf(`dashboard: ${url}`, 40)).toEqual(["   1.250  dashboard:", url]);
 });
 
-test("every row fits, and no word is lost or split", () => {
+test("every row of wrapped text fits the terminal's width, and no word is lost or split", () => {
   const words = fc.array(fc.stringMatching(/^[a-z0-9:;]{1,12}$/), { minLength: 1, maxLength: 40 });
   fc.assert(
     fc.property(words, fc.integer({ min: 14, max: 100 }), (list, columns) => {
@@ -41,7 +41,7 @@ test("every row fits, and no word is lost or split", () => {
   );
 });
 
-test("the screen prints the rows with their styles", () => {
+test("the screen keeps the colours of a line that it wraps", () => {
   let written = "";
   const write = (text: string): void => {
     written += text;

@@ -1,6 +1,6 @@
 /**
- * Drives every control and story of the page in Chromium, and compares what the page shows with the cluster's API.
- * Each test has its own cluster and its own page.
+ * Uses every control and every guided demo (a "story") of the dashboard in Chromium, and compares what the page shows
+ * with the cluster's API. Each test has its own cluster and its own page.
  */
 import { once } from "node:events";
 import type { Browser, Page } from "playwright-core";
@@ -29,7 +29,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
     let page: Page;
     let graft: Graft;
     let operator: OperatorChannel;
-    /** Exceptions, errors on the console, and requests to any other server. */
+    /** Collects the page's exceptions, its errors on the console, and its requests to any other server. */
     const problems: string[] = [];
 
     async function open(url: string): Promise<Page> {
@@ -99,7 +99,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await agreesWithApi();
     }
 
-    /** Plays a story to its end. `check` is called at each step. */
+    /** Plays a guided demo to its end, and calls `check` at each step. */
     async function story(name: string, check: (step: number) => Promise<unknown>): Promise<void> {
       await click(name);
       for (let step = 1, isLast = false; !isLast; step += 1) {
@@ -159,7 +159,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await heal();
     });
 
-    test("the view pauses, steps through heartbeats, and scrubs back", async () => {
+    test("the user can pause the view, step back to a heartbeat, and move the time slider to the start", async () => {
       await page.getByLabel("Heartbeats").check();
       await click("Pause");
       await click("Previous message");
@@ -239,7 +239,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await heal();
     });
 
-    test("the store shows the namespace that is chosen, and default again once that is deleted", async () => {
+    test("the Store tab shows the chosen namespace, and returns to the default namespace when the chosen one is deleted", async () => {
       const access = { servers: cluster.nats, cluster: "graft" };
       const [admin, shop] = await Promise.all([connectOperator(access), connect({ ...access, namespace: "shop" })]);
       onTestFinished(async () => void (await Promise.all([admin.close(), shop.close()])));
@@ -256,7 +256,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await count("#store form:visible").toBe(1);
     });
 
-    test("the store and the prompt show keys, values and names as text", async () => {
+    test("the Store tab and the prompt show HTML in keys, values and lock names as plain text", async () => {
       await tab("Store");
       await page.getByLabel("Key", { exact: true }).fill("<b>名</b>");
       await page.getByLabel("Value").fill(MARKUP);
@@ -277,7 +277,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await count("main img").toBe(0);
     });
 
-    test("the story of the first election replays it", async () => {
+    test('the guided demo "First election" replays the cluster\'s first election', async () => {
       const { node } = cluster.events.find(({ type }: { type: string }) => type === "leaderChange");
       await story("First election", async (step) => {
         if (step === 1) await shows("#ring .role").toMatch(/^(Starting\|)*Follower(\|Follower|\|Starting)*$/);
@@ -289,12 +289,12 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       });
     });
 
-    test("the page links to the lessons, which its server serves", async () => {
+    test("the page links to the Raft lessons, and the dashboard's server serves them", async () => {
       const lessons = await open(new URL(await page.locator("#lessons-link").getAttribute("href"), cluster.url).href);
       await shows("#step-position", lessons).toMatch(/^Step 1 of/);
     });
 
-    test("the story of a crash elects another leader, and leaving a story heals its faults", async () => {
+    test('the guided demo "Leader crash" shows a new leader, and leaving a demo heals its faults', async () => {
       const { leader: old } = await status();
       await story("Leader crash", async (step) => {
         if (step !== 3) return;
@@ -307,7 +307,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await agreesWithApi();
     });
 
-    test("the story of a partition shows a divergent log and its repair", async () => {
+    test('the guided demo "Partition" shows a divergent log and its repair', async () => {
       await story("Partition", async (step) => {
         if (step === 3) await shows("#logs .conflict small").toBe("p|q|r");
         if (step === 3) await expectAccessible(page);
@@ -317,7 +317,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect(await Promise.all(["demo/p", "demo/y"].map(value))).toEqual(["", "kept"]);
     });
 
-    test("the story of a snapshot installs one on the follower", async () => {
+    test('the guided demo "Snapshot" makes a follower install a snapshot', async () => {
       let node = "";
       await story("Snapshot", async (step) => {
         if (step === 1) node = lastEvent("faultBegan").active.fault.nodes[0];
@@ -327,7 +327,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect((await status()).nodes.find(({ id }) => id === node)?.detail?.report?.snapshotIndex).toBeGreaterThan(4096);
     });
 
-    test("the story of a fencing token refuses the paused holder's write", async () => {
+    test('the guided demo "Fencing token" shows that the write of a paused lock holder is refused', async () => {
       await story("Fencing token", async (step) => {
         if (step !== 2 && step !== 4) return;
         const [{ holders = [], waiters = [] } = {}] = await graft.locks.query({ prefix: "demo/" });
@@ -373,7 +373,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       while (writes.length > 0) await graft.kv.transact({ write: writes.splice(0, 100) });
     }
 
-    test("both dashboards show alarms, and the jobs that need attention among 3,000, as text in both languages", async () => {
+    test("the cluster's own dashboard and `graft dashboard` show alarms, and the failed and overdue jobs among 3,000", async () => {
       await storeJobs();
       void graft.shards("mail", 3).run(({ signal }) => once(signal, "abort"));
       const attached = new Running(["dashboard", "--nats", cluster.nats, "--json"], {}, "graft");
@@ -410,7 +410,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows("#notices").not.toContain("quota");
     });
 
-    test("the page fits a phone in Chinese and dark, remembers both, and stands still for reduced motion", async () => {
+    test("the page fits a phone, remembers the language and the dark theme after a reload, and respects reduced motion", async () => {
       await click("Switch between light and dark");
       await click("中文");
       await page.setViewportSize({ width: 360, height: 740 });
@@ -429,7 +429,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await expectAccessible(page);
     });
 
-    test("the page says when its secret is wrong or its server is silent, and follows a new address", async () => {
+    test("the page reports a wrong secret in its URL and a silent server, and connects when the URL is corrected", async () => {
       const ignore = (): void => {};
       const server = await openDashboard({
         port: 0,

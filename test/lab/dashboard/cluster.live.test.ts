@@ -41,7 +41,7 @@ test("a first visitor can replay the first election, and `graft dashboard` shows
   await cluster.finished();
 });
 
-/** A cluster that records the calls that it receives, and timers that the test fires. */
+/** Returns a fake cluster that records the calls that it receives, and fake timers that the test fires. */
 function fakes() {
   const calls: string[] = [];
   const timers = new Set<() => void>();
@@ -70,7 +70,7 @@ function fakes() {
   };
 }
 
-test("nodes are traced only while a page is connected", () => {
+test("the dashboard collects traces from the nodes only while a page is connected", () => {
   const { calls, timers, cluster, environment } = fakes();
   const observer = new LabObserver(new Feed(() => {}), environment);
   observer.start(cluster, DEFAULT_TIMING);
@@ -81,7 +81,7 @@ test("nodes are traced only while a page is connected", () => {
   expect([calls, timers.size]).toEqual([["trace", "stopTrace"], 0]);
 });
 
-test("a dashboard that takes no commands starts neither writes nor a story", async () => {
+test("a dashboard that takes no commands starts neither background writes nor a guided demo", async () => {
   const { timers, cluster, environment } = fakes();
   const sent: string[] = [];
   const session = new LabSession(environment, ({ type }) => sent.push(type), false);

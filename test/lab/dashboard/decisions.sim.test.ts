@@ -1,4 +1,4 @@
-/** A replay holds the fields of each message, and the reason for each yes and no. */
+/** The replay of a scenario records the fields of each Raft message, and why its receiver accepted or refused it. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { recordReplay } from "../../../src/lab/dashboard/replay/record.ts";
@@ -37,17 +37,20 @@ test.each([
   ["figure-8", "appendAck", "overwrites", { sender: "n5", offered: { index: 1 }, deleted: { index: 2, term: 1 } }],
   ["partition", "heartbeatAck", "unverifiedCommit", { sender: "n4", receiver: "n1", commit: 1 }],
   ["write", "appendAck", "matches", { receiver: "n2", offered: { index: 1 } }],
-])("in the lesson %s, some %s has the reason %s, and so has its request", async (name, kind, reason, facts) => {
-  const transits = await transitsOf(lesson(name));
-  const responses = transits.filter(({ message, decision }) => message.kind === kind && decision?.reason === reason);
-  const { decision } = responses.find((one) => containsAll(one.decision, facts)) ?? {};
-  expect(decision).toMatchObject(facts);
-  const ways = transits.filter((one) => one.decision === decision).map(({ message }) => [message.from, message.to]);
-  expect(ways).toEqual([
-    [decision.sender, decision.receiver],
-    [decision.receiver, decision.sender],
-  ]);
-});
+])(
+  "the replay of the lesson %s explains a %s with the reason %s, and attaches that reason to the request as well",
+  async (name, kind, reason, facts) => {
+    const transits = await transitsOf(lesson(name));
+    const responses = transits.filter(({ message, decision }) => message.kind === kind && decision?.reason === reason);
+    const { decision } = responses.find((one) => containsAll(one.decision, facts)) ?? {};
+    expect(decision).toMatchObject(facts);
+    const ways = transits.filter((one) => one.decision === decision).map(({ message }) => [message.from, message.to]);
+    expect(ways).toEqual([
+      [decision.sender, decision.receiver],
+      [decision.receiver, decision.sender],
+    ]);
+  },
+);
 
 function containsAll(value, part): boolean {
   if (typeof part !== "object") return value === part;
@@ -58,19 +61,22 @@ test.each([
   ["a follower that is cut off from the leader", "preVoteResponse", "hasLeader"],
   ["two simultaneous pre-candidates", "preVoteResponse", "tieBreak"],
   ["entries that arrive in a later term", "appendRefusal", "staleTerm"],
-])("with %s, some %s has the reason %s, and no refusal lacks one", async (story, kind, reason) => {
-  const refusals = (await transitsOf(STORIES[story])).filter(({ message }) => message.ok === false);
-  expect(refusals.map(({ message, decision }) => [message.kind, decision.reason])).toContainEqual([kind, reason]);
-});
+])(
+  "the replay of a scenario with %s explains a %s with the reason %s, and gives a reason for every refusal",
+  async (story, kind, reason) => {
+    const refusals = (await transitsOf(STORIES[story])).filter(({ message }) => message.ok === false);
+    expect(refusals.map(({ message, decision }) => [message.kind, decision.reason])).toContainEqual([kind, reason]);
+  },
+);
 
-test("a vote request that a follower ignores to protect its leader says so", async () => {
+test("a replay gives the reason when a follower ignores a vote request to protect its current leader", async () => {
   const transits = await transitsOf(`${START}hold RequestVote\nblock PreVote from n2\npause n1
     wait held RequestVote from n3 to n2\nisolate n3\nresume n1\nwait 150ms\ndeliver held RequestVote to n2\nwait 5ms`);
   const requests = transits.filter(({ message }) => message.kind === "voteRequest" && message.from === "n3");
   expect(requests.map(({ decision }) => decision?.reason)).toContain("protectsLeader");
 });
 
-test("an AppendEntries has the fields of Figure 2, and lists only its first entries", async () => {
+test("a replay shows an AppendEntries with the fields of the Raft paper's Figure 2, and lists only its first entries", async () => {
   const transits = await transitsOf(`${START}isolate n3\nwrite 9 keys one by one\nheal\nwait all applied`);
   const { fields } = transits.findLast(({ message }) => message.to === "n3" && message.count > 4).message;
   expect(Object.keys(fields)).toEqual(["term", "leaderId", "prevLogIndex", "prevLogTerm", "entries", "leaderCommit"]);
@@ -79,7 +85,7 @@ test("an AppendEntries has the fields of Figure 2, and lists only its first entr
   );
 });
 
-test("a duplicate of an AppendEntries overwrites nothing, and a heartbeat to an up-to-date node needs no reason", async () => {
+test("a replay does not say that a duplicate AppendEntries overwrites entries, and gives no reason for a routine heartbeat", async () => {
   const transits = await transitsOf(`${START}link n1 > n2 duplicate 100%\nwrite b = 2\nwait all applied\nwait 500ms`);
   const reasonsOf = (kind: string) =>
     transits.filter(({ message }) => message.kind === kind).map(({ decision }) => decision?.reason);
@@ -88,7 +94,7 @@ test("a duplicate of an AppendEntries overwrites nothing, and a heartbeat to an 
   expect(reasonsOf("heartbeatAck").slice(-4)).toEqual([undefined, undefined, undefined, undefined]);
 });
 
-test("each put in the logs has its own value, and a long value is cut", async () => {
+test("a replay shows each put in the logs with the value that it wrote, and shortens a long value", async () => {
   const { entries } = await replayOf(`${START}write a = 2 on n1\nwrite a = "${"值".repeat(40)}"`);
   const values = entries.filter(({ kind }) => kind === "put").map(({ value }) => value);
   expect(values).toEqual(["1", "2", `${"值".repeat(14)}…`]);

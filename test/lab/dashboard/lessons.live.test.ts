@@ -144,13 +144,13 @@ const STATES = {
   reads: { 1: "x = 1 | x = 1 | x = 1", 6: "x = 1 | x = 2 | x = 1", 10: "x = 1 | x = 2 | x = 2" },
 };
 
-/** Runs in the page. */
+/** Runs in the browser. Returns the applied state that the page shows for each node, as one line of text. */
 function describeStates(): string {
   const linesOf = (state: Element) => [...state.children].map((line) => line.textContent).join(", ");
   return [...document.querySelectorAll("#logs .state")].map(linesOf).join(" | ");
 }
 
-/** Runs in the page. */
+/** Runs in the browser. Describes the nodes, logs and messages that the page shows, in the notation of PICTURES. */
 function describePicture(): string {
   const all = (selector: string) => [...document.querySelectorAll(selector)];
   const columnOf = (entry: Element) => entry.closest("td").cellIndex;
@@ -186,7 +186,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
   { timeout: 120_000 },
   () => {
     let browser: Browser;
-    /** Exceptions, messages on the console, and requests for anything but the file. */
+    /** Collects the page's exceptions, its messages on the console, and its requests for anything but the HTML file. */
     const problems: string[] = [];
 
     beforeAll(async () => {
@@ -232,22 +232,25 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       });
     });
 
-    test.each(Object.entries(STATES))("the lesson %s shows the states that its captions name", async (name, states) => {
-      const page = await open(LESSONS_FILE, `#${name}`, { ...PHONE, ...STILL, locale: "en-US" });
-      for (const [step, expected] of Object.entries(states)) {
-        await page.getByRole("button", { name: `Step ${step} of` }).tap();
-        await expect.poll(() => page.evaluate(describeStates)).toBe(expected);
-      }
-    });
+    test.each(Object.entries(STATES))(
+      "the lesson %s shows the nodes' applied states as its captions describe them",
+      async (name, states) => {
+        const page = await open(LESSONS_FILE, `#${name}`, { ...PHONE, ...STILL, locale: "en-US" });
+        for (const [step, expected] of Object.entries(states)) {
+          await page.getByRole("button", { name: `Step ${step} of` }).tap();
+          await expect.poll(() => page.evaluate(describeStates)).toBe(expected);
+        }
+      },
+    );
 
-    test("a snapshot names its last index and term in place of the entries that it covers", async () => {
+    test("the page shows a snapshot's last index and term in place of the entries that the snapshot covers", async () => {
       const page = await open(LESSONS_FILE, "#snapshots/5", { ...PHONE, ...STILL, locale: "en-US" });
       await shows(page, "#logs [data-node=n2] td[colspan='3']").toBe("snapshot to index 3, term 1");
       expect(await page.locator("#logs [data-node=n3] .snapshot-end").count()).toBe(0);
       await expectAccessible(page);
     });
 
-    test("a reply to the client names its node while it flies along a line from that node", async () => {
+    test("an animated reply to the client is labelled with the node that sent it, and moves along a line from that node", async () => {
       const page = await open(LESSONS_FILE, "#reads/10", DESKTOP);
       await page.evaluate(() => {
         const seen = new Set();
@@ -263,7 +266,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows(page, "#client").toContain("to n2: read x → 2");
     });
 
-    test("Previous plays the messages of its step and then rests, and pre-votes appear on request", async () => {
+    test("going back a step plays that step's messages and then stops, and pre-votes appear only if their checkbox is ticked", async () => {
       const page = await open(LESSONS_FILE, "#election/4", DESKTOP);
       await page.evaluate(() => {
         const kinds = new Set();
@@ -284,7 +287,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect(await kindsAtRest()).toContain("preVoteRequest");
     });
 
-    test("the timeline, the list of lessons and the language switch lead where they say, and the address follows", async () => {
+    test("the step buttons, the lesson links and the language switch work, and the URL names the current step", async () => {
       const page = await open(LESSONS_FILE, "#no-such-lesson/x", { ...DESKTOP, ...STILL });
       await shows(page, "h1").toBe("An election");
       await page.keyboard.press("End");
@@ -299,7 +302,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows(page, "#step-position").toBe("第 8 步，共 12 步");
     });
 
-    test("on a phone, a menu offers every lesson, and follows the reader to the next one and back", async () => {
+    test("on a phone, a menu lists all lessons, and shows the current one as the reader moves forward and back", async () => {
       const page = await open(LESSONS_FILE, "", { ...PHONE, ...STILL, locale: "en-US" });
       const menu = page.getByRole("combobox", { name: "Lessons" });
       expect(await menu.locator("option").count()).toBe(Object.keys(PICTURES).length);
@@ -313,14 +316,14 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await expect.poll(() => menu.inputValue()).toBe("1. An election");
     });
 
-    test("on a phone, the checkbox that a caption names is in view", async () => {
+    test('on a phone, the checkbox "Pre-votes" is visible when a caption tells the reader to tick it', async () => {
       const page = await open(LESSONS_FILE, "#election/3", { ...PHONE, ...STILL, locale: "en-US" });
       await shows(page, "#step-caption").toContain('Tick "Pre-votes"');
       const [choices, caption] = await Promise.all(["#choices", "#step"].map((id) => page.locator(id).boundingBox()));
       expect(choices.y + choices.height).toBeLessThanOrEqual(caption.y);
     });
 
-    test("a change of the members shows who votes, in words that fit a phone", async () => {
+    test("during a membership change the page shows which nodes vote, in labels that fit a phone", async () => {
       const page = await open(LESSONS_FILE, "#members/5", { ...PHONE, ...STILL, locale: "en-US" });
       await shows(page, "#quorum").toBe("Majorities: 2 of n1 n2 n3, and 3 of n1 n2 n3 n4");
       await page.getByRole("button", { name: "Step 8 of 11" }).tap();
@@ -343,7 +346,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       ["a tap", { ...PHONE, locale: "en-US" }, (target: Locator) => target.tap()],
       ["a key", DESKTOP, (target: Locator) => target.press("Enter")],
     ])(
-      "%s on a message, or on the node that it has reached, shows its fields and the reason",
+      "%s on a message or on its receiver shows the message's fields, and why it was accepted or refused",
       async (_, device, use) => {
         const page = await open(LESSONS_FILE, "#figure-8/3", { ...device, ...STILL });
         const reason =
@@ -362,7 +365,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       },
     );
 
-    test("the list of a step's messages keeps later decisions back, and closes with Escape or the step", async () => {
+    test("the list of a step's messages does not reveal later outcomes, and closes on Escape or at the next step", async () => {
       const page = await open(LESSONS_FILE, "#split-vote/2", { ...DESKTOP, ...STILL });
       const panel = page.locator("#inspector");
       await page.getByRole("button", { name: "Messages (8)" }).click();
@@ -403,7 +406,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       };
     }
 
-    test("a large state gets a line below its log, stays text, and fits the width of a phone", async () => {
+    test("a node's large applied state is shown below its log, with HTML escaped, and fits the width of a phone", async () => {
       const writes = `write "<img src=x>" = "<b>${"W".repeat(500)}"\nwrite b = 2\nwrite c = 3\nwrite d = 4`;
       const { file } = simulate(
         "many.scenario",
@@ -421,7 +424,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await expectAccessible(page);
     });
 
-    test("a scenario that fails is written up to its failure, and its comments, keys and name stay text", async () => {
+    test("the page of a failing scenario ends at the failure, and shows HTML in comments, keys and the file name as plain text", async () => {
       const markup = '</script><!--<img src=x onerror="console.log(1)"> $& {step}';
       const text = `# ${markup}\ncluster of 3\nwrite "<b>" = 1\n# Second.\nexpect no leader\n# Never reached.\nheal`;
       const { status, stdout, file } = simulate("a&b #1.scenario", text);

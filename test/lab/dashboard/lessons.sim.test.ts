@@ -34,14 +34,14 @@ describe.each(LESSONS)("the lesson %s", (name) => {
   const text = read(`examples/lessons/${name}.scenario`);
   const { title, captions } = narrationOf(text);
 
-  test("passes with its own seed, and has the same trace with and without a replay", async () => {
+  test("passes with its own seed, and runs the same whether or not a replay is recorded", async () => {
     const { scenario, verdict, replay } = await record(text);
     expect(verdict.failure).toBeNull();
     expect(verdict).toEqual(await simulateScenario(scenario, { seed: scenario.cluster.seed }));
     expect(replay.steps.map(({ caption }) => caption)).toEqual(captions.map((caption) => caption.text));
   });
 
-  test("has its title and every caption in both languages, and an expectation below every caption", () => {
+  test("has its title and captions in English and Chinese, and an `expect` statement after every caption", () => {
     for (const { en, zh } of [title, ...captions.map((caption) => caption.text)]) {
       expect(en).not.toMatch(/\p{Script=Han}/u);
       expect(zh).toMatch(/\p{Script=Han}/u);
@@ -52,7 +52,7 @@ describe.each(LESSONS)("the lesson %s", (name) => {
     expect(captions.filter((caption, at) => !isChecked(caption, at))).toEqual([]);
   });
 
-  test("ends by naming a section of the paper, and a function that the core has", () => {
+  test("ends by naming a section of the Raft paper, and a function that exists in the Raft core", () => {
     const { en, zh } = captions.at(-1).text;
     const [, section, functionName, path] =
       /(§[\d.]+) of the Raft paper, and (\w+) in (src\/lib\/raft\/core\/\S+)\.$/.exec(en);
@@ -61,13 +61,14 @@ describe.each(LESSONS)("the lesson %s", (name) => {
   });
 });
 
-// The lessons block some pre-votes, so their expectations would also hold if another node's timer ran out first.
+// The lessons block some pre-votes, so they would pass even if the election timer of the wrong node ran out first. This
+// test checks which timers run out.
 test.each([
   ["election", ["n2"]],
   ["split-vote", ["n2", "n5", "n5"]],
   ["partition", ["n4"]],
   ["reads", ["n2"]],
-])("in the lesson %s, the timers that run out are those that the captions name", async (name, nodes) => {
+])("in the lesson %s, election timers run out on exactly the nodes that the captions name", async (name, nodes) => {
   const { records, steps } = (await record(read(`examples/lessons/${name}.scenario`))).replay;
   const roles = new Map<string, string>();
   const timedOut: string[] = [];
@@ -78,7 +79,7 @@ test.each([
   expect(timedOut).toEqual(nodes);
 });
 
-test("in the lesson split-vote, the second campaign comes before an election timeout, by the function it names", async () => {
+test("in the lesson split-vote, the second campaign starts sooner than an election timeout, and the lesson names the function responsible", async () => {
   const text = read("examples/lessons/split-vote.scenario");
   const { replay, scenario } = await record(text);
   const [second, third] = [2, 3].map((term) => replay.records.find(({ view }) => view?.term === term).atMs);
@@ -87,8 +88,9 @@ test("in the lesson split-vote, the second campaign comes before an election tim
   expect(read("src/lib/raft/core/candidate.ts")).toContain("function retryDeadlineMs(");
 });
 
-// A scenario cannot expect the answer to a read that an earlier line has sent.
-test("in the lesson reads, each read is answered in the step whose caption says so", async () => {
+// This is checked here, because a scenario has no statement to expect the answer to a read that an earlier line has
+// sent.
+test("in the lesson about reads, each read is answered in the step whose caption describes the answer", async () => {
   const { requests, steps } = (await record(read("examples/lessons/reads.scenario"))).replay;
   const stepAt = (atMs: number) => steps.findLastIndex(({ fromMs }) => fromMs < atMs) + 1;
   const reads = requests
@@ -109,10 +111,10 @@ test("in the lesson reads, each read is answered in the step whose caption says 
   ]);
 });
 
-describe("captions", () => {
+describe("the captions of a scenario", () => {
   const captionsOf = (text: string) => narrationOf(text).captions.map(({ line, text }) => [line, text.en, text.zh]);
 
-  test("are the blocks of comment lines, in a file with a byte order mark and CRLF too", () => {
+  test("are taken from its blocks of comment lines, even in a file with a byte order mark and CRLF", () => {
     const text = "\uFEFF# One\r\n# two.\r\n\r\n# Three.\r\ncrash n1 # not this\r\n########\r\nheal\r\n  ＃ 四";
     expect(captionsOf(text)).toEqual([
       [1, "One two.", "One two."],
@@ -121,50 +123,50 @@ describe("captions", () => {
     ]);
   });
 
-  test("do not include a title that stands between rules or empty comments", () => {
+  test("do not include the title, even if lines of # signs or empty comments surround it", () => {
     const text = "########\n#\n## Title\n########\ncluster of 3\n# One.\nheal\n## Two.";
     expect(narrationOf(text).title.en).toBe("Title");
     expect(captionsOf(text).map(([, en]) => en)).toEqual(["One.", "Two."]);
   });
 
-  test("have a Chinese text of their own, whose lines are joined without a space", () => {
+  test("take their Chinese text from the `zh:` lines, which are joined without a space", () => {
     const text = "## Title\n## zh: 标题\n# Hello.\n# zh: 你好，\n# zh：世界\n# zh: 和\n# zh: n1";
     expect(narrationOf(text).title).toEqual({ en: "Title", zh: "标题" });
     expect(captionsOf(text)).toEqual([[3, "Hello.", "你好，世界和 n1"]]);
   });
 });
 
-describe("a replay", () => {
+describe("the replay of a scenario", () => {
   const START = "cluster of 3, lease none\nwait n1 commit 1\nwait all applied\nwait 10ms\n";
 
-  test("rests before the wait of a statement that is due later, and leaves out what precedes the first caption", async () => {
+  test("counts the delay of an `after` statement toward that statement's step, and leaves out what precedes the first caption", async () => {
     const { replay } = await record(`${START}# a\nwait 100ms\n# b\nafter 2100ms crash n2\n# c`);
     expect(replay.steps.map(({ fromMs, untilMs }) => Math.round(untilMs - fromMs))).toEqual([100, 2000, 0]);
     expect(replay.steps[0].fromMs).toBeGreaterThan(10);
   });
 
-  test.each(["docs", "docs/zh"])("of the example in %s has a title and two steps", async (folder) => {
+  test.each(["docs", "docs/zh"])("from the reference in %s has a title and two steps", async (folder) => {
     const { replay } = await record(/^```\n(## [\s\S]*?)^```$/m.exec(read(`${folder}/reference/scenarios.md`))[1]);
     expect(replay).toMatchObject({ title: { en: "A crash" }, steps: { length: 2 }, failure: null });
   });
 
-  test("of a scenario without comments has one step from the start", async () => {
+  test("without comments has a single step, which begins at time 0", async () => {
     expect((await record(START)).replay.steps).toMatchObject([{ caption: null, fromMs: 0 }]);
   });
 
-  test("of a scenario whose only comment is at its end shows the run before that comment", async () => {
+  test("whose only comment is at its end shows the run before that comment", async () => {
     const { steps } = (await record(`${START}# The end.`)).replay;
     expect(steps).toMatchObject([{ caption: null, fromMs: 0 }, { caption: { en: "The end." } }]);
   });
 
-  test("of a scenario that fails ends with the step of the failure", async () => {
+  test("that fails ends with the step of the failure", async () => {
     const { replay, momentsAtRest } = await record(`${START}# a\n\n# b\ncrash n2\nexpect n2 running\n# c\nheal`);
     expect(replay.steps.map(({ caption }) => caption.en)).toEqual(["a", "b"]);
     expect(replay.failure).toEqual({ en: "en 9", zh: "zh 9" });
     expect(momentsAtRest.map(({ nodes }) => nodes[1].isDown)).toEqual([false, true]);
   });
 
-  test("keeps a held message on its link across steps, until it is delivered or dropped", async () => {
+  test("shows a message that `hold` has stopped on its link in every step, until it is delivered or dropped", async () => {
     const { schedules } = await record(
       `${START}# held\nhold AppendEntries\nbegin write x = 1 on n1\nwait 10ms\n# still held\nwait 1ms
       # one dropped\ndrop held any to n3\n# one on its way\ndeliver held any to n2\n# arrived\nwait 10ms`,
@@ -201,7 +203,7 @@ describe("a replay", () => {
     expect(replay.requests).toMatchObject([{ answer: { type: "refused" } }]);
   });
 
-  test("shows a read with its value, and leaves out the reads of expectations", async () => {
+  test("shows a read with its value, and leaves out the reads that `expect` statements make", async () => {
     const { replay } = await record(
       `${START}# a\nget x\nput x 1\nafter 1ms expect read x = 1\nexpect no acknowledged write lost\nread x from n1 stale`,
     );
@@ -219,29 +221,32 @@ describe("a replay", () => {
     ["remove n1", "check, joint, removed n1", ["n1"]],
     ["remove n2\nrestart n1 n3\nwait leader", "check, joint, removed n2", ["n2"]],
     ["wipe n3\nreplace n3", "check, joint, learner n3, joint, voter n3", []],
-  ])("names the configurations and the removed nodes after %j", async (statements, changes, removed) => {
-    const { verdict, replay, momentsAtRest } = await record(`${START}# a\n${statements}`);
-    expect(verdict.failure).toBeNull();
-    const shown = replay.entries.flatMap(({ configuration }) => configuration?.change ?? []);
-    expect(shown.map((change) => Object.values(change).join(" ")).join(", ")).toBe(changes);
-    expect(momentsAtRest[0].nodes.filter(({ isRemoved }) => isRemoved).map(({ id }) => id)).toEqual(removed);
-  });
+  ])(
+    "labels each configuration entry and marks the removed nodes after the statements %j",
+    async (statements, changes, removed) => {
+      const { verdict, replay, momentsAtRest } = await record(`${START}# a\n${statements}`);
+      expect(verdict.failure).toBeNull();
+      const shown = replay.entries.flatMap(({ configuration }) => configuration?.change ?? []);
+      expect(shown.map((change) => Object.values(change).join(" ")).join(", ")).toBe(changes);
+      expect(momentsAtRest[0].nodes.filter(({ isRemoved }) => isRemoved).map(({ id }) => id)).toEqual(removed);
+    },
+  );
 
-  test("does not call a configuration a check if it changes the feature level", () => {
+  test('labels a configuration entry "settings" if it changes the feature level, and "check" if it changes nothing', () => {
     const configuration = { voters: [{ id: "n1", incarnation: "a" }], outgoing: [], learners: [], leaseMs: 0 };
     const log = recoveredLog({ index: 1, term: 1 }, configuration, []);
     const changeTo = (next) => shownConfiguration({ index: 2, configuration: next }, log).change.type;
     expect([changeTo(configuration), changeTo({ ...configuration, featureLevel: 2 })]).toEqual(["check", "settings"]);
   });
 
-  test("shows a heartbeat that repairs a log, with the answer that asks for the entries, and hides the others", async () => {
+  test("hides heartbeats, except one whose response makes the leader resend missing entries", async () => {
     const { schedules } = await record(`${START}isolate n3\nwrite x = 1 on n1\nwait 150ms\n# a\nheal\nwait 500ms`);
     const messages = Array.from({ length: 300 }, (_, at) => schedules[0].messagesAt(at / 300)).flat();
     const answers = messages.filter(({ message }) => message.kind === "heartbeatAck");
     expect([...new Map(answers.map(({ id, message }) => [id, message.from])).values()]).toEqual(["n3"]);
   });
 
-  test("marks a fault from its statement until it is healed, resumed or over", async () => {
+  test("shows a fault as active from its statement until it is healed, resumed or expired", async () => {
     const { momentsAtRest } = await record(
       `${START}# a\nisolate n3\npause n2 n3\n# b\nresume n2\n# c\nheal\ncut n1 > n2 for 5ms\n# d\nwait 10ms\nwipe n3`,
     );
@@ -257,12 +262,12 @@ describe("a replay", () => {
   test.each([
     ["a pause that a restart has ended", "crash n2\npause n2\nrestart n2\nwait n2 follower"],
     ["a hidden slow disk whose time is over", "disk n2 slow 200ms for 2ms\ndisk n2 slow 10ms for 5ms\nwait 10ms"],
-  ])("does not mark %s", async (_, statements) => {
+  ])("shows no active fault for %s", async (_, statements) => {
     const { verdict, momentsAtRest } = await record(`${START}# a\n${statements}`);
     expect([verdict.failure, momentsAtRest[0].faults]).toEqual([null, []]);
   });
 
-  test("marks a slow disk again when the later one that hid it has ended", async () => {
+  test("shows a slow-disk fault as active again when a later one that had overridden it ends", async () => {
     const { momentsAtRest } = await record(
       `${START}# a\ndisk n2 slow 200ms\nwait 1ms\ndisk n2 slow 10ms for 5ms\nwait 1ms\n# b\nwait 10ms`,
     );
@@ -272,7 +277,7 @@ describe("a replay", () => {
     ]);
   });
 
-  test("shows pre-votes and pre-candidates only on request", async () => {
+  test("shows pre-votes and pre-candidates only if the reader turns them on", async () => {
     const { replay } = await record(`${START}# a\nisolate n3\nwait n3 candidate\nwait 10ms`);
     const [step] = replay.steps;
     const shown = (withPreVotes: boolean) => {
@@ -285,7 +290,7 @@ describe("a replay", () => {
     expect(shown(true)).toEqual(["preCandidate", true]);
   });
 
-  test("of a long run is cut short, with distinct times and a step of a few seconds, and the scenario goes on", async () => {
+  test("that runs for minutes is cut off at a size limit, while the scenario itself runs to its end", async () => {
     const { replay, verdict, schedules } = await record("cluster of 9\n# a\nwait 3m\n# b\nexpect no leader");
     expect(replay).toMatchObject({ isCutShort: true, steps: [{ caption: { en: "a" } }] });
     expect(replay.records.length + replay.transits.length).toBeLessThan(REPLAY_EVENTS_MAX + 9);
@@ -295,7 +300,7 @@ describe("a replay", () => {
   });
 });
 
-describe("the applied state in a replay", () => {
+describe("the key-value state that a replay shows for a node", () => {
   const START = "cluster of 3, lease none\nwait n1 commit 1\nwait all applied\nwait 10ms\n";
 
   /** Returns what each step shows of `node`: its newest keys, their total number, and the end of its snapshot. */
@@ -329,7 +334,7 @@ describe("the applied state in a replay", () => {
     ]);
   });
 
-  test("has the four keys that were written last, and an older one again after a deletion", async () => {
+  test("lists the four keys that were written last, and an older key again when one of the four is deleted", async () => {
     const writes = [..."edcba"].map((key) => `write ${key} = 1 on n1`).join("\n");
     const statements = `# a\nwrite 60 keys\n${writes}\n# b\nwrite e = 2 on n1\n# c\ndelete a`;
     expect(await statesOf("n1", statements)).toEqual([
@@ -339,7 +344,7 @@ describe("the applied state in a replay", () => {
     ]);
   });
 
-  test("has the end of a long key and the beginning of a long value, in whole characters", async () => {
+  test("shortens a long key to its end and a long value to its beginning, without splitting a character", async () => {
     const states = await statesOf("n1", `# a\nwrite "users/profiles/1001" = "${"😀".repeat(100)}" on n1`);
     expect(states).toEqual([`…/profiles/1001=${"😀".repeat(14)}… (1)`]);
   });

@@ -18,7 +18,7 @@ async function dashboardOf(options: OperatorOptions) {
 }
 
 test.skipIf(executable === null)(
-  "the operator sees everything without the cluster key, and a client does not",
+  "the dashboard shows everything to the operator's NATS user without the cluster key, and nothing to a client's NATS user",
   async () => {
     const { as } = await clusterUnder(EXAMPLE, executable);
     const [operator, client] = await Promise.all([dashboardOf(as("admin")), dashboardOf(as("client"))]);
@@ -32,7 +32,7 @@ test.skipIf(executable === null)(
 );
 
 test.skipIf(executable === null)(
-  "under the released configuration, the roles come from the list of members",
+  "with the NATS permissions of an earlier release, the dashboard gets no events but still shows the nodes' roles",
   async () => {
     const { as } = await clusterUnder(RELEASED, executable);
     const { model, nodes } = await dashboardOf(as("admin"));

@@ -1,4 +1,4 @@
-/** The history of traces, its bounds, and the slow motion that the page makes of it. */
+/** Tests the dashboard's history of node states and messages, its size limits, and its playback in slow motion. */
 import { describe, expect, test } from "vitest";
 import { PAGE_CATALOGS } from "../../../src/i18n/page-messages.ts";
 import { placeholdersOf } from "../../../src/i18n/translator.ts";
@@ -61,7 +61,7 @@ function modelOf(records: readonly TraceRecord[]): Model {
   return model;
 }
 
-describe("slow motion", () => {
+describe("the dashboard's slow-motion playback", () => {
   test("keeps the order of events, and gives each message time to be seen", () => {
     const schedule = new ScreenSchedule(modelOf(ELECTION), 950, 1200, false);
     expect(schedule.steps.map(({ text }) => text)).toEqual([
@@ -97,11 +97,11 @@ describe("slow motion", () => {
   });
 });
 
-describe("the account of an election", () => {
+describe("the dashboard's summary of an election", () => {
   const votedFor = (candidate: string, term = 2) => view({ term, votedFor: candidate });
   const rival = (term = 2) => view({ role: "candidate", term, votedFor: "n4" });
 
-  /** n2 campaigns at 1001 ms, and wins term 2 at 1002 ms with the votes of n1 and n3. Returns the other two ballots. */
+  /** n2 campaigns at 1001 ms, and wins term 2 at 1002 ms with the votes of n1 and n3. Returns how n4 and n5 voted. */
   function ballotsAfter(records: readonly TraceRecord[]): string[] {
     const { history } = modelOf([
       ...["n1", "n2", "n3", "n4", "n5"].map((node) => ({ atMs: 900, node, view: view() })),
@@ -146,20 +146,23 @@ describe("the account of an election", () => {
   });
 });
 
-test.each([3, 4, 5])("in a ring of %i nodes, the way between the client and a node touches no other node", (size) => {
-  const ids = Array.from({ length: size }, (_, at) => `n${at + 1}`);
-  for (const layout of [0.8, 1.1, 1.6, 3.2].map((aspect) => layoutOf(ids, aspect)))
-    for (const [id, place] of layout.places) {
-      const via = bendOnWayTo(id, layout) ?? place;
-      const way = Array.from({ length: 100 }, (_, at) => betweenVia(clientPlace(layout), via, place, at / 100, 0));
-      const others = [...layout.places.values()].filter((other) => other !== place);
-      const distances = others.flatMap((other) => way.map((point) => distance(point, other)));
-      // A node's halo has a radius of 58, and a message one of 11.
-      expect(Math.min(...distances), `${id} in ${layout.viewBox}`).toBeGreaterThan(69);
-    }
-});
+test.each([3, 4, 5])(
+  "in the drawing of %i nodes, a message between the client and one node passes over no other node",
+  (size) => {
+    const ids = Array.from({ length: size }, (_, at) => `n${at + 1}`);
+    for (const layout of [0.8, 1.1, 1.6, 3.2].map((aspect) => layoutOf(ids, aspect)))
+      for (const [id, place] of layout.places) {
+        const via = bendOnWayTo(id, layout) ?? place;
+        const way = Array.from({ length: 100 }, (_, at) => betweenVia(clientPlace(layout), via, place, at / 100, 0));
+        const others = [...layout.places.values()].filter((other) => other !== place);
+        const distances = others.flatMap((other) => way.map((point) => distance(point, other)));
+        // A node is drawn with an outer radius of 58, and a message with a radius of 11.
+        expect(Math.min(...distances), `${id} in ${layout.viewBox}`).toBeGreaterThan(69);
+      }
+  },
+);
 
-describe("the history", () => {
+describe("the dashboard's history", () => {
   test("returns the state of each node at any moment", () => {
     const { history } = modelOf(ELECTION);
     const rolesAt = (atMs: number) => history.nodesAt(atMs).map((node) => (node.isDown ? "down" : node.view?.role));
@@ -179,7 +182,7 @@ describe("the history", () => {
     expect(nodes.map((node) => roleName(node, false))).toEqual(["Starting", "Follower", "Starting"]);
   });
 
-  test("keeps a pinned election and the last state of a dead node when it drops old records", () => {
+  test("keeps the records of a protected time range, and the last state of a dead node, when it drops old records", () => {
     const history = new DashboardHistory();
     history.add(ELECTION);
     for (let atMs = 2000; atMs < 12_000; atMs += 1) history.add([{ atMs, node: "n2", view: view() }]);
@@ -224,7 +227,7 @@ describe("the history", () => {
   });
 });
 
-describe("the nodes of a running cluster", () => {
+describe("the dashboard's view of remote nodes", () => {
   const reply = (id: string, sentAtMs: number, nowMs: number, given: Partial<NodeView> = {}) =>
     ({
       type: "trace",
@@ -238,7 +241,7 @@ describe("the nodes of a running cluster", () => {
       measurements: noMeasurements(),
     }) as unknown as TraceReply;
 
-  test("are put on one clock, by the fastest reply since the node's start", () => {
+  test("converts a node's times to its own clock, using the fastest reply since that node started", () => {
     const feed = new Feed(() => {});
     const nodes = new RemoteNodes(feed);
     nodes.addTrace(reply("n1", 100, 50_101), 102);
@@ -247,7 +250,7 @@ describe("the nodes of a running cluster", () => {
     expect(feed.history.between(1, 1000).map(({ atMs }) => atMs)).toEqual([101, 201, 305]);
   });
 
-  test("count as silent from their last record, and lead again when they answer again", () => {
+  test("shows a silent leader as down since its last record, and as the leader again when it answers", () => {
     const sent: PageMessage[] = [];
     const feed = new Feed((message) => sent.push(message));
     const nodes = new RemoteNodes(feed);
@@ -263,12 +266,12 @@ describe("the nodes of a running cluster", () => {
   });
 });
 
-test("the columns of the logs show the end of a log that is far behind", () => {
+test("the table of logs leaves out ranges of indexes, so that it also shows the last entry of a log that is far behind", () => {
   const views = [view({ last: 5 }), view({ last: 5000, base: 900 })];
   expect(columnsOf(views, 8)).toEqual([5, null, 900, 901, null, 4998, 4999, 5000]);
 });
 
-test("the page's catalogs agree, and have a sentence for each step of each story", () => {
+test("the page's English and Chinese texts have the same keys and placeholders, and cover each step of each guided demo", () => {
   const { en, zh } = PAGE_CATALOGS;
   const shapeOf = (catalog: object) =>
     Object.entries(catalog).map(([key, text]) => [key, new Set(placeholdersOf(text))]);

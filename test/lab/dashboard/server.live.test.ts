@@ -164,7 +164,7 @@ test("a broadcast while the dashboard closes is dropped without an uncaught exce
   expect(uncaught).toEqual([]);
 });
 
-test("the trace and the actions need the secret too", async () => {
+test("requests for the trace stream and for actions need the secret too", async () => {
   const { base, secret, actions, traced } = await served();
   const body = '{"type":"next"}';
   expect(await statusOf(`${base}stream?trace`)).toBe(401);
@@ -185,7 +185,7 @@ test("a malformed action is refused", async () => {
   expect(actions).toEqual([{ type: "story", name: "crash" }]);
 });
 
-test("only a client that requests the trace receives it, and turns it on", async () => {
+test("the server sends traces only to a client that asks for them, and traces only while such a client is connected", async () => {
   const all = await served();
   const plain = linesOf(all, 1);
   await expect.poll(() => all.watched).toEqual([true]);

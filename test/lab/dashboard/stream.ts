@@ -2,7 +2,9 @@
 import { onTestFinished } from "vitest";
 import { Model } from "../../../src/lab/dashboard/page/model.ts";
 
-/** Follows the stream with its trace until the test ends. `model` is what a page would know. */
+/**
+ * Reads the dashboard's stream, including traces, until the test ends. `model` holds the state that a page would have.
+ */
 export async function followDashboard(url: string) {
   const [base = "", secret = ""] = url.split("#");
   const headers = { authorization: `Bearer ${secret}` };

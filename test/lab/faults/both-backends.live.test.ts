@@ -1,6 +1,6 @@
 /**
- * Each kind of fault that both backends support has the same visible effect on both. docs/reference/scenarios.md lists
- * the differences that remain.
+ * Each fault that both the simulator and a live cluster support has the same visible effect in both.
+ * docs/reference/scenarios.md lists the differences that remain.
  *
  * Each row starts with a leader and one running follower, `f`, so a write needs that follower.
  */
@@ -12,7 +12,7 @@ import { simulateScenario } from "../../../src/lab/simulator/scenario/backend.ts
 import { BLOCKED, combinationScenario, RELEASED } from "./combinations.ts";
 
 interface Row {
-  /** The default title consists of the statements up to the fault. */
+  /** The row's name in test titles. By default, it is the statements of `before` and `fault`. */
   readonly title?: string;
   readonly before?: string;
   readonly fault: string;
@@ -50,7 +50,8 @@ const ROWS: readonly Row[] = [
   { fault: "link all > f drop 100%", effect: blocksUntil("heal") },
   { fault: "link all > f delay 1m", effect: blocksUntil("heal") },
   { fault: "link all > f reorder 1m..2m", effect: blocksUntil("heal") },
-  // Raft hides duplicates, so they show only as spare copies: with 2^10 of each message, a loss of 98% does no harm.
+  // Raft ignores duplicates, so the test detects them by their redundancy: with 2^10 copies of each message, writes
+  // succeed although 98% of the messages are lost.
   {
     title: "link f > leader duplicate 100%, ten times",
     fault: Array(10).fill("link f > leader duplicate 100%").join("; "),
@@ -146,19 +147,19 @@ const titleOf = ({ title, before, fault }: Row) => title ?? (before === undefine
 
 // The simulations must come first. They forbid real randomness, which Comlink uses when a closed cluster is collected.
 for (const row of ROWS)
-  test(`in the simulator, ${titleOf(row)} has its effect, which is absent without the fault`, async () => {
+  test(`in the simulator, the fault "${titleOf(row)}" has the expected effect, which is absent without the fault`, async () => {
     const { before, fault, effect } = row;
     expect((await simulateScenario(scenarioOf(before, fault, effect), { seed: 1 })).failure).toBeNull();
     expect((await simulateScenario(scenarioOf(before, effect), { seed: 1 })).failure).not.toBeNull();
   });
 
 for (const row of ROWS)
-  test(`on a live cluster, ${titleOf(row)} has the same effect`, async () => {
+  test(`on a live cluster, the fault "${titleOf(row)}" has the same effect as in the simulator`, async () => {
     const scenario = scenarioOf(row.before, row.fault, row.effect);
     expect((await playLive(scenario, { nats: null, broker: "embedded", seed: 1 })).failure).toBeNull();
   });
 
-test("the table has a row for each fault statement that both backends play", () => {
+test("the tests of this file cover every fault statement that both the simulator and a live cluster support", () => {
   const liveOnly = ["slow", "tear"];
   const played = ROWS.map(({ fault }) => fault.split(" ")[0]);
   const known = [...played, ...liveOnly, ...SIMULATED_KEYWORDS];

@@ -21,7 +21,7 @@ describe.each(KINDS)("the broker, %s,", (broker) => {
     await putMs();
   });
 
-  test("is reconnected to by every node after a restart", async () => {
+  test("gets a new connection from every node after it restarts", async () => {
     const { cluster, until, putMs } = await faultBench({ broker, timing: SHORT_TIMEOUTS });
     await cluster.broker.restart("50ms");
     for (const id of cluster.nodeIds) await until(id, ({ connected, traffic }) => connected && traffic.reconnects > 0);

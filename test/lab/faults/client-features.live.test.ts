@@ -1,4 +1,4 @@
-/** Each fault of a client against each feature that it may be using. */
+/** Injects each kind of client fault while the client uses a lock, an election, a schedule, a shard or a watch. */
 import { randomUUID } from "node:crypto";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../../../src/lab/cluster/cluster.ts";
@@ -16,14 +16,15 @@ const CLAIMS: Record<string, (graft: Graft, work: Work) => Promise<unknown>> = {
   lock: (graft, work) => graft.locks.request("lock", work),
   election: (graft, work) => graft.election("election").run(work),
   schedule: (graft, work) => graft.schedule("schedule", { everyMs: TICK_MS }).run(work, QUIET),
-  // Each replica also has a shard of its own. A replica without any may be given the shared one, even without a fault.
+  // Each client also gets a shard of its own. Otherwise rebalancing could move the shared shard to the idle client,
+  // even without a fault.
   shard: (graft, work) =>
     graft.shards("shards", ["shared", randomUUID()]).run((grant) => grant.shard === "shared" && work(grant), QUIET),
 };
 
 /**
- * What holds during each fault: whether a successor gets the claim, whether the first holder knows of that, how its
- * fenced write ends, and whether its watches get changes.
+ * The expected outcome of each fault: whether another client takes over (`moves`), whether the first holder notices
+ * (`knows`), how its fenced write ends (`write`), and whether its watches still get changes (`watches`).
  */
 const FAULTS = [
   { fault: "expire", moves: true, knows: true, write: "LOCK_LOST", watches: true },
@@ -41,7 +42,7 @@ async function start(fault: (typeof FAULTS)[number]["fault"]) {
     finish();
     await cluster.close();
   });
-  // Only isolation waits for the TTL.
+  // Only the test of isolation must wait for the client's lease to expire, so only that test gets a short TTL.
   const worker = await cluster.connect({ name: "worker", logger: SILENT, ttlMs: fault === "isolate" ? 3000 : 600_000 });
   const other = await cluster.connect({ name: "other", logger: SILENT });
   const faults = cluster.client("worker");
@@ -49,7 +50,10 @@ async function start(fault: (typeof FAULTS)[number]["fault"]) {
     if (fault === "delay") return faults.delay(DELAY_MS);
     return fault === "failNextWrite" ? faults.failNextWrite({ executed: false }) : faults[fault]();
   };
-  /** Returns the grants so far. Their work lasts until it is aborted. */
+  /**
+   * Requests the lock, election, schedule or shard, and holds each grant until it is aborted. Returns the growing list
+   * of grants.
+   */
   const claim = (graft: Graft, feature: string): Grant[] => {
     const grants: Grant[] = [];
     const work: Work = (grant) => {
@@ -59,7 +63,10 @@ async function start(fault: (typeof FAULTS)[number]["fault"]) {
     CLAIMS[feature](graft, work).catch(() => undefined);
     return grants;
   };
-  /** Waits on the cluster's clock, so that whatever must not reach the worker would have arrived. */
+  /**
+   * Waits 2 * TICK_MS by the cluster's clock. That is long enough for a message that should not reach the client to
+   * arrive.
+   */
   const twoTicks = async () => {
     await other.kv.put("timer", "", { ttlMs: 2 * TICK_MS });
     await expect.poll(() => other.kv.get("timer")).toBeNull();
@@ -67,9 +74,9 @@ async function start(fault: (typeof FAULTS)[number]["fault"]) {
   return { cluster, worker, other, inject, claim, twoTicks };
 }
 
-describe.for(FAULTS)("$fault", ({ fault, watches, ...expected }) => {
+describe.for(FAULTS)("the client fault $fault", ({ fault, watches, ...expected }) => {
   test.for(Object.keys(CLAIMS))(
-    "has its effect on a held %s, beside a schedule that keeps ticking",
+    "has the expected effect on the holder of a %s and on its fenced write, while the client also runs another schedule",
     async (feature) => {
       const { cluster, worker, other, inject, claim, twoTicks } = await start(fault);
       void worker.schedule("beside", { everyMs: TICK_MS }).run(() => {}, QUIET);
@@ -94,7 +101,7 @@ describe.for(FAULTS)("$fault", ({ fault, watches, ...expected }) => {
     },
   );
 
-  test("has its effect on a watch, which misses no change", async () => {
+  test("at most delays the client's watch, which misses no change", async () => {
     const { cluster, worker, other, inject, twoTicks } = await start(fault);
     const seen: string[] = [];
     const watch = async () => {

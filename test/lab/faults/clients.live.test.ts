@@ -9,7 +9,7 @@ import type { Grant } from "../../../src/lib/client/claims/work.ts";
 import { connect } from "../../../src/lib/client/connect.ts";
 import type { Graft } from "../../../src/lib/client/graft.ts";
 
-/** Longer than a test may take, so a test cannot pass by waiting for it. */
+/** A lease TTL that is longer than a test may take, so that no test can pass by waiting for the lease to expire. */
 const LONG_TTL_MS = 600_000;
 const hasNatsServer = (await findNatsServer()) !== null;
 
@@ -30,7 +30,7 @@ const hold = (graft: Graft, name = "job"): Promise<Grant> =>
     graft.locks.request(name, work).catch(reject);
   });
 
-test("`expire` aborts the signal `lost` before the next holder starts, even on a silent connection, and the client works afterwards", async () => {
+test("expiring an isolated client's lease aborts its `lost` signal before the next holder starts, and the client can lock again after heal", async () => {
   const { cluster, worker, other, faults } = await start(LONG_TTL_MS);
   const { lost } = await hold(worker);
   const wasLostFirst = other.locks.request("job", () => lost.aborted);
@@ -41,7 +41,7 @@ test("`expire` aborts the signal `lost` before the next holder starts, even on a
   expect((await hold(worker)).lost.aborted).toBe(false);
 });
 
-test("pause starts a successor at once, and the cluster refuses the unaware holder's fenced write", async () => {
+test("pausing a client passes its lock to the next client at once, and the paused client's fenced write is refused", async () => {
   const { worker, other, faults } = await start(LONG_TTL_MS);
   const { lost, kv } = await hold(worker);
   await faults.pause();
@@ -52,7 +52,7 @@ test("pause starts a successor at once, and the cluster refuses the unaware hold
   expect(await other.kv.get("fenced")).toBeNull();
 });
 
-test("each pause takes the claims that the client holds at that moment", async () => {
+test("each pause of a client makes it lose the locks that it holds at that moment", async () => {
   const { worker, faults } = await start(LONG_TTL_MS);
   for (const name of ["first", "second", "third"]) {
     const job = worker.locks.request(name, async ({ kv }) => {
@@ -63,7 +63,7 @@ test("each pause takes the claims that the client holds at that moment", async (
   }
 });
 
-test("a pause never affects a client that connects later, even when other faults change", async () => {
+test("a client's pause does not affect a client that connects later under the same name, even when other faults begin or end", async () => {
   const { cluster, faults } = await start(LONG_TTL_MS);
   await faults.pause();
   const { kv } = await hold(await cluster.connect({ name: "worker", ttlMs: LONG_TTL_MS }));
@@ -72,7 +72,7 @@ test("a pause never affects a client that connects later, even when other faults
   await kv.put("fenced", "1");
 });
 
-test("a client learns of its loss when the pauses that affected it have ended, even if other pauses go on", async () => {
+test("a paused client learns that it has lost its lock when its own pauses end, even if a pause of an earlier client goes on", async () => {
   const { cluster, faults } = await start(LONG_TTL_MS);
   await faults.pause();
   const { lost } = await hold(await cluster.connect({ name: "worker", ttlMs: LONG_TTL_MS }));
@@ -85,7 +85,7 @@ test("a client learns of its loss when the pauses that affected it have ended, e
   await expect.poll(() => lost.aborted).toBe(true);
 });
 
-test("a paused client stays unaware beyond its TTL, and learns of the loss when it is healed", async () => {
+test("a paused client does not notice the loss of its lock even after its TTL, and notices it when it is healed", async () => {
   const { cluster, worker, other, faults } = await start(3000);
   const { lost } = await hold(worker);
   await faults.pause();
@@ -130,7 +130,7 @@ test.for(["embedded", "nats-server"] as const)(
   },
 );
 
-test("a client that connects by itself stays isolated across a restart of the broker", async () => {
+test("an isolated client that was created with connect(), not cluster.connect(), stays isolated across a restart of the broker", async () => {
   const { cluster, other } = await start(LONG_TTL_MS);
   const own = await connect({ ...(await cluster.access()).nats, cluster: "graft", name: "own", callTimeoutMs: 1000 });
   onTestFinished(() => own.close());

@@ -1,4 +1,7 @@
-/** What `cluster.faults` lists is what acts on a live cluster, and nothing acts after its end. */
+/**
+ * On a live cluster, exactly the faults that `cluster.faults` lists are in effect, and a fault has no effect after its
+ * end.
+ */
 import { expect, test } from "vitest";
 import { faultText } from "../../../src/lab/faults/write-fault.ts";
 import { playLive } from "../../../src/lab/scenario/live/backend.ts";
@@ -6,16 +9,17 @@ import { ended, faultBench, nobody, SHORT_TIMEOUTS } from "./bench.ts";
 import { COMBINATIONS, combinationScenario } from "./combinations.ts";
 
 /**
- * A fault with a short duration could end before a busy host has checked it, so those cases are left to the simulator.
+ * The cases without a 2 s fault. Such a fault could end before a busy host has checked it, so only the simulator runs
+ * those cases.
  */
 const UNTIMED = Object.entries(COMBINATIONS).filter(([, lines]) => !lines.includes("for 2s"));
 
-test.each(UNTIMED)("%s", async (_, lines) => {
+test.each(UNTIMED)("faults combine and end correctly on a live cluster: %s", async (_, lines) => {
   const { failure } = await playLive(combinationScenario(lines), { nats: null, broker: "embedded", seed: 1 });
   expect(failure).toBeNull();
 });
 
-test("a hidden fault leaves the list with an event, and faults of other kinds and nodes stay", async () => {
+test("a fault that a later one overrides leaves cluster.faults with an event, while faults of other kinds or nodes stay listed", async () => {
   const { cluster, events } = await faultBench();
   await cluster.inject({ type: "disk", nodes: ["n1", "n2"], how: { type: "slow", ms: 1 } });
   await cluster.node("n1").disk("full");
@@ -32,7 +36,7 @@ test("a lasting slow-disk fault is listed and takes effect again when a shorter 
   await cluster.node("n1").disk("slow", { ms: 1, forMs: 50 });
   await event((one) => one.type === "faultBegan" && one.returnedAtMs !== undefined);
   expect(cluster.faults).toEqual([lasting]);
-  // The worker answers in order, so it has the new plan once it has answered this call.
+  // The worker handles calls in order, so it has applied the change of faults once it has answered this call.
   await cluster.node("n1").report();
   expect(await putMs()).toBeGreaterThan(190);
   expect(cluster.timeline()).toMatch(
@@ -45,7 +49,7 @@ test.each([
   ["node.heal", (cluster) => cluster.node("n1").heal()],
   ['disk("well")', (cluster) => cluster.node("n1").disk("well")],
   ["endFault", (cluster, entries) => Promise.all(entries.map((entry) => cluster.endFault(entry)))],
-])("%s ends a hidden fault too", async (_, end) => {
+])("%s ends both a slow-disk fault and the earlier one that it has overridden", async (_, end) => {
   const { cluster, putMs } = await faultBench({ size: 1 });
   await cluster.node("n1").disk("slow", { ms: "1h" });
   const [hidden] = cluster.faults;
@@ -55,7 +59,7 @@ test.each([
   await putMs();
 });
 
-test("a crash without options is listed, outlasts a shorter one, and leaves the list when the node restarts", async () => {
+test("a crash without a duration stays in cluster.faults when a shorter crash ends, and is removed when the node restarts", async () => {
   const { cluster, followers, event } = await faultBench();
   const node = cluster.node(followers[0] ?? nobody());
   await node.crash();
@@ -67,7 +71,7 @@ test("a crash without options is listed, outlasts a shorter one, and leaves the 
   expect(cluster.faults).toEqual([]);
 });
 
-test("a broker restart is listed until heal ends it, and its call then resolves", async () => {
+test("a long broker restart stays in cluster.faults until heal ends it, and broker.restart() then resolves", async () => {
   const { cluster, putMs } = await faultBench({ timing: SHORT_TIMEOUTS });
   const restarted = cluster.broker.restart("1h");
   expect(cluster.faults).toMatchObject([{ fault: { type: "broker" } }]);
@@ -77,7 +81,7 @@ test("a broker restart is listed until heal ends it, and its call then resolves"
   await putMs();
 });
 
-test("heal ends a busy period of the event loop that is under way", async () => {
+test("heal unblocks a node whose event loop is being kept busy by a fault", async () => {
   const { cluster, followers, event } = await faultBench({ hungAfterMs: 200 });
   const node = cluster.node(followers[0] ?? nobody());
   await node.slow({ busyMs: "1m", everyMs: "1m" });

@@ -1,6 +1,6 @@
 /**
- * Scenarios in which faults overlap or end, for both backends. One follower is down, so a write needs the other one,
- * `f`. The election timeout is so long that no fault here causes an election.
+ * Scenarios in which faults overlap or end, for both the simulator and a live cluster. One follower is down, so a write
+ * needs the other one, `f`. The election timeout is so long that no fault here causes an election.
  */
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 

@@ -1,4 +1,4 @@
-/** The fault injector: refusals, the lifetimes of faults, and the quorum guard. */
+/** Tests the fault injector: which faults it refuses, how long faults last, and its check that a quorum remains. */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { DataFolder } from "../../../src/lab/cluster/data-folder.ts";
 import { FaultInjector } from "../../../src/lab/cluster/faults/fault-injector.ts";
@@ -280,7 +280,7 @@ test("a worker can be frozen again right after a thaw, before its thread has wok
   }
 });
 
-describe("the quorum guard", () => {
+describe("the check that a fault leaves a quorum", () => {
   const nodes = ["n1", "n2", "n3", "n4", "n5"];
   const leftBy = (...faults: Fault<string>[]) =>
     shortageOf({ nodes, running: nodes, faults })?.together.length ?? "kept";
@@ -330,7 +330,7 @@ describe("the quorum guard", () => {
     expect(leftBy(fault)).toBe(left);
   });
 
-  test("counts a blocked kind of message only if a quorum needs that kind", () => {
+  test("objects to blocking a kind of message only if a quorum needs that kind", () => {
     const isHarmless = (kind: string) => leftBy({ type: "block", filter: { kind, from: null, to: null } }) === "kept";
     expect(Object.keys(MESSAGE_KINDS).filter(isHarmless)).toEqual([
       "InstallSnapshot",
@@ -406,11 +406,11 @@ describe("a lab worker", () => {
     return worker.call((api) => api.open(["nats://me:s3cret@127.0.0.1:1"])).catch((error: unknown) => error);
   };
 
-  test("is affected by its faults from its first call", async () => {
+  test("applies the faults that were set before it opens its node", async () => {
     expect(await opened()).toMatchObject({ message: expect.stringContaining("EIO") });
   });
 
-  test("that is cut off from NATS names the server without the password in its address", async () => {
+  test("that a fault cuts off from NATS reports the server's address without the password", async () => {
     const message = "No NATS server answered at nats://127.0.0.1:1, because an injected fault disconnects this node.";
     expect(await opened({ ...BAD, disk: NO_FAULTS.disk, tornWrite: false })).toMatchObject({ message });
   });

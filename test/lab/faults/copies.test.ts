@@ -1,10 +1,10 @@
-/** How the quorum guard counts the intact copies of the log. */
+/** Tests how the fault injector counts the intact copies of the log, of which a majority must remain. */
 import { expect, test } from "vitest";
 import { LogCopies } from "../../../src/lab/cluster/faults/log-copies.ts";
 
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
 
-test("a majority of intact log copies must remain, and damaged, lost and learning copies do not count", () => {
+test("a majority of intact log copies must remain, and damaged copies, lost copies and those of learners do not count", () => {
   const copies = new LogCopies();
   copies.damaged("n1");
   expect(copies.shortageWithout(["n2"], NODES)).toBeNull();

@@ -8,7 +8,7 @@ const FORCE = { force: true };
 
 const listed = (cluster: Cluster) => cluster.faults.map(({ fault }) => faultText(fault));
 
-/** The leader of five nodes keeps a majority with one follower paused and one crashed. */
+/** Starts five nodes, and then pauses one follower and crashes another. The leader keeps a majority. */
 async function besideBrokenNodes() {
   const bench = await faultBench({ size: 5 });
   const [paused, crashed, one, other] = bench.followers.map((id) => bench.cluster.node(id));
@@ -37,7 +37,7 @@ test("endFault ends one isolation, while a paused, a crashed and another isolate
   await expect(paused.log()).rejects.toMatchObject({ code: "TIMED_OUT" });
 });
 
-test("a node whose crash or pause is ended comes back into its isolation", async () => {
+test("an isolated node stays isolated when endFault ends its crash or its pause", async () => {
   const { cluster, client, paused, crashed } = await besideBrokenNodes();
   const [pause, crash] = cluster.faults;
   await paused.isolate();
@@ -51,7 +51,7 @@ test("a node whose crash or pause is ended comes back into its isolation", async
   for (const node of [paused, crashed]) expect((await node.report()).lastIndex).toBeLessThan(revision);
 });
 
-test("endFault ignores an entry that has ended, accepts a copy, and refuses anything else", async () => {
+test("endFault accepts a copy of an entry of cluster.faults, ignores a fault that has already ended, and refuses other values", async () => {
   const { cluster, events } = await faultBench({ size: 1 });
   await cluster.node("n1").disk("slow", { ms: 1 });
   const [entry] = cluster.faults;
@@ -66,7 +66,7 @@ test("endFault ignores an entry that has ended, accepts a copy, and refuses anyt
   expect(events.filter(({ type }) => type === "faultEnded")).toHaveLength(1);
 });
 
-test("node.heal ends the node's own faults and restarts it, and leaves links, partitions and other nodes", async () => {
+test("node.heal ends the node's own faults and restarts it, but does not end link faults, partitions or faults of other nodes", async () => {
   const { cluster, leader, crashed, one, other, broken } = await besideBrokenNodes();
   await cluster.link(leader, one.id).delay(1);
   await cluster.partition([one.id], [other.id]);
@@ -83,7 +83,7 @@ test("node.heal ends the node's own faults and restarts it, and leaves links, pa
   expect([one.running, crashed.running]).toEqual([true, false]);
 });
 
-test("node.heal resumes a paused node and restarts a crashed one, each by itself", async () => {
+test("node.heal resumes a paused node or restarts a crashed node, without healing the other node", async () => {
   const { cluster, paused, crashed } = await besideBrokenNodes();
   await paused.heal();
   await paused.report();
@@ -96,7 +96,7 @@ test("node.heal resumes a paused node and restarts a crashed one, each by itself
 test.each([
   ["a full disk", "DATA_FOLDER_UNREADABLE", (node) => node.disk("full")],
   ["a disconnect", "NATS_UNREACHABLE", (node) => node.disconnect()],
-])("a node that could not start because of %s runs once endFault has ended that", async (_, code, prevent) => {
+])("a node that could not restart because of %s starts when endFault ends that fault", async (_, code, prevent) => {
   const { cluster, followers } = await faultBench();
   const node = cluster.node(followers[0]);
   await prevent(node);
@@ -149,7 +149,7 @@ test("calling endFault for a torn write that has already crashed its node restar
   expect([node.running, cluster.faults]).toEqual([true, []]);
 });
 
-test("the leader takes a put and a follower answers a get, beside a paused and a crashed node", async () => {
+test("the leader accepts a put and a follower answers a get, while one of five nodes is paused and one has crashed", async () => {
   const { cluster, leader, one } = await besideBrokenNodes();
   const revision = await cluster.node(leader).put("a", "1");
   expect(await one.get("a")).toMatchObject({ revision });

@@ -1,4 +1,7 @@
-/** A later fault hides an earlier one of its kind, which returns if it has not ended meanwhile. */
+/**
+ * A later fault overrides an earlier one of the same kind. When the later fault ends, the earlier one is active again,
+ * unless it has ended meanwhile.
+ */
 import { expect, test } from "vitest";
 import { FaultList } from "../../../src/lab/cluster/faults/fault-list.ts";
 import { faultText } from "../../../src/lab/faults/write-fault.ts";
@@ -17,7 +20,7 @@ function rig() {
 }
 
 test.each([slowDisk, slowLoop, drift].map((make) => [faultText(make(1)), make]))(
-  "%s is not listed during a later fault of its kind, and then returns",
+  'the fault "%s" is not listed while a later fault of the same kind overrides it, and is listed again afterwards',
   (_, make) => {
     const { list, events, add } = rig();
     const lasting = add(make(1));
@@ -29,7 +32,7 @@ test.each([slowDisk, slowLoop, drift].map((make) => [faultText(make(1)), make]))
   },
 );
 
-test("of several hidden faults, the latest one that has not ended returns", () => {
+test("when a fault that overrides several others ends, the newest of those that remain becomes active again", () => {
   const { list, add } = rig();
   const [, second, third, fourth] = [1, 2, 3, 4].map((ms) => add(slowDisk(ms)));
   const ofOtherNode = add(slowDisk(5, "n2"));
@@ -38,7 +41,7 @@ test("of several hidden faults, the latest one that has not ended returns", () =
   expect(list.listed).toEqual([second, ofOtherNode]);
 });
 
-test("a hidden fault does not return in between when both end together", () => {
+test("an overridden fault does not briefly become active when it ends together with the fault that overrides it", () => {
   const { list, events, add } = rig();
   const lasting = add(slowDisk(1));
   list.remove([add(slowDisk(2)), lasting]);

@@ -4,7 +4,7 @@ import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { playLive } from "../../../src/lab/scenario/live/backend.ts";
 import { faultBench } from "./bench.ts";
 
-test("a crashed node returns after forMs or at heal, and a partition takes options", async () => {
+test("a crashed node restarts after forMs or on heal, and partition() accepts the options force and forMs", async () => {
   const { cluster, events, event } = await faultBench();
   const from = events.length;
   await cluster.node("n1").crash({ forMs: "200ms" });

@@ -76,13 +76,13 @@ test("a link that drops every message cuts a follower off until it is healed", a
   await until(one, (report) => report.leader === leader);
 });
 
-describe.each(["delay", "reorder"] as const)("%s", (how) => {
-  test("delays a write by the messages' delay, until it is healed", async () => {
+describe.each(["delay", "reorder"] as const)("the link fault %s", (how) => {
+  test("makes a write take at least the configured delay, until the link is healed", async () => {
     const { cluster, leader, putMs } = await faultBench();
     await cluster.link(leader, null)[how](LATE_MS, LATE_MS + 20, LASTING);
     expect(await putMs()).toBeGreaterThanOrEqual(LATE_MS - 1);
     await cluster.heal();
-    // If the links stayed this late, the last write would outlast the test.
+    // If heal did not remove this ten-minute delay, the last write would outlast the test.
     await cluster.link(null, null)[how](600_000, 600_020, LASTING);
     await cluster.heal();
     await putMs();
@@ -105,7 +105,7 @@ test("a duplicating link delivers extra heartbeats until it is healed", async ()
   expect(await copiesPerHeartbeat()).toBeLessThan(1.5);
 });
 
-test("corrupted frames are counted as unauthenticated, and none is after heal", async () => {
+test("a node counts the corrupted frames of a link as unauthenticated, and the count stops growing after heal", async () => {
   const clusterKeyFile = join(await testFolder(), "key");
   await writeFile(clusterKeyFile, `${"5a".repeat(32)}\n`);
   const bench = await faultBench({ clusterKeyFile });

@@ -11,7 +11,9 @@ const hasRule = (type: string) => (plan: NodeFaults) => plan.links.some(({ effec
 const cuts = (from: string | null, to: string | null) => (plan: NodeFaults) =>
   plan.links.some((rule) => rule.from === from && rule.to === to && rule.types === null && rule.effect.type === "cut");
 
-/** Each kind of fault that a node's worker applies, and how it shows in the plan of n1. */
+/**
+ * Each kind of fault that a node's worker applies, with a function that tells whether n1's settings contain that fault.
+ */
 const KINDS: Record<string, (plan: NodeFaults) => boolean> = {
   "disk n1 slow 5ms": ({ disk }) => disk.slowMs === 5,
   "disk n1 stuck": ({ disk }) => disk.stuck,
@@ -55,7 +57,7 @@ test.each(["crash n1", "stop n1", "wipe n1", "pause n1"])("%s changes no other f
     }
 });
 
-test("only a slow disk, a slow event loop and a drift hide an earlier fault of their kind, and only on the same node", () => {
+test("only a slow disk, a slow event loop and clock drift override an earlier fault of their kind, and only on the same node", () => {
   const hiding = LINES.filter((line) => hides(faultOf(line), faultOf(line)));
   expect(hiding).toEqual(["disk n1 slow 5ms", "slow n1 20ms every 100ms", "clock n1 drift +1%"]);
   for (const line of hiding) expect(hides(faultOf(line.replace("n1", "n2")), faultOf(line))).toBe(false);

@@ -1,4 +1,4 @@
-/** The fault-injecting ports in isolation, without a cluster. */
+/** Tests the wrappers that inject faults into a node's links, disk and clock, without a cluster. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { BusyLoop } from "../../../src/lab/faults/busy-loop.ts";
 import type { DiskFault } from "../../../src/lab/faults/fault.ts";
@@ -66,7 +66,7 @@ test("reordered messages overtake each other, also if a delay is added afterward
 });
 
 test.each(["delay", "reorder"] as const)(
-  "the messages that a %s holds are delivered once, when it ends",
+  "messages that the link fault %s is holding back are delivered exactly once when the fault ends",
   async (type) => {
     const { received, publish, suffer, heal } = pair();
     suffer({ type, ...LONG });
@@ -80,7 +80,7 @@ test.each(["delay", "reorder"] as const)(
   },
 );
 
-test("when one of two delays ends, a held message waits only for the other", async () => {
+test("when one of two delay faults on a link ends, a delayed message waits only for the remaining delay", async () => {
   const { received, publish, suffer } = pair();
   const short = { type: "delay", minMs: 200, maxMs: 200 } as const;
   suffer({ type: "delay", ...LONG }, short);
@@ -93,7 +93,7 @@ test("when one of two delays ends, a held message waits only for the other", asy
   expect(received).toEqual([1]);
 });
 
-test("a delayed message is lost in a later cut, and held by a later clog", async () => {
+test("a delayed message is lost if its link is then cut, and keeps waiting if its connection is then clogged", async () => {
   const { received, publish, suffer, clog, heal } = pair();
   suffer({ type: "delay", ...LONG });
   publish(1);
@@ -108,7 +108,10 @@ test("a delayed message is lost in a later cut, and held by a later clog", async
   expect(received).toEqual([2, 3]);
 });
 
-/** A disk, and the outcome of an fsync that begins under the faults `first`. */
+/**
+ * Starts an fsync under the disk faults `first`. `suffer` changes the faults, and `after` lets time pass and returns
+ * the fsync's outcome.
+ */
 async function syncUnder(...first: DiskFault[]) {
   const files = new FaultyFileSystem(new MemoryFileSystem(), () => undefined);
   const suffer = (...kinds: DiskFault[]) =>
@@ -140,7 +143,7 @@ test("an fsync that waits for a slow disk completes when the fault ends", async 
   expect(await after(0)).toBe("done");
 });
 
-test("an fsync waits for a stuck disk and for a slow one, and then fails on a failing one", async () => {
+test("an fsync on a failing disk reports its error only after the delay of a stuck or slow disk", async () => {
   const others = [{ type: "slow", ms: 500 }, { type: "failsFsync" }] as const;
   const { suffer, after } = await syncUnder({ type: "stuck" }, ...others);
   expect(await after(60_000)).toBe("pending");
@@ -163,7 +166,7 @@ test("a timer that was set on a slow clock fires at the normal rate once the dri
   expect(fired).toHaveBeenCalledOnce();
 });
 
-test("a busy loop still runs when it is set again more often than its interval, and stops when it is cleared", async () => {
+test("the fault that keeps the event loop busy still fires if it is set again before each interval ends, and stops when it is cleared", async () => {
   vi.useRealTimers();
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const looked = vi.spyOn(performance, "now");

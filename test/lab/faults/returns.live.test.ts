@@ -22,12 +22,12 @@ test.each(["crash", "wipe"] as const)(
   },
 );
 
-test("a node whose wipe expires while it is still stopping comes back as a new incarnation", async () => {
+test("a node comes back as a new incarnation if its wipe fault expires while the node is still stopping", async () => {
   const { cluster, followers } = await faultBench();
   const [one = nobody()] = followers;
   const { incarnation } = await cluster.node(one).report();
   await cluster.inject({ type: "wipe", nodes: [one] }, { forMs: 1 });
-  // On a busy machine the node may be down before the fault's timer fires. Only then is there still a fault to heal.
+  // Usually the 1 ms fault has ended by now. On a busy machine it may still be active, and must then be healed.
   if (cluster.faults.length > 0) await cluster.heal();
   expect((await cluster.node(one).report()).incarnation).not.toBe(incarnation);
 });
@@ -41,7 +41,7 @@ test("heal waits for the restart of a node whose fault has just expired", async 
   expect((await cluster.node(one).report()).id).toBe(one);
 });
 
-test("a node that is crashed before its start is reported stays down", async () => {
+test("a node stays down if it is crashed after its worker has started, but before the cluster has learned of the start", async () => {
   const { cluster, followers } = await faultBench();
   const [one = nobody()] = followers;
   const node = cluster.node(one);
@@ -139,7 +139,7 @@ test("a restart that fails with a permanent error is reported, and retried only 
   expect(node.running).toBe(true);
 });
 
-test("a node that is taken down during its restart comes back on the next request, without a report", async () => {
+test("a node that is stopped during its restart starts at the next request, and no error is reported", async () => {
   const { node, reported, returns } = downNode([]);
   const { restart } = node;
   node.restart = async () => {

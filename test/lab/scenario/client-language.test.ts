@@ -20,7 +20,7 @@ function message(lines: string, language: "en" | "zh" = "en"): string {
   throw new Error(`this was understood: ${lines}`);
 }
 
-describe("a named client", () => {
+describe("a scenario's named client", () => {
   test.each<[string, object]>([
     ["client carol", { type: "client", client: "carol", ttlMs: null, releaseOnDisconnect: false }],
     ["client carol, ttl 2s, release on disconnect", { ttlMs: 2_000, releaseOnDisconnect: true }],
@@ -89,17 +89,17 @@ describe("a named client", () => {
     ["carol locks invoice", "6:1: expected a statement"],
     ["restart alice", "6:9: expected a node"],
     ["write k = v\nbob transacts k = v", "7:19: expected a value that no earlier line writes to this key"],
-  ])("%j is refused", (lines, expected) => {
+  ])("is refused with an explanation in the invalid statement %j", (lines, expected) => {
     expect(message(lines)).toContain(expected);
   });
 
-  test("is refused in Chinese too", () => {
+  test("gets its error message in Chinese, if that is the chosen language", () => {
     expect(message("bob writes k = v under invoice", "zh")).toContain("这个客户端在前面请求过的锁或参加过的选举");
   });
 });
 
 test.each(["client", "locks", "holder", "holds", "under", "ttl", "saw"])(
-  "%s can still name a node or a key",
+  "the keyword %s of client statements is not reserved, and can be the name of a node or a key",
   (word) => {
     const lines = [`let ${word} be leader`, `crash ${word}`, `wait ${word} down`, `write ${word} = ${word}`];
     expect(parseScenario(["cluster of 3", ...lines].join("\n")).statements.map((one) => one.action)).toMatchObject([

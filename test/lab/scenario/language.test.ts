@@ -236,7 +236,7 @@ describe("a syntax error is reported with its line, its column and what was expe
     expect(reported.expected).toContainEqual({ type: "kind", kind });
   });
 
-  test("in English, with the line and a mark", () => {
+  test("in English, quoting the line and pointing at the column", () => {
     expect(errorText("cluster of 3\nat 2s crsh leader")).toBe(
       'story:2:7: expected a statement, such as "crash leader", "wait leader within 5s" or "expect term = 2" ' +
         '(docs/reference/scenarios.md lists all), but found "crsh". Did you mean "crash"?\n  at 2s crsh leader\n        ^',
@@ -324,7 +324,7 @@ describe("a number that is out of range is refused at its place, and the message
     expect(errorText(`cluster of 3${rest}`)).toContain(message);
   });
 
-  test("the limit itself is accepted", () => {
+  test("but a number exactly at the limit is accepted", () => {
     expect(action("write 100000 keys")).toMatchObject({ operation: { count: 100_000 } });
   });
 });

@@ -1,4 +1,4 @@
-/** The conditions about a node's log and commit index hold when they should, and fail when they should. */
+/** A scenario's conditions about a node's log and commit index are true or false as expected. */
 import { expect, test } from "vitest";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { simulateScenario } from "../../../src/lab/simulator/scenario/backend.ts";
@@ -28,7 +28,7 @@ test.each([
   ["n2 has no entry 3", true],
   ["n3 has entry 1", false],
   ["n3 has no entry 1", false],
-])("the condition %s is %s", async (condition, isTrue) => {
+])('for a cluster with known logs, the scenario condition "%s" evaluates to %s', async (condition, isTrue) => {
   const { failure } = await simulateScenario(parseScenario(`${START}\nexpect ${condition}`), { seed: 1 });
   expect(failure && [failure.type, failure.text]).toEqual(isTrue ? null : ["notTrue", `expect ${condition}`]);
 });

@@ -72,23 +72,26 @@ describe("a scenario with named clients", () => {
     ["alice locks x; begin bob locks x; bob writes k = v under x", "bob has never held x"],
     ["crash alice; alice writes k = v", "alice has ended"],
     ["alice locks x; clock n1 drift +900%; bob locks x", "checker found"],
-  ])("fails with %j", async (lines, expected) => {
+  ])("fails with the expected message for the statements %j", async (lines, expected) => {
     expect(await outcome(lines)).toContain(expected);
   });
 
-  test("names the clients' claims in Chinese too", async () => {
+  test("reports in Chinese which locks each client holds and has lost, if that is the chosen language", async () => {
     expect(await outcome("alice locks x; expect alice lost x", "zh")).toContain('alice：持有："x"；已失去：无');
   });
 
-  test("needs the simulator only to suspend a client", () => {
+  test("can be played only in the simulator if it suspends a client, but not if it pauses one", () => {
     const unfit = (line: string) => parseScenario([...START, line].join("\n")).simulatorOnly;
     expect(unfit("pause alice")).toBeNull();
     expect(unfit("suspend alice")).toMatchObject({ line: 5 });
   });
 
-  test.each(["reference/scenarios.md", "zh/reference/scenarios.md"])("passes as it is written in %s", async (file) => {
-    const text = readFileSync(new URL(`../../../docs/${file}`, import.meta.url), "utf8");
-    const example = [...text.matchAll(/^```\n([\s\S]*?)^```$/gm)].find(([block]) => block.includes("client alice"));
-    expect((await simulateScenario(parseScenario(example?.[1] ?? ""), { seed: 1 })).failure).toBeNull();
-  });
+  test.each(["reference/scenarios.md", "zh/reference/scenarios.md"])(
+    "that is the example in %s passes",
+    async (file) => {
+      const text = readFileSync(new URL(`../../../docs/${file}`, import.meta.url), "utf8");
+      const example = [...text.matchAll(/^```\n([\s\S]*?)^```$/gm)].find(([block]) => block.includes("client alice"));
+      expect((await simulateScenario(parseScenario(example?.[1] ?? ""), { seed: 1 })).failure).toBeNull();
+    },
+  );
 });

@@ -181,7 +181,7 @@ describe("the scenario player", () => {
   });
 });
 
-describe("the final audit of a key", () => {
+describe("the check of a key's final value", () => {
   const newHistory = (
     ...writes: readonly (readonly [value: string, begunMs: number, answer: ScenarioAnswer | null, endMs: number])[]
   ) => {
@@ -194,7 +194,7 @@ describe("the final audit of a key", () => {
   };
   const done: ScenarioAnswer = { type: "done", value: null };
 
-  test("allows the last acknowledged write, or a write that may have followed it", () => {
+  test("accepts the value of the last acknowledged write, or of a write that may have followed it", () => {
     expect(newHistory(["a", 0, done, 1], ["b", 2, done, 3]).allowed("k")).toEqual(["b"]);
     expect(newHistory(["a", 0, done, 1], ["b", 2, null, 0]).allowed("k")).toEqual(["a", "b"]);
     expect(newHistory(["a", 0, done, 5], ["b", 2, done, 3]).allowed("k")).toEqual(["a", "b"]);

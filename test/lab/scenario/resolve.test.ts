@@ -9,7 +9,7 @@ const idsOf = (name: string): string[] => {
 };
 const sidesOf = (...sides: string[][]) => resolvedFault({ type: "partition", sides }, idOf, idsOf);
 
-test("a partition with one side separates that side from all other nodes", () => {
+test("a partition that names only one group of nodes separates that group from all other nodes", () => {
   expect(sidesOf(["leader"])).toEqual({ type: "partition", sides: [["n2"], ["n1", "n3"]] });
   expect(sidesOf(["n1", "n2"])).toEqual({ type: "partition", sides: [["n1", "n2"], ["n3"]] });
 });

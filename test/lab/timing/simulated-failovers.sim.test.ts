@@ -14,32 +14,38 @@ test.each([
   ["pause", 500, 1100],
   ["cut-out", 500, 1100],
   ["cut-in", 1000, 3100],
-] as const)("after %s, the median time to a new leader is between %i and %i ms", async (failure, leastMs, mostMs) => {
-  const trials = await simulate({ failure });
-  const medianMs = trials.map(({ ledMs }) => ledMs).sort((a, b) => a - b)[2];
-  expect(medianMs).toBeGreaterThan(leastMs);
-  expect(medianMs).toBeLessThan(mostMs);
-  for (const { noticedMs, ledMs, leasedMs, wroteMs } of trials) {
-    // The vote takes a round trip, and so do the lease and the first commit.
-    expect(ledMs - noticedMs).toBeGreaterThanOrEqual(20);
-    expect(Math.min(leasedMs, wroteMs) - ledMs).toBeGreaterThanOrEqual(20);
-    expect(leasedMs).toBeGreaterThan(250);
-  }
-});
+] as const)(
+  'after the leader fault "%s", the median time to a new leader is between %i and %i ms',
+  async (failure, leastMs, mostMs) => {
+    const trials = await simulate({ failure });
+    const medianMs = trials.map(({ ledMs }) => ledMs).sort((a, b) => a - b)[2];
+    expect(medianMs).toBeGreaterThan(leastMs);
+    expect(medianMs).toBeLessThan(mostMs);
+    for (const { noticedMs, ledMs, leasedMs, wroteMs } of trials) {
+      // The election takes at least one round trip of 20 ms. Getting the lease or the first commit takes another.
+      expect(ledMs - noticedMs).toBeGreaterThanOrEqual(20);
+      expect(Math.min(leasedMs, wroteMs) - ledMs).toBeGreaterThanOrEqual(20);
+      expect(leasedMs).toBeGreaterThan(250);
+    }
+  },
+);
 
 test.each([
   ["by half of its change if nobody writes", true, 120],
   ["not at all if a client writes", false, 0],
-])("a longer heartbeat interval shortens the outage after a pause %s", async (_, isIdle, expectedMs) => {
-  const meanMs = async (heartbeatMs: number): Promise<number> => {
-    const narrow = { electionTimeoutMinMs: 900, electionTimeoutMaxMs: 910, heartbeatMs, leaseMs: 890 };
-    const trials = await simulate({ setting: narrow, isIdle, trials: 100 });
-    expect(trials.filter(({ wroteMs }) => wroteMs === null)).toHaveLength(isIdle ? 100 : 0);
-    return trials.reduce((sum, { noticedMs }) => sum + noticedMs, 0) / trials.length;
-  };
-  // The standard error of the difference is below 9 ms.
-  expect(Math.abs((await meanMs(50)) - (await meanMs(290)) - expectedMs)).toBeLessThan(50);
-});
+])(
+  "a longer heartbeat interval changes how soon followers notice a paused leader: %s",
+  async (_, isIdle, expectedMs) => {
+    const meanMs = async (heartbeatMs: number): Promise<number> => {
+      const narrow = { electionTimeoutMinMs: 900, electionTimeoutMaxMs: 910, heartbeatMs, leaseMs: 890 };
+      const trials = await simulate({ setting: narrow, isIdle, trials: 100 });
+      expect(trials.filter(({ wroteMs }) => wroteMs === null)).toHaveLength(isIdle ? 100 : 0);
+      return trials.reduce((sum, { noticedMs }) => sum + noticedMs, 0) / trials.length;
+    };
+    // The standard error of the difference is below 9 ms.
+    expect(Math.abs((await meanMs(50)) - (await meanMs(290)) - expectedMs)).toBeLessThan(50);
+  },
+);
 
 test("on a network that loses many messages, some elections have a term without a leader", async () => {
   const lossy = { nodes: 5, conditions: { ...conditions, rttMs: 100, loss: 0.4 }, trials: 5 };
@@ -49,12 +55,12 @@ test("on a network that loses many messages, some elections have a term without 
   expect(lostTerms).toEqual(new Set([0, 1]));
 });
 
-test("the seed decides the trials", async () => {
+test("simulated failovers give the same results for the same seed, and different results for another seed", async () => {
   const first = await simulate({ trials: 2 });
   expect(await simulate({ trials: 2 })).toEqual(first);
   expect(await simulate({ trials: 2, seed: SEED + 1 })).not.toEqual(first);
 });
 
-test("a cluster that never becomes healthy fails the trial", async () => {
+test("the measurement of failovers rejects if the simulated cluster never becomes healthy", async () => {
   await expect(simulate({ conditions: { ...conditions, loss: 1 } })).rejects.toThrow("waited 60000 simulated ms");
 });

@@ -1,4 +1,7 @@
-/** The simulated measurement of a timing follows the network that it is given, and the rule picks from the results. */
+/**
+ * Tests how timeout settings are measured on a simulated network, and how the recommended setting is chosen from the
+ * results.
+ */
 
 import { expect, test } from "vitest";
 import { timingTable } from "../../../src/cli/commands/timing/report.ts";
@@ -12,7 +15,7 @@ const PERFECT = { rttMs: 0, jitterMs: 0, loss: 0, syncMs: 0, pauseMs: 0, pauseEv
 const measure = (conditions: Partial<TimingConditions>) =>
   simulateTiming({ nodes: 3, setting, conditions: { ...PERFECT, ...conditions }, durationMs: 20_000, trials: 3 });
 
-test("a crash costs a round trip and a sync, a pause costs a timeout, and an idle cluster sends only heartbeats", async () => {
+test("a failover takes a round trip and an fsync after a crash, but an election timeout after a pause", async () => {
   const result = await measure({ rttMs: 80, syncMs: 20 });
   expect(result).toMatchObject({ isStable: true, leaseShare: 1, falseElectionsPerHour: 0, watchedMs: 20_000 });
   expect(result.crash.p50).toBeGreaterThan(100);
@@ -21,33 +24,33 @@ test("a crash costs a round trip and a sync, a pause costs a timeout, and an idl
   expect(result.idleMessagesPerSecond).toBeCloseTo(40, 0);
 });
 
-test("a round trip that leaves the lease too little time keeps the leader, but is not stable", async () => {
+test("a setting is rated unstable if the round trip is so long that the lease has gaps, although the leader never changes", async () => {
   const result = await measure({ rttMs: 244 });
   expect(result).toMatchObject({ isStable: false, flaws: ["lease"], falseElectionsPerHour: 0 });
-  // Each round's lease lasts 294 ms from its sending, which leaves 50 ms of every 100.
+  // A lease lasts 294 ms from the sending of a heartbeat, whose answer takes 244 ms. So it covers 50 ms of every 100.
   expect(result.leaseShare).toBeCloseTo(0.5, 1);
 });
 
-test("pauses beyond the timeout cause false elections", async () => {
+test("process pauses that are longer than the election timeout cause needless elections", async () => {
   expect((await measure({ pauseMs: 1200 })).falseElectionsPerHour).toBeGreaterThan(0);
 });
 
-test("syncs that make an election outlast the TTL cost the lock, which rejects the setting", async () => {
+test("a setting is rejected if slow fsyncs make an election outlast a client's TTL, so that the client loses its lock", async () => {
   const { locksLost, flaws } = await measure({ syncMs: 1500 });
   expect(locksLost).toBeGreaterThan(0);
   expect(flaws).toContain("lock");
 });
 
-test("a setting is rejected if a split vote would cost the lock, although no trial has lost it", async () => {
+test("a setting is rejected if a split vote would make a client lose its lock, even if that happened in no measured failover", async () => {
   expect(await measure({ syncMs: 600 })).toMatchObject({ locksLost: 0, flaws: ["lock"] });
 });
 
-test("a rejected setting gets only 20 trials", async () => {
+test("only 20 failovers of each kind are measured for a setting that is already rejected", async () => {
   const task = { nodes: 3, setting, conditions: { ...PERFECT, rttMs: 244 }, durationMs: 5000, trials: 100 };
   expect(await simulateTiming(task)).toMatchObject({ crash: { n: 20 }, pause: { n: 20 } });
 });
 
-test("a setting that runs in full is watched for the whole time and gets all trials, although it is rejected", async () => {
+test("with isInFull, even a rejected setting is observed for the whole duration and measured in all requested failovers", async () => {
   const task = { nodes: 3, setting, conditions: { ...PERFECT, pauseMs: 1200 }, durationMs: 40_000, trials: 21 };
   expect((await simulateTiming(task)).watchedMs).toBeLessThan(40_000);
   const result = await simulateTiming({ ...task, isInFull: true });
@@ -56,7 +59,7 @@ test("a setting that runs in full is watched for the whole time and gets all tri
   expect(result.falseElectionsPerHour).toBe(90 * result.falseElections);
 });
 
-test("the table gives the heartbeat that was really sent, and the false elections with the time in which they were seen", async () => {
+test("the table of results shows the heartbeat interval that was really used, and the needless elections per observed time", async () => {
   const task = {
     nodes: 3,
     setting: { ...setting, heartbeatMs: 150 },
@@ -71,13 +74,13 @@ test("the table gives the heartbeat that was really sent, and the false election
   expect(table).toMatch(/500-1000 +100 \(150\) +300 .* 1 in 2 m .*capped at a third of the lease/s);
 });
 
-test("a network that loses everything has no failover and no recommendation", async () => {
+test("on a network that loses every message, no failover is measured and no setting is recommended", async () => {
   const result = await measure({ loss: 1 });
   expect(result).toMatchObject({ leaseShare: 0, crash: { n: 0, p50: null } });
   expect(recommendTiming([result])).toBeNull();
 });
 
-test("the shortest stable timeout is recommended, with the heartbeat that leaves the lease the most room", async () => {
+test("the recommended setting has the shortest stable election timeout, and among those the shortest heartbeat interval", async () => {
   const base = await measure({});
   const resultOf = (electionTimeoutMinMs: number, heartbeatMs: number, isStable = true) => ({
     ...base,
@@ -88,7 +91,7 @@ test("the shortest stable timeout is recommended, with the heartbeat that leaves
   expect(recommendTiming(results)).toBe(results[2]);
 });
 
-test("a lease that lapses does not shorten the measurement for clients, and a shortened one recommends nothing", async () => {
+test("a setting whose leader lease has gaps can be recommended for clients, but only after a full measurement with isForClients", async () => {
   const task = { nodes: 3, setting, conditions: { ...PERFECT, rttMs: 244 }, durationMs: 80_000, trials: 21 };
   const full = await simulateTiming({ ...task, isForClients: true });
   expect(full).toMatchObject({ isStable: false, isStableForClients: true, watchedMs: 80_000, pause: { n: 21 } });
@@ -102,7 +105,7 @@ test("a lease that lapses does not shorten the measurement for clients, and a sh
   expect(await measure({ pauseMs: 1200 })).toMatchObject({ isStableForClients: false });
 });
 
-test("the search recommends the same as measuring everything, whichever settings are stable, and skips the longer ones", async () => {
+test("the search for a setting skips timeouts above the best one, and still recommends the same as measuring every setting", async () => {
   const base = await measure({});
   const settings = [300, 500, 750].flatMap((ms) =>
     [5, 10].map((beats) => ({ ...setting, electionTimeoutMinMs: ms, heartbeatMs: ms / beats })),

@@ -1,11 +1,11 @@
-/** The workload must not report a holder that knows of its loss as one that still relies on its claim. */
+/** The workload must not record a client as holding a lock once the client knows that it has lost the lock. */
 import { expect, test } from "vitest";
 import { Rng } from "../../../src/lab/rng.ts";
 import type { ActivityDeps } from "../../../src/lab/workload/activity.ts";
 import { work } from "../../../src/lab/workload/claim-activities.ts";
 import type { Grant } from "../../../src/lib/client/claims/work.ts";
 
-test("a claim that is lost before its work starts is recorded as ended, although the work goes on", () => {
+test("a lock that is lost before its callback starts is recorded as ended, although the callback keeps running", () => {
   const events: string[] = [];
   const process = { rng: new Rng("work"), working: 0, busyUntilMs: 0, sleep: () => new Promise(() => {}) };
   const deps = {

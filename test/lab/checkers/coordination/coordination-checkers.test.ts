@@ -1,4 +1,7 @@
-/** Each coordination checker accepts a correct history, and names the promise that a wrong one breaks. */
+/**
+ * Each checker of locks, watches and writes accepts a correct history, and reports the guarantee that a wrong history
+ * violates.
+ */
 import { describe, expect, it } from "vitest";
 import {
   CoordinationCheckers,
@@ -19,8 +22,8 @@ function broken(events: Events, options: CoordinationCheckOptions = {}): string[
 }
 
 /**
- * Returns the events of a claim whose client has the claim's name. It is requested at time 0 unless `request` says
- * otherwise.
+ * Returns the events of a client that requests a lock, and holds it from `fromMs` to `untilMs`. `claim` names both the
+ * request and the client. The request is made at time 0 unless `request` says otherwise.
  */
 const hold = (
   claim: string,
@@ -45,46 +48,46 @@ const reset = (revision: number, ...changes: SeenChange[]): CoordinationEvent =>
 });
 const batch = (...changes: SeenChange[]): CoordinationEvent => ({ ...watch, type: "changes", changes });
 
-describe("the checker `one holder`", () => {
-  it("allows a successor at the same instant, and holders of other locks", () => {
+describe("the checker that a lock has one holder at a time", () => {
+  it("accepts a holder that starts at the instant when the previous one ends, and holders of different locks", () => {
     expect(broken([hold("b", 2, 5, 9), hold("a", 1, 1, 5), hold("c", 3, 1, 9, { lock: "other" })])).toEqual([]);
   });
 
-  it("reports an overlap", () => {
+  it("reports two clients that hold one lock at the same time", () => {
     expect(broken([hold("a", 1, 1, 5), hold("b", 2, 4, 9)])).toEqual(["one holder"]);
   });
 
-  it("allows a semaphore its limit and no more", () => {
+  it("accepts as many holders of a semaphore as its limit, and reports one more", () => {
     const two = [hold("a", 1, 1, 5, { limit: 2 }), hold("b", 1, 2, 9, { limit: 2 })];
     expect(broken([...two, hold("c", 3, 5, 9, { limit: 2 })])).toEqual([]);
     expect(broken([...two, hold("c", 3, 4, 9, { limit: 2 })])).toEqual(["one holder"]);
   });
 
-  it("allows readers beside each other, and reports a reader beside a writer, whichever came first", () => {
+  it("accepts readers that hold a lock together, and reports a reader that overlaps a writer, whichever came first", () => {
     const shared = { limit: 10_000 };
     expect(broken([hold("a", 1, 1, 5, shared), hold("b", 2, 2, 9, shared)])).toEqual([]);
     expect(broken([hold("a", 1, 1, 5), hold("b", 2, 2, 9, shared)])).toEqual(["one holder"]);
     expect(broken([hold("a", 1, 1, 5, shared), hold("b", 2, 2, 9)])).toEqual(["one holder"]);
   });
 
-  it("reports an overlap on any name of a claim on several names", () => {
+  it("reports an overlap on any of the locks that a client has requested together", () => {
     const other = hold("b", 2, 4, 9, { lock: "gate" });
     expect(broken([hold("a", 1, 1, 5, { otherLocks: ["hatch"] }), other])).toEqual([]);
     expect(broken([hold("a", 1, 1, 5, { otherLocks: ["gate"] }), other])).toEqual(["one holder"]);
   });
 
-  it("does not count a holder that is killed or fenced only", () => {
+  it("ignores a holder that was killed, or that uses releaseOnDisconnect and is therefore protected only by fencing", () => {
     expect(broken([hold("a", 1, 1, 9), { type: "killed", atMs: 3, client: "a" }, hold("b", 2, 4, 9)])).toEqual([]);
     expect(broken([hold("a", 1, 1, 9, { isFencedOnly: true }), hold("b", 2, 4, 9)])).toEqual([]);
   });
 
-  it("counts a holder that is paused or fenced only, if its call has reported success", () => {
+  it("reports an overlap with a holder that was paused or uses releaseOnDisconnect, if the holder's call has reported success", () => {
     const rest: Events = [hold("b", 2, 4, 6), { type: "confirmed", atMs: 9, claim: "a" }];
     expect(broken([hold("a", 1, 1, 9), { type: "paused", atMs: 3, client: "a" }, ...rest])).toEqual(["one holder"]);
     expect(broken([hold("a", 1, 1, 9, { isFencedOnly: true }), ...rest])).toEqual(["one holder"]);
   });
 
-  it("counts a paused holder again once it has had time to react", () => {
+  it("reports a resumed holder that overlaps its successor, once it has had time to notice the loss", () => {
     const events: Events = [
       hold("a", 1, 1, 8),
       { type: "paused", atMs: 2, client: "a" },
@@ -95,12 +98,12 @@ describe("the checker `one holder`", () => {
     expect(broken(events)).toEqual(["one holder"]);
   });
 
-  it("refuses a grant that was never requested", () => {
+  it("throws if the history grants a lock that was never requested", () => {
     expect(() => broken([{ type: "granted", atMs: 1, claim: "a", token: 1 }])).toThrow("claim a is granted");
   });
 });
 
-describe("the checker `grant order`", () => {
+describe("the checker that locks are granted in order", () => {
   const grants = [hold("a", 1, 3, 4, { atMs: 2 }), hold("b", 2, 5, 6)];
 
   it("accepts grants in queue order, and reports any other order", () => {
@@ -114,13 +117,13 @@ describe("the checker `grant order`", () => {
   });
 });
 
-describe("the checker `tokens grow`", () => {
-  it("reports a token that goes back or repeats", () => {
+describe("the checker that fencing tokens grow", () => {
+  it("reports a token that decreases or repeats", () => {
     expect(broken([hold("a", 2, 1, 2), hold("b", 1, 3, 4)])).toEqual(["tokens grow"]);
     expect(broken([hold("a", 2, 1, 2), hold("b", 2, 3, 4, { isFencedOnly: true })])).toEqual(["tokens grow"]);
   });
 
-  it("lets holders of a semaphore start in any order, unless one asked after the other started", () => {
+  it("accepts tokens of a semaphore in any order, unless one holder made its request after the other had started", () => {
     const first = hold("a", 2, 1, 2, { limit: 2 });
     expect(broken([first, hold("b", 1, 3, 4, { limit: 2 })])).toEqual([]);
     expect(broken([first, hold("b", 2, 3, 4, { limit: 2, atMs: 2 })])).toEqual(["tokens grow"]);
@@ -135,7 +138,7 @@ describe("the fencing checker", () => {
     revision,
   });
 
-  it("reports a write after the successor's grant, also from a holder that is fenced only", () => {
+  it("reports a former holder's write after the lock was granted to its successor, even with releaseOnDisconnect", () => {
     const grants = [hold("a", 1, 1, 2, { isFencedOnly: true }), hold("b", 5, 3, 4)];
     expect(broken([...grants, write("a", 4), write("b", 6)])).toEqual([]);
     expect(broken([...grants, write("a", 6)])).toEqual(["fencing"]);
@@ -155,12 +158,12 @@ describe("the watch checker", () => {
   const a4 = put("a", 4);
   const history = written(a1, a2, ab2, put("other", 3), a4);
 
-  it("accepts every change in order, progress, and a gap behind a reset", () => {
+  it("accepts a watcher that gets all changes in order, empty batches, or a reset in place of missed changes", () => {
     expect(broken([history, reset(0), batch(a1), batch(), batch(a2, ab2, a4)])).toEqual([]);
     expect(broken([history, reset(0), reset(3, a2, ab2), batch(a4)], { areAllWritesReported: true })).toEqual([]);
   });
 
-  it("accepts a reset of unknown revision that hides a put and its delete", () => {
+  it("accepts a watcher that misses a put and the delete of that key, if it got a reset of unknown revision instead", () => {
     const hidden = written(a1, { key: "a", revision: 2, value: null });
     expect(broken([hidden, { ...watch, type: "reset", changes: [] }, batch(), batch(a4)])).toEqual([]);
   });
@@ -177,16 +180,16 @@ describe("the watch checker", () => {
     ["a key outside the prefix", [reset(2, a2, ab2), batch(put("other", 3))]],
     ["a stale reset", [reset(2, a1, ab2)]],
     ["a reset that goes back", [reset(2, a2, ab2), reset(1, a1)]],
-  ])("reports %s", (_, events) => {
+  ])("reports a watch whose events contain %s", (_, events) => {
     expect(broken([history, ...events])).toEqual(["watch"]);
   });
 
-  it("learns of changes from other watchers", () => {
+  it("reports that a watcher has missed a change which only another watcher has seen", () => {
     const other: CoordinationEvent = { ...watch, watcher: "other", type: "reset", changes: [a1] };
     expect(broken([other, reset(0), batch(a4)])).toEqual(["watch"]);
   });
 
-  it("reports an invented change or a missing entry only if all writes are known", () => {
+  it("reports a change that nobody wrote, or a key that a reset lacks, only if the history has all writes", () => {
     for (const events of [
       [history, reset(4, a4, ab2), batch(put("a", 5))],
       [history, reset(2, a2)],
@@ -197,7 +200,7 @@ describe("the watch checker", () => {
   });
 });
 
-describe("the checker `early expiry`", () => {
+describe("the checker that nothing expires early", () => {
   const called = { type: "put", atMs: 0, key: "a", value: "v1" } as const;
   const expiresAt = (atMs: number): CoordinationEvent[] => [
     reset(1, put("a", 1)),
@@ -213,30 +216,30 @@ describe("the checker `early expiry`", () => {
     expect(broken([called, expiresAt(5_000)])).toEqual(["early expiry"]);
   });
 
-  it("reports a lease that ends under its holder", () => {
+  it("reports an ephemeral key that expires while its client still relies on the lease", () => {
     const ephemeral = { ...called, isEphemeral: true, claim: "a" };
     expect(broken([hold("a", 1, 0, 5), ephemeral, expiresAt(5)])).toEqual([]);
     expect(broken([hold("a", 1, 0, 5), ephemeral, expiresAt(4)])).toEqual(["early expiry"]);
   });
 
-  it("reports a claim that ends under its holder, unless the holder is fenced only", () => {
+  it("reports a lock that is revoked while its holder still relies on it, unless the holder uses releaseOnDisconnect", () => {
     const revoked: CoordinationEvent = { type: "revoked", atMs: 4, claim: "a" };
     expect(broken([hold("a", 1, 0, 5), revoked])).toEqual(["early expiry"]);
     expect(broken([hold("a", 1, 0, 5, { isFencedOnly: true }), revoked])).toEqual([]);
   });
 });
 
-describe("the checker `once`", () => {
+describe("the checker of once()", () => {
   const finished: CoordinationEvent = { type: "finished", atMs: 2, claim: "a" };
   const returned = { type: "once", atMs: 3, claim: "a", ran: true, keepMs: 100 } as const;
 
-  it("lets the work run again only after keepMs", () => {
+  it("reports a function that runs a second time before keepMs has passed", () => {
     const first = [...hold("a", 1, 1, 2), finished, returned];
     expect(broken([first, hold("b", 2, 102, 103)])).toEqual([]);
     expect(broken([first, hold("b", 2, 90, 91)])).toEqual(["once"]);
   });
 
-  it("lets another caller return only after the work has finished", () => {
+  it("reports a second caller that returns although the first caller's function has not finished", () => {
     const other: Events = [
       hold("a", 1, 1, 2),
       { type: "requested", atMs: 0, claim: "b", client: "b", lock: "door" },
@@ -247,7 +250,7 @@ describe("the checker `once`", () => {
   });
 });
 
-describe("the checker `call order`", () => {
+describe("the checker of the order of a client's writes", () => {
   const calls = (...values: string[]): CoordinationEvent[] =>
     values.map((value) => ({ type: "put", atMs: 0, client: "c", key: "a", value }));
 
@@ -262,10 +265,10 @@ describe("the checker `call order`", () => {
   });
 });
 
-describe("a rollback from 10 to 20 ms", () => {
+describe("when all nodes are rolled back at 20 ms to their data of 10 ms", () => {
   const rollback: CoordinationEvent = { type: "rolled-back", fromMs: 10, atMs: 20 };
 
-  it("voids the claims that overlap it, and no others", () => {
+  it("the checkers ignore the locks that were held in between, and still check the others", () => {
     const before = hold("a", 5, 1, 2);
     const after = hold("c", 7, 22, 25, { atMs: 21 });
     const lost = hold("b", 9, 12, 30, { atMs: 11 });
@@ -274,7 +277,7 @@ describe("a rollback from 10 to 20 ms", () => {
     expect(broken([before, hold("c", 4, 22, 25, { atMs: 21 }), rollback])).toEqual(["tokens grow"]);
   });
 
-  it("lets a watcher see changes that were rolled back only if a reset follows", () => {
+  it("the watch checker accepts a watcher that has seen undone changes only if a reset follows", () => {
     const at = (atMs: number, event: CoordinationEvent): CoordinationEvent => ({ ...event, atMs });
     const kept = put("a", 3);
     const lost = put("ab", 2);
@@ -292,7 +295,7 @@ describe("a rollback from 10 to 20 ms", () => {
   });
 });
 
-describe("increments", () => {
+describe("the checker of increments", () => {
   const call = (by: number, sum?: number | null): CoordinationEvent[] => [
     { type: "increment", atMs: 0, key: "n", by },
     ...(sum === undefined ? [] : [{ type: "incremented", atMs: 9, calledMs: 0, key: "n", by, sum } as const]),
@@ -300,11 +303,11 @@ describe("increments", () => {
   const values = (...sums: number[]) => sums.map((sum, at) => written({ key: "n", revision: at + 1, value: `${sum}` }));
   const brokenBy = (...events: Events) => broken(events, { areAllWritesReported: true });
 
-  it("accepts calls that counted once, and uncertain calls that counted once or never", () => {
+  it("accepts increments that were applied once, and uncertain increments that were applied once or never", () => {
     expect(brokenBy(call(1, 1), call(10), call(100), call(1000, null), values(1, 11))).toEqual([]);
   });
 
-  it("accepts an acknowledged call that a rollback has undone", () => {
+  it("accepts an acknowledged increment that was lost because all nodes were rolled back to older data", () => {
     expect(brokenBy(call(1, 1), { type: "rolled-back", atMs: 20, fromMs: 5 })).toEqual([]);
   });
 
@@ -325,7 +328,7 @@ describe("increments", () => {
     expect(brokenBy(...history, after)).toEqual(["increments"]);
   });
 
-  /** A watcher gets the first value in its reset, and the others as changes. */
+  /** Returns the events of a watcher that gets the first of `sums` in its initial reset, and the others as changes. */
   const watched = (watcher: string, ...sums: number[]): CoordinationEvent[] =>
     sums.map((sum, at) => ({
       atMs: 0,
@@ -335,7 +338,7 @@ describe("increments", () => {
       type: at === 0 ? "reset" : "changes",
     }));
 
-  it("without the store's history, accepts calls that several watchers or none have seen", () => {
+  it("accepts correct increments that several watchers or none have seen, when the store's writes are not recorded", () => {
     const calls = [call(1, 1), call(10, 11), call(100, 111), call(1000, 1111)];
     expect(broken([...calls, watched("v", 11, 111), watched("w", 11, 111)])).toEqual([]);
   });
@@ -345,17 +348,17 @@ describe("increments", () => {
     ["was acknowledged and lost", [call(1, 1), call(10), watched("w", 0, 10)]],
     ["overwrote another that no watcher saw", [call(1, 1), call(10, 10)]],
     ["was refused and counted", [call(1, null), watched("w", 0, 1)]],
-  ])("without the store's history, reports an increment that %s", (_, events) => {
+  ])("needs no record of the store's writes to report an increment that %s", (_, events) => {
     expect(broken(events)).toEqual(["increments"]);
   });
 });
 
-describe("prefix deletes", () => {
+describe("the checker of deletions by prefix", () => {
   const deletion = (outcome: number | "refused" | "uncertain", left: number, hasLaterKey = true): Events => [
     { type: "prefix-deleted", atMs: 9, calledMs: 0, prefix: "p/", before: 5, outcome, left, hasLaterKey },
   ];
 
-  it("accepts a complete deletion, a refused one that took nothing, and an uncertain one that took a part", () => {
+  it("accepts a successful call that deleted all keys, a refused call that deleted none, and an uncertain call that deleted some", () => {
     expect(broken([...deletion(5, 0), ...deletion("refused", 5), ...deletion("uncertain", 2)])).toEqual([]);
   });
 

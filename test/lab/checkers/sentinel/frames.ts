@@ -1,4 +1,6 @@
-/** Builds frames for the tests of the sentinel, and feeds them to a sentinel. */
+/**
+ * Builds Raft messages (frames), and feeds them to the sentinel, which checks a cluster by listening to its traffic.
+ */
 
 import type { SentinelViolation } from "../../../../src/lab/checkers/sentinel/invariants.ts";
 import { Sentinel } from "../../../../src/lab/checkers/sentinel/sentinel.ts";

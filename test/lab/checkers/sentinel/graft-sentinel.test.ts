@@ -1,4 +1,7 @@
-/** The sentinel of protocol graft, tested with constructed messages in the codec's encoding. */
+/**
+ * Tests the sentinel, which checks a cluster by listening to its traffic, with hand-made election messages of the
+ * protocol `graft`.
+ */
 import { describe, expect, test } from "vitest";
 import { GraftSentinel } from "../../../../src/lab/checkers/sentinel/graft-sentinel.ts";
 import { decodeElection, encodeElection } from "../../../../src/lib/node/compat/election-codec.ts";
@@ -40,7 +43,7 @@ describe("the sentinel of protocol graft", () => {
     expect(invariantsBrokenBy(heartbeat("a", 2), vote("a", "b", 2))).toEqual(["oneVote"]);
   });
 
-  test("does not report two anonymous votes as a double vote", () => {
+  test("does not report a double vote for two votes that do not name their voter", () => {
     expect(invariantsBrokenBy(vote(null, "a", 2), vote(null, "b", 2))).toEqual([]);
   });
 

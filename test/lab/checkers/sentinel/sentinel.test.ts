@@ -1,4 +1,7 @@
-/** Each invariant of the sentinel, with constructed frames that keep it and that violate it. */
+/**
+ * The sentinel checks a cluster by listening to its traffic. Each of its checks is tested with hand-made messages that
+ * satisfy it, and with some that violate it.
+ */
 import { describe, expect, test } from "vitest";
 import { Sentinel } from "../../../../src/lab/checkers/sentinel/sentinel.ts";
 import {
@@ -19,7 +22,7 @@ describe("the sentinel's check of one leader per term", () => {
     expect(invariantsBrokenBy(heartbeat("n1", 1), heartbeat("n2", 2), heartbeat("n1", 3))).toEqual([]);
   });
 
-  test("reports two nodes that send heartbeats in one term once, by name", () => {
+  test("reports two nodes that send heartbeats in the same term as one violation, and names both", () => {
     const found = breachesOf(heartbeat("n1", 4), heartbeat("n2", 4), heartbeat("n1", 4), heartbeat("n2", 4));
     expect(found).toEqual([{ law: "oneLeader", what: "n1~inc-n1 and n2~inc-n2 both lead term 4" }]);
   });
@@ -48,7 +51,7 @@ describe("the sentinel's check of one vote per term", () => {
     expect(invariantsBrokenBy(grant("n3", 2, "n1"), grant("n3/2", 2, "n2"))).toEqual(["oneVote"]);
   });
 
-  test("counts a leader's vote for itself, but not that of a candidate that has restarted", () => {
+  test("reports a leader that votes for another node in its term, but not a restarted candidate that does the same", () => {
     expect(invariantsBrokenBy(heartbeat("n1", 2), grant("n1", 2, "n2"))).toEqual(["oneVote"]);
     expect(invariantsBrokenBy(requestVotes("n1", 2), grant("n1/2", 2, "n2"))).toEqual([]);
   });
@@ -64,12 +67,12 @@ describe("the sentinel's check of one vote per term", () => {
 });
 
 describe("the sentinel's check that terms never decrease", () => {
-  test("reports a lower term in the same kind of message from one run", () => {
+  test("reports a node that sends the same kind of message with a lower term, without having restarted", () => {
     expect(invariantsBrokenBy(ack("n2", 5, "n1"), ack("n2", 4, "n1"))).toEqual(["term"]);
     expect(invariantsBrokenBy(heartbeat("n1", 5), heartbeat("n1", 4))).toEqual(["term"]);
   });
 
-  test("accepts a response that waited for the disk and follows a request of the next term", () => {
+  test("accepts a response of an older term that the disk has delayed until after the node's request of the next term", () => {
     expect(invariantsBrokenBy(requestVotes("n2", 5), ack("n2", 4, "n1"), ack("n2", 5, "n1"))).toEqual([]);
   });
 
@@ -78,7 +81,7 @@ describe("the sentinel's check that terms never decrease", () => {
     expect(invariantsBrokenBy(ack("n2", 5, "n1"), ack("n2/2", 4, "n1"))).toEqual(["term"]);
   });
 
-  test("accepts a late message from an earlier run of the node", () => {
+  test("accepts a delayed message that the node had sent before it restarted", () => {
     expect(invariantsBrokenBy(ack("n2", 4, "n1"), ack("n2/2", 5, "n1"), ack("n2", 4, "n1"))).toEqual([]);
   });
 });
@@ -139,7 +142,9 @@ describe("the sentinel's check of committed entries", () => {
     expect(invariantsBrokenBy(append("n1", 2, entries, 30_000), again, append("n2", 3, [command(5, 3)]))).toEqual([]);
   });
 
-  test("skips a hundred million entries that it has not seen, and checks the latest", { timeout: 5_000 }, () => {
+  test("jumps over a gap of a hundred million entries that it has not seen, and checks the latest entry", {
+    timeout: 5_000,
+  }, () => {
     const long = 100_000_000;
     const early = append("n1", 2, [command(1, 2)], 1);
     const late = [heartbeat("n1", 2, long), append("n1", 2, [command(long, 2)], long)];
@@ -157,11 +162,11 @@ describe("the sentinel's check of applied entries", () => {
     return { breaches, sighted: sentinel.sighted };
   };
 
-  test("accepts a block that has the same digest on all nodes", () => {
+  test("accepts a range of entries that has the same hash on all nodes", () => {
     expect(reported("00", "00", "00")).toMatchObject({ breaches: [], sighted: { comparisons: 2 } });
   });
 
-  test("reports a differing digest, and names both nodes", () => {
+  test("reports two nodes whose hashes of the same range of entries differ, and names both", () => {
     expect(reported("00", "00", "01").breaches).toEqual([
       "appliedEntries: n3~inc-n3 has applied other entries from 1 to 256 than n1~inc-n1",
     ]);

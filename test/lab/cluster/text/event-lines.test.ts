@@ -1,4 +1,4 @@
-/** Which lines a reader sees when a campaign repeats. */
+/** Tests which event lines are printed when a node campaigns again and again. */
 import { expect, test } from "vitest";
 import { EventLines } from "../../../../src/lab/cluster/text/event-lines.ts";
 import { spansText } from "../../../../src/lab/cluster/text/span.ts";
@@ -21,7 +21,7 @@ function shown(events, everyMs = 100): string[] {
     .flatMap((line) => (line === null ? [] : [spansText(line("en").slice(1), false)]));
 }
 
-test("a minority that campaigns for a minute gets three lines for each node, and none of them mentions a vote", () => {
+test("nodes in a minority that campaign for a minute print only three lines each, and no line mentions a vote", () => {
   expect(shown(times(150, () => [...preVote("n1"), ...preVote("n2")]))).toEqual([
     "n1 follower → pre-candidate, term 1 (election timeout)",
     "n1 pre-candidate → follower, term 1 (gave way to a rival)",
@@ -32,7 +32,7 @@ test("a minority that campaigns for a minute gets three lines for each node, and
   ]);
 });
 
-test("elections that keep failing in ever higher terms are shown for two rounds, and the victory is shown", () => {
+test("of many failed elections in rising terms, only the first two rounds and the final victory are printed", () => {
   const lines = shown([...times(50, election), change("n1", "candidate", "leader", "electionWon", 51)]);
   expect(lines.slice(3)).toEqual([
     "n1 candidate → pre-candidate, term 2 (lost the election)",
@@ -45,11 +45,11 @@ test.each([
   { type: "leaderChange", node: "n3", term: 2 },
   { type: "faultEnded", statement: "isolate n1" },
   { type: "nodeStarted", node: "n3" },
-])("after $type, the steps of a campaign are shown again", (event) => {
+])("a node's repeated campaigns, which were being hidden, are printed again after a $type event", (event) => {
   expect(shown([...times(5, () => preVote("n1")), event, ...preVote("n1")]).slice(-2)).toEqual(shown(preVote("n1")));
 });
 
-test("campaigns that are far apart are all shown", () => {
+test("campaigns that are far apart in time are all printed", () => {
   expect(
     shown(
       times(5, () => preVote("n1")),

@@ -42,7 +42,10 @@ test("a restarted voter that has not reported yet is still shown as a voter, wit
   ]);
 });
 
-/** Returns a view of one node whose first report is pending. `requests` has a function that answers each request. */
+/**
+ * Returns a view of one node that has not yet answered the view's first request for a report. `requests` collects the
+ * functions that answer the requests.
+ */
 function viewWithPendingReport(role) {
   const requests = [];
   const node = { id: "n1", isLeader: () => false, report: () => new Promise((resolve) => requests.push(resolve)) };
@@ -63,7 +66,7 @@ function viewWithPendingReport(role) {
   return { view, requests };
 }
 
-test("a refresh shows a write that was committed while an older report of the leader was on its way", async () => {
+test("refreshing the view shows a write that was committed while an older status report of the leader was on its way", async () => {
   const { view, requests } = viewWithPendingReport("leader");
   const refreshed = view.refresh();
   for (const [at, answer] of requests.entries()) answer({ ...reportOf("n1"), commitIndex: 9 + at });
@@ -71,7 +74,7 @@ test("a refresh shows a write that was committed while an older report of the le
   expect(view.view().committedIndex).toBe(10);
 });
 
-test("a leader that hangs delays only one refresh, and is asked again once it has responded", async () => {
+test("a hung leader delays only one refresh of the view, and is asked for its status again once it has responded", async () => {
   const { view, requests } = viewWithPendingReport("leader");
   await view.refresh();
   await view.refresh();
@@ -83,7 +86,7 @@ test("a leader that hangs delays only one refresh, and is asked again once it ha
   expect(requests).toHaveLength(3);
 });
 
-test("a refresh does not ask a slow follower again", async () => {
+test("refreshing the view sends no second status request to a follower that has not answered the first", async () => {
   const { view, requests } = viewWithPendingReport("follower");
   await view.refresh();
   expect(requests).toHaveLength(1);

@@ -182,8 +182,8 @@ const outbox =
   };
 
 /**
- * The mistake: subscribers take a key with a TTL for a lock, and a subscriber that is frozen for
- * longer still ships the order.
+ * The mistake: subscribers use a key with a TTL as a lock, so a subscriber that is frozen for longer than the TTL still
+ * ships the order.
  */
 const subscriptions =
   (isFixed) =>
@@ -211,8 +211,8 @@ const subscriptions =
   };
 
 /**
- * The mistake: after a timeout, a client asks whether its refund has arrived and repeats it if
- * not. It may be only late.
+ * The mistake: after a timeout, a client asks whether its refund has arrived, and repeats the refund if not. But the
+ * first request may only be late.
  */
 const lateRequests =
   (isFixed) =>
@@ -258,7 +258,7 @@ const outages =
     };
   };
 
-/** By name: the function that creates the application, its options, and what its mistake causes. */
+/** Maps each application's name to the function that creates it, its options, and the error that its mistake causes. */
 export const applications = (isFixed, { connect, defineMachine }) => ({
   locks: [locks(isFixed), {}, "a number was issued twice"],
   elections: [elections(isFixed), {}, "a former leader gave a command"],

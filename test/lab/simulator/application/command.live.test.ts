@@ -19,7 +19,7 @@ function module(source: string): string {
   return "app.mjs";
 }
 
-test("the example's failure is printed as a story and as JSON, and is drawn as a picture", () => {
+test("`graft simulate --app` reports the payment example's failure as a list of events, as JSON and as a picture", () => {
   const { status, stdout, stderr } = simulate(join(ROOT, "examples/simulated-payments.js"), "--json", "--threads", "1");
   const { failure } = JSON.parse(stdout);
   expect([status, failure.reason, failure.process]).toEqual([1, "error", "check"]);
@@ -29,7 +29,7 @@ test("the example's failure is printed as a story and as JSON, and is drawn as a
   for (const part of [">replica-3<", "<title>invoice/", "bank.pay('invoice/"]) expect(picture).toContain(part);
 });
 
-test("a pass counts the seeds that the module asks for", () => {
+test("`graft simulate --app` runs as many seeds as the module's options ask for, and prints that number", () => {
   const { status, stdout } = simulate(
     module("export default () => ({ replica() {} });"),
     "--threads",
@@ -40,7 +40,7 @@ test("a pass counts the seeds that the module asks for", () => {
   expect([status, stdout]).toEqual([0, "3 seeds passed, with 0 faults, 0 lost claims and 0 uncertain writes.\n"]);
 });
 
-test("a pass prints a table of the work, and a warning for a job that never ran", () => {
+test("a simulation that passes prints how often each job ran, and warns of a job that never ran", () => {
   const file = module(`export default () => ({
     replica: ({ graft, signal }) => graft.schedule("report", { cron: "0 3 * * *" }).run(() => {}, { signal }),
   });`);
@@ -49,7 +49,7 @@ test("a pass prints a table of the work, and a warning for a job that never ran"
   expect(stderr).toMatch(/^Warning: .* schedule report never ran\. Pass startAt: "2030-01-02T02:59:5\dZ"/);
 });
 
-test("a pass prints a table of the services, and a warning for a fake that lacks one", () => {
+test("a simulation that passes prints the calls of each service, and warns of a fake that is not wrapped in service()", () => {
   const file = module(`export default ({ service }) => {
     const pool = service("pool", { connect: () => ({ async query() {} }) });
     return { replica: () => pool.connect() };
@@ -59,7 +59,7 @@ test("a pass prints a table of the services, and a warning for a fake that lacks
   expect(stderr).toMatch(/^Warning: .* return service\("pool\.connect", …\)\. If .* async\.\n$/);
 });
 
-test("connect of the CommonJS build returns a simulated client too", () => {
+test("inside a simulation, connect() of the CommonJS build returns a simulated client", () => {
   const file = module(`
     import { createRequire } from "node:module";
     const { connect } = createRequire(import.meta.url)(${JSON.stringify(join(ROOT, "dist/index.cjs"))});
@@ -74,12 +74,15 @@ test.each([
   ["a DOMException", 'throw new DOMException("no config", "NotFoundError");', "no config"],
   ["an error that holds a function", 'throw new Error("no database", { cause: { retry() {} } });', "no database"],
   ["null", "throw null;", "null"],
-])("a module that throws %s while it loads is refused with that reason", (_, source, reason) => {
-  const { status, stdout, stderr } = simulate(module(source), "--threads", "1", "--lang", "en");
-  // Node.js 26 itself prints three lines of its loader when a module throws null.
-  const message = stderr.replace(/^\nnode:internal\/modules\/.*\n.*\n *\^\n/, "");
-  expect([status, stdout, message]).toEqual([2, "", `--app app.mjs cannot be used: ${reason}\n`]);
-});
+])(
+  "an application module that throws %s while it loads is refused, and the message gives the reason",
+  (_, source, reason) => {
+    const { status, stdout, stderr } = simulate(module(source), "--threads", "1", "--lang", "en");
+    // Node.js 26 itself prints three lines of its loader when a module throws null.
+    const message = stderr.replace(/^\nnode:internal\/modules\/.*\n.*\n *\^\n/, "");
+    expect([status, stdout, message]).toEqual([2, "", `--app app.mjs cannot be used: ${reason}\n`]);
+  },
+);
 
 describe("a module in TypeScript that needs a loader", () => {
   const source = `enum Count { Seeds = 2 }
@@ -87,7 +90,7 @@ describe("a module in TypeScript that needs a loader", () => {
     export const options = { seeds: Count.Seeds, forMs: 0, calmMs: 100 };`;
   writeFileSync(join(cwd, "app.mts"), source);
 
-  test("is wrong usage without one, and the message says how to load it", () => {
+  test("is refused with exit code 2 if there is no loader, and the message says how to add one", () => {
     const { status, stderr } = simulate("app.mts", "--threads", "1");
     expect([status, stderr]).toEqual([
       2,
@@ -118,7 +121,7 @@ describe("a module in TypeScript that needs a loader", () => {
   });
 });
 
-test("a module that requires the package recognizes the errors of its client by instanceof", () => {
+test("a module that loads the package with require() can recognize the simulated client's errors with instanceof", () => {
   const file = module(`
     import { createRequire } from "node:module";
     const { GraftError } = createRequire(import.meta.url)(${JSON.stringify(join(ROOT, "dist/index.cjs"))});
@@ -139,19 +142,19 @@ test("with --json, what the application prints goes to the standard error", () =
   expect([JSON.parse(stdout).seeds, stderr]).toEqual([3, expect.stringContaining("hello")]);
 });
 
-test("creating the first Response of a process does not count as real I/O", () => {
+test("creating the process's first fetch Response inside a simulation does not count as real I/O", () => {
   const file = module('export default () => ({ replica: () => new Response("{}").json() });');
   expect(simulate(file, "--threads", "1").status).toBe(0);
 });
 
-test("a story can be printed in Chinese, and a log line is escaped in the picture", () => {
+test("a failure report can be printed in Chinese, and the application's log lines are escaped in its SVG picture", () => {
   const file = module('export default () => ({ replica({ log }) { log("<script>\\x1b"); throw "&"; } });');
   const { stderr } = simulate(file, "--seed", "7", "--lang", "zh", "--picture", "a.svg");
   expect(stderr).toContain("种子 7 失败");
   expect(readFileSync(join(cwd, "a.svg"), "utf8")).toContain("&#60;script&#62;\\x1b");
 });
 
-test("a loop of promises that ends its thread fails its seed", () => {
+test("an endless loop of awaits that kills the simulator's thread is reported as a failure of that seed", () => {
   const file = module("export default () => ({ async replica() { for (;;) await null; } });");
   const { status, stdout } = simulate(file, "--seed", "4", "--json");
   expect([status, JSON.parse(stdout).failure]).toMatchObject([
@@ -161,7 +164,7 @@ test("a loop of promises that ends its thread fails its seed", () => {
 });
 
 test.each(["export default 5;", "export default () => 5;", "not JavaScript"])(
-  "the module `%s` is wrong usage",
+  "an invalid application module is refused with exit code 2: `%s`",
   (source) => {
     const { status, stderr } = simulate(module(source), "--threads", "1");
     expect([status, stderr]).toEqual([2, expect.stringContaining("--app app.mjs")]);

@@ -27,8 +27,8 @@ afterAll(() => cluster.close());
 
 const expectNoRealWrite = async () => expect(await real.kv.get("a")).toBeFalsy();
 
-describe("connect inside a replica", () => {
-  test("returns a client of the simulated cluster, which a stop closes", async () => {
+describe("connect() inside a simulated replica", () => {
+  test("returns a client of the simulated cluster, which is closed when the replica stops", async () => {
     await run(() => ({
       async replica() {
         const graft = await connect({ ...address, namespace: "billing", name: "web" });
@@ -54,14 +54,14 @@ describe("connect inside a replica", () => {
     }));
 
   test.each([{ ttlMs: 1 }, { namespace: "other" }, { cluster: "other" }])(
-    "refuses a second client with %j",
+    "refuses to create a second client with the options %j",
     (options) =>
       expect(
         run(() => ({ replica: () => connect(address).then(() => connect({ ...address, ...options })) })),
       ).rejects.toMatchObject({ cause: { code: "INVALID_OPTION", values: { option: Object.keys(options)[0] } } }),
   );
 
-  test("stays away from the real cluster after real I/O has ended the run", async () => {
+  test("does not reach the real cluster, even after the replica's real I/O has ended the simulation", async () => {
     let connecting: Promise<unknown> | undefined;
     let release = (_?: unknown) => {};
     const afterRun = new Promise((resolve) => (release = resolve));
@@ -80,13 +80,13 @@ describe("connect inside a replica", () => {
   });
 });
 
-describe("a client from outside a replica is refused before it writes", () => {
-  test("a real client", async () => {
+describe("a simulated replica is stopped before it can write through", () => {
+  test("a client of a real cluster", async () => {
     await expect(run(() => ({ replica: () => real.kv.put("a", "1") }))).rejects.toMatchObject(foreignClient());
     await expectNoRealWrite();
   });
 
-  test("a real client of connectKv, whether it is opened before the run or in it", async () => {
+  test("a real client from connectKv, whether that client is opened before or during the simulation", async () => {
     const options = { ...address, name: "test" };
     const { client, close } = await connectKv(options);
     for (const replica of [() => client.put("a", Buffer.from("1")), () => connectKv(options)])
@@ -94,10 +94,10 @@ describe("a client from outside a replica is refused before it writes", () => {
     expect(await client.get("a").finally(close)).toBeFalsy();
   });
 
-  test("a client that the setup connects for all replicas", () =>
+  test("a client that the application's setup function has connected for all replicas", () =>
     expect(run(() => connect(address))).rejects.toMatchObject(foreignClient("setup")));
 
-  test("a client that a module has kept from an earlier run", async () => {
+  test("a client that a module has kept from an earlier simulated run", async () => {
     let kept: ReturnType<typeof connect> | undefined;
     async function replica() {
       kept ??= connect(address);

@@ -23,7 +23,7 @@ const LARGE_VALUES: [string, (last: number) => unknown][] = [
   ["bytes in a Map", (last) => new Map([["body", bytesEndingWith(last)]])],
 ];
 
-test.each(LARGE_VALUES)("the digest of %s hashes each byte once, unformatted", (_, valueFor) => {
+test.each(LARGE_VALUES)("digestOf hashes each byte of %s once, without formatting the bytes as text", (_, valueFor) => {
   const update = vi.spyOn(Object.getPrototypeOf(createHash("sha256")), "update");
   onTestFinished(() => update.mockRestore());
   digestOf(valueFor(1));
@@ -43,14 +43,14 @@ test.each<[string, (last: number) => unknown]>([
   ["a proxy", (last) => new Proxy({ last }, {})],
   ["a number and its text", (last) => (last === 1 ? 1 : "1")],
   ["the nesting of arrays", (last) => (last === 1 ? [[1], [2, 3]] : [[1, 2], [3]])],
-])("the digest of %s is equal for equal values, and differs for others", (_, valueFor) => {
-  // One call makes all three, so that errors have the same stack.
+])("digestOf gives equal hashes for equal values, and different hashes for different values: %s", (_, valueFor) => {
+  // All three values are created on one line, so that values which are errors have the same stack.
   const [first, same, other] = [1, 1, 2].map(valueFor).map(digestOf);
   expect(same).toBe(first);
   expect(other).not.toBe(first);
 });
 
-test("a digest runs no getter, and ends despite a cycle, a revoked proxy or a detached buffer", () => {
+test("digestOf calls no getter, and can hash a cyclic object, a revoked proxy and a detached buffer", () => {
   const get = vi.fn();
   const cyclic = Object.defineProperty({ self: {} }, "lazy", { get, enumerable: true });
   cyclic.self = cyclic;

@@ -6,8 +6,8 @@ import { applications } from "./applications.mjs";
 const wrong = applications(false, { connect, defineMachine });
 const corrected = applications(true, { connect, defineMachine });
 
-describe.each(Object.keys(wrong))("the application with %s", (name) => {
-  test("has its mistake found with the default options, and reported in at most 25 lines", async () => {
+describe.each(Object.keys(wrong))('the sample application "%s"', (name) => {
+  test("fails in the simulator with the default options because of its deliberate bug, and the report has at most 25 lines", async () => {
     const [create, options, finding] = wrong[name];
     const error = await simulate(create, options).catch((error) => error);
     expect(error.code).toBe("SIMULATION_FAILED");
@@ -15,7 +15,7 @@ describe.each(Object.keys(wrong))("the application with %s", (name) => {
     expect(error.message.split("\n").length).toBeLessThanOrEqual(25);
   });
 
-  test("passes when it is corrected", async () => {
+  test("passes in the simulator once its deliberate bug is fixed", async () => {
     const [create, options] = corrected[name];
     const seeds = repeats(4, 300);
     const report = await simulate(create, { ...options, seeds });
@@ -27,7 +27,7 @@ describe.each(Object.keys(wrong))("the application with %s", (name) => {
   });
 });
 
-test("a story shows only the fault that matters, and its seed reproduces the same story", async () => {
+test("a failure report shows only the fault that caused the failure, and running its seed again gives the same report", async () => {
   const [create] = wrong.elections;
   const options = { faults: ["freeze"], calmMs: 0 } as const;
   const { message, values, cause } = await simulate(create, options).catch((error) => error);

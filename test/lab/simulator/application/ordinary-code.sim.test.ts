@@ -21,7 +21,7 @@ const runScript = (create: () => ScriptedApplication, options?: SimulateOptions)
 const failure = (reason: string, process = "replica-1") => ({ code: "SIMULATION_FAILED", values: { reason, process } });
 const never = () => new Promise(() => {});
 
-describe("time", () => {
+describe("in a simulated application", () => {
   const keptSleep = sleep;
   const keptTimeout = setTimeout;
   const promisified = promisify(setTimeout);
@@ -41,7 +41,7 @@ describe("time", () => {
         for (const end = Date.now() + ms; Date.now() < end; ) await yieldTurn();
       },
     ],
-  ])("%s waits on the virtual clocks", async (_, wait) => {
+  ])("%s waits in virtual time", async (_, wait) => {
     let seen: unknown;
     await run(
       async () => {
@@ -69,14 +69,14 @@ describe("time", () => {
       expect(calls).toEqual(["tick", "tick", "ab", "ab", "AbortError"]);
     }));
 
-  test("dates keep their class", () =>
+  test("the simulated Date keeps its name and its constructor, and can be subclassed", () =>
     run(() => {
       class Day extends Date {}
       expect([new Day() instanceof Day, new Date(5).constructor === Date, Date.name]).toEqual([true, true, "Date"]);
       expect([new Day().getUTCFullYear(), Date.parse(Date()), +new Date(5)]).toEqual([2030, Date.now(), 5]);
     }));
 
-  test("timers freeze and die with their replica", () =>
+  test("a replica's timers stop while the replica is frozen, and end when it dies", () =>
     runScript(() => {
       let ticks = 0;
       return {
@@ -91,7 +91,7 @@ describe("time", () => {
       };
     }));
 
-  test("a replica that another one wakes keeps its own timers", () =>
+  test("a replica that is woken by another replica's promise keeps its timers when that other replica dies", () =>
     runScript(
       () => {
         let wake = (): void => {};
@@ -107,7 +107,7 @@ describe("time", () => {
       { replicas: 2 },
     ));
 
-  test("fake timers of the test do not reach the application", async () => {
+  test("the fake timers of the test runner have no effect", async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     await run(async () => {
@@ -117,7 +117,7 @@ describe("time", () => {
     });
   });
 
-  test("the test's own timers and clock go on, its signal ends the search, and everything is restored", async () => {
+  test("virtual time does not affect the surrounding test, which can abort the simulation and gets all globals back", async () => {
     const globals = () => [
       Date,
       Date.now,
@@ -142,14 +142,14 @@ describe("time", () => {
   });
 });
 
-test("random numbers depend only on the seed and the replica", async () => {
+test("the random numbers of a simulated application depend only on the seed and the replica", async () => {
   const drawn: unknown[] = [];
   await run(() => drawn.push(Math.random(), randomUUID(), crypto.randomUUID()), { seeds: 2, replicas: 2 });
   expect(drawn.slice(6, 12)).toEqual(drawn.slice(0, 6));
   expect(new Set(drawn).size).toBe(12);
 });
 
-test("a story shows the application's own writes, and not the internal writes of its jobs", async () => {
+test("a failure report shows the application's own writes, and not the writes that graft-ts makes internally for its jobs", async () => {
   const { message } = await run(({ graft }) =>
     graft.shards("s", 1).run(async ({ kv }) => {
       await kv.transact({ write: [{ put: "mine", value: "" }] });
@@ -159,7 +159,7 @@ test("a story shows the application's own writes, and not the internal writes of
   expect(message.match(/calls [^,\n]*/g)).toEqual(["calls kv.transact mine"]);
 });
 
-describe("the verdict", () => {
+describe("when simulate() judges an application", () => {
   const cause = new Error("a bug");
   const fail = () => {
     throw cause;
@@ -173,7 +173,7 @@ describe("the verdict", () => {
     ["a listener of the signal", ({ signal }) => signal.addEventListener("abort", fail), "error"],
     ["a shard without onError", ({ graft }) => graft.shards("s", 1).run(fail), "unhandled"],
     ["a schedule without onError", ({ graft }) => graft.schedule("s", { everyMs: 1000 }).run(fail), "unhandled"],
-  ])("an error in %s fails the seed", (_, main, reason) =>
+  ])("an error that is thrown in %s fails the run", (_, main, reason) =>
     expect(run(main)).rejects.toMatchObject({ ...failure(reason), cause }),
   );
 
@@ -187,8 +187,9 @@ describe("the verdict", () => {
       "a schedule",
       ({ graft, signal }) => graft.schedule("s", { everyMs: 1000 }).run(() => failLate({ signal }), { signal }),
     ],
-  ])("an error that %s drops while it stops fails the seed", (_, main) =>
-    expect(run(main, { calmMs: 2000 })).rejects.toMatchObject({ ...failure("error"), cause: mistake }),
+  ])(
+    "a TypeError that the callback of %s throws during shutdown fails the run, although the client ignores it",
+    (_, main) => expect(run(main, { calmMs: 2000 })).rejects.toMatchObject({ ...failure("error"), cause: mistake }),
   );
 
   const throwAfterFreeze = (error: unknown) =>
@@ -202,19 +203,19 @@ describe("the verdict", () => {
     );
 
   test.each([mistake, new AssertionError({ message: "a bug" })])(
-    "a leader that wakes without its claim fails the seed with %s",
+    "a frozen leader that wakes up deposed fails the run if it throws a programming error: %s",
     (error) => expect(throwAfterFreeze(error)).rejects.toMatchObject({ cause: error }),
   );
 
-  test("a leader that wakes without its claim may throw an error of its own, which the client drops", () =>
+  test("a frozen leader that wakes up deposed may throw an ordinary Error without failing the run", () =>
     expect(throwAfterFreeze(new Error("the database has refused a stale token"))).resolves.toMatchObject({ seeds: 1 }));
 
-  test("a check that returns false fails the seed", () =>
+  test("a check() that returns false fails the run", () =>
     expect(runScript(() => ({ replica() {}, check: async () => false }))).rejects.toMatchObject(
       failure("error", "check"),
     ));
 
-  test("a listener that the setup calls is blamed only for an error that no fault explains", async () => {
+  test("an error in a replica's listener on a shared emitter fails the run only if no fault can explain the error", async () => {
     const emitTo = (listener: () => unknown) =>
       runScript(() => {
         const bus = new EventEmitter();
@@ -225,7 +226,7 @@ describe("the verdict", () => {
     await expect(emitTo(fail)).rejects.toMatchObject({ cause });
   });
 
-  test("the listeners of a replica do not reach the real process", async () => {
+  test("the listeners that a replica adds to `process` are not added to the real process", async () => {
     const listener = vi.fn();
     const replica = vi.fn(() => {
       process.on("unhandledRejection", listener).once("SIGTERM", listener);
@@ -242,7 +243,7 @@ describe("the verdict", () => {
     ["an error that faults explain", timedOut],
     ["such an error without a handler", () => void timedOut()],
     ["process.exit", () => process.exit(1)],
-  ])("%s restarts the replica", (_, main) =>
+  ])("a replica is restarted, and the run passes, after %s", (_, main) =>
     runScript(() => {
       const replica = vi.fn().mockImplementationOnce((context) => void main(context));
       return { replica, script: () => sleep(2000), check: () => expect(replica).toHaveBeenCalledTimes(2) };
@@ -283,14 +284,14 @@ describe("the verdict", () => {
       },
     ],
     ["a logger that writes to the standard output", () => write(1, "", () => {})],
-  ])("%s is no failure", (_, main) => expect(run(main)).resolves.toMatchObject({ seeds: 1 }));
+  ])("the run passes with %s", (_, main) => expect(run(main)).resolves.toMatchObject({ seeds: 1 }));
 
-  test("an error that a fault could explain still fails the seed if no fault was injected", () =>
+  test("an error that a fault could explain, such as NO_LEADER, fails the run if no fault was injected", () =>
     expect(run(timedOut)).rejects.toMatchObject(failure("error")));
 
-  test("faults do not hide an error that the application also gets without them", async () => {
+  test("an error that also occurs without faults fails the run, even if faults were injected", async () => {
     const writeAfterRelease: Main = async ({ graft }) => {
-      // Faults aim at writes, and these last longer than the time in which faults begin.
+      // Faults are triggered by writes. These writes go on past forMs, so that no fault strikes the buggy write below.
       for (let count = 0; count < 25; count++) await graft.kv.put("beat", "yes").then(() => sleep(200));
       await graft.locks.request("a", ({ kv }) => void sleep(100).then(() => kv.put("a", "late")));
     };
@@ -298,7 +299,7 @@ describe("the verdict", () => {
     expect(error).toMatchObject({ ...failure("error"), cause: { code: "LOCK_LOST" } });
   });
 
-  test("the calm time outlasts the long lease of a dead holder", () =>
+  test("the default fault-free time before check() is long enough for a dead lock holder's 60 s lease to expire", () =>
     runScript(
       () => {
         const work = vi.fn().mockImplementationOnce(() => process.exit(1));
@@ -347,11 +348,11 @@ describe("the verdict", () => {
       },
       "endlessLoop",
     ],
-  ])("%s is a failure that names the replica", (_, main, reason) =>
+  ])("%s fails the run, and the failure names the replica", (_, main, reason) =>
     expect(run(main)).rejects.toMatchObject(failure(reason)),
   );
 
-  test("nested locks are a deadlock only in opposite orders", async () => {
+  test("nested locks are reported as a deadlock only if two replicas take them in opposite orders", async () => {
     const nested =
       (second: string): Main =>
       ({ graft: { locks }, name, signal }) => {
@@ -379,11 +380,11 @@ describe("the verdict", () => {
   });
 });
 
-describe("a run never passes if it depends on", () => {
-  test("a file, even if nothing waits for it", () =>
+describe("a simulation fails if the application depends on", () => {
+  test("reading a real file, even if nothing waits for the result", () =>
     expect(run(() => void readFile(import.meta.filename))).rejects.toMatchObject(failure("realIo")));
 
-  test("a new socket, or an answer on one that was open before", async () => {
+  test("a new real socket, or data from a socket that was already open", async () => {
     const server = createServer((peer) => peer.pipe(peer)).listen(0, "127.0.0.1");
     await once(server, "listening");
     const open = () => connect((server.address() as AddressInfo).port, "127.0.0.1").on("error", () => {});
@@ -405,12 +406,12 @@ describe("a run never passes if it depends on", () => {
     await expect(run(() => once(outside, "tick"))).rejects.toMatchObject(failure("realIo"));
   });
 
-  test("real randomness that decides a time", () =>
+  test("real randomness that decides how long it sleeps", () =>
     expect(run(({ log }) => sleep(1 + randomInt(2 ** 40) / 2 ** 31).then(log))).rejects.toMatchObject(
       failure("notRepeatable", "setup"),
     ));
 
-  test("state that outlives a run, for which the first event that differs is shown", async () => {
+  test("state that survives from one run to the next, and the report shows the first event that differs", async () => {
     let runs = 0;
     const error = await run(({ graft, log }) => (++runs === 1 ? log("hello") : graft.kv.put("a", ""))).catch(
       (error) => error,
@@ -420,7 +421,7 @@ describe("a run never passes if it depends on", () => {
   });
 });
 
-test("the options of the client reach each replica", () =>
+test("the option `client` of simulate() configures the client of each replica", () =>
   runScript(
     () => {
       const work = vi.fn(({ signal }) => once(signal, "abort"));
@@ -447,11 +448,11 @@ test.each<object>([
   { client: { servers: "a" } },
   { stateMachine: "a.js" },
   { sedes: 1 },
-])("the options %j are refused", (options) =>
+])("simulate() refuses the invalid options %j", (options) =>
   expect(run(() => {}, options)).rejects.toMatchObject({ code: "INVALID_OPTION" }),
 );
 
 test.each([undefined, {}, { replica() {}, chekc() {} }])(
-  "a value that is not an application is refused (%#)",
+  "simulate() refuses a setup function that does not return a valid application (case %#)",
   (application) => expect(runScript(() => application as never)).rejects.toMatchObject({ code: "INVALID_OPTION" }),
 );

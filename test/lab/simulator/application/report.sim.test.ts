@@ -20,18 +20,21 @@ const job =
     graft.schedule("billing", { cron }).run(() => sleep(200), { signal });
 const plansOf = (surveyed) => Array.from({ length: 200 }, (_, seed) => drawApplicationFaults(seed, surveyed)).flat();
 
-describe("the survey", () => {
+describe("after a first run without faults, the simulator", () => {
   test.each([
     ["*/5 * * * * *", {}, 20],
     ["* * * * *", {}, 70],
     ["* * * * *", { forMs: 3000 }, 3],
     ["0 3 * * *", {}, 20],
-  ])("of the schedule %s with the options %j lets faults begin for %i s", async (cron, options, seconds) => {
-    const { settings } = await survey(job(cron), options);
-    expect(Math.floor(settings.forMs / 1000)).toBe(seconds);
-  });
+  ])(
+    "fits the period of faults to a job's cron expression: %s with the options %j gives %i s",
+    async (cron, options, seconds) => {
+      const { settings } = await survey(job(cron), options);
+      expect(Math.floor(settings.forMs / 1000)).toBe(seconds);
+    },
+  );
 
-  test("lets some freezes outlast the longest TTL of up to two minutes", async () => {
+  test("makes some freezes outlast the application's longest key TTL, and ignores TTLs above two minutes", async () => {
     const surveyed = await survey(
       ({ graft: { kv } }) => Promise.all([5000, 90_000, 3_600_000].map((ttlMs) => kv.put(`${ttlMs}`, "", { ttlMs }))),
       { forMs: 1000 },
@@ -40,7 +43,7 @@ describe("the survey", () => {
     expect([longestMs, surveyed.settings.calmMs]).toEqual([120_000, 180_000]);
   });
 
-  test("follows the lease that the application asks for in its own call of connect", async () => {
+  test("makes some freezes outlast the lease TTL that the application passes to connect()", async () => {
     const surveyed = await survey(() => connect({ cluster: "shop", connection: {} as never, ttlMs: 30_000 }), {
       forMs: 1000,
     });
@@ -48,18 +51,26 @@ describe("the survey", () => {
     expect(surveyed.settings.calmMs).toBe(180_000);
   });
 
-  test.each([1, 3])("lets one of %i replicas store a new schedule before its first tick", async (replicas) => {
-    const replica = (context) => {
-      setInterval(() => {}, 10_000);
-      return job("0 3 * * *")(context);
-    };
-    const { settings } = await survey(replica, { replicas, startAt: "2030-01-01T02:59:58Z", forMs: 500, calmMs: 4000 });
-    const freeze = { kind: "freeze", trigger: { aim: ANY_MOMENT, skips: 0 }, delayMs: 0, forMs: 3000, seed: "" };
-    const { tally } = await runApplication(settings, 1, Array(replicas).fill(freeze));
-    expect([tally.faults, tally.work.get("schedule billing")?.runs]).toEqual([replicas - 1, 1]);
-  });
+  test.each([1, 3])(
+    "spares one of %i replicas from faults until it has stored a new schedule, so that the first run is not missed",
+    async (replicas) => {
+      const replica = (context) => {
+        setInterval(() => {}, 10_000);
+        return job("0 3 * * *")(context);
+      };
+      const { settings } = await survey(replica, {
+        replicas,
+        startAt: "2030-01-01T02:59:58Z",
+        forMs: 500,
+        calmMs: 4000,
+      });
+      const freeze = { kind: "freeze", trigger: { aim: ANY_MOMENT, skips: 0 }, delayMs: 0, forMs: 3000, seed: "" };
+      const { tally } = await runApplication(settings, 1, Array(replicas).fill(freeze));
+      expect([tally.faults, tally.work.get("schedule billing")?.runs]).toEqual([replicas - 1, 1]);
+    },
+  );
 
-  test("gives a rare job about as many faults as a busy loop beside it", async () => {
+  test("aims about as many faults at a job that rarely runs as at a busy loop in the same application", async () => {
     const replica = (context) => {
       void job("0 3 * * *")(context);
       return context.graft.election("poller").run(async ({ signal }) => {
@@ -72,7 +83,7 @@ describe("the survey", () => {
   });
 });
 
-describe("the report of a pass", () => {
+describe("the report of a simulation that passes", () => {
   test("counts the runs and the faults of each schedule, election and group of shards, and of all locks together", async () => {
     const serve = ({ signal }) => once(signal, "abort");
     const replica = ({ graft, signal }) =>
@@ -98,7 +109,7 @@ describe("the report of a pass", () => {
     });
   });
 
-  test("warns of a job that never ran, with the startAt at which faults strike it", async () => {
+  test("warns of a job that never ran, and suggests a startAt with which the job runs during the faults", async () => {
     const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
     onTestFinished(() => emitWarning.mockRestore());
     const options = { forMs: 6000, faults: ["kill"] } as const;
@@ -117,17 +128,17 @@ describe("the report of a pass", () => {
     expect((await run(job("*/3 * * * * *"), options)).warnings).toEqual([expect.stringContaining(advice)]),
   );
 
-  test("warns of work that never waits, and that no fault can therefore interrupt", async () => {
+  test("warns of a lock's callback that never awaits anything, because no fault can interrupt it", async () => {
     const { warnings } = await run(({ graft }) => graft.locks.request("a", () => {}), { forMs: 500, faults: ["kill"] });
     expect(warnings).toEqual([expect.stringContaining("Work that never waits cannot be struck")]);
   });
 
-  test("warns if no fault has struck an application without claims", async () => {
+  test("warns if no fault was injected into an application that uses no locks, elections or jobs", async () => {
     const { warnings } = await run(({ graft }) => graft.kv.put("a", ""), { forMs: 500, faults: ["service"] });
     expect(warnings).toEqual([expect.stringContaining("No fault struck in any seed")]);
   });
 
-  test("counts the crashes by their cause, but no exit with the code 0", async () => {
+  test("counts the replicas' crashes by cause, and does not count process.exit(0) as a crash", async () => {
     const create = () => {
       const ends = [
         () => Promise.reject(new GraftError("LOCK_LOST", "")),
@@ -141,7 +152,7 @@ describe("the report of a pass", () => {
   });
 });
 
-test("a story has a line of every replica that has logged, however far from the fault", () => {
+test("a failure report includes a log line of every replica that has logged, however long before or after the fault", () => {
   const event = (atMs, who, type, details = {}) => ({ atMs, who, type, text: "", ...details });
   const busy = Array.from({ length: 100 }, (_, at) => event(1000 + at, "replica-1", "log"));
   const events = [

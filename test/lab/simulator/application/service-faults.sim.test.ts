@@ -20,7 +20,10 @@ const oneCall = ({ service }) => {
   return { replica: () => db.get().catch(() => {}) };
 };
 
-/** Tries the variants of a fault on the first call until one causes an event of this type, for at least `forMs`. */
+/**
+ * Searches the seeds for a fault that strikes the first call of a service, and causes an event of `type` that lasts at
+ * least `forMs`.
+ */
 async function faultThatCauses(type: string, forMs = 0): Promise<ApplicationFault> {
   for (let seed = 0; seed < 200; seed++) {
     const fault = {
@@ -40,7 +43,7 @@ const late = await faultThatCauses("requestLate", 6000);
 const outage = await faultThatCauses("serviceDown", 16_000);
 const eventsOf = ({ events }, type) => events.filter((event) => event.type === type);
 
-test("late requests arrive within 3 s after their timeout, and outages last from 5 to 20 s", async () => {
+test("a delayed request reaches a fake service within 3 s after the caller's timeout, and a service's outage lasts 5 to 20 s", async () => {
   const lateMs: number[] = [];
   const downMs: number[] = [];
   for (let seed = 0; seed < 60; seed++) {
@@ -52,13 +55,13 @@ test("late requests arrive within 3 s after their timeout, and outages last from
   expect([downMs.length > 0, downMs.filter((ms) => ms < 5000 || ms > 20_000)]).toEqual([true, []]);
 });
 
-describe("a late request", () => {
-  test("takes effect after its timeout, and the calm time begins only then", async () => {
+describe("a request that a fault delays past its timeout", () => {
+  test("still reaches the service, and the simulation does not end before it has", async () => {
     const { events } = await play(oneCall, [late]);
     expect(events.map(({ type }) => type).join(" ")).toContain("requestLate callFails arrivesLate allStop");
   });
 
-  test("carries the values that were sent although the caller has reused them, and unchanged objects themselves", async () => {
+  test("delivers its arguments as they were when sent, and copies only those that the caller has changed since", async () => {
     const handle = { ids: new Set([1]), at: new Date(0) };
     const received: unknown[] = [];
     const create = ({ service }) => {
@@ -79,7 +82,7 @@ describe("a late request", () => {
     ["a getter", Object.defineProperty({}, "id", { enumerable: true, get: () => 1 })],
     ["a property that is not enumerable", Object.defineProperty({}, "id", { value: 1 })],
     ["a symbol as a key", { [Symbol("or")]: 1 }],
-  ])("is lost instead if a copy of its argument would lose %s", async (_, argument) => {
+  ])("is dropped instead if its argument cannot be copied, because it is or has %s", async (_, argument) => {
     const create = ({ service }) => {
       const db = service("db", { write() {} });
       return { replica: () => db.write(argument).catch(() => {}) };
@@ -93,18 +96,21 @@ describe("a late request", () => {
     ["a pool has created the service with lateRequests: true", true, { lateRequests: true }, "requestLate"],
     ["the service has lateRequests: false", false, { lateRequests: false }, "requestLost"],
     ["the setup has created the service", false, undefined, "requestLate"],
-  ])("is lost or late as its connection allows if %s", async (_, isPooled, options, type) => {
-    const create = ({ service }) => {
-      const connect = () => service("connection", { query() {} }, options);
-      const single = connect();
-      const pool = service("pool", { connect: () => sleep(1).then(isPooled ? connect : () => single) });
-      return { replica: async () => (await pool.connect()).query().catch(() => {}) };
-    };
-    const record = await play(create, [{ ...late, trigger: { aim: ANY_CALL, skips: 1 } }], { forMs: 2000 });
-    expect(eventsOf(record, type)).toMatchObject([{ text: "connection.query()" }]);
-  });
+  ])(
+    "is dropped on a pooled connection and delivered on others, unless lateRequests says otherwise: %s",
+    async (_, isPooled, options, type) => {
+      const create = ({ service }) => {
+        const connect = () => service("connection", { query() {} }, options);
+        const single = connect();
+        const pool = service("pool", { connect: () => sleep(1).then(isPooled ? connect : () => single) });
+        return { replica: async () => (await pool.connect()).query().catch(() => {}) };
+      };
+      const record = await play(create, [{ ...late, trigger: { aim: ANY_CALL, skips: 1 } }], { forMs: 2000 });
+      expect(eventsOf(record, type)).toMatchObject([{ text: "connection.query()" }]);
+    },
+  );
 
-  test("is lost instead on a connection that a replica gets from a pool that is no service", async () => {
+  test("is dropped instead if its connection comes from a pool that is not wrapped in service()", async () => {
     const create = ({ service }) => {
       const pool = { connect: async () => service("connection", { query() {} }) };
       return { replica: async () => (await pool.connect()).query().catch(() => {}) };
@@ -112,7 +118,7 @@ describe("a late request", () => {
     expect(eventsOf(await play(create, [late]), "requestLost")).toMatchObject([{ text: "connection.query()" }]);
   });
 
-  test("may carry an object without a prototype, such as a parsed query", async () => {
+  test("can have an argument without a prototype, such as a parsed query string", async () => {
     const create = ({ service }) => {
       const db = service("db", { write() {} });
       return { replica: () => db.write(Object.create(null)).catch(() => {}) };
@@ -123,17 +129,20 @@ describe("a late request", () => {
   test.each([
     ["db", true],
     ["cache", false],
-  ])("to db that is overtaken by a call of %s: whether the message names lateRequests is %s", async (next, isNamed) => {
-    const create = ({ service }) => {
-      const services = { db: service("db", { get() {} }), cache: service("cache", { get() {} }) };
-      return { replica: () => services.db.get("a.b(").catch(() => services[next].get()) };
-    };
-    const { events } = await play(create, [late]);
-    const message = failureStory({ seed: 1, reason: "error", who: "check", error: "", events }, "en", "");
-    expect(/late request to db\..*lateRequests: false/.test(message)).toBe(isNamed);
-  });
+  ])(
+    "makes the failure report suggest lateRequests only if a call to the same service overtook it (call to %s: %s)",
+    async (next, isNamed) => {
+      const create = ({ service }) => {
+        const services = { db: service("db", { get() {} }), cache: service("cache", { get() {} }) };
+        return { replica: () => services.db.get("a.b(").catch(() => services[next].get()) };
+      };
+      const { events } = await play(create, [late]);
+      const message = failureStory({ seed: 1, reason: "error", who: "check", error: "", events }, "en", "");
+      expect(/late request to db\..*lateRequests: false/.test(message)).toBe(isNamed);
+    },
+  );
 
-  test("is lost instead if it has a callback, so no transaction begins after its timeout", async () => {
+  test("is dropped instead if it has a callback, so that no transaction begins after its timeout", async () => {
     const create = ({ service }) => {
       const db = service("db", { transaction: (work) => work() });
       return { replica: () => db.transaction(() => assert.fail("it has begun")).catch(() => {}) };
@@ -143,7 +152,7 @@ describe("a late request", () => {
   });
 });
 
-describe("an outage", () => {
+describe("an outage of a fake service", () => {
   const polling = ({ service }) => {
     const db = service("db", { get() {} });
     const cache = service("cache", { get() {} });
@@ -153,7 +162,7 @@ describe("an outage", () => {
     return { replica: ({ signal }) => Promise.all([poll(db, signal), poll(cache, signal)]) };
   };
 
-  test("fails the calls of all replicas to one service, and the calm time begins after the last of them", async () => {
+  test("fails the calls of all replicas to that service only, and the simulation does not end before the last call has failed", async () => {
     const record = await play(polling, [outage], { replicas: 2 });
     const [{ atMs, forMs }] = eventsOf(record, "serviceDown");
     const failures = eventsOf(record, "callFails");
@@ -165,7 +174,7 @@ describe("an outage", () => {
     expect(eventsOf(record, "allStop")[0].atMs).toBeGreaterThan(failures.at(-1).atMs);
   });
 
-  test("excuses a replica that gives up after a shorter timeout of its own, and the story has its calls", async () => {
+  test("does not fail the run if a replica throws after its own shorter timeout, and the replica's call is recorded", async () => {
     const create = ({ service }) => {
       const db = service("db", { get() {} });
       const giveUp = () => sleep(1000).then(() => Promise.reject(new Error("too slow")));
@@ -175,7 +184,7 @@ describe("an outage", () => {
     expect([record.failure, eventsOf(record, "meetsOutage")[0]?.text]).toEqual([null, "db.get()"]);
   });
 
-  test("does not begin within 20 s after another one of the same service", async () => {
+  test("does not begin within 20 s after the previous outage of that service", async () => {
     const retrying = ({ service }) => {
       const db = service("db", { get() {} });
       return {
@@ -189,7 +198,7 @@ describe("an outage", () => {
     expect(second.atMs - first.atMs - first.forMs).toBeGreaterThanOrEqual(20_000);
   });
 
-  test("lets a replica that calls the service at its start store its schedule before the first tick", async () => {
+  test("does not keep a new schedule from running, although each replica calls the service before it creates the schedule", async () => {
     const create = ({ service }) => {
       const db = service("db", { connect() {} });
       return {
@@ -213,16 +222,19 @@ describe("an outage", () => {
       "error",
       (db) => sleep(16_000).then(async () => Promise.reject(new Error(`a bug ${await db.get()}`))),
     ],
-  ])("in which a replica times out and then throws %s gives the failure %s", async (_, reason, onTimeout) => {
-    const create = ({ service }) => {
-      const db = service("db", { get() {} });
-      return { replica: () => db.get().catch(() => onTimeout(db)) };
-    };
-    expect((await play(create, [outage], { calmMs: 20_000 })).failure?.reason).toBe(reason);
-  });
+  ])(
+    "excuses only the errors that it can explain: if a replica times out and throws %s, the run's failure is %s",
+    async (_, reason, onTimeout) => {
+      const create = ({ service }) => {
+        const db = service("db", { get() {} });
+        return { replica: () => db.get().catch(() => onTimeout(db)) };
+      };
+      expect((await play(create, [outage], { calmMs: 20_000 })).failure?.reason).toBe(reason);
+    },
+  );
 });
 
-test("the report counts the calls of each service and the faults that struck them, and warns of neither", async () => {
+test("the report counts the calls and the faults of each service, and does not warn of a service that is never called", async () => {
   const create = ({ service }) => {
     const db = service("db", { get() {} });
     service("idle", { get() {} });

@@ -8,8 +8,8 @@ import { type SimulateOptions, simulate } from "../../../../src/index.ts";
 const BRIEF: SimulateOptions = { seeds: 1, replicas: 1, forMs: 0, calmMs: 2000 };
 const run = (create, options?: SimulateOptions) => simulate(create, { ...BRIEF, ...options });
 
-describe("a call of a service", () => {
-  test("takes a time in each direction, which differs from call to call", () =>
+describe("a replica's call to a fake service", () => {
+  test("takes time for the request and for the reply, and these times differ from call to call", () =>
     run(
       ({ service }) => {
         const clock = service("clock", { now: () => performance.now() });
@@ -48,7 +48,7 @@ describe("a call of a service", () => {
       };
     }));
 
-  test("takes effect before the check although its caller has died, and the caller gets no reply", () =>
+  test("takes effect before check() runs even if the replica has died, and the dead replica gets no reply", () =>
     run(({ service }) => {
       const done = vi.fn();
       const onReply = vi.fn();
@@ -63,7 +63,7 @@ describe("a call of a service", () => {
       };
     }));
 
-  test("is held back by a freeze that strikes as the call is made", async () => {
+  test("is delayed if the replica freezes just as it makes the call", async () => {
     const create = ({ service }) => {
       const device = service("device", { send: (sentMs) => assert(Date.now() - sentMs < 1000, "a command was late") });
       return { replica: () => device.send(Date.now()).catch(() => {}) };
@@ -73,7 +73,7 @@ describe("a call of a service", () => {
     expect(error.message).toMatch(/replica-1 wakes up\n.* device\.send\(\d+\) arrives from replica-1/);
   });
 
-  test("loses its request or its reply and then times out, but never in the check", async () => {
+  test("can lose its request or its reply and time out, whereas calls from check() never do", async () => {
     const outcomes = new Set();
     const create = ({ service }) => {
       const stored = new Set();
@@ -91,7 +91,7 @@ describe("a call of a service", () => {
   });
 });
 
-describe("a callback that is passed to a service", () => {
+describe("a callback that a replica passes to a fake service", () => {
   const busOf = (service) => {
     const subscribers = new Set<(id: number) => unknown>();
     const bus = service("bus", {
@@ -101,7 +101,7 @@ describe("a callback that is passed to a service", () => {
     return { bus, publish: (id) => Array.from(subscribers, (onMessage) => onMessage(id)) };
   };
 
-  test("receives its calls in order, freezes and dies with its replica, and times out for the fake", async () => {
+  test("is called in order, waits while the replica is frozen, and gives the fake a timeout once the replica has died", async () => {
     const { warnings } = await run(({ service }) => {
       const { bus, publish } = busOf(service);
       const seen: number[] = [];
@@ -135,7 +135,7 @@ describe("a callback that is passed to a service", () => {
       };
     }));
 
-  test("keeps the object of which it is a member, as its `this` and for unsubscribing", () =>
+  test("as a method of an object keeps that object as `this`, and the same object can be unsubscribed", () =>
     run(({ service }) => {
       const subscribers = new Set<{ onMessage(id: number): unknown }>();
       const bus = service("bus", {
@@ -191,7 +191,7 @@ describe("a callback that is passed to a service", () => {
       };
     }));
 
-  test("is never a method of a service, which reaches the fake as it is", () =>
+  test("is not confused with a method of another service, which reaches the fake unchanged", () =>
     run(({ service }) => {
       const connection = service("connection", { query() {} });
       const release = vi.fn();
@@ -202,7 +202,7 @@ describe("a callback that is passed to a service", () => {
       };
     }));
 
-  test("is never a class, which reaches the fake as it is", () =>
+  test("is not confused with a class, which reaches the fake unchanged", () =>
     run(({ service }) => {
       class User {}
       const find = vi.fn();
@@ -213,7 +213,7 @@ describe("a callback that is passed to a service", () => {
       };
     }));
 
-  test("fails its replica with an error that the fake ignores", async () => {
+  test("fails the run if it throws, even if the fake ignores the error", async () => {
     const create = ({ service }) => {
       const { bus, publish } = busOf(service);
       setTimeout(publish, 1000);
@@ -227,15 +227,15 @@ test.each([
   ["", {}],
   ["bank", () => {}],
   ["bank", undefined],
-])("service(%j, %s) is refused", (name, fake) =>
+])("service() refuses an invalid name or fake: service(%j, %s)", (name, fake) =>
   expect(run(({ service }) => service(name, fake))).rejects.toMatchObject({ cause: { code: "INVALID_OPTION" } }),
 );
 
-test.each([{ lateRequests: "no" }, { late: false }, "no"])("the options %j of a service are refused", (options) =>
+test.each([{ lateRequests: "no" }, { late: false }, "no"])("service() refuses the invalid options %j", (options) =>
   expect(run(({ service }) => service("db", {}, options))).rejects.toMatchObject({ cause: { code: "INVALID_OPTION" } }),
 );
 
-describe("a fake that wakes a dead replica", () => {
+describe("an unwrapped fake that makes the code of a dead replica run", () => {
   const readAfterDeath = (check) => () => {
     const bus = new EventEmitter();
     const seen: unknown[] = [];
@@ -253,7 +253,7 @@ describe("a fake that wakes a dead replica", () => {
     };
   };
 
-  test("is named as the reason for an error that follows", async () => {
+  test("is named in the failure report as the cause of an error that follows", async () => {
     const error = await run(readAfterDeath((seen) => assert.equal(seen.length, 0, "a dead replica read"))).catch(
       (error) => error,
     );
@@ -261,7 +261,7 @@ describe("a fake that wakes a dead replica", () => {
     expect(error.message).toMatch(/Wrap the fake with service.*a dead replica read/);
   });
 
-  test("is a warning if the seed passes", async () => {
+  test("causes only a warning if the run passes", async () => {
     const { warnings } = await run(readAfterDeath(() => {}));
     expect(warnings).toEqual([expect.stringContaining("A fake woke 1 dead replica,")]);
   });

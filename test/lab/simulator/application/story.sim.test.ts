@@ -5,7 +5,9 @@ import { type SimulateOptions, simulate } from "../../../../src/index.ts";
 import { foldPolls } from "../../../../src/lab/simulator/application/polls.ts";
 import type { StoryEvent } from "../../../../src/lab/simulator/application/story.ts";
 
-/** Returns the message of an application with the service "db", whose check always fails. */
+/**
+ * Simulates an application whose check always fails, and returns the failure message. `fake` becomes the service "db".
+ */
 function messageOf(fake, replica, options?: SimulateOptions): Promise<string> {
   const create = ({ service }) => {
     const db = fake && service("db", fake);
@@ -15,7 +17,7 @@ function messageOf(fake, replica, options?: SimulateOptions): Promise<string> {
   return failing.then(String, ({ message }) => message);
 }
 
-test("a simulation that passes spends no time on the text of a service's result", async () => {
+test("a simulation that passes never formats a service's results as text", async () => {
   let texts = 0;
   const create = ({ service }) => {
     const db = service("db", { all: () => ({ [inspect.custom]: () => `text ${++texts}` }) });
@@ -26,7 +28,7 @@ test("a simulation that passes spends no time on the text of a service's result"
   expect(texts).toBe(0);
 });
 
-describe("a story", () => {
+describe("the list of events in a failure report", () => {
   test("gives the result or the error of each call of a service, as it was when the call ended", async () => {
     const fake = {
       lock: (name) => ({ name }),
@@ -46,7 +48,7 @@ describe("a story", () => {
     expect(message).toContain("db.fail() arrives from replica-1, with the error RangeError: too much\n");
   });
 
-  test("shows who has won a conditional write", async () => {
+  test("shows which replica's compareAndSet succeeded", async () => {
     const take = ({ graft }) => graft.kv.compareAndSet("a", { type: "absent" }, "");
     const message = await messageOf(null, take, { replicas: 2, forMs: 0, calmMs: 1000 });
     for (const done of [true, false]) expect(message).toContain(`kv.compareAndSet a, with the result { done: ${done}`);
@@ -64,7 +66,7 @@ describe("a story", () => {
     expect(message).toContain("kv.increment count, with the result 7\n");
   });
 
-  test("fills its free lines with the last calls that are no polls", async () => {
+  test("uses its spare lines for the latest calls, and skips a call that merely repeats between them", async () => {
     const message = await messageOf({ next: () => null, save() {} }, async ({ db }) => {
       for (let count = 0; count < 5; count++) await db.next();
       for (let count = 0; count < 30; count++) {
@@ -93,23 +95,26 @@ describe("a story", () => {
     ["at the end of a long text", (count) => `${"x".repeat(300)}${count}`],
     ["in the last of many bytes", (count) => Buffer.alloc(1000).fill(count, 999)],
     ["at the end of a long array", (count) => [...Array(200).fill(0), count]],
-  ])("folds equal calls into one line, but not calls whose results or arguments differ %s", async (_, valueFor) => {
-    let counts: number[] = [];
-    const message = await messageOf({ get: () => valueFor(counts.shift()), put() {} }, async ({ db }) => {
-      counts = [1, 2, 2];
-      while (counts.length > 0) await db.get();
-      for (const count of [1, 2, 2]) await db.put(valueFor(count));
-    });
-    const lines = message.match(/db\.(get|put).*/g) ?? [];
-    expect(lines.map((line) => line.includes("(2 times"))).toEqual([false, true, false, true]);
-  });
+  ])(
+    "merges identical calls into one line, but not calls whose results or arguments differ %s",
+    async (_, valueFor) => {
+      let counts: number[] = [];
+      const message = await messageOf({ get: () => valueFor(counts.shift()), put() {} }, async ({ db }) => {
+        counts = [1, 2, 2];
+        while (counts.length > 0) await db.get();
+        for (const count of [1, 2, 2]) await db.put(valueFor(count));
+      });
+      const lines = message.match(/db\.(get|put).*/g) ?? [];
+      expect(lines.map((line) => line.includes("(2 times"))).toEqual([false, true, false, true]);
+    },
+  );
 
-  test("shows a service by its name", async () => {
+  test("shows an argument or result that is a service by the service's name", async () => {
     const message = await messageOf({ echo: (value) => value }, ({ db }) => db.echo(db));
     expect(message).toContain("db.echo([service db]) arrives from replica-1, with the result [service db]");
   });
 
-  test("folds a poll into one line", async () => {
+  test("merges 30 identical calls in a row into one line that gives their number", async () => {
     const message = await messageOf({ next: () => null }, async ({ db }) => {
       for (let count = 0; count < 30; count++) await db.next();
     });
@@ -119,7 +124,7 @@ describe("a story", () => {
   });
 });
 
-describe("the folding of polls", () => {
+describe("merging repeated calls in a failure report", () => {
   /** "1a" is a call `a` of replica 1, "1a=x" one with the result x, and "2!" a kill of replica 2. */
   function eventOf(word: string, atMs: number): StoryEvent {
     const [who = "", text = "", , result = ""] = word;
@@ -138,17 +143,17 @@ describe("the folding of polls", () => {
     ["the result changes and changes back", "1a=x 1a=x 1a=y 1a=x", "1a*2 1a 1a"],
     ["something new lies between two calls", "1a 1b 1a 1c 1a", "1a 1b 1a 1c 1a"],
     ["a fault strikes another replica", "1a 1a 2! 1a 1a", "1a*2 2! 1a*2"],
-  ])("keeps every change if %s", (_, given, expected) => {
+  ])("loses no change of state if %s", (_, given, expected) => {
     const folded = foldPolls(given.split(" ").map(eventOf));
     const words = folded.map(({ who, text, repeats }) => `${who}${text}${repeats ? `*${repeats.times}` : ""}`);
     expect(words.join(" ")).toBe(expected);
   });
 });
 
-describe("the message of a failure", () => {
+describe("the message of a failed simulation", () => {
   const NOTE = "The methods of a service return promises";
 
-  test("says that methods return promises if an application with a service has a TypeError without a fault", async () => {
+  test("points out that a service's methods return promises, if the application throws a TypeError without any fault", async () => {
     const replica = ({ db }) => db.multi().hset("a");
     const fake = { multi: () => ({ hset() {} }) };
     expect(await messageOf(fake, replica, { forMs: 500, calmMs: 0 })).toContain(NOTE);
@@ -156,7 +161,7 @@ describe("the message of a failure", () => {
     expect(await messageOf(fake, () => {})).not.toContain(NOTE);
   });
 
-  test("does not mention promises for a TypeError that needs a fault", async () => {
+  test("does not mention promises for a TypeError that occurs only after a fault", async () => {
     const create = ({ service }) => {
       const db = service("db", { get: () => ({}) });
       return { replica: async () => (await db.get().catch(() => null)).rows };
@@ -165,7 +170,7 @@ describe("the message of a failure", () => {
     expect([error.cause.name, error.message.includes(NOTE)]).toEqual(["TypeError", false]);
   });
 
-  test("names each default that the survey has raised within its 25 lines, and no option that was given", async () => {
+  test("says which defaults (forMs, calmMs) the simulator has raised to fit the application, and stays within 25 lines", async () => {
     async function replica({ graft, log }) {
       for (let count = 0; count < 30; count++) log(count);
       await sleep(25_000);

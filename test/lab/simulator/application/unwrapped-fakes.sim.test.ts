@@ -20,7 +20,7 @@ class Connection {
 }
 const get = (sdk) => sdk.get();
 
-describe("a replica gets one warning, with the line to write, for", () => {
+describe("the simulator suggests the missing service() call when a fake hands a replica", () => {
   test.each([
     ["a member", { charges: new Connection() }, (sdk) => sdk.charges, 'charges: service("sdk.charges", …)'],
     ["a member of a member", { a: { b: { async query() {} } } }, (sdk) => sdk.a, 'b: service("sdk.a.b", …)'],
@@ -61,7 +61,7 @@ describe("a replica gets one warning, with the line to write, for", () => {
   });
 });
 
-describe("a replica gets no warning for", () => {
+describe("the simulator does not warn of a missing service() call when a replica gets", () => {
   const cyclic = { rows: [{ id: 1, format: () => "" }], cycle: {} };
   cyclic.cycle = cyclic;
   const revoked = Proxy.revocable({}, {});
@@ -129,14 +129,14 @@ describe("a replica gets no warning for", () => {
   });
 });
 
-describe("the budget for searching a method's values for unwrapped fakes", () => {
+describe("the limited search of a method's arguments and results for fakes that lack service()", () => {
   const prices = Object.fromEntries(Array.from({ length: 2000 }, (_, n) => [`article-${n}`, n]));
   const repeat = (times: number, call: () => unknown) => Promise.all(Array.from({ length: times }, call));
 
   test.each<[string, (fakes: UnwrappedFakes, value: object) => void]>([
     ["result", (fakes, value) => fakes.onReceived(value, "shop.all", "result")],
     ["argument", (fakes, value) => fakes.onSent(value, "shop.save")],
-  ])("ends the search of a large %s after about 10,000 members", (_, pass) => {
+  ])("stops reading a large %s after about 10,000 properties in all", (_, pass) => {
     const fakes = new UnwrappedFakes();
     const reads = vi.spyOn(Object, "getOwnPropertyDescriptor");
     onTestFinished(() => reads.mockRestore());
@@ -147,7 +147,7 @@ describe("the budget for searching a method's values for unwrapped fakes", () =>
   test.each([
     ["arguments", (sdk) => sdk.save(prices), "sdk.save"],
     ["results", (sdk) => sdk.all(), "sdk.all"],
-  ])("is reported, without a warning, when large %s have used it up", async (_, call, method) => {
+  ])("is reported as stopped, without a warning, when large %s have exhausted its limit", async (_, call, method) => {
     const create = () => ({ save() {}, all: () => prices });
     const report = await reportOf(create, (sdk) => repeat(7, () => call(sdk)));
     expect(report).toMatchObject({ searchStoppedAt: [method], warnings: [] });
@@ -155,20 +155,20 @@ describe("the budget for searching a method's values for unwrapped fakes", () =>
     expect(await reportOf(create, call)).not.toHaveProperty("searchStoppedAt");
   });
 
-  test("is not used up by the answers of an idle queue", () => {
+  test("does not count the empty results of an idle queue toward its limit", () => {
     const fakes = new UnwrappedFakes();
     for (let poll = 0; poll < 11_000; poll++) fakes.onReceived({ messages: [] }, "queue.receive", "result");
     fakes.onReceived({ messages: [new Connection()] }, "queue.receive", "result");
     expect(fakes.all).toMatchObject([{ source: "queue.receive" }]);
   });
 
-  test("is separate for each method, so large results of one method do not suppress the warnings of another", async () => {
+  test("has a limit for each method, so large results of one method do not suppress the warnings of another", async () => {
     const fake = { all: () => prices, get: () => new Connection() };
     const use = (sdk) => repeat(6, () => sdk.all()).then(() => sdk.get());
     expect(await warningsOf(() => fake, use)).toEqual([expect.stringContaining("sdk.get")]);
   });
 
-  test("neither loses earlier warnings nor causes a false one when large arguments have used it up", async () => {
+  test("keeps its earlier warnings, and gives no false one, after large arguments have exhausted its limit", async () => {
     const saved: unknown[] = [];
     const fake = { get: () => new Connection(), save: ({ entity }) => saved.push(entity), load: () => saved.at(-1) };
     async function use(sdk) {
@@ -180,7 +180,7 @@ describe("the budget for searching a method's values for unwrapped fakes", () =>
     expect(await warningsOf(() => fake, use)).toEqual([expect.stringContaining("sdk.get")]);
   });
 
-  test("still allows a warning for a fake's own member when it is used up, but none for an argument that the fake has stored", async () => {
+  test("still warns of a fake's own property after reaching its limit, but not of an argument that the fake has stored", async () => {
     const create = () => ({
       charges: new Connection(),
       saved: [],
@@ -195,7 +195,7 @@ describe("the budget for searching a method's values for unwrapped fakes", () =>
     expect(await warningsOf(create, use)).toEqual([expect.stringContaining("sdk.charges")]);
   });
 
-  test("is not used up by the numbers of rows that also hold a date", () => {
+  test("does not count the numbers in rows of numbers and a date toward its limit", () => {
     const fakes = new UnwrappedFakes();
     const rows = Array.from({ length: 2000 }, () => [1, 2, 3, 4, 5, 6, new Date(0)]);
     fakes.onSent(rows, "db.query");
@@ -206,7 +206,7 @@ describe("the budget for searching a method's values for unwrapped fakes", () =>
   test.each([
     ["an array of numbers", []],
     ["an array of a date and numbers", [new Date(0)]],
-  ])("is not used up by %s, of which only 100 numbers are read", (_, start) => {
+  ])("reads only the first 100 numbers of %s, and so stays within its limit", (_, start) => {
     const fakes = new UnwrappedFakes();
     const vector = [...start, ...Array(20_000).fill(0.5)];
     const reads = vi.spyOn(Object, "getOwnPropertyDescriptor");
@@ -217,7 +217,7 @@ describe("the budget for searching a method's values for unwrapped fakes", () =>
     expect(fakes.all).toMatchObject([{ source: "pool.connect" }]);
   });
 
-  test("covers a long array argument with runs of fewer than 100 numbers, so its objects cause no warning when they come back", () => {
+  test("reads all of an array argument with fewer than 100 numbers in a row, so its objects cause no warning when the fake returns them", () => {
     const fakes = new UnwrappedFakes();
     const items = Array.from({ length: 5 }, () => [...Array(99).fill(0.5), new Connection()]).flat();
     fakes.onSent(items, "queue.send");

@@ -12,7 +12,7 @@ import { Host } from "../../../../src/lab/simulator/environment/host.ts";
 import { cutLink, LATENCIES, LinkConditions } from "../../../../src/lab/simulator/environment/link-conditions.ts";
 import { matches } from "../../../../src/lib/wire/subject-pattern.ts";
 
-describe("rng", () => {
+describe("the seeded random number generator", () => {
   test("gives the same numbers for the same name on every platform", () => {
     const rng = new Rng("seed 1");
     const throws = Array.from({ length: 1_000 }, () => rng.bits());
@@ -20,7 +20,7 @@ describe("rng", () => {
     expect(digest).toBe("9a91659fa55c3903");
   });
 
-  test("gives a fork numbers that do not depend on how many the parent has drawn", () => {
+  test("gives a forked generator numbers that do not depend on how many the parent has drawn", () => {
     const quiet = new Rng("a");
     const busy = new Rng("a");
     for (let count = 0; count < 100; count++) busy.bits();
@@ -103,7 +103,7 @@ describe("virtual time", () => {
   });
 });
 
-describe("the guard against nondeterminism", () => {
+describe("the simulator's ban on nondeterministic functions", () => {
   let guard: DeterminismGuard | null = null;
   afterEach(() => guard?.lift());
 
@@ -114,7 +114,7 @@ describe("the guard against nondeterminism", () => {
     ["now", () => Date.now()],
     ["now", () => performance.now()],
     ["randomBytes", () => randomBytes(1)],
-  ])("makes %s throw until it is lifted", (name, reach) => {
+  ])("makes %s throw until the ban is lifted", (name, reach) => {
     guard = forbidNondeterminism();
     expect(reach).toThrow("not deterministic");
     expect(guard.caught).toEqual([name]);
@@ -190,7 +190,7 @@ describe("the simulated NATS", () => {
     ["graft.c.from.n1.>", "graft.c.from.n1.to.n2", true],
     ["graft.c.from.n1.>", "graft.c.from.n1", false],
     ["a.b", "a.b.c", false],
-  ])("whether the pattern %s matches the subject %s is %s", (pattern, subject, expected) => {
+  ])("matching the pattern %s against the subject %s gives %s", (pattern, subject, expected) => {
     expect(matches(pattern.split("."), subject.split("."))).toBe(expected);
   });
 

@@ -55,7 +55,7 @@ function post() {
 }
 
 describe("messages", () => {
-  test("that match a hold by kind, sender and receiver wait until they are delivered", async () => {
+  test("that match the kind, sender and receiver of a `hold` are held back until the scenario delivers them", async () => {
     const { interceptor, received, send, pass } = post();
     await pass();
     interceptor.hold({ kind: "Heartbeat", from: "n1", to: "n2" });
@@ -74,7 +74,7 @@ describe("messages", () => {
     expect(interceptor.held).toEqual([]);
   });
 
-  test("that are dropped from a hold never arrive, and a release delivers the rest and ends the hold", async () => {
+  test("that are held back and then dropped never arrive, and `release` delivers the others and stops holding", async () => {
     const { interceptor, received, send, pass } = post();
     await pass();
     interceptor.hold(ANY);

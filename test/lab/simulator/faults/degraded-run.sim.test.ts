@@ -1,4 +1,4 @@
-/** Runs selected situations of the fault profile `degraded`. */
+/** Runs selected cases of the fault profile `degraded`, in which disks or links become slow under a steady load. */
 import { expect, test } from "vitest";
 import type { Episode } from "../../../../src/lab/simulator/faults/episodes.ts";
 import { simulate } from "../../../../src/lab/simulator/search/run.ts";

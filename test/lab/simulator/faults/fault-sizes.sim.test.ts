@@ -1,6 +1,6 @@
 /**
- * A line of a scenario has the same effect on the simulated network as on the links of a live
- * cluster, and ends when it says.
+ * A fault statement of a scenario has the same effect on the simulated network as on the links of a live cluster, and
+ * the fault ends after its stated duration.
  */
 import { expect, test } from "vitest";
 import { PROMPT_COMMANDS } from "../../../../src/lab/console/prompt-tokens.ts";
@@ -58,13 +58,16 @@ test.each([
   ["link all <> all delay 100ms; cut n1 > n2", 0, 0],
   ["link all <> all delay 100ms; isolate n2", 0, 0],
   ["link all <> all delay 100ms; partition n1 | n2", 0, 0],
-])("%s delivers %d copies of a message after %d ms, simulated and live", async (lines, copies, meanMs) => {
-  const faults = actionsOf(lines) as Fault<string>[];
-  for (const delays of [liveDelays(faults), await simulatedDelays(faults)]) {
-    expect(delays.length / MESSAGES).toBeCloseTo(copies, 1);
-    expect(Math.abs(delays.reduce((sum, ms) => sum + ms / delays.length, 0) - meanMs)).toBeLessThan(2);
-  }
-});
+])(
+  'under the fault "%s", on average %d copies of a message arrive after %d ms, both simulated and live',
+  async (lines, copies, meanMs) => {
+    const faults = actionsOf(lines) as Fault<string>[];
+    for (const delays of [liveDelays(faults), await simulatedDelays(faults)]) {
+      expect(delays.length / MESSAGES).toBeCloseTo(copies, 1);
+      expect(Math.abs(delays.reduce((sum, ms) => sum + ms / delays.length, 0) - meanMs)).toBeLessThan(2);
+    }
+  },
+);
 
 test.each([
   "isolate f 3s",
@@ -77,15 +80,18 @@ test.each([
   "isolate f 1s; isolate f 3s",
   "crash f 1s; restart f; crash f 3s",
   "disk f fails fsync 3s",
-])("after %s, a write needs that node and waits until the time is over", async (lines) => {
-  const isWipe = lines.startsWith("wipe"); // A node is replaced only while the other two work.
-  const blocked = isWipe
-    ? "expect f down for 2500ms; wait f running; wait f voter"
-    : "begin put a 1; expect write a unacknowledged for 2500ms; wait 3s";
-  const before = `wait leader; put a 0; ${isWipe ? "" : "crash follower; "}let f be follower`;
-  const scenario = scenarioOf(`${before}; ${lines}; ${blocked}; put a 2; wait f applied`);
-  expect((await simulateScenario(scenario, { seed: 1 })).failure).toBeNull();
-});
+])(
+  'the fault "%s" takes a follower out of service for 3 s, after which the follower applies writes again',
+  async (lines) => {
+    const isWipe = lines.startsWith("wipe"); // A node is replaced only while the other two work.
+    const blocked = isWipe
+      ? "expect f down for 2500ms; wait f running; wait f voter"
+      : "begin put a 1; expect write a unacknowledged for 2500ms; wait 3s";
+    const before = `wait leader; put a 0; ${isWipe ? "" : "crash follower; "}let f be follower`;
+    const scenario = scenarioOf(`${before}; ${lines}; ${blocked}; put a 2; wait f applied`);
+    expect((await simulateScenario(scenario, { seed: 1 })).failure).toBeNull();
+  },
+);
 
 test.each(PROMPT_COMMANDS)(
   "a scenario file accepts the prompt command $example, unless that command only makes sense on a terminal",
@@ -102,10 +108,10 @@ test.each([
   ['put "a b" "c # d"', 'write "a b" = "c # d"'],
   ["get a/b; delete a/b", 'read "a/b"; delete "a/b"'],
   ["isolate n5; add; add", "isolate n5; add n4; add n5"],
-])("in a file, %s means %s", (short, long) => {
+])("in a scenario file, the short form `%s` is parsed like `%s`", (short, long) => {
   expect(actionsOf(short)).toEqual(actionsOf(long));
 });
 
-test("a client may be named put", () => {
+test('a scenario may name a client "put", although put is also a statement', () => {
   expect(actionsOf("client put; put locks a")[1]).toMatchObject({ operation: { type: "byClient" } });
 });

@@ -1,6 +1,6 @@
 /**
- * The exhaustive search: it finds nothing in the core as it is, finds known bugs by a shortest path, and counts the
- * states that a naive search counts.
+ * Tests the model checker, which searches all states exhaustively. It finds no violation in the Raft core, finds
+ * deliberate bugs by a shortest path, and counts as many states as a naive search.
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -36,11 +36,11 @@ describe("the model of an election of three servers", () => {
     expect({ depth, isCut }).toEqual({ depth: DEPTH, isCut: false });
     expect(states).toBeGreaterThan(100_000);
     expect(transitions).toBeGreaterThan(3 * states);
-    // A leader of the second term needs twelve events. The soak searches that deep.
+    // Only term 1 gets a leader, because a leader of term 2 needs twelve events. `npm run soak` searches that deep.
     expect(termsLed).toEqual([1]);
   });
 
-  test("also explores the states in which a receiver has had no recent contact with its leader", {
+  test("includes the states in which a message's receiver has had no recent contact with its leader", {
     timeout: 1_200_000,
   }, async () => {
     vi.resetModules();
@@ -137,7 +137,7 @@ function naiveCounts(depth: number): number[] {
   });
 }
 
-describe("the search", () => {
+describe("the model checker's search", () => {
   test("counts the states that a naive search counts, at every depth", () => {
     const depth = 5;
     const counts: number[] = [];
@@ -192,12 +192,12 @@ describe("the search", () => {
 
 const MUTANTS = fileURLToPath(new URL("../../../mutants/run.mjs", import.meta.url));
 
-describe("a known bug", () => {
+describe("a deliberate bug in the Raft core", () => {
   test.each([
     ["vote-before-sync", /has voted for n\d and for n\d in term 1/],
     ["vote-forgotten", /the vote on the disk for n\d in term 1 is written over/],
     ["vote-cleared", /the vote on the disk for n\d in term 1 is written over/],
-  ])("is found: %s, by a shortest path", (name, what) => {
+  ])("(%s) is found by the model checker, by a shortest sequence of events", (name, what) => {
     const args = [MUTANTS, "--mutants", "--model", "--only", name, "--depth", "10", "--json"];
     const found = JSON.parse(execFileSync(process.execPath, args, { encoding: "utf8" }));
     expect(found.violation).toMatchObject({ what: expect.stringMatching(what), events: 9 });
@@ -211,7 +211,7 @@ describe("a known bug", () => {
   });
 });
 
-describe("the command", () => {
+describe("the command `simulate --model`", () => {
   const run = async (...args: string[]): Promise<{ code: number; out: string; err: string }> => {
     const reported = { out: "", err: "" };
     const stdout = { write: (text: string) => (reported.out += text) };

@@ -6,11 +6,11 @@ import { ScenarioFaults } from "../../../../src/lab/simulator/scenario/faults.ts
 import { ScenarioRequests } from "../../../../src/lab/simulator/scenario/requests.ts";
 import { COMBINATIONS, combinationScenario } from "../../faults/combinations.ts";
 
-test.each(Object.entries(COMBINATIONS))("%s", async (_, lines) => {
+test.each(Object.entries(COMBINATIONS))("faults combine and end correctly in the simulator: %s", async (_, lines) => {
   expect((await simulateScenario(combinationScenario(lines), { seed: 1 })).failure).toBeNull();
 });
 
-test("a drift and a jump outlast a restart of the node, and the jump is undone once", async () => {
+test("clock drift and a wall clock jump survive a restart of the node, and the jump is undone exactly once when it expires", async () => {
   const environment = new ScenarioEnvironment(combinationScenario("").cluster, 3, 1, null);
   const faults = new ScenarioFaults(environment, new ScenarioRequests(environment));
   await environment.form();

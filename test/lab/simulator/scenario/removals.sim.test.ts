@@ -1,11 +1,14 @@
-/** Removals beside a fault, by the cluster's size, the fault and the operator's action. n1 leads, and n2 is sound. */
+/**
+ * Tests the removal of a member while other nodes are faulty, for each cluster size, fault and removed node. n1 leads,
+ * and n2 is a healthy follower.
+ */
 import { describe, expect, test } from "vitest";
 import { parseScenario } from "../../../../src/lab/scenario/language/parse.ts";
 import { simulateScenario } from "../../../../src/lab/simulator/scenario/backend.ts";
 
 const lead = (id: string) => `transfer ${id}; wait leader = ${id}`;
 
-/** Every story must end with a successful write. */
+/** Plays the statements of `story` on a cluster that n1 leads, and expects that a write still succeeds afterwards. */
 async function play(size: number, story: string) {
   const start = `cluster of ${size}; wait leader; write a = 1; wait all applied; ${lead("n1")}; wait 1200ms`;
   const text = `${start}; ${story}; wait 1200ms; write z = 1`.replaceAll("; ", "\n");
@@ -32,7 +35,7 @@ const MOMENTS = [
 const refused = (id: string, time = "5s") =>
   `remove ${id} fails with TOO_FEW_VOTERS within ${time}; expect ${id} voter`;
 
-describe.each(FAULTS)("beside a minority that $name", ({ fault, repair, isSilent }) => {
+describe.each(FAULTS)("while a minority of the voters $name", ({ fault, repair, isSilent }) => {
   const each = (line: string, ids: string[]) => ids.map((id) => line.replace("X", id)).join("; ");
 
   describe.each(MOMENTS)("%s", (_, moment) => {
@@ -41,31 +44,31 @@ describe.each(FAULTS)("beside a minority that $name", ({ fault, repair, isSilent
       [5, ["n4", "n5"]],
     ])("among %d voters", (size, faulty) => {
       const before = `${each(fault, faulty)}; ${moment}`;
-      test("the removal of a sound follower is refused", () => play(size, `${before}; ${refused("n2")}`));
+      test("the removal of a healthy follower is refused", () => play(size, `${before}; ${refused("n2")}`));
       test("the removal of the leader is refused", () => play(size, `${before}; ${refused("n1")}`));
       test("the faulty nodes can be removed", () => play(size, `${before}; ${each("remove X within 1s", faulty)}`));
     });
 
-    test("one sound voter of four can be removed, but not a second", () =>
+    test("one healthy voter of four can be removed, but not a second", () =>
       play(4, `${each(fault, ["n4"])}; ${moment}; remove n3 within 1s; ${refused("n2")}`));
   });
 
   const broken = each(fault, ["n3"]);
   const repaired = `${each(repair, ["n3"])}; wait leader within 30s; wait 3s`;
 
-  test("a request that times out changes nothing, and succeeds when it is repeated after the repair", () =>
+  test("a removal that times out changes nothing, and succeeds when it is repeated after the repair", () =>
     play(
       3,
       `${broken}; ${refused("n2", "500ms")}; ${refused("n2", "500ms")}; ${repaired}; expect n2 voter; remove n2`,
     ));
 
-  test(`a waiting request ${isSilent ? "has ended after two seconds" : "succeeds once the node is repaired"}`, () =>
+  test(`a pending removal of a healthy follower ${isSilent ? "is given up within two seconds" : "succeeds once the faulty node is repaired"}`, () =>
     play(3, `${broken}; try remove n2 within 2s; ${repaired}; expect n2 ${isSilent ? "voter" : "not member"}`));
 
-  test("a waiting request ends when the faulty node is removed instead", () =>
+  test("a pending removal of a healthy follower is given up when the faulty node is removed instead", () =>
     play(3, `${broken}; try remove n2 within 300ms; remove n3 within 1s; expect n2 voter for 2s`));
 
-  test.each([100, 300, 500])("a change that the fault interrupts after %d ms leaves a cluster that recovers", (ms) =>
+  test.each([100, 300, 500])("the cluster recovers if the fault begins %d ms after the removal has begun", (ms) =>
     play(3, `link all > all delay 100ms; begin remove n2; wait ${ms}ms; ${broken}; wait 3s; ${repaired}`),
   );
 });
@@ -77,22 +80,22 @@ describe.each([
   ["a much slower disk on the leader", "disk n1 slow 2s"],
   ["slow disks under load", "disk all slow 2s; clients 2; wait 3s"],
   ["a node that is replaying", "write 500 keys; stop n3; write 500 keys; restart n3; wait 150ms"],
-])("with %s", (_, setUp) => {
-  test.each(["n1", "n2"])("%s is removed within the default timeout", (id) =>
+])("in a working cluster with %s", (_, setUp) => {
+  test.each(["n1", "n2"])("the member %s is removed within the default timeout", (id) =>
     play(3, `${setUp}; remove ${id}; expect ${id} not member; disk all well; wait leader`),
   );
 });
 
-test("a removal succeeds if a disk returns half a second before the timeout", () =>
+test("a removal succeeds if a follower's stuck disk recovers half a second before the timeout", () =>
   play(3, "disk n3 stuck for 4500ms; remove n2 within 5s"));
 
-test("a removal goes on under the next leader if a transfer overtakes its check", () =>
+test("a removal continues under the next leader if leadership is transferred while the remaining voters are being checked", () =>
   play(3, "begin remove n3; try transfer n2; wait n3 not member"));
 
-test("a removal that finds no next leader is refused before its line's time is up", () =>
+test("a removal in a cluster that has lost its majority fails with NOT_LEADER before the scenario's statement times out", () =>
   play(3, "crash n2 n3; remove n3 fails with NOT_LEADER; restart n2 n3; wait leader; expect n3 voter"));
 
-test("a request that should be refused, and gets no answer, is reported with its code and its time", async () => {
+test("if a scenario expects an error code but gets no answer, the failure names the expected code and the time limit", async () => {
   const text = "cluster of 3\nwait leader\npause all\nwrite a = 1 fails with OVERLOADED within 1s";
   const { failure } = await simulateScenario(parseScenario(text), { seed: 1 });
   expect(failure).toMatchObject({ type: "answer", answer: null, code: "OVERLOADED", withinMs: 1000 });

@@ -1,6 +1,6 @@
 /**
- * Scenarios pass with further seeds, and fail with the mutants that name them in test/mutants/catalogue. Outside the
- * soak, only a sample of each runs.
+ * Scenarios pass with other seeds, and fail with the deliberate bugs (mutants) that test/mutants/catalogue says they
+ * catch. Except in `npm run soak`, only a sample of each runs.
  */
 import { execFile } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
@@ -31,7 +31,9 @@ test("scenarios pass with other seeds, which vary the timing of messages and dis
   expect(failures).toEqual([]);
 });
 
-test("a scenario fails with a mutant that names it", { timeout: 900_000 }, async () => {
+test("a scenario fails when the deliberate bug (mutant) that it is meant to catch is put into the code", {
+  timeout: 900_000,
+}, async () => {
   const caught = readCatalogue().filter(({ catchers }) => catchers.some(({ kind }) => kind === "scenario"));
   const args = [runner, "--kind", "scenario", "--only", sampleOf(caught.map(({ name }) => name)).join(), "--json"];
   const { stdout } = await promisify(execFile)(process.execPath, args).catch((error: { stdout: string }) => error);

@@ -41,7 +41,7 @@ describe("each scenario", () => {
   });
 });
 
-describe("a scenario with its faults removed", () => {
+describe("a scenario depends on its faults", () => {
   const FAULT =
     /^(crash|restart|stop|pause|suspend|power|wipe|cut|partition|isolate|link|heal|clog|disconnect|broker|clock|disk|corrupt)\b/;
   const isFault = (line: string): boolean => FAULT.test(line);
@@ -50,14 +50,14 @@ describe("a scenario with its faults removed", () => {
     .filter((file) => /^(paper|outage|thesis)-/.test(file) && file !== "paper-wall-clock.scenario")
     .filter((file) => textOf(file).split("\n").some(isFault));
 
-  test.each(scenarios)("%s fails", async (file) => {
+  test.each(scenarios)("%s fails when its fault statements are removed", async (file) => {
     const lines = textOf(file).split("\n");
     const harmless = parseScenario(lines.filter((line) => !isFault(line)).join("\n"));
     expect((await simulateScenario(harmless, { seed: 1 })).failure).not.toBeNull();
   });
 });
 
-describe.each(["docs/reference/scenarios.md", "docs/zh/reference/scenarios.md"])("%s", (path) => {
+describe.each(["docs/reference/scenarios.md", "docs/zh/reference/scenarios.md"])("the reference page %s", (path) => {
   const text = readFileSync(`${root}${path}`, "utf8");
 
   test("has an example scenario that passes", async () => {
@@ -77,7 +77,7 @@ describe.each(["docs/reference/scenarios.md", "docs/zh/reference/scenarios.md"])
   });
 });
 
-describe("the table of test/scenarios", () => {
+describe("the table in test/scenarios/README.md", () => {
   const rows = [...textOf("README.md").matchAll(/^\| `(\S+\.scenario)` \| (.*) \|$/gm)];
 
   test("names each file once, and the bug that it guards against", () => {

@@ -1,4 +1,4 @@
-/** Plays seeds on the built simulator, which is much faster than the sources under Vitest. */
+/** Runs seeds on the compiled simulator in dist, which is much faster than running the sources under Vitest. */
 import { availableParallelism } from "node:os";
 import { afterAll, expect } from "vitest";
 import { seedFailureText } from "../../../../src/cli/commands/simulate/command.ts";
@@ -7,12 +7,12 @@ import { simulationPool } from "../../../../src/lab/simulator/search/pool.ts";
 import type { Verdict } from "../../../../src/lab/simulator/search/run.ts";
 import { SEED } from "../../../support/seed.ts";
 
-/** `npm test` plays this many of the first seeds, and the gate's campaigns go on from there. */
+/** The number of seeds that `npm test` runs. The longer tests in campaigns.sim.test.ts continue with the next seeds. */
 export const QUICK_SEEDS = { mixed: 3, coordination: 1 };
 
 /**
- * Returns a function that plays `count` seeds. A violation fails the test with the command that replays it. With no
- * profile, each seed draws its own.
+ * Returns a function that simulates `count` seeds. A violation fails the test, and the message has the command that
+ * replays it. If no fault profile is given, each seed picks one at random.
  *
  * Call this once in a file, because each new thread spends about 10 s on compiling the simulator.
  */

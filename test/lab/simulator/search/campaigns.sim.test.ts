@@ -1,4 +1,7 @@
-/** The seeds of the gate: 200 mixed ones, and some of each preset that no seed draws. */
+/**
+ * The simulator runs of the full CI check: 200 seeds with random faults and workloads, and some seeds of each preset, a
+ * fault profile that is never picked at random.
+ */
 import { expect, test } from "vitest";
 import { PROFILE_NAMES, PROFILES } from "../../../../src/lab/simulator/faults/profiles.ts";
 import type { RecordedFault } from "../../../../src/lab/simulator/faults/random-faults.ts";
@@ -17,25 +20,28 @@ test.each([
   [50, 100],
   [100, 150],
   [150, 200],
-])("the mixed seeds from offset %i to %i find no violation", async (from, to) => {
-  const verdicts = await expectNoViolation(null, to - from, SEED + from);
-  expect(kindsOfFaultIn(verdicts).length).toBeGreaterThan(30);
-  expect(verdicts.reduce((sum, { operations }) => sum + operations, 0)).toBeGreaterThan(3_000);
-});
+])(
+  "simulations with random faults and workloads find no violation, for the seeds from offset %i to %i",
+  async (from, to) => {
+    const verdicts = await expectNoViolation(null, to - from, SEED + from);
+    expect(kindsOfFaultIn(verdicts).length).toBeGreaterThan(30);
+    expect(verdicts.reduce((sum, { operations }) => sum + operations, 0)).toBeGreaterThan(3_000);
+  },
+);
 
 // Each seed draws only some kinds of locks, watches and writes, so this workload needs more seeds than the others.
-test("the rest of 60 seeds with locks and watches find no violation", () =>
+test("simulations with locks and watches find no violation, for those of 60 seeds that `npm test` does not run", () =>
   expectNoViolation("coordination", 60 - QUICK_SEEDS.coordination, SEED + QUICK_SEEDS.coordination));
 
 test.each(PROFILE_NAMES.filter((name) => !(name in PROFILES) && name !== "jobs"))(
-  "16 seeds of the preset %s find no violation",
+  "simulations with the fault profile %s find no violation in 16 seeds",
   async (name) => {
     const verdicts = await expectNoViolation(name, 16);
     if (name === "greedy") expect(kindsOfFaultIn(verdicts)).toHaveLength(6);
   },
 );
 
-test("16 or more seeds of the preset jobs pass under kills, pauses, outages and skewed clocks", async () => {
+test("simulations of schedules and shards pass under kills, pauses, outages and skewed clocks, for at least 16 seeds", async () => {
   const verdicts = await expectNoViolation("jobs", 16);
   const lacking = () =>
     ["killReplica", "pauseReplica", "outage", "skewReplica"].filter((kind) => !kindsOfFaultIn(verdicts).includes(kind));
@@ -44,7 +50,7 @@ test("16 or more seeds of the preset jobs pass under kills, pauses, outages and 
   expect(lacking()).toEqual([]);
 });
 
-test("a seed of the preset jobs gives the same trace again, also from its recorded faults", async () => {
+test("a simulation with the profile `jobs` gives the same trace when it is repeated, and when its recorded faults are replayed", async () => {
   const plan: RecordedFault[] = [];
   const options = { seed: 1, nodes: null, profile: "jobs" };
   const { traceHash } = await simulate({ ...options, onPlan: (drawn) => plan.push(...drawn) });

@@ -10,7 +10,7 @@ import { Trace } from "../../../../src/lab/simulator/environment/trace.ts";
 import { runCampaign } from "../../../../src/lab/simulator/search/campaign.ts";
 import { bareCode, type Source, sourcesUnder } from "../../../style/sources.ts";
 
-// Three seeds make two tasks, of which the second is shorter.
+// Threads get their seeds in batches of two, so three seeds make one full batch and one shorter batch.
 test("the same seeds have the same traces on one thread and on two", { timeout: 1_200_000 }, async () => {
   const hashes: string[] = [];
   for (const threads of [1, 2]) {
@@ -44,12 +44,12 @@ describe("deterministic arithmetic", () => {
   });
 });
 
-describe("the determinism check of the source", () => {
+describe("the scan of the source code for nondeterministic operations", () => {
   /** Matches operations whose rounding or ordering depends on the JavaScript engine, its version or the locale. */
   const LEFT_OPEN =
     /\bMath\.(pow|exp|expm1|log|log2|log10|log1p|a?sinh?|a?cosh?|a?tanh?|atan2|cbrt|hypot)\b|\*\*(?! ?\d)|\b(localeCompare|Intl|toLocale\w*)\b/;
 
-  /** Two to a whole power is exact. */
+  /** Matches the one use of `**` with a variable exponent that is allowed, because a whole power of two is exact. */
   const EXACT = /\b2 \*\* earlierWaits\b/;
 
   const leftOpen = ({ path, text }: Source): string[] =>

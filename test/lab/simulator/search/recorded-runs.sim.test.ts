@@ -1,7 +1,7 @@
 /**
- * The recorder over whole simulated clusters, driven by the production driver through crashes, snapshots, changes
- * of members and disks that fail: each run of each node replays bit for bit. What changes the core's state behind
- * its back would show here.
+ * Records every step of the Raft core in simulated clusters, through crashes, snapshots, membership changes and disk
+ * failures. Each node's recording must replay bit for bit, which fails if any code changes the core's state outside
+ * `step`.
  */
 import { afterEach, expect, test, vi } from "vitest";
 import { replay } from "../../../../src/lab/simulator/search/replay.ts";
@@ -45,7 +45,8 @@ test("the recordings of simulated clusters stay small, and replay bit for bit", 
       { workloads: ["bystander", "keys"] },
     );
     expect(violations).toEqual([]);
-    // This fault edits the state of running nodes, where an operator would restart them.
+    // Skip runs with the fault changeLease. It edits the state of running nodes directly, so their recordings cannot
+    // replay.
     if ("changeLease" in faults) recorders.clear();
     for (const recorder of recorders.values()) {
       const recording = decodeRecording(Buffer.from(recorder.recording(null)));

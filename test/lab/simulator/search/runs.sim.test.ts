@@ -110,7 +110,8 @@ describe("the simulate command", () => {
   }, async () => {
     const requested = setup("--minutes", "1", "--json", "--threads", "1");
     expect(await runSimulateCommand(requested)).toBe(0);
-    // Each reading of the fake clock advances it by 20 s, so the third task would begin after the minute is over.
+    // Each reading of the fake clock advances it by 20 s, so the third batch of seeds would begin after the minute is
+    // over.
     expect(JSON.parse(requested.out.join(""))).toMatchObject({ seeds: 4 });
     expect(requested.errors).toEqual([]);
   });

@@ -1,10 +1,11 @@
-/** The few seeds of `npm test`. The gate's campaigns are in campaigns.sim.test.ts. */
+/** The few simulator seeds that `npm test` runs. campaigns.sim.test.ts runs many more. */
 import { test } from "vitest";
 import { QUICK_SEEDS, seedPlayer } from "./campaign.ts";
 
 const expectNoViolation = seedPlayer();
 
-test("a few mixed seeds find no violation", () => expectNoViolation(null, QUICK_SEEDS.mixed));
+test("simulations with random faults and workloads find no violation in a few seeds", () =>
+  expectNoViolation(null, QUICK_SEEDS.mixed));
 
-test("a seed with locks and watches finds no violation", () =>
+test("a simulation with locks and watches finds no violation in one seed", () =>
   expectNoViolation("coordination", QUICK_SEEDS.coordination));

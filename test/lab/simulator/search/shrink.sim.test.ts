@@ -14,7 +14,7 @@ import {
 } from "../../../../src/lab/simulator/search/shrink.ts";
 import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 
-/** Whatever the seed draws, the run is cheap and has at least four faults. */
+/** Settings with which a run is cheap and has at least four faults, whatever the seed. */
 const MANY_FAULTS = {
   workloads: ["bystander"],
   timing: DEFAULT_TIMING,
@@ -43,12 +43,13 @@ describe("a fault plan", () => {
     const drawn = await planOf({ seed, nodes: null });
     expect(drawn.plan.length).toBeGreaterThan(3);
     const again = await planOf({ seed, nodes: null, plan: drawn.plan });
-    // The number of events is ignored. The replay lacks the one event that detects the start of the calm phase.
+    // The numbers of events are not compared, because the replay lacks the one event that detects the end of the
+    // faults.
     expect({ ...again.verdict, events: 0 }).toEqual({ ...drawn.verdict, events: 0 });
     expect(again.plan).toEqual(drawn.plan);
   });
 
-  test("with faults left out injects no more than the rest, and keeps the first fault unchanged", async () => {
+  test("from which faults were removed injects at most the remaining faults, and keeps the first fault unchanged", async () => {
     const { plan, lines } = await planOf({ seed: 11, nodes: 3 });
     const half = plan.filter(({ number }) => number % 2 === 1);
     const thinned = await planOf({ seed: 11, nodes: 3, plan: half });
@@ -93,7 +94,7 @@ const needsBoth = (plan: readonly RecordedFault[]): boolean =>
 
 const LIMITS = { runsMax: 300 };
 
-describe("shrinking", () => {
+describe("shrinking a failing run", () => {
   test("keeps only the faults that the failure needs, and gives the command that replays it", async () => {
     const run = fakeSimulator((plan, { nodes }) => needsBoth(plan) && nodes !== 3);
     const shrunk = await shrink({ seed: 42, nodes: null, profile: null }, LIMITS, run);

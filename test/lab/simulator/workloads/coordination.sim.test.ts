@@ -1,4 +1,7 @@
-/** The coordination workload really does what the checkers judge, and is as repeatable as the rest of a run. */
+/**
+ * The coordination workload really uses the features that its checkers verify, and is as repeatable as the rest of a
+ * run.
+ */
 import { expect, test } from "vitest";
 import { simulate } from "../../../../src/lab/simulator/search/run.ts";
 

@@ -1,4 +1,7 @@
-/** The drills measure every promised time, and report a delay that their bounds do not know of. */
+/**
+ * A drill causes one event in a healthy simulated cluster, such as a failover, and checks how long the event takes.
+ * Each drill must pass normally, and must fail if the disks are slower than its time limit assumes.
+ */
 import { expect, test } from "vitest";
 import { Rng } from "../../../../src/lab/rng.ts";
 import { SimulatedEnvironment } from "../../../../src/lab/simulator/environment/environment.ts";
@@ -25,14 +28,14 @@ const PROMISES: Readonly<Record<DrillName, string>> = {
   lastingCuts: "settling under lasting cuts",
 };
 
-/** The preset has the default timeouts and equal priorities. */
+/** The cluster in which the drills run. The profile `degraded` gives it the default timeouts and equal priorities. */
 const SITE: Setup = {
   ...drawSetup({ seed: 1, nodes: 3, profile: "degraded" }, new Rng("site")),
   network: "machine",
   syncMs: [0.1, 1],
 };
 
-/** Runs one drill. Each sync takes `slowMs` longer than the bounds assume. */
+/** Runs one drill. Each fsync takes `slowMs` longer than the drill's time limit assumes. */
 async function run(name: DrillName, slowMs: number, seed = SEED) {
   const lines: string[] = [];
   const environment = new SimulatedEnvironment(SITE, new Rng(`drill ${seed}`), (line) => lines.push(line));
@@ -42,23 +45,29 @@ async function run(name: DrillName, slowMs: number, seed = SEED) {
   return { violations: environment.violations, timed: lines.filter((line) => line.includes(" timed: ")).join("\n") };
 }
 
-test.each(DRILL_NAMES)("the drill %s measures its promise in a sound cluster", async (name) => {
-  expect(await run(name, 0)).toEqual({ violations: [], timed: expect.stringContaining(PROMISES[name]) });
-});
+test.each(DRILL_NAMES)(
+  "the timing check %s measures its event, and stays within its time limit in a healthy cluster",
+  async (name) => {
+    expect(await run(name, 0)).toEqual({ violations: [], timed: expect.stringContaining(PROMISES[name]) });
+  },
+);
 
-/** The drill of lasting cuts counts terms, not milliseconds. Mutants show that it fails when it should. */
+/** The drills that have a time limit. lastingCuts counts terms instead, so mutants test that it can fail. */
 const TIMED_DRILLS = DRILL_NAMES.filter((name) => name !== "lastingCuts");
 
-test.each(TIMED_DRILLS)("the drill %s names its promise and its bound when the cluster is too slow", async (name) => {
-  const what = expect.stringMatching(`${PROMISES[name]}.* took longer than [\\d.]+ ms \\([\\d.]+ ms for `);
-  // A lease that was renewed long before its holder died may hide the delay.
-  const found: object[] = [];
-  for (let seed = SEED; seed < SEED + 20 && found.length === 0; seed++)
-    found.push(...(await run(name, 450, seed)).violations);
-  expect(found).toMatchObject([{ checker: "promised time", what }]);
-});
+test.each(TIMED_DRILLS)(
+  "the timing check %s fails when the disks are too slow, and names the event and the time limit",
+  async (name) => {
+    const what = expect.stringMatching(`${PROMISES[name]}.* took longer than [\\d.]+ ms \\([\\d.]+ ms for `);
+    // Try up to 20 seeds. In some, a client's lease was renewed long before the client died, which hides the delay.
+    const found: object[] = [];
+    for (let seed = SEED; seed < SEED + 20 && found.length === 0; seed++)
+      found.push(...(await run(name, 450, seed)).violations);
+    expect(found).toMatchObject([{ checker: "promised time", what }]);
+  },
+);
 
-test("each drill occurs in a third of the mixed seeds or more", () => {
+test("each timing check (drill) is chosen by at least a third of the seeds", () => {
   const drawn = Array.from({ length: 1500 }, (_, seed) => drawSetup({ seed, nodes: null }, new Rng(`${seed}`)).drills);
   expect(DRILL_NAMES.filter((name) => drawn.filter((all) => all.includes(name)).length < 500)).toEqual([]);
 });

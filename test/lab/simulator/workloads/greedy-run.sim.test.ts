@@ -1,6 +1,6 @@
 /**
- * Checks the greedy runs themselves: each kind of client does its work, and the checkers report an overload that no
- * flow control could prevent.
+ * Tests the simulated runs in which a greedy client floods the cluster. Each kind of client completes its calls, and
+ * the checkers report an overload that no flow control could prevent.
  */
 import { expect, test } from "vitest";
 import { simulate } from "../../../../src/lab/simulator/search/run.ts";
@@ -32,7 +32,7 @@ test.each(GREEDY_KINDS)("a small load of %s on fast links completes every call w
   expect(await verdictOf({ kind })).toMatchObject({ violations: [], operations: SIZES[kind] });
 });
 
-test("a value that blocks the leader's link for longer than its lease violates `stable leader`", async () => {
+test("the checker `stable leader` reports a violation if a large value blocks the leader's link for longer than its lease", async () => {
   const { violations } = await verdictOf({
     kind: "writes",
     sizes: { ...SIZES, valueBytes: 200_000 },
@@ -41,12 +41,12 @@ test("a value that blocks the leader's link for longer than its lease violates `
   expect(violations).toMatchObject([{ checker: "stable leader", what: expect.stringContaining("lost its lease") }]);
 });
 
-test("a greedy client whose link is too slow for a single call violates `greedy client`", async () => {
+test("the checker `greedy client` reports a violation if the flooding client's link is too slow for even one call", async () => {
   const { violations } = await verdictOf({ kind: "reads", clientRate: 1 });
   expect(violations).toMatchObject([{ checker: "greedy client" }]);
 });
 
-test("the profile `greedy` gives the same run for the same seed, and injects no other fault", async () => {
+test("the fault profile `greedy` gives the same run for the same seed, and injects nothing but a flooding client", async () => {
   const first = await simulate({ seed: 6, nodes: 3, profile: "greedy" });
   expect(first.faults).toEqual({ "greedy reads": 1 });
   expect(await simulate({ seed: 6, nodes: 3, profile: "greedy" })).toEqual(first);

@@ -1,27 +1,35 @@
-/** One seed for each kind of greedy client. campaigns.sim.test.ts runs more. */
+/**
+ * Runs one seed for each kind of greedy client, which floods the cluster with requests. campaigns.sim.test.ts runs
+ * more.
+ */
 import { expect, test } from "vitest";
 import { Rng } from "../../../../src/lab/rng.ts";
 import { simulate } from "../../../../src/lab/simulator/search/run.ts";
 import { GREEDY_KINDS } from "../../../../src/lab/workload/greedy/greedy-client.ts";
 import { drawGreedyLoad } from "../../../../src/lab/workload/greedy/greedy-load.ts";
 
-test.each(GREEDY_KINDS)("a client that is greedy with %s hurts neither the leader nor a bystander", async (kind) => {
-  const verdict = await simulate({
-    seed: GREEDY_KINDS.length + GREEDY_KINDS.indexOf(kind),
-    nodes: 3,
-    profile: "greedy",
-  });
-  expect(verdict).toMatchObject({ violations: [], faults: { [`greedy ${kind}`]: 1 } });
-});
+test.each(GREEDY_KINDS)(
+  "a client that floods the cluster with %s disturbs neither the leader nor another client with a light load",
+  async (kind) => {
+    const verdict = await simulate({
+      seed: GREEDY_KINDS.length + GREEDY_KINDS.indexOf(kind),
+      nodes: 3,
+      profile: "greedy",
+    });
+    expect(verdict).toMatchObject({ violations: [], faults: { [`greedy ${kind}`]: 1 } });
+  },
+);
 
-test("one large value for the watchers of fifty connections does not cost the leader its lease", async () => {
+test("the leader keeps its lease while it sends one large value to watchers on fifty connections", async () => {
   const sizes = { ...drawGreedyLoad(1, new Rng("sizes")).sizes, valueBytes: 20_000, watches: 50, watchConnections: 50 };
   const greedy = { kind: "watches", sizes, nodeRate: 1e6, clientRate: 1e9 } as const;
   const { violations } = await simulate({ seed: 1, nodes: 3, profile: "greedy" }, { greedy, nodeRate: 1e6 });
   expect(violations).toEqual([]);
 });
 
-/** Runs the largest burst on links of `nodeRate` bytes a second, and returns the checkers that object. */
+/**
+ * Sends 3,000 requests at once over links of `nodeRate` bytes a second. Returns the checkers that report a violation.
+ */
 async function objectionsToBurst(nodeRate: number) {
   const sizes = { ...drawGreedyLoad(1, new Rng("sizes")).sizes, burst: 3_000 };
   const greedy = { kind: "burst", sizes, nodeRate, clientRate: 1e9 } as const;
@@ -29,13 +37,13 @@ async function objectionsToBurst(nodeRate: number) {
   return violations.map(({ checker }) => checker);
 }
 
-test("a burst is drawn only for links of at least 4 Mbit/s, on which the leader keeps its lease", async () => {
+test("the simulator sends a burst of requests only on links of at least 4 Mbit/s, and at that rate the leader keeps its lease", async () => {
   const seed = GREEDY_KINDS.indexOf("burst");
   const rates = Array.from({ length: 1_000 }, (_, at) => drawGreedyLoad(seed, new Rng(`load ${at}`)).nodeRate);
   expect(Math.min(...rates)).toBeGreaterThanOrEqual(500_000);
   expect(await objectionsToBurst(500_000)).toEqual([]);
 });
 
-test("a burst on a link of 1 Mbit/s costs the leader its lease, and the run reports that", async () => {
+test("a burst of requests on a link of 1 Mbit/s makes the leader lose its lease, and the simulator reports a violation", async () => {
   expect(await objectionsToBurst(125_000)).toEqual(["stable leader"]);
 });

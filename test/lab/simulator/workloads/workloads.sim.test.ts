@@ -1,4 +1,6 @@
-/** What mixed seeds draw, the time that work takes, and that a run notices a lack of progress. */
+/**
+ * Tests which workloads the seeds choose, how simulated CPU work takes time, and that a run detects a lack of progress.
+ */
 import { expect, test } from "vitest";
 import { Rng } from "../../../../src/lab/rng.ts";
 import { EventLoop } from "../../../../src/lab/simulator/environment/event-loop.ts";
@@ -8,7 +10,7 @@ import { simulate } from "../../../../src/lab/simulator/search/run.ts";
 import { isPossible } from "../../../../src/lab/simulator/workloads/machine.ts";
 import { drawSetup } from "../../../../src/lab/simulator/workloads/setup.ts";
 
-test("each pair of workloads occurs together in 2,000 mixed seeds, and each seed has the bystander", () => {
+test("in 2,000 seeds every two workloads run together at least once, and every seed includes the light client that checks progress", () => {
   const drawn = Array.from(
     { length: 2000 },
     (_, seed) => drawSetup({ seed, nodes: null }, new Rng(`${seed}`)).workloads,
@@ -26,9 +28,12 @@ test.each([
   [[3, null], 3, false],
   [[4, 3], 4, false],
   [[2], 4, false],
-])("whether the results %j can take the typed counter from 2 to %i is %s", (results, after, expected) => {
-  expect(isPossible(2, results, after)).toBe(expected);
-});
+])(
+  "the counter workload checks whether increments with the results %j can take a counter from 2 to %i: %s",
+  (results, after, expected) => {
+    expect(isPossible(2, results, after)).toBe(expected);
+  },
+);
 
 test("simulated CPU work advances its process's clock, and input that arrives meanwhile waits in order", async () => {
   const loop = new EventLoop();
@@ -44,7 +49,7 @@ test("simulated CPU work advances its process's clock, and input that arrives me
   expect(seen).toEqual(["input 1 at 10", "input 2 at 10", "afterInput at 10", "input 20 at 20"]);
 });
 
-test("a leader that stays down is replaced, and returns only after the bystander was served", async () => {
+test("when the leader stays down, the other nodes serve a client before the simulator restarts the old leader", async () => {
   const lines: string[] = [];
   const options = { seed: 1, nodes: 3, profile: "degraded", onLine: (line: string) => lines.push(line) };
   const { violations } = await simulate(options, {
@@ -57,7 +62,7 @@ test("a leader that stays down is replaced, and returns only after the bystander
 });
 
 test.each(["at once", "later", "under a new leader"] as const)(
-  "after a removal %s, the bystander is served before a stuck disk is repaired",
+  "when a node's disk is stuck and a member's removal is requested %s, a client is served before the disk is repaired",
   async (removal) => {
     const lines: string[] = [];
     const options = { seed: 1, nodes: 3, profile: "degraded", onLine: (line: string) => lines.push(line) };
@@ -68,7 +73,7 @@ test.each(["at once", "later", "under a new leader"] as const)(
   },
 );
 
-test("a delay that the time bounds do not allow for violates `progress`", async () => {
+test("the checker `progress` reports a violation if a very slow CPU makes calls exceed their time limits", async () => {
   const changes = { mayFail: true, episodes: [FULL_SPEED], cpuFactor: 2000 };
   const { violations } = await simulate({ seed: 1, nodes: 3, profile: "degraded" }, changes);
   expect(violations).toMatchObject([{ checker: "progress" }]);

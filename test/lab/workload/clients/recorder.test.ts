@@ -1,9 +1,14 @@
-/** The recorder must not mistake a busy thread for a violation, nor excuse a holder that really is notified late. */
+/**
+ * The recorder of lock events must not report a violation only because a busy thread ran a timer late. It must still
+ * report a holder that really learns of its loss too late.
+ */
 import { expect, test } from "vitest";
 import { Recorder } from "../../../../src/lab/workload/clients/recorder.ts";
 import type { Clock } from "../../../../src/lib/raft/ports/clock.ts";
 
-/** Time passes without any timer firing, until `runTimers`. Each reading takes a moment. */
+/**
+ * A fake clock of a busy thread: no timer fires until `runTimers` is called. Each reading advances the time by 1 µs.
+ */
 function busyClock() {
   let nowMs = 0;
   const timers: { readonly atMs: number; readonly callback: () => void }[] = [];
@@ -33,7 +38,7 @@ test.each([
   [900, []],
   [1_100, ["one holder"]],
 ])(
-  "a holder whose timer is due at %d ms but fires at 2,000 ms is judged by the due time against a grant at 1,000 ms",
+  "a lock holder's expiry timer that fires late is recorded at its due time (%d ms), which decides whether it overlaps the next holder",
   (deadlineMs, found) => {
     const { clock, passTo, runTimers } = busyClock();
     const recorder = new Recorder(clock, 0);
@@ -52,7 +57,7 @@ test.each([
   [["a", "b"], ["grant order"]],
   [["b"], []],
 ])(
-  "when b overtakes a and %j kept their places, the grant order is violated only if a kept its place",
+  "granting a lock to b before a violates the grant order only if a has kept its place in the queue (places kept: %j)",
   (kept, found) => {
     const { clock, runTimers } = busyClock();
     const recorder = new Recorder(clock, 0);

@@ -1,11 +1,17 @@
-/** What a bystander reports, against a client that fails on demand in virtual time. */
+/**
+ * Tests the bystander: a light workload that holds a lock, writes, reads and watches while another client floods the
+ * cluster, and reports what fails. Here it uses a fake client in virtual time.
+ */
 import { expect, test } from "vitest";
 import { EventLoop } from "../../../../src/lab/simulator/environment/event-loop.ts";
 import { Host } from "../../../../src/lab/simulator/environment/host.ts";
 import { Bystander, type Harm } from "../../../../src/lab/workload/greedy/bystander.ts";
 import type { LoadBatch, LoadClient } from "../../../../src/lab/workload/greedy/load-client.ts";
 
-/** Runs a bystander for ten puts. `change` replaces calls of a client whose puts take 250 ms. */
+/**
+ * Runs the bystander workload for ten puts, on a fake client whose puts take 250 ms. `change` overrides that client's
+ * methods.
+ */
 async function observe(change: (loop: EventLoop) => Partial<LoadClient> = () => ({})) {
   const loop = new EventLoop();
   let show: (batch: LoadBatch) => void = () => undefined;
@@ -41,11 +47,11 @@ async function observe(change: (loop: EventLoop) => Partial<LoadClient> = () => 
   return { harms, putsMs };
 }
 
-test("a bystander keeps its rate while its puts are slow, and times each of them", async () => {
+test("the bystander workload starts puts at a fixed rate even if they are slow, and measures each of them", async () => {
   expect(await observe()).toEqual({ harms: [], putsMs: Array(10).fill(250) });
 });
 
-test("a bystander reports each put and each get that fails", async () => {
+test("the bystander workload reports each put and each get that fails", async () => {
   const fail = () => Promise.reject(new Error("no answer"));
   const { harms } = await observe(() => ({ put: fail, get: fail }));
   expect(harms).toHaveLength(12);
@@ -53,7 +59,7 @@ test("a bystander reports each put and each get that fails", async () => {
   expect(harms).toContainEqual({ type: "failedCall", what: "a get failed: no answer" });
 });
 
-test("a bystander reports a lost lock once, although the request rejects too", async () => {
+test("the bystander workload reports a lost lock only once, although the signal aborts and the lock request rejects", async () => {
   const { harms } = await observe((loop) => ({
     async withLock(_, work) {
       const lost = new AbortController();
@@ -65,7 +71,7 @@ test("a bystander reports a lost lock once, although the request rejects too", a
   expect(harms).toEqual([{ type: "lostClaim", what: "the lock was lost: expired" }]);
 });
 
-test("a bystander reports a watch that does not show its last put", async () => {
+test("the bystander workload reports a failure if its watch never shows its last put", async () => {
   const { harms } = await observe(() => ({ put: async () => undefined }));
   expect(harms).toEqual([{ type: "failedCall", what: "the watch failed: it has shown put 0 of 10" }]);
 });
