@@ -17,7 +17,7 @@ export function requestOf(...args: readonly string[]): BenchTask {
   );
 }
 
-/** Aborting `stop` stands for Ctrl-C. */
+/** Runs a benchmark command line in this process. A test aborts `stop` to imitate Ctrl-C. */
 export async function runBenches(
   args: readonly string[],
   benches: Benches,

@@ -25,16 +25,16 @@ async function bench(...args: string[]): Promise<Summary> {
 }
 
 describe("npm run bench", () => {
-  test("election measures the time from a process start to a leader", {
+  test("`election` measures the time from the start of the processes until there is a leader", {
     timeout: 100_000,
   }, async () => {
     const { cases } = await bench("election", "--trials", "1");
     expect(cases.map(({ n }) => n)).toEqual([1, 1]);
-    // The second time is a part of the first, so this holds on a host of any speed.
+    // The second measurement covers a part of the first one's time span, so it is smaller on a host of any speed.
     expect(cases[0]?.p50).toBeGreaterThan(cases[1]?.p50 ?? 0);
   });
 
-  test("failover measures the time to a new leader, to its lease and to the first write", {
+  test("`failover` measures the time until there is a new leader, until it has its lease, and until the first write", {
     timeout: 100_000,
   }, async () => {
     const { cases } = await bench("failover", "--case", "crash,kill", "--trials", "1");
@@ -60,18 +60,24 @@ describe("npm run bench", () => {
     }
   });
 
-  test("transfer measures a leadership transfer and the gap that a client sees", { timeout: 100_000 }, async () => {
+  test("`transfer` measures a leadership transfer, and how long a client waits during it", {
+    timeout: 100_000,
+  }, async () => {
     const { cases } = await bench("transfer", "--trials", "1");
     expect(cases.map(({ n }) => n)).toEqual([1, 1, 1, 1]);
   });
 
-  test("coordination measures the time until a successor starts", { timeout: 100_000 }, async () => {
+  test("`coordination` measures the time until another client takes over the work of a client that stops", {
+    timeout: 100_000,
+  }, async () => {
     const { cases } = await bench("coordination", "--nodes", "1", "--case", "drain", "--trials", "1");
     expect(cases.map(({ n }) => n)).toEqual([1]);
     for (const { p50 } of cases) expect(p50).toBeGreaterThan(0);
   });
 
-  test("heartbeat measures the gaps between heartbeats at the followers, and CPU", { timeout: 100_000 }, async () => {
+  test("`heartbeat` measures the gaps between heartbeats at the followers, and the CPU use", {
+    timeout: 100_000,
+  }, async () => {
     const { cases } = await bench("heartbeat", "--trials", "1", "--case", "idle,cpu");
     expect(cases[0]?.n).toBeGreaterThan(5);
     expect(cases.at(-1)?.p50).toBeGreaterThan(0);
@@ -97,14 +103,14 @@ describe("graft bench", { timeout: 100_000 }, () => {
     expect(Math.max(...text.split("\n").map(textWidth))).toBeLessThanOrEqual(100);
   });
 
-  test("a live sweep starts a cluster for each setting", async () => {
+  test("a run with a list of settings starts a real cluster for each setting", async () => {
     const { cases } = JSON.parse(await graftBench("failover --case nats-lost --rtt 0,100 --trials 1 --json"));
     const led = cases.filter(({ name }) => name.endsWith("to a new leader"));
     expect(led).toMatchObject([0, 100].map((rttMs) => ({ n: 1, setting: { rttMs } })));
     expect(led[1].max).toBeGreaterThanOrEqual(100);
   });
 
-  test("--simulated says so, and gives each setting all its trials", async () => {
+  test("--simulated marks the result as simulated, and runs the requested number of trials for each setting", async () => {
     const line = "failover --case pause --election-timeout 150-300,1s-2s --trials 26 --simulated --json";
     const { simulated, cases } = JSON.parse(await graftBench(line));
     const [short, long] = cases.filter(({ name }) => /, simulated, .*to a new leader/.test(name));
@@ -113,16 +119,19 @@ describe("graft bench", { timeout: 100_000 }, () => {
     expect(long.p50).toBeGreaterThan(1000);
   });
 
-  test.each(["", " --simulated"])("in the case pause-idle%s, a leader is elected and nobody writes", async (flag) => {
-    const { cases } = JSON.parse(await graftBench(`failover --case pause-idle --rtt 0.4 --trials 1 --json${flag}`));
-    expect(cases.map(({ name }) => name.split(": ")[1])).toEqual([
-      "to a new leader",
-      "to its lease",
-      "terms without a leader",
-      "noticing",
-      "voting",
-    ]);
-  });
+  test.each(["", " --simulated"])(
+    "`failover --case pause-idle%s` measures the election of a new leader, and no client write",
+    async (flag) => {
+      const { cases } = JSON.parse(await graftBench(`failover --case pause-idle --rtt 0.4 --trials 1 --json${flag}`));
+      expect(cases.map(({ name }) => name.split(": ")[1])).toEqual([
+        "to a new leader",
+        "to its lease",
+        "terms without a leader",
+        "noticing",
+        "voting",
+      ]);
+    },
+  );
 
   test("a child process does not inherit the settings of the user's cluster", async () => {
     const data = await mkdtemp(join(tmpdir(), "graft-bench-"));

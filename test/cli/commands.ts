@@ -19,7 +19,10 @@ interface Writer {
   write(text: string): unknown;
 }
 
-/** A test may leave out the environment variables, the clock and the streams' events, and may give a `language`. */
+/**
+ * A command's environment as a test gives it. The environment variables, the clock and the streams' events are
+ * optional, and `language` may be added.
+ */
 type TestEnvironment<Environment> = Omit<Environment, keyof CommandEnvironment> &
   Partial<Pick<CommandEnvironment, "env" | "nowMs">> & {
     readonly args: readonly string[];

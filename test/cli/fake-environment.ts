@@ -33,7 +33,7 @@ export class FakeStream extends EventEmitter implements OutputStream {
     this.emit("resize");
   }
 
-  /** What was written since the last call. */
+  /** Returns the text that was written since the last call. */
   take(): string {
     const { text } = this;
     this.text = "";

@@ -11,7 +11,7 @@ import { LANGUAGES } from "../../src/i18n/language.ts";
 import { translateText, translatorFor } from "../../src/i18n/messages.ts";
 import { FakeStream, jsonLines } from "./fake-environment.ts";
 
-/** Only for command lines that start nothing: help, and wrong usage. */
+/** Runs `graft` in this process. Use it only for command lines that start nothing, such as --help or a usage error. */
 async function graft(line: string, env: EnvVars = {}) {
   const { command, program, args } = await select(line === "" ? [] : line.split(" "));
   expect(command.parse(args, env).type).not.toBe("run");
@@ -31,7 +31,7 @@ const subcommands = await loadSubcommands();
 
 describe.each(subcommands)("graft $name", ({ name, command }) => {
   test.each(LANGUAGES)(
-    "has a summary, --json, and help with every flag and a working example, in %s",
+    "has a summary line, accepts --json, and has a help text with every flag and a valid example, in the language %s",
     async (language) => {
       const translate = translatorFor(language);
       const summary = translateText(translate, command.summary ?? (() => ""));
@@ -61,16 +61,19 @@ const modes = subcommands.flatMap(({ name, modes }) => modes.map((command) => ({
 describe.each(modes)("graft $name $mode", ({ name, mode, command }) => {
   const option = mode?.split(" ")[0];
 
-  test.each(LANGUAGES)("has help with every flag and an example that selects it, in %s", async (language) => {
-    const translate = translatorFor(language);
-    const { code, out } = await graft(`${name} --lang ${language} ${option} --help`);
-    expect([code, HAN.test(out)]).toEqual([0, language === "zh"]);
-    expect(out).not.toMatch(/undefined|\{[a-z]+\}/);
-    for (const flag of command.flags ?? []) expect(out).toContain(`--${flag.name}`);
-    const example = out.split(`${translate("help.examples")}\n  graft `)[1]?.split("  ")[0] ?? "";
-    expect((await select(example.split(" "))).command.mode).toBe(mode);
-    expect(await parse(example)).toMatchObject({ type: "run" });
-  });
+  test.each(LANGUAGES)(
+    "has a help text with every flag and an example of this mode, in the language %s",
+    async (language) => {
+      const translate = translatorFor(language);
+      const { code, out } = await graft(`${name} --lang ${language} ${option} --help`);
+      expect([code, HAN.test(out)]).toEqual([0, language === "zh"]);
+      expect(out).not.toMatch(/undefined|\{[a-z]+\}/);
+      for (const flag of command.flags ?? []) expect(out).toContain(`--${flag.name}`);
+      const example = out.split(`${translate("help.examples")}\n  graft `)[1]?.split("  ")[0] ?? "";
+      expect((await select(example.split(" "))).command.mode).toBe(mode);
+      expect(await parse(example)).toMatchObject({ type: "run" });
+    },
+  );
 
   test("points to its own help after wrong usage", async () => {
     const { code, errors } = await graft(`${name} --bogus=1 ${option}`);
@@ -83,9 +86,12 @@ test.each([
   ["node --data d 5", { values: { problem: "unexpectedArgument", value: "5" } }],
   ["status 5", { values: { problem: "badArguments" } }],
   ["simulate --scenario a b", { error: { code: "INVALID_OPTION" } }],
-])("%s reports its stray operand in the JSON format that it has published", async (line, json) => {
-  expect(jsonLines((await graft(`${line} --json`)).out)).toMatchObject([json]);
-});
+])(
+  "`graft %s` reports its extra argument as a usage error, in the JSON format documented for that command",
+  async (line, json) => {
+    expect(jsonLines((await graft(`${line} --json`)).out)).toMatchObject([json]);
+  },
+);
 
 test("graft simulate takes a seed of more than ten digits", async () => {
   expect(await parse("simulate --seed 1700000000000")).toMatchObject({ settings: { seed: 1_700_000_000_000 } });
@@ -108,7 +114,7 @@ describe("the selection of a subcommand", () => {
     ["bench transfer --rtt 5ms", "--rtt has no meaning for transfer"],
     ["bench --lease 1s", "See graft bench --help."],
     ["kv get a --ttl 1s", "--ttl has no meaning for get"],
-  ])("%j is wrong usage", async (line, message) => {
+  ])("the command line %j exits with 2, and says what is wrong", async (line, message) => {
     expect(await graft(line)).toEqual({ code: 2, out: "", errors: expect.stringContaining(message) });
   });
 
@@ -116,9 +122,12 @@ describe("the selection of a subcommand", () => {
     expect(jsonLines((await graft("kvv get a --json")).out)).toMatchObject([{ values: { suggestion: "kv" } }]);
   });
 
-  test.each(["--name node --json kv get a", "ｋｖ　get a --name node --json"])("%j selects kv", async (line) => {
-    expect(await parse(line)).toMatchObject({ json: true, settings: { name: "node", request: { key: "a" } } });
-  });
+  test.each(["--name node --json kv get a", "ｋｖ　get a --name node --json"])(
+    "the command line %j selects the subcommand kv",
+    async (line) => {
+      expect(await parse(line)).toMatchObject({ json: true, settings: { name: "node", request: { key: "a" } } });
+    },
+  );
 
   test("help COMMAND prints the help of that command", async () => {
     expect(await graft("help lock")).toEqual(await graft("lock --help"));
@@ -167,7 +176,7 @@ describe("flags from the environment", () => {
       { GRAFT_SEED: "2", GRAFT_SEEDS: "9", GRAFT_NO_SHRINK: "1" },
       { seed: 3, seeds: 9, shrink: false },
     ],
-  ])("are read for %s with %j", async (line, env, settings) => {
+  ])("are combined with the command line `%s` when the environment is %j", async (line, env, settings) => {
     expect(await parse(line, env)).toMatchObject({ type: "run", settings });
   });
 
@@ -183,12 +192,12 @@ describe("flags from the environment", () => {
     ["locks", { GRAFT_LANG: "xx" }, 'GRAFT_LANG cannot be "xx"'],
     ["simulate", { GRAFT_NODES: "9" }, 'GRAFT_NODES cannot be "9"; allowed: a whole number from 3 to 7'],
     ["locks", { GRAFT_NATS: "http://me:s3cret@h" }, "GRAFT_NATS cannot be"],
-  ])("a bad value names the variable: %s with %j", async (line, env, message) => {
+  ])("the error for a bad value names the variable (command: %s, environment: %j)", async (line, env, message) => {
     const { code, errors } = await graft(line, env);
     expect([code, errors, errors.includes("s3cret")]).toEqual([2, expect.stringContaining(message), false]);
   });
 
-  test("a confirmation never comes from the environment, and neither does the address of a Kubernetes service", () => {
+  test("a confirmation never comes from GRAFT_YES or GRAFT_FORCE, and a GRAFT_PORT that Kubernetes has set to a service URL is ignored", () => {
     const flags = [switchFlag("yes"), switchFlag("force"), valueFlag("port", "PORT")];
     const given = (env: EnvVars) => flags.map(({ name }) => new GivenValues(new Map(), flags, env).get(name));
     expect(given({ GRAFT_YES: "1", GRAFT_FORCE: "1", GRAFT_PORT: "80" })).toEqual([undefined, undefined, "80"]);

@@ -32,7 +32,7 @@ describe.each<[SubcommandName, string[], string]>([
   ["simulate", ["--app", "a"], "Usage: npm run simulate -- --app FILE [options]"],
   ["simulate", ["--mutants"], "Usage: npm run simulate -- --mutants [options]"],
   ["simulate", ["--scenario", "a"], "Usage: npm run simulate -- --scenario"],
-])("%s %j", (program, args, helpFragment) => {
+])("the command %s with the arguments %j", (program, args, helpFragment) => {
   test("prints its help in both languages", async () => {
     expect(await run(program, ...args, "--help")).toEqual({
       code: 0,
@@ -61,7 +61,7 @@ test("an option with full-width characters selects its command", async () => {
   expect(await loadCommand("cluster", ["--size＝３"])).toBe(CLUSTER_COMMAND);
 });
 
-test("the help of --chaos lists the lab's levels", () => {
+test("the help of --chaos lists exactly the chaos levels that are implemented", () => {
   expect(FLAGS.find(({ name }) => name === "chaos")?.value).toBe(CHAOS_LEVELS.join("|"));
 });
 
@@ -69,13 +69,16 @@ test.each([
   [[], "needs a checkout"],
   [["--lang", "zh"], "源码仓库"],
   [["--lang=zh"], "源码仓库"],
-])("--mutants %j without the runner says that it needs a checkout", async (args, message) => {
-  const stdout = new FakeStream();
-  const stderr = new FakeStream();
-  const runner = new URL("./no-such-runner.mjs", import.meta.url);
-  expect(await runMutantsCommand({ args: ["--mutants", ...args], stdout, stderr, runner })).toBe(2);
-  expect(stderr.text).toContain(message);
-});
+])(
+  "--mutants with the arguments %j says that it needs a source checkout if the mutant runner is not installed",
+  async (args, message) => {
+    const stdout = new FakeStream();
+    const stderr = new FakeStream();
+    const runner = new URL("./no-such-runner.mjs", import.meta.url);
+    expect(await runMutantsCommand({ args: ["--mutants", ...args], stdout, stderr, runner })).toBe(2);
+    expect(stderr.text).toContain(message);
+  },
+);
 
 const withoutLazyImports: Plugin = {
   name: "without-lazy-imports",
@@ -86,7 +89,7 @@ const withoutLazyImports: Plugin = {
 test.each([
   ["kv", "kv/command.ts", "kv/arguments.ts"],
   ["members", "manage/members.ts", "manage/members-arguments.ts"],
-])("%s loads nothing of the lab", async (_name, commandFile, argumentsFile) => {
+])("the command %s imports no module of src/lab", async (_name, commandFile, argumentsFile) => {
   const { metafile } = await build({
     entryPoints: ["src/cli/main.ts", `src/cli/commands/${commandFile}`],
     bundle: true,

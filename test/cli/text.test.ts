@@ -46,7 +46,7 @@ describe("the width of a text", () => {
   });
 });
 
-describe("a line of spans", () => {
+describe("a line of styled text", () => {
   test("is cut to the available columns, and ends with an ellipsis", () => {
     const line = [span("n1", "bold"), span("  领导者", "green")];
     expect(spansText(clipSpans(line, 10), false)).toBe("n1  领导者");
@@ -102,7 +102,7 @@ test.each([
   [7_380_000, "2 h 03 m"],
 ])("a span of %d ms is formatted as %s", (spanMs, text) => expect(formatSpan(spanMs)).toBe(text));
 
-test("a moment is formatted in seconds with three decimals", () => {
+test("a time since the start is formatted in seconds with three decimals", () => {
   expect(formatMoment(12.3456)).toBe("   0.012");
   expect(formatMoment(7_200_000)).toBe("7200.000");
 });

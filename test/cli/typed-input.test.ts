@@ -28,7 +28,7 @@ describe("a duration", () => {
     ["1m30s", 90_000],
     ["1m1s5ms", 61_005],
     ["１．５ｓ", 1500],
-  ])("%s means the same everywhere", (text, ms) => {
+  ])("written as %s means the same in flags, at the prompt, in scenarios and in the API", (text, ms) => {
     expect(cluster(`--duration ${text} --heartbeat ${text} --election-timeout 30m-1h`)).toMatchObject({
       settings: { durationMs: ms, timing: { heartbeatMs: ms } },
     });
@@ -40,7 +40,7 @@ describe("a duration", () => {
   });
 
   test.each(["150ms-300ms", "150ms..300ms", "150-300ms", "0.15s-0.3s", "１５０ms～３００ms"])(
-    "%s is a range everywhere",
+    "range written as %s means the same in flags, at the prompt and in scenarios",
     (text) => {
       expect(cluster(`--heartbeat 50 --election-timeout ${text}`)).toMatchObject({
         settings: { timing: { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 50 } },
@@ -53,7 +53,7 @@ describe("a duration", () => {
     },
   );
 
-  test("is taken by the fault API as a range, and with a sign", async () => {
+  test("may be given to the fault injection API as a range or as a negative value", async () => {
     const inject = vi.fn();
     await new LinkFaults(inject, "n1", "n2").delay("150ms-1.5s");
     expect(inject.mock.calls[0]?.[0]).toMatchObject({ weather: { minMs: 150, maxMs: 1500 } });
@@ -81,7 +81,7 @@ describe("a command line", () => {
     ["－－size　５　　--json", "--size 5 --json"],
     ["--size 5　--data　数据，１", "--size 5 --data 数据，１"],
     ["--nats a：1，b:２", "--nats a:1,b:2"],
-  ])("%s is parsed like %s", (typed, plain) => {
+  ])("with the spelling %s is parsed like %s", (typed, plain) => {
     expect(cluster(plain).type).not.toBe("misused");
     expect(cluster(typed)).toEqual(cluster(plain));
   });
@@ -100,7 +100,7 @@ describe("a command line", () => {
     expect(kv("put", "flag", "-v").type).toBe("misused");
   });
 
-  test("of the simulator accepts full-width characters too", () => {
+  test("of the simulator may contain full-width characters", () => {
     expect(simulate("--skip　１－３，７ --trace＝１，２")).toMatchObject({
       settings: { skip: [1, 2, 3, 7], trace: "１，２" },
     });
@@ -110,7 +110,7 @@ describe("a command line", () => {
     [["--sedes", "3"], "there is no option --sedes; did you mean --seeds?"],
     [["--seeds"], "--seeds needs a value: a whole number from 1 to 10000000."],
     [["--lang", "de"], '--lang cannot be "de"; allowed: en or zh'],
-  ])("of the simulator is refused in the project's own words: %j", (args, text) => {
+  ])("of the simulator that is invalid gets graft's own usage message: %j", (args, text) => {
     const invocation = CAMPAIGN_COMMAND.parse(args, {});
     if (invocation.type !== "misused") throw new Error("the arguments were accepted");
     expect(usageMessage(translatorFor("en"), invocation.problem, "graft simulate", CAMPAIGN_COMMAND)).toContain(text);
@@ -122,7 +122,7 @@ describe("the prompt and scenarios", () => {
     ["partition　n1，n2｜n3", "partition n1,n2|n3"],
     ["link n１＞n2 drop ３０％", "link n1>n2 drop 30%"],
     ["cut n1《》n2", "cut n1<>n2"],
-  ])("read %s as %s", (typed, plain) => {
+  ])("read the full-width input %s as %s", (typed, plain) => {
     expect(parsePromptLine(typed, IDS)).toEqual(parsePromptLine(plain, IDS));
     expect(statementOf(typed)).toEqual(statementOf(plain));
   });
@@ -146,7 +146,7 @@ describe("NATS_URL", () => {
     expect(CLUSTER_COMMAND.parse([], env)).toMatchObject({ settings: { nats: null, broker: "embedded" } });
   });
 
-  test("gives way to --nats, and counts as unset when it is empty", () => {
+  test("is overridden by --nats, and counts as unset when it is empty", () => {
     expect(KV_COMMAND.parse(["list", "--nats", "c:3"], { NATS_URL: "?" })).toMatchObject({
       settings: { nats: ["c:3"] },
     });
@@ -155,7 +155,7 @@ describe("NATS_URL", () => {
     });
   });
 
-  test("is named, without its password, when it is wrong", () => {
+  test("is named in the error if it is invalid, and its password is left out", () => {
     const invocation = KV_COMMAND.parse(["list"], { NATS_URL: "http://u:secret@a" });
     const message = invocation.type === "misused" ? usageMessage(translatorFor("en"), invocation.problem) : "";
     expect(message).toContain('NATS_URL cannot be "http://a"');

@@ -32,7 +32,7 @@ async function startService() {
   return { service, request };
 }
 
-test("telemetry.js nests the spans of a lock's callback, and prints the counters", async () => {
+test("telemetry.js nests the tracing spans made in a lock's callback, and prints the counters", async () => {
   const program = run("telemetry");
   expect(await program.exited).toBe(0);
   expect(program.lines.slice(0, 4)).toEqual([
@@ -51,7 +51,7 @@ test("telemetry.js nests the spans of a lock's callback, and prints the counters
   );
 });
 
-test("rate-limiter.js allows five of the eight requests of two replicas, and more in the next window", async () => {
+test("two processes of rate-limiter.js together allow five of eight requests, and allow more in the next time window", async () => {
   const replicas = [1, 2].map(() => run("rate-limiter", { WINDOW_MS: "600000" }));
   expect(await Promise.all(replicas.map(({ exited }) => exited))).toEqual([0, 0]);
   const verdicts = replicas.flatMap(({ lines }) => lines).sort();
@@ -63,13 +63,13 @@ test("rate-limiter.js allows five of the eight requests of two replicas, and mor
   await expect.poll(() => graft.kv.get("rate/alice")).toBeNull();
 });
 
-test("rate-limiter.js leaves a counter that expires, also if a refund has created it", async () => {
+test("a counter of rate-limiter.js expires even if it was created by a refund instead of a request", async () => {
   const refund = new Program("examples/rate-limiter.js", ["bob", "refund"], { NATS_URL: url, WINDOW_MS: "300" });
   expect([await refund.exited, refund.lines]).toEqual([0, ["the count is -1"]]);
   await expect.poll(() => graft.kv.get("rate/bob")).toBeNull();
 });
 
-test("rate-limiter.js allows a refused user again after a reset, and the new counter expires", async () => {
+test("rate-limiter.js lets a user at the limit make requests again after `reset`, and the new counter expires", async () => {
   const limiter = (...args: string[]) =>
     new Program("examples/rate-limiter.js", ["carol", ...args], { NATS_URL: url, WINDOW_MS: "300" });
   await graft.kv.increment("rate/carol", 5, { ttlMs: 600_000 });
@@ -84,7 +84,7 @@ test.each(["docs/store.md", "docs/zh/store.md"])("%s shows the functions of rate
   expect(read(page)).toContain(functions ?? expect.unreachable("the example has other functions"));
 });
 
-test("fastify-service.js finishes a request that waits for a lock at SIGTERM, and then exits", async () => {
+test("on SIGTERM, fastify-service.js finishes a request that is waiting for a lock, and then exits", async () => {
   const { service, request } = await startService();
   const { paying } = await graft.locks.request("invoice/42", async () => {
     const started = request("/invoices/42/pay", "POST");
@@ -98,7 +98,7 @@ test("fastify-service.js finishes a request that waits for a lock at SIGTERM, an
   expect(await graft.locks.query()).toEqual([]);
 });
 
-test("fastify-service.js stays live without the cluster, and is ready only with it", async () => {
+test("while the cluster is down, fastify-service.js passes /livez and fails /readyz", async () => {
   const { service, request } = await startService();
   const ready = [200, '{"state":"ready"}'];
   await expect.poll(() => request("/readyz")).toEqual(ready);

@@ -19,7 +19,7 @@ async function startJob(suffix: string) {
   shell.stdout.setEncoding("utf8").on("data", (text: string) => {
     screen += text;
   });
-  /** Also forgets what the terminal has shown so far. */
+  /** Types the keys into the shell, and clears the output collected so far. */
   const type = (keys: string): void => {
     screen = "";
     shell.stdin.write(keys);
@@ -35,7 +35,10 @@ async function startJob(suffix: string) {
   });
   await shows("leads term");
   const put = () => new GraftProcess(["kv", "put", "a", "1", "--nats", `127.0.0.1:${port}`]).ended;
-  /** A job that still reads the terminal is stopped only when typed text waits there. */
+  /**
+   * Checks that the cluster keeps serving while text is typed into the shell. A background job that wrongly reads the
+   * terminal is only stopped (SIGTTIN) when there is input.
+   */
   const expectToServe = async (): Promise<void> => {
     expect((await put()).code).toBe(0);
     type("sleep 0.3\necho $((6 * 7))\n");
@@ -51,23 +54,26 @@ async function startJob(suffix: string) {
   return { pid, type, shows, expectToServe, expectPromptAfterFg };
 }
 
-describe.skipIf(!hasTerminal)("a cluster in a shell (skipped without `script`)", { timeout: 90_000 }, () => {
-  test("that is started with & serves, and gets its prompt after fg", async () => {
+describe.skipIf(!hasTerminal)("graft cluster as a shell job (skipped without `script`)", { timeout: 90_000 }, () => {
+  test("serves clients when it is started with &, and shows its prompt after fg", async () => {
     const job = await startJob("&");
     await job.expectToServe();
     await job.expectPromptAfterFg();
   });
 
-  test.each(["Ctrl-Z", "SIGSTOP"])("serves after %s and bg, and gets its prompt back after fg", async (how) => {
-    const job = await startJob("");
-    await job.shows(PROMPT_HINT);
-    if (how === "Ctrl-Z") job.type(CTRL_Z);
-    else process.kill(job.pid, "SIGSTOP");
-    await job.shows("Stopped");
-    job.type("bg\n");
-    await job.expectToServe();
-    await job.expectPromptAfterFg();
-  });
+  test.each(["Ctrl-Z", "SIGSTOP"])(
+    "serves clients after %s and bg, and shows its prompt again after fg",
+    async (how) => {
+      const job = await startJob("");
+      await job.shows(PROMPT_HINT);
+      if (how === "Ctrl-Z") job.type(CTRL_Z);
+      else process.kill(job.pid, "SIGSTOP");
+      await job.shows("Stopped");
+      job.type("bg\n");
+      await job.expectToServe();
+      await job.expectPromptAfterFg();
+    },
+  );
 
   test("exits with 0 when it is killed after Ctrl-Z and bg", async () => {
     const job = await startJob("");

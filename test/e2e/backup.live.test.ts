@@ -27,7 +27,7 @@ async function put(key: string): Promise<number> {
   return json.at(-1)?.revision;
 }
 
-test("a backup holds the last write, and verify describes it in the same way", async () => {
+test("a backup includes the latest write, and verify reports the same details as the backup command did", async () => {
   const revision = await put("a");
   const made = await cluster.run("backup", file, "--json", ...PATIENT);
   expect(made).toMatchObject({ code: 0, stderr: "" });
@@ -55,7 +55,7 @@ test.skipIf(process.platform === "win32")("a shell passes backups through gzip, 
   ]);
 });
 
-test("verify refuses a truncated backup and the folder of a running node, by name", async () => {
+test("verify refuses a truncated backup and the folder of a running node, and prints the path", async () => {
   const short = join(cluster.folder, "short.backup");
   const folder = join(cluster.folder, "n1");
   writeFileSync(short, readFileSync(file).subarray(0, -1));
@@ -66,7 +66,7 @@ test("verify refuses a truncated backup and the folder of a running node, by nam
 
 let killed: string;
 
-test("with the leader killed, a backup replaces the older one, and verify reads the dead node's folder", async () => {
+test("after the leader is killed, a new backup can overwrite the old file, and verify can read the dead node's folder", async () => {
   const revision = await put("b");
   killed = cluster.leader();
   await cluster.node(killed).kill();
@@ -79,7 +79,7 @@ test("with the leader killed, a backup replaces the older one, and verify reads 
   expect(folder.json[0]?.lastIndex).toBeGreaterThanOrEqual(revision - 1);
 });
 
-test("without a majority, a backup fails and leaves the older one as it was", async () => {
+test("without a majority, a backup fails and leaves the existing backup file unchanged", async () => {
   await cluster.node(cluster.ids.find((id) => id !== killed) ?? "").kill();
   const before = { names: readdirSync(cluster.folder), bytes: readFileSync(file) };
   const { code, json } = await cluster.run("backup", file, "--json", "--timeout", "500ms");

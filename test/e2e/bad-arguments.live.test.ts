@@ -59,7 +59,7 @@ test.each(["same", "worker"] as const)(
   },
 );
 
-test("a supervised cluster and its nodes refuse wrong arguments, and keep working", async () => {
+test("a cluster from startCluster and its nodes refuse wrong arguments, and keep working", async () => {
   const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent" });
   onTestFinished(() => cluster.close());
   const node = cluster.node(await cluster.waitForLeader(20_000 as never));
@@ -123,7 +123,7 @@ describe("options", () => {
     ["drainMS", { drainMS: 5 }],
     ["timing.heartbeat", { timing: { heartbeat: 5 } }],
     ["timing", { timing: 500 }],
-  ])("%s has no effect, and causes a warning", (option, given) => {
+  ])("the unknown or malformed option %s is ignored with a warning", (option, given) => {
     const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
     onTestFinished(() => warn.mockRestore());
     expect(checkOptions(given as never).drainMs).toBe(10_000);

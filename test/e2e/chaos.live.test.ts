@@ -7,7 +7,7 @@ import { runChaos } from "../../src/lab/chaos/run-chaos.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { STEADY } from "../support/live-cluster.ts";
 
-/** The chaos plan of this seed wipes a disk and changes a member near its start. */
+/** The faults that this seed generates include a wiped disk and a membership change early in the run. */
 const MEMBERS_SEED = 580;
 const TIMING = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
 
@@ -65,7 +65,7 @@ test("a second chaos run with the same seed passes despite the data that the fir
   }
 });
 
-test("below feature level 2, the load only reads and writes", async () => {
+test("at feature level 1, which has no locks or watches, the clients of a chaos run only read and write keys", async () => {
   const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent", featureLevel: 1 });
   onTestFinished(() => cluster.close());
   await cluster.waitForLeader();

@@ -12,12 +12,12 @@ const leads = (line: { type: string }): boolean => line.type === "leaderChange";
 
 function residentMiB(pid: number): number {
   const status = readFileSync(`/proc/${pid}/status`, "utf8");
-  // A process that has just exited has no such line.
+  // The status file of a process that has just exited has no VmRSS line.
   return Number(/VmRSS:\s+(\d+) kB/.exec(status)?.[1] ?? 0) / 1024;
 }
 
 describe("node dist/cluster.js", () => {
-  test("runs for a while, with exactly one leader a term, and leaves nothing behind", async () => {
+  test("runs for a while with exactly one leader in each term, and leaves nothing behind", async () => {
     const running = new Running(["--size", "3", "--duration", "5s", "--json"]);
     const { code, lines, stderr } = await running.finished();
     expect(stderr).toBe("");
@@ -40,7 +40,7 @@ describe("node dist/cluster.js", () => {
     expect(running.leftBehind()).toEqual([]);
   });
 
-  test.each([1, 2, 9])("elects a leader of %i nodes", async (size) => {
+  test.each([1, 2, 9])("elects a leader in a cluster of %i nodes", async (size) => {
     const running = new Running(["--size", String(size), "--json"]);
     const { node } = await running.line(leads);
     expect(String(node)).toMatch(/^n[1-9]$/);
@@ -130,7 +130,7 @@ describe("a cluster that cannot start prints one line and exits with 1", () => {
     rmSync(data, { recursive: true });
   });
 
-  test("if --size predates a member's removal, while without --size it starts and reports the removed node", async () => {
+  test("if --size counts a member that was removed; without --size, the cluster starts and reports the removed node", async () => {
     const data = mkdtempSync(join(tmpdir(), "graft-data-"));
     const cluster = await startCluster({
       size: 3,
@@ -167,7 +167,7 @@ describe("a cluster that cannot start prints one line and exits with 1", () => {
     const folder = mkdtempSync(join(tmpdir(), "graft-data-"));
     onTestFinished(() => rmdirSync(folder));
     chmodSync(folder, 0o000);
-    // Permissions bind root only when it has no capabilities.
+    // Root ignores file permissions, so as root the command is run with all capabilities dropped.
     const launcher = process.getuid?.() === 0 ? ["setpriv", "--bounding-set=-all", "--inh-caps=-all"] : [];
     const [program = "", ...args] = [
       ...launcher,
@@ -191,7 +191,7 @@ describe("a cluster that cannot start prints one line and exits with 1", () => {
     ["--size", "100"],
     ["--snapshot-every", "99"],
     ["--election-timeout", "1000-500"],
-  ])("but a usage error exits with 2: %s %s", async (...args) => {
+  ])("except that invalid arguments exit with 2: %s %s", async (...args) => {
     const { code, stderr, lines } = await runCluster(...args.filter((arg) => arg !== undefined));
     expect(code).toBe(2);
     expect(stderr).not.toContain("    at ");
@@ -199,12 +199,15 @@ describe("a cluster that cannot start prints one line and exits with 1", () => {
   });
 });
 
-test.each(["cluster", "simulate"])("%s plays a scenario to its end although its stdout is closed", async (command) => {
-  const folder = mkdtempSync(join(tmpdir(), "graft-test-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const scenario = join(folder, "story");
-  writeFileSync(scenario, "cluster of 1\nwait leader\n");
-  const running = new Running(["--scenario", scenario, "--scenario", scenario], {}, command);
-  running.child.stdout?.destroy();
-  expect(await running.finished()).toMatchObject({ code: 0, stderr: "" });
-});
+test.each(["cluster", "simulate"])(
+  "graft %s plays a scenario to its end although its stdout is closed",
+  async (command) => {
+    const folder = mkdtempSync(join(tmpdir(), "graft-test-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const scenario = join(folder, "story");
+    writeFileSync(scenario, "cluster of 1\nwait leader\n");
+    const running = new Running(["--scenario", scenario, "--scenario", scenario], {}, command);
+    running.child.stdout?.destroy();
+    expect(await running.finished()).toMatchObject({ code: 0, stderr: "" });
+  },
+);

@@ -40,11 +40,11 @@ describe("with a running cluster", () => {
   });
   afterAll(() => cluster.close());
 
-  test("a client loads neither storage nor the lab, starts no worker, and exits by itself after close", async () => {
+  test("a client process loads no storage or src/lab code, starts no worker, and exits by itself after close", async () => {
     const program = await graft.locks.request("held", async () => {
       const started = new Program("test/e2e/client-only.mjs", [], { NATS_URL: servers });
       expect(await started.exited).toBe(0);
-      // The client's TTL is ten minutes, so only `close` can have removed these.
+      // The client's TTL is ten minutes, so only `close` can have removed its lock request and its ephemeral key.
       expect(await graft.locks.query()).toMatchObject([{ name: "held", waiterCount: 0 }]);
       expect(await graft.kv.get("ephemeral")).toBeNull();
       return started;
@@ -60,27 +60,30 @@ describe("with a running cluster", () => {
   test.each([
     ["nats", connectNats2],
     ["@nats-io/transport-node", connectNats3],
-  ])("a client uses a connection of %s, and leaves it open and without subscriptions", async (name, connectNats) => {
-    const connection = await connectNats({ servers });
-    onTestFinished(() => connection.close());
-    const client = await connect({ cluster: "graft", connection, releaseOnDisconnect: true });
-    const watch = client.kv.watch({ prefix: name });
-    await watch.next();
-    await client.locks.request(name, ({ kv }) => kv.put(name, "written"));
-    await expect.poll(async () => (await watch.next()).value).toMatchObject({ changes: [{ key: name }] });
-    await client.close();
+  ])(
+    "a client can use the application's connection from the package %s, and leaves it open and without subscriptions",
+    async (name, connectNats) => {
+      const connection = await connectNats({ servers });
+      onTestFinished(() => connection.close());
+      const client = await connect({ cluster: "graft", connection, releaseOnDisconnect: true });
+      const watch = client.kv.watch({ prefix: name });
+      await watch.next();
+      await client.locks.request(name, ({ kv }) => kv.put(name, "written"));
+      await expect.poll(async () => (await watch.next()).value).toMatchObject({ changes: [{ key: name }] });
+      await client.close();
 
-    await connection.flush();
-    const { inMsgs } = connection.stats();
-    // A new leader is announced to every client that still listens.
-    await cluster.node("n1").crash();
-    await cluster.node("n1").restart();
-    await graft.kv.put(name, "again");
-    await connection.flush();
-    expect(connection.stats().inMsgs).toBe(inMsgs);
-  });
+      await connection.flush();
+      const { inMsgs } = connection.stats();
+      // Force an election. The new leader's announcement would reach any subscription that the client left behind.
+      await cluster.node("n1").crash();
+      await cluster.node("n1").restart();
+      await graft.kv.put(name, "again");
+      await connection.flush();
+      expect(connection.stats().inMsgs).toBe(inMsgs);
+    },
+  );
 
-  test("cluster.close drains the work of its clients and closes them", async () => {
+  test("cluster.close lets the running callbacks of its clients finish their writes, and then closes the clients", async () => {
     let revision = 0;
     let running = Promise.resolve();
     await new Promise<void>((elected) => {
@@ -105,7 +108,7 @@ describe("connect with a signal", () => {
     const connecting = connect({ cluster: "graft", servers, signal: AbortSignal.timeout(50_000) }).finally(() => {
       isConnected = true;
     });
-    // This attempt begins later than the first one of the waiting client, so that one has failed too.
+    // This connect starts after the first attempt of `connecting`. Once it has failed, that attempt has failed too.
     await expect(connect({ cluster: "graft", servers })).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
 
     const broker = await startBroker({ port: Number(new URL(servers).port) });
@@ -132,7 +135,7 @@ describe("connect with a signal", () => {
 });
 
 describe.each(["same", "worker"] as const)("node.client, thread: %s", (thread) => {
-  test("serves lead() work while node.close() drains it, and is closed afterwards", async () => {
+  test("stays usable in a lead() callback that node.close() is waiting for, and is closed afterwards", async () => {
     const broker = await startBroker();
     onTestFinished(() => broker.close());
     const node = await soleNode(broker.url, thread);
@@ -151,7 +154,7 @@ describe.each(["same", "worker"] as const)("node.client, thread: %s", (thread) =
     await expect(node.client.kv.get("state")).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
   });
 
-  test("serves the calls of feature level 3", async () => {
+  test("supports the calls that need feature level 3, such as mirror, shared locks, increment and deletePrefix", async () => {
     const broker = await startBroker();
     onTestFinished(() => broker.close());
     const { kv, locks } = (await soleNode(broker.url, thread)).client;
@@ -163,7 +166,7 @@ describe.each(["same", "worker"] as const)("node.client, thread: %s", (thread) =
     expect([await kv.count({ prefix: "n/" }), await kv.deletePrefix("n/"), await kv.count()]).toEqual([2, 2, 0]);
   });
 
-  test("serves lead() work that first uses it during the drain", async () => {
+  test("works in a lead() callback that uses it for the first time while the node is closing", async () => {
     const broker = await startBroker();
     onTestFinished(() => broker.close());
     const node = await soleNode(broker.url, thread);

@@ -1,4 +1,4 @@
-/** What each way to get a client shows of its state, over real connections. */
+/** How a client reports its connection state, for `node.client` and for `connect`, over real connections. */
 import { connect as connectNats } from "nats";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
@@ -20,7 +20,7 @@ function statesOf(graft: Graft) {
   return states;
 }
 
-test("node.client answers a ping, and tells its listeners and the node's log when NATS is gone", async () => {
+test("node.client can ping the cluster, and reports the loss of NATS to its listeners and in the node's log", async () => {
   const broker = await ownBroker();
   const lines: string[] = [];
   const node = await startNode({
@@ -42,7 +42,7 @@ test("node.client answers a ping, and tells its listeners and the node's log whe
   expect(lines.join()).toContain("the client has no connection to NATS");
 });
 
-test("a client whose borrowed connection is closed stays disconnected, with the cause NATS_CLOSED", async () => {
+test("a client stays disconnected, with the cause NATS_CLOSED, after the application closes the NATS connection that it passed in", async () => {
   const connection = await connectNats({ servers: (await ownBroker()).url });
   const graft = await connect({ cluster: "graft", connection });
   onTestFinished(() => graft.close());
@@ -52,7 +52,7 @@ test("a client whose borrowed connection is closed stays disconnected, with the 
   await expect(graft.ping()).rejects.toMatchObject({ code: "NATS_CLOSED" });
 });
 
-test("a watch on a misspelt cluster causes a process warning that names it", async () => {
+test("a watch with a misspelt cluster name causes a process warning that gives the name", async () => {
   const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
   onTestFinished(() => emitWarning.mockRestore());
   const graft = await connect({ cluster: "garft", servers: (await ownBroker()).url });

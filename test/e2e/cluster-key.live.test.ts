@@ -124,7 +124,7 @@ test("rotating the cluster key while clients write fails no write, drops no fram
   expect(await termsOf(cluster)).toEqual(terms);
 });
 
-test("the command runs with --cluster-key-file without printing the key, and refuses an invalid key file", async () => {
+test("graft cluster runs with --cluster-key-file without printing the key, and refuses an invalid key file", async () => {
   const keys = keyFile();
   keys.put(A);
   const flag = ["--cluster-key-file", keys.path, "--json"];
@@ -145,7 +145,7 @@ const settledTerm = async (cluster: Cluster): Promise<number> =>
   (await cluster.node(await settledLeader(cluster)).report()).term;
 
 test.each(["one", "the other"])(
-  "two clusters of one name on one server live side by side (%s closes first)",
+  "two clusters with the same name on one NATS server do not disturb each other (%s closes first)",
   async (first) => {
     const url = await servers();
     const watched = new Watched();

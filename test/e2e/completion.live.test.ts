@@ -35,7 +35,7 @@ test.skipIf(isMissing).for([
   ["zsh", `${COMPINIT}; source ./_graft`, ["-f"]],
   ["zsh", `fpath=($PWD $fpath); ${COMPINIT}`, ["-f"]],
 ] as const)(
-  `%s completes after %s${isMissing ? " (skipped: needs zsh and bash)" : ""}`,
+  `%s completes graft's arguments on Tab after the setup line %s${isMissing ? " (skipped: needs zsh and bash)" : ""}`,
   async ([shell, load, options]) => {
     const cwd = await testFolder();
     const commands = ["graft", "graft-members"].map((name) => `${name}() { echo "<<$*>>"; }`);

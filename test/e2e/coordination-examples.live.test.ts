@@ -26,9 +26,9 @@ test("cron.js has at most 12 lines", async () => {
   expect(text.trimEnd().split("\n").length).toBeLessThanOrEqual(12);
 });
 
-test("cron.js does each job in one of its replicas", async () => {
+test("when cron.js runs in two processes, each job runs in only one of them", async () => {
   const replicas = [run("cron"), run("cron")];
-  // Once both have won a job, both compete for the following ones.
+  // Wait until both processes have run a job, so that both compete for the following jobs.
   await expect.poll(() => replicas.every(({ lines }) => lines.length >= 3)).toBe(true);
   await Promise.all(replicas.map((replica) => replica.kill("SIGKILL")));
   const jobs = replicas.flatMap(({ lines }) => lines.map((line) => /^(report\/\S+Z) is done by/.exec(line)?.[1]));

@@ -15,13 +15,14 @@ const CRASHES = repeats(10, 50);
 const TIMING = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 30 };
 
 /**
- * Checks events and reports against Raft's guarantees as they arrive. The two travel on separate ports, so their
- * relative order is unknown. They are therefore compared only across a crash, which closes both ports.
+ * Checks the nodes' events and reports against Raft's guarantees as they arrive. Events and reports travel on separate
+ * message ports, so their relative order is unknown. They are therefore compared only across a crash, which closes both
+ * ports.
  */
 class Recorder {
   readonly leaders = new Map<Term, NodeId>();
   readonly violations: string[] = [];
-  /** The highest term in each node's events, over all its runs. */
+  /** The highest term in each node's events, across its restarts. */
   readonly #reported = new Map<NodeId, Term>();
 
   handle(event: ClusterEvent): void {

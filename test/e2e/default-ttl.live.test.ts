@@ -1,11 +1,13 @@
-/** The clients that the library and the commands create follow the timeouts of their cluster. */
+/**
+ * The default TTL of the clients that the library and the commands create grows with the cluster's election timeouts.
+ */
 import { expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { startNode } from "../../src/lib/node/start-node.ts";
 import { GRAFT, GraftProcess } from "../support/graft-cluster.ts";
 import { STEADY, STEADY_FACTOR, testFolder } from "../support/live-cluster.ts";
 
-test("with longer timeouts, node.client and graft lock scale their TTL, and a short --ttl gets one warning", async () => {
+test("with long election timeouts, node.client and graft lock use a longer default TTL, and a short --ttl causes one warning", async () => {
   const broker = await startBroker({ port: 0 });
   onTestFinished(() => broker.close());
   const place = { cluster: { name: "graft", size: 1 }, nats: { servers: broker.url }, dataDir: await testFolder() };

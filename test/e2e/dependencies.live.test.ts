@@ -1,4 +1,7 @@
-/** The built package runs the dependencies that are installed, and leaves them as the application expects them. */
+/**
+ * The built package uses the installed versions of its dependencies, and does not change their global settings, on
+ * which the application may rely.
+ */
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -6,7 +9,7 @@ import { BUNDLED_PACKAGES } from "../../scripts/bundles.mjs";
 
 const { dependencies, devDependencies } = JSON.parse(readFileSync("package.json", "utf8"));
 
-test("dist imports every dependency that the build does not alter", () => {
+test("dist imports its dependencies instead of bundling them, except for the three that the build modifies", () => {
   const code = readdirSync("dist", { recursive: true, encoding: "utf8" })
     .filter((file) => /\.c?js$/.test(file))
     .map((file) => readFileSync(`dist/${file}`, "utf8").replaceAll("\\\n", ""))
@@ -15,12 +18,15 @@ test("dist imports every dependency that the build does not alter", () => {
   expect(Object.keys(dependencies).filter((name) => !isImported(name))).toEqual(["comlink", "immer", "nats"]);
 });
 
-test.each<string>(BUNDLED_PACKAGES)("the copied package %s is pinned exactly, and SECURITY.md names it", (name) => {
-  const { version } = JSON.parse(readFileSync(`node_modules/${name}/package.json`, "utf8"));
-  expect(dependencies[name] ?? devDependencies[name]).toBe(version);
-  for (const page of ["SECURITY.md", "SECURITY.zh-CN.md"])
-    expect(readFileSync(page, "utf8")).toContain(`| \`${name}\` |`);
-});
+test.each<string>(BUNDLED_PACKAGES)(
+  "the bundled package %s is pinned to an exact version, and SECURITY.md names it",
+  (name) => {
+    const { version } = JSON.parse(readFileSync(`node_modules/${name}/package.json`, "utf8"));
+    expect(dependencies[name] ?? devDependencies[name]).toBe(version);
+    for (const page of ["SECURITY.md", "SECURITY.zh-CN.md"])
+      expect(readFileSync(page, "utf8")).toContain(`| \`${name}\` |`);
+  },
+);
 
 test("a running cluster changes no global setting of the application's protobufjs or Comlink", () => {
   const program = `(async () => {
@@ -39,7 +45,7 @@ test("a running cluster changes no global setting of the application's protobufj
   expect(JSON.parse(output)).toEqual({ sum: -(2 ** 40), large: "9007199254740993", roots: {}, hasSameHandler: true });
 }, 60_000);
 
-test("with Math.random pinned, overlapping calls to a node get their own answers, and no dependency calls it", () => {
+test("if the application stubs Math.random with a constant, concurrent calls to a node get the right answers", () => {
   const program = `(async () => {
     const callers = new Set();
     Math.random = () => (callers.add(new Error().stack.split("\\n")[2]), 0.5);

@@ -14,7 +14,8 @@ import { scratchFolder } from "../lib/storage/scratch.ts";
 import { eventually } from "../support/eventually.ts";
 import { QUICK, settledLeader } from "../support/live-cluster.ts";
 
-// `startNode` imports these modules on first need, and Node.js reads modules through the pool.
+// Load the modules that `startNode` imports lazily now, because Node.js reads modules through libuv's thread pool,
+// which some tests block.
 await Promise.all([import("../../src/lib/node/same-thread.ts"), import("../../src/lib/node/compat/graft-node.ts")]);
 
 const LOST = { code: "DATA_FOLDER_LOST" };
@@ -29,7 +30,7 @@ async function alone() {
 
 const put = (bytes: number): Uint8Array => encodeCommand({ type: "put", key: "key", value: new Uint8Array(bytes) });
 
-/** Blocks every thread of the pool. Returns a function that checks that they are still blocked. */
+/** Blocks every thread of libuv's pool. Returns a function that checks that they are still blocked. */
 function blockPool(): () => void {
   const size = Number(process.env.UV_THREADPOOL_SIZE ?? 4);
   blockOnFifo((path) => Promise.all(Array.from({ length: size }, async () => (await open(path, "r")).close())));
@@ -39,7 +40,7 @@ function blockPool(): () => void {
 }
 
 describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
-  test("an idle node stops when its folder is deleted, and its recording does not bring the folder back", async () => {
+  test("an idle node stops when its data folder is deleted, and does not recreate the folder to save its recording", async () => {
     const options = await alone();
     const node = await startNode({ ...options, thread, logLevel: "silent", record: true });
     onTestFinished(() => node.close());
@@ -58,7 +59,7 @@ describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
   });
 
   test.runIf(hasFifos)(
-    "a node forms, leads, rolls its log and takes a snapshot while the pool is blocked",
+    "a node forms a cluster, leads, starts a new log segment and takes a snapshot while libuv's thread pool is blocked",
     async () => {
       const options = await alone();
       const expectStillBlocked = blockPool();
@@ -74,7 +75,7 @@ describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
   );
 });
 
-describe("protocol graft", () => {
+describe('with the option protocol: "graft"', () => {
   test.each(["", "graft-state.json"])(
     "a node stops when its folder, or the file '%s' in it, is deleted",
     async (name) => {
@@ -91,7 +92,7 @@ describe("protocol graft", () => {
     },
   );
 
-  test.runIf(hasFifos)("a node saves its vote and leads while the pool is blocked", async () => {
+  test.runIf(hasFifos)("a node saves its vote and leads while libuv's thread pool is blocked", async () => {
     const options = await alone();
     const expectStillBlocked = blockPool();
     const node = await startNode({ ...options, protocol: "graft" });
@@ -101,7 +102,7 @@ describe("protocol graft", () => {
   });
 });
 
-test("the supervisor leaves a node down whose folder is gone, and it can be restarted once the folder is back", async () => {
+test("startCluster does not restart a node whose data folder is gone, and restart() works once the folder is back", async () => {
   const dataDir = scratchFolder();
   const events: ClusterEvent[] = [];
   const onEvent = (event: ClusterEvent): void => void events.push(event);

@@ -1,5 +1,6 @@
 /**
- * Every planned hand-over waits for the `lead()` work: on real nodes, in both thread modes and in a supervised cluster.
+ * Before a node gives up leadership on purpose, it waits for the application's `lead()` callback to return. Tested on
+ * real nodes, in both thread modes and under `startCluster`.
  */
 import { once } from "node:events";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -10,12 +11,12 @@ import type { RaftNode } from "../../src/lib/node/raft-node.ts";
 import { STEADY, settledLeader } from "../support/live-cluster.ts";
 import { ownCluster } from "./own-cluster.ts";
 
-/** Far above the test timeout, so a hand-over that waits for it fails the test. */
+/** A `drainMs` far above the test timeout, so that a test fails if the node waits for the whole time. */
 const FOR_EVER_MS = 600_000;
 
 /**
- * Starts work that writes once more after its abort. `ended` resolves to whether the node still held
- * the lease after that write.
+ * Starts a `lead()` callback that writes once more after its signal is aborted. `ended` resolves to whether the node
+ * still held the lease after that write.
  */
 async function startWork(node: Pick<RaftNode, "lead" | "isLeader">, servers: string | readonly string[]) {
   const { client, close } = await connectKv({ cluster: "zy", servers, name: "work" });
@@ -32,14 +33,14 @@ async function startWork(node: Pick<RaftNode, "lead" | "isLeader">, servers: str
 }
 
 describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
-  test("close() waits for the work", async () => {
+  test("close() keeps the leader's lease until the lead() callback has returned", async () => {
     const { leader, url } = await ownCluster(2, { thread });
     const { ended } = await startWork(leader, url);
     await leader.close();
     expect([await ended, leader.isLeader()]).toEqual([true, false]);
   });
 
-  test("work can transfer leadership and close its node without waiting for itself", async () => {
+  test("a lead() callback can transfer leadership and close its node without a deadlock", async () => {
     const { leader } = await ownCluster(2, { thread, drainMs: FOR_EVER_MS });
     const wasLost = await leader.lead(async ({ lost }) => {
       await leader.transferLeadership();
@@ -52,7 +53,7 @@ describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
   });
 
   test.each(["awaits close()", "triggers a listener that calls close()"])(
-    "work that %s keeps the lease and its lock",
+    "a lead() callback that %s keeps the lease and its lock until it returns",
     async (how) => {
       const { leader } = await ownCluster(1, { thread, drainMs: FOR_EVER_MS });
       const shutdown = new AbortController();
@@ -71,7 +72,7 @@ describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
   );
 });
 
-test("work that awaits close() ends the wait of an earlier close()", async () => {
+test("if a run() callback awaits close() while an earlier close() is waiting for that callback, both calls finish", async () => {
   const { leader } = await ownCluster(1, { thread: "same", drainMs: FOR_EVER_MS });
   let started = (): void => undefined;
   const running = leader.run(async ({ signal }) => {
@@ -83,7 +84,7 @@ test("work that awaits close() ends the wait of an earlier close()", async () =>
   await Promise.all([leader.close(), running]);
 });
 
-test("a members client's hand-over waits for the work, and its timeout does not count the drain", async () => {
+test("a leadership transfer from a members client waits for the lead() callback, and that wait does not count towards the call's timeout", async () => {
   const { leader, url } = await ownCluster(2, { thread: "same", drainMs: 1_500 });
   const { client, close } = await connectMembers({ cluster: "zy", servers: url, name: "admin", callTimeoutMs: 1_200 });
   onTestFinished(close);
@@ -97,7 +98,7 @@ test("a members client's hand-over waits for the work, and its timeout does not 
   expect([signal.reason.values.reason, lost.aborted]).toEqual(["handover", true]);
 });
 
-describe("in a supervised cluster", () => {
+describe("in a cluster from startCluster", () => {
   async function supervised(drainMs: number) {
     const cluster = await startCluster({ name: "zy", size: 2, timing: STEADY, logLevel: "silent", drainMs });
     onTestFinished(() => cluster.close());
@@ -108,14 +109,14 @@ describe("in a supervised cluster", () => {
     ["cluster.close()", (cluster) => cluster.close()],
     ["cluster.remove()", (cluster, id) => cluster.remove(id)],
     ["a node's stop()", (cluster, id) => cluster.node(id).stop()],
-  ])("%s waits for the work", async (_, handOver) => {
+  ])("%s keeps the leader's lease until the lead() callback has returned", async (_, handOver) => {
     const { cluster, leader } = await supervised(FOR_EVER_MS);
     const { ended } = await startWork(leader, (await cluster.access()).nats.servers);
     await handOver(cluster, leader.id);
     expect([await ended, leader.isLeader()]).toEqual([true, false]);
   });
 
-  test("a blocked application thread does not hold a hand-over beyond drainMs", async () => {
+  test("a closing leader gives up its lease after drainMs, even if the application's thread is blocked", async () => {
     const { cluster, leader } = await supervised(50);
     await new Promise<void>((started) => void leader.lead(() => new Promise(() => started())));
     void leader.close();

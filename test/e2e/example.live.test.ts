@@ -1,6 +1,4 @@
-/**
- * The program with which docs/node.md begins, as a person runs it: three processes, one server, and one of them killed.
- */
+/** Runs the first example of docs/node.md as a user would: three processes share a NATS server, and one is killed. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -13,7 +11,7 @@ import { startBroker } from "../../src/lab/broker/server.ts";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const EXAMPLE = join(root, "examples/one-at-a-time.js");
 
-test("one process works at a time, and after it is killed another continues with a greater token", async () => {
+test("only one process of the example works at a time, and after it is killed another continues with a greater fencing token", async () => {
   const broker = await startBroker();
   const folder = await mkdtemp(join(tmpdir(), "graft-test-"));
   const children = new Map<string, ChildProcess>();

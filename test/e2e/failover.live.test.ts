@@ -39,7 +39,8 @@ test("a crashed leader is replaced without an election timeout, five times in a 
 });
 
 /**
- * Waits until all nodes know the leader and have had a heartbeat, which identifies its connection. Returns the term.
+ * Waits until all nodes know the leader and have had a heartbeat, which tells them the leader's NATS connection.
+ * Returns the term.
  */
 async function settledTerm(nodes: Cluster): Promise<number> {
   for (;;) {

@@ -12,10 +12,10 @@ const PROGRAM = fileURLToPath(new URL("../package/fake-timers/node-test.mjs", im
 const outputWhenFaked = async (when: "before" | "after"): Promise<string> =>
   (await promisify(execFile)(process.execPath, [PROGRAM, when], { timeout: 50_000 })).stdout;
 
-test("clients, nodes and the lab run on real time if timers are faked before the package loads", async () => {
+test("clients, nodes and test clusters run on real time if timers are faked before the package loads", async () => {
   expect(await outputWhenFaked("before")).toBe("done\n");
 });
 
-test("clients, nodes and the lab run on real time if timers are faked after the package has loaded", async () => {
+test("clients, nodes and test clusters run on real time if timers are faked after the package has loaded", async () => {
   expect(await outputWhenFaked("after")).toBe("done\n");
 });

@@ -6,7 +6,7 @@ import { DiskFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { scratchFolder } from "../lib/storage/scratch.ts";
 import { useFakeHostTime } from "../support/fake-timers.ts";
 
-test("a locked folder is checked once a second while idle, and within 250 ms of a write", async () => {
+test("the storage checks for a deleted data folder once a second while idle, and within 250 ms of a write", async () => {
   let checks = 0;
   const fileSystem = new DiskFileSystem(async (name, ...args) => {
     if (name !== "statAll") return poolIo(name, ...args);

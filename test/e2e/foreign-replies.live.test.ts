@@ -3,7 +3,7 @@ import { connect as connectNats } from "nats";
 import { expect, onTestFinished, test } from "vitest";
 import { connectOperator, startCluster } from "../../src/index.ts";
 
-test("the operator does not mistake a JetStream stream's reply for the success of a change", async () => {
+test("the operator client ignores the reply of a JetStream stream that listens on the same subject, and waits for the leader's answer", async () => {
   const cluster = await startCluster({ size: 1, logLevel: "silent" });
   onTestFinished(() => cluster.close());
   const leader = cluster.node(await cluster.waitForLeader());
@@ -13,7 +13,7 @@ test("the operator does not mistake a JetStream stream's reply for the success o
   onTestFinished(async () => void (await Promise.all([stream.close(), operator.close()])));
   await operator.createNamespace("shop");
 
-  // The leader is frozen until the stream has replied, so the stream is first.
+  // The leader is frozen until the stream has replied, so the stream's reply arrives first.
   const requests = stream.subscribe("graft.graft.operator.>", { max: 1 });
   await Promise.all([stream.flush(), leader.freeze(null)]);
   const outcome = operator.setLimits("absent", { watchers: 10 }).catch((error: unknown) => error);

@@ -28,7 +28,7 @@ afterAll(async () => {
   await client.close();
 });
 
-/** Starts a holder whose two processes ignore SIGTERM, and resolves when both run. */
+/** Starts `graft lock` or `graft elect` with a program whose two processes ignore SIGTERM. Resolves when both run. */
 async function stubbornHolder({ onTestFinished }: TestContext, ...args: string[]) {
   const holder = cluster.spawn([...args, "--json", "--timeout", "30s", "--", ...STUBBORN]);
   const [leader = 0, helper = 0, watchdog = 0] = (await holder.prints(/ready (\d+) (\d+) (\d+)/)).slice(1).map(Number);
@@ -37,7 +37,10 @@ async function stubbornHolder({ onTestFinished }: TestContext, ...args: string[]
   return { holder, leader, watchdog, survivors };
 }
 
-/** Waits for the claim in this process, and returns what `look` sees at the moment of the grant. */
+/**
+ * Acquires the lock or wins the election `name` in this process, and returns the result of calling `look` at that
+ * moment.
+ */
 async function atNextGrant<T>(command: string, name: string, look: (grant: Grant) => T): Promise<T> {
   if (command === "lock") return client.locks.request(name, look);
   const done = new AbortController();
@@ -46,9 +49,9 @@ async function atNextGrant<T>(command: string, name: string, look: (grant: Grant
   return seen[0] as T;
 }
 
-describe.concurrent("the program", () => {
+describe.concurrent("the program that graft runs under a lock", () => {
   test.for(["lock", "elect"])(
-    "of %s gets its arguments, input and token, and its exit code is passed on",
+    "gets its arguments, stdin and fencing token from graft %s, which passes its exit code on",
     async (command) => {
       const code =
         "console.log(JSON.stringify([process.argv.slice(1), fs.readFileSync(0, 'utf8'), +process.env.GRAFT_FENCING_TOKEN])); process.exit(7)";
@@ -64,7 +67,7 @@ describe.concurrent("the program", () => {
     },
   );
 
-  test("that does not exist makes graft exit with 127 and release the lock", async () => {
+  test("makes graft exit with 127 and release the lock if the program does not exist", async () => {
     const { code, json } = await cluster.run("lock", "missing", "--json", "--timeout", "30s", "--", "/no/such/program");
     expect([code, json.at(-1)?.code]).toEqual([127, "PROGRAM_NOT_STARTED"]);
     expect(await client.locks.query({ prefix: "missing" })).toEqual([]);
@@ -83,14 +86,14 @@ describe.concurrent("the program", () => {
     expect(await holder.kill("SIGTERM")).toMatchObject({ code: 143, stderr: "" });
   });
 
-  test("may call graft, and the TTL of the lock does not become the TTL of a key", async () => {
+  test("may itself run graft kv put, which does not take the lock's GRAFT_TTL as the TTL of the key", async () => {
     const args = ["lock", "nested", "--", process.execPath, GRAFT, "kv", "put", "nested", "1"];
     const { code, stderr } = await cluster.spawn(args, { GRAFT_TTL: "1m", GRAFT_TIMEOUT: "30s" }).ended;
     expect([code, stderr, (await client.kv.get("nested"))?.string()]).toEqual([0, "", "1"]);
   });
 });
 
-test("`graft locks` shows the holder and the waiter, --wait gives up, and a stop signal ends the wait", async () => {
+test("while a lock is held, `graft locks` shows the holder and the waiter, and `graft lock` stops waiting at --wait or on SIGINT", async () => {
   await client.locks.request("busy", async ({ fencingToken }) => {
     const args = ["lock", "busy", "--json", "--timeout", "30s"];
     const program = ["--", ...script("process.exit(99)")];
@@ -109,7 +112,7 @@ test("`graft locks` shows the holder and the waiter, --wait gives up, and a stop
   });
 });
 
-test("lock --shared runs its program beside a shared holder, and locks shows the mode of each claim", async () => {
+test("`graft lock --shared` runs its program while another client shares the lock, and `graft locks` shows each client's mode", async () => {
   await using reader = await client.locks.acquire("doc", { mode: "shared" });
   const shared = await cluster.run("lock", "doc", "--shared", "--wait", "0", "--timeout", "30s", "--", ...script(""));
   const written = client.locks.request("doc", () => {});
@@ -123,7 +126,7 @@ test("lock --shared runs its program beside a shared holder, and locks shows the
   await Promise.all([reader.release(), written]);
 });
 
-describe.concurrent("the process group is dead before the next grant", () => {
+describe.concurrent("all processes of the program are dead before the next client gets the lock", () => {
   test.for([
     ["lock", "SIGKILL"],
     ["lock", "SIGSTOP"],
@@ -138,16 +141,19 @@ describe.concurrent("the process group is dead before the next grant", () => {
     if (signal === "SIGSTOP") expect([holder.code, holder.json.at(-1)?.code]).toEqual([1, "LOCK_LOST"]);
   });
 
-  test.for(["leader", "watchdog"] as const)("if only the %s is killed", async (victim, context) => {
-    const started = await stubbornHolder(context, "lock", victim, "--ttl", "1m", "--grace", "200ms");
-    const next = atNextGrant("lock", victim, started.survivors);
-    process.kill(started[victim], "SIGKILL");
-    expect(await next).toEqual([]);
-    expect((await started.holder.ended).code).toBe(victim === "leader" ? 137 : 1);
-  });
+  test.for(["leader", "watchdog"] as const)(
+    "if SIGKILL hits only the process group's leader or only graft's watchdog process (%s)",
+    async (victim, context) => {
+      const started = await stubbornHolder(context, "lock", victim, "--ttl", "1m", "--grace", "200ms");
+      const next = atNextGrant("lock", victim, started.survivors);
+      process.kill(started[victim], "SIGKILL");
+      expect(await next).toEqual([]);
+      expect((await started.holder.ended).code).toBe(victim === "leader" ? 137 : 1);
+    },
+  );
 });
 
-test("holders outlive the leader's death, and all commands work with a node down", async (context) => {
+test("the program of graft elect keeps running when the Raft leader is killed, and lock, elect and locks work with a node down", async (context) => {
   const { survivors } = await stubbornHolder(context, "elect", "survivor", "--ttl", "1m");
   await cluster.node(cluster.leader()).kill();
   const runs = ["lock", "elect"].map((command) =>
@@ -159,7 +165,7 @@ test("holders outlive the leader's death, and all commands work with a node down
   expect(survivors()).toHaveLength(2);
 });
 
-test("a holder that loses the cluster kills its program and fails", async (context) => {
+test("graft kills its program and fails if it loses contact with the cluster while it holds the lock", async (context) => {
   const { holder, survivors } = await stubbornHolder(context, "lock", "cut", "--ttl", "4s", "--grace", "200ms");
   await client.close();
   await cluster.server.close();

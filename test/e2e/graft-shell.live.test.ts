@@ -1,4 +1,6 @@
-/** The commands between a shell and a program: signals, `nohup`, file descriptors and encodings. */
+/**
+ * Tests what `graft` passes from a shell to the program that it runs: signals, `nohup`, file descriptors and encodings.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -16,7 +18,7 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
   });
   afterAll(() => cluster.close());
 
-  /** The script calls the command as `$graft`. */
+  /** Runs a bash script, in which `$graft` is the built command. */
   const bash = (script: string) => cluster.shell(script, { GRAFT_TIMEOUT: "30s" });
 
   test.for([
@@ -25,7 +27,7 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     ["lock", "exits with 130", `sh -c 'trap "exit 130" INT; echo up; while :; do sleep 1; done'`, "SIGINT"],
     ["lock", "exits with 7", `sh -c 'trap "exit 7" INT; echo up; while :; do sleep 1; done'`, 7],
   ] as const)(
-    "after SIGINT, graft %s whose program %s (%s) ends with %s",
+    "on SIGINT, graft %s ends as its program does: the program %s (%s), and graft ends with %s",
     async ([command, , program, code], { task }) => {
       const holder = bash(`exec $graft ${command} interrupt${task.id} --ttl 1m -- ${program}`);
       await holder.prints(/up/);
@@ -38,12 +40,12 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     expect((await bash("exec $graft lock own-130 -- sh -c 'exit 130'").ended).code).toBe(130);
   });
 
-  test("a program that dies of a real-time signal gives 128 plus the signal's number", async () => {
+  test("if the program dies of a real-time signal, graft exits with 128 plus the signal's number", async () => {
     const { code, json } = await bash("exec $graft lock real-time --json -- sh -c 'kill -40 $$'").ended;
     expect([code, json.at(-1)]).toMatchObject([168, { type: "exited", exitCode: 168, signal: "SIG40" }]);
   });
 
-  test("a program that is stopped and continued still gives the signal that ends it", async () => {
+  test("graft's exit code shows the signal that killed the program, even if the program was stopped and continued before", async () => {
     const program = `sh -c '(until grep -q stopped /proc/$$/status; do :; done; kill -CONT $$) & kill -STOP $$; kill -40 $$'`;
     expect((await bash(`exec $graft lock paused -- ${program}`).ended).code).toBe(168);
   });
@@ -52,20 +54,23 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     ["none", ""],
     ["files, a pipe and a high number", "3>&1 5</dev/null 9</etc/passwd 12< <(:) 200>/dev/null"],
     ["both ends of one pipe, as make passes them", "3< <(:) 4>/dev/fd/3"],
-  ])("the program has exactly the descriptors that it has without graft: %s", async ([name, redirections]) => {
-    const list = "sh -c 'ls -l /proc/$$/fd; :'";
-    const script = `{ ${list}; echo ===; $graft lock '${name}' -- ${list}; } ${redirections}`;
-    const [direct = "", guarded = ""] = (await bash(script).ended).stdout.split("===");
-    const links = (listing: string) => listing.match(/\d+ -> .*/g);
-    expect(links(direct)?.length).toBeGreaterThanOrEqual(3);
-    expect(links(guarded)).toEqual(links(direct));
-  });
+  ])(
+    "the program has the same open file descriptors under graft lock as without it (extra descriptors: %s)",
+    async ([name, redirections]) => {
+      const list = "sh -c 'ls -l /proc/$$/fd; :'";
+      const script = `{ ${list}; echo ===; $graft lock '${name}' -- ${list}; } ${redirections}`;
+      const [direct = "", guarded = ""] = (await bash(script).ended).stdout.split("===");
+      const links = (listing: string) => listing.match(/\d+ -> .*/g);
+      expect(links(direct)?.length).toBeGreaterThanOrEqual(3);
+      expect(links(guarded)).toEqual(links(direct));
+    },
+  );
 
   test.for([
     ["without nohup, SIGHUP reaches the program", "", 129],
     ["under nohup, SIGHUP does not reach the program", "nohup", 143],
     ["in a script that ignores SIGHUP, the signal does not reach the program", "trap '' HUP;", 143],
-  ] as const)("%s", async ([, prefix, code]) => {
+  ] as const)("graft lock and SIGHUP: %s", async ([, prefix, code]) => {
     const job = bash(`${prefix} $graft lock "hangup$$" -- ${SLEEPER} & echo "pid $!"; wait $!`);
     await job.prints(/up\n/);
     const pid = Number((await job.prints(/pid (\d+)/))[1]);
@@ -74,7 +79,7 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     expect((await job.ended).code).toBe(code);
   });
 
-  test("a node under nohup serves on after its terminal has closed, also if the shell leaves no trace of nohup", async ({
+  test("a node under nohup keeps serving after its terminal has closed, even if the variable `_` does not reveal nohup", async ({
     expect,
   }) => {
     const log = join(cluster.folder, "nohup.log");
@@ -89,7 +94,7 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     process.kill(pid, "SIGKILL");
   });
 
-  test("SIGUSR2 reaches a running program, and a waiting candidate goes on waiting", async () => {
+  test("graft elect passes SIGUSR2 on to its running program, and ignores it while it waits to be elected", async () => {
     const leader = bash(
       `exec $graft elect reopen -- sh -c 'trap "exit 5" USR2; echo ready; while :; do sleep 1; done'`,
     );
@@ -100,7 +105,7 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     expect([await leader.kill("SIGUSR2"), await standby.ended]).toMatchObject([{ code: 5 }, { code: 0 }]);
   });
 
-  test("SIGUSR1 opens no debugger in a node, a waiting candidate or a watchdog, and reaches a running program", async () => {
+  test("SIGUSR1 opens no Node.js debugger in any graft process, and graft elect passes it on to its running program", async () => {
     const start = (args: string) => bash(`NODE_OPTIONS=--inspect-port=0 exec $graft ${args}`);
     const program = `sh -c 'trap "exit 5" USR1; echo "watchdog $PPID."; while :; do sleep 1; done' 2>&1`;
     const leader = start(`elect debugger -- ${program}`);
@@ -118,16 +123,19 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
   test.for([
     ["lock gbk -- echo", 5],
     ["kv put gbk", 4],
-  ] as const)("graft %s refuses an argument in GBK, and accepts one that holds U+FFFD", async ([args, position]) => {
-    expect(await bash(String.raw`$graft ${args} $'\xd6\xd0'`).ended).toMatchObject({
-      code: 2,
-      stdout: "",
-      stderr: expect.stringContaining(`argument ${position} is not UTF-8`),
-    });
-    expect((await bash(String.raw`$graft ${args} $'\xef\xbf\xbd'`).ended).code).toBe(0);
-  });
+  ] as const)(
+    "graft %s refuses an argument that is not UTF-8 (GBK), and accepts one with a real U+FFFD character",
+    async ([args, position]) => {
+      expect(await bash(String.raw`$graft ${args} $'\xd6\xd0'`).ended).toMatchObject({
+        code: 2,
+        stdout: "",
+        stderr: expect.stringContaining(`argument ${position} is not UTF-8`),
+      });
+      expect((await bash(String.raw`$graft ${args} $'\xef\xbf\xbd'`).ended).code).toBe(0);
+    },
+  );
 
-  test("a variable in GBK gets a warning, and one that holds U+FFFD does not", async () => {
+  test("graft lock warns of an environment variable that is not UTF-8 (GBK), but not of one with a real U+FFFD character", async () => {
     const script = String.raw`OLD=$'\xd6\xd0' NEW=$'\xef\xbf\xbd' $graft lock variable -- true`;
     expect(await bash(script).ended).toMatchObject({
       code: 0,

@@ -14,7 +14,7 @@ afterAll(() => cluster.close());
 const start = (...args: string[]): GraftProcess => cluster.spawn(args, { GRAFT_TIMEOUT: "30s" });
 const run = (...args: string[]): Promise<GraftProcess> => start(...args).ended;
 
-describe.concurrent("with all nodes", () => {
+describe.concurrent("with all nodes running", () => {
   test("watch prints a key with a TTL, and then its expiry", async () => {
     const watch = start("kv", "watch", "ttl/");
     await watch.prints(/reset/);

@@ -7,7 +7,7 @@ import { timetableOf } from "../../src/lib/client/jobs/timetable.ts";
 import { storedRun, storedState } from "../lib/operations/jobs/records.ts";
 import { GraftCluster } from "../support/graft-cluster.ts";
 
-/** No tick of this expression comes during a test. */
+/** A cron expression that is next due in about six months, so it never fires during a test. */
 const FAR_AWAY = `0 3 1 ${((new Date().getUTCMonth() + 6) % 12) + 1} *`;
 
 let cluster: GraftCluster;
@@ -31,14 +31,14 @@ async function metricOf(id: string, series: string): Promise<number> {
 const allNodesShow = (series: string, value: number) =>
   expect.poll(() => Promise.all(cluster.ids.map((id) => metricOf(id, series)))).toEqual([value, value, value]);
 
-test("a job fails, the metric and the commands show it, and a rerun clears the metric", async () => {
+test("a failed scheduled job shows in the metrics and the commands, and a successful rerun clears the metric", async () => {
   const labels = '{ns="default",schedule="report"}';
   for (const graft of await Promise.all(["web-1", "web-2"].map(replica))) {
     const report = graft.schedule("report", { everyMs: 500 });
     void report.run(
       async ({ triggered }) => {
         if (triggered) return;
-        // As with a nightly job, no further tick comes while the operator is at work.
+        // Pause the schedule so that, as with a nightly job, no further run starts while the test inspects the failure.
         await report.pause();
         throw new Error("fetch failed", { cause: new Error("refused by \x1b[31mdb") });
       },
@@ -64,7 +64,7 @@ test("a job fails, the metric and the commands show it, and a rerun clears the m
   await allNodesShow("graft_schedules_failed", 1);
 });
 
-test("a triggered program is cancelled, its next trigger is overdue without a replica, and the schedule is removed", async () => {
+test("`graft job` can trigger a run, cancel it and remove the schedule, and a trigger that no process runs is reported as overdue", async () => {
   const job = (verb: string, ...flags: string[]) => cluster.run("job", verb, "backup", "--json", ...flags);
   const overdue = () => metricOf("n1", 'graft_schedule_overdue_seconds{ns="default",schedule="backup"}');
   const script = 'echo "triggered $GRAFT_TRIGGERED"; exec sleep 600';
@@ -91,7 +91,7 @@ test("a triggered program is cancelled, its next trigger is overdue without a re
   await expect.poll(overdue).toBeNaN();
 });
 
-test("shards show their owner and their failures, and are unserved from the last replica's end until their removal", async () => {
+test("graft shards shows each shard's owner and failures, and lists the shards as unserved after their last client has closed", async () => {
   const graft = await replica("web-3");
   void graft
     .shards("mail/in", ["eu", "us"])
@@ -114,7 +114,7 @@ test("shards show their owner and their failures, and are unserved from the last
   await allNodesShow("graft_shards", 0);
 });
 
-test("a rerun of a time that is no tick warns and leaves the schedule failed, and --failed repairs it", async () => {
+test("job trigger --due-at warns of a time that is not on the schedule, and job trigger --failed reruns the failed run", async () => {
   const graft = await replica("web-4");
   const times = { cron: FAR_AWAY, timeZone: "Asia/Shanghai" };
   const day = `2020-${FAR_AWAY.split(" ")[3]?.padStart(2, "0")}-01`;
@@ -141,7 +141,7 @@ test("the list of schedules shows an interrupted run as interrupted, as the hist
   expect((await cluster.run("schedules", "cut")).stdout).toContain("interrupted on web-1");
 });
 
-test("an import of an export keeps TTLs, and brings back no ephemeral key and no replica", async () => {
+test("kv import of a kv list export keeps TTLs, and leaves out ephemeral keys and the internal keys of running clients", async () => {
   const [old, next] = await Promise.all([replica("old"), replica("next")]);
   const served = new Set<string>();
   const serve = (graft: Graft, name: string) =>

@@ -15,11 +15,12 @@ const schedule = (flags: string, script: string, on = cluster): GraftProcess =>
   on.spawn(["schedule", ...flags.split(" "), "--json", "--", "sh", "-c", script]);
 const startsOf = ({ json }: GraftProcess) => json.filter(({ type }) => type === "started");
 
-test("30 shards on three processes give 10 each, and a fourth process moves 7", async () => {
+test("three processes get 10 of 30 shards each, and only 7 shards move when a fourth process starts", async () => {
   const start = () => new Program("examples/shards.js", [], { NATS_URL: cluster.url });
   const sharesOf = (all: Program[]) => all.map(({ lines }) => Number(lines.at(-1)?.split(" ").at(-1))).sort();
   const three = [start(), start(), start()];
-  // A newcomer shares evenly with replicas that are not proven yet, which would move more shards.
+  // Wait until all three processes have run long enough to count as stable. Before that, a fourth process would be
+  // treated as their equal, and more shards would move.
   const proven = async () => (await cluster.run("kv", "list", "_graft/shards/mailboxes/replicas/", "--json")).json;
   await expect.poll(async () => (await proven()).filter(({ key }) => key !== undefined).length).toBe(3);
   await expect.poll(() => sharesOf(three)).toEqual([10, 10, 10]);
@@ -32,7 +33,9 @@ test("30 shards on three processes give 10 each, and a fourth process moves 7", 
 });
 
 describe.concurrent("graft schedule", () => {
-  test("runs each tick that falls into an outage of 10 s once afterwards", async ({ onTestFinished }) => {
+  test("with --catch-up all, makes up each run that was due during a cluster outage of 10 s exactly once", async ({
+    onTestFinished,
+  }) => {
     const own = await GraftCluster.start({ size: 1 });
     onTestFinished(() => own.close());
     const replicas = [1, 2].map(() => schedule("outage --every 5s --catch-up all", 'echo "$GRAFT_DUE_AT" >&2', own));
@@ -42,7 +45,7 @@ describe.concurrent("graft schedule", () => {
     const firstMs = Math.ceil(Date.now() / 5000) * 5000;
     const missed = [0, 1].map((at) => new Date(firstMs + at * 5000).toISOString());
     const ran = () => replicas.flatMap(({ stderr }) => stderr.split("\n")).filter((line) => missed.includes(line));
-    // The outage must outlast two ticks of the replicas' real clocks, and nothing happens that a test could wait for.
+    // The outage must cover two due times on the processes' real clocks. No event marks them, so the test sleeps.
     await sleep(10_000);
     expect(ran()).toEqual([]);
     own.startNode("n1");
@@ -55,17 +58,20 @@ describe.concurrent("graft schedule", () => {
   test.for([
     ["SIGKILL", "SIGKILL"],
     ["SIGTERM", 130],
-  ] as const)("leaves a tick that %s has cut short to another host", async ([signal, code]) => {
-    const first = schedule(`${signal} --every 500ms --ttl 5s`, "exec sleep 600");
-    await first.prints(/"started"/);
-    const second = schedule(`${signal} --every 500ms`, "true");
-    expect((await first.kill(signal)).code).toBe(code);
-    await second.prints(/"exited"/);
-    await second.kill();
-    expect(startsOf(second)[0]).toMatchObject({ dueAt: startsOf(first)[0]?.dueAt, attempt: 1 });
-  });
+  ] as const)(
+    "repeats a run in another process if %s has ended the first process during that run",
+    async ([signal, code]) => {
+      const first = schedule(`${signal} --every 500ms --ttl 5s`, "exec sleep 600");
+      await first.prints(/"started"/);
+      const second = schedule(`${signal} --every 500ms`, "true");
+      expect((await first.kill(signal)).code).toBe(code);
+      await second.prints(/"exited"/);
+      await second.kill();
+      expect(startsOf(second)[0]).toMatchObject({ dueAt: startsOf(first)[0]?.dueAt, attempt: 1 });
+    },
+  );
 
-  test("fails a tick whose host has died --max-starts times, and goes on", async () => {
+  test("gives up a run after its process has died --max-starts times, and goes on to the next due time", async () => {
     const first = schedule("once-only --every 500ms --max-starts 1", "exec sleep 600");
     await first.prints(/"started"/);
     await first.kill("SIGKILL");
@@ -75,7 +81,7 @@ describe.concurrent("graft schedule", () => {
     expect(startsOf(second)[0].dueAt).not.toBe(startsOf(first)[0].dueAt);
   });
 
-  test("starts a tick late by its name's share of --jitter", async () => {
+  test("delays a run by a fraction of --jitter that is derived from the schedule's name", async () => {
     const replica = schedule("spread --every 1s --jitter 4s", "true");
     await replica.prints(/"started"/);
     const lateMs = Date.now() - Date.parse(startsOf(replica)[0].dueAt);
@@ -83,7 +89,7 @@ describe.concurrent("graft schedule", () => {
     expect(lateMs).toBeGreaterThanOrEqual(Math.floor((crc32("spread") / 2 ** 32) * 4000));
   });
 
-  test("completes the tick of a program that handles SIGTERM and exits with 0", async () => {
+  test("records a run as succeeded if the program handles SIGTERM and exits with 0", async () => {
     const replica = schedule("graceful --every 500ms", "trap 'exit 0' TERM; echo trapped >&2; sleep 600 & wait");
     await replica.prints(/trapped/);
     expect((await replica.kill("SIGTERM")).json.map(({ type }) => type)).toEqual([
@@ -98,7 +104,7 @@ describe.concurrent("graft schedule", () => {
     ]);
   });
 
-  test("repeats a program that fails, and then goes on to the next tick", async () => {
+  test("retries a program that fails, and then goes on to the next due time", async () => {
     const replica = schedule("failing --every 500ms --retries 1", "exit 7");
     await replica.prints(/(exit code 7.*){3}/s);
     await replica.kill();
@@ -117,7 +123,7 @@ describe.concurrent("graft schedule", () => {
     );
   });
 
-  test("prints the next three ticks in their zone, and warns of an ambiguous expression", async () => {
+  test("prints the next three due times in their time zone, and warns of an ambiguous cron expression", async () => {
     const replica = cluster.spawn(["schedule", "weekly", "--cron", "CRON_TZ=Asia/Shanghai 0 0 9 ? * 2", "--", "true"]);
     await replica.prints(/Quartz counts Sunday as 1/);
     expect((await replica.kill()).stderr).toMatch(/in Asia\/Shanghai:(\n {2}Tuesday, .* 09:00:00){3}\n/);
@@ -134,7 +140,7 @@ describe.concurrent("graft schedule", () => {
     ["reprot", "ENOENT", 127],
     ["/", "EACCES", 126],
   ] as const)(
-    "names the unusable program %s at the start, and records it as the cause",
+    "warns at startup that the program %s cannot be started, and records that as the cause of the failed run",
     async ([program, reason, code]) => {
       const name = `unusable${program}`;
       const cause = `${program} cannot be started (${reason})`;
@@ -150,28 +156,34 @@ describe.concurrent("graft schedule", () => {
   test.for([
     ["sleep 600 &", /sh left processes in the background/],
     ["true & wait", /^(?!.*(background|cannot be started))/s],
-  ] as const)("says whether it has stopped what %s left behind", async ([script, said]) => {
-    const host = schedule(`left-${script.length}-${script[0]} --every 1s --grace 100ms`, script);
-    await host.prints(/"exited"/);
-    expect((await host.kill()).stderr).toMatch(said);
-  });
+  ] as const)(
+    "says that it stopped background processes only if the script left some behind (script: %s)",
+    async ([script, said]) => {
+      const host = schedule(`left-${script.length}-${script[0]} --every 1s --grace 100ms`, script);
+      await host.prints(/"exited"/);
+      expect((await host.kill()).stderr).toMatch(said);
+    },
+  );
 
   test.for([
     ["en", "write 22-23,0-7"],
     ["zh", "请写成 22-23,0-7"],
-  ] as const)("says in %s what to write for a cron form that it cannot read", async ([language, advice]) => {
-    const { code, stderr } = await cluster.run(
-      "schedule",
-      "bad",
-      "--cron",
-      "0 22-7 * * *",
-      "--lang",
-      language,
-      "--",
-      "true",
-    );
-    expect([code, stderr]).toEqual([2, expect.stringContaining(advice)]);
-  });
+  ] as const)(
+    "suggests, in the language %s, what to write instead of a cron syntax that it does not support",
+    async ([language, advice]) => {
+      const { code, stderr } = await cluster.run(
+        "schedule",
+        "bad",
+        "--cron",
+        "0 22-7 * * *",
+        "--lang",
+        language,
+        "--",
+        "true",
+      );
+      expect([code, stderr]).toEqual([2, expect.stringContaining(advice)]);
+    },
+  );
 
   test.for([
     ["--cron nightly", "nightly"],
@@ -184,7 +196,7 @@ describe.concurrent("graft schedule", () => {
   });
 });
 
-test("graft schedules shows a failure and a last run in the future, beside a key that is no schedule", async () => {
+test("graft schedules shows a failed run, warns if the last run lies in the future, and reports a key that holds no valid schedule", async () => {
   const dueMs = Date.parse("2999-01-01T00:00Z");
   const lastRun = {
     dueMs,

@@ -81,7 +81,7 @@ test("no acknowledged write is lost while the leader crashes again and again und
   await allApplied(cluster);
 });
 
-test("a killed process comes back with all that it had acknowledged", async () => {
+test("a cluster process that is killed restarts with every write that it had acknowledged", async () => {
   const data = mkdtempSync(join(tmpdir(), "graft-data-"));
   onTestFinished(() => rmSync(data, { recursive: true, force: true }));
   let total = 0;

@@ -1,4 +1,7 @@
-/** The lease on real workers: at most one node holds it, and never one that hangs, is dead, or has lost NATS. */
+/**
+ * Tests the leader's lease on real workers: at most one node holds it, and never a node that hangs, is dead, or has
+ * lost NATS.
+ */
 
 import { describe, expect, onTestFinished, test } from "vitest";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
@@ -37,7 +40,7 @@ function anyLead(running: Cluster, ids: readonly string[] = running.nodeIds) {
   });
 }
 
-describe("the lease", () => {
+describe("the leader's lease", () => {
   test("is held only by the leader, and is renewed while it leads", async () => {
     const running = await cluster();
     const { id, fencingToken } = await anyLead(running);
@@ -52,14 +55,14 @@ describe("the lease", () => {
     expect([...seen]).toEqual([id]);
   });
 
-  test("aborts the signal of work that has thrown, and not of work that has returned", async () => {
+  test("aborts the signal of a callback that has thrown, and not the signal of a callback that has returned", async () => {
     const node = (await cluster({ size: 1 })).node("n1");
     const signals = [await node.lead(({ signal }) => signal)];
     await expect(node.run(({ signal }) => signals.push(signal) && Promise.reject("bad"))).rejects.toBe("bad");
     expect(signals.map(({ aborted }) => aborted)).toEqual([false, true]);
   });
 
-  test("passes to exactly one other node after a crash, with a larger token", async () => {
+  test("passes to exactly one other node after a crash, with a larger fencing token", async () => {
     const running = await cluster();
     const { id, fencingToken, lost } = await anyLead(running);
     const others = running.nodeIds.filter((other) => other !== id);
@@ -72,7 +75,7 @@ describe("the lease", () => {
     expect(holders(running)).toEqual([successor.id]);
   });
 
-  test("begins on the successor of a transfer after the old work has returned", async () => {
+  test("begins on the target of a leadership transfer after the old leader's lead() callback has returned", async () => {
     const running = await cluster();
     const { id, lost } = await anyLead(running);
     const [target = ""] = running.nodeIds.filter((other) => other !== id);
@@ -83,7 +86,7 @@ describe("the lease", () => {
     expect([order, holders(running)]).toEqual([["returned", "began"], [target]]);
   });
 
-  test("begins on the successor of a transfer only after the old lease has expired, if the old work still runs", async () => {
+  test("begins on the target of a leadership transfer only after the old lease has expired, if the old lead() callback keeps running", async () => {
     const running = await cluster({ drainMs: 0 });
     const { id, lost } = await anyLead(running);
     await new Promise((began) => void running.node(id).lead(() => new Promise(() => began(null))));
@@ -107,7 +110,7 @@ describe("the lease", () => {
     for (const one of led) await expect(one).rejects.toThrow("enough");
   });
 
-  test("is refused to a node that is down", async () => {
+  test("cannot be requested on a crashed node: lead() rejects with NODE_STOPPED", async () => {
     const running = await cluster();
     await running.node("n1").crash();
     await expect(running.node("n1").lead(() => undefined)).rejects.toMatchObject({ code: "NODE_STOPPED" });

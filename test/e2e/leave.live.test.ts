@@ -20,7 +20,7 @@ async function votersOf(node: RaftNode): Promise<string[]> {
   return [...new Set([...voters, ...outgoing].map(({ id }) => id))];
 }
 
-test("ten replicas shrink to three at once, the leader among them, and its work is drained", async () => {
+test("seven of ten nodes can leave at once, including the leader, whose run() callback finishes its last write first", async () => {
   // Ten nodes share one thread, so on a busy host a round of heartbeats takes longer than the usual lease.
   const timing = { ...STEADY, electionTimeoutMinMs: 8_000, electionTimeoutMaxMs: 16_000, heartbeatMs: 500 };
   const { nodes, leader } = await ownCluster(10, { thread: "same", timing });
@@ -44,7 +44,7 @@ test("ten replicas shrink to three at once, the leader among them, and its work 
   await expect.poll(() => votersOf(staying[0] as RaftNode)).toEqual(ids);
 });
 
-test("when all replicas leave at once, the last voter stays a member, and all stop", async () => {
+test("when all nodes leave at once, the last voter stays a member, and all nodes stop", async () => {
   const { nodes } = await ownCluster(3);
   const outcomes = await Promise.all(
     nodes.map((node) =>
@@ -58,7 +58,7 @@ test("when all replicas leave at once, the last voter stays a member, and all st
   expect(nodes.map(({ state }) => state)).toEqual(["stopped", "stopped", "stopped"]);
 });
 
-test("a node that cannot leave stops, and says why", async () => {
+test("a node that cannot leave the cluster stops anyway, and says why it could not leave", async () => {
   const { nodes } = await ownCluster(2, { thread: "same", timing: QUICK });
   const [first, second] = nodes as [RaftNode, RaftNode];
   await first.close();
@@ -69,7 +69,7 @@ test("a node that cannot leave stops, and says why", async () => {
   await second.close();
 });
 
-describe.each(REAL_SERVERS)("$name", ({ executable }) => {
+describe.each(REAL_SERVERS)("on $name", ({ executable }) => {
   test.skipIf(executable === null)("a follower leaves under the permissions of examples/nats-server.conf", async () => {
     const folder = await testFolder();
     const configuration = withNewKeys(EXAMPLE, folder);

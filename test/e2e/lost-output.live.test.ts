@@ -40,7 +40,7 @@ const COMMANDS: Record<SubcommandName, [args: string, exitCode: number]> = {
   lock: ["a --json -- true", 0],
   elect: ["b --json -- true", 0],
   locks: ["--json", 1],
-  // This command never exits with 0.
+  // `graft schedule` never exits with 0, so this line runs a missing program and expects 127.
   schedule: ["c --every 1s --json -- ./missing", 127],
   schedules: ["", 1],
   job: ["history tick", 1],
@@ -50,7 +50,7 @@ const COMMANDS: Record<SubcommandName, [args: string, exitCode: number]> = {
   limits: ["show", 1],
   clients: ["list --json", 1],
   "nats-config": ["", 1],
-  // This command serves until a signal stops it.
+  // `graft dashboard` serves until a signal stops it, so only its help is tested.
   dashboard: ["--help", 1],
   backup: ["second.backup", 1],
   verify: ["first.backup", 1],
@@ -69,7 +69,7 @@ test.each(SUBCOMMAND_NAMES)("graft %s reports that its output is on a full disk"
 });
 
 test.each(["--version", "--help", "node --help", "lock --help"])(
-  "graft %s on a full disk exits with 1",
+  "graft %s exits with 1 if its output goes to a full disk",
   async (args) => {
     const ended = await shell(`$graft ${args} > /dev/full`).ended;
     expect(ended).toMatchObject({ code: 1, stderr: expect.stringContaining(NOT_WRITTEN) });
@@ -80,22 +80,22 @@ test.each([
   ["kv get missing --json", 3],
   ["kv --json --bogus", 2],
   ["lock a --json -- sh -c 'exit 7'", 7],
-])("graft %s on a full disk keeps its exit code %i", async (args, code) => {
+])("graft %s keeps its own exit code %i if its output goes to a full disk", async (args, code) => {
   const ended = await shell(`$graft ${args} > /dev/full`).ended;
   expect(ended).toMatchObject({ code, stderr: expect.stringContaining(NOT_WRITTEN) });
 });
 
-test("a command that has nothing to print succeeds on a full disk", async () => {
+test("a command that has nothing to print succeeds even if its output goes to a full disk", async () => {
   expect(await shell("$graft kv list missing/ > /dev/full").ended).toMatchObject({ code: 0, stderr: "" });
 });
 
-test("a file gets the same bytes as a pipe, after what it held", async () => {
+test("output that is appended to a file with >> arrives complete, after the file's earlier content", async () => {
   const ended = await shell("echo first > both; $graft kv get large >> both; echo last >> both").ended;
   expect([ended.stderr, readFileSync(join(cluster.folder, "both"), "utf8")]).toEqual(["", `first\n${LARGE}last\n`]);
 });
 
 test.for(["completion bash", "backup -"])(
-  "graft %s exits with 1 if its file takes all but the last byte",
+  "graft %s exits with 1 if a file size limit cuts off the last byte of its output",
   async (args, { skip }) => {
     const missing = missingTools("prlimit");
     skip(missing !== null, missing ?? "");
@@ -110,7 +110,7 @@ test.for(["completion bash", "backup -"])(
   },
 );
 
-test("a reader that leaves early is no failure", async () => {
+test("a command succeeds if the reader of its output exits early", async () => {
   const piped = await shell("set -o pipefail; $graft kv get large | head -c 1").ended;
   expect(piped).toMatchObject({ code: 0, stdout: "x", stderr: "" });
   const spawned = cluster.spawn(["kv", "list", "large", "--json"]);

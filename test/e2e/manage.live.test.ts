@@ -36,7 +36,7 @@ async function client(options: Parameters<typeof connect>[0]) {
   return connected;
 }
 
-test("the operator creates a namespace, finds and evicts its holder, and deletes it", async () => {
+test("an operator creates a namespace, finds and evicts a client that holds a lock in it, and deletes the namespace", async () => {
   const { run, access, leader } = await openCluster(1);
   expect(await run("namespaces create shop storeBytes=1KiB")).toMatchObject({ exitCode: 0 });
   await run(`kv put a ${"x".repeat(750)}`, { env: { GRAFT_NAMESPACE: "shop" } });
@@ -82,15 +82,15 @@ test.each([
   ["clients --now", "--now"],
   ["kv get a --namespace a.b", "--namespace"],
   ["backup file --namespace shop", "--namespace"],
-])("graft %s is wrong usage, and the message has %s", async (line, words) => {
+])("graft %s exits with 2, and its usage error contains %s", async (line, words) => {
   const { command, args } = await select(line.split(" "));
   const fake = new FakeEnvironment({ args });
   expect(await runCommand({ ...command, run: () => expect.unreachable("the command ran") }, fake.environment)).toBe(2);
   expect(fake.stderr.text).toContain(words);
 });
 
-describe("on larger or older clusters", () => {
-  test("two clients of one name are not evicted, and a deletion shows its wait on a terminal", async () => {
+describe("the operator's commands", () => {
+  test("`clients evict` refuses a name that two clients share, and `namespaces delete` shows on a terminal that it waits for their leases", async () => {
     const { run, access, args, leader } = await openCluster(3);
     const operator = await connectOperator({ ...access, callTimeoutMs: 30_000 });
     onTestFinished(() => operator.close());
@@ -112,7 +112,7 @@ describe("on larger or older clusters", () => {
     expect(await operator.namespaces()).toMatchObject([{ name: "default" }]);
   });
 
-  test("at feature level 2, the lists and the limits of the namespace `default` work, and other changes fail and name the old node", async () => {
+  test("at feature level 2, which has only the default namespace, limits can be set, but creating a namespace fails and names the outdated node", async () => {
     const { run } = await openCluster(1, { featureLevel: 2 });
     expect(await run("limits set storeBytes=2GiB")).toMatchObject({ exitCode: 0 });
     expect((await run("namespaces")).stdout).toMatch(/^default +0B +2GiB/m);
@@ -130,37 +130,40 @@ describe("on larger or older clusters", () => {
     return { as, run };
   }
 
-  test.skipIf(executable === null)("each user of the example configuration can do its part, and no more", async () => {
-    const { as, run } = await under(EXAMPLE);
-    expect(await run("admin", "namespaces create shop")).toMatchObject({ exitCode: 0 });
-    await (await client({ ...as("shop"), namespace: "shop" })).locks.acquire("job", { drainMs: 0 });
-    for (const [user, line, exitCode] of [
-      ["shop", "kv put a 1 --namespace shop", 0],
-      ["shop-reader", "kv get a --namespace shop", 0],
-      ["shop-reader", "limits --namespace shop", 0],
-      ["client", "limits set leases=9", 0],
-      ["admin", "limits set leases=8", 0],
-      ["admin", "members list --inbox-prefix graft-operator.graft", 0],
-      ["shop-reader", "kv put a 2 --namespace shop", 1],
-      ["shop", "kv get a", 1],
-      ["client", "kv get a --namespace shop", 1],
-      ["client", "locks --namespace shop", 1],
-      ["shop", "limits set leases=9 --namespace shop", 1],
-      ["shop", "clients", 1],
-    ] as const)
-      expect(await run(user, line), `${user}: ${line}`).toMatchObject({ exitCode });
-    expect((await run("admin", "locks --namespace shop")).stdout).toMatch(/shop, fencing token \d+, for /);
-    expect((await run("shop-reader", "locks --namespace shop")).stdout).toMatch(/shop, fencing token \d+\n/);
-  });
+  test.skipIf(executable === null)(
+    "each NATS user of the example configuration can run the commands of its role, and is refused those of other roles",
+    async () => {
+      const { as, run } = await under(EXAMPLE);
+      expect(await run("admin", "namespaces create shop")).toMatchObject({ exitCode: 0 });
+      await (await client({ ...as("shop"), namespace: "shop" })).locks.acquire("job", { drainMs: 0 });
+      for (const [user, line, exitCode] of [
+        ["shop", "kv put a 1 --namespace shop", 0],
+        ["shop-reader", "kv get a --namespace shop", 0],
+        ["shop-reader", "limits --namespace shop", 0],
+        ["client", "limits set leases=9", 0],
+        ["admin", "limits set leases=8", 0],
+        ["admin", "members list --inbox-prefix graft-operator.graft", 0],
+        ["shop-reader", "kv put a 2 --namespace shop", 1],
+        ["shop", "kv get a", 1],
+        ["client", "kv get a --namespace shop", 1],
+        ["client", "locks --namespace shop", 1],
+        ["shop", "limits set leases=9 --namespace shop", 1],
+        ["shop", "clients", 1],
+      ] as const)
+        expect(await run(user, line), `${user}: ${line}`).toMatchObject({ exitCode });
+      expect((await run("admin", "locks --namespace shop")).stdout).toMatch(/shop, fencing token \d+, for /);
+      expect((await run("shop-reader", "locks --namespace shop")).stdout).toMatch(/shop, fencing token \d+\n/);
+    },
+  );
 
   test.skipIf(executable === null)(
-    "under the configuration of version 0.2, the status says why namespaces do not work",
+    "with the NATS permissions of release 0.2, which lack the subjects of namespaces, `status` says why namespaces do not work",
     async () => {
       const { as, run } = await under(new URL("nats-server-d01bc547.conf", RELEASED));
       await eventually(async () => expect((await clusterStatus(as("admin"))).state).toBe("healthy"));
       expect((await run("admin", "status")).stdout).toContain("Namespaces do not work: NATS does not let n");
       await run("admin", "namespaces create shop");
-      // After a change of leader, the former leader has the alarm too for a few seconds.
+      // After a leader change, the former leader also reports the alarm for a few seconds, so wait until one is left.
       await eventually(async () =>
         expect((await clusterStatus(as("admin"))).alarms).toMatchObject([{ type: "permissions" }]),
       );

@@ -67,8 +67,8 @@ async function sameState(cluster: Cluster): Promise<void> {
 const followerOf = (cluster: Cluster, leader: NodeId): NodeId =>
   cluster.nodeIds.find((id) => id !== leader) ?? expect.fail("no follower");
 
-describe("a node is added", () => {
-  test("under the next id, is a voter when the call resolves, and has the same state", async () => {
+describe("a node that is added", () => {
+  test("gets the next free id, is a voter when the call resolves, and has the same state as the others", async () => {
     const { cluster, client } = await live({ size: 3 });
     await client.put("before", bytes("1"));
     expect(await cluster.add()).toBe("n4");
@@ -78,14 +78,14 @@ describe("a node is added", () => {
     await sameState(cluster);
   });
 
-  test("to a single-node cluster right after its first election, and becomes a voter", async () => {
+  test("to a single-node cluster right after its first election becomes a voter", async () => {
     const { cluster } = await live({ size: 1 });
     expect(await cluster.add()).toBe("n2");
     expect(await cluster.add()).toBe("n3");
     expect(await voters(cluster)).toEqual(["n1", "n2", "n3"]);
   });
 
-  test("to a cluster that has a snapshot, and reaches the same state", async () => {
+  test("to a cluster that has a snapshot reaches the same state as the others", async () => {
     const { cluster, client } = await live({ size: 1, snapshotEvery: 100 });
     await Promise.all(Array.from({ length: 64 }, (_, i) => client.put(`key-${i}`, bytes(`value-${i}`))));
     await cluster.add();
@@ -247,7 +247,7 @@ describe("a cluster refuses, without any effect,", () => {
     expect(readdirSync(dataDir).sort()).toEqual(["n1", "n2", "n3"]);
   });
 
-  test("a second membership change while the first is pending, which itself ends as UNCERTAIN", async () => {
+  test("a second membership change while the first cannot commit; the first then fails with UNCERTAIN", async () => {
     // With these timeouts, the leader still leads after its followers have crashed.
     const timing = { ...STEADY, electionTimeoutMinMs: 20_000, electionTimeoutMaxMs: 30_000 };
     const { cluster, client } = await live({ size: 3, timing });
@@ -282,7 +282,7 @@ describe("a cluster refuses, without any effect,", () => {
   });
 });
 
-test("a members client can list a supervised cluster and transfer its leadership, but not remove a member", async () => {
+test("a members client can list a cluster from startCluster and transfer its leadership, but cannot remove a member", async () => {
   const { cluster, events } = await live();
   const started = events.find((event) => event.type === "clusterStarted");
   const { client, close } = await connectMembers({ servers: started?.nats ?? "", name: "test", cluster: "graft" });

@@ -1,15 +1,18 @@
-/** A real node with a small heap is filled until it refuses. */
+/** Fills the store of a real node that has a small heap, until the node refuses further writes. */
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { connect } from "../../src/index.ts";
 import { GraftCluster } from "../support/graft-cluster.ts";
 
 const BATCH = 500;
-/** Keys and values lie outside the heap, but the index of TTLs does not. */
+/**
+ * Keys and values are stored outside the JavaScript heap, but the index of TTLs is not. Keys with a TTL thus fill the
+ * heap.
+ */
 const TTL = { ttlMs: 3_600_000 };
 const keyOf = (number: number): string => String(number).padEnd(1000, ".");
 
-test("a node whose heap fills up refuses growth, can be backed up, and accepts writes again after deletes", {
+test("a node whose heap fills up refuses writes that add data, can be backed up, and accepts writes again after deletes", {
   timeout: 180_000,
 }, async () => {
   const cluster = await GraftCluster.start({ size: 0 });
@@ -37,7 +40,7 @@ test("a node whose heap fills up refuses growth, can be backed up, and accepts w
   expect(await cluster.run("status", "--json")).toMatchObject({ code: 0, json: [{ alarms: [] }] });
 });
 
-test("--memory-limit replaces the limit that the node finds, and a size without its unit is refused", async () => {
+test("--memory-limit overrides the limit that the node detects, and a size without a unit is refused", async () => {
   const cluster = await GraftCluster.start({ size: 0 });
   onTestFinished(() => cluster.close());
   const args = ["node", "--data", join(cluster.folder, "n1"), "--size", "1", "--listen", "127.0.0.1:0"];

@@ -13,10 +13,10 @@ test.fails("a listener leak in the test's own thread fails the test", () => {
   emitter.on("leak", () => {}).on("leak", () => {});
 });
 
-test.fails("a bad timer in a worker fails the test", async () => {
+test.fails("a Node.js warning about a timer in a worker fails the test", async () => {
   await once(new Worker(BAD_TIMER, { eval: true, stderr: true }), "exit");
 });
 
-test.fails("a bad timer in a child process fails the test", () => runProcess(BAD_TIMER));
+test.fails("a Node.js warning about a timer in a child process fails the test", () => runProcess(BAD_TIMER));
 
 test("a GraftWarning does not fail the test", () => runProcess('process.emitWarning("expected", "GraftWarning")'));

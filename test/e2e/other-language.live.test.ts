@@ -1,7 +1,7 @@
 /**
- * Follows "Take a lock" and "Watch a prefix" of docs/reference/protocol.md as a client in another language would:
- * with a plain NATS connection and the two .proto files. The messages are read from that page. The library's own
- * client is the other party.
+ * Follows "Take a lock" and "Watch a prefix" of docs/reference/protocol.md as a client in another language would: with
+ * a plain NATS connection and the two .proto files. The messages are read from that page. The library's own client
+ * holds the lock and writes the keys that the test waits for.
  */
 import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -25,7 +25,7 @@ const messagesOf = (page: string): string[] =>
 const MESSAGES = messagesOf("docs/reference/protocol.md");
 const [GRANT, RENEW, ACQUIRE, AWAIT, WRITE, RELEASE, REVOKE, WATCH, WATCH_MORE, WATCH_NEXT] = MESSAGES;
 
-/** The fields that this test reads. */
+/** The fields of a decoded response that this test reads. */
 interface Response {
   done?: { index: number; result: Uint8Array };
   failure?: { code: string };
@@ -54,11 +54,11 @@ async function setUp() {
   const { url: servers } = await ownCluster(1, { thread: "same" });
   const graft = await connect({ cluster: "zy", servers, name: "node-client", callTimeoutMs: 30_000 });
   onTestFinished(() => graft.close());
-  await graft.limits.get(); // This waits until the cluster has feature level 2.
+  await graft.limits.get(); // This waits for feature level 2, which locks and watches need.
   const nats = await connectNats({ servers });
   onTestFinished(() => nats.close());
 
-  /** The values of the page's placeholders, in the text format. */
+  /** The values for the placeholders in the documented messages, in protobuf's text format. */
   const values: Record<string, string | number> = { ID: `"${randomUUID()}"`, VERSION: 0 };
   const encode = (name: string, text = "missing"): Uint8Array => {
     const type = schema.lookupType(name);
@@ -85,14 +85,14 @@ async function setUp() {
   return { graft, values, send, submit, read };
 }
 
-test("both languages of the page show the same ten messages", () => {
+test("the English and the Chinese protocol reference show the same ten messages", () => {
   expect(MESSAGES).toHaveLength(10);
   expect(messagesOf("docs/zh/reference/protocol.md")).toEqual(MESSAGES);
 });
 
-test("a client waits for a lock, writes under it, and releases it", async () => {
+test("a client that follows the protocol reference waits for a lock, writes under it, and releases it", async () => {
   const { graft, values, submit, read } = await setUp();
-  // The test renews only once, so it takes a TTL that a busy machine cannot use up.
+  // The test renews its lease only once, so it asks for a TTL that will not expire even on a busy host.
   expect(await submit(GRANT?.replace("5000", "60000"))).toEqual({});
   expect(await read(RENEW)).toEqual({});
 
@@ -118,7 +118,7 @@ test("a client waits for a lock, writes under it, and releases it", async () => 
   expect((await read(RENEW)).refusal?.code).toBe("LEASE_EXPIRED");
 });
 
-test("a new lease is refused with the version of an earlier one, as both languages of the page warn", async () => {
+test("renewing a new lease with the version number of an earlier lease is refused, as the protocol reference warns", async () => {
   const { values, submit, read } = await setUp();
   const grant = GRANT?.replace("5000", "60000");
   await submit(grant);
@@ -134,7 +134,7 @@ test("a new lease is refused with the version of an earlier one, as both languag
   expect(readFileSync(pathOf("docs/zh/reference/protocol.md"), "utf8")).toContain("版本只属于一个租约");
 });
 
-test("a client reads a prefix in pages, and then follows its changes", async () => {
+test("a client that follows the protocol reference reads a prefix in pages, and then follows its changes", async () => {
   const { graft, values, read } = await setUp();
   const copy = new Map<string, number>();
   const apply = async (text?: string): Promise<Result["watch"]> => {
@@ -150,7 +150,7 @@ test("a client reads a prefix in pages, and then follows its changes", async () 
     values.CURSOR = `{ ${textformat.toText(schema.lookupType("Cursor"), watch?.cursor ?? {})} }`;
     return watch;
   };
-  // Two such values do not fit one page.
+  // Two values of 200 kB do not fit into one page of results.
   for (const key of ["config/a", "config/b", "other"]) await graft.kv.put(key, Buffer.alloc(200_000));
 
   expect(await apply(WATCH)).toMatchObject({ reset: true, more_entries: true });
@@ -163,14 +163,14 @@ test("a client reads a prefix in pages, and then follows its changes", async () 
   expect(Object.fromEntries(copy)).toEqual({ "config/a": 1, "config/c": 2 });
 });
 
-test("a command that comes too early is refused, and a repeated one gets its first result", async () => {
+test("a command that skips a sequence number is refused with OUT_OF_ORDER, and a repeated command gets its first result", async () => {
   const { send } = await setUp();
   const put = 'transaction { writes { key: "k" value: "v" } }';
   expect((await send(put, 2, 1)).failure?.code).toBe("OUT_OF_ORDER");
   const first = await send(put, 1, 1);
   expect((await send(put, 2, 1)).done?.index).toBeGreaterThan(first.done?.index ?? Number.NaN);
   expect(await send(put, 1, 1)).toEqual(first);
-  // Sequence 3 is given up.
+  // The client skips sequence number 3 and says that it no longer waits for it, so 3 is refused afterwards.
   expect((await send(put, 4, 4)).done).toBeDefined();
   expect((await send(put, 3, 3)).failure?.code).toBe("INVALID_REQUEST");
 });

@@ -46,7 +46,7 @@ export class OutlivingClient {
     this.#revision = revision;
   }
 
-  /** Takes the lock, and checks that the earlier holder had been told of its loss and had a smaller token. */
+  /** Takes the lock, and checks that the earlier holder had been told of its loss and had a smaller fencing token. */
   async takeLock(): Promise<void> {
     const earlier = this.#held;
     const wasLost = await new Promise<boolean>((resolve, reject) => {
@@ -61,7 +61,10 @@ export class OutlivingClient {
     expect(this.#held?.fencingToken).toBeGreaterThan(earlier?.fencingToken ?? 0);
   }
 
-  /** Checks that the store has exactly these keys, and that the watch shows them after at least `resets` resets. */
+  /**
+   * Checks that the store has exactly `keys`, and that the watch shows the same keys. The watch must have been reset
+   * (sent the whole state) at least `resets` times.
+   */
   async expectKeys(keys: readonly string[], resets: number): Promise<void> {
     const expected = [...keys].sort();
     expect((await this.graft.kv.list()).items.map(({ key }) => key)).toEqual(expected);

@@ -1,4 +1,6 @@
-/** `startNode` under protocol raft: unsupervised nodes on one broker. */
+/**
+ * Nodes that are started one by one with `startNode` (not by `startCluster`), with protocol "raft", on one NATS server.
+ */
 import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -87,7 +89,7 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
     expect(nodes.filter((node) => node.isLeader()).map(({ id }) => id)).toEqual([leading.id]);
   });
 
-  test("a closed leader stops serving, and restarts from its folder without a size and with its data", async () => {
+  test("a closed leader stops serving, and restarts from its folder with its data and without the option cluster.size", async () => {
     const { start } = await bench();
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
     const leading = await leaseHolder(nodes);
@@ -101,7 +103,7 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
     expect((await kvOf(back).get("key"))?.value).toEqual(bytes("value"));
   });
 
-  test("a closing leader executes the writes of its own lead() work until it has handed over", async () => {
+  test("a closing leader executes the writes of its own lead() callback until it has handed over leadership", async () => {
     const { start } = await bench();
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
     const leading = await leaseHolder(nodes);
@@ -146,7 +148,7 @@ test("a closing node serves calls until it has stopped, and repeated close() cal
   await expect(node.propose(bytes(""))).rejects.toMatchObject({ code: "NODE_STOPPED" });
 });
 
-test("a leader whose thread dies emits the change to stopped and the loss of its leadership", async () => {
+test('a leader whose thread dies emits a stateChange to "stopped" and a leaderChange to null', async () => {
   const node = new RaftNode({ id: "n2", clusterName: "zy", engine: {} as NodeEngine, client: null });
   const reported: unknown[] = [];
   node.on("stateChange", ({ to }) => reported.push(to)).on("leaderChange", ({ leader }) => reported.push(leader));
@@ -159,8 +161,8 @@ test("a leader whose thread dies emits the change to stopped and the loss of its
   expect([node.state, node.leader, node.term]).toEqual(["stopped", null, 3]);
 });
 
-describe("an unsupervised node", () => {
-  test("is refused with CLUSTER_FULL and the members' names if the cluster is complete", async () => {
+describe("a node from startNode", () => {
+  test("is refused with CLUSTER_FULL and the members' names if the cluster already has all its members", async () => {
     const { start } = await bench();
     const thread = "same";
     const [, , third] = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
@@ -191,7 +193,7 @@ describe("an unsupervised node", () => {
     });
   });
 
-  test("refuses an invalid option under the name that the caller used", async () => {
+  test("refuses an invalid option, and the error names the option as the caller wrote it, such as cluster.size", async () => {
     const { start } = await bench();
     const wrongs = {
       id: { id: 1 },
@@ -219,7 +221,7 @@ describe("an unsupervised node", () => {
     await expect.poll(sockets).toBe(before);
   });
 
-  test("stops with NATS_CLOSED when its borrowed connection closes for good", async () => {
+  test("stops with NATS_CLOSED when the NATS connection that the application passed in closes for good", async () => {
     const { start } = await bench();
     const broker = await startBroker();
     onTestFinished(() => broker.close());
@@ -236,7 +238,7 @@ describe("an unsupervised node", () => {
     expect([await reported, await stopped]).toMatchObject([error, { error }]);
   });
 
-  test("stops waiting for a cluster when its borrowed connection is closed", async () => {
+  test("stops waiting for a cluster when the NATS connection that the application passed in is closed", async () => {
     const { start, url } = await bench();
     const connection = await connect({ servers: url });
     const starting = start("n1", { thread: "same", nats: { connection }, onWait: () => void connection.close() });
@@ -302,7 +304,7 @@ describe("an unsupervised node", () => {
     expect(count).toBeGreaterThan(2);
   });
 
-  test("uses a borrowed connection, and leaves it open", async () => {
+  test("uses a NATS connection that the application passes in, and leaves it open", async () => {
     const { start, url } = await bench();
     const connection = await connect({ servers: url });
     onTestFinished(() => connection.close());
@@ -337,7 +339,7 @@ describe("an unsupervised node", () => {
     expect(thrown).toContain(mine);
   });
 
-  test("refuses a borrowed connection with noEcho", async () => {
+  test("refuses an application's NATS connection that has noEcho set", async () => {
     const { start, url } = await bench();
     const connection = await connect({ servers: url, noEcho: true });
     onTestFinished(() => connection.close());
@@ -345,7 +347,7 @@ describe("an unsupervised node", () => {
     await expect(starting).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option: "noEcho" } });
   });
 
-  test('refuses a borrowed connection unless thread is "same"', async () => {
+  test('refuses a NATS connection from the application unless thread is "same"', async () => {
     const { start, url } = await bench();
     const connection = await connect({ servers: url });
     onTestFinished(() => connection.close());
@@ -407,7 +409,7 @@ describe("an unsupervised node", () => {
     await expect(again).rejects.toMatchObject({ code: "NODE_REMOVED" });
   });
 
-  test("fails to start with the error that stopped it, even if its worker is slow to exit", async () => {
+  test("rejects its start with the error that stopped it, even if its worker is slow to exit", async () => {
     const { start } = await bench();
     const one = await start("n1", { timing: STEADY, cluster: { name: "zy", size: 1 }, stateMachine: COUNTER });
     await one.propose(bytes("1"));
@@ -419,7 +421,7 @@ describe("an unsupervised node", () => {
     await expect(joining).rejects.toMatchObject({ code: "APPLY_FAILED" });
   });
 
-  test("restarts while its removal is unfinished, because the others may need its vote to finish it", async () => {
+  test("can restart while its own removal is in the joint configuration, because the others may need its vote to finish the change", async () => {
     const { start, url } = await bench();
     const cluster = { name: "zy", size: 2 };
     const connection = await connect({ servers: url });
@@ -469,7 +471,7 @@ describe("an unsupervised node", () => {
     expect((await back.report()).voters.map((voter) => voter.id)).toContain(id);
   });
 
-  test("changes nothing in its folder if a duplicate node runs, even one that answers late", async () => {
+  test("changes nothing in its folder if another node with the same id is running, even if that node answers late", async () => {
     const { start, url } = await bench();
     const dataDir = join(await testFolder(), "n1");
     const same = join(await testFolder(), "n1");
@@ -494,13 +496,13 @@ describe("an unsupervised node", () => {
     expect(await reported).toMatchObject({ code: "DUPLICATE_ID" });
   });
 
-  test("can be aborted while it checks for a duplicate node", async () => {
+  test("can be aborted while it checks whether another node with the same id is running", async () => {
     const { start, url } = await bench();
     const options = { thread: "same", cluster: { name: "zy", size: 1 } } as const;
     await (await start("n1", options)).close();
     const controller = new AbortController();
     const reason = new Error("enough");
-    // While the duplicate check has a subscriber, the node must wait for an answer.
+    // At its start, the node asks on graft-alive.> whether its id is in use. A silent subscriber makes it wait.
     const listener = await connect({ servers: url });
     onTestFinished(() => listener.close());
     listener.subscribe("graft-alive.>", { callback: () => controller.abort(reason) });
@@ -509,7 +511,7 @@ describe("an unsupervised node", () => {
     expect(await leaderOf(await start("n1", options))).toBe("n1");
   });
 
-  test("stores its formation proposal in its folder", async () => {
+  test("stores its proposal for the cluster's first configuration in formation.json", async () => {
     const folder = await testFolder();
     const { start } = await bench();
     const dataDir = join(folder, "n1");
@@ -530,8 +532,8 @@ describe("an unsupervised node", () => {
   });
 });
 
-describe("beside a supervised cluster", () => {
-  test("a node cannot form a cluster of the same name or join it, and a second supervised cluster is refused", async () => {
+describe("while a cluster from startCluster is running", () => {
+  test("startNode can neither form a cluster of the same name nor join it, and a second startCluster is refused", async () => {
     const { start, url } = await bench();
     const options = { name: "zy", nats: [url], timing: QUICK, logLevel: "silent" } as const;
     const cluster = await startCluster(options);
@@ -539,7 +541,7 @@ describe("beside a supervised cluster", () => {
     const full = { code: "CLUSTER_FULL", values: { members: "n1, n2, n3" } };
     const beside = { thread: "same", cluster: { name: "zy", size: 1 } } as const;
     await expect(start("m1", beside)).rejects.toMatchObject(full);
-    // A node that asks to join gets another error, because a supervised cluster takes no such members.
+    // A node that asks to join gets a different error, because a cluster from `startCluster` takes no outside nodes.
     const supervised = { code: "CLUSTER_SUPERVISED", values: { cluster: "zy" } };
     await expect(start("m1", { thread: "same", join: true })).rejects.toMatchObject(supervised);
     await expect(startCluster(options)).rejects.toMatchObject({
@@ -553,12 +555,12 @@ describe("beside a supervised cluster", () => {
   });
 });
 
-test("unsupervised nodes agree on the cause of a leader change", async () => {
+test("after the leader closes, the remaining nodes report the same cause of the leader change in why()", async () => {
   const { start } = await bench();
   const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { timing: STEADY })));
   const { id: first } = await leaseHolder(nodes);
   const others = nodes.filter(({ id }) => id !== first);
-  // An observation of one node may reach the other after that one has made its record, so wait until both agree.
+  // The nodes exchange what they observed, and may revise their first explanation, so wait until both agree.
   const agreed = new Promise<void>((resolve) => {
     const check = (): void => {
       const [one, other] = others.map((node) => node.why());

@@ -1,4 +1,4 @@
-/** `node dist/node.js`: a cluster of unsupervised processes. */
+/** Tests `node dist/node.js`: a cluster in which each node is a process of its own. */
 import { mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -40,7 +40,7 @@ const started = ({ type }: Line): boolean => type === "nodeStarted";
 
 /** Waits until all nodes follow one leader, because a second election may depose the first leader at once. */
 async function commonLeader(nodes: readonly Running[]): Promise<{ leader: string; term: number }> {
-  // Unlike the poll, this rejects with the error of a process that ends.
+  // Wait for each node's first leader here: unlike `eventually`, this rejects with the error of a process that exits.
   await Promise.all(nodes.map((node) => node.line(follows)));
   return eventually(() => {
     const latest = nodes.map(({ lines }) => lines.findLast(follows));
@@ -51,7 +51,7 @@ async function commonLeader(nodes: readonly Running[]): Promise<{ leader: string
 }
 
 describe("three processes", () => {
-  test("form a cluster, survive kill -9 of the leader, and take it back when it restarts without a size", async () => {
+  test("form a cluster, survive kill -9 of the leader, and let the killed node rejoin when it restarts without --size", async () => {
     const { start, kv } = await house();
     const nodes = new Map(["n1", "n2", "n3"].map((id) => [id, start(id, "--size", "3")]));
     const { leader, term } = await commonLeader([...nodes.values()]);
@@ -70,7 +70,7 @@ describe("three processes", () => {
     await client.put("key", new Uint8Array([3]));
   });
 
-  test("refuse a fourth with CLUSTER_FULL, and it exits with 1", async () => {
+  test("that form a cluster of three refuse a fourth process, which exits with 1 and CLUSTER_FULL", async () => {
     const { start } = await house();
     const nodes = ["n1", "n2", "n3"].map((id) => start(id, "--size", "3"));
     await Promise.all(nodes.map((node) => node.line(started)));
@@ -158,7 +158,7 @@ describe("graft-members", () => {
   });
 });
 
-describe("a process that waits for others", () => {
+describe("a node process that waits for others to form a cluster", () => {
   test("reports how many nodes it needs, and exits with 0 on SIGINT", async () => {
     const { start } = await house();
     const running = start("n1", "--size", "3");

@@ -18,7 +18,10 @@ import { STEADY, testFolder, workerOptions } from "../support/live-cluster.ts";
 
 const PAUSES = 10;
 const HEARTBEAT_MS = 20;
-/** The leader must never be silent for this long, even if the host stalls. `STEADY` would make the pauses too long. */
+/**
+ * The timing of the node that is frozen. Its election timeout is long enough that a stall of the host does not trigger
+ * it, but shorter than in `STEADY`, because each pause lasts two timeouts.
+ */
 const SHORT: Timing = {
   ...DEFAULT_TIMING,
   electionTimeoutMinMs: 1_200,

@@ -12,11 +12,11 @@ import { STEADY, testFolder } from "../support/live-cluster.ts";
 
 const modeOf = (path: string): number => lstatSync(path).mode & 0o777;
 
-/** Checks everything below `root`, and returns the names. */
+/** Checks that only the owner can access each file and folder below `root`, and returns their names. */
 function expectPrivate(root: string): string[] {
   const names = readdirSync(root, { recursive: true, encoding: "utf8" });
   for (const name of names) {
-    // A running node renames its spare segments.
+    // A listed file may be gone by now, because a running node renames its preallocated log segments.
     const status = lstatSync(join(root, name), { throwIfNoEntry: false });
     if (status !== undefined)
       expect((status.mode & 0o777).toString(8), name).toBe(status.isDirectory() ? "700" : "600");
@@ -52,20 +52,20 @@ describe.skipIf(process.platform === "win32")("with a umask of 0", () => {
     );
   });
 
-  test("only the owner may read the folder of protocol graft", async () => {
+  test("only the owner may read the folder of protocol graft, where a node stores its vote", async () => {
     const { root, options } = await setUp();
     const node = await startNode({ ...options, protocol: "graft", dataDir: join(root, "n1") });
     await node.close();
     expect(expectPrivate(root)).toContain("n1/graft-state.json");
   });
 
-  test("only the owner may read a recording, also one that is written from libuv's pool", async () => {
+  test("only the owner may read a node's recording, even if it is written through libuv's thread pool", async () => {
     const root = await testFolder();
     await saveInFolder(new DiskFileSystem(poolIo), join(root, "recordings"), "n1", Uint8Array.of(1));
     expect(expectPrivate(root)).toHaveLength(2);
   });
 
-  test("a released folder that everybody may read still opens, and keeps its mode", async () => {
+  test("a world-readable data folder from an earlier release can be opened, and keeps its mode", async () => {
     const { root, options } = await setUp();
     const dataDir = join(root, "a");
     mkdirSync(dataDir);

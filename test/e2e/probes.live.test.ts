@@ -71,7 +71,7 @@ test("no call fails in a rolling restart that waits for /readyz", async () => {
   expect((await graft.kv.get("count"))?.string()).toBe(String(writes));
 });
 
-test("status and the probes follow the loss of a node, and then of the quorum", async () => {
+test("graft status and /readyz report the loss of a node and then of the quorum, while /livez keeps answering 200", async () => {
   const watch = cluster.spawn(["status", "--watch"]);
   await watch.prints(/is healthy/);
   const leader = cluster.leader();
@@ -89,7 +89,7 @@ test("status and the probes follow the loss of a node, and then of the quorum", 
   expect((await watch.kill("SIGINT")).code).toBe(3);
 });
 
-test("a node is live while it waits for NATS and then for its cluster, and a port in use is refused", async () => {
+test("/livez answers 200 while a node waits for NATS and then for its cluster, and --listen refuses a port in use", async () => {
   const nats = await nobodysAddress();
   const node = cluster.spawn(["node", "--data", `${await testFolder()}/n1`, "--nats", nats, ...LISTEN]);
   await node.prints(/waiting for a NATS server/);

@@ -116,7 +116,7 @@ type Why = Extract<ClusterEvent, { type: "why" }>;
 const statements = (): string[] => faults.seen(0).map(({ statement }) => statement);
 const follower = (leader: string): string => cluster.nodeIds.find((id) => id !== leader) ?? "";
 
-describe("faults", () => {
+describe("fault commands at the prompt", () => {
   test("a partitioned leader is replaced, and `why` names the partition as the cause", async () => {
     const leader = await settledLeader(cluster);
     await did("put settled yes");
@@ -158,7 +158,7 @@ describe("faults", () => {
   });
 
   test.each(["partition n1,n2 n3", "partition all", "partition leader followers", "partition n1 | all"])(
-    "`%s` is refused with an example that works",
+    "the invalid command `%s` is refused with an example that works",
     async (line) => {
       const example = "partition n1 n2 | n3";
       expect(await refused(line)).toContain(`For example: ${example}`);
@@ -167,7 +167,7 @@ describe("faults", () => {
   );
 
   test.each(["drop 2%", "loss", "latency", "duplicate", "reorder"])(
-    "`%s` is answered with two commands that work",
+    "the unknown command `%s` is answered with two suggested commands that work",
     async (line) => {
       const parsed = parsePromptLine(line, cluster.nodeIds);
       if (parsed.type !== "problem") throw new Error(`${line} was accepted`);
@@ -177,7 +177,7 @@ describe("faults", () => {
     },
   );
 
-  test("a crashed leader stays down until all is healed", async () => {
+  test("a crashed leader stays down until all faults are healed", async () => {
     const leader = await cluster.waitForLeader();
     expect(await did("crash leader")).toBe(`${leader} has crashed; this lasts until you type heal`);
     expect(cluster.node(leader).running).toBe(false);
@@ -209,14 +209,14 @@ describe("faults", () => {
     ["disconnect n3 2s", /^n3 has no connection to NATS for 2\.0 s$/, ["disconnect n3 for 2000ms"]],
     ["stop n2 5s", /^n2 has stopped gracefully for 5\.0 s$/, ["stop n2"]],
     ["crash n2", /^n2 has crashed; this lasts until you type heal$/, ["crash n2"]],
-  ])("%s is confirmed, and stays active until heal", async (line, expected, active) => {
+  ])("`%s` prints a confirmation, and the fault stays active until `heal`", async (line, expected, active) => {
     expect(await did(line)).toMatch(expected);
     expect(statements()).toEqual(active);
     await did("heal");
     expect(statements()).toEqual([]);
   });
 
-  test("a fault that would break the quorum needs force, and a put then fails in time", async () => {
+  test("a fault that would break the quorum needs `force`, and a put then fails instead of hanging", async () => {
     const leader = await settledLeader(cluster);
     expect(await refused("crash followers")).toMatch(
       /^crash n\d n\d would break the quorum: .* end the line with "force"\.$/,
@@ -228,7 +228,7 @@ describe("faults", () => {
     expect(await refused("put a 1")).toMatch(
       /^(there is no leader, and none was elected within|no answer within|the outcome is not known)/,
     );
-    // A leader that steps down only after the repair would make the next put wait for an election.
+    // Wait for the leader to step down now. If it did so after `heal`, the next put would wait for an election.
     await expect.poll(async () => (await cluster.node(leader).report()).role, { timeout: 10_000 }).not.toBe("leader");
     await did("heal");
     await settledLeader(cluster);
@@ -259,7 +259,7 @@ describe("faults", () => {
   });
 });
 
-describe("keys", () => {
+describe("keys at the prompt", () => {
   test("can be written, read and deleted", async () => {
     expect(await did("put 颜色 blue and green")).toMatch(/^颜色 = blue and green, revision \d+$/);
     expect(await did("get 颜色")).toMatch(/^颜色 = blue and green, revision \d+$/);
@@ -268,13 +268,13 @@ describe("keys", () => {
     expect(await did("delete 颜色")).toBe("there is no key 颜色.");
   });
 
-  test("control characters in a value are escaped", async () => {
+  test("are printed with the control characters of their values escaped", async () => {
     await did("put evil \x1b[2J");
     expect(await did("get evil")).toContain("evil = \\x1b[2J");
   });
 });
 
-describe("leaders and members", () => {
+describe("leadership and membership commands at the prompt", () => {
   test("transfer moves leadership to the named node", async () => {
     const handOver = async () => (await answer(`transfer ${follower(await cluster.waitForLeader())}`)).lines[0];
     await expect.poll(handOver).toMatch(/^n\d leads now$/);
@@ -298,7 +298,7 @@ describe("leaders and members", () => {
   });
 });
 
-describe("chaos", () => {
+describe("the prompt's command `chaos`", () => {
   test("runs in the background, one run at a time, and gives its verdict after `chaos off`", async () => {
     expect(await did("chaos off")).toBe("no chaos is running");
     await did("chaos on gentle seed 3");

@@ -11,9 +11,10 @@ describe.skipIf(!hasTerminal)(
   { timeout: 90_000 },
   () => {
     test("a user partitions the leader, sees a new leader, heals, and reads the cause with `why`", async () => {
-      // With this timeout, a stall of a busy host neither starts an election nor is named as its cause.
+      // With these long timeouts, a stall of a busy host neither starts an election nor is reported as the cause of
+      // one.
       const terminal = new Terminal(["--size", "3", ...STEADY_FLAGS]);
-      // A follower that has never heard from the leader cannot report that it fell silent.
+      // Wait until all followers have heard from the leader. Otherwise they could not report that it fell silent.
       await terminal.seen(THREE_NODES_COMMITTED);
       const [, first] = await terminal.seen(LEADS);
       terminal.type("partition leader\r");

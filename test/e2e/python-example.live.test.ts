@@ -10,7 +10,7 @@ import { skipNoteFor } from "../support/tools.ts";
 
 const pathOf = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url));
 
-/** `.ci/run` installs the packages for this interpreter. */
+/** The Python interpreter into which the CI script `.ci/run` installs the example's packages. */
 const OF_GATE = pathOf(".ci/cache/python/bin/python");
 const PYTHON = existsSync(OF_GATE) ? OF_GATE : "python3";
 

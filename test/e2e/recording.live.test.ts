@@ -1,4 +1,7 @@
-/** Recordings of real nodes, written on request or after a violated invariant, and replayed with the user's command. */
+/**
+ * Tests recordings, from which a node's run can be replayed. Real nodes write them on request or after a violated
+ * invariant, and `simulate --replay` reads them.
+ */
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -45,7 +48,7 @@ type Stop = Extract<ClusterEvent, { type: "nodeStopped" }>;
 interface Started {
   readonly cluster: Cluster;
   readonly nats: string;
-  /** Resolves when a node stops by a fault. */
+  /** Resolves when a node stops with an error. */
   readonly fault: Promise<Stop>;
 }
 
@@ -69,7 +72,7 @@ async function started(options: ClusterOptions): Promise<Started> {
   return { cluster, nats, fault };
 }
 
-describe("a cluster that records", () => {
+describe("a cluster with recording turned on", () => {
   test("writes a node's recording on request, and the recording replays bit for bit", async () => {
     const dataDir = testFolder();
     const { cluster } = await started({ dataDir, record: true });
@@ -99,7 +102,7 @@ describe("a cluster that records", () => {
     expect(chinese.stdout).toContain("逐位相同");
   });
 
-  test("restarts on folders that hold recordings, and continues their numbering", async () => {
+  test("restarts on folders that hold recordings, and continues the numbering of their files", async () => {
     const dataDir = testFolder();
     const first = await started({ dataDir, record: true });
     const leader = await settledLeader(first.cluster);
@@ -119,7 +122,7 @@ describe("a cluster that records", () => {
     const { clusterId } = await cluster.node(victim).formation();
     const link = await connectNats({ servers: [nats], name: "liar" });
     onTestFinished(() => link.close());
-    // A second leader of the same term, which nobody has elected.
+    // Forge a heartbeat from a second leader of the same term, which violates election safety.
     const from = { id: "n9", incarnation: "0".repeat(32) };
     const body = { type: "heartbeat", round: 1, commitIndex: 0 } as const;
     const message = { from, to: victim, term, body };
@@ -142,7 +145,7 @@ describe("a cluster that records", () => {
     expect(reported.stdout).toMatch(/throws: invariant electionSafety is broken/);
   });
 
-  test("with --record writes no recording after a run without a failure", async () => {
+  test("writes no recording after a run with --record in which nothing failed", async () => {
     const data = testFolder();
     const running = new Running(["--size", "1", "--json", "--record", "--data", data, "--log-level", "silent"]);
     await running.line(({ type }) => type === "leaderChange");

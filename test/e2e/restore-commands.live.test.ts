@@ -12,7 +12,9 @@ import { OutlivingClient, TTL_MS } from "./outliving-client.ts";
 const MAX_TTL = ["--max-ttl", `${TTL_MS}ms`];
 const codeOf = async (process: GraftProcess) => (await process.ended).json.find(({ type }) => type === "error")?.code;
 
-test("a cluster is restored and then rescued under a running client", { timeout: 180_000 }, async () => {
+test("a client keeps working while its cluster is replaced by `graft restore`, and later by `graft rescue`", {
+  timeout: 180_000,
+}, async () => {
   const cluster = await GraftCluster.start();
   onTestFinished(() => cluster.close());
   const path = (name: string): string => join(cluster.folder, name);
@@ -37,7 +39,7 @@ test("a cluster is restored and then rescued under a running client", { timeout:
   await started("r1");
   await client.put("b");
   await Promise.all([started("r2", "--join"), started("r3", "--join"), client.takeLock()]);
-  // Two old members return, which is a majority of the old cluster, while the client writes.
+  // Two members of the old cluster, enough for its majority, restart while the client writes to the new cluster.
   let hasEnded = false;
   const returned = Promise.all(["n1", "n2"].map((id) => codeOf(cluster.startNode(id)))).finally(() => {
     hasEnded = true;
@@ -80,7 +82,7 @@ async function killedAt(pattern: RegExp, folder: string, args: readonly string[]
   watcher.close();
 }
 
-test("a restore and a rescue that are killed can be run again, and a node refuses the folder until then", async () => {
+test("a killed `graft restore` or `graft rescue` can be run again, and until then a node refuses the unfinished folder", async () => {
   const replica = new Replica();
   const value = Buffer.alloc(200_000, 1);
   for (let n = 0; n < 50; n += 1) replica.apply({ transaction: { writes: [{ key: `k${n}`, value }] } });
@@ -95,7 +97,8 @@ test("a restore and a rescue that are killed can be run again, and a node refuse
   ]) {
     const args = [...command, "--data", folder, "--json"];
     for (const moment of moments.slice(0, repeats(2, 4))) await killedAt(moment, folder, args);
-    // The kill may come too late on a busy machine. The cuts in lib/node/restore/interruption.sim.test.ts never do.
+    // On a busy host the command may finish before it is killed, so this check is conditional.
+    // lib/node/restore/interruption.sim.test.ts interrupts the commands deterministically.
     if (readdirSync(folder).some((name) => name.startsWith("unfinished"))) {
       const node = new GraftProcess(["node", "--json", "--name", "fixture", "--data", folder, "--nats", nats]);
       expect(await codeOf(node)).toBe("RESTORE_UNFINISHED");
@@ -106,7 +109,7 @@ test("a restore and a rescue that are killed can be run again, and a node refuse
   }
 });
 
-test("a truncated backup is refused by name, and no folder is created", async () => {
+test("graft restore refuses a truncated backup with its file name, and creates no folder", async () => {
   const file = await backupOf(new Replica());
   const folder = join(await testFolder(), "a");
   writeFileSync(file, readFileSync(file).subarray(0, -1));

@@ -38,7 +38,7 @@ async function ownBroker(): Promise<string> {
   return broker.url;
 }
 
-test("a client outlives a restore: its writes stay, its watch is reset, and its next token is larger", async () => {
+test("a client keeps running across a restore: it can write again, its watch is reset, and its next fencing token is larger", async () => {
   const folder = await testFolder();
   const servers = await ownBroker();
   const start = starterOf(folder, { nats: { servers } });
@@ -67,7 +67,7 @@ test("a client outlives a restore: its writes stay, its watch is reset, and its 
   await client.graft.close();
 });
 
-test("after the wait of a restore, a node that joins or restarts does not report the wait again", async () => {
+test("once the pause in granting locks after a restore is over, a node that joins or restarts does not log that pause again", async () => {
   const folder = await testFolder();
   const servers = await ownBroker();
   const start = starterOf(folder, { nats: { servers }, logLevel: "warn" });
@@ -93,7 +93,7 @@ test("after the wait of a restore, a node that joins or restarts does not report
   expect(log.filter((message) => /lock/.test(message))).toEqual([]);
 });
 
-test("a typed state machine is rescued and restored, and a copy runs beside it", async () => {
+test("a state machine from defineMachine keeps its state through a rescue, and through a restore under another cluster name", async () => {
   const stateMachine = defineMachine({
     initial: () => ({ sum: 0 }),
     commands: {
@@ -130,7 +130,7 @@ test("a typed state machine is rescued and restored, and a copy runs beside it",
 });
 
 test.skipIf(natsServerMissing)(
-  `the old cluster and its successor are kept apart under the released server configuration, with a key${skipNote}`,
+  `an old cluster and its rescued successor are kept apart, with a cluster key and an earlier release's NATS permissions${skipNote}`,
   async () => {
     const folder = await testFolder();
     let configuration = await readFile(RELEASED_CONFIGURATION, "utf8");
@@ -158,7 +158,7 @@ test.skipIf(natsServerMissing)(
     const successor = await start("n1");
     const joined = await start("new-n3", { id: "n3", join: true });
     await eventually(async () => expect((await joined.report()).voters).toHaveLength(2));
-    // A member that joined the successor later can also tell an old node that its cluster was superseded.
+    // With n1 closed, only n3 can tell the old node n2 that its cluster was superseded, although n3 joined later.
     await successor.close();
     const error = await start("n2").then(
       (node) => new Promise((resolve) => node.on("stopped", (event) => resolve(event.error))),

@@ -41,8 +41,8 @@ export class Terminal {
       this.#written += text;
       for (const check of [...this.#waits]) check();
     });
-    // A stall of the host can be imitated by stopping all processes for a moment. `script` then notices that its child
-    // was stopped, and stops itself until it gets this signal.
+    // If all processes are stopped for a moment to imitate a stall of the host, `script` notices that its child was
+    // stopped, and stops itself until it gets SIGCONT. So send SIGCONT regularly.
     const resume = setInterval(() => this.#child.kill("SIGCONT"), 500);
     this.#finished = once(this.#child, "close").finally(() => clearInterval(resume));
   }

@@ -168,7 +168,7 @@ for (const kind of SAMPLED_SERVERS) {
         return reported.join();
       }
 
-      test("without the direct and discovery subjects still serves clients, and the nodes log the missing permissions", async () => {
+      test("with the per-node request subjects and the discovery subject removed, lets clients work, and the nodes log the missing permissions", async () => {
         const { url } = await serve(
           kind.executable,
           configured().replace(/"graft\.graft\.((propose|read)\.[^"]+|who)",?/g, ""),
@@ -240,7 +240,8 @@ for (const kind of SAMPLED_SERVERS) {
         expect(await answerTo(outsider, "graft.graft.propose.n1")).toBe("");
         expect(await answerTo(outsider, "graft.graft.who")).toBe("");
         expect(await answerTo(n2, "graft.graft.from.n2.to.n3")).toBe("");
-        // n3 counts only the last message as malformed, so the server has dropped those that were sent as n1.
+        // n3 counts only n2's own message as malformed, which shows that the server dropped the messages forged as
+        // n1's.
         await expect
           .poll(async () => (await cluster.node("n3").report()).traffic.malformed)
           .toBe(before.traffic.malformed + 1);

@@ -1,6 +1,6 @@
 /**
- * A sentinel beside live clusters: it reports nothing for a correct cluster, and reports frames
- * that violate an invariant.
+ * Tests the sentinel, a process that listens to a live cluster's NATS traffic and checks Raft's safety properties. It
+ * must report nothing for a correct cluster, and must report frames that violate an invariant.
  */
 
 import { randomBytes } from "node:crypto";
@@ -54,7 +54,7 @@ const keyFile = (): string => {
   return join(folder, "key");
 };
 
-test("the sentinel finds no violation in a correct cluster through a crash, and compares the applied entries", async () => {
+test("the sentinel, a passive safety checker, compares the nodes' applied entries and finds no violation when the leader crashes", async () => {
   const { cluster, server } = await clusterWith();
   const { watch, breaches } = await watching(server);
   const leader = await settledLeader(cluster);
@@ -126,7 +126,7 @@ test("neither the sentinel nor a cluster prints the password of a NATS URL", asy
   expect(events[0]).toMatchObject({ type: "clusterStarted", nats: shown });
 });
 
-test("the sentinel counts a frame as unreadable if its sender differs from its subject", async () => {
+test("the sentinel counts a frame as unreadable if the sender in the frame differs from the sender in its NATS subject", async () => {
   const { server } = await clusterWith({ size: 1, name: "other" });
   const { watch, breaches } = await watching(server);
   const nats = await connect({ servers: server });

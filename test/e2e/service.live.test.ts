@@ -30,7 +30,7 @@ for (const kind of SERVER_KINDS) {
       return { cluster, url: server.url, connection };
     }
 
-    test("every node answers PING, INFO and STATS, to all and by name and id", async () => {
+    test("every node answers the NATS service requests PING, INFO and STATS, whether sent to all services, by name or by id", async () => {
       const { cluster, url, connection } = await setup();
       const tools = connection.services.client({
         strategy: RequestStrategy.Count,
@@ -67,7 +67,7 @@ for (const kind of SERVER_KINDS) {
         const [stats] = await gathered(one.stats("graft-zy", id));
         expect(stats).toMatchObject({ ...identity(id), type: "io.nats.micro.v1.stats_response" });
         const [propose, read] = stats?.endpoints ?? [];
-        // A session is registered first.
+        // The leader counts six proposals: the registration of the client's session, and five puts.
         expect(propose).toMatchObject({ name: "propose", num_requests: leads ? 6 : 0, num_errors: 0, last_error: "" });
         expect(read).toMatchObject({ name: "read", num_requests: leads ? 1 : 0, data: { open: leads } });
         if (!leads || propose === undefined) continue;

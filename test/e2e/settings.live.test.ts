@@ -26,7 +26,9 @@ async function setUp() {
   return { start, warnings: () => noEffect(lines.splice(0)) };
 }
 
-test("the lease follows the timeouts up and down in rolling restarts", { timeout: 60_000 }, async () => {
+test("the cluster's lease duration grows and shrinks with the election timeouts when a rolling restart changes them", {
+  timeout: 60_000,
+}, async () => {
   const { start, warnings } = await setUp();
   const nodes = await Promise.all(IDS.map((id) => start(id)));
   const roll = async (options: Partial<RaftNodeOptions>, leaseMs: number) => {
@@ -43,7 +45,7 @@ test("the lease follows the timeouts up and down in rolling restarts", { timeout
   expect(warnings()).toEqual([]);
 });
 
-test("an option that the cluster overrides causes a warning, and the node starts", async () => {
+test("a node starts with a warning if the running cluster overrides its option size, leaseMs or featureLevel", async () => {
   const { start, warnings } = await setUp();
   const [first] = await Promise.all(IDS.map((id) => start(id)));
   await eventually(async () => expect((await first?.report())?.featureLevel).toBe(3));
@@ -61,7 +63,7 @@ test("an option that the cluster overrides causes a warning, and the node starts
   expect((await again.report()).leaseMs).toBe(300);
 });
 
-test("a supervised cluster at feature level 1 keeps its lease duration, and warns that leaseMs has no effect", async () => {
+test("a cluster from startCluster at feature level 1 cannot change its lease duration, and warns that leaseMs has no effect", async () => {
   const options = { size: 1, dataDir: await testFolder(), featureLevel: 1 };
   await (await startCluster(options)).close();
   const lines: string[] = [];

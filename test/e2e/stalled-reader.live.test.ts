@@ -55,14 +55,14 @@ test("after SIGTERM, a reader that needs several seconds still gets all that the
   expect([watch.code, valuesIn(watch)]).toEqual([0, KEYS]);
 });
 
-test("after SIGTERM, the watch waits for a parent process that takes seconds to read each block from its socket", async () => {
+test("after SIGTERM, kv watch waits for a parent process that reads its output from a socket and takes seconds for each block", async () => {
   const watch = await stalled("kv", "watch", "large/");
   setTimeout(() => watch.child.stdout.resume(), 2500);
   await watch.kill("SIGTERM");
   expect([watch.code, valuesIn(watch)]).toEqual([0, KEYS]);
 });
 
-test("without a signal, a list and a backup wait for a reader that pauses for seconds", async () => {
+test("without a signal, `kv list` and `backup` wait for a reader that pauses for seconds", async () => {
   const commands = await Promise.all([stalled("kv", "list", "large/", "--json"), stalled("backup", "-")]);
   await sleep(9000);
   for (const command of commands) {
@@ -73,8 +73,8 @@ test("without a signal, a list and a backup wait for a reader that pauses for se
   expect(valuesIn(commands[0])).toBe(KEYS);
 });
 
-test("a watch waits for a stalled reader, and then sends a reset because the cluster no longer has the missed changes", async () => {
-  // The first reset alone fills the buffer, however fast the watch is.
+test("kv watch waits for a stalled reader, and then prints the whole state again because the cluster no longer has the missed changes", async () => {
+  // Write enough keys that the watch's initial listing alone fills the output buffer, however fast the watch is.
   const keys = Math.ceil(OUTPUT_BACKLOG_MAX / VALUE.length) + 10;
   for (let key = 0; key < keys; key += 1) await graft.kv.put(`busy/${key}`, VALUE);
   const watch = await stalled("kv", "watch", "busy/");

@@ -1,6 +1,6 @@
 /**
- * Typed state machines in real workers and processes. Their modules import the built package, which is another copy
- * than the one in the worker's bundle.
+ * Typed state machines (`defineMachine`) in real workers and processes. Their modules import the built package, so they
+ * use a different copy of the library than the one bundled into the worker.
  */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -64,7 +64,7 @@ async function brokerUrl(): Promise<string> {
 }
 
 describe("a cluster with a typed state machine", () => {
-  test("refuses an input whose list of issues overflows the stack in a handler, and goes on", async () => {
+  test("refuses a command whose input overflows the stack in its handler, and executes the commands around it", async () => {
     const order = "order: (_, lines) => [].push(...Array(1000 * lines.length).fill('a field is missing'))";
     const cluster = await started({ size: 3, stateMachine: await counterFile(ADD, order) });
     const { commands } = await counterAt(await serversOf(cluster));
@@ -76,14 +76,14 @@ describe("a cluster with a typed state machine", () => {
     ]);
   });
 
-  test("executes a command that would never end without the one that was sent just before it", async () => {
+  test("executes two concurrent commands, although the second would loop forever on the state from before the first", async () => {
     const pages = "pages: ({ sum }, items) => { let n = 0; while (n * sum < items) n += 1; return n; }";
     const cluster = await started({ size: 3, stateMachine: await counterFile(ADD, pages) });
     const { commands } = await counterAt(await serversOf(cluster));
     expect(await Promise.all([commands.add(10), commands.pages(50)])).toEqual([10, 5]);
   });
 
-  test("is stopped neither by graft-kv put nor by foreign bytes", async () => {
+  test("keeps running after a graft-kv put, and after a command whose bytes it cannot decode", async () => {
     const cluster = await started({ size: 1, stateMachine: await counterFile(ADD) });
     const servers = await serversOf(cluster);
     const { commands } = await counterAt(servers);
@@ -100,7 +100,7 @@ describe("a cluster with a typed state machine", () => {
     expect(await commands.add(3)).toBe(5);
   });
 
-  test("keeps the order of concurrent calls around a refused one, which does not affect the store", async () => {
+  test("refuses an unknown command without disturbing the order of concurrent commands, or a concurrent kv put", async () => {
     const cluster = await started({ size: 3, stateMachine: await counterFile(ADD) });
     const graft = await cluster.connect();
     const { commands } = graft.machine<typeof counter>();
@@ -112,7 +112,7 @@ describe("a cluster with a typed state machine", () => {
     expect((await graft.kv.get("a"))?.string()).toBe("hello");
   });
 
-  test("serves a command that was never called while its first leader is down, and catches that node up by snapshot", async () => {
+  test("accepts the first use of a command while the former leader is down, and later catches that node up by snapshot", async () => {
     const cluster = await started({ size: 3, stateMachine: await counterFile(ADD, DOUBLE), snapshotEvery: 100 });
     const { commands, queries } = await counterAt(await serversOf(cluster));
     await commands.add(0);
@@ -128,7 +128,7 @@ describe("a cluster with a typed state machine", () => {
     expect(await queries.sum()).toBe(600);
   });
 
-  test("refuses a new command during a rolling deploy, and executes it afterwards", async () => {
+  test("refuses a newly added command until a rolling deploy has reached every node, and then executes it", async () => {
     const stateMachine = await counterFile(ADD);
     const cluster = await started({ size: 3, stateMachine });
     const { commands } = await counterAt(await serversOf(cluster));
@@ -144,7 +144,7 @@ describe("a cluster with a typed state machine", () => {
       await cluster.node(id).restart();
       await commands.add(1);
     }
-    // The leader may not have heard the last node's new announcement yet.
+    // Retry, because the leader may not know yet that the last restarted node supports the command.
     await expect.poll(() => commands.double().catch(() => null)).toBe(8);
   });
 });
@@ -157,7 +157,7 @@ describe("the option stateMachine", () => {
     logLevel: "silent" as const,
   });
 
-  test("takes the definition itself in the same thread only", async () => {
+  test('accepts a definition object, instead of a module path, only with thread: "same"', async () => {
     const servers = await brokerUrl();
     const options = { ...(await node(servers)), stateMachine: counter };
     const refusal = { code: "INVALID_OPTION", message: expect.stringContaining('thread: "same"') };
@@ -186,7 +186,7 @@ describe("the option stateMachine", () => {
     ["machine.mts", 'import "./";'],
     ["machine.mts", 'import "./prices.json";'],
     ["machine.cts", 'require("./rules");'],
-  ])("advises tsx for %s with %s", async (name, text) => {
+  ])("suggests `--import tsx` if the TypeScript file %s fails to load with the statement %s", async (name, text) => {
     const folder = await testFolder();
     await written(join(folder, "rules.ts"), "");
     await written(join(folder, "prices.json"), "{}");
@@ -194,7 +194,7 @@ describe("the option stateMachine", () => {
     await expect(startNode({ ...(await node(await brokerUrl())), stateMachine })).rejects.toThrow("--import tsx");
   });
 
-  test("does not advise tsx for a TypeScript file that does not exist", async () => {
+  test("does not suggest tsx for a TypeScript file that does not exist", async () => {
     const stateMachine = join(await testFolder(), "mistyped.ts");
     const starting = startNode({ ...(await node(await brokerUrl())), stateMachine });
     const message = expect.not.stringContaining("To load TypeScript");
@@ -242,8 +242,8 @@ async function standInForTsx(): Promise<string> {
   return join(tsx, "dist/loader.mjs");
 }
 
-describe("the example", () => {
-  test("runs as TypeScript under a loader that workers do not inherit", async () => {
+describe("the example of a typed state machine", () => {
+  test("runs under a TypeScript loader that is registered only in the main thread", async () => {
     const { stdout } = await run(process.execPath, [
       "--import",
       await standInForTsx(),

@@ -10,7 +10,7 @@ import { isGraftError } from "../../src/lib/errors.ts";
 interface Known {
   /** The last value that was acknowledged, or null if there is none. */
   acknowledged: number | null;
-  /** The values that were written after it, and whose outcome is unknown. */
+  /** The values that were written after the last acknowledged one, and whose outcome is unknown. */
   uncertain: number[];
 }
 
@@ -44,7 +44,8 @@ export class Writer {
         this.acknowledged += 1;
       } catch (error) {
         if (!isGraftError(error)) throw error;
-        // A test that fails closes its clients. They refuse at once, so this loop would block the thread forever.
+        // A failed test closes its clients. A closed client rejects at once, so retrying would block the thread
+        // forever.
         if (error.code === "CLIENT_CLOSED") return;
         if (error.code !== "UNCERTAIN") continue;
         known.uncertain.push(value);
@@ -57,7 +58,7 @@ export class Writer {
     this.#stopped = true;
   }
 
-  /** Describes each key whose stored value the recorded outcomes do not allow. Any client can do the reading. */
+  /** Returns a description of each key whose stored value contradicts the recorded writes. `client` reads the keys. */
   async violations(client: KvClient = this.#client): Promise<string[]> {
     const found: string[] = [];
     for (const [key, { acknowledged, uncertain }] of this.#known) {

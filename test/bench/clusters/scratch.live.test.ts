@@ -44,7 +44,7 @@ describe("a benchmark's temporary resources", () => {
     expect(existsSync(scratch.path)).toBe(false);
   });
 
-  test("the scratch folder and the child process are removed when their owner exits", async () => {
+  test("the scratch folder and the child process are removed when the program that created them exits", async () => {
     const place = new Scratch();
     const program = bundled(OWNER, place.path);
     const output: string[] = [];
@@ -53,7 +53,7 @@ describe("a benchmark's temporary resources", () => {
     const [folder = "", pid = ""] = output;
     expect(existsSync(folder)).toBe(true);
     expect(isAlive(Number(pid))).toBe(true);
-    await owner.close(); // This sends a signal, at which the owner exits.
+    await owner.close(); // This sends a signal, which makes the program exit.
     expect(existsSync(folder)).toBe(false);
     await expect.poll(() => isAlive(Number(pid))).toBe(false);
     place.remove();

@@ -1,4 +1,7 @@
-/** A sweep goes on after a setting has failed, so that setting must leave nothing running. */
+/**
+ * A benchmark that measures several settings goes on after one has failed, so a failed setting must leave nothing
+ * running.
+ */
 import { ChildProcess } from "node:child_process";
 import { availableParallelism } from "node:os";
 import { afterEach, expect, test, vi } from "vitest";
@@ -10,7 +13,7 @@ import { runBenches } from "../request.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
-test("the busy processes of `heartbeat` end if the cluster does not start", async () => {
+test("the heartbeat benchmark kills the processes that it started as CPU load if its cluster does not start", async () => {
   vi.spyOn(WorkerCluster, "open").mockRejectedValue(new Error("no leader"));
   const kill = vi.spyOn(ChildProcess.prototype, "kill");
   const { out } = await runBenches(["heartbeat", "--case", "busy", "--nodes", "3,5"], { heartbeat });
@@ -18,10 +21,13 @@ test("the busy processes of `heartbeat` end if the cluster does not start", asyn
   expect(kill).toHaveBeenCalledTimes(2 * availableParallelism());
 });
 
-test.each(["failover --case pause", "transfer"])("`%s` closes a cluster that its client cannot reach", async (line) => {
-  const close = vi.fn(async () => undefined);
-  vi.spyOn(WorkerCluster, "open").mockResolvedValue({ servers: [], close } as unknown as WorkerCluster);
-  const { out } = await runBenches([...line.split(" "), "--nodes", "3,5"], { failover, transfer: transferBench });
-  expect(out).toContain("Invalid servers");
-  expect(close).toHaveBeenCalledTimes(2);
-});
+test.each(["failover --case pause", "transfer"])(
+  "the benchmark `%s` closes its cluster if its client cannot connect",
+  async (line) => {
+    const close = vi.fn(async () => undefined);
+    vi.spyOn(WorkerCluster, "open").mockResolvedValue({ servers: [], close } as unknown as WorkerCluster);
+    const { out } = await runBenches([...line.split(" "), "--nodes", "3,5"], { failover, transfer: transferBench });
+    expect(out).toContain("Invalid servers");
+    expect(close).toHaveBeenCalledTimes(2);
+  },
+);

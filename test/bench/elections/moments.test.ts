@@ -9,8 +9,8 @@ import { type ErrorCode, GraftError } from "../../../src/lib/errors.ts";
 import type { RecordedStep } from "../../../src/lib/operations/diagnostics/recorder/recording.ts";
 import type { Message } from "../../../src/lib/raft/core/message.ts";
 
-describe("the longest wait of a client", () => {
-  test("is the longest gap between two responses that ends after the fault, even if it began before", () => {
+describe("the longest wait of a client during a failover", () => {
+  test("is the longest gap between two responses, among the gaps that end after the fault was injected", () => {
     expect(longestGap([0, 10, 11, 12, 20, 21], 11.5, 12)).toEqual({ beganMs: 12, endedMs: 20 });
     expect(longestGap([0, 1, 9, 10], 5, 7)).toEqual({ beganMs: 1, endedMs: 9 });
   });
@@ -25,7 +25,7 @@ describe("the longest wait of a client", () => {
   });
 });
 
-describe("a wait in a trial", () => {
+describe("waiting for an event in a benchmark trial", () => {
   const never = new Promise<never>(() => undefined);
 
   test("rejects when the run is stopped, even if it was stopped before the wait", async () => {
@@ -46,7 +46,7 @@ describe("a wait in a trial", () => {
   });
 });
 
-describe("a trial", () => {
+describe("a failover trial", () => {
   const never = new Promise<never>(() => undefined);
 
   test("fails with the fault's error if the fault cannot be injected", async () => {
@@ -64,7 +64,7 @@ describe("a trial", () => {
     await expect(runTrial(trialCluster, writer, fault, new AbortController().signal)).rejects.toThrow("refused");
   });
 
-  test("counts the fault as noticed when the first follower campaigns, and not when the old leader does", async () => {
+  test("records the first follower's campaign as the time when the fault was noticed, and ignores the old leader's campaign", async () => {
     const atMs = performance.now() + 1e6;
     const led = Promise.resolve({ node: "n3", term: 2, atMs });
     const campaignsAtMs = new Map(Object.entries({ n1: atMs - 90, n2: atMs - 30, n3: atMs - 10 }));
@@ -98,7 +98,7 @@ describe("a benchmark cluster", () => {
     await trialCluster.close();
   });
 
-  test("does not count a leader that was re-elected after a crash as still leading", async () => {
+  test("reports that the leader has lost its leadership if it crashed, even if the same node is elected again", async () => {
     const trialCluster = await WorkerCluster.open({ nodes: 1, broker: "embedded" });
     onTestFinished(() => trialCluster.close());
     const leader = await trialCluster.healthy();

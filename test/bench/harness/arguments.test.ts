@@ -34,17 +34,17 @@ describe("the command line of the benchmarks", () => {
     ["299-600", 59],
     ["300-600", 100],
     ["3-6", 1],
-  ])("without --heartbeat, the timeout %s takes a heartbeat of %i ms", (timeout, heartbeatMs) => {
+  ])("derives the default heartbeat from the election timeout: %s gives %i ms", (timeout, heartbeatMs) => {
     const { setting } = requestOf("failover", "--election-timeout", timeout).options;
     expect(setting).toMatchObject({ flags: `--election-timeout ${timeout}`, cluster: { timing: { heartbeatMs } } });
   });
 
-  test("measures a value once however it is spelled, and takes lists from a Chinese keyboard", () => {
+  test("merges equal values in a list (1s,1000), and accepts full-width digits and commas", () => {
     expect(requestOf("failover", "--sync", "1s,1000").options).not.toHaveProperty("sweep");
     expect(requestOf("failover", "--nodes", "３，５　--rtt", "1、2").options.sweep?.combinations).toHaveLength(4);
   });
 
-  test("takes a fraction without a unit as milliseconds, and one election timeout as the range up to twice as much", () => {
+  test("reads a number without a unit as milliseconds, and a single election timeout T as the range from T to 2T", () => {
     const line = "failover --rtt 0.4 --jitter ０.１ --sync 1.5 --heartbeat 33.3 --lease 250.2 --election-timeout 1000";
     expect(requestOf(...line.split(" ")).options.setting?.cluster).toMatchObject({
       conditions: { rttMs: 0.4, jitterMs: 0.1, syncMs: 1.5 },
@@ -57,7 +57,7 @@ describe("the command line of the benchmarks", () => {
     ["heartbeat --election-timeout 150,1000 --heartbeat 30,100", { heartbeatMs: 100 }, "100 is too slow"],
     ["failover --election-timeout 150,1000 --rtt 0,100", { rttMs: 100 }, "a lease of 90 ms ends before"],
     ["election --nodes 1,3 --loss 0,100%", { nodes: 3, loss: 1 }, "every message is lost"],
-  ])("%s skips the one combination that cannot work", (line, setting, reason) => {
+  ])("for `%s`, skips the one combination of values that cannot work", (line, setting, reason) => {
     const { combinations, skipped } = requestOf(...line.split(" ")).options.sweep;
     expect(combinations).toHaveLength(3);
     expect(skipped).toMatchObject([{ setting }]);
@@ -114,7 +114,7 @@ describe("the command line of the benchmarks", () => {
     expect(() => requestOf(...args)).toThrow(expected);
   });
 
-  test("assigns options only to benchmarks that exist", () => {
+  test("has a table of which benchmarks take which option, and the table names only benchmarks that exist", () => {
     expect(
       Object.values(OWNERS)
         .flat()
@@ -123,7 +123,7 @@ describe("the command line of the benchmarks", () => {
   });
 });
 
-test("a command line without the name of a benchmark runs quick", () => {
+test("a command line that names no benchmark runs the benchmark `quick`", () => {
   expect(requestOf()).toEqual(requestOf("quick"));
   expect(requestOf("--trials", "2")).toEqual(requestOf("quick", "--trials", "2"));
 });

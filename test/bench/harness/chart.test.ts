@@ -45,7 +45,7 @@ const PICTURES: readonly Picture[] = [
 ];
 
 describe("a chart", () => {
-  test("of many bars has a label for each", () => {
+  test("with many bars has a label for each bar", () => {
     const bars = Array.from({ length: 40 }, (_, at) => ({ name: `bar ${at}`, value: at }));
     const svg = draw({ type: "bars", title: "Many", unit: "ms", bars });
     expect(svg.match(/>bar \d+</g)).toHaveLength(40);
@@ -68,14 +68,14 @@ describe("a chart", () => {
     expect(draw({ type: "distribution", title: "Long", unit: "ms", curves }).match(/>word/g)).toHaveLength(2);
   });
 
-  test("keeps a name as text, and has finite coordinates even if all samples are 0", () => {
+  test("escapes markup in names, and has finite coordinates even if all samples are 0", () => {
     const svg = draw({ type: "distribution", title: "a & b", unit: "ms", curves: [distributionOf("<b>", [0, 0])] });
     expect(svg).not.toMatch(/<b>|a & b|NaN|Infinity/);
   });
 });
 
 describe("the points of a chart", () => {
-  test("for a distribution are few, rise from the minimum to 100%, and include the tail", () => {
+  test("for a large distribution are fewer than 130, run from the smallest sample to the largest, and include the tail", () => {
     const { points } = distributionOf("x", many);
     expect(points.length).toBeLessThan(130);
     expect(points[0]).toEqual([1, 0.01]);
@@ -91,7 +91,7 @@ describe("the points of a chart", () => {
     expect(distributionOf("x", [5]).points).toEqual([[5, 100]]);
   });
 
-  test("for cases with an x position form lines, sorted by x", () => {
+  test("for results that have an x position are joined into lines, sorted by x", () => {
     const record = new BenchRecorder();
     for (const x of [16, 1]) record.rate(`r${x}`, "c/s", x * 10, { better: "more", place: { line: "3", x } });
     record.rate("elsewhere", "c/s", 7, { better: "more" });

@@ -35,14 +35,14 @@ const command = (args: readonly string[], bench = counting(), options = {}) =>
   runBenches(args, { transfer: bench }, options);
 
 describe("the benchmark command", () => {
-  test("prints each case and the measuring conditions, and no progress into a pipe", async () => {
+  test("prints each result and the host's load, and shows no progress when its output is a pipe", async () => {
     const { code, out, err } = await command(["transfer"]);
     expect([code, err]).toEqual([0, ""]);
     expect(out).toContain("wait: n 4, p50 2, p90 4, p99 4, max 4, mean 2.5 ms\n");
     expect(out).toMatch(/load [\d.]+ before, [\d.]+ after; \d+ cores, .*; node v\d+.*; sync: none\n$/);
   });
 
-  test("ends with a table for a benchmark that has one, and compares only the percentiles that both runs support", async () => {
+  test("prints a table if the benchmark asks for one, and compares a percentile only if both runs have enough samples", async () => {
     const bench = { ...counting(), hasTable: true };
     const { out } = await command(["transfer", "--out", folder], bench);
     expect(out).toMatch(/measurement +n +p50 +max +mean +unit\nwait\n +4 +2.00 +4.00 +2.50 +ms\n$/);
@@ -84,7 +84,7 @@ describe("the benchmark command", () => {
     expect(err).toContain("wait: p50 1.00 times (within noise)");
   });
 
-  test("names the number of nodes if the run that it compares with had another", async () => {
+  test("with --against points out that the earlier run had a different number of nodes", async () => {
     await command(["transfer", "--out", folder]);
     const against = ["transfer", "--against", join(folder, "transfer.json")];
     expect((await command(against)).out).not.toContain("differ");

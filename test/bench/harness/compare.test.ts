@@ -9,8 +9,8 @@ import { compare, failovers, medianVerdict, rng, spreadOf } from "./samples.ts";
 const around = (middle: number, count: number): number[] =>
   Array.from({ length: count }, (_, place) => middle * (0.9 + (0.2 * place) / count));
 
-describe("a comparison", () => {
-  test("rates four or more identical samples as noise", () => {
+describe("a comparison of two benchmark runs", () => {
+  test("gives the verdict `noise` if both runs have the same four or more samples", () => {
     const many = fc.array(fc.double({ min: 0.1, max: 1000, noNaN: true }), { minLength: 4, maxLength: 300 });
     fc.assert(
       fc.property(many, (samples) => {
@@ -21,22 +21,22 @@ describe("a comparison", () => {
     );
   });
 
-  test("decides with four samples on each side, and says that three are too few", () => {
+  test("gives a verdict with four samples in each run, and says that three are too few", () => {
     expect(medianVerdict(around(120, 4), around(10, 4))).toBe("worse");
     expect(medianVerdict(around(120, 3), around(10, 4))).toBe("tooFew");
     expect(medianVerdict(around(10, 100), around(10, 3))).toBe("tooFew");
   });
 
-  test("does not call a tenfold change noise when one outlier keeps the test from confirming it", () => {
+  test("reports too few samples, and not noise, when one outlier makes a tenfold change statistically insignificant", () => {
     expect(medianVerdict([100, 101, 102, 103], [10, 11, 12, 500])).toBe("tooFew");
   });
 
-  test("reports a doubling with five samples", () => {
+  test("detects a doubled failover time with only five samples in each run", () => {
     for (let round = 0; round < 200; round += 1)
       expect(medianVerdict(failovers(5, 1000), failovers(5, 500))).toBe("worse");
   });
 
-  test("judges a share by the number of its trials", () => {
+  test("takes the number of trials into account when it compares two percentages of trials", () => {
     const shareOf = (hits: number, trials: number) => {
       const record = new BenchRecorder();
       for (let trial = 0; trial < trials; trial += 1) record.share("split", trial < hits, {});
@@ -77,7 +77,7 @@ describe("a comparison", () => {
     ]);
   });
 
-  test("rates two rates as different only if they are more than 10% apart", () => {
+  test("calls two rates different only if they are more than 10% apart", () => {
     const rate = (value: number, better: Better) => {
       const record = new BenchRecorder();
       record.rate("r", "x", value, { better });
@@ -92,7 +92,7 @@ describe("a comparison", () => {
     expect(compare(rate(-1, "less"), rate(-1, "less"))).toMatchObject([{ rate: { verdict: "noise" } }]);
   });
 
-  test("reports a case as missing if the earlier run lacks it or has a rate in its place", () => {
+  test("reports a measurement as missing if the earlier run lacks it, or has a single rate instead of samples", () => {
     const record = new BenchRecorder();
     record.rate("x", "MiB", 1, { better: "less" });
     expect(compare(spreadOf([1]), [])).toEqual([{ type: "missing" }]);
@@ -101,7 +101,7 @@ describe("a comparison", () => {
 });
 
 describe("the statistical tests", () => {
-  test("the rank test gives the probability that counting all divisions of the samples gives, also with ties", () => {
+  test("the rank test gives the same p-value as a brute-force count over all ways to split the samples, even with ties", () => {
     const few = fc.array(fc.integer({ min: 0, max: 6 }), { minLength: 1, maxLength: 5 });
     fc.assert(
       fc.property(few, few, (one, other) => {
@@ -130,7 +130,7 @@ describe("the statistical tests", () => {
     ).toBeCloseTo(0.047, 3);
   });
 
-  test("the test of shares gives the hypergeometric probability", () => {
+  test("the test that compares two proportions gives the p-value of the hypergeometric distribution", () => {
     expect(shareTest({ hits: 4, trials: 4 }, { hits: 0, trials: 4 })).toBeCloseTo(2 / 70, 9);
     expect(shareTest({ hits: 1, trials: 4 }, { hits: 3, trials: 4 })).toBeCloseTo(34 / 70, 9);
   });

@@ -5,8 +5,8 @@ import { failovers, medianVerdict } from "./samples.ts";
 
 const TRIALS = 10_000;
 /**
- * The most false alarms that chance explains at a rate of 5%: their mean plus five standard deviations, which is 6.1%
- * of the trials. A rate of exactly 5% exceeds it with about one seed in a million.
+ * The most false alarms that a test accepts. It is the number expected at a rate of 5% plus five standard deviations,
+ * or 6.1% of the trials. A true rate of 5% exceeds this limit with about one seed in a million.
  */
 const FALSE_ALARMS_MAX = 0.05 * TRIALS + 5 * Math.sqrt(TRIALS * 0.05 * 0.95);
 
@@ -17,13 +17,13 @@ function falseAlarms(count: number, differ: (one: number[], other: number[]) => 
 }
 
 test.each([4, 5, 10, 100])(
-  "a comparison calls two runs of %i samples of one distribution different at most one time in twenty, apart from chance",
+  "two runs of %i samples from the same distribution are wrongly called different in at most about one comparison of twenty",
   (count) => {
     const differ = (one, other) => ["better", "worse"].includes(medianVerdict(one, other));
     expect(falseAlarms(count, differ)).toBeLessThanOrEqual(FALSE_ALARMS_MAX);
   },
 );
 
-test("a comparison would exceed that bound if it accepted a significance of 7.6% instead of 5%", () => {
+test("the limit on false alarms is tight enough to catch a comparison that uses a significance level of 7.6% instead of 5%", () => {
   expect(falseAlarms(10, (one, other) => rankTest(one, other) <= 0.076)).toBeGreaterThan(FALSE_ALARMS_MAX);
 });

@@ -1,4 +1,4 @@
-/** Random samples, and the verdicts that a comparison gives on them. */
+/** Generates random benchmark samples, and compares two sets of samples as the benchmark command does. */
 import { compareCases } from "../../../bench/harness/compare.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
 import type { Better } from "../../../bench/harness/summary.ts";
@@ -17,6 +17,6 @@ export const compare = ([now], [before]) => [compareCases(now, before)];
 export const medianVerdict = (now: number[], before: number[]) =>
   compare(spreadOf(now), spreadOf(before))[0].p50.verdict;
 
-/** The time to a new leader is about the earlier of two election timeouts. */
+/** Returns random failover times. Each is the shorter of two random election timeouts, as with two followers. */
 export const failovers = (count: number, minMs: number): number[] =>
   Array.from({ length: count }, () => minMs * (1 + Math.min(rng.unit(), rng.unit())));

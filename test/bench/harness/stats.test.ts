@@ -4,8 +4,8 @@ import { BenchRecorder } from "../../../bench/harness/record.ts";
 import { Samples } from "../../../bench/harness/samples.ts";
 import { atShare, lineOf, summarise } from "../../../bench/harness/summary.ts";
 
-describe("samples", () => {
-  test("are kept up to the capacity, while count, mean and maximum cover all of them", () => {
+describe("a collection of samples", () => {
+  test("stores samples only up to its capacity, but its count, mean and maximum cover all samples", () => {
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 0, max: 1000 }), { minLength: 1 }),
@@ -23,7 +23,7 @@ describe("samples", () => {
     );
   });
 
-  test("beyond the capacity are each kept with equal probability", () => {
+  test("keeps each sample with equal probability once its capacity is exceeded", () => {
     const keptTimes = Array.from({ length: 20 }, () => 0);
     for (let round = 0; round < 4_000; round += 1) {
       const samples = new Samples({ keptMax: 5 });
@@ -52,7 +52,7 @@ describe("a percentile", () => {
     expect(summarise("x", "ms", [7])).toMatchObject({ p50: 7, p99: 7, max: 7 });
   });
 
-  test("agrees with a direct count for any samples", () => {
+  test("agrees with a brute-force count for any samples", () => {
     const many = fc.array(fc.double({ min: 0, max: 100, noNaN: true }), { minLength: 1 });
     fc.assert(
       fc.property(many, fc.double({ min: 0.01, max: 1, noNaN: true }), (values, share) => {
@@ -66,7 +66,7 @@ describe("a percentile", () => {
   });
 });
 
-describe("the recorder", () => {
+describe("the recorder of benchmark results", () => {
   test("lists cases in the order of their first use, and omits a case without samples", () => {
     const record = new BenchRecorder();
     const first = record.spread("first", "ms");

@@ -1,4 +1,7 @@
-/** Sweeps and comparisons through the whole command, with a `failover` whose trials take no time. */
+/**
+ * Tests sweeps (runs that measure every combination of several option values) and comparisons with earlier runs. The
+ * whole benchmark command runs, with a fake `failover` benchmark whose trials take no time.
+ */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,7 +18,7 @@ import { textWidth } from "../../../src/i18n/text-width.ts";
 import { runBenches } from "../request.ts";
 
 let folder = "";
-/** The size and the number of trials of each cluster so far. */
+/** One item for each run of the fake benchmark so far: "3x2" means 3 nodes and 2 trials. */
 let turns: string[] = [];
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), "graft-bench-test-"));
@@ -46,7 +49,7 @@ function bench(line: string, afterTurn = (): void => undefined, options = {}) {
 const written = (ending: string): string => readFileSync(join(folder, `failover.${ending}`), "utf8");
 const SIX = "--election-timeout 150-300,500-1000 --nodes 3,5,7";
 
-describe("a sweep", () => {
+describe("a benchmark sweep over several settings", () => {
   test("prints one table, with a column for each option that varies", async () => {
     const { code, out, err } = await bench(SIX);
     expect(code).toBe(0);
@@ -61,7 +64,7 @@ describe("a sweep", () => {
     );
   });
 
-  test("lets the settings take turns, and takes a share over all rounds", async () => {
+  test("alternates between the settings in rounds, and computes a percentage over the trials of all rounds", async () => {
     const { out, err } = await bench("--nodes 3,5 --trials 7 --json", undefined, { isTTY: true });
     expect(turns).toEqual(["3x3", "5x3", "5x2", "3x2", "3x2", "5x2"]);
     expect(err).toContain("\r14/14");
@@ -69,13 +72,16 @@ describe("a sweep", () => {
     expect(JSON.parse(out).cases).toContainEqual({ name, rate: 42.857, unit: "% of trials", setting: { nodes: 3 } });
   });
 
-  test.each(["en", "zh"])("fits 100 columns in %s when every option varies", async (language) => {
-    const lists =
-      "--election-timeout 1s-2s,10s-20s --heartbeat 50,300 --nodes 3,5 --rtt 0,150 --loss 0,0.5% --sync 0,100";
-    const { out, err } = await bench(`${lists} --trials 100 --lang ${language}`);
-    expect(out).toMatch(/\n {2}1000-2000 +200 \(300\) +5 +150 +0.5% +100 +100( +1010){5}\n/);
-    expect(Math.max(...(out + err).split("\n").map(textWidth))).toBeLessThanOrEqual(100);
-  });
+  test.each(["en", "zh"])(
+    "prints a table that fits 100 columns in the language %s, even when every option varies",
+    async (language) => {
+      const lists =
+        "--election-timeout 1s-2s,10s-20s --heartbeat 50,300 --nodes 3,5 --rtt 0,150 --loss 0,0.5% --sync 0,100";
+      const { out, err } = await bench(`${lists} --trials 100 --lang ${language}`);
+      expect(out).toMatch(/\n {2}1000-2000 +200 \(300\) +5 +150 +0.5% +100 +100( +1010){5}\n/);
+      expect(Math.max(...(out + err).split("\n").map(textWidth))).toBeLessThanOrEqual(100);
+    },
+  );
 
   test("keeps its results so far when it is interrupted", async () => {
     const stop = new AbortController();
@@ -112,7 +118,7 @@ describe("a sweep", () => {
     expect(others).toHaveLength(6 * 3 - 1);
   });
 
-  test("draws distributions for a few settings, and the median against the option with the most values for more", async () => {
+  test("charts each distribution if there are few settings, and only the medians if there are many", async () => {
     await bench("--nodes 3,5 --out DIR");
     expect(written("svg")).toMatch(/% of the samples.*--nodes 3, n = 4<.*--nodes 5, n = 4</s);
     await bench(`${SIX} --out DIR --lang zh`);
@@ -127,7 +133,7 @@ describe("a sweep over election timeouts", () => {
     text.replace(/ \\\n +/g, " ").match(/(?<=^ {2}graft timing ).*/gm) ?? [];
   const parsed = (flags: string) => TIMING_COMMAND.parse(flags.split(" "), {});
 
-  test("ends with the graft timing command, after a comparison too, and with --json on stderr", async () => {
+  test("ends by suggesting a `graft timing` command, which goes to stderr with --json", async () => {
     const ending = /no false elections.*\n {2}graft timing --election-timeout 150-300,500-1000 --rtt 0\n$/s;
     expect((await bench(`${TIMEOUTS} --out DIR`)).out).toMatch(ending);
     expect((await bench(`${TIMEOUTS} --against DIR/failover.json`)).out).toMatch(ending);
@@ -136,7 +142,7 @@ describe("a sweep over election timeouts", () => {
     expect(err).toMatch(ending);
   });
 
-  test("passes on the network, the size, the heartbeats and the lease", async () => {
+  test("passes its network conditions, cluster size, heartbeats and lease on to the suggested `graft timing` command", async () => {
     const network = "--nodes 5 --rtt 0.4 --jitter 2ms --loss 0.5% --sync 10 --pause 0 --pause-every 90s";
     const { out } = await bench(`${TIMEOUTS} --heartbeat 30,150 --lease 100 ${network}`);
     const conditions = { rttMs: 0.4, jitterMs: 2, loss: 0.005, syncMs: 10, pauseMs: 0, pauseEveryMs: 90_000 };
@@ -150,25 +156,25 @@ describe("a sweep over election timeouts", () => {
     ]);
   });
 
-  test("gives a command for each network, with the nearest size that graft timing takes", async () => {
+  test("suggests one `graft timing` command for each network, with the nearest cluster size that the command accepts", async () => {
     const { out } = await bench(`${TIMEOUTS} --nodes 9,11 --rtt 0,20`);
     expect(commandsIn(out)).toEqual([`${TIMEOUTS} --nodes 9 --rtt 0`, `${TIMEOUTS} --nodes 9 --rtt 20`]);
     expect(out).toContain("clusters of size 3 to 9");
   });
 
-  test("divides a list that is too long for graft timing", async () => {
+  test("suggests several `graft timing` commands if the list of timeouts is too long for one", async () => {
     const timeouts = Array.from({ length: 11 }, (_, index) => 100 * (index + 1));
     const { out } = await bench(`--election-timeout ${timeouts} --heartbeat 30`);
     const settings = commandsIn(out).flatMap((flags) => parsed(flags).settings.settings);
     expect(settings.map((setting) => setting.electionTimeoutMinMs)).toEqual(timeouts);
   });
 
-  test("is the only kind of sweep that gives such a command", async () => {
+  test("is the only kind of sweep that suggests a `graft timing` command", async () => {
     expect((await bench("--election-timeout 150 --nodes 3,5")).out).not.toContain("graft timing");
   });
 });
 
-test("a heartbeat that the lease caps is printed with its real interval", async () => {
+test("if the lease forces a shorter heartbeat interval than --heartbeat asks for, the output shows the interval that was used", async () => {
   const { out } = await bench("--heartbeat 150ms --out DIR");
   expect(out).toMatch(/used --election-timeout 500-1000 --heartbeat 100 \(150\) --lease 300 .*capped/s);
   expect(out).not.toContain("150ms");
@@ -177,11 +183,11 @@ test("a heartbeat that the lease caps is printed with its real interval", async 
   expect(written("csv")).toMatch(/,heartbeat,heartbeat-asked,.*,50,50,.*,100,150,/s);
 });
 
-describe("the chart of a sweep", () => {
+describe("the chart of a benchmark sweep", () => {
   const TIMEOUTS = "--election-timeout 500-1000,1000-2000";
   const texts = (): string[] => [...written("svg").matchAll(/>([^<]+)<\/text>/g)].map(([, text]) => text);
 
-  test("puts a capped heartbeat at the interval that was used", async () => {
+  test("plots a heartbeat interval that the lease has shortened at the value used, not at the value requested", async () => {
     await bench(`${TIMEOUTS} --heartbeat 50,100,150 --out DIR`);
     const xs = [...written("svg").matchAll(/<circle cx="([\d.]+)"/g)].map(([, x]) => Number(x));
     expect(xs[2]).toBe(xs[1]);
@@ -195,18 +201,21 @@ describe("the chart of a sweep", () => {
     [`${TIMEOUTS},600-1200 --heartbeat 150 --nodes 3,5`, "--nodes 3 --heartbeat 100 (150), 120 (150), 150"],
     [`${TIMEOUTS} --heartbeat 150 --nodes 3,5,7`, "--election-timeout 500-1000 --heartbeat 100 (150)"],
     [`${TIMEOUTS} --heartbeat 150 --trials 4`, "--election-timeout 500-1000 --heartbeat 100 (150), n = 4"],
-  ])("with %s shows the capped heartbeat in its legend", async (flags, entry) => {
+  ])("with %s shows both the used and the requested heartbeat interval in its legend", async (flags, entry) => {
     await bench(`${flags} --out DIR`);
     expect(texts()).toContain(entry);
   });
 
-  test.each([SIX, "--nodes 3,5", "--nodes 3,4,5,6,7"])("with %s names its case once", async (flags) => {
-    await bench(`${flags} --out DIR`);
-    expect(texts().filter((text) => text.includes(benchText("failover.pause")("en")))).toHaveLength(1);
-  });
+  test.each([SIX, "--nodes 3,5", "--nodes 3,4,5,6,7"])(
+    "with %s shows the name of the measured fault only once",
+    async (flags) => {
+      await bench(`${flags} --out DIR`);
+      expect(texts().filter((text) => text.includes(benchText("failover.pause")("en")))).toHaveLength(1);
+    },
+  );
 });
 
-test("a default heartbeat that the lease caps is shown as capped, and not as requested by the user", async () => {
+test("if the lease shortens the default heartbeat interval, the output says so, and does not claim that the user asked for it", async () => {
   const { out } = await bench("--election-timeout 300-600");
   expect(out).toMatch(/--heartbeat 60 \(100\).*capped/s);
   expect(out).not.toContain("asked");
@@ -243,11 +252,11 @@ describe("the note that a flag hardly affects the measurement", () => {
   });
 });
 
-describe("a comparison", () => {
+describe("a comparison with an earlier run (--against)", () => {
   const comparedWith = async (line: string): Promise<string> =>
     (await bench(`${line} --against DIR/failover.json`)).out.split("compared with")[1].replace(/ +/g, " ");
 
-  test("with a run that had other flags names those flags, and gives the ratio", async () => {
+  test("names the flags that differ between the runs, and gives the ratio of the results", async () => {
     await bench("--out DIR");
     const text = await comparedWith("--election-timeout 200ms-400ms --nodes 5");
     expect(text).toContain("--election-timeout: 500-1000 before, 200-400 now\n --heartbeat: 100 before, 40 now\n");
@@ -255,13 +264,13 @@ describe("a comparison", () => {
     expect(text).toContain("to a new leader 0.41 times (better)");
   });
 
-  test("with a sweep pairs each setting with its own earlier result, or with none", async () => {
+  test("compares each setting of a sweep with the same setting in the earlier run, or says that the earlier run lacks it", async () => {
     await bench(`${SIX} --out DIR`);
     const text = await comparedWith("--election-timeout 150ms-300ms,1s-2s --nodes 5 --rtt 1");
     expect(text).toContain(" 150-300 30 1.00 times (within noise) -\n 1000-2000 100 not in the earlier run\n");
   });
 
-  test("pairs a restart of `election` with another restart, but not with a cold start", async () => {
+  test("compares two `election` runs that both have --rtt, but not one with --rtt (a restart) and one without (a cold start)", async () => {
     const run = async ({ options, record }: BenchRun): Promise<void> =>
       record.spread(`workers ready to leader, 3 nodes, embedded${settingSuffix(options.setting)}`, "ms").add(100);
     const election = async (...args: string[]): Promise<string> =>
@@ -273,7 +282,7 @@ describe("a comparison", () => {
     expect(await election(...against)).toContain("not in the earlier run");
   });
 
-  test("leaves out a ratio to zero, and the files are still written", async () => {
+  test("leaves out a result that is infinite after a division by zero, and the result files are written anyway", async () => {
     await bench("--out DIR");
     const run = async ({ record }: BenchRun): Promise<void> => record.rate("ratio", "times", 1 / 0, { better: "more" });
     const args = ["failover", "--against", join(folder, "failover.json"), "--out", folder];
@@ -284,7 +293,7 @@ describe("a comparison", () => {
     expect((await runBenches(args, { failover: { ...failover, run } })).code).toBe(0);
   });
 
-  test("reads a file of version 0.6.0", async () => {
+  test("can read a result file that release 0.6.0 wrote", async () => {
     const name = "pause of the leader's thread, 3 nodes, embedded, --rtt 5ms";
     const timing = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 100, earlyStartStepMs: 10 };
     const conditions = { rttMs: 5, jitterMs: 0, loss: 0, syncMs: 0, pauseMs: 0, pauseEveryMs: 60_000 };

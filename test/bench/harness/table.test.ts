@@ -1,4 +1,4 @@
-/** The table and the histogram show no more than the samples support. */
+/** Tests the table and the histogram of benchmark results. A percentile is shown only if there are enough samples. */
 
 import { expect, test } from "vitest";
 import { benchTranslatorFor } from "../../../bench/harness/messages.ts";
@@ -13,7 +13,7 @@ test.each([
   [10, "p50 p90 "],
   [99, "p50 p90 "],
   [100, "p50 p90 p99 "],
-])("a table of %i samples has the percentiles %j", (n, percentiles) => {
+])("the result table for %i samples shows only the percentiles %j", (n, percentiles) => {
   const record = new BenchRecorder();
   record.spread("wait", "ms").addAll(Array(n).fill(1));
   const [head] = resultTable(benchTranslatorFor("en"), {

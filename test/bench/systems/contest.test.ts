@@ -5,7 +5,7 @@ import { requestOf } from "../request.ts";
 const optionsOf = (...words: readonly string[]) => requestOf("commit", ...words).options;
 
 describe("the load settings of a benchmark client", () => {
-  test("default to 1 to 1024 outstanding requests, from 128 up also on 8 connections", () => {
+  test("default to between 1 and 1024 outstanding requests on one connection, and also use 8 connections for 128 or more", () => {
     expect(pressures(optionsOf()).map(({ outstanding, connections }) => `${outstanding}x${connections}`)).toEqual([
       "1x1",
       "16x1",
@@ -34,7 +34,7 @@ describe("the load settings of a benchmark client", () => {
     expect(operationCountOf({ outstanding: 1024, connections: 1 }, 50_000)).toBe(50_000);
   });
 
-  test("are titled with their outstanding requests and connections", () => {
+  test("have a title that gives the numbers of outstanding requests and connections", () => {
     expect(titleOf({ outstanding: 1, connections: 1 })).toBe("1 outstanding on 1 connection");
     expect(titleOf({ outstanding: 256, connections: 8 })).toBe("256 outstanding on 8 connections");
   });

@@ -1,4 +1,7 @@
-/** The degraded benchmark: its figures, and that its faults reach each system that is installed. */
+/**
+ * Tests the benchmark `degraded`, which measures puts on a slow network or disk: how it computes its results, and that
+ * its faults really slow down each installed system.
+ */
 import { describe, expect, test } from "vitest";
 import { runJob } from "../../../bench/clusters/job-process.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
@@ -37,18 +40,21 @@ test("a failed put lowers the sustained rate, and counts as the longest wait", (
   });
 });
 
-describe.each(["graft-ts", "etcd"] as const)("a run of %s", { timeout: 120_000 }, (system) => {
+describe.each(["graft-ts", "etcd"] as const)("the benchmark `degraded` on %s", { timeout: 120_000 }, (system) => {
   test.for<Degradation>([
     { type: "distance", roundTripMs: 40 },
     { type: "syncs", of: "all", ms: 40 },
-  ])("has puts that wait for the 40 ms of the fault $type", async (fault, { skip, signal }) => {
-    const reason = (await SYSTEMS[system].absent()) ?? SlowSyncs.absent();
-    skip(reason !== null, `${system}: ${reason}`);
-    const job: DegradedJob = { system, fault, settleSeconds: 1, seconds: 1 };
-    const times: (number | null)[] = [];
-    await runJob<DegradedResult>(DEGRADED_TURN, job, signal, ({ putsMs }) => times.push(...putsMs));
-    expect(times).toHaveLength(60);
-    // A timer may fire a millisecond early.
-    expect(times.findLast((ms) => ms !== null)).toBeGreaterThan(37);
-  });
+  ])(
+    "measures puts of about 40 ms or more when a fault of the type $type adds a delay of 40 ms",
+    async (fault, { skip, signal }) => {
+      const reason = (await SYSTEMS[system].absent()) ?? SlowSyncs.absent();
+      skip(reason !== null, `${system}: ${reason}`);
+      const job: DegradedJob = { system, fault, settleSeconds: 1, seconds: 1 };
+      const times: (number | null)[] = [];
+      await runJob<DegradedResult>(DEGRADED_TURN, job, signal, ({ putsMs }) => times.push(...putsMs));
+      expect(times).toHaveLength(60);
+      // A timer may fire a millisecond early.
+      expect(times.findLast((ms) => ms !== null)).toBeGreaterThan(37);
+    },
+  );
 });

@@ -1,4 +1,7 @@
-/** The deployed benchmark takes its ratios within one run, and every system that is installed answers its rows. */
+/**
+ * Tests the benchmark `deployed`, which compares graft-ts with other systems: how it computes ratios, and that it can
+ * measure each installed system.
+ */
 import { describe, expect, test } from "vitest";
 import { runJob } from "../../../bench/clusters/job-process.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
@@ -25,17 +28,21 @@ describe("the deployed benchmark", () => {
     ["redlock", ["memory", "fleet-locks", "lock-latency"], ["fleetLocks", "lockP50"]],
     ["etcd", ["latency", "lock"], ["putP50", "putP99", "lock"]],
     ["jetstream", ["large", "lock"], ["largePuts"]],
-  ] as const)("deploys %s", { timeout: 120_000 }, async ([system, rows, figures], { skip, signal }) => {
-    const reason = await SYSTEMS[system].absent();
-    skip(reason !== null, `${system}: ${reason}`);
-    const found: Measurement[] = [];
-    const job: TurnJob = { system, released: null, rows, seconds: 0.2, trials: 1 };
-    await runJob<Measurement>(DEPLOYED_TURN, job, signal, (one) => found.push(one));
-    expect(found.map(({ figure }) => figure)).toEqual(figures);
-    for (const { value } of found) expect(value).toBeGreaterThan(0);
-  });
+  ] as const)(
+    "starts the system %s, and gets a positive value for each measurement that the system supports",
+    { timeout: 120_000 },
+    async ([system, rows, figures], { skip, signal }) => {
+      const reason = await SYSTEMS[system].absent();
+      skip(reason !== null, `${system}: ${reason}`);
+      const found: Measurement[] = [];
+      const job: TurnJob = { system, released: null, rows, seconds: 0.2, trials: 1 };
+      await runJob<Measurement>(DEPLOYED_TURN, job, signal, (one) => found.push(one));
+      expect(found.map(({ figure }) => figure)).toEqual(figures);
+      for (const { value } of found) expect(value).toBeGreaterThan(0);
+    },
+  );
 
-  test("the system `floor` takes five NATS messages for a put, and six for a watched put", {
+  test("counts five NATS messages for a put and six for a watched put in `floor`, the minimal replicated store used as a baseline", {
     timeout: 120_000,
   }, async ({ skip, signal }) => {
     const reason = await SYSTEMS.floor.absent();

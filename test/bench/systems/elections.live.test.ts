@@ -21,8 +21,8 @@ const (
 `;
 const CLUSTER_MS_MAX = 120_000;
 
-describe("Go graft's timeouts", () => {
-  test("are replaced in its source without changing other constants", () => {
+describe("the timeout constants of the Go library graft", () => {
+  test("are replaced in its source code without changing other constants", () => {
     const text = withTimeouts(CONSTANTS, { minMs: 12, maxMs: 24, heartbeatMs: 3 });
     expect(text).toContain("MIN_ELECTION_TIMEOUT = 12 * time.Millisecond\n");
     expect(text).toContain("MAX_ELECTION_TIMEOUT = 24 * time.Millisecond\n");
@@ -52,7 +52,7 @@ describe.each([["graft-ts", graftTs] as const, ["Go graft", goGraft] as const])(
   });
 });
 
-test("our nodes in threads elect a new leader after the leader crashes, twice in a row", {
+test("graft-ts nodes in worker threads elect a new leader after the leader crashes, twice in a row", {
   timeout: CLUSTER_MS_MAX,
 }, async () => {
   const cluster = await WorkerCluster.open({ nodes: 3, broker: "embedded" });
@@ -63,7 +63,7 @@ test("our nodes in threads elect a new leader after the leader crashes, twice in
   }
 });
 
-/** A fake node. n0 keeps printing that it leads. The other node prints the same 200 ms after n0 has exited. */
+/** A fake node. As n0, it keeps printing that it leads. As the other node, it says so 200 ms after n0 has exited. */
 const TALKATIVE = `
 const { existsSync, readFileSync, writeFileSync } = require("node:fs");
 const [number, file] = process.argv.slice(1);

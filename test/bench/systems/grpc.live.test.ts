@@ -64,7 +64,7 @@ const PING = Buffer.from("0000080600000000000000000000000000", "hex");
 /** A WINDOW_UPDATE frame that widens the connection's window by 2 MiB. */
 const WIDER = Buffer.from("00000408000000000000200000", "hex");
 
-describe("flow control", () => {
+describe("the flow control of the gRPC client", () => {
   test("sends no more than the connection's window until the server widens it", async () => {
     let received = Buffer.alloc(0);
     const dataBytes = (): number =>
@@ -82,7 +82,7 @@ describe("flow control", () => {
     client = new GrpcConnection(`http://127.0.0.1:${typeof address === "object" ? address?.port : 0}`);
     const [socket]: Socket[] = await connection;
     for (let count = 0; count < 40; count += 1) void called(client, Buffer.alloc(30_000));
-    socket?.write(PING); // The answer follows all the data that the client has sent so far.
+    socket?.write(PING); // The client answers this ping after all the data that it has sent so far.
     await expect.poll(() => framesIn(received).some(({ type, flags }) => type === 6 && flags === 1)).toBe(true);
     expect(dataBytes()).toBe(2 * 30_005);
     socket?.write(WIDER);

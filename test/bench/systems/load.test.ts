@@ -5,7 +5,7 @@ import type { Done, Peer, PeerConnection } from "../../../bench/systems/peers/pe
 
 const NEVER = new AbortController().signal;
 
-/** A peer that holds each request until the test lets it answer. It answers in the order of the requests. */
+/** A fake system under test. It holds each request until the test lets it answer, and answers in request order. */
 class FakePeer implements Peer {
   readonly name = "fake";
   readonly canRead = true;
@@ -78,7 +78,7 @@ describe("the load generator", () => {
     expect(new Set(peer.requested.map(({ operation }) => operation))).toEqual(new Set(["get"]));
   });
 
-  test("reports the CPU time that the peer used during the run", async () => {
+  test("reports the CPU time that the system under test used during the run", async () => {
     const peer = new FakePeer(1);
     const driven = drive(peer, load({ connections: 1 }), NEVER);
     peer.answerAll();
@@ -114,7 +114,7 @@ test.each([
   ["lasts for seconds", 20, undefined, 3_000],
   ["has no fewer than were asked for", 5_000, undefined, 5_000],
   ["has no more than are allowed", 5_000, 100, 100],
-])("a steady load on a peer that answers once a ms %s", async (_, count, countMax, expected) => {
+])("on a system that answers once a ms, a steady stream of operations %s", async (_, count, countMax, expected) => {
   const peer = new FakePeer(2);
   const clock = vi.spyOn(performance, "now").mockImplementation(() => peer.requested.length);
   const answering = setInterval(() => peer.answerAll());

@@ -1,4 +1,7 @@
-/** The neighbours benchmark: its line, its figures, its options, and a short turn of each system that is installed. */
+/**
+ * Tests the benchmark `neighbours`, which measures how a greedy client slows down an ordinary client: its throttled
+ * link, its results, its options, and a short run on each installed system.
+ */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { buffer } from "node:stream/consumers";
@@ -28,7 +31,7 @@ test("two connections that share a throttled link get all their bytes, and toget
   expect(line.carriedBytes).toEqual([0, 200_000]);
 });
 
-test("the figures pool the runs, count a written value once for each follower, and compare the p99 with etcd's", () => {
+test("the benchmark combines several runs, and reports the greedy client's share of the bandwidth and the p99 relative to etcd", () => {
   const runOf = (putsMs: number[], more: Partial<NeighboursResult> = {}): NeighboursResult => ({
     title: "",
     newTerms: 0,
@@ -57,12 +60,12 @@ test("the figures pool the runs, count a written value once for each follower, a
 describe("the option --released", () => {
   const parsed = (...args: string[]) => requestOf("neighbours", ...args);
 
-  test("adds the system `released`", () => {
+  test("adds a released graft-ts package to the systems that are compared", () => {
     expect(parsed()).toMatchObject({ options: { systems: ["graft-ts", "etcd", "jetstream"], released: null } });
     expect(parsed("--released", ".")).toMatchObject({ options: { systems: expect.arrayContaining(["released"]) } });
   });
 
-  test("is refused for a folder without a built package, and is never ignored or missing", () => {
+  test("is refused for a folder without a built package, and must be given exactly when --systems includes `released`", () => {
     expect(() => parsed("--released", "docs")).toThrow("needs the folder of a built graft-ts package");
     expect(() => parsed("--systems", "released")).toThrow("go together");
     expect(() => parsed("--systems", "etcd", "--released", ".")).toThrow("go together");
@@ -70,7 +73,7 @@ describe("the option --released", () => {
 });
 
 test.for(["graft-ts", "etcd"] as const)(
-  "a run of %s measures the bystander and the greedy client over the throttled link",
+  "a short run on %s measures both an ordinary client and a greedy client that share a throttled link",
   { timeout: 120_000 },
   async (system, { skip, signal }) => {
     const reason = await SYSTEMS[system].absent();

@@ -1,4 +1,4 @@
-/** Each installed peer serves a benchmark's operations, and leaves nothing behind. */
+/** Each installed system that the benchmarks compare can serve puts and gets, and leaves no files behind. */
 import { readdirSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { etcdSystem } from "../../../bench/systems/deployed/etcd.ts";
@@ -30,7 +30,7 @@ const foldersIn = (folder: string): string[] => readdirSync(folder).filter((name
 
 const outcome = (request: (done: Done) => void): Promise<Error | null> => new Promise((resolve) => request(resolve));
 
-describe.each(KINDS)("%s", (_name, kind) => {
+describe.each(KINDS)("the benchmarked system %s", (_name, kind) => {
   test("writes, reads what was written, and leaves nothing behind", { timeout: PEER_MS_MAX }, async ({ skip }) => {
     const reason = await kind.absent();
     skip(reason !== null, `${kind.name}: ${reason}`);
@@ -45,7 +45,7 @@ describe.each(KINDS)("%s", (_name, kind) => {
       if (!peer.canRead) return;
       expect((await drive(peer, { ...PUTS, operation: "get" }, NEVER)).tookMs.length).toBe(PUTS.count);
       const [connection] = peer.connections;
-      // This key was never written, so the read must fail. A peer that answered without reading would look too fast.
+      // This key was never written, so the read must fail. A system that answered without reading would look too fast.
       expect(await outcome((done) => connection?.get(KEYS - 1, done))).toBeInstanceOf(Error);
     } finally {
       await peer.close();

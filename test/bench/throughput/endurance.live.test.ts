@@ -36,7 +36,7 @@ test("Ctrl-C while a follower is catching up causes no unhandled rejection", asy
   await vi.advanceTimersByTimeAsync(10_000);
   await brokenOff;
   vi.useRealTimers();
-  await new Promise((resolve) => setImmediate(resolve)); // Node reports unhandled rejections at the end of a turn.
+  await new Promise((resolve) => setImmediate(resolve)); // Node reports unhandled rejections before this resolves.
   process.off("unhandledRejection", unheard);
   expect(unheard).not.toHaveBeenCalled();
 });

@@ -23,8 +23,8 @@ function misuseOf(args: readonly string[], env = ENGLISH) {
   return invocation;
 }
 
-describe("valid arguments", () => {
-  test("no options means the default cluster named graft on the embedded broker, with no time limit", () => {
+describe("valid arguments of graft cluster", () => {
+  test("without options, the cluster is named graft, uses the embedded broker, and has no time limit", () => {
     expect(CLUSTER_COMMAND.parse([], ENGLISH)).toEqual({
       type: "run",
       language: "en",
@@ -50,7 +50,7 @@ describe("valid arguments", () => {
     });
   });
 
-  test("every option reaches its setting", () => {
+  test("every option is parsed into its setting", () => {
     const args =
       "--size 5 --name zy_cluster --broker nats-server --port 4333 --data ./d --election-timeout 150-300 --heartbeat 30 " +
       "--snapshot-every 500 --feature-level 1 --record --chaos rough --seed 7 --history h.jsonl --duration 2m --json --log-level debug --no-prompt --dashboard 8080 --lang zh";
@@ -133,9 +133,9 @@ const badValues: [string, string[]][] = [
   ["lang", ["fr", "fr_FR", "english"]],
 ];
 
-describe("invalid arguments", () => {
+describe("invalid arguments of graft cluster", () => {
   test.each(badValues.flatMap(([option, values]) => values.map((value) => [option, value] as const)))(
-    "--%s %j: the option, the value and what is allowed are named, in both languages",
+    "the error for --%s %j names the option, the value and what is allowed, in both languages",
     (option, value) => {
       const { problem } = misuseOf([`--${option}=${value}`]);
       expect(problem).toEqual({ type: "badValue", option, value });
@@ -168,12 +168,12 @@ describe("invalid arguments", () => {
     ["--__proto__", null],
     ["--toString", null],
     ["--no-json", null],
-  ])("the unknown option %s suggests %s", (arg, suggestion) => {
+  ])("the error for the unknown option %s suggests %s", (arg, suggestion) => {
     const option = arg.split("=")[0];
     expect(misuseOf([arg]).problem).toEqual({ type: "unknownOption", option, suggestion });
   });
 
-  test("a suggestion is part of the message", () => {
+  test("the suggestion for a mistyped option is part of the error message", () => {
     const problem: UsageProblem = { type: "unknownOption", option: "--siz", suggestion: "--size" };
     expect(usageMessage(translatorFor("en"), problem)).toBe(
       "there is no option --siz; did you mean --size? See graft-cluster --help.",
@@ -202,7 +202,7 @@ describe("invalid arguments", () => {
     },
   );
 
-  test("--json in the place of a missing value still makes the error JSON", () => {
+  test("if --json stands where an option's value is missing, the error is printed as JSON", () => {
     expect(misuseOf(["--size", "--json"]).json).toBe(true);
     expect(misuseOf(["--size", "json"]).json).toBe(false);
   });
@@ -215,7 +215,7 @@ describe("invalid arguments", () => {
     (value) => expect(misuseOf(["--election-timeout", value]).problem).toEqual({ type: "timeoutsReversed", value }),
   );
 
-  test("a heartbeat above a third of the minimum election timeout is refused with the limit, even the default heartbeat", () => {
+  test("a heartbeat above a third of the minimum election timeout is refused, even the default one, and the error gives the limit", () => {
     const problem = { type: "heartbeatTooSlow", heartbeatMs: 167, minMs: 500, limitMs: 166 };
     expect(misuseOf(["--heartbeat", "167"]).problem).toEqual(problem);
     expect(settingsOf("--heartbeat", "166").timing.heartbeatMs).toBe(166);
@@ -242,7 +242,7 @@ describe("invalid arguments", () => {
   test("a very long value is truncated in the message", () =>
     expect(usageMessage(translatorFor("en"), misuseOf(["--name", "x".repeat(9999)]).problem).length).toBeLessThan(300));
 
-  test("no arguments make the parser throw, and an accepted size is at least 1", () => {
+  test("the parser never throws on random arguments, and never accepts a size below 1", () => {
     const word = fc.oneof(
       fc.string(),
       fc.constantFrom(...FLAGS.map(({ name }) => `--${name}`), "--", "-", "3", "500-1000", "10s"),
@@ -260,7 +260,7 @@ describe("invalid arguments", () => {
 test.each([
   ["--lang", "fr"],
   ["--creds", "/no/such/file"],
-])("%s %s is refused with --sentinel too", async (option, value) => {
+])("the invalid option %s %s is refused in --sentinel mode, with exit code 2", async (option, value) => {
   const { environment, stderr } = new FakeEnvironment({ args: ["--sentinel", "--nats", "127.0.0.1:1", option, value] });
   expect(await runSentinelCommand({ ...environment, wallMs: () => 0 })).toBe(2);
   expect(stderr.text).toContain(option.slice(2));

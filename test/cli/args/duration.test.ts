@@ -5,7 +5,7 @@ import { WAIT_MS_MAX } from "../../../src/lib/raft/core/types.ts";
 
 const UNITS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 } as const;
 
-test("a whole number with a unit parses to that duration, up to the limit", () => {
+test("a whole number with a unit parses to that duration, unless it exceeds the longest allowed duration", () => {
   const units = fc.constantFrom(...(Object.keys(UNITS) as (keyof typeof UNITS)[]));
   fc.assert(
     fc.property(fc.nat({ max: 2_000_000_000 }), units, (amount, unit) => {
@@ -25,7 +25,7 @@ test.each([
   ["1min5sec20msec", "65020ms"],
   ["2000us", "2ms"],
   ["2000µs", "2ms"],
-])("%s means %s", (typed, plain) => {
+])("the duration %s parses to the same value as %s", (typed, plain) => {
   expect(parseDuration(typed)).toBe(parseDuration(plain) ?? Number.NaN);
 });
 
@@ -36,7 +36,7 @@ test("fractions are rounded to whole milliseconds", () => {
   expect(parseDuration("0.4ms")).toBeNull();
 });
 
-test("every accepted duration fits a timer", () => {
+test("every accepted duration is short enough for setTimeout", () => {
   fc.assert(
     fc.property(fc.stringMatching(/^\d{1,12}(\.\d{1,3})?(ms|s|m|h)$/), (text) => {
       const durationMs = parseDuration(text);
@@ -67,7 +67,7 @@ test("a range is two durations separated by one hyphen", () => {
   expect(parseTimeoutRange("2-500")).toBeNull();
 });
 
-test("a wait is a whole number of ms within bounds", () => {
+test("parseWaitMs accepts a whole number of milliseconds only from 1 to the maximum", () => {
   fc.assert(
     fc.property(fc.integer(), (value) => {
       expect(parseWaitMs(String(value))).toBe(value >= 1 && value <= WAIT_MS_MAX ? value : null);

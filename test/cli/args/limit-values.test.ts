@@ -1,4 +1,4 @@
-/** How the values of limits are typed and shown. */
+/** How the values of limits such as storeBytes are parsed from the command line, and formatted for output. */
 import { expect, test } from "vitest";
 import { formatLimitValue, parseLimitValue } from "../../../src/cli/args/limit-values.ts";
 
@@ -12,7 +12,7 @@ test.each([
   ["leaseTtlMs", "1m30s", 90_000],
   ["leaseTtlMs", "250", 250],
   ["leases", "500", 500],
-])("%s=%s means %i, and is shown in a form that means the same", (limit, text, value) => {
+])("the limit %s=%s parses to %i, and its formatted value parses to the same number", (limit, text, value) => {
   expect(parseLimitValue(limit, text)).toBe(value);
   expect(parseLimitValue(limit, formatLimitValue(limit, value))).toBe(value);
 });
@@ -23,6 +23,6 @@ test.each([
   ["storeBytes", "-1"],
   ["leaseTtlMs", "1GiB"],
   ["leases", "1K"],
-])("%s=%s is refused", (limit, text) => {
+])("the invalid limit value %s=%s is refused", (limit, text) => {
   expect(parseLimitValue(limit, text)).toBeNull();
 });

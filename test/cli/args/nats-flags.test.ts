@@ -78,13 +78,13 @@ describe("NATS credentials and TLS settings", () => {
     [[...NATS, "--tlsfirst"], {}],
     [NATS, { NATS_CA: "ca.pem" }],
     [["--nats", "tls://h"], {}],
-  ])("--no-tls is refused together with %j and %j", (args, env) => {
+  ])("--no-tls is refused if the arguments %j or the environment %j ask for TLS", (args, env) => {
     const misuse = CLUSTER_COMMAND.parse([...args, "--no-tls"], env);
     if (misuse.type !== "misused") throw new Error("it was understood");
     expect(usageMessage(translatorFor("en"), misuse.problem)).toMatch(/^--no-tls cannot/);
   });
 
-  test("without --nats the cluster ignores the variables and refuses the options", () => {
+  test("without --nats, graft cluster ignores credentials in the environment and refuses those in options", () => {
     expect(securityOf([], { NATS_TOKEN: "t" })).toBeNull();
     for (const language of ["en", "zh"] as const) {
       const misuse = CLUSTER_COMMAND.parse(["--creds", "c"], {});
@@ -115,7 +115,7 @@ test.each([
   [["--size", "nats://me:s3cret@h"], "s3cret"],
   [["--json=nats://me:s3cret@h"], "s3cret"],
   [["--pasword=s3cret"], "s3cret"],
-])("the message about the misplaced secret in %j does not repeat it", (args, secret) => {
+])("the usage error for the arguments %j, which hold a misplaced secret, does not print the secret", (args, secret) => {
   const misuse = CLUSTER_COMMAND.parse([...NATS, ...args], {});
   if (misuse.type !== "misused") throw new Error("it was understood");
   expect(usageMessage(translatorFor("en"), misuse.problem)).not.toContain(secret);

@@ -19,7 +19,10 @@ async function run(args: readonly string[], env = {}) {
   return { exitCode, stdout: fake.stdout.text, stderr: fake.stderr.text };
 }
 
-/** Makes a folder of keys and a configuration beside it. `from` runs the command on that file. */
+/**
+ * Runs nats-config to make a folder of keys and a configuration file. The returned function `from` runs `nats-config
+ * --from` on that file.
+ */
 async function configured(options = OPTIONS, folderName = "keys") {
   const keys = join(await testFolder(), folderName);
   const file = join(dirname(keys), "graft.conf");
@@ -32,16 +35,16 @@ const usersIn = (text: string): string => [...text.matchAll(/# (\S+)\n +nkey:/g)
 const unchanged = (stdout: string) => ({ exitCode: 0, stdout, stderr: "" });
 const notices = (stderr: string): string[] => stderr.match(/these users .*/g) ?? [];
 
-describe("the recorded options", () => {
+describe("the options that nats-config --from reads from an earlier output", () => {
   test.each([
     [OPTIONS, "keys"],
     ["--name=-c --nodes=-a --read-only shop", 'it\'s "$HOME" `id` \\ #1; 密钥\n\u202e'],
-  ])("%s give the same configuration again, with the keys in %j", async (options, folderName) => {
+  ])("reproduce that output exactly (options: %s, folder of keys: %j)", async (options, folderName) => {
     const { text, from } = await configured(options, folderName);
     expect(await from()).toEqual(unchanged(text));
   });
 
-  test("are read from a file that version 0.10.0 wrote", async () => {
+  test("are read from a file that release 0.10.0 wrote", async () => {
     const released = read("test/released/fixtures/nats-server-86faeaa7.conf");
     const keys = await testFolder();
     for (const [, user, key] of released.matchAll(/# (\S+)\n +nkey: (\S+)/g))
@@ -69,7 +72,7 @@ describe("the recorded options", () => {
     expect(await from()).toEqual(unchanged(text));
   });
 
-  test("take precedence over the variables, even for a list that the file leaves out", async () => {
+  test("take precedence over the variables of the environment, even for an option that the file leaves out", async () => {
     const { file, text } = await configured("--nodes a,b,c");
     const env = {
       GRAFT_NAME: "other",
@@ -89,7 +92,7 @@ describe("the recorded options", () => {
     [["--read-only="], "n1 n2 n3 n4 n5 client shop ops"],
     [["--read-write=", "--read-only="], "n1 n2 n3 n4 n5 ops"],
     [["--operator", "admin", "--name", "graft"], "n1 n2 n3 n4 n5 client shop reports admin"],
-  ])("give way to %j, and the output records the result", async (flags, users) => {
+  ])("are overridden by the flags %j, and the new output records the combined options", async (flags, users) => {
     const { file, from } = await configured();
     const { stdout } = await from(...flags);
     expect(usersIn(stdout)).toBe(users);
@@ -98,13 +101,13 @@ describe("the recorded options", () => {
     expect((await from()).stdout).toBe(stdout);
   });
 
-  test("do not bring back the default client when the only list is cleared", async () => {
+  test("do not fall back to the default client user when a flag clears the only list of users", async () => {
     const { from } = await configured("--read-only shop");
     expect(usersIn((await from("--read-only", "")).stdout)).toBe("n1 n2 n3 admin");
   });
 });
 
-describe("the report on stderr", () => {
+describe("the report of nats-config --from on stderr", () => {
   test("names the users that gain and lose a login, also with --json and in Chinese", async () => {
     const { from } = await configured();
     const flags = ["--nodes", "n1,n2,n3", "--read-write", "client=default,shop,batch=default"];
@@ -124,14 +127,14 @@ describe("the report on stderr", () => {
     expect(notices(stderr)).toEqual([expect.stringMatching(/with a new key, and lose that of the old key: n1\.$/)]);
   });
 
-  test("names a key that was added by hand", async () => {
+  test("warns that a key which was added to the file by hand loses its login", async () => {
     const { file, text, from } = await configured();
     const key = newNkeyUser().publicKey;
     writeFileSync(file, text.replace("users: [", `users: [\n{ user: "a#b", nkey = "${key}" }`));
     expect(notices((await from()).stderr)).toEqual([`these users lose their login: ${key}.`]);
   });
 
-  test("points to the file's own settings without repeating them", async () => {
+  test("gives the line of hand-written settings that the new output lacks, without printing their secrets", async () => {
     const { file, text, from } = await configured();
     writeFileSync(file, `# Ours\n\nauthorization { users: [ { user: app, password: "secret" } ] }\n${text}`);
     const result = await from();
@@ -140,7 +143,7 @@ describe("the report on stderr", () => {
   });
 });
 
-describe("exit code 2, with no key made, is the result of", () => {
+describe("nats-config --from exits with 2 and creates no key when it is given", () => {
   const refused = (message: RegExp) => ({ exitCode: 2, stdout: "", stderr: expect.stringMatching(message) });
   const appended = (words: string) => (text: string) => text.replace(COMMAND_LINE, (line) => `${line} ${words}`);
 
@@ -171,7 +174,7 @@ describe("exit code 2, with no key made, is the result of", () => {
     ]);
   });
 
-  test("a recorded folder that is missing, unless --keys names its new place", async () => {
+  test("a file with a recorded folder that is missing, unless --keys names the folder's new place", async () => {
     const { keys, from } = await configured();
     renameSync(keys, `${keys}-moved`);
     expect(await from()).toEqual(refused(/folder of keys .*keys, which cannot be found.*--keys/));
@@ -179,7 +182,7 @@ describe("exit code 2, with no key made, is the result of", () => {
     expect(await from("--keys", `${keys}-moved`)).toEqual(unchanged(expect.stringContaining("keys-moved")));
   });
 
-  test("an empty list of nodes, --login password, or one empty list without --from", async () => {
+  test("an empty --nodes or --login password; without --from, an empty --read-write is refused as well", async () => {
     const { keys, from } = await configured();
     expect(await from("--nodes", "")).toEqual(refused(/--nodes needs a value/));
     expect(await from("--login", "password")).toEqual(refused(/--login password/));

@@ -1,4 +1,6 @@
-/** What `graft nats-config --keys` reads, writes and refuses. The test of the guides gives its output to a server. */
+/**
+ * What `graft nats-config --keys` reads, writes and refuses. The tests of the guides try its output on a real server.
+ */
 import { execFileSync, spawnSync } from "node:child_process";
 import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
@@ -35,7 +37,7 @@ const filesIn = (folder: string): Record<string, string> =>
 
 const mistyped = (key: string): string => key.slice(0, 20) + (key[20] === "A" ? "B" : "A") + key.slice(21);
 
-test("a new folder gets a pair for each user, and a second run changes nothing", async () => {
+test("nats-config --keys creates an nkey pair for each user in a new folder, and a second run changes nothing", async () => {
   const folder = join(await testFolder(), "keys");
   const { stdout, stderr } = await run("--keys", folder);
   const files = filesIn(folder);
@@ -48,14 +50,14 @@ test("a new folder gets a pair for each user, and a second run changes nothing",
   expect(filesIn(folder)).toEqual(files);
 });
 
-test("users keep their keys after the seeds are handed out, even a user that had only a seed", async () => {
+test("the output stays the same after the seed files are removed from the folder, even for a user that had only a seed file", async () => {
   const folder = await folderWith({ "n1.nk": SEED });
   const { stdout } = await run("--keys", folder);
   for (const name of readdirSync(folder)) if (name.endsWith(".nk")) rmSync(join(folder, name));
   expect(await run("--keys", folder)).toEqual({ exitCode: 0, stdout, stderr: "" });
 });
 
-test("keys that are left out are named, and stay in the folder", async () => {
+test("key files that belong to no configured user are named on stderr, and stay in the folder", async () => {
   const files = { "old.nk": SEED, "shop.pub": OTHER_KEY, "graft.conf": "" };
   const folder = await folderWith(files);
   const { stdout, stderr } = await run("--keys", folder);
@@ -86,7 +88,7 @@ test.each<[string, Record<string, string>, string[], RegExp]>([
   ["one key for two users", { "n2.nk": SEED, "admin.pub": KEY }, [], /n2\.nk and .*admin\.pub hold the same/],
   ["--login password", {}, ["--login", "password"], /--keys .* --login password/],
   ["a node that is named like the operator", {}, ["--nodes", "admin"], /"admin"/],
-])("%s gives exit code 2, and nothing is written", async (_, files, args, message) => {
+])("nats-config --keys exits with 2 and writes nothing when it meets %s", async (_, files, args, message) => {
   const folder = await folderWith(files);
   const result = await run("--keys", folder, ...args);
   expect(result).toEqual({ exitCode: 2, stdout: "", stderr: expect.stringMatching(message) });
@@ -116,7 +118,7 @@ test.skipIf(noBash !== null).each([
   ["--nodes=n1", "--read-write client=default"],
   ["--name=-c --nodes=a --nodes=b --operator=op --read-only=shop,r=default", "--read-only shop,r=default"],
 ])(
-  `the command that is quoted at the top of the output for %s prints the same output again${skipNoteFor(noBash)}`,
+  `the output for %s begins with a command line that reproduces the same output${skipNoteFor(noBash)}`,
   async (args, ending) => {
     const folder = join(await testFolder(), "it's $HOME\nport: 1");
     const { stdout } = await run("--keys", relative(".", folder), ...args.split(" "));

@@ -1,4 +1,4 @@
-/** What `graft nats-config` prints, and what a real nats-server makes of it. */
+/** What `graft nats-config` prints, and whether a real nats-server accepts that configuration. */
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
@@ -20,12 +20,12 @@ async function run(...args: string[]) {
 const usersOf = async (...args: string[]) =>
   jsonLines((await run("--json", ...args)).stdout).filter(({ type }) => type === "user");
 
-test("examples/nats-server.conf is the output for the namespaces default and shop, and a reader of shop", async () => {
+test("examples/nats-server.conf equals the output of nats-config for two namespaces and one read-only user", async () => {
   const { stdout } = await run("--read-write", "client=default,shop", "--read-only", "shop");
   expect(stdout).toBe(readFileSync(EXAMPLE, "utf8"));
 });
 
-test("repeated lists add up, and a reader may not publish proposals", async () => {
+test("repeated --nodes and --read-only options add up, and a reader may not publish proposals", async () => {
   const users = await usersOf("--nodes=a", "--nodes=b", "--read-only=shop", "--read-only=x=default", "--name=c");
   expect(users.map(({ name }) => name)).toEqual(["a", "b", "shop-reader", "x", "admin"]);
   expect(users[2]).toMatchObject({
@@ -50,7 +50,7 @@ test.each([
   ["a wildcard", "--read-write=shop,>", ">"],
   ["a name that would end its quotes", '--operator=a"}', 'a"}'],
   ["an empty item", "--nodes=a,,b", ""],
-])("%s is refused by name, and nothing is printed", async (_, args, value) => {
+])("%s is refused with an error that quotes the name, and no configuration is printed", async (_, args, value) => {
   const { exitCode, stdout, stderr } = await run(...args.split(" "));
   expect({ exitCode, stdout }).toEqual({ exitCode: 2, stdout: "" });
   expect(stderr).toContain(`"${value}"`);
@@ -62,7 +62,7 @@ test("a misspelt readOnly is refused instead of giving write access", () => {
 });
 
 test.skipIf(process.platform === "win32")(
-  "the check that is printed with --login password starts no server with an empty password",
+  "the shell command that --login password suggests starts no server with an empty password",
   async () => {
     const [check] = /! env .* && /.exec((await run("--login=password")).stdout) ?? [""];
     const outputWith = (password: string) => {
@@ -74,7 +74,7 @@ test.skipIf(process.platform === "win32")(
   },
 );
 
-describe.each(REAL_SERVERS)("$name", ({ executable }) => {
+describe.each(REAL_SERVERS)("$name with the generated configuration", ({ executable }) => {
   test.skipIf(executable === null)("does not start with an empty nkey", async () => {
     const { text, users } = natsConfig();
     onTestFinished(() => void vi.unstubAllEnvs());

@@ -1,4 +1,7 @@
-/** What the commands tell, and to whom, on a server with the permissions that `graft nats-config` prints. */
+/**
+ * Runs the commands on a NATS server with the permissions that `graft nats-config` prints. Checks their error messages,
+ * and who can read the cluster's replies.
+ */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nkeys } from "nats";
@@ -19,7 +22,7 @@ const graft = ({ servers, nkeyFile }: { servers: string; nkeyFile: string }, ...
   new GraftProcess([...args, "--nats", servers, "--nkey", nkeyFile, "--timeout", "30s"]).ended;
 
 describe.skipIf(executable === null)("on a server with permissions", { timeout: 120_000 }, () => {
-  test("a user and an operator who forget --namespace are pointed to it", async () => {
+  test("a client or an operator who forgets --namespace gets a message that suggests the option", async () => {
     const { as } = await clusterUnder(EXAMPLE, executable);
     const operator = await connectOperator({ ...as("admin"), ...PATIENT });
     await operator.createNamespace("shop").finally(() => operator.close());
@@ -36,7 +39,7 @@ describe.skipIf(executable === null)("on a server with permissions", { timeout: 
     });
   });
 
-  test("a command with a key that the server does not know mentions the reload, and asks for no credentials", async () => {
+  test("a command whose nkey the server does not know suggests reloading the server, and does not ask for credentials", async () => {
     const { as } = await clusterUnder(EXAMPLE, executable);
     const key = join(await testFolder(), "new.nk");
     await writeFile(key, nkeys.createUser().getSeed());
@@ -47,7 +50,7 @@ describe.skipIf(executable === null)("on a server with permissions", { timeout: 
     expect((await new GraftProcess([...args, "--lang", "zh"]).ended).stderr).toMatch(/拒绝了登录.*--signal reload/);
   });
 
-  test("a command without a key names the options, and one with the operator's key names the kind of user", async () => {
+  test("a command without credentials lists the login options, and `kv get` with the operator's key says that the kind of user is wrong", async () => {
     const { as } = await clusterUnder(EXAMPLE, executable);
     expect(await new GraftProcess(["status", "--nats", as("admin").servers]).ended).toMatchObject({
       code: 1,
@@ -62,7 +65,7 @@ describe.skipIf(executable === null)("on a server with permissions", { timeout: 
   test.for([
     ["a client cannot read the replies about members", EXAMPLE, false],
     ["the members are still listed under the permissions of version 0.1, through _INBOX", RELEASED, true],
-  ] as const)("%s", async ([, configuration, isReadable]) => {
+  ] as const)("who can read the replies to `members list`: %s", async ([, configuration, isReadable]) => {
     const { as } = await clusterUnder(configuration, executable);
     const { cluster: _, ...login } = as("client");
     const link = await connectNats(login);
@@ -72,7 +75,7 @@ describe.skipIf(executable === null)("on a server with permissions", { timeout: 
     await link.flush();
     const { client, close } = await connectMembers({ ...as("admin"), ...PATIENT });
     onTestFinished(close);
-    // The first reply has been passed to all its subscribers when the second arrives.
+    // List twice: when the second reply arrives, the first one has reached all its subscribers.
     await client.list();
     expect((await client.list()).members).toHaveLength(3);
     await link.flush();

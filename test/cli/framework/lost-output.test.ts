@@ -1,4 +1,4 @@
-/** The exit code of a command whose output was not written whole. */
+/** Tests the exit code and the message of a command whose output could not be written completely. */
 import { expect, test } from "vitest";
 import { type OutputKind, runCommand } from "../../../src/cli/framework/command.ts";
 import { defineCommand } from "../../../src/cli/framework/define-command.ts";
@@ -47,10 +47,16 @@ test.each<[string, Situation, number, string]>([
   ["a log that is cut after a signal", { output: "log", isCut: true }, 0, CUT],
   ["a log whose write fails", { output: "log", error: "ENOSPC" }, 1, failed("ENOSPC")],
   ["a program beside a write that fails", { output: "program", error: "ENOSPC" }, 0, failed("ENOSPC")],
-])("%s is reported once, with the right exit code", async (_, situation, exitCode, message) => {
-  expect(await run(situation)).toEqual([exitCode, message]);
-});
+])(
+  "lost output is reported once on stderr, with the right exit code, for %s",
+  async (_, situation, exitCode, message) => {
+    expect(await run(situation)).toEqual([exitCode, message]);
+  },
+);
 
-test.each(["EPIPE", "ECONNRESET", "EOF", "EIO"])("a reader that has left (%s) is no failure", async (error) => {
-  expect(await run({ error, isCut: true })).toEqual([0, ""]);
-});
+test.each(["EPIPE", "ECONNRESET", "EOF", "EIO"])(
+  "a command exits with 0 and no message if the reader of its output has gone away (%s)",
+  async (error) => {
+    expect(await run({ error, isCut: true })).toEqual([0, ""]);
+  },
+);

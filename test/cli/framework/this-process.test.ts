@@ -19,13 +19,14 @@ test("one Ctrl-C that npm delivers twice requests a stop, and a second Ctrl-C en
   expect(exit.mock.calls).toEqual([[130]]);
 });
 
-test("an interrupted command exits although nobody reads its output, and any other command waits", async () => {
+test("when nobody reads the output, an interrupted command exits anyway, while a successful command keeps waiting", async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const exit = vi.spyOn(process, "exit").mockImplementation((() => undefined) as never);
   vi.spyOn(process, "kill").mockReturnValue(true);
   vi.spyOn(process.stdout, "write").mockReturnValue(false);
-  // The test above has sent this process a signal. The live tests cover the timeout that follows one.
+  // An earlier test has sent this process a signal, after which `exitWith` sets a timeout on the output streams. That
+  // timeout is disabled here, and the live tests cover it.
   for (const stream of [process.stdout, process.stderr]) vi.spyOn(stream, "setTimeout").mockReturnValue(stream);
   void exitWith(0);
   void exitWith(130);
@@ -33,7 +34,7 @@ test("an interrupted command exits although nobody reads its output, and any oth
   expect(exit.mock.calls).toEqual([[130]]);
 });
 
-test("a signal that arrives during a simulation requests a stop, and does not fail the seed", () => {
+test("a signal during a simulation requests a stop, and is not reported as nondeterminism of the simulated run", () => {
   const onSignal = vi.spyOn(thisProcess, "onSignal").mockReturnValue(() => {});
   const stop = stopSignal();
   const guard = forbidNondeterminism();

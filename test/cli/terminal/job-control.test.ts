@@ -11,7 +11,7 @@ async function start(isInBackground: boolean) {
   return { fake, ended };
 }
 
-test("in the background the cluster prints plain lines and leaves the keyboard alone, until fg", async () => {
+test("as a background job, graft cluster prints plain lines and does not read the keyboard, until fg", async () => {
   const { fake } = await start(true);
   expect([fake.stdin.raw, fake.stdin.readableFlowing]).toEqual([false, null]);
   expect(fake.stdout.text).toContain("n3 started\n");
@@ -22,7 +22,7 @@ test("in the background the cluster prints plain lines and leaves the keyboard a
   expect(fake.stdout.text).toMatch(/NODE +ROLE.*or type help/s);
 });
 
-test("after a suspension and bg the cluster gives up the keyboard and the table, until fg", async () => {
+test("after Ctrl-Z and bg, graft cluster stops reading the keyboard and drawing its table, until fg", async () => {
   const { fake } = await start(false);
   fake.signal("SIGTSTP");
   fake.stdout.take();

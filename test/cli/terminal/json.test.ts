@@ -63,8 +63,8 @@ describe("a JSON line", () => {
     }));
 });
 
-describe("the summary", () => {
-  test("counts what happened and times it from the cluster's start", () => {
+describe("the JSON summary of graft cluster", () => {
+  test("counts the leader changes and role changes, and measures the duration from the cluster's start", () => {
     const events: [number, ClusterEvent][] = [
       [100, { type: "clusterStarted", size: 3, name: "graft", nats: "nats://h:1" }],
       [110, { type: "nodeStarted", node: "n1" }],

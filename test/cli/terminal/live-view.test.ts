@@ -11,7 +11,7 @@ const SHOW = "\x1b[?25h";
 let fake: FakeEnvironment;
 let ended: Promise<number>;
 
-/** Starts a run on a terminal, and lets the first poll be answered. */
+/** Starts `graft cluster` on a fake terminal, and waits until the nodes have answered the first status request. */
 async function live(options: FakeEnvironmentOptions = {}): Promise<void> {
   fake = new FakeEnvironment({ terminal: { ...TERMINAL }, env: { NO_COLOR: "1" }, ...options });
   ended = runClusterCommand(fake.environment);
@@ -25,10 +25,10 @@ function seen(): string {
   return `\n${terminal.text()}\n`;
 }
 
-describe("the live view", () => {
+describe("the live table of graft cluster", () => {
   beforeEach(() => live());
 
-  test("draws the table under the event lines, and redraws it in place five times a second", async () => {
+  test("is drawn under the event lines, and redrawn in place five times a second", async () => {
     await fake.advance(POLL_PERIOD_MS);
     expect(seen()).toMatchInlineSnapshot(`
       "
@@ -68,7 +68,7 @@ describe("the live view", () => {
     `);
   });
 
-  test("prints each change above the table, which shows it at once", async () => {
+  test("shows each change at once, and the change is also printed as a line above the table", async () => {
     await fake.advance(POLL_PERIOD_MS);
     fake.emit({ type: "stateChange", node: "n1", from: "candidate", to: "leader", term: 2, cause: "electionWon" });
     fake.emit({ type: "leaderChange", node: "n1", term: 2 });
@@ -107,7 +107,7 @@ describe("the live view", () => {
     expect(seen()).toMatch(/n3 +follower +1 +n1 +77 /);
   });
 
-  test("asks a hung node only once", async () => {
+  test("sends no further status request to a node that has not answered the first", async () => {
     let requested = 0;
     fake.cluster.node("n3").report = () => {
       requested += 1;
@@ -140,7 +140,7 @@ describe("the live view", () => {
     expect(fake.stdout.text.endsWith("\x1b[J")).toBe(true);
   });
 
-  test("does not redraw the table for a log line if stderr is not the terminal", () => {
+  test("is not redrawn for a log line if stderr is not the terminal", () => {
     fake.stdout.take();
     fake.stderr.isTTY = false;
     fake.startOptions?.onLog?.('{"msg":"hello"}');
@@ -154,7 +154,7 @@ describe("the live view", () => {
     expect(fake.stdout.text).toBe("");
   });
 
-  test("erases the table and shows the cursor when it ends", async () => {
+  test("is erased when the command ends, and the cursor is shown again", async () => {
     await fake.advance(1500);
     expect(fake.stdout.text.split(HIDE)).toHaveLength(2);
     fake.signal("SIGINT");
@@ -175,12 +175,12 @@ describe("the live view", () => {
     expect(fake.timersArmed).toBe(0);
   });
 
-  test("also shows the cursor if the process exits unexpectedly", () => {
+  test("makes the cursor visible again if the process exits unexpectedly", () => {
     fake.exits.emit("exit");
     expect(fake.stdout.text.lastIndexOf(SHOW)).toBeGreaterThan(fake.stdout.text.lastIndexOf(HIDE));
   });
 
-  test("restores the terminal while suspended, and draws again afterwards", () => {
+  test("restores the terminal while the process is suspended, and is drawn again afterwards", () => {
     fake.stdout.take();
     fake.signal("SIGTSTP");
     expect(fake.stdout.take()).toMatch(/\p{Cc}\[J\p{Cc}\[\?25h$/u);
@@ -227,14 +227,14 @@ describe("colours", () => {
     expect(fake.stdout.text).toMatch(/\p{Cc}\[\d+m/u);
   });
 
-  test("and the table are left out on a terminal that supports neither", async () => {
+  test("are not used on a dumb terminal, and no table is drawn", async () => {
     await live({ env: { TERM: "dumb" } });
     await fake.advance(1000);
     expect(fake.stdout.text).not.toContain("\x1b");
     expect(fake.stdout.text).toContain("n1 started");
   });
 
-  test("and the table are left out with --json, also on a terminal", async () => {
+  test("are not used with --json, even on a terminal, and no table is drawn", async () => {
     await live({ args: ["--json"], env: {} });
     await fake.advance(1000);
     expect(fake.stdout.text).not.toContain("\x1b");

@@ -59,7 +59,7 @@ const above = (): string =>
     .text()
     .replace(/\n\ngraft {2}3 nodes[\s\S]*$/u, "");
 
-describe("the prompt", () => {
+describe("the prompt of graft cluster", () => {
   beforeEach(() => live());
 
   test("closes the cluster gracefully when the terminal window is closed", async () => {
@@ -80,7 +80,7 @@ describe("the prompt", () => {
     expect(fake.stdin.raw).toBe(true);
   });
 
-  test("begins by offering three commands, of which the first crashes the leader", () => {
+  test("starts by suggesting three commands to try: crash leader, why and heal", () => {
     expect(above()).toMatch(/one after another:\n +crash leader {2}.+\n +why {2}.+\n +heal {2}/);
   });
 
@@ -132,7 +132,7 @@ describe("the prompt", () => {
     expect(lines().at(-2)).toBe("");
   });
 
-  test("marks a mistake at its position, and says what was expected", async () => {
+  test("puts a caret under the mistake in a command, and says what was expected", async () => {
     await fake.advance(1_500);
     await type("pause n9 3s", ENTER);
     expect(above().split("\n").slice(-4)).toEqual([
@@ -203,10 +203,10 @@ describe("the prompt", () => {
   });
 });
 
-describe("the output of a prompt command", () => {
+describe("at the prompt of graft cluster", () => {
   beforeEach(() => live());
 
-  test("appears under the command's echo, and its fault is announced once and listed under the table", async () => {
+  test("a fault command prints its result once under the typed line, and the fault is listed under the table", async () => {
     fake.cluster.inject = async (fault, options) => {
       fake.cluster.calls.push(JSON.stringify([fault, options]));
       const active = { id: 1, fault, beganAtMs: 0, endsAtMs: 3_000 };
@@ -223,12 +223,12 @@ describe("the output of a prompt command", () => {
     expect(terminal().text()).not.toContain("\nfaults ");
   });
 
-  test("help uses the full width of the terminal", async () => {
+  test("`help` uses the full width of the terminal", async () => {
     await type("help", ENTER);
     expect(above()).toMatch(/\nmore: isolate n1 5s · .{60,94}\n/);
   });
 
-  test("a fault that was not typed at the prompt is still announced", async () => {
+  test("a fault is announced even if it was not injected by a typed command", async () => {
     fake.emit({ type: "faultBegan", statement: "crash n2", active: ACTIVE });
     expect(above()).toMatch(/fault: crash n2$/);
   });
@@ -236,7 +236,7 @@ describe("the output of a prompt command", () => {
   test.each([
     ["an operating error", new GraftError("CHANGE_UNDER_WAY", "no"), "a membership or leader change"],
     ["a failure that nobody foresaw", new TypeError("boom"), "unexpected failure: boom"],
-  ])("%s is printed, and the prompt keeps working", async (_, error, expected) => {
+  ])("%s in a command is printed, and the prompt keeps working", async (_, error, expected) => {
     fake.cluster.add = () => Promise.reject(error);
     await type("add", ENTER);
     expect(above()).toContain(expected);
@@ -245,7 +245,7 @@ describe("the output of a prompt command", () => {
     expect(fake.cluster.calls).toEqual([]);
   });
 
-  test("a synchronous exception is printed, and later events still appear", async () => {
+  test("a synchronous exception in a command is printed, and later events appear as usual", async () => {
     fake.cluster.inject = () => {
       throw new RangeError("boom");
     };
@@ -255,13 +255,13 @@ describe("the output of a prompt command", () => {
     expect(above()).toMatch(/fault: crash n2$/);
   });
 
-  test("a command that names the leader is refused while there is none", async () => {
+  test("a command that refers to the leader is refused while there is no leader", async () => {
     fake.cluster.leader = null;
     await type("crash leader", ENTER);
     expect(above()).toContain("there is no leader now; the nodes are n1, n2, n3.");
   });
 
-  test("transfer reports success only once another node leads, and names that node", async () => {
+  test("`transfer` reports success only once another node leads, and names that node", async () => {
     await type("transfer", ENTER);
     fake.cluster.leader = null; // The old leader has stepped down, and no other node has won yet.
     await settled();
@@ -284,7 +284,7 @@ describe("the output of a prompt command", () => {
     expect(above()).toContain("there is no leader, and none was elected within 10.0 s");
   });
 
-  test("a slow command says that it is not done yet, and its result later names the command", async () => {
+  test("a slow command says that it is not done yet, and its later result names the command", async () => {
     let done = (): void => {};
     fake.cluster.remove = () =>
       new Promise((resolve) => {
@@ -299,14 +299,14 @@ describe("the output of a prompt command", () => {
     expect(above()).toMatch(/remove n2: n2 is no longer a member[^\n]*$/);
   });
 
-  test("a hung node does not keep status waiting", async () => {
+  test("`status` does not wait for a hung node", async () => {
     fake.cluster.node("n3").report = () => new Promise(() => {});
     await type("status", ENTER);
     await fake.advance(1_000);
     expect(above()).toContain("not answering: n3");
   });
 
-  test("the prompt keeps working after all nodes have stopped", async () => {
+  test("commands keep working after all nodes have stopped", async () => {
     for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error: null });
     await type("heal", ENTER);
     expect(above()).toContain("no fault is active");
@@ -315,7 +315,7 @@ describe("the output of a prompt command", () => {
   });
 });
 
-test("quit at the prompt exits with 0 although a node has failed", async () => {
+test("typing `quit` at the prompt exits with 0, even if a node has failed", async () => {
   await live();
   const error = { code: "STORAGE_FAILED", message: "", values: { reason: "EIO" } } as const;
   fake.emit({ type: "nodeStopped", node: "n2", error });
@@ -325,7 +325,7 @@ test("quit at the prompt exits with 0 although a node has failed", async () => {
 
 const ACTIVE = { id: 2, fault: { type: "crash", nodes: ["n2"] }, beganAtMs: 0, endsAtMs: null } as const;
 
-describe("there is no prompt", () => {
+describe("graft cluster shows no prompt", () => {
   test.each<[string, Parameters<typeof live>[0]]>([
     ["if the input is not a terminal", { keyboard: false }],
     ["if the output is not a terminal", { terminal: null }],

@@ -1,4 +1,4 @@
-/** This timer keeps the thread alive for ever, as a connection pool would. */
+/** This timer keeps the thread that loads this module alive for ever, as a connection pool would. */
 setInterval(() => undefined, 1_000);
 
 export const createStateMachine = () => ({

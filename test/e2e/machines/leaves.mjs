@@ -1,4 +1,4 @@
-/** Throws after its node has stopped, like a connection pool that finds its server gone. */
+/** A state machine module that throws after its node has stopped, like a connection pool that finds its server gone. */
 import { workerData } from "node:worker_threads";
 
 workerData.events.once("close", () =>

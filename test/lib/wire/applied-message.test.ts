@@ -11,13 +11,13 @@ const MESSAGE: AppliedMessage = {
 const KEY = Buffer.alloc(32, 1);
 const OTHER = Buffer.alloc(32, 2);
 
-describe("an applied-digest message", () => {
-  test("comes back as it was, with and without a key", () => {
+describe("a message with the digest of applied entries", () => {
+  test("survives a round trip, with and without a cluster key", () => {
     for (const keys of [[], [KEY]])
       expect(decodeAppliedMessage(encodeAppliedMessage(MESSAGE, keys), keys)).toEqual({ ok: true, message: MESSAGE });
   });
 
-  test("is refused unsigned in a cluster with a key, signed with another, or altered", () => {
+  test("is refused by a node with a cluster key if it is unsigned, signed with another key, or altered", () => {
     const signed = encodeAppliedMessage(MESSAGE, [KEY]);
     expect(decodeAppliedMessage(encodeAppliedMessage(MESSAGE, []), [KEY])).toEqual({
       ok: false,
@@ -28,7 +28,7 @@ describe("an applied-digest message", () => {
     expect(decodeAppliedMessage(signed, [KEY])).toEqual({ ok: false, problem: "unauthenticated" });
   });
 
-  test("that is signed is malformed to a node without a key", () => {
+  test("that is signed is refused as malformed by a node without a cluster key", () => {
     expect(decodeAppliedMessage(encodeAppliedMessage(MESSAGE, [KEY]), [])).toEqual({ ok: false, problem: "malformed" });
   });
 

@@ -1,4 +1,4 @@
-/** Frames that a server may send, for property tests. */
+/** Generators of valid Raft frames, for property tests. */
 import fc from "fast-check";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
 import type { Body } from "../../../src/lib/raft/core/message.ts";
@@ -42,7 +42,10 @@ const content: fc.Arbitrary<Content> = fc.oneof(
   fc.record({ type: fc.constant("configuration" as const), configuration }),
 );
 
-/** Generates a leader's term and a valid batch, whose terms rise from the term of `prev` to at most the leader's. */
+/**
+ * Generates a leader's term and a valid AppendEntries body. The terms of its entries never fall, and lie between the
+ * term of `prev` and the leader's term.
+ */
 const batch = fc
   .record({
     first: fc.integer({ min: 1, max: 2 ** 40 }),
@@ -75,7 +78,7 @@ const chunk = fc
     };
   });
 
-/** Generates the bodies that are valid in any term. */
+/** Generates the message bodies that are valid whatever the message's term is. */
 const freeBody: fc.Arbitrary<Body> = fc.oneof(
   fc.record({
     type: fc.constant("preVoteRequest" as const),

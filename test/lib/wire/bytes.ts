@@ -52,7 +52,7 @@ export const FIELD = {
   readIndexResponse: 38,
 } as const;
 
-/** Returns the version and name fields of a valid envelope, without a term or a body. */
+/** Returns the leading fields of a valid Envelope message: the version, the cluster id and the sender's ids. */
 export const head = (): number[] => [
   ...varintField(FIELD.version, 1n),
   ...textField(FIELD.clusterId, "c1"),
@@ -61,6 +61,8 @@ export const head = (): number[] => [
   ...textField(FIELD.boot, "b1"),
 ];
 
-/** Wraps the bytes of an envelope in a frame whose tag is zero. */
+/**
+ * Builds an unsigned frame: 32 zero bytes in place of the signature, and then the given bytes of an Envelope message.
+ */
 export const frameBytes = (...envelope: readonly number[]): Uint8Array =>
   new Uint8Array([...new Array<number>(32).fill(0), ...envelope]);

@@ -20,12 +20,12 @@ const answer = fc.record({
   response: fc.uint8Array({ minLength: 1, maxLength: 300 }),
 });
 
-describe("a batch", () => {
-  test("has its released bytes", () => {
+describe("a batch of client requests", () => {
+  test("is encoded to the same bytes as in earlier releases", () => {
     expect(toHex(encodeBatch([Uint8Array.of(7), new Uint8Array()]))).toBe("22050a01070a00");
   });
 
-  test("carries each request unchanged, even beside an undecodable one", () => {
+  test("carries each request unchanged, even if another request in the batch cannot be decoded", () => {
     fc.assert(
       fc.property(fc.array(request, { minLength: 1, maxLength: 20 }), (requests) => {
         const encoded = [...requests.map((each) => codec.encodeRequest(each)), new Uint8Array([0xff])];
@@ -46,7 +46,7 @@ describe("a batch", () => {
     expect([batchFrom(larger), batchFrom(ClientRequest.encode({ batch: {} }).finish())]).toEqual([null, null]);
   });
 
-  test("within a batch is refused", () => {
+  test("that is nested in another batch is refused", () => {
     const inner = encodeBatch([codec.encodeRequest({ type: "register" })]);
     const [decoded] = batchFrom(encodeBatch([inner])) ?? [];
     expect(codec.decodeRequest(decoded ?? new Uint8Array())).toEqual({ ok: false, problem: "unknownBody" });
@@ -60,7 +60,7 @@ describe("a batch", () => {
     expect(batchFrom(new Uint8Array(bytesField(4, [...bytesField(1, [1]), 0x13])))).toBeNull();
   });
 
-  test("that comes in several parts is joined, unless another request follows it", () => {
+  test("whose protobuf field occurs several times is merged, and a later request of another type replaces it", () => {
     const part = (request: number): number[] => bytesField(4, bytesField(1, [request]));
     const register = bytesField(1, []);
     expect(batchFrom(new Uint8Array([...part(1), ...part(2)]))?.map(plain)).toEqual([[1], [2]]);
@@ -70,7 +70,7 @@ describe("a batch", () => {
 });
 
 describe("the answers to a batch", () => {
-  test("come back as they were", () => {
+  test("survive a round trip", () => {
     fc.assert(
       fc.property(fc.array(answer, { maxLength: 30 }), (answers) => {
         const asPlain = answers.map(({ position, response }) => ({ position, response: plain(response) }));
@@ -82,12 +82,12 @@ describe("the answers to a batch", () => {
     );
   });
 
-  test("have their released bytes, in which position 0 is explicit", () => {
+  test("are encoded to the same bytes as in earlier releases, with position 0 written explicitly", () => {
     const answers = [0, 1].map((position) => ({ position, response: Uint8Array.of(7) }));
     expect(toHex(encodeAnswers(answers))).toBe("520e0a0508001201070a050801120107");
   });
 
-  test("are refused if there are more than a batch has requests, or if a position would be truncated", () => {
+  test("are refused if they outnumber the largest batch, or if an answer's position does not fit 32 bits", () => {
     const answers = (count: number) => new Array(count).fill({ position: 1, response: Uint8Array.of(7) });
     expect(answersFrom(encodeAnswers(answers(BATCH_REQUESTS_MAX)))).toHaveLength(BATCH_REQUESTS_MAX);
     expect(answersFrom(encodeAnswers(answers(BATCH_REQUESTS_MAX + 1)))).toBeNull();

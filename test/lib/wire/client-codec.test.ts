@@ -21,11 +21,11 @@ const ofResponse = (...bytes: number[]) => {
 test.each([
   [{ type: "ok", index: 0, result: new Uint8Array() }, "4200"],
   [{ type: "ok", index: 300, result: Uint8Array.of(7) }, "420608ac02120107"],
-] as const)("the response %j has its released bytes", (sent, hex) => {
+] as const)("the response %j is encoded to the same bytes as in earlier releases", (sent, hex) => {
   expect(toHex(codec.encodeResponse(sent))).toBe(hex);
 });
 
-test("a proposal copies its command at once, and can be sent in several sessions", () => {
+test("a proposal copies its command when it is created, and can be encoded with different client ids and sequence numbers", () => {
   const command = Uint8Array.of(7);
   const proposal = proposalOf(command);
   command.fill(0xff);
@@ -49,7 +49,7 @@ function commandOf(decoded: DecodedRequest): Uint8Array | null {
 const withCommand = (decoded: DecodedRequest, command: Uint8Array | null): unknown =>
   command === null || !decoded.ok ? decoded : { ...decoded, request: { ...decoded.request, command } };
 
-describe("requests", () => {
+describe("client requests", () => {
   test("survive a round trip, also from within a Buffer, and a decoded query is a copy", () => {
     fc.assert(
       fc.property(request, (sent) => {
@@ -90,7 +90,7 @@ describe("requests", () => {
     expect(ofRequest(0x12, 0x05, 0x00)).toBe("malformed");
   });
 
-  test("are refused with unsafe numbers, or with only one of client id and sequence", () => {
+  test("are refused if a number exceeds the safe integers, or if only one of client id and sequence number is set", () => {
     const propose = (clientId: bigint, sequence: bigint) =>
       ofRequest(...bytesField(2, [...varintField(1, clientId), ...varintField(2, sequence)]));
     const most = 2n ** 53n - 1n;
@@ -109,8 +109,8 @@ describe("requests", () => {
   });
 });
 
-describe("responses", () => {
-  test("come back as they were", () => {
+describe("responses to clients", () => {
+  test("survive a round trip", () => {
     fc.assert(
       fc.property(response, (sent) => {
         expect(codec.decodeResponse(codec.encodeResponse(sent))).toEqual({ ok: true, response: sent });
@@ -128,7 +128,7 @@ describe("responses", () => {
     );
   });
 
-  test("default to mayHaveExecuted when the field is absent", () => {
+  test("that report an error decode with mayHaveExecuted true, unless they explicitly say otherwise", () => {
     expect(ofResponse(...bytesField(9, []))).toMatchObject({ code: "UNCERTAIN", mayHaveExecuted: true });
     expect(ofResponse(...bytesField(9, varintField(1, 99n)))).toMatchObject({
       code: "UNCERTAIN",
@@ -139,7 +139,7 @@ describe("responses", () => {
     });
   });
 
-  test("are checked for an oversized code, an overlong message and an invalid leader name", () => {
+  test("with an oversized error code or error message are refused, and an invalid leader name is decoded as null", () => {
     expect(ofResponse(...bytesField(9, varintField(1, 2n ** 32n + 1n)))).toBe("outOfRange");
     expect(ofResponse(...bytesField(9, textField(2, "x".repeat(1025))))).toBe("malformed");
     expect(ofResponse(...bytesField(9, textField(4, "a.b")))).toMatchObject({ leader: null });

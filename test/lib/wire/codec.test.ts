@@ -33,8 +33,8 @@ const saying = (given: Body, term = 3): Frame => {
   return { clusterId: "c1", boot: "b1", from, message: { from, to: "n2", term, body: given } };
 };
 
-describe("round trip", () => {
-  test("every frame comes back as it was", () => {
+describe("encoding and then decoding", () => {
+  test("gives back every frame unchanged", () => {
     fc.assert(
       fc.property(frame, (sent) => {
         expect(codec.decode(codec.encode(sent))).toEqual({ ok: true, frame: sent });
@@ -43,7 +43,7 @@ describe("round trip", () => {
     );
   });
 
-  test("a frame in a Buffer at an odd offset reads the same as one in an array of its own", () => {
+  test("gives the same frame from a Buffer at an odd offset as from an array of its own", () => {
     fc.assert(
       fc.property(frame, fc.integer({ min: 1, max: 7 }), (sent, offset) => {
         const bytes = codec.encode(sent);
@@ -54,14 +54,14 @@ describe("round trip", () => {
     );
   });
 
-  test("what was decoded does not change when the input is overwritten", () => {
+  test("gives a frame that does not change when the input bytes are overwritten", () => {
     const bytes = codec.encode(heartbeat());
     const decoded = codec.decode(bytes);
     bytes.fill(0xff);
     expect(decoded).toEqual({ ok: true, frame: heartbeat() });
   });
 
-  test("terms and rounds are plain numbers, present or absent", () => {
+  test("gives terms and heartbeat rounds as JavaScript numbers, even if the field was absent", () => {
     for (const bytes of [codec.encode(heartbeat()), frameBytes(...head(), ...bytesField(FIELD.heartbeat, []))]) {
       const decoded = codec.decode(bytes);
       if (!decoded.ok || decoded.frame.message === null) throw new Error("not decoded");
@@ -72,7 +72,7 @@ describe("round trip", () => {
   });
 });
 
-describe("encode", () => {
+describe("encoding a frame", () => {
   const unsafe = [-1, 0.5, 2 ** 53, Number.NaN, Number.POSITIVE_INFINITY];
 
   test("throws on a term that is not a safe integer, instead of sending a rounded one", () => {
@@ -81,7 +81,7 @@ describe("encode", () => {
     }
   });
 
-  test("throws on any unsafe number of any body", () => {
+  test("throws if any number in any message body is not a safe integer", () => {
     for (const bad of unsafe) {
       const bodies: Body[] = [
         { type: "preVoteRequest", nextTerm: bad, last: { index: 1, term: 1 }, isHinted: false, tiebreaker: 0 },
@@ -115,7 +115,7 @@ describe("encode", () => {
     expect(() => codec.encode(saying({ type: "heartbeat", round: bad as number, commitIndex: 0 }))).toThrow(RangeError);
   });
 
-  test("throws on a name that is not valid in a subject", () => {
+  test("throws on a cluster id or node name that is not valid in a NATS subject", () => {
     for (const bad of ["", "a.b", "a b", "*", ">", "ä", "x".repeat(65)]) {
       expect(() => codec.encode({ ...heartbeat(), clusterId: bad })).toThrow(TypeError);
       expect(() => codec.encode({ ...heartbeat(), boot: bad })).toThrow(TypeError);
@@ -134,8 +134,8 @@ describe("encode", () => {
   });
 });
 
-describe("decode", () => {
-  test("refuses a frame above the bound without reading it", () => {
+describe("decoding a frame", () => {
+  test("refuses a frame larger than frameBytesMax without reading it", () => {
     const small = createCodec({ frameBytesMax: 64 });
     expect(small.decode(codec.encode(heartbeat())).ok).toBe(true);
     const padded = frameBytes(...head(), ...bytesField(FIELD.timeoutNow, []), ...bytesField(99, new Array(64).fill(0)));
@@ -150,11 +150,11 @@ describe("decode", () => {
     expect(small.decode(unread)).toEqual({ ok: false, problem: "tooLarge" });
   });
 
-  test("refuses input that is too short for a tag and an envelope", () => {
+  test("refuses input that has nothing after the 32 bytes reserved for the signature", () => {
     for (let length = 0; length <= 32; length += 1) expect(problemOf(new Uint8Array(length))).toBe("malformed");
   });
 
-  test("refuses a tag that is not zero, whichever byte it is", () => {
+  test("without a cluster key refuses a frame if any of its 32 signature bytes is not zero", () => {
     for (let index = 0; index < 32; index += 1) {
       const bytes = codec.encode(heartbeat());
       bytes[index] = 1;
@@ -162,7 +162,7 @@ describe("decode", () => {
     }
   });
 
-  test("refuses every version but 1 to 3, and one that only looks like 1 in 32 bits", () => {
+  test("refuses every format version except 1 to 3, including 2^32 + 1, which would be truncated to 1", () => {
     const rest = head().slice(2);
     const given = bytesField(FIELD.timeoutNow, []);
     expect(problemOf(frameBytes(...varintField(1, 1n), ...rest, ...given))).toBe("accepted");
@@ -177,12 +177,12 @@ describe("decode", () => {
     expect(problemOf(frameBytes(...varintField(1, 4n), ...tooLong))).toBe("unknownVersion");
   });
 
-  test("refuses a body that it does not know, and a frame without any", () => {
+  test("refuses an unknown message type, and a frame without a message body", () => {
     expect(problemOf(frameBytes(...head()))).toBe("unknownBody");
     expect(problemOf(frameBytes(...head(), ...bytesField(47, [1, 2, 3])))).toBe("unknownBody");
   });
 
-  test("skips fields that it does not know, in the envelope and in every body", () => {
+  test("skips unknown fields, both at the top level and inside the message body", () => {
     const nonMember = [
       ...varintField(900, 2n ** 64n - 1n),
       ...textField(901, "a later field"),
@@ -214,7 +214,7 @@ describe("decode", () => {
     });
   });
 
-  test("uses the last of a repeated field and the last of several bodies, as protobuf specifies", () => {
+  test("uses the last value if a field or a message body occurs several times, as protobuf specifies", () => {
     const bytes = frameBytes(
       ...head(),
       ...varintField(FIELD.term, 4n),
@@ -229,7 +229,7 @@ describe("decode", () => {
     });
   });
 
-  test("refuses a name with a character of a subject, a name too long, and bytes that are not text", () => {
+  test("refuses an id that is too long, is not text, or has a character that is special in NATS subjects", () => {
     const given = bytesField(FIELD.timeoutNow, []);
     for (const field of [FIELD.clusterId, FIELD.from, FIELD.incarnation, FIELD.boot, FIELD.to]) {
       for (const bad of ["a.b", "a b", "*", ">", "n\u0000", "n\n", "é", "x".repeat(65)]) {
@@ -240,7 +240,7 @@ describe("decode", () => {
     }
   });
 
-  test("refuses a frame that lacks one of its names", () => {
+  test("refuses a frame that lacks the cluster id, or the sender's id, incarnation or boot id", () => {
     for (const field of [FIELD.clusterId, FIELD.from, FIELD.incarnation, FIELD.boot]) {
       expect(problemOf(frameBytes(...head(), ...textField(field, ""), ...bytesField(FIELD.timeoutNow, [])))).toBe(
         "malformed",
@@ -248,14 +248,14 @@ describe("decode", () => {
     }
   });
 
-  test("refuses a presence that names a receiver", () => {
+  test("refuses a Presence message, which is always a broadcast, if it names a receiver", () => {
     expect(problemOf(frameBytes(...head(), ...bytesField(FIELD.presence, [])))).toBe("accepted");
     expect(problemOf(frameBytes(...head(), ...textField(FIELD.to, "n2"), ...bytesField(FIELD.presence, [])))).toBe(
       "malformed",
     );
   });
 
-  test("refuses field number 0, groups, wire types that do not exist, and lengths that run past the end", () => {
+  test("refuses invalid protobuf: field number 0, groups, unknown wire types, and lengths that run past the end", () => {
     for (const bad of [[0x00, 0x00], [0x02, 0x00], [0x0b, 0x0c], [0x0c], [0x0e], [0x0f], [0x12], [0x12, 0x05, 0x61]]) {
       expect(problemOf(frameBytes(...head(), ...bytesField(FIELD.timeoutNow, []), ...bad)), String(bad)).toBe(
         "malformed",
@@ -277,7 +277,10 @@ describe("decode", () => {
 });
 
 describe("integers around 2^53", () => {
-  /** The largest valid values, followed by larger ones that a careless decoder would round or truncate. */
+  /**
+   * Varint encodings of the largest valid values. `refused` has larger ones that a careless decoder would round or
+   * truncate.
+   */
   const accepted: [string, number[], number][] = [
     ["2^53 - 1", [0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x0f], Number.MAX_SAFE_INTEGER],
     ["2^53 - 2", [0xfe, 0xff, 0xff, 0xff, 0xff, 0xff, 0xff, 0x0f], Number.MAX_SAFE_INTEGER - 1],
@@ -297,7 +300,7 @@ describe("integers around 2^53", () => {
   ];
   const eleven = [0x81, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x00];
 
-  /** Every field that holds a number. */
+  /** For each numeric field, a function that builds a frame with the given raw varint in that field. */
   const places: [string, (raw: number[]) => Uint8Array][] = [
     ["term", (raw) => frameBytes(...head(), FIELD.term << 3, ...raw, ...bytesField(FIELD.timeoutNow, []))],
     ...(
@@ -321,7 +324,7 @@ describe("integers around 2^53", () => {
     ),
   ];
 
-  test.each(places)("%s accepts safe integers and refuses larger ones", (_, place) => {
+  test.each(places)("the field %s accepts safe integers and refuses larger ones", (_, place) => {
     for (const [label, raw] of accepted) expect(problemOf(place(raw)), label).toBe("accepted");
     for (const [label, raw] of refused) expect(problemOf(place(raw)), label).toBe("outOfRange");
     expect(problemOf(place(eleven))).toBe("malformed");
@@ -350,7 +353,7 @@ describe("integers around 2^53", () => {
   });
 });
 
-test("the property tests generate every type of body", () => {
+test("the frame generator of the property tests produces every type of message body", () => {
   const seen = new Set(fc.sample(anySaid, 2000).map(({ body }) => body.type));
   expect(seen.size).toBe(14);
   expect(fc.sample(name, 10).every((text) => text.length > 0)).toBe(true);

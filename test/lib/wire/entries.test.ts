@@ -57,8 +57,8 @@ const configured = (lists: readonly [number, string[]][]): number[] => [
 ];
 const ids = (count: number): string[] => Array.from({ length: count }, (_, place) => `m${place}`);
 
-describe("encode", () => {
-  test("writes what the generated encoder would write", () => {
+describe("encoding log entries", () => {
+  test("writes the same bytes as the generated protobuf encoder", () => {
     fc.assert(
       fc.property(frame, (sent) => {
         const body = sent.message?.body;
@@ -86,7 +86,7 @@ describe("encode", () => {
     );
   });
 
-  test("keeps different entries at the same indexes apart", () => {
+  test("does not reuse the bytes of earlier entries for different entries at the same indexes", () => {
     const before = [command(6, 3, [1]), command(7, 3, [2])];
     const after = [command(6, 3, [1]), command(7, 3, [9])];
     const prev = { index: 5, term: 2 };
@@ -113,7 +113,7 @@ describe("encode", () => {
     expect(frames.map((bytes) => codec.decode(bytes))).toEqual(sent.map((one) => ({ ok: true, frame: one })));
   });
 
-  test("throws on a gap, a term that falls, too many entries, and a number that is unsafe", () => {
+  test("throws on a gap in the indexes, a falling term, too many entries, or a number that is not a safe integer", () => {
     const prev = { index: 5, term: 2 };
     const bad: [string, readonly Entry[]][] = [
       ["a gap behind prev", [command(7)]],
@@ -128,7 +128,7 @@ describe("encode", () => {
     expect(() => codec.encode(appending({ prev, entries: [], commitIndex: 2 ** 53 }))).toThrow(RangeError);
   });
 
-  test("throws on a configuration with more members than a receiver takes, or with one that has no name", () => {
+  test("throws on a configuration with more than 128 voters, or with an invalid member id", () => {
     const voters = (names: readonly string[]): Member[] => names.map((id) => ({ id, incarnation: "i" }));
     const configuration = (names: readonly string[]) => ({
       voters: voters(names),
@@ -148,8 +148,8 @@ describe("encode", () => {
   });
 });
 
-describe("decode", () => {
-  test("accepts only entries whose terms never fall and lie between prev's term and the leader's", () => {
+describe("decoding log entries", () => {
+  test("accepts only entries whose terms never fall, and lie between the previous entry's term and the leader's term", () => {
     expect(outcome(carrying(noOp(2n), noOp(2n), noOp(3n)))).toBe("accepted");
     expect(outcome(carrying(noOp(3n), noOp(2n)))).toBe("outOfRange");
     expect(outcome(carrying(noOp(1n)))).toBe("outOfRange");
@@ -162,7 +162,7 @@ describe("decode", () => {
     expect(outcome(carrying([...varintField(1, 3n), ...bytesField(9, [1])]))).toBe("unknownBody");
   });
 
-  test("takes 4096 entries and refuses 4097, also where they come in two parts", () => {
+  test("accepts 4096 entries in a frame and refuses more, even if they are split over two protobuf fields", () => {
     const many = (count: number) => carrying(...Array.from({ length: count }, () => noOp(3n)));
     expect(outcome(many(4096))).toBe("accepted");
     expect(outcome(many(4097))).toBe("outOfRange");
@@ -170,7 +170,7 @@ describe("decode", () => {
     expect(outcome(frameBytes(...head(), ...varintField(FIELD.term, 3n), ...part, ...part))).toBe("outOfRange");
   });
 
-  test("refuses entries whose indexes would not be safe", () => {
+  test("refuses entries whose indexes would exceed Number.MAX_SAFE_INTEGER", () => {
     const at = (index: bigint, count: number) =>
       frameBytes(
         ...head(),
@@ -203,7 +203,7 @@ describe("decode", () => {
     ).toBe("outOfRange");
   });
 
-  test("refuses a configuration without voters, with an id twice in a list, or with a learner that votes", () => {
+  test("refuses a configuration without voters, with an id twice in a list, or with a learner that is also a voter", () => {
     expect(outcome(carrying(configured([[1, ["a", "b"]]])))).toBe("accepted");
     const bad: [number, string[]][][] = [
       [],
@@ -236,7 +236,7 @@ describe("decode", () => {
     }
   });
 
-  test("gives no view of the input in any kind of frame", () => {
+  test("never returns a view of the input bytes, for any kind of frame", () => {
     fc.assert(
       fc.property(frame, (sent) => {
         const bytes = codec.encode(sent);
@@ -248,7 +248,7 @@ describe("decode", () => {
     );
   });
 
-  test("refuses a snapshot chunk that is out of range, empty, or of a term after the leader's", () => {
+  test("refuses a snapshot chunk that is out of range, is empty, or has a term above the leader's", () => {
     const chunk = (total: bigint, offset: bigint, data: number[], lastTerm = 3n) =>
       frameBytes(
         ...head(),

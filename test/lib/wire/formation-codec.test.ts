@@ -48,7 +48,7 @@ const key = (byte: number) => () => [new Uint8Array(32).fill(byte)];
 const N1 = { id: "n1", incarnation: "i1" };
 const FREE: FormationMessage = { from: N1, size: 3, leaseMs: 300, body: { type: "free" } };
 
-describe("a formation message", () => {
+describe("a message of cluster formation", () => {
   test("survives a round trip", () => {
     fc.assert(
       fc.property(sample, (sent) => {
@@ -107,7 +107,7 @@ describe("a formation message", () => {
     expect(codec.decode(codec.encode({ ...FREE, body }))).toEqual({ ok: false, problem: "malformed" });
   });
 
-  test("of another version, without a body, or too large is refused with the matching problem", () => {
+  test("is refused with a specific reason if it has another version, has no body, or is too large", () => {
     const bytes = new Uint8Array(codec.encode(FREE));
     const at = bytes.indexOf(1, 32);
     bytes[at] = 2;

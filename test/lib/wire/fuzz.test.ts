@@ -80,8 +80,8 @@ const EXTREMES = [
 const scratch = new Uint8Array(2048);
 
 /**
- * Returns a damaged frame as a view of `scratch`. Most frames keep their first `kept` bytes, because the decoder stops
- * at a tag that is not zero.
+ * Returns a damaged frame as a view of `scratch`. Most frames keep their first `kept` bytes intact, because the decoder
+ * would reject a damaged signature without reading the rest.
  */
 function hostile(random: (bound: number) => number, valid: readonly Uint8Array[], kept: number): Uint8Array {
   const base = valid[random(valid.length)] ?? scratch;
@@ -168,7 +168,7 @@ function chunkIsValid({ last, configuration, totalBytes, offset, data }: Install
   return within && ownBytes(data) && configurationIsValid(configuration);
 }
 
-/** Checks what the core relies on in a body, without using the codec's own validation. */
+/** Checks that a decoded message body has the properties that the Raft core relies on, independently of the codec. */
 function bodyIsValid(body: Body, term: number): boolean {
   switch (body.type) {
     case "preVoteRequest":
@@ -233,7 +233,7 @@ test(`decoding ${FRAMES - SHARE} mutated frames never throws and yields only val
     }
     outcomes.set(outcome, (outcomes.get(outcome) ?? 0) + 1);
   }
-  // Every outcome must have occurred, or the frames may never have passed the first check.
+  // Every outcome must have occurred. Otherwise the decoder may have rejected all frames at its first check.
   for (const outcome of ["accepted", "malformed", "unknownVersion", "unknownBody", "outOfRange"]) {
     expect(outcomes.get(outcome) ?? 0, `TEST_SEED=${SEED} ${outcome}`).toBeGreaterThan(FRAMES / 10_000);
   }

@@ -1,6 +1,6 @@
 /**
- * Pins the wire format with one frame of each body in hex. A change here is a change of the protocol. To accept one,
- * run vitest with `-u`, and explain in raft.proto why old nodes can handle it.
+ * Pins the wire format with one frame of each message type in hex. A change here is a change of the protocol. To accept
+ * one, run vitest with `-u`, and explain in raft.proto why old nodes can handle it.
  */
 import { expect, test } from "vitest";
 import type { Entry } from "../../../src/lib/raft/core/entry.ts";
@@ -21,7 +21,7 @@ function frameOf(body: Body | null, to: string | null): Frame {
 
 const last = { index: 12, term: 299 };
 
-/** The fields after the tag: version, cluster id, sender, incarnation and boot id. */
+/** The fields that follow the 32-byte signature: version, cluster id, sender, incarnation and boot id. */
 const HEAD = "08011203636964" + "1a026e31" + "2203696e63" + "2a04626f6f74";
 const TO_N2 = "32026e32";
 const TERM_300 = "38ac02";
@@ -131,7 +131,7 @@ test.each(golden)("%s is encoded to and decoded from its golden bytes", (_, fram
   expect(codec.decode(fromHex(hex))).toEqual({ ok: true, frame });
 });
 
-test("a frame of feature level 2 has version 2, also between frames of version 1 from the same sender", () => {
+test("a message that needs feature level 2 is encoded with format version 2, and can alternate with frames of version 1", () => {
   const raised = { ...configuration, featureLevel: 2, nextLeaseMs: 0 };
   const entry: Entry = { type: "configuration", index: 13, term: 300, configuration: raised };
   const plain = frameOf({ type: "appendEntries", prev: last, entries: [entry], commitIndex: 11 }, "n2");
@@ -145,7 +145,7 @@ test("a frame of feature level 2 has version 2, also between frames of version 1
     expect(codec.decode(codec.encode(frame))).toEqual({ ok: true, frame });
 });
 
-test("a heartbeat acknowledgement carries the memory report in field 10", () => {
+test("a heartbeat acknowledgement carries the follower's memory use in protobuf field 10", () => {
   const ack = { type: "heartbeatAck", round: 1, verifiedIndex: 0, matchIndex: 0, priority: 0 } as const;
   const frame = frameOf({ ...ack, status: { ...status, memoryPercent: 104 } }, "n2");
   const hex = `${"00".repeat(32)}${HEAD}${TO_N2}${TERM_300}b2010c08012802302c380b40015068`;

@@ -23,8 +23,8 @@ const SAMPLES: [string, Decoder, Json][] = [
 ];
 
 /**
- * Yields copies of `value` in each of which one field has a value that no field may have. Of a list it
- * changes the first and last.
+ * Yields copies of `value`, each with one field replaced by a value that is invalid for every field. In an array, only
+ * the first and the last item are replaced.
  */
 function* damaged(value: Json, path: string): Generator<[path: string, copy: Json]> {
   yield [path, [[[]]]];
@@ -37,17 +37,17 @@ function* damaged(value: Json, path: string): Generator<[path: string, copy: Jso
       yield [inner, Object.assign(Array.isArray(value) ? [...value] : { ...value }, { [key]: part })];
 }
 
-test.each(SAMPLES)("%s is refused if any one field has the wrong type", (_, decode, sample) => {
+test.each(SAMPLES)("the JSON of %s is refused if any one field has the wrong type", (_, decode, sample) => {
   expect(decode(bytesOf(sample))).not.toBeNull();
   const accepted = [...damaged(sample, "")].filter(([, copy]) => decode(bytesOf(copy)) !== null);
   expect(accepted.map(([path]) => path)).toEqual([]);
 });
 
-test.each(["members", "error"])("an answer of the type %s without its fields is refused", (type) => {
+test.each(["members", "error"])("a JSON answer of the type %s is refused if its other fields are missing", (type) => {
   expect(answerFrom(bytesOf({ type }))).toBeNull();
 });
 
-test("the status of a later version is read, with its new fields, reasons and alarms", () => {
+test("a node status from a later release is accepted, and its unknown fields, reasons and alarms are kept", () => {
   const later = { ...status, notReady: "migrating", alarms: [{ ...alarm, type: "overheated" }], zone: "east" };
   expect({ type: "status", ...statusFrom(bytesOf(later)) }).toEqual(later);
 });

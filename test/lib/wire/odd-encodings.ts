@@ -34,7 +34,7 @@ export function oddEncodings(valid: fc.Arbitrary<Uint8Array>): fc.Arbitrary<Uint
 
 export const LEASE = { id: "a-generated-lease" };
 
-/** One query with each body. */
+/** Generates an encoded store query of any type. */
 export const storeQuery = fc
   .constantFrom(
     { get: { key: "k" } },

@@ -1,4 +1,4 @@
-/** Compares the code that reads requests by hand with the generated decoders. */
+/** Compares the hand-written code that inspects encoded requests with the generated protobuf decoders. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeEnvelope, encodeEnvelope } from "../../../src/lib/raft/driver/apply/envelope.ts";
@@ -22,7 +22,7 @@ function canonical(query: Uint8Array): Uint8Array {
   return request.type === "read" ? request.query : expect.unreachable();
 }
 
-test("the priority and the feature level of a query are those of the body that is executed", () => {
+test("the priority and the feature level read from a query's raw bytes match the decoded query, however oddly it is encoded", () => {
   fc.assert(
     fc.property(oddEncodings(storeQuery), (sent) => {
       const bytes = canonical(sent);
@@ -35,7 +35,7 @@ test("the priority and the feature level of a query are those of the body that i
   );
 });
 
-test("the last of two bodies counts, and is not changed", () => {
+test("normalizing a query that has two bodies keeps the bytes of the last body unchanged", () => {
   fc.assert(
     fc.property(storeQuery, storeQuery, (first, last) => {
       fc.pre(first[0] !== last[0]);
@@ -45,7 +45,7 @@ test("the last of two bodies counts, and is not changed", () => {
   );
 });
 
-test("no bytes are both in the key-value format and protobuf", () => {
+test("a command in the binary key-value format is never taken for protobuf, nor protobuf for that format", () => {
   fc.assert(
     fc.property(anyFields, (fields) => {
       const bytes = Uint8Array.of(1, ...new Uint8Array(8), ...fields);
@@ -60,7 +60,7 @@ test("no bytes are both in the key-value format and protobuf", () => {
   );
 });
 
-test("the generated decoder finds the same client command in a log entry as the envelope's reader", () => {
+test("the generated protobuf decoder and the hand-written decodeEnvelope find the same client command in a log entry", () => {
   fc.assert(
     fc.property(fc.nat(20_000), anyFields, (padding, fields) => {
       const command = Buffer.concat([Buffer.from(fields), Buffer.alloc(padding)]);
@@ -77,13 +77,16 @@ test("the generated decoder finds the same client command in a log entry as the 
 test.each([
   [BODIES_MAX, true],
   [BODIES_MAX + 1, false],
-])("a request, batch, query or command with %i bodies is decoded: %s", (count, isDecoded) => {
-  const codec = createClientCodec();
-  const repeat = (bytes: Uint8Array): Buffer => Buffer.concat(Array(count).fill(bytes));
-  const register = codec.encodeRequest({ type: "register" });
-  const command = submit(repeat(extendedCommands.encode({ release: {} })));
-  expect(codec.decodeRequest(repeat(register)).ok).toBe(isDecoded);
-  expect(batchFrom(repeat(encodeBatch([register]))) !== null).toBe(isDecoded);
-  expect(canonical(repeat(storeQueries.encode({ getLimits: {} }))).length > 0).toBe(isDecoded);
-  expect(canonicalRequest(command) === command).toBe(isDecoded);
-});
+])(
+  "a request, batch, query or command may repeat its body only up to a limit (%i bodies, accepted: %s)",
+  (count, isDecoded) => {
+    const codec = createClientCodec();
+    const repeat = (bytes: Uint8Array): Buffer => Buffer.concat(Array(count).fill(bytes));
+    const register = codec.encodeRequest({ type: "register" });
+    const command = submit(repeat(extendedCommands.encode({ release: {} })));
+    expect(codec.decodeRequest(repeat(register)).ok).toBe(isDecoded);
+    expect(batchFrom(repeat(encodeBatch([register]))) !== null).toBe(isDecoded);
+    expect(canonical(repeat(storeQueries.encode({ getLimits: {} }))).length > 0).toBe(isDecoded);
+    expect(canonicalRequest(command) === command).toBe(isDecoded);
+  },
+);

@@ -1,4 +1,6 @@
-/** A cluster with a key: what was not signed with it, or was altered, is dropped before it is decoded. */
+/**
+ * In a cluster with a key, a frame that was not signed with that key, or was altered, is dropped before it is decoded.
+ */
 import { createHmac, randomBytes } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -21,7 +23,7 @@ const codecOf = (...keys: readonly Uint8Array[]) => createCodec({ keys: () => ke
 const signed = codecOf(ONE).encode(FRAME);
 
 describe("a frame of a cluster with a key", () => {
-  test("carries HMAC-SHA256 over all that follows its tag", () => {
+  test("begins with an HMAC-SHA256 signature of the rest of the frame", () => {
     const tag = createHmac("sha256", ONE).update(signed.subarray(TAG_BYTES)).digest("hex");
     expect(Buffer.from(signed.subarray(0, TAG_BYTES)).toString("hex")).toBe(tag);
     expect(createCodec().encode(FRAME).subarray(TAG_BYTES)).toEqual(signed.subarray(TAG_BYTES));
@@ -38,12 +40,12 @@ describe("a frame of a cluster with a key", () => {
     expect(codecOf(ONE).decode(frame)).toEqual({ ok: false, problem: "unauthenticated" });
   });
 
-  test("is unauthenticated to a node with other keys, and malformed to a node without one", () => {
+  test("is refused as unauthenticated by a node with other keys, and as malformed by a node without a key", () => {
     expect(codecOf(TWO, THREE).decode(signed)).toEqual({ ok: false, problem: "unauthenticated" });
     expect(createCodec().decode(signed)).toEqual({ ok: false, problem: "malformed" });
   });
 
-  test("is dropped if any bit of its tag or content is flipped", () => {
+  test("is dropped if any bit of its signature or content is flipped", () => {
     const codec = codecOf(TWO, ONE);
     for (let bit = 0; bit < signed.length * 8; bit++) {
       const altered = Uint8Array.from(signed);
@@ -59,7 +61,7 @@ describe("a frame of a cluster with a key", () => {
   });
 });
 
-test("a frame that is no longer than a tag is malformed, with or without a key", () => {
+test("a frame that is no longer than the 32-byte signature is malformed, with or without a key", () => {
   for (const codec of [createCodec(), codecOf(ONE)])
     for (let length = 0; length <= TAG_BYTES; length++)
       expect(codec.decode(new Uint8Array(length)), `${length} bytes`).toEqual({ ok: false, problem: "malformed" });
@@ -75,7 +77,7 @@ test("an unsigned frame is dropped as unauthenticated before it is decoded", () 
   );
 });
 
-test("keys that change are used from the next frame on", () => {
+test("when the cluster keys change, the codec signs and verifies the next frame with the new keys", () => {
   let keys = [ONE];
   const codec = createCodec({ keys: () => keys });
   keys = [TWO];

@@ -46,7 +46,7 @@ test("verify describes a backup in both languages", async () => {
   expect((await run(VERIFY_COMMAND, [FIXTURE, "--lang", "zh"])).stdout).toContain("  日志索引  100（任期 1）\n");
 });
 
-test("verify names a foreign file and a folder without a log", async () => {
+test("verify refuses a file that is not a backup and a folder without a Raft log, and prints the path", async () => {
   const folder = await testFolder();
   const file = join(folder, "notes.txt");
   writeFileSync(file, "notes");
@@ -55,10 +55,13 @@ test("verify names a foreign file and a folder without a log", async () => {
   expect((await run(VERIFY_COMMAND, [folder, "--lang", "zh"])).stderr).toContain(`${folder} 中没有 Raft 日志`);
 });
 
-test.each([[[]], [[""]], [["a", "b"]]])("the operands %j are wrong usage", async (args) => {
-  for (const command of [BACKUP_COMMAND, VERIFY_COMMAND])
-    expect(await run(command, args)).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining("FILE") });
-});
+test.each([[[]], [[""]], [["a", "b"]]])(
+  "backup and verify exit with 2 for the operands %j, because they need exactly one file name",
+  async (args) => {
+    for (const command of [BACKUP_COMMAND, VERIFY_COMMAND])
+      expect(await run(command, args)).toMatchObject({ code: 2, stdout: "", stderr: expect.stringContaining("FILE") });
+  },
+);
 
 test("a terminal is refused as the source or the destination of a backup, with exit code 2", async () => {
   for (const stream of [process.stdin, process.stdout]) {
@@ -72,7 +75,7 @@ test("a terminal is refused as the source or the destination of a backup, with e
   expect(await run(RESTORE_COMMAND, ["-", "--data", await testFolder()])).toEqual(refusal);
 });
 
-test("restore reports a single key in the singular", async () => {
+test('restore prints "1 key", not "1 keys", for a backup with one key', async () => {
   const { stdout } = await run(RESTORE_COMMAND, [await backupOf(busyReplica()), "--data", await testFolder()]);
   expect(stdout).toContain("with 1 key. ");
 });
@@ -89,7 +92,7 @@ test.each([
   expect(restored.stdout).toContain(sentence);
 });
 
-test("a signal ends the command with 130", async () => {
+test("verify exits with 130 when a signal interrupts it", async () => {
   const { code, stdout } = await run(VERIFY_COMMAND, [FIXTURE, "--json"], { isInterrupted: true });
   expect({ code, line: JSON.parse(stdout) }).toMatchObject({ code: 130, line: { type: "interrupted" } });
 });

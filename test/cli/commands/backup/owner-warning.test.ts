@@ -1,4 +1,7 @@
-/** The `chown` that `graft restore` and `graft rescue` print when root has written into another user's folder. */
+/**
+ * Tests the `chown` command that `graft restore` and `graft rescue` suggest when root has written into another user's
+ * folder.
+ */
 import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
 import { join } from "node:path";
@@ -22,12 +25,15 @@ const GID = 54_322;
 const noBash = missingTools("bash");
 const noRoot = process.geteuid?.() === 0 ? null : "needs root";
 
-test.skipIf(noBash !== null)(`a shell reads back each word of a printed command${skipNoteFor(noBash)}`, () => {
-  const words = ["/a b", "/it's", '/"$HOME"`true`', "/*;~!#", "/a\\", "/line\n1", "/\x1b[0m\u202e", "/数据", ""];
-  const command = shellCommand(["printf", "%s\\0", ...words]);
-  expect(printable(command)).toBe(command);
-  expect(execFileSync("bash", ["-c", command], { encoding: "utf8" }).split("\0")).toEqual([...words, ""]);
-});
+test.skipIf(noBash !== null)(
+  `a printed command is quoted so that a shell reads back each word unchanged${skipNoteFor(noBash)}`,
+  () => {
+    const words = ["/a b", "/it's", '/"$HOME"`true`', "/*;~!#", "/a\\", "/line\n1", "/\x1b[0m\u202e", "/数据", ""];
+    const command = shellCommand(["printf", "%s\\0", ...words]);
+    expect(printable(command)).toBe(command);
+    expect(execFileSync("bash", ["-c", command], { encoding: "utf8" }).split("\0")).toEqual([...words, ""]);
+  },
+);
 
 async function run(command: CliCommand, args: readonly string[], env = {}) {
   const stdout = new FakeStream();
@@ -44,8 +50,8 @@ async function serviceFolder(): Promise<string> {
   return folder;
 }
 
-describe.skipIf(noRoot !== null)(`when root writes${skipNoteFor(noRoot)}`, () => {
-  test("a confirmed rescue prints the chown for the folder, and changes no owner", async () => {
+describe.skipIf(noRoot !== null)(`when root runs restore or rescue${skipNoteFor(noRoot)}`, () => {
+  test("a rescue of another user's folder suggests a chown command, and does not change the owner itself", async () => {
     const folder = await serviceFolder();
     for (const [name, bytes] of releasedFiles("a")) fs.writeFileSync(join(folder, name), bytes);
     expect((await run(RESCUE_COMMAND, ["--data", folder])).stderr).not.toContain("chown");
@@ -56,14 +62,14 @@ describe.skipIf(noRoot !== null)(`when root writes${skipNoteFor(noRoot)}`, () =>
     expect(fs.statSync(join(folder, "snapshot.dat")).uid).toBe(0);
   });
 
-  test("a restore prints the chown for the topmost folder that it creates, and not for the parent", async () => {
+  test("a restore suggests a chown command for the topmost folder that it creates, and not for the parent", async () => {
     const parent = await serviceFolder();
     const { code, stdout, stderr } = await restore(join(parent, "my data", "n1"), "--json", "--lang", "zh");
     expect([code, JSON.parse(stdout).type]).toEqual([0, "restored"]);
     expect(stderr).toContain(`请在启动前执行：\n  chown -R ${UID}:${GID} '${parent}/my data'\n`);
   });
 
-  test("the chown names the folder behind a symbolic link", async () => {
+  test("the suggested chown command names the real folder, and not a symbolic link to it", async () => {
     const folder = await serviceFolder();
     const link = join(await testFolder(), "n1");
     fs.symlinkSync(folder, link);
@@ -74,13 +80,13 @@ describe.skipIf(noRoot !== null)(`when root writes${skipNoteFor(noRoot)}`, () =>
     ["a new folder in root's parent", (parent) => fs.chownSync(parent, 0, 0)],
     ["a new folder in a parent that all users share", (parent) => fs.chmodSync(parent, 0o1777)],
     ["root's folder in another user's parent", (parent) => fs.mkdirSync(join(parent, "n1"))],
-  ])("no chown is printed for %s", async (_, prepare) => {
+  ])("no chown command is suggested for %s", async (_, prepare) => {
     const parent = await serviceFolder();
     prepare(parent);
     expect(await restore(join(parent, "n1"))).toMatchObject({ code: 0, stderr: expect.not.stringContaining("chown") });
   });
 
-  test("the same folder calls for no chown once the user is not root", async () => {
+  test("another user's folder no longer calls for a chown command after the process drops its root privileges", async () => {
     const folder = await serviceFolder();
     expect(foreignFolderOf(folder)).not.toBeNull();
     dropRootForTest();

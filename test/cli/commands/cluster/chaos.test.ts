@@ -18,7 +18,10 @@ const VIOLATED: ChaosReport = {
   violations: [{ checker: "oneLeader", what: "n1 and n2 both lead term 3", atMs: 5 }],
 };
 
-/** Starts a run whose fake chaos resolves with `report` when the test ends it, or when the command aborts it. */
+/**
+ * Starts the command with a fake chaos run, which resolves with `report` when the test ends it or the command aborts
+ * it.
+ */
 async function started(report: ChaosReport, options: FakeEnvironmentOptions) {
   const fake = new FakeEnvironment(options);
   const requested: ChaosOptions[] = [];
@@ -35,7 +38,7 @@ async function started(report: ChaosReport, options: FakeEnvironmentOptions) {
   return { fake, requested, ended, end: () => end() };
 }
 
-describe("--chaos", () => {
+describe("graft cluster --chaos", () => {
   test("passes the level, the seed, the duration and the history file to the cluster", async () => {
     const args = ["--chaos", "rough", "--seed", "7", "--duration", "10m", "--history", "h.jsonl"];
     const { requested, end, ended } = await started(REPORT, { args });
@@ -53,7 +56,7 @@ describe("--chaos", () => {
     await ended;
   });
 
-  test("prints into a pipe its start, violations and verdict, but no state changes", async () => {
+  test("prints violations and the verdict, but no role changes, when its output is a pipe", async () => {
     const { fake, requested, end, ended } = await started(VIOLATED, { args: ["--chaos", "rough", "--seed", "7"] });
     fake.emit({ type: "stateChange", node: "n1", from: "follower", to: "leader", term: 1, cause: "electionWon" });
     requested[0]?.onTimeline?.({
@@ -71,7 +74,7 @@ describe("--chaos", () => {
     expect(fake.stdout.text).toMatch(/verdict: 1 violation\nto repeat the same faults: --chaos rough --seed 7\n$/);
   });
 
-  test("also prints the cluster's state changes on a terminal", async () => {
+  test("prints the nodes' role changes when its output is a terminal", async () => {
     const terminal = { columns: 100, rows: 30 };
     const { fake, end, ended } = await started(REPORT, { args: ["--chaos", "rough", "--seed", "7"], terminal });
     fake.emit({ type: "stateChange", node: "n1", from: "follower", to: "candidate", term: 1, cause: "started" });
@@ -147,7 +150,7 @@ describe("--chaos", () => {
     [["--seed", "3"], "needsChaos"],
     [["--history", "f"], "needsChaos"],
     [["--chaos", "rough", "--seed", "-1"], "badValue"],
-  ])("%j is a usage error: %s", (args, problem) => {
+  ])("refuses the arguments %j with the usage error %s", (args, problem) => {
     expect(CLUSTER_COMMAND.parse(args, {})).toMatchObject({ type: "misused", problem: { type: problem } });
   });
 

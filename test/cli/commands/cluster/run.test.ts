@@ -41,7 +41,7 @@ describe("the options passed to the cluster", () => {
   });
 });
 
-describe("recordings", () => {
+describe("the recordings of --record", () => {
   test("go to the data folder, or to the current folder if the data folder is temporary", async () => {
     const kept = await started({ args: ["--record", "--data", "d"] });
     expect(kept.fake.startOptions).toMatchObject({ record: true });
@@ -50,7 +50,7 @@ describe("recordings", () => {
   });
 });
 
-describe("the cause of a leader change", () => {
+describe("the sentence that explains a leader change", () => {
   const evidence = { silenceMs: 500, hint: null, campaign: "electionTimeout", askedMs: 1, steppedDown: null } as const;
   const rest = { syncMaxMs: null, reconnects: null, natsEchoMs: null, errorCode: null, missedBy: [] };
   const unknown: Why = {
@@ -66,7 +66,7 @@ describe("the cause of a leader change", () => {
   };
 
   test.each([null, { columns: 100, rows: 30 }])(
-    "is printed again only if new evidence changes its sentence (terminal: %j)",
+    "is printed again only if new evidence changes its wording (terminal: %j)",
     async (terminal) => {
       const { fake } = await started({ terminal });
       const emit = (why: Why, refined: boolean): string => {
@@ -78,25 +78,28 @@ describe("the cause of a leader change", () => {
       expect(emit(unknown, true)).not.toContain("not known");
       const crash: Why = { ...unknown, cause: "crash", blamed: ["n1"] };
       expect(emit(crash, true)).toContain("n1 died");
-      // Only the evidence changes here. The sentence does not show the evidence, so it is not printed again.
+      // Only the evidence changes here. The printed explanation does not include the evidence, so it is not repeated.
       expect(emit({ ...crash, evidence: { ...crash.evidence, syncMaxMs: 7 } }, true)).not.toContain("n1 died");
       expect(emit({ ...crash, term: 3 }, false)).toContain("n1 died");
     },
   );
 });
 
-describe("the end of a run", () => {
-  test.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)("%s once closes the cluster and exits 0", async (signal) => {
-    const { fake, ended } = await started();
-    expect(fake.cluster.calls).toEqual([]);
-    fake.signal(signal);
-    expect(await ended).toBe(0);
-    expect(fake.cluster.calls).toEqual(["close"]);
-    expect(fake.stdout.text).toContain("stopping; Ctrl-C again stops at once");
-    expect(fake.stdout.text).toMatch(/cluster stopped after 0 ms; leader changes: 0, last term: 0\n$/);
-  });
+describe("the end of graft cluster", () => {
+  test.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)(
+    "a single %s closes the cluster, and the exit code is 0",
+    async (signal) => {
+      const { fake, ended } = await started();
+      expect(fake.cluster.calls).toEqual([]);
+      fake.signal(signal);
+      expect(await ended).toBe(0);
+      expect(fake.cluster.calls).toEqual(["close"]);
+      expect(fake.stdout.text).toContain("stopping; Ctrl-C again stops at once");
+      expect(fake.stdout.text).toMatch(/cluster stopped after 0 ms; leader changes: 0, last term: 0\n$/);
+    },
+  );
 
-  test("a second signal kills at once and exits 130", async () => {
+  test("a second signal kills the cluster at once, and the exit code is 130", async () => {
     const { fake, ended } = await started({ args: ["--json"] });
     fake.cluster.close = () => {
       fake.cluster.calls.push("close");
@@ -111,7 +114,7 @@ describe("the end of a run", () => {
     expect(jsonLines(fake.stdout.text).at(-1)).toMatchObject({ type: "clusterStopped", killed: true, durationMs: 500 });
   });
 
-  test("a duplicate of one Ctrl-C, as npm forwards it, does not count as a second signal", async () => {
+  test("a Ctrl-C that arrives twice, because npm forwards it, does not count as a second signal", async () => {
     const { fake, ended } = await started();
     let closed = () => {};
     fake.cluster.close = () =>
@@ -143,7 +146,7 @@ describe("the end of a run", () => {
     expect(fake.cluster.calls).toEqual(["close"]);
   });
 
-  test("two signals during a start that hangs end it at once", async () => {
+  test("two signals end the command at once if the cluster's start hangs", async () => {
     const fake = new FakeEnvironment();
     fake.start = () => new Promise(() => {});
     const ended = runClusterCommand(fake.environment);
@@ -153,7 +156,7 @@ describe("the end of a run", () => {
     expect(await ended).toBe(130);
   });
 
-  test("the duration counts from the cluster's start, then closes it and exits 0", async () => {
+  test("--duration counts from the cluster's start; when it is over, the cluster is closed and the exit code is 0", async () => {
     const { fake, ended } = await started({ args: ["--duration", "10s", "--json"] });
     await fake.advance(9_999);
     expect(fake.cluster.calls).toEqual([]);
@@ -171,7 +174,7 @@ describe("the end of a run", () => {
     expect(fake.signals.eventNames()).toEqual([]);
   });
 
-  test("a node that failed makes it exit 1, and is named in the summary", async () => {
+  test("if a node has failed, the summary names it and the exit code is 1", async () => {
     const { fake, ended } = await started({ args: ["--json"] });
     const error = { code: "STORAGE_FAILED", message: "EIO", values: { reason: "EIO" } } as const;
     fake.emit({ type: "nodeStopped", node: "n2", error });
@@ -182,7 +185,7 @@ describe("the end of a run", () => {
     expect(jsonLines(fake.stdout.text).at(-1)).toMatchObject({ failedNodes: ["n2"] });
   });
 
-  test("the run ends with 1 when all nodes have failed", async () => {
+  test("the command exits with 1 when all nodes have failed", async () => {
     const { fake, ended } = await started();
     const error = { code: "STORAGE_FAILED", message: "EIO", values: { reason: "EIO" } } as const;
     for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error });
@@ -190,7 +193,7 @@ describe("the end of a run", () => {
     expect(fake.stdout.text).toContain("n3 stopped: writing to disk failed (EIO); the node has stopped.");
   });
 
-  test("the run continues while a dead node may be restarted, and ends with 1 when the node is given up", async () => {
+  test("the command keeps running while a dead node may be restarted, and exits with 1 once its restarts are used up", async () => {
     const { fake, ended } = await started({ args: ["--size", "1"] });
     const died = { code: "NODE_STOPPED", message: "boom", values: { node: "n1", reason: "boom" } } as const;
     for (const node of ["n1", "n2", "n3"]) fake.emit({ type: "nodeStopped", node, error: died });
@@ -206,7 +209,7 @@ describe("the end of a run", () => {
     expect(fake.stdout.text).toContain("n1 stays down: n1 has crashed more than 3 times within 60000 ms");
   });
 
-  test("the run ends with 1 if all nodes fail before the start has finished", async () => {
+  test("the command exits with 1 if all nodes fail before the start has finished", async () => {
     const fake = new FakeEnvironment();
     const start = fake.start;
     fake.start = () => {
@@ -228,7 +231,7 @@ describe("the end of a run", () => {
   });
 });
 
-describe("a node whose files are deleted", () => {
+describe("the error of a node whose files were deleted", () => {
   const { code, message, values } = folderLost("/tmp/graft-abcdef/n1", "/tmp/graft-abcdef/n1/formation");
 
   async function outputWith(...args: string[]): Promise<string> {
@@ -238,7 +241,7 @@ describe("a node whose files are deleted", () => {
   }
 
   test.each([[[]], [["--json"]], [["--lang", "zh"]]])(
-    "is blamed on the temporary folder when the cluster runs with %j",
+    "points to the temporary folder and suggests --data, when the cluster runs without --data and with %j",
     async (args) => {
       const output = await outputWith(...args);
       expect(output).toMatch(/(temporary folder|临时目录) \/tmp\/graft-abcdef\W.*--data DIR/);
@@ -246,7 +249,7 @@ describe("a node whose files are deleted", () => {
     },
   );
 
-  test("gets the usual advice if the cluster runs with --data", async () => {
+  test("mentions an unmounted volume as a possible cause, when the cluster runs with --data", async () => {
     expect(await outputWith("--data", "/tmp/graft-abcdef")).toContain("If the volume was unmounted");
   });
 });
@@ -279,7 +282,7 @@ describe("a write error on the output", () => {
   });
 });
 
-describe("a start that fails", () => {
+describe("a failed start of graft cluster", () => {
   const failing = async (options: FakeEnvironmentOptions, error: unknown = UNREACHABLE) => {
     const fake = new FakeEnvironment(options);
     fake.start = () => {
@@ -290,7 +293,7 @@ describe("a start that fails", () => {
     return { fake, exitCode: await runClusterCommand(fake.environment) };
   };
 
-  test("is one clear line on stderr, nothing on stdout, and exits 1", async () => {
+  test("prints one clear line on stderr and nothing on stdout, and exits with 1", async () => {
     const { fake, exitCode } = await failing({});
     expect(exitCode).toBe(1);
     expect(fake.stdout.text).toBe("");
@@ -306,7 +309,7 @@ describe("a start that fails", () => {
     );
   });
 
-  test("is also printed as the only object on stdout with --json", async () => {
+  test("with --json prints the error as the only object on stdout", async () => {
     const { fake, exitCode } = await failing({ args: ["--json"] });
     expect(exitCode).toBe(1);
     expect(jsonLines(fake.stdout.text)).toMatchObject([{ type: "error", code: "NATS_UNREACHABLE" }]);
@@ -327,7 +330,7 @@ describe("a start that fails", () => {
     expect((await failing({}, error)).fake.stderr.text).not.toContain("\n    at ");
   });
 
-  test("because of an invalid option exits with 2", async () => {
+  test("exits with 2 if the cause is an invalid option", async () => {
     const { exitCode } = await failing({}, new GraftError("INVALID_OPTION", "size", {}));
     expect(exitCode).toBe(2);
   });

@@ -84,7 +84,7 @@ async function run(args: readonly string[], changes: Partial<KvCommandEnvironmen
   return { exitCode, out: stdout.text, err: stderr.text, chunks: stdout.chunks, calls, targets };
 }
 
-describe("the command", () => {
+describe("graft kv", () => {
   test("get writes the value byte for byte, and nothing else", async () => {
     const value = Uint8Array.of(0, 255, 10, 13, 128);
     const { exitCode, chunks, out, err } = await run(["get", "k"], { value });
@@ -104,7 +104,7 @@ describe("the command", () => {
     expect(jsonLines(out)).toEqual([{ at: 1, type: "get", key: "k", revision: 7, value: "", ttlMs: 4200 }]);
   });
 
-  test("increment adds 1 or BY, passes --ttl on, and prints the sum", async () => {
+  test("increment adds 1 or the given amount, passes --ttl on, and prints the sum", async () => {
     expect(await run(["increment", "n"])).toMatchObject({ out: "41\n", calls: [["increment", "n", 1, undefined]] });
     expect((await run(["increment", "n", "５"])).out).toBe("45\n");
     const { out, calls } = await run(["increment", "--ttl", "1m", "--json", "n", "--", "-3"]);
@@ -135,7 +135,7 @@ describe("the command", () => {
     expect(stderr.text).toContain("keys deleted so far: 1000");
   });
 
-  test("delete --prefix refuses an empty prefix and --expect, and no variable turns it on", async () => {
+  test("delete --prefix refuses an empty prefix or --expect, and the variable GRAFT_PREFIX does not turn --prefix on", async () => {
     expect(await run(["delete", "--prefix", ""])).toMatchObject({
       exitCode: 2,
       targets: [],
@@ -234,7 +234,7 @@ describe("the command", () => {
   });
 
   test.each([[["put", "k", "--file"]], [["cas", "k", "--absent", "--file"]], [["import"]]])(
-    "%j exits 2 and connects to nothing if the file is missing or is a folder",
+    "the command %j exits 2 without connecting if its input file is missing or is a folder",
     async (args) => {
       for (const file of ["no-such-file", import.meta.dirname]) {
         const { exitCode, out, err, targets } = await run([...args, file, "--json"], { sourceOf: (path) => path });
@@ -261,7 +261,7 @@ describe("the command", () => {
   });
 });
 
-describe("an invalid command line", () => {
+describe("an invalid command line of graft kv", () => {
   test.each([
     [[], "noCommand"],
     [["gte", "k"], "unknownCommand"],
@@ -283,7 +283,7 @@ describe("an invalid command line", () => {
     [["cas", "k", "v", "--absent", "--expect", "3"], "badArguments"],
     [["cas", "k", "v", "--expect", "0"], "badValue"],
     [["list", "a", "b"], "badArguments"],
-  ])("%j is %s, exits 2 and connects to nothing", async (args, problem) => {
+  ])("%j gives the usage error %s, and exits 2 without connecting", async (args, problem) => {
     for (const lang of ["en", "zh"]) {
       const { exitCode, err, targets, out } = await run(["--lang", lang, ...args]);
       expect([exitCode, targets]).toEqual([2, []]);
@@ -319,7 +319,7 @@ test.each(["en", "zh"])(
   },
 );
 
-test("while its buffer is full, watch waits after each entry of a reset and after each batch", async () => {
+test("while the output buffer is full, kv watch waits for its reader after each batch of changes and each key of a full listing", async () => {
   const stdout = Object.assign(new BinaryStream(), { writableLength: OUTPUT_BACKLOG_MAX });
   const put = (key: string) => ({ type: "put", key, revision: 1, value: bytes("v") });
   async function* watch() {
@@ -336,7 +336,7 @@ test("while its buffer is full, watch waits after each entry of a reset and afte
   expect((await ended).exitCode).toBe(0);
 });
 
-test("a watch whose duration ends while it waits for its reader says that changes may be missing", async () => {
+test("kv watch warns that changes may be missing if --duration ends while it waits for a slow reader", async () => {
   const stdout = Object.assign(new BinaryStream(), { writableLength: OUTPUT_BACKLOG_MAX });
   async function* watch() {
     yield { type: "changes", changes: [], cursor: "1" };

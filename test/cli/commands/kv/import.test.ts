@@ -32,7 +32,7 @@ interface Setting {
   readonly onPut?: (key: string, fake: FakeEnvironment) => void;
 }
 
-/** Bytes or chunks arrive through a pipe. */
+/** The input of an import. `{ path }` is read from disk, and the other forms arrive as if through a pipe. */
 type File = string | Buffer | Iterable<Buffer> | { readonly path: string };
 
 function sourceOf(file: File) {
@@ -63,7 +63,10 @@ async function runImport(file: File, { args = [], stored = new Map(), space, onP
   return { code, stored, ttls, out: fake.stdout.text, errors: fake.stderr.text };
 }
 
-/** Splits a file at every byte. The padding fills the sample from which the encoding is detected. */
+/**
+ * Splits `text` into chunks of one byte. They follow a chunk of spaces that is larger than the sample which the import
+ * reads to detect the encoding.
+ */
 const byteByByte = (text: string, encoding: BufferEncoding = "utf8"): Buffer[] => [
   Buffer.from(" ".repeat(70_000), encoding),
   ...[...Buffer.from(text, encoding)].map((byte) => Buffer.of(byte)),
@@ -97,11 +100,11 @@ test.each<[string, File]>([
   ["that arrives byte by byte in UTF-16", byteByByte(LIST, "utf16le")],
   ["as an array", JSON.stringify(OBJECTS, null, 2)],
   ["without types and without a count", lines(ITEMS.map(({ type: _, ...item }) => item))],
-])("a list %s is imported byte for byte", async (_, file) => {
+])("kv import restores every value exactly from a list of keys %s", async (_, file) => {
   expect(await runImport(file)).toMatchObject({ code: 0, stored: ENTRIES, out: "keys imported: 3\n" });
 });
 
-describe("the export of another system", () => {
+describe("importing an export", () => {
   const { kvs } = JSON.parse(ETCD);
 
   test.each<[string, File]>([
@@ -112,26 +115,26 @@ describe("the export of another system", () => {
     ["etcdctl get -w json | jq -c .kvs[]", lines(kvs)],
     ["etcd's gateway, which quotes numbers,", ETCD.replace(/:(\d+)/g, ':"$1"')],
     ["etcdctl for two prefixes, one without keys,", `{"header":{"revision":1}}\n${ETCD}`],
-  ])("from %s is decoded", async (_, file) => {
+  ])("the output of %s is decoded and stored", async (_, file) => {
     const { errors, ...result } = await runImport(file);
     expect(result).toEqual({ code: 0, stored: EXPORTED, ttls: {}, out: "keys imported: 4\n" });
     expect(errors).not.toContain("warning");
   });
 
-  test("from consul kv export is decoded, with its folders", async () => {
+  test("the output of consul kv export is decoded and stored, including its folder keys", async () => {
     const { code, stored, errors } = await runImport(CONSUL);
     expect([code, stored]).toEqual([0, new Map([...EXPORTED, ["dir/", Buffer.of()]])]);
     expect(errors).not.toContain("warning");
   });
 
-  test("loses Consul's flags with a warning", async () => {
+  test("the flags of a Consul key are dropped with a warning", async () => {
     expect(await runImport('[{"key":"a","flags":42,"value":"eA=="}]')).toMatchObject({
       stored: new Map([["a", Buffer.from("x")]]),
       errors: expect.stringContaining("1 key loses its flags"),
     });
   });
 
-  test("with a lease of etcd is refused, unless --leased or ttlMs says what to do", async () => {
+  test("an etcd key that has a lease is refused, unless --leased or a ttlMs field says what to do with it", async () => {
     const file = `${ETCD}{${ETCD_KEY},"value":"eA==","lease":4390625578254089998}`;
     const errors = expect.stringContaining("line 2: the key a has a lease in etcd");
     expect(await runImport(file)).toMatchObject({ code: 2, stored: new Map(), errors });
@@ -141,7 +144,7 @@ describe("the export of another system", () => {
     expect((await runImport(file.replace('"lease"', '"ttlMs":60000,"lease"'))).ttls).toEqual({ a: 60_000 });
   });
 
-  test("with an ephemeral key keeps it only with --leased keep, even if it has a TTL", async () => {
+  test("an ephemeral key is imported only with --leased keep, even if it has a TTL", async () => {
     const key = { key: "a", value: "x", ephemeral: true };
     expect(await runImport(lines([key]))).toMatchObject({
       code: 0,
@@ -155,7 +158,7 @@ describe("the export of another system", () => {
     expect((await runImport(lines([{ ...key, ephemeral: "no" }]))).code).toBe(2);
   });
 
-  test("of graft 0.5.0 is imported without the keys of replicas, with a warning that it has no lifetimes", async () => {
+  test("an export from release 0.5.0 is imported without the internal keys of running job processes, with a warning that it lacks TTLs", async () => {
     const lasting = ["a", "_graft/schedules/replicas/x", "_graft/shards/replicas/list"];
     const gone = ["shards/m/replicas/x", "shards/m/failures/0", "starts/schedules/alive/x", "starts/shards/m/young/x"];
     const items = [...lasting, ...gone.map((key) => `_graft/${key}`)].map((key) => ({
@@ -171,7 +174,7 @@ describe("the export of another system", () => {
     expect(errors).toMatch(/had a TTL: 3.*running replicas: 4/s);
   });
 
-  test("of etcd that has only base64 keys and values is imported undecoded, with a warning", async () => {
+  test("base64 keys and values without etcd's other fields are stored as they are, with a warning", async () => {
     const { stored, errors } = await runImport('{"key":"Y29uZmlnL21vZGU=","value":"ZmFzdA=="}');
     expect([[...stored.keys()], errors]).toEqual([["Y29uZmlnL21vZGU="], expect.stringContaining("look like base64")]);
     expect((await runImport('{"key":"mode","value":"fast"}')).errors).not.toContain("warning");
@@ -184,14 +187,14 @@ test.each([
   ['[{"key":"a/b","value":"YTogMTIK"},{"key":"a/c","value":"plain text"}]', false],
   ['{"type":"get","key":"a/b","value":"YTogMTIK"}', false],
 ])(
-  "a value without Consul's flags is stored as text, and the file %s causes a warning about Consul: %s",
+  "a base64 value without Consul's field `flags` is stored undecoded (file: %s, warning about Consul: %s)",
   async (file, isWarned) => {
     const { stored, errors } = await runImport(file);
     expect([String(stored.get("a/b")), errors.includes("Consul")]).toEqual(["YTogMTIK", isWarned]);
   },
 );
 
-test("a key with ttlMs gets that TTL, and nothing is written to a store that has no TTLs", async () => {
+test("an imported key with ttlMs gets that TTL, and the import writes nothing if the cluster does not support TTLs", async () => {
   const file = '{"key":"a","value":"1","ttlMs":null}\n{"key":"otp","value":"1","ttlMs":100}';
   expect((await runImport(file)).ttls).toEqual({ otp: 100 });
   const space = new GraftError("FEATURE_NOT_ENABLED", "level 1");
@@ -199,7 +202,7 @@ test("a key with ttlMs gets that TTL, and nothing is written to a store that has
   expect(await runImport(LIST, { space })).toMatchObject({ code: 0, stored: ENTRIES });
 });
 
-describe("a bad file writes nothing, and the message names the line", () => {
+describe("importing a bad file writes nothing, and the error message names the line", () => {
   test.each<[string | Buffer, string]>([
     [lines(ITEMS), "line 3: the last line of the list is missing"],
     [lines(OBJECTS.slice(1)), "line 3: the list had 3 keys, but the file has 2"],
@@ -243,7 +246,7 @@ describe("a bad file writes nothing, and the message names the line", () => {
       Buffer.concat([Buffer.from(LIST), Buffer.from('{"key":"n","value":"é"}', "latin1")]),
       "line 5: the text is not in UTF-8",
     ],
-  ])("in case %#", async (file, message) => {
+  ])("malformed file number %#", async (file, message) => {
     expect(await runImport(file)).toMatchObject({
       code: 2,
       stored: new Map(),
@@ -262,7 +265,7 @@ test("a line ending that is split between two chunks counts as one line", async 
   expect(errors).toContain("line 5: this is not");
 });
 
-describe("the file is streamed", () => {
+describe("kv import reads its file as a stream", () => {
   function* endless(first: string, next: string): Generator<Buffer> {
     yield Buffer.from(first);
     for (;;) yield Buffer.from(next.repeat(1000));
@@ -272,19 +275,19 @@ describe("the file is streamed", () => {
     ["a bad key in an answer of etcd", '{"header":{},"kvs":[{"key":"*"}', `,{${ETCD_KEY}}`, 'the field "key" of etcd'],
     ["a string without an end", '{"key":"', "x".repeat(100), "does not end within the limit of 4000000 characters"],
     ["arrays without an end", '{"key":', "[".repeat(100), "does not end within the limit"],
-  ])("so %s is refused although the input is endless", async (_, first, next, message) => {
+  ])("%s is refused although the input never ends", async (_, first, next, message) => {
     expect(await runImport(endless(first, next))).toMatchObject({ code: 2, errors: expect.stringContaining(message) });
   });
 
   const many = lines(Array.from({ length: 5000 }, (_, at) => ({ key: `k${at}`, value: "v".repeat(50) })));
 
-  test("so a key that is repeated after thousands of others is still recognized", async () => {
+  test("a key that is repeated after thousands of other keys is recognized as a duplicate", async () => {
     expect((await runImport(many + many)).out).toBe("keys imported: 5000\n");
     const { errors } = await runImport(`${many}{"key":"k7","value":"other"}`);
     expect(errors).toContain("line 5001: the key k7 has another value or TTL on line 8");
   });
 
-  test("and a line that is appended after the check is not written", async () => {
+  test("the file is checked first, and a line that is appended after the check is not written", async () => {
     const path = join(await testFolder(), "keys.jsonl");
     writeFileSync(path, many);
     const onPut = (key: string): void => void (key === "k0" && appendFileSync(path, '{"key":"late","value":""}'));
@@ -299,7 +302,7 @@ test("--partial accepts a list from which lines were removed", async () => {
     expect([...(await runImport(file, { args: ["--partial"] })).stored.keys()]).toEqual(["binary", "empty"]);
 });
 
-test("an import that does not fit writes nothing, but one that replaces keys does fit", async () => {
+test("an import that would exceed storeBytes writes nothing, and keys that it only replaces do not count twice", async () => {
   const space = { usedBytes: 900, storeBytes: 1500 };
   const errors = expect.stringContaining("storeBytes allows 1500");
   expect(await runImport(LIST, { space })).toMatchObject({ code: 1, stored: new Map(), errors });

@@ -1,11 +1,17 @@
-/** The watchdog of `graft lock`, in virtual time and with a fake process group. */
+/**
+ * Tests the watchdog of `graft lock`: a process that runs the user's program, and kills it before the lock can expire.
+ * Time is virtual, and the process group is a fake.
+ */
 import { expect, test } from "vitest";
 import { deadlineOf } from "../../../../src/cli/commands/lock/guarded-program.ts";
 import { later, type ProgramEnd, Watchdog, type WatchdogReport } from "../../../../src/cli/commands/lock/watchdog.ts";
 
 const at = (ms: number) => ({ monotonicMs: ms, wallMs: ms });
 
-/** The grace period is 200 ms. The group ignores every signal, until the test ends it. */
+/**
+ * Creates a watchdog that allows 200 ms between SIGTERM and SIGKILL. The fake process group ignores every signal, and
+ * exits only when the test says so.
+ */
 function setUp(deadlineMs = 1000) {
   const host = {
     now: at(0),
@@ -47,7 +53,7 @@ function setUp(deadlineMs = 1000) {
 
 const STARTED = { type: "started", pid: 42 };
 
-test("without a new deadline the group gets SIGTERM, and SIGKILL at the deadline", () => {
+test("without a new deadline from a lock renewal, the watchdog sends the program SIGTERM, and then SIGKILL at the deadline", () => {
   const { host, signals, reports, advanceTo } = setUp();
   advanceTo(5000);
   expect([signals, reports]).toEqual([["SIGTERM at 800", "SIGKILL at 1000"], [STARTED]]);
@@ -55,7 +61,7 @@ test("without a new deadline the group gets SIGTERM, and SIGKILL at the deadline
   expect(reports.at(-1)).toMatchObject({ type: "ended", wasLost: true });
 });
 
-test("a new deadline lets the program run on", () => {
+test("the watchdog postpones SIGTERM and SIGKILL when it is given a later deadline", () => {
   const { watchdog, signals, advanceTo } = setUp();
   advanceTo(700);
   watchdog.handle({ type: "deadline", deadline: at(1700) });
@@ -63,7 +69,7 @@ test("a new deadline lets the program run on", () => {
   expect(signals).toEqual(["SIGTERM at 1500", "SIGKILL at 1700"]);
 });
 
-test("a late SIGTERM does not move SIGKILL beyond the deadline", () => {
+test("after a late SIGTERM, the watchdog sends SIGKILL at the deadline anyway, and not a full grace period later", () => {
   const { watchdog, host, signals, advanceTo } = setUp();
   host.now = at(950);
   watchdog.check();
@@ -71,21 +77,21 @@ test("a late SIGTERM does not move SIGKILL beyond the deadline", () => {
   expect(signals).toEqual(["SIGTERM at 950", "SIGKILL at 1000"]);
 });
 
-test("the group is killed when the host wakes up after the deadline", () => {
+test("the watchdog kills the program when the host wakes up from sleep after the deadline", () => {
   const { host, signals, advanceTo } = setUp();
   host.now = { monotonicMs: 0, wallMs: 60_000 };
   advanceTo(5000);
   expect(signals).toEqual(["SIGTERM at 250", "SIGKILL at 250"]);
 });
 
-test("the program does not start while too little of the claim is left", () => {
+test("the watchdog does not start the program while too little of the claim's TTL is left for a grace period", () => {
   const { watchdog, reports } = setUp(150);
   expect(reports).toEqual([]);
   watchdog.handle({ type: "deadline", deadline: at(1000) });
   expect(reports).toEqual([STARTED]);
 });
 
-test("a program that has not started never starts after a loss or a stop signal", () => {
+test("the watchdog never starts the program if the lock is lost or a stop signal arrives first", () => {
   for (const request of [{ type: "lost" }, { type: "signal", signal: "SIGINT" }] as const) {
     const { watchdog, reports } = setUp(150);
     watchdog.handle(request);
@@ -94,7 +100,7 @@ test("a program that has not started never starts after a loss or a stop signal"
   }
 });
 
-test("the end is reported only after the processes that the program left behind are killed", () => {
+test("the watchdog reports the program's exit only after the processes that it left behind are killed", () => {
   const { host, signals, reports, advanceTo } = setUp();
   host.end({ type: "exited", code: 7 });
   advanceTo(299);
@@ -112,7 +118,7 @@ test("the end is reported only after the processes that the program left behind 
 test.each([
   ["is gone", { groupExists: false }],
   ["is a zombie", { isLive: false }],
-])("a process that %s just after the program's exit was not left behind", (_, change) => {
+])("a child process that %s shortly after the program's exit is not reported as a leftover process", (_, change) => {
   const { host, reports, advanceTo } = setUp();
   host.end({ type: "exited", code: 0 });
   advanceTo(50);
@@ -121,28 +127,28 @@ test.each([
   expect(reports.at(-1)).toMatchObject({ type: "ended", leftProcesses: false });
 });
 
-test("the wait for the rest of the group does not move the deadline", () => {
+test("the watchdog keeps the deadline while it waits for child processes that outlive the program", () => {
   const { host, signals, advanceTo } = setUp(225);
   host.end({ type: "exited", code: 0 });
   advanceTo(5000);
   expect(signals).toEqual(["SIGTERM at 25", "SIGKILL at 225"]);
 });
 
-test("the end of a program that leaves nothing behind is reported at once", () => {
+test("the watchdog reports the program's exit at once if no child process remains", () => {
   const { host, signals, reports } = setUp();
   host.groupExists = false;
   host.end({ type: "exited", code: 0 });
   expect([signals, reports.at(-1)?.type]).toEqual([[], "ended"]);
 });
 
-test("the death of graft begins the grace period", () => {
+test("if `graft lock` dies, the watchdog sends the program SIGTERM at once, and SIGKILL after the grace period", () => {
   const { watchdog, signals, advanceTo } = setUp();
   watchdog.orphaned();
   advanceTo(5000);
   expect(signals).toEqual(["SIGTERM at 0", "SIGKILL at 200"]);
 });
 
-test("there is no second grace period if graft is killed after SIGTERM", () => {
+test("if `graft lock` is killed after it has passed on SIGTERM, the program gets no second grace period", () => {
   const { watchdog, signals, advanceTo } = setUp();
   watchdog.handle({ type: "signal", signal: "SIGTERM" });
   advanceTo(100);
@@ -150,7 +156,7 @@ test("there is no second grace period if graft is killed after SIGTERM", () => {
   expect(signals.at(-1)).toBe("SIGKILL at 100");
 });
 
-test("the deadline lies before the end of the claim, even if graft is paused while it computes the deadline", () => {
+test("the deadline lies before the lock's expiry, even if `graft lock` is paused while it computes the deadline", () => {
   let nowMs = 0;
   const remainingMs = (): number => {
     const left = 1000 - nowMs;

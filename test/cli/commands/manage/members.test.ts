@@ -55,7 +55,7 @@ test("list escapes control characters in a member's id", async () => {
   expect((await run(["list"], { list })).out).toBe("n\\x1b[2J  leader\n");
 });
 
-test("remove and lead print a confirmation", async () => {
+test("`members remove` and `members lead` print a confirmation", async () => {
   const removed = "n1 is no longer a member\n";
   expect(await run(["remove", "n1"])).toMatchObject({ out: removed, requested: [["remove", "n1"]] });
   expect(await run(["lead"])).toMatchObject({ out: "leadership was transferred\n", requested: [["lead", null]] });
@@ -86,11 +86,14 @@ test.each([
   expect(err).toContain(text);
 });
 
-test.each(["add", "join"])("the guessed command %s is answered with how a node joins", async (value) => {
-  const { exitCode, err, out } = await run([value, "n4", "--json"]);
-  expect([exitCode, jsonLines(out)]).toMatchObject([2, [{ values: { problem: "unknownCommand", value } }]]);
-  expect(err).toContain("graft node --data DIR --join");
-});
+test.each(["add", "join"])(
+  "`members %s` does not exist, and its error explains that a node joins with graft node --join",
+  async (value) => {
+    const { exitCode, err, out } = await run([value, "n4", "--json"]);
+    expect([exitCode, jsonLines(out)]).toMatchObject([2, [{ values: { problem: "unknownCommand", value } }]]);
+    expect(err).toContain("graft node --data DIR --join");
+  },
+);
 
 test.each([
   [[]],
@@ -101,7 +104,7 @@ test.each([
   [["remove", "n1", "n2"]],
   [["lead", "n 1"]],
   [["lead", "n1", "--file", "f"]],
-])("%j is a usage error: exits 2, and connects to nothing", async (args) => {
+])("graft members with the invalid arguments %j exits 2 without connecting", async (args) => {
   for (const lang of ["en", "zh"]) {
     const { exitCode, err, targets } = await run(["--lang", lang, ...args]);
     expect([exitCode, targets]).toEqual([2, []]);
@@ -117,19 +120,22 @@ test.each(["en", "zh"])("the help in %s names every command and option", async (
   expect(out).not.toMatch(/\.help|\{/);
 });
 
-test.each(["silent", "notStored", "catchingUp"])("a refusal with the reason %s names the nodes", async (reason) => {
-  const remove = () => Promise.reject(new GraftError("TOO_FEW_VOTERS", "", { node: "n2", nodes: "n4, n5", reason }));
-  for (const language of ["en", "zh"]) {
-    const { err } = await run(["remove", "n2", "--lang", language], { remove });
-    expect(err).toContain("n4, n5");
-    expect(/try again|再试/i.test(err)).toBe(reason === "catchingUp");
-  }
-});
+test.each(["silent", "notStored", "catchingUp"])(
+  "a removal that is refused with TOO_FEW_VOTERS for the reason %s names the nodes that cause the refusal",
+  async (reason) => {
+    const remove = () => Promise.reject(new GraftError("TOO_FEW_VOTERS", "", { node: "n2", nodes: "n4, n5", reason }));
+    for (const language of ["en", "zh"]) {
+      const { err } = await run(["remove", "n2", "--lang", language], { remove });
+      expect(err).toContain("n4, n5");
+      expect(/try again|再试/i.test(err)).toBe(reason === "catchingUp");
+    }
+  },
+);
 
 test.each([
   ["list", 10_000],
   ["remove n2", 20_000],
   ["remove n2 --timeout 10s", 10_000],
-])("%s waits for %d ms", async (line, callTimeoutMs) => {
+])("`members %s` uses a call timeout of %d ms", async (line, callTimeoutMs) => {
   expect((await run(line.split(" "))).targets).toMatchObject([{ callTimeoutMs }]);
 });

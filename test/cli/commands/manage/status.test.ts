@@ -41,7 +41,7 @@ test("the table shows every member, and the exit code is 3 unless the cluster is
   expect(await start({}, healthyAt(10)).exitCode).toBe(0);
 });
 
-test("a full disk beside a dead node is reported as the reason why nothing can be written", async () => {
+test("with one node dead and another's disk full, status reports that the cluster cannot accept writes, and names both", async () => {
   const full = statusOf("n2", {}, { alarms: [{ type: "diskFull", node: "n2", message: "", values: {} }] });
   const { fake, exitCode } = start({}, judged([statusOf("n1"), full]));
   expect(await exitCode).toBe(3);
@@ -63,7 +63,7 @@ test.each([
   [3, "At 100% the store refuses to grow."],
   [2, "Below feature level 3 nothing keeps the node from running out of memory."],
 ])(
-  "at feature level %i, a node at 80 percent of its memory budget gets a warning and stays healthy",
+  "status warns of a node at 80 percent of its memory budget but exits with 0, at feature level %i",
   async (featureLevel, outlook) => {
     const statuses = [79, 80, 10].map((percent, at) => statusOf(`n${at + 1}`, { featureLevel }, memoryAt(percent)));
     const { fake, exitCode } = start({}, judged(statuses));
@@ -89,17 +89,20 @@ test("the Chinese table is aligned, and text from a node cannot move the cursor"
   );
 });
 
-test.each([[[]], [["--watch"]]])("a user without permission is told what is missing, with %j", async (args) => {
-  const { fake, exitCode } = start(
-    { args: [...args, "--json"] },
-    natsRefused(["nats://a"], "an inbox", "Permissions Violation"),
-  );
-  expect(await exitCode).toBe(1);
-  expect(jsonLines(fake.stdout.text)).toMatchObject([{ type: "error", code: "NATS_REFUSED" }]);
-  expect(fake.stderr.text).toContain("graft-operator.graft.>");
-});
+test.each([[[]], [["--watch"]]])(
+  "status tells a NATS user without permission which subjects it needs (arguments: %j)",
+  async (args) => {
+    const { fake, exitCode } = start(
+      { args: [...args, "--json"] },
+      natsRefused(["nats://a"], "an inbox", "Permissions Violation"),
+    );
+    expect(await exitCode).toBe(1);
+    expect(jsonLines(fake.stdout.text)).toMatchObject([{ type: "error", code: "NATS_REFUSED" }]);
+    expect(fake.stderr.text).toContain("graft-operator.graft.>");
+  },
+);
 
-test("a watch in a pipe prints only changes, outlasts the loss of NATS, and exits as its last status does", async () => {
+test("status --watch into a pipe prints only changes, survives the loss of NATS, and exits with the code of the last status", async () => {
   const answers = [healthyAt(9), healthyAt(10), natsUnreachable(["nats://a"]), DEGRADED];
   const { fake, exitCode } = start({ args: ["--watch"] }, ...answers);
   await fake.settle();
@@ -114,7 +117,7 @@ test("a watch in a pipe prints only changes, outlasts the loss of NATS, and exit
   expect(fake.timersArmed).toBe(0);
 });
 
-test("a watch on a terminal redraws within its width, and leaves the last status and the cursor", async () => {
+test("status --watch on a terminal cuts lines to its width, and at exit shows the cursor and prints the last status", async () => {
   const { fake, exitCode } = start({ args: ["--watch"], terminal: { columns: 30, rows: 24 } }, DEGRADED, healthyAt(10));
   await fake.settle();
   expect(fake.stdout.take()).toContain("The cluster graft has a lead…");
@@ -145,14 +148,14 @@ test.each([
     { roundTripMs: 200, leaseMs: 300, advisedLeaseMs: 500, advisedTimeoutMinMs: 750, advisedTimeoutMaxMs: 1500 },
     "--lease 500 --election-timeout 750-1500",
   ],
-])("the alarm %s says what slows the cluster", async (type, values, text) => {
+])("status explains the alarm %s in a sentence, and exits with 3", async (type, values, text) => {
   const slow = statusOf("n1", {}, { alarms: [{ type, node: "n1", message: "", values }] });
   const { fake, exitCode } = start({}, judged([slow, statusOf("n2"), statusOf("n3")]));
   expect(await exitCode).toBe(3);
   expect(fake.stdout.text).toContain(text);
 });
 
-test("a watch in the background of a terminal prints plain lines, and redraws after fg", async () => {
+test("status --watch prints plain lines as a background job, and redraws its table after fg", async () => {
   const options = { args: ["--watch"], terminal: { columns: 100, rows: 30 } };
   const { fake, exitCode } = start(options, healthyAt(10), healthyAt(11), healthyAt(12));
   fake.isInBackground = true;
@@ -167,7 +170,7 @@ test("a watch in the background of a terminal prints plain lines, and redraws af
   expect([await exitCode, fake.timersArmed]).toEqual([0, 0]);
 });
 
-test("a watch that is sent to the background shows the cursor, and erases nothing of what the shell has written", async () => {
+test("status --watch shows the cursor when it is sent to the background, and erases nothing that the shell has written", async () => {
   const options = { args: ["--watch"], terminal: { columns: 100, rows: 30 } };
   const { fake, exitCode } = start(options, healthyAt(10), healthyAt(11));
   await fake.settle();

@@ -50,7 +50,7 @@ class FakeEnvironment implements NodeCommandEnvironment {
   readonly args: readonly string[];
   settings: NodeCommandSettings | null = null;
   failure: Error | null = null;
-  /** The waits that a node reports if it never gets into a cluster. */
+  /** If set, the fake node never joins a cluster, and reports these reasons for waiting. */
   waits: readonly FormationWait[] = [];
   interrupt: () => void = () => undefined;
   readonly timers = { after: () => () => undefined, every: () => () => undefined };
@@ -97,7 +97,7 @@ const act = (node: FakeNode): void => {
 };
 
 describe("graft-node", () => {
-  test("drops and counts the lines for a stalled reader, but never its last line", async () => {
+  test("drops and counts output lines while its reader is stalled, but never drops its last line", async () => {
     const environment = new FakeEnvironment(...GOOD, "--json");
     const { stdout } = environment;
     await run(environment, (node) => {
@@ -118,7 +118,7 @@ describe("graft-node", () => {
   test.each([
     [[], 2],
     [["--json"], 40],
-  ])("with %j prints %i of the 40 role changes of a campaign that repeats", async (flags, count) => {
+  ])("with the flags %j prints %i of the 40 role changes of a node that keeps campaigning", async (flags, count) => {
     const environment = new FakeEnvironment("--data", "d", ...flags);
     await run(environment, (node) => {
       for (let round = 0; round < 20; round += 1) {
@@ -144,7 +144,7 @@ describe("graft-node", () => {
     expect(environment.stderr.lines).toEqual([expect.stringMatching(warning)]);
   });
 
-  test("reports the size of the cluster that it has joined before the events that arrived during the join", async () => {
+  test("prints the size of the cluster that it has joined first, and then the events that arrived while it was joining", async () => {
     const environment = new FakeEnvironment("--data", "d", "--join", "--json");
     const { node, stdout } = environment;
     node.report = async () => {
@@ -229,7 +229,7 @@ describe("graft-node", () => {
     ]);
   });
 
-  test("exits with 0 when one Ctrl-C ends both it and its reader, in either order", async () => {
+  test("exits with 0 when one Ctrl-C ends both the node and the reader of its output, in either order", async () => {
     for (const isFirst of [true, false]) {
       const environment = new FakeEnvironment(...GOOD);
       const ending = runNodeCommand(environment);
@@ -346,7 +346,7 @@ describe("graft-node", () => {
     expect(environment.stdout.lines).toHaveLength(WAITS.length + 1);
   });
 
-  test("prints what it waits for as objects with --json", async () => {
+  test("with --json prints as objects what it waits for until the cluster forms", async () => {
     const environment = new FakeEnvironment("--data", "d/n1", "--json");
     environment.waits = WAITS;
     expect(await run(environment)).toBe(0);

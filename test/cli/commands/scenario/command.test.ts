@@ -54,7 +54,7 @@ describe("npm run simulate -- --scenario", () => {
   test.each([
     [[], 9],
     [["--seed", "1"], 1],
-  ])("with the options %j, plays a scenario that pins seed 9 with seed %i", async (options, seed) => {
+  ])("lets --seed override a scenario's own seed 9: the options %j give seed %i", async (options, seed) => {
     const { run, played } = setup(["--scenario", "seeded.scenario", ...options]);
     expect([await run(), played]).toMatchObject([0, [{ seed }]]);
   });
@@ -62,7 +62,7 @@ describe("npm run simulate -- --scenario", () => {
   test.each([
     [["seeded.scenario"], 9],
     [["seeded.scenario", "good.scenario"], null],
-  ])("the JSON summary of %j gives the seed %s", async (files, seed) => {
+  ])("puts a seed into the JSON summary only if all scenarios share it: the files %j give %s", async (files, seed) => {
     const { run, out } = setup([...files.map((file) => `--scenario=${file}`), "--json"]);
     await run();
     expect(JSON.parse(out.at(-1))).toMatchObject({ seed });
@@ -86,7 +86,7 @@ describe("npm run simulate -- --scenario", () => {
   test.each([
     ["--scenario", "--help"],
     ["--scenario", "good.scenario", "--help"],
-  ])("%s %s asks for help", async (...args) => {
+  ])("prints its help for the arguments %s %s, and plays nothing", async (...args) => {
     const { run, out, played } = setup(args);
     expect([await run(), played]).toEqual([0, []]);
     expect(out.join("")).toContain("--trace");
@@ -208,17 +208,20 @@ describe("graft-cluster --scenario", () => {
   test.each([
     ["held.scenario", /^held\.scenario:3: only the simulator can do this .*: hold RequestVote\n$/],
     ["formed.scenario", /^formed\.scenario:1: only the simulator can do this .*formed by themselves\n$/],
-  ])("refuses %s with line and reason, and plays none", async (file, message) => {
-    const { run, errors, places } = live(["--scenario", "good.scenario", "--scenario", file]);
-    expect(await run()).toBe(2);
-    expect(errors.join("")).toMatch(message);
-    expect(places).toEqual([]);
-  });
+  ])(
+    "refuses %s, which only the simulator can play, with the line and the reason, and plays no scenario",
+    async (file, message) => {
+      const { run, errors, places } = live(["--scenario", "good.scenario", "--scenario", file]);
+      expect(await run()).toBe(2);
+      expect(errors.join("")).toMatch(message);
+      expect(places).toEqual([]);
+    },
+  );
 
   test.each<[ErrorCode, number]>([
     ["INVALID_OPTION", 2],
     ["NATS_UNREACHABLE", 1],
-  ])("exits after a start that fails with %s with code %i", async (code, exitCode) => {
+  ])("turns the start error %s into the exit code %i", async (code, exitCode) => {
     const { run } = live(["--scenario", "good.scenario"], new GraftError(code, "no"));
     expect(await run()).toBe(exitCode);
   });

@@ -1,4 +1,7 @@
-/** Summaries of campaigns: their contents, and that the summaries of parts add up to that of the whole. */
+/**
+ * Tests the summary of a campaign, which is a run of the simulator over many seeds: its contents, and that the
+ * summaries of several seed ranges add up to the summary of the whole range.
+ */
 import { describe, expect, test } from "vitest";
 import {
   parseSummary,
@@ -30,8 +33,8 @@ const summary = (more: Partial<Summary>): Summary => ({
   ...more,
 });
 
-describe("the summary of a campaign", () => {
-  test("has the number of seeds, the speed and the longest outage in a calm phase", async () => {
+describe("the summary of a simulator run over a range of seeds", () => {
+  test("has the number of seeds, the speed, and the longest outage while no fault was active", async () => {
     const requested = await campaign(3, 1);
     const reported = summaryOf(requested, 2_000, 1_000);
     expect(reported).toMatchObject({ seeds: 1, firstSeed: 3, nextSeed: 4, seconds: 2, cpuSeconds: 1 });
@@ -43,7 +46,7 @@ describe("the summary of a campaign", () => {
     expect(parseSummary(JSON.stringify(reported))).toEqual(reported);
   });
 
-  test("equals the sum of the summaries of its parts", async () => {
+  test("equals the sum of the summaries of the range's parts", async () => {
     const whole = await campaign(3, 2);
     const first = await campaign(3, 1);
     const second = await campaign(4, 1);
@@ -71,7 +74,7 @@ describe("the sum of summaries", () => {
   });
 });
 
-describe("the command", () => {
+describe("graft simulate --sum", () => {
   async function requested(files: Readonly<Record<string, string>>, ...args: readonly string[]) {
     const out: string[] = [];
     const errors: string[] = [];
@@ -100,7 +103,7 @@ describe("the command", () => {
     [{ a }, ["a", "a"], /would count twice/],
     [{ a }, ["b"], /no b/],
     [{ a }, [], /nothing to sum/],
-  ])("refuses %j", async (files, args, message) => {
+  ])("exits with 2 for missing, invalid or repeated summary files: %j", async (files, args, message) => {
     const reported = await requested(files, ...args);
     expect(reported.code).toBe(2);
     expect(reported.errors).toMatch(message);

@@ -1,4 +1,4 @@
-/** Runs `graft timing` and the benchmarks with a setting, at the smallest size. */
+/** Runs `graft timing`, and the benchmarks that take timing and network flags, with as few trials as possible. */
 import { execFile } from "node:child_process";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -20,7 +20,7 @@ const SMALL = "--duration 5s --trials 1 --threads 1";
 const SLOW = { timeout: 180_000 };
 
 test(
-  "graft timing ends with the flags of the stable setting, checks it live, and writes JSON and a chart",
+  "graft timing recommends the flags of a stable setting, checks that setting on a real cluster, and writes JSON and a chart",
   SLOW,
   async () => {
     const out = await mkdtemp(join(tmpdir(), "graft timing in a folder with spaces "));
@@ -45,7 +45,7 @@ test(
 );
 
 test.each(["en", "zh"])(
-  "a lease that lapses gives two recommendations with their costs, within 100 columns, in %s",
+  "on a slow network, graft timing recommends one setting for clients and a slower one that keeps the leader's lease (%s)",
   SLOW,
   async (language) => {
     const { code, stdout } = await run(`dist/graft.js timing ${SMALL} --rtt 400ms --live-trials 0 --lang ${language}`);
@@ -67,7 +67,7 @@ test.each(["en", "zh"])(
 );
 
 test(
-  "the printed command checks the setting for clients live, even if no leader ever holds its lease",
+  "if no leader can hold its lease, graft timing prints a command that checks on a real cluster whether clients are served",
   SLOW,
   async () => {
     const sweep = "--rtt 100ms --sync 1ms --loss 0.1% --pause 0ms --election-timeout 1s --heartbeat 100 --lease 90";
@@ -82,10 +82,14 @@ test(
   },
 );
 
-test.each(["--heartbeat 50,75", "--lease 200,250"])("every setting of %s is simulated", SLOW, async (list) => {
-  const { stdout } = await run(`dist/graft.js timing ${SMALL} ${list} --live-trials 0 --json`);
-  expect(JSON.parse(stdout)).toMatchObject({ recommended: { isStable: true }, skipped: [] });
-});
+test.each(["--heartbeat 50,75", "--lease 200,250"])(
+  "graft timing %s simulates every value of the list, and skips none",
+  SLOW,
+  async (list) => {
+    const { stdout } = await run(`dist/graft.js timing ${SMALL} ${list} --live-trials 0 --json`);
+    expect(JSON.parse(stdout)).toMatchObject({ recommended: { isStable: true }, skipped: [] });
+  },
+);
 
 async function measurable(size: number) {
   const cluster = await startCluster({ size, timing: STEADY, logLevel: "silent" });
@@ -101,7 +105,7 @@ async function measurable(size: number) {
 }
 
 test(
-  "--measure finds injected delays within a quarter, tries the current setting, and writes nothing",
+  "--measure finds injected network and disk delays to within 25%, simulates the cluster's current setting, and writes no entry",
   SLOW,
   async () => {
     const { cluster, measure } = await measurable(3);
@@ -126,33 +130,41 @@ test(
   },
 );
 
-test("--measure assumes the defaults for what a new cluster cannot give, and flags replace them", SLOW, async () => {
-  const { cluster, measure } = await measurable(1);
-  expect(await measure("--pause", "0ms")).toMatchObject({
-    exitCode: 0,
-    assumed: ["rtt", "sync"],
-    conditions: { rttMs: 1, syncMs: 0 },
-  });
-  const { servers } = (await cluster.access()).nats;
-  const { stdout } = await run(`dist/graft.js timing --measure --nats ${servers} ${SMALL} --live-trials 0 --lang en`);
-  expect(stdout).toMatch(/Assumed.*\n {2}--rtt 1ms .*Pass --rtt.*\n {2}--sync 0ms .*Pass --sync/);
-  expect(await measure("--rtt", "5ms", "--sync", "1ms", "--pause", "0ms")).toMatchObject({
-    exitCode: 0,
-    nodes: 3,
-    assumed: [],
-  });
-  expect(await measure("--name", "other")).toMatchObject({ exitCode: 1, message: expect.stringContaining("--name") });
-});
+test(
+  "--measure assumes defaults for the delays that a new single-node cluster has not measured, unless flags give them",
+  SLOW,
+  async () => {
+    const { cluster, measure } = await measurable(1);
+    expect(await measure("--pause", "0ms")).toMatchObject({
+      exitCode: 0,
+      assumed: ["rtt", "sync"],
+      conditions: { rttMs: 1, syncMs: 0 },
+    });
+    const { servers } = (await cluster.access()).nats;
+    const { stdout } = await run(`dist/graft.js timing --measure --nats ${servers} ${SMALL} --live-trials 0 --lang en`);
+    expect(stdout).toMatch(/Assumed.*\n {2}--rtt 1ms .*Pass --rtt.*\n {2}--sync 0ms .*Pass --sync/);
+    expect(await measure("--rtt", "5ms", "--sync", "1ms", "--pause", "0ms")).toMatchObject({
+      exitCode: 0,
+      nodes: 3,
+      assumed: [],
+    });
+    expect(await measure("--name", "other")).toMatchObject({ exitCode: 1, message: expect.stringContaining("--name") });
+  },
+);
 
-test("--measure assumes nothing for a cluster in an outage", SLOW, async () => {
-  const { cluster, measure } = await measurable(2);
-  // After a restart without a link, both nodes answer, and neither has timed a round trip.
-  const leader = cluster.node(await cluster.waitForLeader());
-  await leader.isolate({ forMs: null, force: true });
-  await leader.crash();
-  await leader.restart();
-  expect(await measure()).toMatchObject({ exitCode: 2, message: expect.stringContaining("Pass --rtt") });
-});
+test(
+  "--measure exits with 2 and asks for --rtt, instead of assuming a default, if the nodes cannot reach each other",
+  SLOW,
+  async () => {
+    const { cluster, measure } = await measurable(2);
+    // The leader restarts while it is isolated. Both nodes then answer the command, but neither has a round-trip time.
+    const leader = cluster.node(await cluster.waitForLeader());
+    await leader.isolate({ forMs: null, force: true });
+    await leader.crash();
+    await leader.restart();
+    expect(await measure()).toMatchObject({ exitCode: 2, message: expect.stringContaining("Pass --rtt") });
+  },
+);
 
 test("the timing benchmark says so if no setting works", SLOW, async () => {
   const result = await run(
@@ -165,7 +177,7 @@ test.each([
   ["failover --case nats-lost --trials 1 --rtt 100ms", 100],
   ["election --trials 1 --nodes 2 --rtt 200ms", 200],
   ["heartbeat --case idle --trials 2 --nodes 2 --election-timeout 2s-3s --heartbeat 300ms", 200],
-])("%s measures at least %d ms", SLOW, async (line, leastMs) => {
+])("the benchmark `%s` applies its flags, and so measures at least %d ms", SLOW, async (line, leastMs) => {
   const { cases } = JSON.parse((await run(`dist/bench.js ${line} --json`)).stdout);
   expect(cases[0].max).toBeGreaterThanOrEqual(leastMs);
 });

@@ -6,7 +6,7 @@ import { requestOf } from "../../../bench/request.ts";
 const timing = (line: string) => TIMING_COMMAND.parse(line.split(" "), { GRAFT_HEARTBEAT: "1ms" });
 const bench = (line: string) => requestOf(...line.split(" "));
 
-test("lists give every combination that a node accepts", () => {
+test("graft timing combines lists of election timeouts and heartbeats into every setting that a node accepts", () => {
   const settings = [
     { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 50, leaseMs: 90 },
     { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 1500, heartbeatMs: 50, leaseMs: 600 },
@@ -15,7 +15,7 @@ test("lists give every combination that a node accepts", () => {
   expect(timing("--election-timeout 150ms,1s-1.5s --heartbeat 50，100ms")).toMatchObject({ settings: { settings } });
 });
 
-test("the slowest network still gives twelve settings, and a node's variable GRAFT_HEARTBEAT is ignored", () => {
+test("graft timing finds twelve settings to try even for the slowest allowed network, and ignores the variable GRAFT_HEARTBEAT", () => {
   expect(timing("--rtt 10s --jitter 10s --pause 10s")).toHaveProperty("settings.settings.length", 12);
 });
 
@@ -29,11 +29,11 @@ test.each([
   "--heartbeat 50,1m",
   "--lease 1m",
   "--live-trials 0 --live-duration 1s",
-])("%s is refused with an error that names its first option", (line) => {
+])("graft timing %s is refused with an error that names the first option", (line) => {
   expect(timing(line)).toMatchObject({ type: "misused", problem: { option: line.slice(2, line.indexOf(" ")) } });
 });
 
-test("a connection option needs --measure, which no environment variable can turn on", () => {
+test("graft timing accepts --name only with --measure, and no environment variable can turn --measure on", () => {
   expect(timing("--name billing").type).toBe("misused");
   expect(timing("--name billing --measure")).toMatchObject({ settings: { target: { name: "billing" } } });
   expect(TIMING_COMMAND.parse([], { GRAFT_MEASURE: "1", GRAFT_NAME: "a" })).toMatchObject({
@@ -41,7 +41,7 @@ test("a connection option needs --measure, which no environment variable can tur
   });
 });
 
-test("failover accepts one network and timing setting, and refuses it where it would have no effect", () => {
+test("the failover benchmark accepts network and timing flags, which are refused where they would have no effect", () => {
   const cluster = { timing: { heartbeatMs: 50 }, leaseMs: 300, conditions: { rttMs: 80, loss: 0.01, pauseMs: 0 } };
   expect(bench("failover --rtt 80ms --loss 1% --heartbeat 50")).toMatchObject({ options: { setting: { cluster } } });
   expect(() => bench("failover --rtt 80ms --case kill")).toThrow("kill");

@@ -1,4 +1,6 @@
-/** `graft bench` and `graft timing` refuse a folder of `--out` that cannot take their files, before they measure. */
+/**
+ * `graft bench` and `graft timing` refuse an `--out` folder that they cannot write to, before they measure anything.
+ */
 import { spawnSync } from "node:child_process";
 import { chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,7 +9,7 @@ import { prepareOutFolder } from "../../../../src/cli/commands/timing/out-folder
 import { testFolder } from "../../../support/live-cluster.ts";
 import { missingTools, skipNoteFor } from "../../../support/tools.ts";
 
-/** Permissions bind root only when it has no capabilities. */
+/** Root ignores file permissions, so as root the command is run with all capabilities dropped. */
 const UNPRIVILEGED = process.getuid?.() === 0 ? ["setpriv", "--bounding-set=-all", "--inh-caps=-all"] : [];
 const noTools = missingTools("bash", ...UNPRIVILEGED.slice(0, 1));
 
@@ -21,26 +23,26 @@ describe.skipIf(noTools !== null).each([
   }
   const refused = (code: string) => ({ status, stdout: "", stderr: expect.stringMatching(`--out.*${code}`) });
 
-  test("if the folder is read-only", async () => {
+  test("if the --out folder is read-only", async () => {
     const folder = await testFolder();
     chmodSync(folder, 0o555);
     expect(run(UNPRIVILEGED, folder)).toMatchObject(refused("EACCES"));
   });
 
-  test("if no byte can be written", async () => {
+  test("if no byte can be written to the --out folder", async () => {
     const folder = await testFolder();
     expect(run(["bash", "--norc", "-c", 'ulimit -f 0 && exec "$@"', "bash"], folder)).toMatchObject(refused("EFBIG"));
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  test("if a folder has the name of its result", async () => {
+  test("if the --out folder has a subfolder with the name of the result file", async () => {
     const folder = await testFolder();
     mkdirSync(join(folder, file));
     expect(run([], folder)).toMatchObject(refused("EISDIR"));
   });
 });
 
-test("the check leaves the files of an earlier run as they are, and adds none", async () => {
+test("checking that the --out folder is writable leaves the files of an earlier run unchanged, and adds no file", async () => {
   const folder = await testFolder();
   writeFileSync(join(folder, "a.json"), "earlier");
   prepareOutFolder(folder, ["a.json", "a.svg"]);
