@@ -1,4 +1,4 @@
-/** The logger of the main thread. */
+/** Tests the JSON logger that the main thread uses in place of pino. */
 import { pino } from "pino";
 import { expect, test } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
@@ -11,7 +11,7 @@ test.each([
   ["an error with a cause", new GraftError("APPLY_FAILED", "failed", { index: 7 }, { cause: new TypeError("bad") })],
   ["several errors", new AggregateError([new Error("one"), new Error("two")])],
   ["a thrown string", "text"],
-])("a line with %s equals that of pino", (_, err) => {
+])("jsonLog writes the same line as pino for a record with %s", (_, err) => {
   const lines: object[] = [];
   const write = (line: string): void => void lines.push({ ...JSON.parse(line), time: 0 });
   for (const log of [jsonLog(base, "warn", write), pino({ base }, { write })]) log.error({ err, term: 3 }, "stopped");

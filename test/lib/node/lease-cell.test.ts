@@ -38,7 +38,7 @@ function fresh() {
   return { clocks, buffer, reader, lease, write };
 }
 
-describe("the shared lease cell", () => {
+describe("the cell that shares the leader's lease between threads", () => {
   test("holds nothing before it is written, and nothing when it is cleared", () => {
     const { reader, lease, write } = fresh();
     expect(reader.read()).toBeNull();
@@ -48,7 +48,7 @@ describe("the shared lease cell", () => {
     expect(reader.read()).toBeNull();
   });
 
-  test("expires without any further write", () => {
+  test("reports no lease once the lease has expired, without any further write", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(0, 300));
     clocks.nowMs += 299.9;
@@ -65,7 +65,7 @@ describe("the shared lease cell", () => {
     expect(reader.read()).toMatchObject({ beginsInMs: 0, endsInMs: 250 });
   });
 
-  test("reports a lease that would end before it begins, and holds none if it is not renewed", () => {
+  test("reports a future lease even if it expires before it begins, and holds no lease if no renewal follows", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(306, 294));
     expect(reader.read()).toMatchObject({ beginsInMs: 306 });
@@ -73,7 +73,7 @@ describe("the shared lease cell", () => {
     expect(reader.read()).toBeNull();
   });
 
-  test("counts a step of the wall clock as time that has passed, as in a suspension", () => {
+  test("counts a step of the wall clock forward as elapsed time, because the host may have been suspended", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(50, 300));
     clocks.wallAheadMs += 15;
@@ -82,7 +82,7 @@ describe("the shared lease cell", () => {
     expect(reader.read()).toBeNull();
   });
 
-  test("asks to notify readers when the lease ends sooner, because their timers are then late", () => {
+  test("asks the writer to notify readers when the lease is shortened, because their timers would fire too late", () => {
     const { lease, write } = fresh();
     write(lease(0, 300));
     expect(write(lease(0, 285))).toBe(true);
@@ -121,7 +121,7 @@ describe("the shared lease cell", () => {
     expect(reader.read()).toBeNull();
   });
 
-  test("asks to notify readers when a lease begins, ends, or is renewed after it has lapsed", () => {
+  test("asks the writer to notify readers when a lease begins, ends, or is renewed after it has expired", () => {
     const { clocks, lease, write } = fresh();
     expect(write(lease(0, 300))).toBe(true);
     clocks.nowMs += 200;
@@ -132,14 +132,14 @@ describe("the shared lease cell", () => {
     expect(write(null)).toBe(false);
   });
 
-  test("asks to notify readers when a waiver lets the lease begin sooner", () => {
+  test("asks the writer to notify readers when the start of a future lease is brought forward", () => {
     const { lease, write } = fresh();
     write(lease(200, 300));
     expect(write(lease(200, 300))).toBe(false);
     expect(write(lease(0, 300))).toBe(true);
   });
 
-  test("asks to notify readers on a renewal just before expiry, or after a suspension", () => {
+  test("asks the writer to notify readers of a renewal just before expiry, or after the host was suspended", () => {
     const { clocks, lease, write } = fresh();
     write(lease(0, 300));
     clocks.nowMs += 297;

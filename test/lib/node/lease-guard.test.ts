@@ -18,14 +18,14 @@ class Node {
     this.guard = new LeaseGuard("n1", new LeaseCell(buffer, readerClocks));
   }
 
-  /** Writes a lease to the cell, as the node's thread does, but does not notify the guard. */
+  /** Writes a lease to the shared cell, as the node's thread does, but does not notify the `LeaseGuard`. */
   renew(forMs: number, { term = 3, inMs = 0 } = {}): void {
     const nowMs = Date.now();
     const lease = { fromMs: nowMs + inMs, untilMs: nowMs + forMs, term, marginMs: 6 };
     this.#cell.write(lease, () => Date.now());
   }
 
-  /** Writes a lease to the cell, and notifies the guard if the cell asks for that. */
+  /** Writes a lease to the shared cell, and notifies the `LeaseGuard` if the write says that readers must be told. */
   renewAndNotify(forMs: number, how: { readonly inMs?: number } = {}): void {
     const nowMs = Date.now();
     const lease = { fromMs: nowMs + (how.inMs ?? 0), untilMs: nowMs + forMs, term: 3, marginMs: 6 };
@@ -37,7 +37,7 @@ class Node {
   }
 }
 
-/** Returns work that records its events, and that ends when the test says so. */
+/** Returns a callback for `lead()` that records its start and its abort, and resolves when the test calls `finish`. */
 function work() {
   const seen: string[] = [];
   let finish: (() => void) | null = null;
@@ -67,7 +67,7 @@ async function roundsInATurn(call: () => Promise<void>): Promise<number> {
 beforeEach(() => useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "Date"] }));
 
 describe("lead()", () => {
-  test("starts the work at once if the lease is held, passes the fencing token, and returns the work's result", async () => {
+  test("runs its callback at once if the lease is held, passes the fencing token, and returns the callback's result", async () => {
     const node = new Node();
     node.renew(300);
     const { seen, run, finish } = work();
@@ -79,7 +79,7 @@ describe("lead()", () => {
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  test("waits for the lease, and starts the work once, however often the lease is renewed", async () => {
+  test("waits for the lease, and runs its callback once, however often the lease is renewed", async () => {
     const node = new Node();
     const { seen, run } = work();
     void node.guard.lead(run);
@@ -93,7 +93,7 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("starts the work on a late renewal of a lease that lapsed before it began", async () => {
+  test("runs its callback when a renewal arrives for a lease that had expired before it began", async () => {
     const node = new Node();
     node.renewAndNotify(294, { inMs: 306 });
     const { seen, run } = work();
@@ -105,7 +105,7 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("does not start the work if earlier work has blocked the thread until the lease ended", async () => {
+  test("does not run its callback if an earlier callback has blocked the thread until the lease ended", async () => {
     const node = new Node();
     const { seen, run } = work();
     void node.guard.lead(() => void vi.setSystemTime(Date.now() + 400));
@@ -118,7 +118,7 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("reads the lease cell again if it was in the middle of a write", async () => {
+  test("reads the shared lease again if the node's thread was in the middle of writing it", async () => {
     const node = new Node();
     node.renew(300);
     const version = new BigInt64Array(node.buffer);
@@ -144,7 +144,7 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("starts the work under a future lease that was renewed without a notification", async () => {
+  test("runs its callback when a future lease begins, even if that lease was renewed without a notification", async () => {
     const node = new Node();
     node.renew(294, { inMs: 306 });
     const { seen, run } = work();
@@ -155,7 +155,7 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("aborts the work when the lease expires, even without a notification", async () => {
+  test("aborts its callback when the lease expires, even without a notification from the node's thread", async () => {
     const node = new Node();
     node.renew(300);
     const { seen, run } = work();
@@ -168,7 +168,7 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
-  test("aborts the work at once when the node clears its lease", async () => {
+  test("aborts its callback at once when the node gives up its lease", async () => {
     const node = new Node();
     node.renew(300);
     const { seen, run } = work();
@@ -179,7 +179,7 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
-  test("aborts the work if the node has cleared its lease and gained another before this thread looks", async () => {
+  test("aborts its callback if the node has lost its lease and gained another before this thread looks at the shared lease", async () => {
     const node = new Node();
     node.renew(300);
     const earlier = work();
@@ -195,7 +195,7 @@ describe("lead()", () => {
     expect(later.seen).toEqual(["began under 3"]);
   });
 
-  test("aborts the work of one term when the node holds a lease of another", async () => {
+  test("aborts a callback that started in one term when the node holds the lease of a later term", async () => {
     const node = new Node();
     node.renew(300);
     const { seen, run } = work();
@@ -206,7 +206,7 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
-  test("rejects with the work's error", async () => {
+  test("rejects with the error that its callback throws", async () => {
     const node = new Node();
     node.renew(300);
     await expect(node.guard.lead(() => Promise.reject(new Error("mine")))).rejects.toThrow("mine");
@@ -235,7 +235,7 @@ describe("lead()", () => {
     await expect(node.guard.lead(() => undefined, { signal: caller.signal })).rejects.toThrow("no more");
   });
 
-  test("does not start work whose signal was aborted by work that started just before", async () => {
+  test("does not run a callback whose signal was aborted by another callback that started just before", async () => {
     const node = new Node();
     const caller = new AbortController();
     const { seen, run } = work();
@@ -256,7 +256,7 @@ describe("lead()", () => {
     await expect(waiting).rejects.toMatchObject({ code: "NODE_STOPPED", values: { node: "n1" } });
   });
 
-  test("aborts running work when the node stops, and rejects later calls", async () => {
+  test("aborts a running callback when the node stops, and rejects later calls", async () => {
     const node = new Node();
     node.renew(10_000);
     const { seen, run } = work();
@@ -269,10 +269,10 @@ describe("lead()", () => {
   });
 });
 
-describe.each([0, 1, 2, 3, 4, 5])("when the thread is preempted after %i clock readings", (checks) => {
+describe.each([0, 1, 2, 3, 4, 5])("when the thread is preempted after %i clock readings of a lease check", (checks) => {
   /**
-   * Calls `lead` under a lease that begins in `inMs`, and polls the guard. `meanwhile` runs at one of the poll's clock
-   * readings, or just after the poll.
+   * Calls `lead()` under a lease that begins in `inMs`, and makes the `LeaseGuard` check the lease. To imitate a
+   * preemption, `meanwhile` runs at one of the clock readings of that check, or just after it.
    */
   async function interrupted(inMs: number, meanwhile: (node: Node) => void) {
     let left = Number.POSITIVE_INFINITY;
@@ -293,19 +293,19 @@ describe.each([0, 1, 2, 3, 4, 5])("when the thread is preempted after %i clock r
 
   const pass = (ms: number): void => void vi.setSystemTime(Date.now() + ms);
 
-  test("work starts under a lease that begins meanwhile", async () => {
+  test("lead() runs its callback if the lease begins during the preemption", async () => {
     const seen = await interrupted(5, () => pass(5));
     await vi.advanceTimersByTimeAsync(5);
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("work is aborted when the lease ends meanwhile, even without a notification", async () => {
+  test("lead() aborts its callback if the lease ends during the preemption, even without a notification", async () => {
     const seen = await interrupted(0, () => pass(300));
     await vi.advanceTimersByTimeAsync(300);
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
-  test("work goes on under a lease that is renewed in time meanwhile", async () => {
+  test("lead() keeps its callback running if the lease is renewed in time during the preemption", async () => {
     const seen = await interrupted(0, (node) => {
       pass(200);
       node.renew(300);

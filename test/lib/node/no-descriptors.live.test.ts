@@ -1,4 +1,4 @@
-/** The periodic checks of a node, while the process has no descriptor left. */
+/** Tests a node's periodic checks of its memory and its key file while the process has run out of file descriptors. */
 import { execFileSync } from "node:child_process";
 import { closeSync, openSync, writeFileSync } from "node:fs";
 import { totalmem } from "node:os";
@@ -26,7 +26,10 @@ function withoutDescriptors<T>(work: () => T): T {
   }
 }
 
-/** The limit is `container.limitBytes`, and it can be read whenever the real one can. */
+/**
+ * Returns a memory monitor whose limit is `container.limitBytes`. It also reads the real cgroup limit, so that it needs
+ * a file descriptor as in production.
+ */
 function measured() {
   const container = { limitBytes: 3000 };
   const warn = vi.fn();
@@ -34,10 +37,10 @@ function measured() {
   return { container, warn, memory };
 }
 
-describe.skipIf(missing !== null)(`without descriptors${skipNoteFor(missing)}`, () => {
+describe.skipIf(missing !== null)(`when the process has run out of file descriptors${skipNoteFor(missing)}`, () => {
   beforeAll(() => void execFileSync("prlimit", ["--pid", String(process.pid), "--nofile=256:"]));
 
-  test("the last resident size and the last limit are kept, and nothing is logged", () => {
+  test("memory cannot be measured, so the last resident size and the last limit are kept, and nothing is logged", () => {
     const { container, warn, memory } = measured();
     const before = memory.read(0);
     expect(before.residentBytes).toBeGreaterThan(0);
@@ -47,7 +50,7 @@ describe.skipIf(missing !== null)(`without descriptors${skipNoteFor(missing)}`, 
     expect(warn).not.toHaveBeenCalled();
   });
 
-  test("a process that was never measured warns once, and is measured when descriptors are free again", () => {
+  test("a memory monitor without an earlier measurement warns once, and measures when descriptors are free again", () => {
     const { warn, memory } = measured();
     const unknown = { residentBytes: 0, residentLimitBytes: totalmem() };
     expect(withoutDescriptors(() => [memory.read(0), memory.read(1)])).toEqual([unknown, unknown]);
@@ -57,7 +60,7 @@ describe.skipIf(missing !== null)(`without descriptors${skipNoteFor(missing)}`, 
     expect(after.residentLimitBytes).toBe(3000);
   });
 
-  test("a changed file of cluster keys is reported once, and is read when descriptors are free again", () => {
+  test("the failure to read a changed file of cluster keys is logged once, and the file is read when descriptors are free again", () => {
     const file = join(scratchFolder(), "keys");
     const writeKeys = (count: number): void => writeFileSync(file, `${"ab".repeat(32)}\n`.repeat(count));
     writeKeys(1);

@@ -2,7 +2,10 @@ import { expect, test } from "vitest";
 import { untilReplayed } from "../../../src/lib/node/readiness.ts";
 import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
 
-/** Plays the reports [commit index, applied index] in order, and returns how many were left when the wait ended. */
+/**
+ * Feeds status reports, each a pair [commit index, applied index], to `untilReplayed`. Returns how many reports were
+ * left when it stopped waiting.
+ */
 async function reportsLeft(heartbeatMs: number, ...reports: [number, number][]): Promise<number> {
   const report = async () => {
     const [commitIndex, appliedIndex] = (reports.length > 1 ? reports.shift() : reports[0]) ?? [];

@@ -1,4 +1,6 @@
-/** A node's folder is opened with the kind of machine that it was written with, and no other. */
+/**
+ * Tests how a state machine module is loaded, and that a data folder opens only with the kind of machine that wrote it.
+ */
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -9,7 +11,7 @@ const INVALID = { code: "INVALID_OPTION", values: { option: "stateMachine" } };
 
 const KINDS = ["store", "bytes", "typed"] as const;
 
-test.each(KINDS)("a folder is opened by the kind of machine that wrote it (%s), not by another", async (kind) => {
+test.each(KINDS)("a data folder opens only with the kind of state machine that wrote it (%s)", async (kind) => {
   const folder = await testFolder();
   let opened = 0;
   const open = async (): Promise<number> => ++opened;
@@ -32,15 +34,18 @@ test.each([
   ["throws", 'export function createStateMachine() { throw new TypeError("no schema"); }', "threw: no schema"],
   ["is a class", "export class createStateMachine {}", "threw"],
   ["is async", 'export async function createStateMachine() { throw new Error("late"); }', "returns a promise"],
-])("a createStateMachine that %s is reported with its file", async (_, source, reason) => {
-  const file = join(await testFolder(), "machine.mjs");
-  await writeFile(file, source);
-  const create = await loadMachine(machineUrl(file));
-  const values = { file: machineUrl(file), reason: expect.stringContaining(reason) };
-  expect(create).toThrow(expect.objectContaining({ code: "MACHINE_UNUSABLE", values }));
-});
+])(
+  "a createStateMachine function that %s gives MACHINE_UNUSABLE with the module's file name",
+  async (_, source, reason) => {
+    const file = join(await testFolder(), "machine.mjs");
+    await writeFile(file, source);
+    const create = await loadMachine(machineUrl(file));
+    const values = { file: machineUrl(file), reason: expect.stringContaining(reason) };
+    expect(create).toThrow(expect.objectContaining({ code: "MACHINE_UNUSABLE", values }));
+  },
+);
 
-test("a definition is found in a module that was compiled to CommonJS by another copy of the package", async () => {
+test("loadMachine finds a state machine definition in a CommonJS module, even if another copy of the package defined it", async () => {
   const file = join(await testFolder(), "machine.cjs");
   const parts = "initial: () => ({}), commands: { one: () => 1 }, queries: {}, schemas: {}";
   await writeFile(file, `exports.default = { ${parts}, [Symbol.for("graft-ts.machine")]: true };`);

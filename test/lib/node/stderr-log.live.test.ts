@@ -40,19 +40,22 @@ describe.each([
   test.each([
     ["a node's lines", 'toStderr("line")'],
     ["a client's warnings", 'WARNINGS.warn({}, "line")'],
-  ])("%s are dropped, and the program's own write still fails", async (_, log) => {
-    const body = `
+  ])(
+    "%s are dropped without crashing the program, but the program's own write to stderr still throws",
+    async (_, log) => {
+      const body = `
       for (const lines of [1, 1, 20, 1]) {
         for (let count = 0; count < lines; count += 1) ${log};
         await turn();
       }
       console.log("survived");
       process.stderr.write("own");`;
-    expect(await text(start(body, stderr).stdout)).toBe(`survived\nuncaught ${code}\n`);
-  });
+      expect(await text(start(body, stderr).stdout)).toBe(`survived\nuncaught ${code}\n`);
+    },
+  );
 });
 
-test("beyond the limit, the lines for a stalled reader are dropped, and their count follows the others", async () => {
+test("when the reader of stderr stalls, log lines beyond the buffer limit are dropped, and a final line gives their count", async () => {
   const total = (2 * LOG_BACKLOG_MAX) / 1024;
   const child = start(`for (let n = 0; n < ${total}; n += 1) toStderr("x".repeat(1023)); console.log("done");`, "open");
   await once(child.stdout, "data");
@@ -61,7 +64,7 @@ test("beyond the limit, the lines for a stalled reader are dropped, and their co
   expect(lines.length).toBeGreaterThanOrEqual(total / 2);
 });
 
-test("a spy on the standard error sees each line", () => {
+test("log lines go through process.stderr.write, so a spy on it sees them", () => {
   const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
   onTestFinished(() => write.mockRestore());
   toStderr("line");

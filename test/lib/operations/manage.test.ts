@@ -1,6 +1,6 @@
 /**
- * The operator's client against made-up nodes on an in-memory NATS server: lost answers, leader
- * changes and older versions.
+ * Tests the operator's client against fake nodes on an in-memory NATS server, with lost answers, leader changes and
+ * nodes of earlier releases.
  */
 import { expect, onTestFinished, test } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
@@ -68,7 +68,7 @@ function leader() {
   };
 }
 
-test("a creation whose answer was lost succeeds, and only other limits make an existing namespace an error", async () => {
+test("createNamespace succeeds when it retries after a lost answer, and fails with NAMESPACE_EXISTS only if the limits differ", async () => {
   const { operator, loseNextAnswer } = leader();
   loseNextAnswer();
   await operator.createNamespace("shop", { leases: 5 });
@@ -76,7 +76,7 @@ test("a creation whose answer was lost succeeds, and only other limits make an e
   expect((await operator.namespace("shop")).limits.leases).toBe(5);
 });
 
-test("a repeated deletion leaves a newer namespace of the same name alone", async () => {
+test("a repeated deletion, sent because the first answer was lost, does not delete a newer namespace of the same name", async () => {
   const { operator, log, loseNextAnswer } = leader();
   await operator.createNamespace("shop");
   const { id } = await operator.namespace("shop");
@@ -88,7 +88,7 @@ test("a repeated deletion leaves a newer namespace of the same name alone", asyn
   expect(await operator.namespace("shop")).toMatchObject({ isDeleting: false });
 });
 
-test("a repeated eviction succeeds, and leaves the client's next lease alone", async () => {
+test("an eviction that is retried after a lost answer succeeds, and does not evict the client's new lease", async () => {
   const { operator, grant, loseNextAnswer } = leader();
   grant("a".repeat(16), "web");
   loseNextAnswer(() => grant("b".repeat(16), "web"));
@@ -96,14 +96,14 @@ test("a repeated eviction succeeds, and leaves the client's next lease alone", a
   expect(await operator.clients()).toMatchObject([{ leaseId: "b".repeat(16), isEvicted: false, leftMs: 9 }]);
 });
 
-test("a list that takes several pages is complete, also with names that JSON must escape", async () => {
+test("clients() returns all clients of a listing that takes several pages, even with names that JSON must escape", async () => {
   const { operator, grant } = leader();
   const ids = Array.from({ length: 200 }, (_, at) => String(at).padStart(16, "0"));
   for (const id of ids) grant(id, "\x01".repeat(256));
   expect((await operator.clients()).map(({ leaseId }) => leaseId)).toEqual(ids);
 });
 
-test("a change that may have been made is UNCERTAIN, whatever refuses it afterwards", async () => {
+test("a change that may have been made fails with UNCERTAIN, even if its retry is refused with another error", async () => {
   const codes = ["UNCERTAIN", "DISK_FULL", "DISK_FULL"] as const;
   let attempt = 0;
   const operator = operatorOf({ manage: () => Promise.reject(new GraftError(codes[attempt++] ?? "TOO_LARGE", "no")) });
@@ -111,7 +111,7 @@ test("a change that may have been made is UNCERTAIN, whatever refuses it afterwa
   await expect(operator.setLimits("default", { leases: 1 })).rejects.toMatchObject({ code: "DISK_FULL" });
 });
 
-test("a leader that never answers makes a list NO_LEADER and a change UNCERTAIN", async () => {
+test("if the leader never answers, a listing fails with NO_LEADER and a change fails with UNCERTAIN", async () => {
   let wasSent = false;
   const operator = operatorOf({ manage: () => (wasSent = true) }, 150);
   await expect(operator.namespaces()).rejects.toMatchObject({ code: "NO_LEADER" });
@@ -120,7 +120,7 @@ test("a leader that never answers makes a list NO_LEADER and a change UNCERTAIN"
   expect(code).toBe(wasSent ? "UNCERTAIN" : "NO_LEADER");
 });
 
-test("a leader that does not know the verb is named, and a missing cluster is reported without a retry", async () => {
+test("a call fails with FEATURE_NOT_ENABLED if the leader is too old to support it, and at once with NO_LEADER if there is no cluster", async () => {
   await expect(operatorOf({}).namespaces()).rejects.toMatchObject({
     code: "FEATURE_NOT_ENABLED",
     values: { nodes: "n1" },
@@ -128,7 +128,7 @@ test("a leader that does not know the verb is named, and a missing cluster is re
   await expect(operatorOf(null, Number.POSITIVE_INFINITY).namespaces()).rejects.toMatchObject({ code: "NO_LEADER" });
 });
 
-test("closing ends a call that waits, and the wait for a deletion", async () => {
+test("closing the operator's client ends a deleteNamespace that is waiting, and later calls fail with CLIENT_CLOSED", async () => {
   const { operator } = leader();
   await operator.createNamespace("shop");
   const deleting = operator.deleteNamespace("shop", { onProgress: () => void operator.close() });
@@ -136,7 +136,7 @@ test("closing ends a call that waits, and the wait for a deletion", async () => 
   await expect(operator.namespaces()).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
 });
 
-test("the quotas are compared with the node that has the least memory", async () => {
+test("storeCapacity compares the sum of the namespaces' quotas with the capacity of the node that has the least memory", async () => {
   const GIB = 2 ** 30;
   const { operator } = leader();
   const memory = { heapBytes: 0, heapLimitBytes: 0, residentBytes: 0, budgetPercent: 0 };

@@ -22,7 +22,10 @@ import {
   vote,
 } from "./support.ts";
 
-/** These batches cause several rolls, reuse both segments, and end with a checkpoint that is larger than a segment. */
+/**
+ * The batches to append. They make the log switch segments several times and reuse both segment files, and they end
+ * with a checkpoint (the state written at the start of a segment) that is larger than a segment.
+ */
 const SCRIPT: readonly StorageBatch[] = [
   vote(1, null),
   vote(1, "n1"),
@@ -38,7 +41,7 @@ const SCRIPT: readonly StorageBatch[] = [
 type Remembered = Pick<Recovered, "formation" | "hardState">;
 const remembered = ({ formation: formed, hardState }: Recovered): Remembered => ({ formation: formed, hardState });
 
-/** The state after each number of batches. */
+/** `STATES[n]` is the state that the storage must hold after the first n batches of `SCRIPT`. */
 const STATES: readonly Remembered[] = SCRIPT.reduce<Remembered[]>(
   (states, batch) => {
     const before = states.at(-1) ?? { formation: null, hardState: { term: 0, votedFor: null } };
@@ -120,33 +123,36 @@ async function recoverThroughCrashes(disk: MemoryFileSystem, choose: Choose, cut
   return reopen(disk);
 }
 
-describe("after a crash", () => {
+describe("the storage", () => {
   const fates: [string, (seed: number) => Choose][] = [
     ["all that was not synced is lost", () => loseAll],
     ["any part of it survives", chooser],
     ["its first bytes survive", (seed) => keepPrefix(seed * 7 + 25)],
   ];
-  test.each(fates)("at any operation, when %s, the state is one that was appended", async (_, fate) => {
-    const operations = await countOperations();
-    expect(operations).toBeGreaterThan(70);
-    for (let stop = 1; stop <= operations; stop++) {
-      for (let seed = 0; seed < repeats(3, 16); seed++) {
-        const where = `cut after operation ${stop}, seed ${seed}`;
-        const choose = fate(seed);
-        const disk = new MemoryFileSystem();
-        cutAfter(disk, stop);
-        const ran = await run(disk);
-        disk.onOperation = null;
-        disk.crash(choose);
-        const recovered = await recoverThroughCrashes(disk, choose, seed % 3);
-        expectOneOfItsStates(recovered, ran, where);
-        disk.crash(choose);
-        await expectGoesOn(disk, recovered, where);
+  test.each(fates)(
+    "recovers a state that was really appended if the power is cut at any operation and %s",
+    async (_, fate) => {
+      const operations = await countOperations();
+      expect(operations).toBeGreaterThan(70);
+      for (let stop = 1; stop <= operations; stop++) {
+        for (let seed = 0; seed < repeats(3, 16); seed++) {
+          const where = `cut after operation ${stop}, seed ${seed}`;
+          const choose = fate(seed);
+          const disk = new MemoryFileSystem();
+          cutAfter(disk, stop);
+          const ran = await run(disk);
+          disk.onOperation = null;
+          disk.crash(choose);
+          const recovered = await recoverThroughCrashes(disk, choose, seed % 3);
+          expectOneOfItsStates(recovered, ran, where);
+          disk.crash(choose);
+          await expectGoesOn(disk, recovered, where);
+        }
       }
-    }
-  });
+    },
+  );
 
-  test("of the process alone, the recovered state survives a later power cut", async () => {
+  test("recovers from a killed process to a state that also survives a later power cut", async () => {
     const operations = await countOperations();
     for (let stop = 1; stop <= operations; stop++) {
       for (let seed = 0; seed < repeats(2, 6); seed++) {
@@ -165,7 +171,7 @@ describe("after a crash", () => {
     }
   });
 
-  test("caused by an I/O error in any operation, the state is one that was appended", async () => {
+  test("recovers a state that was really appended if any one disk operation fails with an I/O error", async () => {
     const operations = await countOperations();
     for (let failing = 1; failing <= operations; failing++) {
       const where = `operation ${failing} failed`;

@@ -107,7 +107,7 @@ describe("a write", () => {
 });
 
 describe("on a real disk", () => {
-  test("the hard state and the formation survive many segment rolls and restarts", async () => {
+  test("the term, the vote and the initial configuration survive many segment changes and restarts", async () => {
     const at = { folder, segmentBytes: 1024 };
     let term = 0;
     for (let restart = 0; restart < 4; restart++) {
@@ -121,7 +121,7 @@ describe("on a real disk", () => {
     expect(await realFileSystem.list(folder)).toEqual(["segment-0.log", "segment-1.log"]);
   });
 
-  test("a torn tail is cut and a flipped bit is refused", async () => {
+  test("opening the storage discards a torn write at the end of the log, and fails with LOG_DAMAGED for a flipped bit", async () => {
     const at = { folder, segmentBytes: 4096 };
     const path = join(folder, "segment-0.log");
     const storage = await open(realFileSystem, at);
@@ -153,7 +153,7 @@ describe("on a real disk", () => {
     expect(await readFile(file, "utf8")).toBe("mine");
   });
 
-  test("the file system creates, writes, reads, renames and removes files as its port specifies", async () => {
+  test("realFileSystem creates, writes, reads, renames and removes files as the FileSystem interface specifies", async () => {
     await realFileSystem.makeFolder(folder);
     await realFileSystem.makeFolder(folder);
     const path = join(folder, "file");
@@ -190,7 +190,7 @@ test("makeFolder reports a dangling link or a file in the path by its error code
   await expect(realFileSystem.makeFolder(join(scratch, "file", "n1"))).rejects.toThrow("ENOTDIR");
 });
 
-test("a locked folder can be synced even after its path has gone", async () => {
+test("a locked folder can be synced even after it has been renamed", async () => {
   await realFileSystem.makeFolder(folder);
   const lock = await realFileSystem.lock(folder);
   await rename(folder, join(scratch, "elsewhere"));
@@ -270,7 +270,7 @@ describe.runIf(process.platform === "linux")("the lock socket inside a data fold
     expect(await readdir(far)).toEqual([]);
   });
 
-  test("is skipped where no socket can be created, and the named lock still excludes a second holder", async () => {
+  test("is skipped in a folder where no socket can be created, and the lock outside the folder still excludes a second holder", async () => {
     const lock = await realFileSystem.lock("/proc/self");
     expect(lock).not.toBeNull();
     expect(await realFileSystem.lock("/proc/self")).toBeNull();
@@ -305,7 +305,7 @@ describe("a lock that is a socket file", () => {
     await next?.release();
   });
 
-  test("lies in the temporary folder only if its path has at most 103 bytes", () => {
+  test("is placed in the temporary folder if the path fits the 103-byte limit for sockets, and in /tmp otherwise", () => {
     const longest = "/".padEnd(103 - "/lock.sock".length, "t");
     expect(socketFileOf("lock", longest)).toBe(`${longest}/lock.sock`);
     expect(socketFileOf("lock", longest.replace("t", "é"))).toBe("/tmp/lock.sock");

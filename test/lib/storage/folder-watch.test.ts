@@ -1,4 +1,4 @@
-/** A data folder that other programs change while the storage has it open. */
+/** Tests how the storage notices that another program has changed its data folder while it is open. */
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
@@ -12,7 +12,10 @@ import { append, commands, formation, INCARNATION, NOTHING, open, takeSnapshot, 
 
 beforeEach((context) => skipOnWindows(context, "symbolic links, and renames of open files"));
 
-/** Opens a storage through a symbolic link. `check` makes it look at once, as it does before it lists the folder. */
+/**
+ * Opens a storage through a symbolic link. `check` makes the storage verify its folder at once, and returns the errors
+ * that it has reported.
+ */
 async function watched() {
   const scratch = scratchFolder();
   const target = join(scratch, "volume");
@@ -30,7 +33,7 @@ async function watched() {
   return { storage, target, folder, check };
 }
 
-/** Returns a storage with a snapshot, in which segment-0.log is sealed and segment-1.log is being written. */
+/** Returns a storage with a snapshot, a finished segment-0.log, and a segment-1.log that is being written. */
 async function filled() {
   const found = await watched();
   await append(found.storage, { ...NOTHING, formation });
@@ -66,12 +69,12 @@ describe("DATA_FOLDER_LOST is reported once when", () => {
     expect(await check()).toMatchObject([{ code: "DATA_FOLDER_LOST", values: { folder, file: folder } }]);
   });
 
-  describe.each(["segment-0.log", "segment-1.log", "snapshot.dat"])("%s", (name) => {
+  describe.each(["segment-0.log", "segment-1.log", "snapshot.dat"])("the file %s", (name) => {
     test.each<[string, (path: string) => void]>([
       ["is deleted", (path) => fs.rmSync(path)],
       ["is swapped for a copy", swapForCopy],
       ["is truncated", (path) => fs.truncateSync(path)],
-    ])("%s", async (_, harm) => {
+    ])("%s by another program", async (_, harm) => {
       const { folder, check } = await filled();
       const file = join(folder, name);
       harm(file);
@@ -80,14 +83,17 @@ describe("DATA_FOLDER_LOST is reported once when", () => {
   });
 });
 
-test.each([false, true])("the formation file is needed only until the node is formed (formed: %s)", async (formed) => {
-  const { storage, folder, check } = await watched();
-  const file = await openFormationFile({ fileSystem: realFileSystem, folder, incarnation: INCARNATION });
-  await file.save({ type: "free" });
-  if (formed) await append(storage, { ...NOTHING, formation });
-  fs.rmSync(join(folder, FORMATION_FILE));
-  expect(await check()).toHaveLength(formed ? 0 : 1);
-});
+test.each([false, true])(
+  "deleting the formation file causes DATA_FOLDER_LOST only until the node belongs to a cluster (belongs: %s)",
+  async (formed) => {
+    const { storage, folder, check } = await watched();
+    const file = await openFormationFile({ fileSystem: realFileSystem, folder, incarnation: INCARNATION });
+    await file.save({ type: "free" });
+    if (formed) await append(storage, { ...NOTHING, formation });
+    fs.rmSync(join(folder, FORMATION_FILE));
+    expect(await check()).toHaveLength(formed ? 0 : 1);
+  },
+);
 
 test("the storage's own changes and unrelated files do not cause DATA_FOLDER_LOST", async () => {
   const { storage, folder, check } = await filled();
@@ -108,7 +114,7 @@ test("the storage's own changes and unrelated files do not cause DATA_FOLDER_LOS
   expect(await check()).toEqual([]);
 });
 
-test("nothing is created, renamed or removed in a folder that has replaced the lost one", async () => {
+test("after its data folder was swapped for another, the storage creates, renames and removes nothing in the new folder", async () => {
   const { storage, target, folder } = await watched();
   const sink = await storage.snapshots.begin({ index: 1, term: 1 }, formation.configuration);
   fs.renameSync(target, `${target}.old`);
@@ -122,7 +128,7 @@ test("nothing is created, renamed or removed in a folder that has replaced the l
   expect(fs.readdirSync(target)).toEqual(["snapshot.dat.new"]);
 });
 
-test("a folder is not lost where fstat gives another device number than stat", async () => {
+test("the storage does not report DATA_FOLDER_LOST on a file system where fstat and stat give different device numbers", async () => {
   const otherDevice: Io = async (name, ...args) => {
     const result = await io(name, ...args);
     return name === "fstat" ? ({ ...(result as FileStatus), dev: -1n } as typeof result) : result;

@@ -1,4 +1,4 @@
-/** The formation file, which durably records the proposal that a node has accepted. */
+/** Tests the formation file, which durably records the proposal for a new cluster that a node has accepted. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Choose, MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
@@ -20,7 +20,7 @@ const PROPOSING: FormationRecord = { type: "proposing", proposal: proposal("c2")
 const opened = (fileSystem: MemoryFileSystem, incarnation = INCARNATION) =>
   openFormationFile({ fileSystem, folder: FOLDER, incarnation });
 
-/** A folder with a log in it. */
+/** Returns an in-memory disk with a data folder that holds an empty log. */
 async function folder(): Promise<MemoryFileSystem> {
   const fileSystem = new MemoryFileSystem();
   await (await open(fileSystem)).close();
@@ -35,8 +35,8 @@ async function change(fileSystem: MemoryFileSystem, mangle: (text: string) => st
   await file.write(Buffer.from(text), 0);
 }
 
-describe("the formation record", () => {
-  test("is free in a new folder, returns the last saved value, and is independent of the log", async () => {
+describe("the stored record of a node's part in forming a cluster", () => {
+  test('starts as "free" in a new folder, and keeps its last saved value independently of the log', async () => {
     const fileSystem = await folder();
     const file = await opened(fileSystem);
     expect(file.record).toEqual(FREE);
@@ -88,7 +88,7 @@ describe("the formation record", () => {
     expect((await opened(fileSystem)).record).toEqual(record);
   });
 
-  test("refuses all saves after a failed one", async () => {
+  test("cannot be saved again after a save has failed", async () => {
     const fileSystem = await folder();
     const file = await opened(fileSystem);
     fileSystem.failOperation = ({ type }) => (type === "sync" ? new Error("EIO") : null);
@@ -109,7 +109,7 @@ describe("the formation record", () => {
     await expect(opened(fileSystem)).rejects.toMatchObject({ code: "LOG_DAMAGED" });
   });
 
-  test("of a later version, or of another folder, is refused", async () => {
+  test("is refused if it has a later format version, or comes from another data folder", async () => {
     const fileSystem = await folder();
     await (await opened(fileSystem)).save(BOUND);
     await expect(opened(fileSystem, "f".repeat(32))).rejects.toMatchObject({ code: "LOG_DAMAGED" });

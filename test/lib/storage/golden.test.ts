@@ -82,7 +82,7 @@ async function fill(disk: MemoryFileSystem): Promise<void> {
   await storage.close();
 }
 
-describe("a folder of version 2", () => {
+describe("a data folder in storage format 2", () => {
   test("is written byte for byte like the fixture", async () => {
     const disk = new MemoryFileSystem();
     await fill(disk);
@@ -143,10 +143,13 @@ describe.each([2, 3])("a folder at feature level %i", (level) => {
     expect([storage.recovered.entries, storage.snapshots.latest]).toEqual([log, snapshot]);
   });
 
-  test.each(["log", "snapshot"] as const)("is refused untouched if its %s is of a higher level", async (holder) => {
-    const disk = await written(FEATURE_LEVEL_MAX + 1, holder);
-    const before = await folderOf(disk);
-    await expect(open(disk)).rejects.toMatchObject({ code: "DATA_FOLDER_UNREADABLE" });
-    expect(await folderOf(disk)).toEqual(before);
-  });
+  test.each(["log", "snapshot"] as const)(
+    "is refused untouched if its %s has a feature level that this release does not support",
+    async (holder) => {
+      const disk = await written(FEATURE_LEVEL_MAX + 1, holder);
+      const before = await folderOf(disk);
+      await expect(open(disk)).rejects.toMatchObject({ code: "DATA_FOLDER_UNREADABLE" });
+      expect(await folderOf(disk)).toEqual(before);
+    },
+  );
 });

@@ -9,7 +9,7 @@ import { scratchFolder } from "./scratch.ts";
 test.each([
   ["the thread pool", poolIo],
   ["the I/O threads", new IoThreads().call],
-])("every call works on %s", async (_, io) => {
+])("each file system call gives the expected result when it runs on %s", async (_, io) => {
   const folder = join(scratchFolder(), "data");
   const file = join(folder, "a");
   const renamed = join(folder, "b");

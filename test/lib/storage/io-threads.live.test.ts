@@ -12,17 +12,20 @@ import { DiskFileSystem } from "../../../src/lib/storage/real-file-system.ts";
 import { blockOnFifo, hasFifos } from "./fifo.ts";
 import { scratchFolder } from "./scratch.ts";
 
-test.runIf(hasFifos)("a call that hangs blocks neither the caller nor the sync of another file", async () => {
-  const { call } = new IoThreads();
-  const descriptor = await call("open", join(scratchFolder(), "file"), "wx+");
-  const release = blockOnFifo(async (path) => call("close", await call("open", path, "r")));
-  await call("fdatasync", descriptor);
-  await release();
-  await call("close", descriptor);
-});
+test.runIf(hasFifos)(
+  "a file system call that hangs on one I/O thread blocks neither the caller nor the sync of another file",
+  async () => {
+    const { call } = new IoThreads();
+    const descriptor = await call("open", join(scratchFolder(), "file"), "wx+");
+    const release = blockOnFifo(async (path) => call("close", await call("open", path, "r")));
+    await call("fdatasync", descriptor);
+    await release();
+    await call("close", descriptor);
+  },
+);
 
 test.runIf(hasFifos)(
-  "a write passes a call that hangs, and never reaches another file that has taken its path",
+  "a write completes while another call hangs, and never reaches another file that has since taken over its file's path",
   async () => {
     const { call } = new IoThreads();
     const folder = scratchFolder();
@@ -43,21 +46,24 @@ test.runIf(hasFifos)(
 test.runIf(process.platform === "linux").each([
   ["an I/O thread", new IoThreads().call],
   ["the thread pool", poolIo],
-])("a sync that fails along with its write on %s is reported by sync", async (_, io) => {
-  const file = await new DiskFileSystem(io).open("/dev/null", "existing");
-  await file.write(Buffer.from("a"), 0, true);
-  await expect(file.sync()).rejects.toMatchObject({ code: "EINVAL" });
-  await file.close();
-});
+])(
+  "when a sync is requested along with its write on %s and fails, the later sync() rejects with the error",
+  async (_, io) => {
+    const file = await new DiskFileSystem(io).open("/dev/null", "existing");
+    await file.write(Buffer.from("a"), 0, true);
+    await expect(file.sync()).rejects.toMatchObject({ code: "EINVAL" });
+    await file.close();
+  },
+);
 
-test("an error keeps its code and its message", async () => {
+test("an error from an I/O thread keeps its code and its message", async () => {
   const path = join(scratchFolder(), "missing");
   const error = await new IoThreads().call("open", path, "r").catch((thrown: unknown) => thrown);
   expect(error).toBeInstanceOf(Error);
   expect(error).toMatchObject({ code: "ENOENT", syscall: "open", message: expect.stringContaining(path) });
 });
 
-test("a write and a read of several megabytes are whole, and leave the caller's buffer usable", async () => {
+test("the I/O threads write and read several megabytes completely, and leave the caller's buffer usable", async () => {
   const file = await new DiskFileSystem(new IoThreads().call).open(join(scratchFolder(), "file"), "create");
   const bytes = Buffer.alloc(2_500_000, "abcdefg").subarray(3);
   await file.write(bytes, 5);
@@ -68,19 +74,22 @@ test("a write and a read of several megabytes are whole, and leave the caller's 
   expect(found.subarray(0, count).equals(bytes)).toBe(true);
 });
 
-test.runIf(process.platform === "linux")("a worker that is terminated leaves no file of its node open", async () => {
-  const scratch = realpathSync(scratchFolder());
-  const folder = join(scratch, "n1");
-  const outfile = join(scratch, "holder.mjs");
-  mkdirSync(folder);
-  const entryPoints = [fileURLToPath(new URL("fixtures/holder.ts", import.meta.url))];
-  await build({ entryPoints, outfile, bundle: true, platform: "node", format: "esm" });
-  const worker = new Worker(outfile, { workerData: folder });
-  await once(worker, "message");
-  expect(openFiles()).toContain(join(folder, "segment-0.log"));
-  await worker.terminate();
-  expect(openFiles().filter((path) => path.startsWith(folder))).toEqual([]);
-});
+test.runIf(process.platform === "linux")(
+  "terminating a node's worker thread closes all files in its data folder",
+  async () => {
+    const scratch = realpathSync(scratchFolder());
+    const folder = join(scratch, "n1");
+    const outfile = join(scratch, "holder.mjs");
+    mkdirSync(folder);
+    const entryPoints = [fileURLToPath(new URL("fixtures/holder.ts", import.meta.url))];
+    await build({ entryPoints, outfile, bundle: true, platform: "node", format: "esm" });
+    const worker = new Worker(outfile, { workerData: folder });
+    await once(worker, "message");
+    expect(openFiles()).toContain(join(folder, "segment-0.log"));
+    await worker.terminate();
+    expect(openFiles().filter((path) => path.startsWith(folder))).toEqual([]);
+  },
+);
 
 const openFiles = (): string[] =>
   readdirSync("/proc/self/fd").flatMap((descriptor) => {

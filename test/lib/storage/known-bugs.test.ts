@@ -90,7 +90,7 @@ describe("a power cut with unsynced writes", () => {
 });
 
 describe("a flipped bit on one node", () => {
-  test("a node with a flipped bit under an acknowledged vote refuses to start, and deletes nothing", async () => {
+  test("a node refuses to start, and deletes nothing, if a bit is flipped in a stored vote", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096 });
     await append(storage, vote(3, "A"));
@@ -124,7 +124,7 @@ describe("a flipped bit on one node", () => {
 });
 
 describe("the old contents of a reused segment", () => {
-  /** Rolls until segment 0 is reused, and stops right after that roll. The segment's old contents hold a vote for A. */
+  /** Appends votes until the log has switched back to segment 0, whose stale contents still hold a vote for A. */
   async function reused(disk: MemoryFileSystem): Promise<{ storage: Storage; term: number }> {
     const storage = await open(disk, { segmentBytes: 1024 });
     const rolls: string[] = [];
@@ -158,7 +158,7 @@ describe("the old contents of a reused segment", () => {
     }
   });
 
-  test("an old batch right after the last new one is not read, even if the end mark between them was lost", async () => {
+  test("an old batch right after the last new one is not read, even if the end-of-log marker between them was lost", async () => {
     let met = 0;
     for (let length = 1; length <= 60; length++) {
       const disk = new MemoryFileSystem();
@@ -177,14 +177,14 @@ describe("the old contents of a reused segment", () => {
     expect(met).toBeGreaterThan(0);
   });
 
-  test("a clean stop in a reused segment is not taken for a torn one", async () => {
+  test("the stale bytes are not mistaken for a torn write after a clean stop", async () => {
     const disk = new MemoryFileSystem();
     const { storage, term } = await reused(disk);
     await storage.close();
     expect(await reopen(disk)).toMatchObject({ tornBytes: 0, hardState: vote(term, "B").hardState });
   });
 
-  test("a roll that wrote only its header does not revive the segment's old checkpoint", async () => {
+  test("the stale state at the start of the segment is not recovered if a crash left only the segment's new header", async () => {
     for (let kept = 0; kept <= 40; kept++) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk, { segmentBytes: 1024 });
@@ -205,7 +205,7 @@ describe("the old contents of a reused segment", () => {
     }
   });
 
-  test("the remains of an interrupted roll are not taken for a later roll", async () => {
+  test("data from one interrupted switch to the segment is not mistaken for part of a later switch", async () => {
     const disk = new MemoryFileSystem();
     const { storage, term: reusedAt } = await reused(disk);
     let term = reusedAt;
@@ -222,7 +222,7 @@ describe("the old contents of a reused segment", () => {
     await appendUntilRoll(storage, "B");
     const abandoned = disk.contents(SEGMENT_1);
     disk.crash(loseAll);
-    // The first roll stored its checkpoint but not its header. The second stored only its header.
+    // Combine two interrupted switches to segment 1: the first stored only its checkpoint, the second only its header.
     disk.corrupt(SEGMENT_1, 32, abandoned.subarray(32));
     term -= 1;
     const again = await open(disk);

@@ -1,7 +1,7 @@
 /**
- * Cuts the power after every single file operation of a run with appends, overwrites, rolls, snapshots, compaction and
- * a log reset. The recovered log must be the log after one of the batches, no older than the last acknowledged one, and
- * must accept further writes.
+ * Cuts the power after every single file operation of a run with appends, overwrites, segment changes, snapshots,
+ * compaction and a log reset. The recovered log must equal the log after one of the batches, no older than the last
+ * acknowledged one, and must accept further writes.
  */
 import { describe, expect, test } from "vitest";
 import {
@@ -68,7 +68,7 @@ interface Run {
   /** The state after each batch that was begun; the first is the empty one. */
   readonly states: State[];
   acknowledged: number;
-  /** The positions of the snapshots that were durable or begun. */
+  /** The log positions of all snapshots that were begun, whether or not they became durable. */
   readonly snapshots: LogPosition[];
   durableSnapshot: number;
   /** The positions of the snapshots that came from a leader. */
@@ -200,7 +200,7 @@ describe("the recovered log", () => {
     ["its first bytes survive", (seed) => keepPrefix(seed * 67 + 25), 1],
   ];
   test.each(fates)(
-    "is the log after one of the batches when the power is cut at any operation and %s",
+    "has all acknowledged batches and no partial batch if the power is cut at any operation and %s",
     async (_, fate, blockBytes) => {
       const operations = await countOperations();
       expect(operations).toBeGreaterThan(90);
@@ -222,7 +222,7 @@ describe("the recovered log", () => {
     },
   );
 
-  test("is the log after one of the batches when the process is killed, and survives a later power cut", async () => {
+  test("has all acknowledged batches and no partial batch if the process is killed, and survives a later power cut", async () => {
     const operations = await countOperations();
     for (let stop = 1; stop <= operations; stop++) {
       const where = `killed after operation ${stop}`;
@@ -237,7 +237,7 @@ describe("the recovered log", () => {
     }
   });
 
-  test("is the log after one of the batches when any one operation has failed", async () => {
+  test("has all acknowledged batches and no partial batch if any one disk operation fails with EIO", async () => {
     const operations = await countOperations();
     for (let failing = 1; failing <= operations; failing++) {
       const disk = new MemoryFileSystem();
@@ -263,7 +263,10 @@ describe("the recovered log", () => {
   });
 });
 
-/** Whether the storage must survive ENOSPC in this operation. It never retries a sync or the write of a seal. */
+/**
+ * Whether the storage must survive ENOSPC in this operation. It never retries a sync, or the write of the record that
+ * closes a segment (the seal).
+ */
 function goesOnAfter({ type, path, bytes }: FileOperation, { acknowledged }: Run): boolean {
   if (acknowledged === 0) return false;
   if (type === "write") return path.includes("snapshot") || bytes > SEAL_BYTES + END_MARK_BYTES;

@@ -1,4 +1,4 @@
-/** Compares the log's entries with a naive model: an array, and how much of it was acknowledged. */
+/** Compares the stored log with a naive model, an array of entries, over random sequences of operations. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";

@@ -74,7 +74,7 @@ describe("entries", () => {
     expect(await reopen(disk)).toMatchObject({ base: { index: 0, term: 0 }, entries, tornBytes: 0 });
   });
 
-  test("of a later batch replace those from its first index on, also in sealed segments", async () => {
+  test("of a later batch overwrite the stored entries from its first index on, even those in finished segments", async () => {
     const disk = await diskWith(40);
     const storage = await open(disk);
     await append(storage, write(...commands(2, 8, 9)));
@@ -82,7 +82,7 @@ describe("entries", () => {
     expect((await reopen(disk)).entries).toEqual([...commands(1, 1, 7), ...commands(2, 8, 9)]);
   });
 
-  test("that replace the whole log leave no gap when the old segment is released", async () => {
+  test("that overwrite the whole log are recovered without a gap after the old segment is released", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 4, 0)));
@@ -116,7 +116,7 @@ describe("entries", () => {
     await append(storage, write(...commands(1, 4, 4)));
   });
 
-  test("and the vote of one batch are recovered together or not at all, however the write is torn", async () => {
+  test("and a vote that are written in one batch are recovered together or not at all, however the write is torn", async () => {
     for (let seed = 0; seed < 60; seed++) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk, { segmentBytes: 8192 });
@@ -179,7 +179,7 @@ describe("log compaction", () => {
     await storage.close();
   });
 
-  test("waits until the log's entry at the new base matches the snapshot's last entry", async () => {
+  test("is postponed while the log's entry at the snapshot's last index has a different term than the snapshot", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 10)));
@@ -237,13 +237,13 @@ describe("a log reset to a snapshot", () => {
 });
 
 describe("damage", () => {
-  test("in a sealed segment gives LOG_DAMAGED with the file and the batch's offset", async () => {
+  test("in a finished segment gives LOG_DAMAGED with the file and the batch's offset", async () => {
     const disk = await diskWith(30);
     const chain = await chainOf(disk);
     expect(chain.length).toBeGreaterThan(3);
     for (const path of chain.slice(0, -1)) {
       const batches = [...findBatches(disk.contents(path), 0)];
-      // The last batch is the seal. It is skipped because damage to a seal is repaired from the next segment.
+      // Skip the last batch, which only marks the segment as finished. Recovery repairs it from the next segment.
       for (const { position, end } of batches.slice(0, -1)) {
         for (const at of [position, position + 20, end - 1]) {
           flip(disk, path, at);
@@ -277,7 +277,7 @@ describe("damage", () => {
     }
   });
 
-  test("to a seal alone is repaired, and no entry is lost", async () => {
+  test("to only the record that marks a segment as finished is repaired, and no entry is lost", async () => {
     const disk = await diskWith(30);
     const path = (await chainOf(disk)).at(-2) ?? "";
     const seal = [...findBatches(disk.contents(path), 0)].at(-1);
@@ -290,7 +290,7 @@ describe("damage", () => {
 describe("disk space", () => {
   const noSpace = (): Error => Object.assign(new Error("ENOSPC: no space left"), { code: "ENOSPC" });
 
-  test("when the next segment finds no space, `full` is set and votes are still stored", async () => {
+  test("when there is no space for the next segment, the storage reports that it is full but still stores votes", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 2048, segmentBytesMax: 2048 });
     disk.failOperation = ({ type }) => (type === "create" ? noSpace() : null);
@@ -397,7 +397,7 @@ describe("disk space", () => {
     expect((await reopen(disk)).entries).toEqual(commands(1, 1, 6));
   });
 
-  test("a batch that was refused during a segment roll never overrides later writes", async () => {
+  test("a batch that got DISK_FULL during the switch to a new segment never overrides later writes at recovery", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096 });
     await append(storage, vote(1, "n1"));
@@ -419,7 +419,7 @@ describe("disk space", () => {
     expect((await reopen(disk)).hardState).toEqual(vote(2, "n2").hardState);
   });
 
-  test("while a batch refused during a roll cannot be erased, nothing else is written, and nothing is lost", async () => {
+  test("while a batch refused during a roll cannot be erased from the new segment, the storage writes nothing else and loses nothing", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096, segmentBytesMax: 4096 });
     await append(storage, { ...vote(1, "n1"), entries: commands(1, 1, 50) });
@@ -443,7 +443,7 @@ describe("disk space", () => {
     expect(await reopen(disk)).toMatchObject({ hardState: vote(3, "n3").hardState, entries: commands(1, 1, 50) });
   });
 
-  test("a refused batch that reached the disk is not taken for damage after an interrupted roll", async () => {
+  test("a batch that got DISK_FULL but reached the disk is not mistaken for damage after a crash during the switch to a new segment", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096 });
     await append(storage, write(...commands(1, 1, 3)));
@@ -466,7 +466,7 @@ describe("disk space", () => {
     }
   });
 
-  test("EIO, or ENOSPC in a sync, while a segment is prepared in the background stops the storage", async () => {
+  test("the storage fails permanently if preparing the next segment in the background hits EIO, or ENOSPC in a sync", async () => {
     for (const [failing, code] of [
       ["write", "EIO"],
       ["sync", "EIO"],

@@ -124,12 +124,15 @@ describe("a folder is refused", () => {
     expect(await snapshot(disk)).toEqual(before);
   });
 
-  test.each([511, 0, -1, 1.5, Number.NaN, 2 ** 31])("with segments of %d bytes", async (segmentBytes) => {
-    expect(await refusal(open(new MemoryFileSystem(), { segmentBytes }))).toEqual({
-      code: "INVALID_OPTION",
-      values: { option: "segmentBytes", value: segmentBytes, allowed: "a whole number from 512 to 1073741824" },
-    });
-  });
+  test.each([511, 0, -1, 1.5, Number.NaN, 2 ** 31])(
+    "with INVALID_OPTION if segmentBytes is %d",
+    async (segmentBytes) => {
+      expect(await refusal(open(new MemoryFileSystem(), { segmentBytes }))).toEqual({
+        code: "INVALID_OPTION",
+        values: { option: "segmentBytes", value: segmentBytes, allowed: "a whole number from 512 to 1073741824" },
+      });
+    },
+  );
 });
 
 describe("damage", () => {
@@ -169,7 +172,7 @@ describe("damage", () => {
     }
   });
 
-  test("to the new segment of an interrupted roll gives LOG_DAMAGED once the folder has been reopened", async () => {
+  test("to the header of a new segment gives LOG_DAMAGED once recovery has completed an interrupted switch to that segment", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 1024 });
     disk.onOperation = ({ type, path }) => {
@@ -203,7 +206,7 @@ describe("damage", () => {
     expect((await refusal(open(disk))).code).toBe("LOG_DAMAGED");
   });
 
-  test("to the spare segment is harmless, because the segment is recreated or overwritten", async () => {
+  test("to the unused spare segment is harmless, because that segment is recreated or overwritten", async () => {
     const disk = await diskWith(3);
     disk.corrupt(SEGMENT_1, 0, Buffer.alloc(4096, 0xa5));
     expect((await reopen(disk)).hardState.term).toBe(3);
@@ -215,7 +218,7 @@ describe("damage", () => {
   });
 });
 
-describe("a torn tail", () => {
+describe("a torn write at the end of the log", () => {
   test("of any length is discarded, counted in tornBytes, and erased durably", async () => {
     const whole = await diskWith(3);
     const last = [...findBatches(whole.contents(SEGMENT_0), 0)].at(-1);

@@ -51,7 +51,7 @@ function encodeRecords(records: BatchRecords): Buffer {
   return writer.bytes();
 }
 
-describe("records", () => {
+describe("the records of the write-ahead log", () => {
   test("come back as they were written", () => {
     fc.assert(
       fc.property(anyRecords, (records) => {
@@ -76,11 +76,11 @@ describe("records", () => {
     );
   });
 
-  test.each([-1, 0.5, Number.NaN, 2 ** 53])("refuse to write the term %d", (term) => {
+  test.each([-1, 0.5, Number.NaN, 2 ** 53])("cannot be encoded with the invalid term %d", (term) => {
     expect(() => encodeRecords({ ...nothing, hardState: { term, votedFor: null } })).toThrow(RangeError);
   });
 
-  test("refuse to read a term beyond the safe integers", () => {
+  test("are malformed if they hold a term beyond the safe integers", () => {
     const bytes = encodeRecords({ ...nothing, hardState: { term: 1, votedFor: null } });
     bytes[5 + 6] = 0x20;
     expect(decodeRecords(bytes)).toEqual({ ok: false, problem: "malformed" });
@@ -101,13 +101,13 @@ describe("the recovered state", () => {
   const identity = { clusterName: "c", nodeId: "n1", incarnation: "i" };
   const state = { identity, formation: null, hardState: { term: 0, votedFor: null } };
 
-  test("keeps what a batch does not mention", () => {
+  test("keeps the values that a later batch does not set", () => {
     const formed = applyBatch(state, { ...NOTHING, formation });
     expect(formed).toEqual({ ...state, formation });
     expect(applyBatch(formed, vote(4, "n3"))).toEqual({ identity, formation, hardState: vote(4, "n3").hardState });
   });
 
-  test("starts only from a checkpoint that has both an identity and a hard state", () => {
+  test("can start from a segment's first batch only if that batch has both the node's identity and its hard state", () => {
     expect(checkpointState({ ...nothing, identity })).toBeNull();
     expect(checkpointState({ ...nothing, hardState: state.hardState })).toBeNull();
     expect(checkpointState({ ...nothing, ...state })).toEqual(state);

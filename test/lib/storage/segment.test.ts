@@ -36,7 +36,7 @@ describe("a segment's header", () => {
 });
 
 describe("a batch", () => {
-  test("comes back as it was written, with its end", () => {
+  test("is read back as it was written, along with the offset at which it ends", () => {
     const batch = batchAt(segmentWith(100), 100);
     expect(batch).toMatchObject({ generation: 5, sequence: 9, position: 100, end: 100 + 32 + RECORDS.length });
     expect(batch?.records.toString()).toBe(RECORDS.toString());
@@ -65,7 +65,7 @@ describe("a batch", () => {
     expect(batchAt(whole.subarray(0, 70), 64)).toBeNull();
   });
 
-  test("carries its end mark, as far as the segment has space for one", () => {
+  test("is followed by an end-of-log marker, which is shortened if the segment has too little space left", () => {
     const length = 32 + RECORDS.length;
     const space = (size: number): number =>
       encodeBatch({ generation: 1, sequence: 1, position: 32, size }, RECORDS).length - length;
@@ -76,7 +76,7 @@ describe("a batch", () => {
 });
 
 describe("a torn batch", () => {
-  test("is counted at its full length if that can be read, and otherwise by the bytes that remain", () => {
+  test("counts in tornBytes with its full length if its header is readable, and otherwise with the bytes that reached the disk", () => {
     const whole = segmentWith(64);
     for (let kept = 0; kept < 32 + RECORDS.length; kept++) {
       const segment = Buffer.alloc(1024);
@@ -89,7 +89,7 @@ describe("a torn batch", () => {
     }
   });
 
-  test("at the very end of a segment is counted only up to that end", () => {
+  test("at the very end of a segment counts in tornBytes only up to the end of the segment", () => {
     const segment = Buffer.alloc(100);
     segment.fill(7, 90);
     expect(tornBytesAt(segment, 90, 1)).toBe(10);

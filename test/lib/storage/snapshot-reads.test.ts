@@ -1,4 +1,4 @@
-/** Each read of a snapshot is checked, however long ago the file was written or opened. */
+/** Tests that each read of a snapshot verifies its checksums, however long ago the file was written or opened. */
 import { randomBytes } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, truncateSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -15,7 +15,7 @@ import { append, commands, FOLDER, formation, open, refusal, write } from "./sup
 const DATA = randomBytes(3 * BLOCK_BYTES + 100);
 const PATH = join(FOLDER, "snapshot.dat");
 
-/** Writes the data in chunks that do not line up with the blocks. */
+/** Returns a storage with a snapshot of `DATA`, written in chunks that do not line up with the checksummed blocks. */
 async function written(disk: FileSystem, folder = FOLDER) {
   const storage = await open(disk, { folder });
   await append(storage, write(...commands(1, 1, 3)));
@@ -38,23 +38,26 @@ const READERS = {
   },
 };
 
-describe.each(Object.entries(READERS))("a read by %s", (_, readerOn) => {
-  test("returns any range of a sound snapshot", async () => {
+describe.each(Object.entries(READERS))("a read of the snapshot by %s", (_, readerOn) => {
+  test("returns any requested range of an undamaged snapshot", async () => {
     const reader = await readerOn(new MemoryFileSystem());
     for (const offset of [0, 1, BLOCK_BYTES - 1, BLOCK_BYTES, DATA.length - 1, DATA.length, DATA.length + 1])
       for (const length of [0, 1, BLOCK_BYTES, 2 * DATA.length])
         expect(DATA.subarray(offset, offset + length).equals(await reader.read(offset, length))).toBe(true);
   });
 
-  test.each([0, BLOCK_BYTES - 1, BLOCK_BYTES, DATA.length - 1])("fails after byte %d has changed", async (at) => {
-    const disk = new MemoryFileSystem();
-    const reader = await readerOn(disk);
-    await reader.read(0, DATA.length);
-    disk.corrupt(PATH, at, Uint8Array.of((DATA[at] ?? 0) ^ 1));
-    const error = { code: "LOG_DAMAGED", values: { file: PATH, offset: at - (at % BLOCK_BYTES) } };
-    expect(await refusal(reader.read(at, 1))).toEqual(error);
-    expect(await refusal(reader.read(0, DATA.length))).toEqual(error);
-  });
+  test.each([0, BLOCK_BYTES - 1, BLOCK_BYTES, DATA.length - 1])(
+    "fails after byte %d of the file was corrupted, with LOG_DAMAGED",
+    async (at) => {
+      const disk = new MemoryFileSystem();
+      const reader = await readerOn(disk);
+      await reader.read(0, DATA.length);
+      disk.corrupt(PATH, at, Uint8Array.of((DATA[at] ?? 0) ^ 1));
+      const error = { code: "LOG_DAMAGED", values: { file: PATH, offset: at - (at % BLOCK_BYTES) } };
+      expect(await refusal(reader.read(at, 1))).toEqual(error);
+      expect(await refusal(reader.read(0, DATA.length))).toEqual(error);
+    },
+  );
 });
 
 test("a read of a snapshot that was truncated on a real disk fails, and does not return fewer bytes", async () => {
@@ -68,7 +71,7 @@ test("a read of a snapshot that was truncated on a real disk fails, and does not
   expect(await refusal(storage.snapshots.read(BLOCK_BYTES, 10))).toEqual(error);
 });
 
-test("a start reads each byte of the snapshot once, so it decodes only what it has checked", async () => {
+test("opening the storage reads each byte of the snapshot only once, so the bytes that it decodes are those that it has verified", async () => {
   const disk = new MemoryFileSystem();
   await (await written(disk)).close();
   const openFile = disk.open.bind(disk);

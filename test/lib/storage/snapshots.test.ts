@@ -32,7 +32,7 @@ async function dataOf({ snapshots }: Storage): Promise<string> {
 }
 
 interface Held {
-  /** Resolves when the snapshot has reached the held step. */
+  /** Resolves when the snapshot has reached the step at which it is held up. */
   readonly reached: Promise<void>;
   goOn(): void;
 }
@@ -58,7 +58,7 @@ function holdSnapshot(disk: MemoryFileSystem, step: "create" | "sync"): Held {
 }
 
 describe("a snapshot", () => {
-  test("comes back as it was written, in chunks of any size, after a loss of power", async () => {
+  test("that was written in chunks of any size is read back unchanged after a loss of power", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 5)));
@@ -90,7 +90,7 @@ describe("a snapshot", () => {
     await again.close();
   });
 
-  test("is synced every 4 MiB, even within one chunk, so that the log's syncs never wait for all of it", async () => {
+  test("is synced after every 4 MiB, even within one large chunk, so that a sync of the log never waits for the whole snapshot", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     const unsynced = [0];
@@ -275,7 +275,7 @@ describe("a snapshot", () => {
 });
 
 describe("a log with a snapshot", () => {
-  test("is reset to the snapshot if it ends before it or conflicts with it, and accepts later entries", async () => {
+  test("is reset to the snapshot if the log is too short or conflicts with the snapshot, and then accepts later entries", async () => {
     for (const entries of [[], commands(1, 1, 4), commands(1, 1, 9)]) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk);
@@ -290,7 +290,7 @@ describe("a log with a snapshot", () => {
     }
   });
 
-  test("drops the compacted entries when it rolls, and stays small", async () => {
+  test("drops the compacted entries when it switches to a new segment, and stays small", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     for (let index = 1; index <= 400; index++) {

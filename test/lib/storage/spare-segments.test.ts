@@ -1,5 +1,6 @@
 /**
- * Tests the size of the writes that create a spare segment. On a slow disk, their number decides how long that takes.
+ * Tests the size of the writes that fill a spare segment, the file that is prepared in the background for the log to
+ * continue in. On a slow disk, the number of writes decides how long that takes.
  */
 import { expect, test, vi } from "vitest";
 import { io } from "../../../src/lib/storage/io.ts";
@@ -9,7 +10,7 @@ import { append, commands, formation, NOTHING, open, write } from "./support.ts"
 
 const KIB = 1024;
 
-/** Appends small entries until a spare of 2 MiB is being created, and holds its first write back. */
+/** Appends entries until the storage starts to prepare a spare segment of 2 MiB, and blocks the first write to it. */
 async function creatingSpare() {
   const chunksKib = [];
   let held = null;
@@ -40,16 +41,19 @@ async function creatingSpare() {
 test.each([
   [100, 32],
   [60_000, 480],
-])("beside appends of %i bytes, a spare is written in chunks of %i KiB", async (bytes, chunkKib) => {
-  const { storage, add, resume, chunksKib } = await creatingSpare();
-  await add(bytes);
-  resume();
-  await vi.waitFor(() => expect(chunksKib.slice(1, 4)).toEqual([chunkKib, chunkKib, chunkKib]), 10_000);
-  await storage.close();
-});
+])(
+  "while appends have %i bytes, the next segment is prepared in the background with writes of %i KiB",
+  async (bytes, chunkKib) => {
+    const { storage, add, resume, chunksKib } = await creatingSpare();
+    await add(bytes);
+    resume();
+    await vi.waitFor(() => expect(chunksKib.slice(1, 4)).toEqual([chunkKib, chunkKib, chunkKib]), 10_000);
+    await storage.close();
+  },
+);
 
 test.each(["an append", "closing"])(
-  "a spare is finished in the largest chunks when %s waits for it",
+  "the preparation of the next segment switches to the largest writes when %s waits for it",
   async (waiter) => {
     const { storage, add, resume, chunksKib } = await creatingSpare();
     const waiting = waiter === "closing" ? storage.close() : add(300 * KIB);

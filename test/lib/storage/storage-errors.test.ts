@@ -25,7 +25,7 @@ test("a write beyond the quota counts as a full disk, although Node.js has no na
   });
 });
 
-describe("a node that is refused its folder names the owner and its own user", () => {
+describe("a permission error at a node's start names the file's owner and the process's user", () => {
   const isRoot = process.geteuid?.() === 0;
   const owner = isRoot ? "root (uid 0)" : expect.stringContaining(`uid ${userInfo().uid}`);
 
@@ -39,7 +39,7 @@ describe("a node that is refused its folder names the owner and its own user", (
     return error;
   }
 
-  /** A folder of the user who runs the test, in a parent that everybody may enter. */
+  /** Creates a folder with the permissions `mode`, owned by the test's user, in a parent that everybody may enter. */
   function folderWithMode(mode: number): string {
     const scratch = scratchFolder();
     const folder = join(scratch, "n1");
@@ -54,14 +54,14 @@ describe("a node that is refused its folder names the owner and its own user", (
     ["may not read", 0o000, ""],
     ["may not write", 0o555, ""],
     ["may not enter on the way", 0o000, "below/data"],
-  ])("for a folder that it %s", async (_, mode, below) => {
+  ])("for a data folder that the process %s", async (_, mode, below) => {
     const path = folderWithMode(mode);
     const folder = join(path, below);
     const error = await refusalOf(() => open(realFileSystem, { folder }));
     expect(error).toMatchObject({ code: "DATA_FOLDER_UNREADABLE", values: { folder, path } });
   });
 
-  test("for a file in it, in both languages", async () => {
+  test("for a read-only file in the data folder, in English and in Chinese", async () => {
     const folder = folderWithMode(0o777);
     const path = join(folder, "segment-0.log");
     writeFileSync(path, "", { mode: 0o400 });
@@ -70,19 +70,22 @@ describe("a node that is refused its folder names the owner and its own user", (
     expect(failureMessage("zh", error)).toContain(`。${path} 属于 `);
   });
 
-  test("under protocol graft", async () => {
+  test("for a read-only data folder of a node with protocol graft", async () => {
     const folder = folderWithMode(0o555);
     const options = { fileSystem: realFileSystem, folder, clusterName: "c", id: "n1", makeId: () => "n1" };
     const error = await refusalOf(() => openElectionFolder(options));
     expect(error).toMatchObject({ code: "STATE_NOT_SAVED", values: { path: folder } });
   });
 
-  test.runIf(isRoot && process.platform === "linux")("for the lock of root's node (needs root and Linux)", async () => {
-    const folder = folderWithMode(0o700);
-    chownSync(folder, 65_534, 65_534);
-    const lock = await lockFromWithin(folder);
-    onTestFinished(() => lock?.release());
-    const error = await refusalOf(() => open(realFileSystem, { folder }));
-    expect(error).toMatchObject({ values: { path: expect.stringMatching(/\/n1\/in-use-\w+\.sock$/) } });
-  });
+  test.runIf(isRoot && process.platform === "linux")(
+    "for a lock socket that belongs to a node run by root (needs root and Linux)",
+    async () => {
+      const folder = folderWithMode(0o700);
+      chownSync(folder, 65_534, 65_534);
+      const lock = await lockFromWithin(folder);
+      onTestFinished(() => lock?.release());
+      const error = await refusalOf(() => open(realFileSystem, { folder }));
+      expect(error).toMatchObject({ values: { path: expect.stringMatching(/\/n1\/in-use-\w+\.sock$/) } });
+    },
+  );
 });

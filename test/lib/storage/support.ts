@@ -1,4 +1,4 @@
-/** Helpers for the storage tests: an in-memory folder, distinguishable states, and seeded random choices. */
+/** Helpers for the storage tests: an in-memory data folder, sample batches and entries, and seeded random choices. */
 
 import type { Choose } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { isGraftError } from "../../../src/lib/errors.ts";
@@ -32,7 +32,7 @@ export const commands = (term: number, first: number, last: number, bytes = 40):
 
 export const write = (...entries: Entry[]): StorageBatch => ({ ...NOTHING, entries });
 
-/** Encodes a batch and its end mark, without validating the records. */
+/** Encodes a batch and the end-of-log marker that follows it, without validating the records. */
 export function encodeBatch(at: BatchPlace, records: Buffer): Buffer {
   const length = BATCH_HEADER_BYTES + records.length;
   const bytes = Buffer.alloc(length + zerosAfter(at, length, 1));

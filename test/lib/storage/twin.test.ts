@@ -88,7 +88,7 @@ async function crashDuringAppend(disk: MemoryFileSystem, storage: Storage, twin:
   disk.onOperation = null;
 }
 
-test("after any sequence of appends, restarts, kills and crashes, the hard state and formation match a naive model", async () => {
+test("after any sequence of appends, restarts, kills and crashes, the stored term, vote and initial configuration match a naive model", async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(stepOf, { maxLength: 60 }), async (steps) => {
       const disk = new MemoryFileSystem();

@@ -1,4 +1,7 @@
-/** A wrong id or cluster name can be corrected on the same folder, for as long as the node has promised nothing. */
+/**
+ * Tests that a data folder accepts a corrected node id or cluster name, as long as its node has neither voted nor taken
+ * part in forming a cluster.
+ */
 import { expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { openFormationFile } from "../../../src/lib/storage/formation-file.ts";
@@ -10,15 +13,18 @@ async function unusedDisk(): Promise<MemoryFileSystem> {
   return disk;
 }
 
-test.each([{ nodeId: "n2" }, { clusterName: "other" }])("an unused folder opens as %j", async (corrected) => {
-  const { identity } = await reopen(await unusedDisk(), { ...corrected, makeIncarnation: () => "fresh" });
-  expect(identity).toMatchObject({ ...corrected, incarnation: "fresh" });
-});
+test.each([{ nodeId: "n2" }, { clusterName: "other" }])(
+  "a data folder that was created but never used can be opened with a corrected identity: %j",
+  async (corrected) => {
+    const { identity } = await reopen(await unusedDisk(), { ...corrected, makeIncarnation: () => "fresh" });
+    expect(identity).toMatchObject({ ...corrected, incarnation: "fresh" });
+  },
+);
 
 test.each([
   ["belongs to a cluster", { ...NOTHING, formation }],
   ["has voted", vote(1, "n1")],
-])("a folder that %s keeps its identity", async (_, batch) => {
+])("a data folder whose node %s refuses another node id", async (_, batch) => {
   const disk = await unusedDisk();
   const storage = await open(disk);
   await append(storage, batch);
@@ -26,13 +32,13 @@ test.each([
   expect((await refusal(open(disk, { nodeId: "n2" }))).code).toBe("DATA_FOLDER_OF_ANOTHER");
 });
 
-test("a folder that has taken part in forming a cluster keeps its identity", async () => {
+test("a data folder whose node has taken part in forming a cluster refuses another node id", async () => {
   const fileSystem = await unusedDisk();
   await (await openFormationFile({ fileSystem, folder: FOLDER, incarnation: INCARNATION })).save({ type: "free" });
   expect((await refusal(open(fileSystem, { nodeId: "n2" }))).code).toBe("DATA_FOLDER_OF_ANOTHER");
 });
 
-test("a power loss at any step of the change leaves a folder that opens", async () => {
+test("a power cut at any step of changing an unused folder's node id leaves a folder that opens with the new id", async () => {
   const corrected = { nodeId: "n2", segmentBytes: 512 };
   for (let steps = 0, isDone = false; !isDone; steps++) {
     for (let seed = 1; seed <= 4; seed++) {

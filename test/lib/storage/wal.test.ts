@@ -42,7 +42,7 @@ describe("an append", () => {
     expect(trace).toEqual(Array.from({ length: 50 }, () => ["write segment-0.log", "sync segment-0.log"]).flat());
   });
 
-  test("that rolls is durable in the new segment before the old one is retired", async () => {
+  test("that starts a new segment is durable there before the old segment is retired", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 600 });
     const trace = traced(disk);
@@ -59,7 +59,7 @@ describe("an append", () => {
     expect((await reopen(disk)).hardState).toEqual(vote(term, "n2").hardState);
   });
 
-  test("uses the same two segments over and over", async () => {
+  test("of only a term and vote reuses the same two segment files, however often it is repeated", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     for (let term = 1; term <= 200; term++) await append(storage, vote(term, "n3"));
@@ -69,7 +69,7 @@ describe("an append", () => {
     expect((await reopen(disk)).hardState).toEqual(vote(200, "n3").hardState);
   });
 
-  test("that does not fit into any segment is given a larger one", async () => {
+  test("that does not fit into any existing segment gets a larger segment", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     const voters = Array.from({ length: 60 }, (_, i) => ({ id: `n${i}`, incarnation: "f".repeat(32) }));
@@ -106,7 +106,7 @@ describe("an append", () => {
     expect(() => storage.append(vote(2, null), () => undefined)).toThrow("closed");
   });
 
-  test("of a number that cannot be stored throws at once and changes nothing", async () => {
+  test("with a term too large to store throws at once and changes nothing", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, vote(1, "n1"));
@@ -179,7 +179,7 @@ describe("a disk error", () => {
     expect((await reopen(disk)).hardState).toEqual(shown);
   });
 
-  test("in the middle of a roll leaves the old state or the new one", async () => {
+  test("during the switch to a new segment leaves either the old state or the new one", async () => {
     for (const failAt of [1, 2, 3, 4]) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk);

@@ -1,5 +1,6 @@
 /**
- * The kernel reads a block from the disk before it overwrites a part of it, and the thread that writes waits for that.
+ * Tests that the log writes whole disk blocks. To overwrite part of a block, the kernel would first read the block from
+ * the disk, and the writing thread would wait for that.
  */
 import { expect, test, vi } from "vitest";
 import { io } from "../../../src/lib/storage/io.ts";
@@ -7,7 +8,7 @@ import { DiskFileSystem, realFileSystem } from "../../../src/lib/storage/real-fi
 import { scratchFolder } from "./scratch.ts";
 import { append, commands, formation, NOTHING, open, write } from "./support.ts";
 
-test("every write of an append ends with a block, also for a large batch or a new segment, and the log opens again", async () => {
+test("every write to the log ends on a 4 KiB block boundary, even for a large batch or a new segment", async () => {
   const options = { folder: scratchFolder(), segmentBytes: 2 << 20, segmentBytesMax: 2 << 20 };
   const spy = vi.fn(io);
   const storage = await open(new DiskFileSystem(spy), options);

@@ -15,7 +15,7 @@ import { append, commands, formation, INCARNATION, NOTHING, open, takeSnapshot, 
 
 function windowsDisk() {
   const openPaths = new Map<unknown, unknown>();
-  /** The storage ignores a removal that fails, so the test looks here. */
+  /** The removals that this disk has refused. The storage ignores such failures, so the test must check this list. */
   const refusedRemovals: unknown[] = [];
   const isOpen = (path: unknown): boolean => [...openPaths.values()].includes(path);
   const strict: Io = async (name, ...args) => {
@@ -33,7 +33,7 @@ function windowsDisk() {
   return { fileSystem: new DiskFileSystem(strict), folder: scratchFolder(), openPaths, refusedRemovals };
 }
 
-test("the log rolls over, and each snapshot replaces the one that is open", async () => {
+test("under the file rules of Windows, the storage switches segments and replaces a snapshot that is open", async () => {
   const { fileSystem, folder, openPaths, refusedRemovals } = windowsDisk();
   const errors: Error[] = [];
   for (const first of [1, 21]) {
@@ -58,7 +58,7 @@ test("the log rolls over, and each snapshot replaces the one that is open", asyn
   expect(storage.recovered.entries).toEqual(commands(1, 37, 40, 1000));
 });
 
-test("the formation file, a recording, and the state file of protocol graft are written", async () => {
+test("under the file rules of Windows, the formation file, a recording and the state file of protocol graft can be written", async () => {
   const { fileSystem, folder } = windowsDisk();
   for (let start = 1; start <= 2; start++) {
     await (await openFormationFile({ fileSystem, folder, incarnation: INCARNATION })).save({ type: "free" });

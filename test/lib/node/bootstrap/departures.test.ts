@@ -1,4 +1,4 @@
-/** A follower's request to leave and the leader's answer, over a wire with the real codec. Time is virtual. */
+/** Tests a follower's request to leave the cluster and the leader's answer, with the real codec and in virtual time. */
 import { expect, test, vi } from "vitest";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { Departures } from "../../../../src/lib/node/bootstrap/departures.ts";
@@ -60,17 +60,17 @@ function delayFollower(cluster): () => void {
 
 const tooFewVoters = () => Promise.reject(new GraftError("TOO_FEW_VOTERS", "needed"));
 
-test("the leader's refusal reaches the follower", async () => {
+test("when the leader refuses a request to leave, the follower's leave() rejects with the leader's error", async () => {
   const { left } = leave(tooFewVoters);
   await expect(left).rejects.toMatchObject({ code: "TOO_FEW_VOTERS", values: { node: "n2" } });
 });
 
-test("a supervised leader removes nobody", async () => {
+test("the leader of a cluster that a supervisor runs refuses a request to leave with CLUSTER_SUPERVISED", async () => {
   const { left } = leave(() => expect.unreachable(), { isSupervised: true });
   await expect(left).rejects.toMatchObject({ code: "CLUSTER_SUPERVISED" });
 });
 
-test("a request is repeated while another change is under way, and is uncertain without a confirmation", async () => {
+test("a follower repeats its request to leave while another membership change is under way, and gets UNCERTAIN at its timeout", async () => {
   let requests = 0;
   const { left, clock } = leave(async () => {
     requests += 1;
@@ -84,7 +84,7 @@ test("a request is repeated while another change is under way, and is uncertain 
   expect([requests, clock.alarms]).toEqual([10, 0]);
 });
 
-test("repeated requests start no second removal while the first is pending", async () => {
+test("repeated requests to leave start no second removal while the first is pending", async () => {
   let requests = 0;
   const { left, clock } = leave(() => new Promise(() => (requests += 1)));
   clock.pass(1_000);
@@ -92,20 +92,23 @@ test("repeated requests start no second removal while the first is pending", asy
   expect(requests).toBe(1);
 });
 
-test.each([500, 60_000])("the leader checks for as long as the follower waits, here %i ms", (timeoutMs) => {
-  const removeMember = vi.fn(() => new Promise(() => undefined));
-  leave(removeMember, { timeoutMs });
-  expect(removeMember.mock.calls).toEqual([[member("n2"), timeoutMs, expect.any(Function)]]);
-});
+test.each([500, 60_000])(
+  "the leader tries to remove a leaving follower for as long as the follower waits, here %i ms",
+  (timeoutMs) => {
+    const removeMember = vi.fn(() => new Promise(() => undefined));
+    leave(removeMember, { timeoutMs });
+    expect(removeMember.mock.calls).toEqual([[member("n2"), timeoutMs, expect.any(Function)]]);
+  },
+);
 
-test("the leader checks for 20 s if the request is from an earlier release, which names no time", () => {
+test("the leader tries to remove a follower for 20 s if the request to leave has no timeout, as in earlier releases", () => {
   const removeMember = vi.fn(() => new Promise(() => undefined));
   const { nodes } = leave(removeMember);
   nodes[0].receive({ from: member("n3") }, { isLeaving: true });
   expect(removeMember).toHaveBeenLastCalledWith(member("n3"), 20_000, expect.any(Function));
 });
 
-test("a follower that reads its refusal late is not removed, although it has kept asking", async () => {
+test("a follower that reads its refusal late is not removed, although it has repeated its request to leave in the meantime", async () => {
   const removeMember = vi.fn().mockImplementationOnce(tooFewVoters).mockResolvedValue(undefined);
   const { clock, cluster, left } = leave(removeMember, { timeoutMs: 20_000 });
   const deliver = delayFollower(cluster);
@@ -115,7 +118,7 @@ test("a follower that reads its refusal late is not removed, although it has kep
   expect(removeMember).toHaveBeenCalledTimes(1);
 });
 
-test("a new leader does not act on a request that is meant for its predecessor, who may refuse it", () => {
+test("a new leader ignores a request to leave that is meant for its predecessor", () => {
   const removeMember = vi.fn(() => new Promise(() => undefined));
   const { cluster, nodes } = leave(removeMember);
   cluster.leader = "n3";
@@ -123,7 +126,7 @@ test("a new leader does not act on a request that is meant for its predecessor, 
   expect(removeMember).toHaveBeenCalledTimes(1);
 });
 
-test("a follower ignores the refusal of a deposed leader, whose successor is already checking the request", async () => {
+test("a leaving follower ignores the refusal of a deposed leader while the new leader handles its request", async () => {
   const checks = [];
   const { clock, cluster, nodes, left } = leave(() => new Promise((_, reject) => checks.push(reject)));
   cluster.leader = "n3";
@@ -135,7 +138,7 @@ test("a follower ignores the refusal of a deposed leader, whose successor is alr
   await left;
 });
 
-test("a new attempt to leave is checked anew, and a late refusal of the earlier one does not end it", async () => {
+test("the leader handles a follower's second attempt to leave afresh, and a late refusal of the first attempt does not end the second", async () => {
   const removeMember = vi
     .fn()
     .mockImplementationOnce(tooFewVoters)
@@ -161,7 +164,7 @@ test("a request to leave lapses 20 s after the follower has stopped repeating it
   expect(isWanted()).toBe(false);
 });
 
-test("a former incarnation cannot remove the member that has its id", async () => {
+test("a request to leave from an earlier incarnation of a node does not remove the current member with the same id", async () => {
   const { driver } = await readyLeader();
   const removed = driver.departureHost.removeMember({ id: "n2", incarnation: "lost" }, 1_000);
   await expect(removed).rejects.toMatchObject({ code: "UNKNOWN_NODE" });

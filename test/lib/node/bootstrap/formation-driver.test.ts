@@ -1,4 +1,4 @@
-/** The answers that a node receives before the server has confirmed its subscription. */
+/** Tests how a starting node handles cluster announcements that arrive before NATS has confirmed its subscription. */
 import { expect, test, vi } from "vitest";
 import { FormationDriver } from "../../../../src/lib/node/bootstrap/formation-driver.ts";
 import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
@@ -34,18 +34,18 @@ function runHearing(members, { formation = null, learners = [], aim = "form" } =
   return { running: driver.run(), onRemoved };
 }
 
-test("a restarted member that hears of its removal while it subscribes reports the removal, and no other error", async () => {
+test("a restarted member that learns of its removal while it is still subscribing reports the removal, and no other error", async () => {
   const formation = { clusterId: "c", configuration: configurationOfVoters([n1, n2, n3], 300) };
   const { running, onRemoved } = runHearing([n1, n2], { formation });
   await expect(running).resolves.toBe(formation);
   expect(onRemoved).toHaveBeenCalledOnce();
 });
 
-test("a new node that hears of a full cluster while it subscribes fails with CLUSTER_FULL", async () => {
+test("a new node fails with CLUSTER_FULL if it learns that the cluster is full while it is still subscribing", async () => {
   await expect(runHearing([n1, n2]).running).rejects.toMatchObject({ code: "CLUSTER_FULL" });
 });
 
-test("a joining node that hears of its admission while it subscribes joins", async () => {
+test("a joining node completes its join if it learns of its admission while it is still subscribing", async () => {
   const { running } = runHearing([n1, n2], { learners: [n3], aim: "join" });
   await expect(running).resolves.toMatchObject({ clusterId: "c", admittedIndex: 5 });
 });

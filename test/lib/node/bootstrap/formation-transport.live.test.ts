@@ -41,7 +41,7 @@ async function node(url: string, nodeId: string) {
   return { link, transport, messages, logged };
 }
 
-test("the subjects are the documented ones", () => {
+test("formation messages use the documented subject graft.<cluster>.form.<node>", () => {
   expect(formationSubject("zy", "n1")).toBe("graft.zy.form.n1");
   expect(subscriptionToFormation("zy")).toBe("graft.zy.form.*");
   expect(formationSender("graft.zy.form.n1")).toBe("n1");

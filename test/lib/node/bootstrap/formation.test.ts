@@ -110,7 +110,7 @@ describe("formation, step by step", () => {
     expect(lab.formed[0]?.formation.configuration.voters.map(({ id }) => id)).toEqual(["n1", "n2", "n3"]);
   });
 
-  test("a node waits for a free node with a lower id to propose", () => {
+  test("a node does not propose a cluster itself while a node with a lower id is available to propose one", () => {
     const lab = runFormation(3, 3, []);
     const second = lab.at(1);
     while (second.inbox.length > 0) lab.do({ type: "deliver", to: 1, which: 0, keep: false });
@@ -126,7 +126,7 @@ describe("formation, step by step", () => {
     expect(outcomes(lab)).toEqual(["formed"]);
   });
 
-  test("a cluster of one is not formed beside another of its name", () => {
+  test("a node does not form a one-node cluster beside another of its name", () => {
     const lab = runFormation(2, 1, []);
     lab.do({ type: "crash", node: 1, written: false });
     lab.calm(2 * ANNOUNCE_PERIOD_MS);
@@ -136,13 +136,13 @@ describe("formation, step by step", () => {
     expect(clusterIds(lab)).toHaveLength(1);
   });
 
-  test("too few nodes wait, and report the known nodes and the required size", () => {
+  test("nodes that are too few to form a cluster wait, and report the known nodes and the required size", () => {
     const lab = runFormation(2, 3, []);
     lab.calm(1_000);
     expect(lab.at(0).waits).toEqual({ type: "members", known: ["n1", "n2"], size: 3 });
   });
 
-  test("when the proposer crashes after the others accepted, they wait for it by name, and it completes after a restart", () => {
+  test("if the proposer crashes after its proposal was accepted, the others wait for it, and the cluster forms when it restarts", () => {
     const lab = runFormation(4, 3, []);
     proposedByFirst(lab);
     lab.do({ type: "crash", node: 0, written: true });
@@ -157,7 +157,7 @@ describe("formation, step by step", () => {
     expect(clusterIds(lab)).toHaveLength(1);
   });
 
-  test("a late copy of an abandoned proposal is accepted once, and not again after the proposer has released it", () => {
+  test("a node that has accepted a late copy of an abandoned proposal is free again once the proposer says that it is abandoned", () => {
     const lab = runFormation(2, 3, []);
     lab.calm(1_000);
     const members = ["n1", "n2", "n3"].map((id) => ({ id, incarnation: `${id}-1` }));
@@ -174,7 +174,7 @@ describe("formation, step by step", () => {
     expect([lab.at(1).disk.type, lab.at(1).state?.saving]).toEqual(["free", null]);
   });
 
-  test("an acceptance survives a restart, and only the proposer can release it", () => {
+  test("a node stays bound to an accepted proposal across a restart, and no node but the proposer can release it", () => {
     const lab = runFormation(4, 3, []);
     proposedByFirst(lab);
     lab.do({ type: "crash", node: 0, written: true });
@@ -208,7 +208,7 @@ describe("formation, step by step", () => {
     expect(outcomes(lab)).toEqual(["formed", "formed", "formed", "full"]);
   });
 
-  test("a proposer accepts the proposal of a node with a lower id", () => {
+  test("a node that is proposing a cluster gives way to the proposal of a node with a lower id", () => {
     const lab = runFormation(4, 3, []);
     lab.do({ type: "crash", node: 0, written: false });
     const second = lab.at(1);
@@ -238,7 +238,7 @@ describe("formation, step by step", () => {
     expect(lab.at(1).outcome?.type).toBe("full");
   });
 
-  test("an acceptance from another incarnation is not counted", () => {
+  test("the proposer does not count an acceptance from another incarnation of a proposed member", () => {
     const lab = runFormation(2, 2, []);
     lab.do({ type: "crash", node: 1, written: false });
     for (let round = 0; round < 3; round += 1) {
@@ -280,7 +280,7 @@ describe("formation, step by step", () => {
 });
 
 describe("joining an existing cluster", () => {
-  /** Returns a lab in which n1 to n3 have formed a cluster, and n4 and n5 are down. */
+  /** Returns a simulation in which n1 to n3 have formed a cluster, and n4 and n5 are down. */
   function formed(): FormationLab {
     const lab = runFormation(5, 3, []);
     for (const at of [3, 4]) lab.do({ type: "crash", node: at, written: false });
@@ -341,7 +341,7 @@ describe("joining an existing cluster", () => {
     expect(lab.formed[0]?.formation.configuration.voters.map(({ id }) => id)).toEqual(["n2", "n3"]);
   });
 
-  test("a running member answers a join under its own id and keeps running, and the joining node stops with duplicateId", () => {
+  test("a node that tries to join under the id of a running member stops with duplicateId, and the member keeps running", () => {
     const lab = formed();
     const second = lab.at(1);
     const body = { type: "joining", changeIndex: 0 } as const;
@@ -438,15 +438,18 @@ describe("removal from the cluster", () => {
   test.each([
     ["n1", "removed"],
     ["n3", "formed"],
-  ])("n3 believes another member's replacement about its removal, but not its own: %s", (id, outcome) => {
-    const lab = committed(0, {});
-    const [clusterId = ""] = clusterIds(lab);
-    const replacements = members.map((member) => ({ ...member, incarnation: `${member.id}-2` }));
-    const body = { type: "formed", clusterId, members: replacements, learners: [], isClosed: false, changeIndex: 9 };
-    lab.at(2).inbox = [{ from: { id, incarnation: `${id}-2` }, size: 3, leaseMs: 300, body }];
-    lab.do({ type: "deliver", to: 2, which: 0, keep: false });
-    expect(lab.at(2).outcome?.type).toBe(outcome);
-  });
+  ])(
+    "a node believes the news of its removal from another member's replacement, but not its own replacement (sender: %s)",
+    (id, outcome) => {
+      const lab = committed(0, {});
+      const [clusterId = ""] = clusterIds(lab);
+      const replacements = members.map((member) => ({ ...member, incarnation: `${member.id}-2` }));
+      const body = { type: "formed", clusterId, members: replacements, learners: [], isClosed: false, changeIndex: 9 };
+      lab.at(2).inbox = [{ from: { id, incarnation: `${id}-2` }, size: 3, leaseMs: 300, body }];
+      lab.do({ type: "deliver", to: 2, which: 0, keep: false });
+      expect(lab.at(2).outcome?.type).toBe(outcome);
+    },
+  );
 
   test("two nodes that each exclude the other do not exchange messages endlessly", () => {
     const lab = committed(7, { voters: rest });

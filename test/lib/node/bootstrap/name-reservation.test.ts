@@ -1,4 +1,6 @@
-/** Supervisors that start a cluster of one name, on a server that keeps the order of its messages. */
+/**
+ * Tests supervisors that try to start clusters with the same name, over a fake server that delivers messages in order.
+ */
 import { expect, test } from "vitest";
 import { ANNOUNCE_PERIOD_MS } from "../../../../src/lib/node/bootstrap/formation-peers.ts";
 import { reserveName } from "../../../../src/lib/node/bootstrap/name-reservation.ts";
@@ -12,7 +14,7 @@ class Server {
   readonly #clock = new VirtualClock();
   readonly #subscribers = new Map<string, (message: FormationMessage) => void>();
 
-  /** Resolves to the reservation, or to the code of the refusal. */
+  /** Tries to reserve the cluster name for the supervisor `name`. Resolves to the reservation, or to the error code. */
   reserve(name: string) {
     const clock = this.#clock;
     const roundTrip = () => new Promise<void>((resolve) => clock.at(clock.nowMs() + 2 * ONE_WAY_MS, resolve));
@@ -44,7 +46,7 @@ class Server {
 const RESERVED = { release: expect.any(Function) };
 
 test.each([1, 20, ANNOUNCE_PERIOD_MS - 5, ANNOUNCE_PERIOD_MS + 5, 1000])(
-  "a supervisor that starts %i ms after another is refused, although the other's nodes do not run yet",
+  "a supervisor that tries to reserve a cluster name %i ms after another is refused, even before the other's nodes run",
   async (laterMs) => {
     const server = new Server();
     const first = server.reserve("a");
@@ -55,14 +57,14 @@ test.each([1, 20, ANNOUNCE_PERIOD_MS - 5, ANNOUNCE_PERIOD_MS + 5, 1000])(
   },
 );
 
-test("of two supervisors that start at the same moment, at least one is refused", async () => {
+test("if two supervisors reserve one cluster name at the same moment, at least one is refused", async () => {
   const server = new Server();
   const both = Promise.all([server.reserve("a"), server.reserve("b")]);
   await server.pass(2 * ANNOUNCE_PERIOD_MS);
   expect(await both).toContain("CLUSTER_EXISTS");
 });
 
-test("a name that was released can be reserved again", async () => {
+test("a cluster name that was released can be reserved again", async () => {
   const server = new Server();
   const first = server.reserve("a");
   await server.pass(2 * ANNOUNCE_PERIOD_MS);
@@ -72,7 +74,7 @@ test("a name that was released can be reserved again", async () => {
   expect(await second).toEqual(RESERVED);
 });
 
-test("a node that only waits for its peers does not prevent a reservation", async () => {
+test("a supervisor can reserve a cluster name although a node that has not formed a cluster yet uses that name", async () => {
   const server = new Server();
   const reserved = server.reserve("a");
   server.broadcast("m1", { from: { id: "m1", incarnation: "m" }, size: 3, leaseMs: 100, body: { type: "free" } });

@@ -1,4 +1,7 @@
-/** Nodes of a cluster that was given up return beside the restored one, and their services restart them. */
+/**
+ * Tests what happens when nodes of an abandoned cluster come back beside the cluster that was restored from its backup.
+ * A node that learns that it must not run stores a verdict: a file that blocks its later starts.
+ */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { diskError } from "../../../../src/lab/simulator/environment/disk.ts";
@@ -13,7 +16,7 @@ const CUT = { loss: 1, duplication: 0, reordering: 0, reorderMs: 0 };
 const startAll = (services) => services.forEach((each) => void each.start());
 const killAll = (services) => services.forEach((each) => void each.kill());
 
-/** The old cluster has been given up, and the new one has been restored but not started. */
+/** Returns a simulation with a running old cluster, and the stopped nodes (`fresh`) of a cluster restored from it. */
 async function afterRestore() {
   const site = await siteWithCluster();
   const { old, service, restored } = site;
@@ -22,7 +25,7 @@ async function afterRestore() {
   return { ...site, fresh };
 }
 
-/** The new cluster runs, and `old[2]` has heard it and stopped. */
+/** Starts the restored cluster, then brings back the old node `old[2]` and waits until that node has stopped itself. */
 async function afterVerdict(prepare = (_) => {}) {
   const site = await afterRestore();
   const { old, fresh } = site;
@@ -36,8 +39,8 @@ async function afterVerdict(prepare = (_) => {}) {
 }
 
 /**
- * Plays one row of the table, while a client writes. At the end the operator stops the old nodes. Returns which
- * clusters had served before that, and how many acknowledged writes the new one lacks.
+ * Brings `count` old nodes back beside the restored cluster while a client writes, and stops them at the end. Returns
+ * which of the two clusters served clients, and how many acknowledged writes the restored cluster lacks.
  */
 async function meet(count, oldState, newState) {
   const { environment, graft, old, fresh, pass, until, untilCluster, settled } = await afterRestore();
@@ -91,13 +94,14 @@ async function meet(count, oldState, newState) {
   return { newServes, oldServes, lost: acknowledged.filter((key) => !stored.includes(key)).length };
 }
 
-/** The phrases with which the manual describes each case that is not protected. */
+/** The phrases with which the manual describes the cases in which returning old nodes are not stopped. */
 const UP_FIRST = "is up before the new cluster";
 const PARTITION = "was merely cut off";
 
 /**
- * An old node is `superseded` if it has stopped with a verdict, `stopped` if it starts without one, and `cut off` if it
- * has kept running behind a partition. A cluster that has never run cannot have superseded a node.
+ * Each row holds the number of old nodes, their state, the state of the restored cluster, and the manual's phrase if
+ * the case is unsafe. An old node is `superseded` if it has already met the restored cluster and stopped, `stopped` if
+ * it starts without having met it, and `cut off` if it has kept running behind a partition.
  */
 const TABLE = [1, 2, 3].flatMap((count) => [
   [count, "superseded", "running", null],
@@ -114,14 +118,14 @@ const TABLE = [1, 2, 3].flatMap((count) => [
 ]);
 
 test.each(TABLE.filter((row) => row[3] === null))(
-  "with %i of the old nodes %s, and the new cluster %s, that cluster serves and keeps every acknowledged write",
+  "after a restore with %i of the old nodes %s, and the new cluster %s, only the new cluster serves and no acknowledged write is lost",
   async (count, oldState, newState) => {
     expect(await meet(count, oldState, newState)).toEqual({ newServes: true, oldServes: false, lost: 0 });
   },
 );
 
 test.each(TABLE.filter((row) => row[3] !== null))(
-  "with %i of the old nodes %s, and the new cluster %s, the manual describes the risk, and only an old majority can lose writes",
+  "the manual warns of a restore with %i of the old nodes %s and the new cluster %s, where writes can be lost only if the old nodes are a majority",
   async (count, oldState, newState, gap) => {
     const harm = count > 1 ? { oldServes: true } : { oldServes: false, lost: 0 };
     expect(await meet(count, oldState, newState)).toMatchObject({ newServes: gap === PARTITION, ...harm });
@@ -130,7 +134,7 @@ test.each(TABLE.filter((row) => row[3] !== null))(
   },
 );
 
-describe("a folder with a verdict", () => {
+describe("the data folder of a superseded node, in which a verdict file blocks further starts", () => {
   /** Restarts the old node while the new cluster is down, and returns whether it runs. */
   async function runsAlone({ fresh, pass }, service) {
     killAll([...fresh, service]);
@@ -139,7 +143,7 @@ describe("a folder with a verdict", () => {
     return service.report !== null;
   }
 
-  test("is refused with the error that stopped the node, and starts once the file in that error is deleted", async () => {
+  test("is refused with the error that stopped the node, and starts again once the file is deleted", async () => {
     const site = await afterVerdict();
     const { returned } = site;
     expect(await runsAlone(site, returned)).toBe(false);
@@ -151,14 +155,14 @@ describe("a folder with a verdict", () => {
     expect(await runsAlone(site, returned)).toBe(true);
   });
 
-  test("is refused if the verdict is damaged", async () => {
+  test("is refused even if the verdict is damaged", async () => {
     const site = await afterVerdict();
     site.returned.disk.corrupt(VERDICT_PATH, 0, Buffer.alloc(8));
     expect(await runsAlone(site, site.returned)).toBe(false);
     expect(site.returned.errors.at(-1).code).toBe("CLUSTER_SUPERSEDED");
   });
 
-  test("can be read and rescued, and the copy that undoes the rescue keeps the verdict", async () => {
+  test("can be rescued into a new cluster that starts, and the rescue's copy of the old files keeps the verdict", async () => {
     const site = await afterVerdict();
     await (await readFolder(site.returned.disk, FOLDER)).close();
     const rescued = await site.restored("rescued", site.returned);
@@ -168,7 +172,7 @@ describe("a folder with a verdict", () => {
     expect(rescued.disk.names(`${FOLDER}/before-rescue-${term}-${lastIndex}`)).toContain(VERDICT_FILE);
   });
 
-  test("starts after a rescue by an earlier release, which leaves the verdict on the old cluster behind", async () => {
+  test("starts after a rescue by an earlier release, which does not remove the file", async () => {
     const site = await afterVerdict();
     const rescued = await site.restored("rescued", site.returned);
     const file = await rescued.disk.open(VERDICT_PATH, "create");
@@ -192,13 +196,16 @@ test.each([
     (disk) => (disk.failOperation = ({ path }) => (path.includes(VERDICT_FILE) ? diskError("ENOSPC") : null)),
   ],
   ["hangs", (disk) => (disk.rename = () => new Promise(() => undefined))],
-])("an old node stops although its disk %s and takes no verdict", async (_, breakDisk) => {
-  const { returned } = await afterVerdict(({ disk }) => breakDisk(disk));
-  expect(returned.codes).toEqual(["CLUSTER_SUPERSEDED"]);
-  expect(returned.loggedErrors).toContainEqual(expect.stringContaining("must stay stopped"));
-});
+])(
+  "a node of a superseded cluster stops even if its disk %s, so that it cannot record why it must stay stopped",
+  async (_, breakDisk) => {
+    const { returned } = await afterVerdict(({ disk }) => breakDisk(disk));
+    expect(returned.codes).toEqual(["CLUSTER_SUPERSEDED"]);
+    expect(returned.loggedErrors).toContainEqual(expect.stringContaining("must stay stopped"));
+  },
+);
 
-test("a running old node stops at once, and ends only when a slow disk has stored its verdict", async () => {
+test("a superseded node leaves Raft at once, but exits only when a slow disk has stored its verdict, the file that blocks a restart", async () => {
   const { environment, old, fresh, until, untilCluster, pass } = await afterRestore();
   const [survivor, ...lost] = old;
   killAll(lost);
@@ -214,7 +221,7 @@ test("a running old node stops at once, and ends only when a slow disk has store
   expect(survivor.disk.names(FOLDER)).toContain(VERDICT_FILE);
 });
 
-describe("a second restore of one backup", () => {
+describe("when one backup is restored twice, the second cluster", () => {
   async function restoredTwice() {
     const site = await afterRestore();
     const [first] = site.fresh;
@@ -233,7 +240,7 @@ describe("a second restore of one backup", () => {
     expect((await settled(graft.kv.get("key"))).string()).toBe("written to the first");
   }
 
-  test("that was refused does not take over while the first cluster is down", async () => {
+  test("stays refused after its first refusal, and does not take over while the first cluster is down", async () => {
     const site = await restoredTwice();
     site.second.start();
     await site.until(() => site.second.errors.length > 0);
@@ -243,9 +250,9 @@ describe("a second restore of one backup", () => {
     await expectFirstToServe(site);
   });
 
-  test("is refused if the first cluster restarts while it asks", async () => {
+  test("is refused if the first cluster restarts while it asks NATS for other clusters of its name", async () => {
     const site = await restoredTwice();
-    // A third process subscribes, so that neither node concludes that it is alone.
+    // Start a third subscriber, so that neither restored node gets "no responders" and concludes that it is alone.
     site.first.kill();
     site.service("joining", "n3").start();
     await site.pass(100);
@@ -255,7 +262,7 @@ describe("a second restore of one backup", () => {
     await expectFirstToServe(site);
   });
 
-  test("that has run is not refused for good beside the first one", async () => {
+  test("that has run is not refused for good, but can start again once the first cluster has stopped", async () => {
     const { first, second, until, untilCluster, pass } = await restoredTwice();
     first.kill();
     second.start();
@@ -281,18 +288,21 @@ test.each([
       return fresh;
     },
   ],
-])("a restore starts by itself once the backup's own cluster, which %s, has stopped", async (_, clusterOf) => {
-  const site = await afterRestore();
-  const running = await clusterOf(site);
-  const waiting = await site.restored("waiting", running[0]);
-  waiting.start();
-  await site.until(() => waiting.errors.length > 1);
-  killAll(running);
-  await site.untilCluster([waiting]);
-  expect(waiting.codes).toEqual(["OLD_CLUSTER_RUNNING"]);
-});
+])(
+  "the node of a restore starts by itself as soon as the backed-up cluster (which %s) has stopped",
+  async (_, clusterOf) => {
+    const site = await afterRestore();
+    const running = await clusterOf(site);
+    const waiting = await site.restored("waiting", running[0]);
+    waiting.start();
+    await site.until(() => waiting.errors.length > 1);
+    killAll(running);
+    await site.untilCluster([waiting]);
+    expect(waiting.codes).toEqual(["OLD_CLUSTER_RUNNING"]);
+  },
+);
 
-test("a replaced node stops although all members that it knew were replaced too, and gets no verdict", async () => {
+test("a replaced node that returns stops with NODE_REMOVED, even if all members that it knew were replaced too", async () => {
   const { old, service, until, untilCluster } = await siteWithCluster();
   const members = [...old];
   for (const [at, each] of old.entries()) {

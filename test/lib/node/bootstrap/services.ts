@@ -1,6 +1,6 @@
 /**
- * Runs whole nodes in virtual time, including cluster formation and the succession guard. As under
- * `examples/deploy/graft.service`, a node that fails is restarted 2 s later.
+ * Runs whole nodes in virtual time, including cluster formation and the check that keeps an old cluster from running
+ * beside its restored successor. A node that fails is restarted 2 s later, as under `examples/deploy/graft.service`.
  */
 import { Rng } from "../../../../src/lab/rng.ts";
 import { CLUSTER_NAME, SimulatedEnvironment } from "../../../../src/lab/simulator/environment/environment.ts";
@@ -22,10 +22,10 @@ const ignore = () => undefined;
 
 export class Service {
   readonly id: string;
-  /** The name of the host, which link rules use. */
+  /** The host name, by which simulated network faults select this node. */
   readonly name: string;
   readonly disk: MemoryFileSystem;
-  /** The error of each run that has ended by itself. */
+  /** The errors with which the node has stopped by itself, one for each such run. */
   readonly errors = [];
   readonly loggedErrors: string[] = [];
   readonly #environment: SimulatedEnvironment;
@@ -39,7 +39,7 @@ export class Service {
     this.disk = disk;
   }
 
-  /** The node's report, or null unless it runs Raft. */
+  /** The node's status report, or null if Raft is not running on it. */
   get report() {
     return this.#run?.runtime.sample()?.status.report ?? null;
   }
@@ -109,7 +109,7 @@ export class Service {
   }
 }
 
-/** A NATS server, a client, and the cluster `old` of three services. */
+/** Creates a simulation with a NATS server, a client, and a running three-node cluster, which is returned as `old`. */
 export async function siteWithCluster() {
   const site = { nodes: 0, network: "machine", timing: DEFAULT_TIMING };
   const environment = new SimulatedEnvironment(site, new Rng(`services ${SEED}`), null);
@@ -131,7 +131,7 @@ export async function siteWithCluster() {
     return promise;
   }
 
-  /** Waits until `services` are the voters of one cluster, and all follow a leader. */
+  /** Waits until the given nodes are the voters of one cluster, and each knows a leader. */
   const untilCluster = (services: readonly Service[]) =>
     until(() =>
       services.every(({ report }) => {
@@ -140,7 +140,7 @@ export async function siteWithCluster() {
       }),
     );
 
-  /** Returns a stopped service whose folder was rescued from a copy of `from`, just as a restore would write it. */
+  /** Returns a stopped node with the data folder of a restored cluster, which is made by rescuing a copy of `from`. */
   async function restored(name: string, from: Service): Promise<Service> {
     await pass(10);
     const fileSystem = from.disk.copy();

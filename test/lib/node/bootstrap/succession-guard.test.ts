@@ -1,4 +1,4 @@
-/** An old cluster and its restored successor meet on the formation subject, in virtual time. */
+/** Tests the check that keeps an old cluster and the cluster restored from its backup from running at the same time. */
 import { describe, expect, test } from "vitest";
 import type { GraftError } from "../../../../src/lib/errors.ts";
 import { FormationDriver } from "../../../../src/lib/node/bootstrap/formation-driver.ts";
@@ -20,9 +20,9 @@ const ignore = (): void => undefined;
 interface Settings {
   readonly clusterName?: string;
   readonly keys?: KeySource;
-  /** The default is a term in which a restored cluster has run. */
+  /** The node's stored term. The default is high enough to show that a restored cluster has already run. */
   readonly term?: number;
-  /** A node of version 0.1 has no guard, but answers. */
+  /** If true, the node acts like release 0.1: it answers other nodes, but does not check for a rival cluster. */
   readonly isReleased?: boolean;
 }
 
@@ -30,7 +30,7 @@ function network() {
   const clock = new VirtualClock();
   const nats = new MemoryNats(clock);
 
-  /** Starts a member in the order of `NodeRuntime`: first its guard, and then its announcements. */
+  /** Starts a member as `NodeRuntime` does: it first checks for a rival cluster, and then announces itself. */
   function start(id: string, clusterId: string, settings: Settings = {}) {
     const { clusterName = "c", keys = noKeys, term = FIRST_TERM + 5000, isReleased = false } = settings;
     const self = { id, incarnation: clusterId };
@@ -89,7 +89,7 @@ describe("a restored cluster", () => {
   test.each([
     ["its first start", FIRST_TERM],
     ["a later start", FIRST_TERM + 1],
-  ])("is refused at %s while old nodes answer, of whatever version", async (_, term) => {
+  ])("is refused at %s while old nodes answer, whichever release they run", async (_, term) => {
     const { start, pass } = network();
     const old = [start("n2", OLD), start("n3", OLD, { isReleased: true })];
     await pass(500);
@@ -99,9 +99,10 @@ describe("a restored cluster", () => {
     expect(old).toMatchObject([RUNS, RUNS]);
   });
 
-  test("that has never run stops no old member that starts at the same moment", async () => {
+  test("that has never run is refused if a node of the old cluster starts at the same moment, and the old node runs", async () => {
     const { start, pass } = network();
-    start("x", UNRELATED); // With a third subscriber, neither node concludes that it is alone.
+    // Start a third subscriber, so that neither node gets "no responders" and concludes that it is alone.
+    start("x", UNRELATED);
     await pass(100);
     const successor = start("n1", NEW, { term: FIRST_TERM });
     const old = start("n2", OLD);
@@ -118,7 +119,7 @@ describe("a restored cluster", () => {
     expect(successor).toMatchObject(refused("CLUSTER_EXISTS", { members: "x" }));
   });
 
-  test("that is running lets its members restart even if an old node answers", async () => {
+  test("that is running lets its members restart even if a node of the old cluster answers", async () => {
     const { start, pass } = network();
     const running = start("n1", NEW);
     await pass(100);
@@ -131,31 +132,38 @@ describe("a restored cluster", () => {
   });
 });
 
-describe("an old member", () => {
+describe("after a restore, a member of the old cluster", () => {
   test.each([
     [OLD, NEW],
     [OLD, NEWER],
     [NEW, NEWER],
-  ])("of %s does not start beside its successor %s, even with a majority", async (old, successor) => {
-    const { start, pass } = network();
-    const running = start("n1", successor);
-    await pass(100);
-    const returned = [start("n2", old), start("n3", old)];
-    await pass(1500);
-    expect(returned).toMatchObject(Array(2).fill(refused("CLUSTER_SUPERSEDED", { successor: "n1" })));
-    expect(running).toMatchObject(RUNS);
-  });
+  ])(
+    "(id %s) does not start beside the restored cluster (id %s), even with a majority of old nodes",
+    async (old, successor) => {
+      const { start, pass } = network();
+      const running = start("n1", successor);
+      await pass(100);
+      const returned = [start("n2", old), start("n3", old)];
+      await pass(1500);
+      expect(returned).toMatchObject(Array(2).fill(refused("CLUSTER_SUPERSEDED", { successor: "n1" })));
+      expect(running).toMatchObject(RUNS);
+    },
+  );
 
-  test("gives way if it starts at the same moment as a successor that has run", async () => {
+  test("is refused if it starts at the same moment as a restored cluster that has run before", async () => {
     const { start, pass } = network();
-    start("x", UNRELATED); // With a third subscriber, neither node concludes that it is alone.
+    // Start a third subscriber, so that neither node gets "no responders" and concludes that it is alone.
+    start("x", UNRELATED);
     await pass(100);
     const nodes = [start("n2", OLD), start("n1", NEW)];
     await pass(1500);
     expect(nodes).toMatchObject([refused("CLUSTER_SUPERSEDED"), RUNS]);
   });
 
-  /** The successor starts without asking, as if NATS had been split at that moment. */
+  /**
+   * Starts an old member, and `ms` later a restored node that skips its start-up check, as if NATS had been partitioned
+   * at that moment. Returns the old member.
+   */
   async function meetingAfter(ms: number, hasLeader: boolean) {
     const { start, pass } = network();
     const old = Object.assign(start("n2", OLD), { hasLeader });
@@ -165,15 +173,15 @@ describe("an old member", () => {
     return old;
   }
 
-  test("stops if it hears the successor just after its start, even with a leader", async () => {
+  test("stops if it hears the restored cluster just after its own start, even if it has a leader", async () => {
     expect((await meetingAfter(1000, true)).error?.code).toBe("CLUSTER_SUPERSEDED");
   });
 
-  test("that has run for a while stops if it has no leader", async () => {
+  test("that has run for a while stops when it hears the restored cluster, if it has no leader", async () => {
     expect((await meetingAfter(STARTING_MS + 100, false)).error?.code).toBe("CLUSTER_SUPERSEDED");
   });
 
-  test("of a healthy cluster keeps running, and logs the conflict once", async () => {
+  test("that has run for a while and has a leader keeps running when it hears the restored cluster, and logs the conflict once", async () => {
     const logged = [expect.stringContaining("a restored cluster runs under this cluster's name")];
     expect(await meetingAfter(STARTING_MS + 100, true)).toMatchObject({ ...RUNS, logged });
   });
@@ -183,7 +191,7 @@ test.each<[string, string, Settings]>([
   ["a copy under another name", NEW, { clusterName: "test" }],
   ["a successor without the cluster's key", NEW, { keys: noKeys }],
   ["the successor of another cluster", successorId(UNRELATED, FIRST_TERM, "3".repeat(32)), {}],
-])("%s stops no member", async (_, clusterId, settings) => {
+])("a member is not treated as superseded, and starts normally, beside %s", async (_, clusterId, settings) => {
   const { start, pass } = network();
   const keys = () => [Buffer.alloc(32, 1)];
   const other = start("n1", clusterId, { keys, ...settings });
@@ -193,7 +201,7 @@ test.each<[string, string, Settings]>([
   expect([other, member]).toMatchObject([RUNS, RUNS]);
 });
 
-test("a member does not wait if it is alone, or once another member has answered", async () => {
+test("a starting member ends its check for a rival cluster at once if it is alone, or if a member of its own cluster answers", async () => {
   const { clock, start, pass } = network();
   for (const id of ["n1", "n2"]) {
     const beforeMs = clock.nowMs();

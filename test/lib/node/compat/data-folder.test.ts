@@ -29,7 +29,7 @@ const first = { term: 3, votedFor: "b" };
 const second = { term: 4, votedFor: "c" };
 
 describe("a power cut", () => {
-  test("at any step of a save leaves the old or the new ballot, and the new one if the save has returned", async () => {
+  test("at any step of a save leaves the old or the new term and vote, and the new ones if the save has returned", async () => {
     const seen = new Set<number>();
     for (let step = 1; step <= 7; step++) {
       for (const choice of [0, 1, 2]) {
@@ -74,36 +74,42 @@ describe("a power cut", () => {
   });
 });
 
-describe("a save that fails", () => {
+describe("a save of the term and vote that fails", () => {
   const failing = (type: string, code: string) => (operation: { readonly type: string }) =>
     operation.type === type ? Object.assign(new Error(code), { code }) : null;
 
-  test.each(["create", "write", "rename"])("at %s has changed nothing, and the next one may succeed", async (type) => {
-    const disk = new MemoryFileSystem();
-    const folder = await openElectionFolder(options(disk));
-    await folder.save(first);
-    disk.failOperation = failing(type, "ENOSPC");
-    const error: unknown = await folder.save(second).catch((reason: unknown) => reason);
-    expect(codeOf(error)).toBe("STATE_NOT_SAVED");
-    expect(decodeBallot(disk.contents(STATE_PATH), STATE_PATH)).toEqual(first);
-    disk.failOperation = null;
-    await folder.save(second);
-    expect(decodeBallot(disk.contents(STATE_PATH), STATE_PATH)).toEqual(second);
-  });
+  test.each(["create", "write", "rename"])(
+    "at the step %s leaves the state file unchanged, and the next save can succeed",
+    async (type) => {
+      const disk = new MemoryFileSystem();
+      const folder = await openElectionFolder(options(disk));
+      await folder.save(first);
+      disk.failOperation = failing(type, "ENOSPC");
+      const error: unknown = await folder.save(second).catch((reason: unknown) => reason);
+      expect(codeOf(error)).toBe("STATE_NOT_SAVED");
+      expect(decodeBallot(disk.contents(STATE_PATH), STATE_PATH)).toEqual(first);
+      disk.failOperation = null;
+      await folder.save(second);
+      expect(decodeBallot(disk.contents(STATE_PATH), STATE_PATH)).toEqual(second);
+    },
+  );
 
-  test.each(["sync", "syncFolder"])("at %s gives STORAGE_FAILED, and nothing is written afterwards", async (type) => {
-    const disk = new MemoryFileSystem();
-    const folder = await openElectionFolder(options(disk));
-    disk.failOperation = failing(type, "EIO");
-    expect(codeOf(await folder.save(first).catch((reason: unknown) => reason))).toBe("STORAGE_FAILED");
-    disk.failOperation = null;
-    let written = 0;
-    disk.onOperation = () => {
-      written += 1;
-    };
-    expect(codeOf(await folder.save(second).catch((reason: unknown) => reason))).toBe("STORAGE_FAILED");
-    expect(written).toBe(0);
-  });
+  test.each(["sync", "syncFolder"])(
+    "at the step %s gives STORAGE_FAILED, and nothing is written afterwards",
+    async (type) => {
+      const disk = new MemoryFileSystem();
+      const folder = await openElectionFolder(options(disk));
+      disk.failOperation = failing(type, "EIO");
+      expect(codeOf(await folder.save(first).catch((reason: unknown) => reason))).toBe("STORAGE_FAILED");
+      disk.failOperation = null;
+      let written = 0;
+      disk.onOperation = () => {
+        written += 1;
+      };
+      expect(codeOf(await folder.save(second).catch((reason: unknown) => reason))).toBe("STORAGE_FAILED");
+      expect(written).toBe(0);
+    },
+  );
 });
 
 describe("on a real disk", () => {
@@ -113,7 +119,7 @@ describe("on a real disk", () => {
     return folder;
   };
 
-  test("a ballot survives a close and a reopen, and no temporary file is left", async () => {
+  test("the term and vote survive a close and a reopen, and no temporary file is left", async () => {
     const path = await realFolder();
     const folder = await openElectionFolder(options(realFileSystem, path));
     await folder.save(first);
@@ -143,7 +149,7 @@ describe("on a real disk", () => {
     });
   });
 
-  test("a new folder may already hold log files", async () => {
+  test("a new data folder opens even if it already holds a text log such as graft-1.log", async () => {
     const path = await realFolder();
     await writeFile(join(path, "graft-1.log"), "12:00 started");
     const folder = await openElectionFolder(options(realFileSystem, path));
@@ -151,7 +157,7 @@ describe("on a real disk", () => {
     await folder.close();
   });
 
-  test("a file in place of the folder, a log of protocol raft and an invalid identity file are refused", async () => {
+  test("opening fails if the path is a file, the folder belongs to protocol raft, or the identity file is invalid", async () => {
     const path = await realFolder();
     await writeFile(join(path, "file"), "");
     const unreadable = { code: "DATA_FOLDER_UNREADABLE" };

@@ -1,4 +1,4 @@
-/** The three messages of nats-io/graft, as bytes. */
+/** Tests the encoding of the three messages of nats-io/graft: vote request, vote response and heartbeat. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
@@ -33,7 +33,7 @@ const messages: fc.Arbitrary<ElectionMessage> = fc.oneof(
   fc.record({ type: fc.constant("heartbeat" as const), term, leader: name }),
 );
 
-describe("decoding the wire format of Go", () => {
+describe("the codec for the messages of Go's graft", () => {
   /** These bytes were encoded by hand from Go's proto file: field 1 is a varint, 2 a string or bool, and 3 bytes. */
   test.each<[string, ElectionMessage]>([
     ["08ac021202613a1a020102", { type: "voteRequest", term: 300, candidate: "a:", position: bytesOf("0102") }],
@@ -42,7 +42,7 @@ describe("decoding the wire format of Go", () => {
     ["08071001" + "1a0162", { type: "voteResponse", term: 7, candidate: "us", granted: true, voter: "b" }],
     ["0807", { type: "voteResponse", term: 7, candidate: "us", granted: false, voter: null }],
     ["0807120161", { type: "heartbeat", term: 7, leader: "a" }],
-  ])("gives the expected outcome for the bytes %s", (hex, message) => {
+  ])("decodes the hand-encoded bytes %s to the expected message or error", (hex, message) => {
     const decoded = decodeElection(message.type, bytesOf(hex), "us");
     if (hex.includes("613a")) return expect(decoded).toEqual({ ok: false, problem: "malformed" });
     expect(decoded).toEqual({ ok: true, message });
@@ -50,13 +50,13 @@ describe("decoding the wire format of Go", () => {
     expect(bytes).toEqual({ ok: true, message });
   });
 
-  test("is matched by an encoder that writes the same bytes as Go, plus the name of the voter", () => {
+  test("encodes the same bytes as Go, and adds the voter's name to a vote", () => {
     expect(toHex(encodeElection({ type: "heartbeat", term: 7, leader: "a" }))).toBe("0807120161");
     const vote = { type: "voteResponse", term: 7, candidate: "us", granted: true, voter: "b" } as const;
     expect(toHex(encodeElection(vote)).replaceAll(" ", "")).toBe("080710011a0162");
   });
 
-  test("returns every encoded message unchanged", () => {
+  test("decodes every message that it has encoded to the original message", () => {
     fc.assert(
       fc.property(messages, (message) => {
         expect(decodeElection(message.type, encodeElection(message), "us")).toEqual({ ok: true, message });
@@ -76,11 +76,11 @@ describe("the codec refuses", () => {
     ["a term of 2^64 - 1", "heartbeat", "08ffffffffffffffffff01120161", "outOfRange"],
     ["a term of more than 64 bits", "heartbeat", "08ffffffffffffffffff7f120161", "outOfRange"],
     ["a truncated message", "voteRequest", "08071205", "malformed"],
-  ] as const)("%s", (_, kind, hex, problem) => {
+  ] as const)("to decode %s", (_, kind, hex, problem) => {
     expect(decodeElection(kind, bytesOf(hex), "us")).toEqual({ ok: false, problem });
   });
 
-  test("a term that is larger than the wall clock allows", () => {
+  test("a term above the wall-clock time in milliseconds, which no real cluster can have reached", () => {
     const wallMs = Date.UTC(2026, 0);
     const early = 1000;
     const at = (term: number, now: number) =>
@@ -107,7 +107,7 @@ describe("the codec refuses", () => {
   });
 });
 
-test("random bytes are decoded or refused without an exception, and the result is a copy", () => {
+test("the decoder never throws on random bytes, and a decoded message shares no memory with its input", () => {
   fc.assert(
     fc.property(fc.constantFrom(...KINDS), fc.uint8Array({ maxLength: 60 }), (kind, bytes) => {
       const decoded = decodeElection(kind, bytes, "us");

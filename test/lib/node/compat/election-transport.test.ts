@@ -25,7 +25,7 @@ function joined(timeoutMs = 10_000) {
 
 const beat = { type: "heartbeat", term: 7, leader: "n2" } as const;
 
-describe("protocol graft over NATS", () => {
+describe("the NATS transport of protocol graft", () => {
   test("is connected once the server knows of every subscription, and sends nothing before", async () => {
     const { link, transport, reported, starting } = joined();
     expect([...link.listeners.keys()]).toEqual([

@@ -1,4 +1,4 @@
-/** Guarantees of protocol `graft` that the original lacks. Each test covers one fault of the original. */
+/** Tests guarantees of protocol `graft` that the Go library nats-io/graft lacks. Each test covers one of its flaws. */
 import fc from "fast-check";
 import { afterEach, describe, expect, test } from "vitest";
 import { stepElection } from "../../../../src/lib/node/compat/election.ts";
@@ -34,7 +34,7 @@ describe("a vote", () => {
     expect(rig.ballot("a")).toEqual({ term: 4, votedFor: "first" });
   });
 
-  test("is not taken back by a heartbeat of its own term", async () => {
+  test("is not taken back by a heartbeat of its own term, so a later candidate of that term is refused", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const winner = rig.peer("winner");
@@ -48,7 +48,7 @@ describe("a vote", () => {
     expect(rig.ballot("a")).toEqual({ term: 1, votedFor: "a" });
   });
 
-  test("is not taken back by a save that failed", async () => {
+  test("is not taken back by a save that failed, so a second candidate of that term is refused", async () => {
     rig = new Rig(3);
     await rig.start("a");
     const first = rig.peer("first");
@@ -64,7 +64,7 @@ describe("a vote", () => {
     expect(rig.ballot("a")).toEqual({ term: 4, votedFor: "first" });
   });
 
-  test("or a term that failed to save is retried during heartbeats, and the leader is reported only afterwards", async () => {
+  test("or term that could not be saved is saved again as heartbeats arrive, and the node reports its leader only after that succeeds", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const reported: (string | null)[] = [];
@@ -136,7 +136,7 @@ describe("a vote", () => {
 });
 
 describe("votes for a candidate", () => {
-  test("that name their voter count once, and a majority of copies elects nobody", async () => {
+  test("that name their voter count once, however many copies arrive", async () => {
     rig = new Rig(5);
     const node = await rig.start("a");
     await rig.until(() => node.state === "candidate");
@@ -150,7 +150,7 @@ describe("votes for a candidate", () => {
     expect(node.report()).toMatchObject({ role: "leader", promise: "onePerTerm", votes: { named: ["a", "b", "c"] } });
   });
 
-  test("that name no voter are all counted, and the report names no guarantee", async () => {
+  test("that name no voter are all counted, and the node's report then does not promise one leader per term", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const fake = rig.peer();
@@ -199,7 +199,7 @@ describe("votes for a candidate", () => {
 });
 
 describe("a leader", () => {
-  test("sends its first heartbeat with its election, and the next an interval later", async () => {
+  test("sends its first heartbeat as soon as it is elected, and then one in every heartbeat interval", async () => {
     rig = new Rig(1);
     const node = await rig.start("a");
     await rig.until(() => node.isLeader());
@@ -318,7 +318,7 @@ describe("a message that carries the receiver's own id", () => {
     expect(stepElection(state, requestFrom("a", 2), 3001)).toEqual([{ type: "duplicateId" }]);
   });
 
-  test("is ignored as an echo only if the connection echoes", () => {
+  test("is ignored as an echo only if the NATS connection is set to echo the node's own messages", () => {
     for (const [echoes, reported] of [
       [true, []],
       [false, [{ type: "duplicateId" }]],
@@ -331,8 +331,8 @@ describe("a message that carries the receiver's own id", () => {
   });
 });
 
-describe("a hook that throws", () => {
-  test("in grantVote refuses the vote and reports HOOK_FAILED", async () => {
+describe("a failure of the application's hook", () => {
+  test("grantVote makes the node refuse the vote and report HOOK_FAILED", async () => {
     rig = new Rig(3);
     const hooks = {
       currentState: () => positionOf(1),
@@ -349,7 +349,7 @@ describe("a hook that throws", () => {
   test.each([
     ["when it throws", () => JSON.parse("no state")],
     ["when it returns something other than bytes", () => JSON.parse('"text"')],
-  ])("in currentState prevents the vote request and reports HOOK_FAILED, %s", async (_, currentState) => {
+  ])("currentState prevents the vote request and is reported as HOOK_FAILED, %s", async (_, currentState) => {
     rig = new Rig(3);
     await rig.start("a", { hooks: { currentState, grantVote: () => true } });
     await rig.pass(1001);
@@ -358,7 +358,7 @@ describe("a hook that throws", () => {
   });
 });
 
-test("a vote request carries the application's position at the time of sending", async () => {
+test("each vote request carries the value that the currentState hook returns when the request is sent", async () => {
   rig = new Rig(3);
   let index = 1;
   await rig.start("a", { hooks: { currentState: () => positionOf(index), grantVote: () => true } });

@@ -103,7 +103,7 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
   });
 
   test.skipIf(missing)(
-    "a node uses a given connection, does not take its echo for a duplicate, and leaves it open",
+    "a node can use the application's NATS connection, ignores its own echoed messages there, and leaves the connection open",
     async () => {
       const connection = await connect({ servers: server.url });
       cleanups.push(() => connection.close());
@@ -140,7 +140,7 @@ describe.each(SERVER_KINDS)("over $name", ({ missing, start: startServer }) => {
     expect(nodes.find((node) => node.isLeader())?.term).toBeLessThan(Date.now());
   });
 
-  test.skipIf(missing)("a node uses exactly the subjects and the reply subject of the original", async () => {
+  test.skipIf(missing)("a node uses exactly the same subjects and reply subject as the Go library", async () => {
     const connection = await connect({ servers: server.url });
     cleanups.push(() => connection.close());
     const received: string[] = [];

@@ -76,7 +76,7 @@ test("TestChandHandlerNotBlockingNode: a slow handler gets every event in order,
   }
 });
 
-test("a removed handler gets no more events, and a handler that is too far behind loses the oldest, which are counted", async () => {
+test("a removed event handler gets no more events, and a handler that is too far behind loses the oldest events", async () => {
   const listeners = new Listeners<number>();
   const seen: number[] = [];
   const off = (event: number): number => seen.push(-event);

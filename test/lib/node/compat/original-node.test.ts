@@ -43,12 +43,12 @@ describe("TestNew", () => {
     ["a missing dataDir", without("dataDir"), "dataDir"],
     ["an id that is no token of a subject", { ...good, id: "a.b" }, "id"],
     ["timeouts that do not fit", { ...good, timing: { heartbeatMs: 400 } }, "timing"],
-  ])("refuses %s", async (_, options, option) => {
+  ])("starting a node fails with INVALID_OPTION for %s", async (_, options, option) => {
     rig = new Rig(3);
     expect(await refusal(options)).toEqual(["INVALID_OPTION", option]);
   });
 
-  test("rejects with the transport's error, and releases the folder", async () => {
+  test("starting a node rejects with the error of a failed transport, and releases the data folder", async () => {
     rig = new Rig(3);
     const broken = new Error("no driver");
     const environment = { ...rig.environment, transport: () => Promise.reject(broken) };
@@ -58,7 +58,7 @@ describe("TestNew", () => {
     await node.close();
   });
 
-  test("starts the transport once, even if start() is called again", async () => {
+  test("a node starts its transport once, even if start() is called again", async () => {
     rig = new Rig(3);
     let starts = 0;
     const node = await startGraftNode(good, {
@@ -78,7 +78,7 @@ describe("TestNew", () => {
     expect(starts).toBe(1);
   });
 
-  test("returns a follower in term 0 that knows no leader", async () => {
+  test("a new node is a follower in term 0 that knows no leader", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     expect([node.state, node.leader, node.term, node.isLeader()]).toEqual(["follower", null, 0, false]);
@@ -88,7 +88,7 @@ describe("TestNew", () => {
     ["another protocol", "protocol", JSON.parse('{"protocol":"paxos"}')],
     ["no protocol", "protocol", JSON.parse('{"protocol":null}')],
     ["a thread of its own", "thread", JSON.parse('{"thread":"own"}')],
-  ])("refuses options that name %s", async (_, option, changes) => {
+  ])("startNode fails with INVALID_OPTION if the options ask for %s", async (_, option, changes) => {
     const starting = startNode({ ...good, ...changes });
     await expect(starting).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option } });
   });
@@ -136,7 +136,7 @@ test("TestLeaderState: alone in its cluster, a node leads as soon as it has vote
   expect([node.state, node.leader, node.isLeader()]).toEqual(["leader", "a", true]);
 });
 
-test("TestSimpleLeaderElection: of five, one leads and four follow it", async () => {
+test("TestSimpleLeaderElection: five nodes elect one leader, and the other four follow it", async () => {
   rig = new Rig(5);
   await rig.startAll("a", "b", "c", "d", "e");
   await rig.until(oneLeader(4));
@@ -177,7 +177,7 @@ test("TestDownToOneAndBack: no leader is elected without a majority, and one is 
   expect(rig.in("leader")[0]?.term).toBe(alone?.term);
 });
 
-test("TestReElection: when the leader of five goes, the others elect another in a later term", async () => {
+test("TestReElection: when the leader of five nodes stops, the others elect another in a later term", async () => {
   rig = new Rig(5);
   await rig.startAll("a", "b", "c", "d", "e");
   await rig.until(oneLeader(4));

@@ -37,7 +37,7 @@ const BY_GO =
 const envelope = (data: string, sum: Buffer): Buffer =>
   Buffer.from(JSON.stringify({ SHA: sum.toString("base64"), Data: Buffer.from(data).toString("base64") }));
 
-test("TestLogPermissions: a folder that cannot be read or written is refused by name", async () => {
+test("TestLogPermissions: a node fails to start if its data folder cannot be read or written", async () => {
   rig = new Rig(3);
   rig.disk("a").failOperation = ({ type }) =>
     type === "open" || type === "create" ? Object.assign(new Error("EACCES"), { code: "EACCES" }) : null;
@@ -48,7 +48,7 @@ test("TestLogPermissions: a folder that cannot be read or written is refused by 
   await expect(other.start("a")).rejects.toMatchObject({ code: "DATA_FOLDER_UNREADABLE" });
 });
 
-test("TestLogCleanupOnClose, the other way round: closing keeps the state, and a restart keeps the vote", async () => {
+test("TestLogCleanupOnClose: unlike in Go, closing a node keeps its state file, so a restart keeps the vote", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   const fake = rig.peer();
@@ -73,7 +73,7 @@ test("TestLogPresenceOnNew: a node starts with the id, term and vote stored in i
   expect([again.id, again.term, again.report().votedFor]).toEqual(["a", 10, "fake"]);
 });
 
-test("TestLogPresenceOnNew: the same folder serves one node at a time, and no other cluster or id", async () => {
+test("TestLogPresenceOnNew: a data folder is refused to a second node, and to a node with another cluster name or id", async () => {
   rig = new Rig(3);
   const node = await rig.start("a");
   await expect(rig.start("a")).rejects.toMatchObject({ code: "DATA_FOLDER_IN_USE" });
@@ -136,7 +136,7 @@ describe("TestCorruption", () => {
     });
   });
 
-  test("a folder that has a name and no state file is refused with STATE_MISSING", async () => {
+  test("a data folder that has a name and no state file (only the node's identity is left) is refused with STATE_MISSING", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     await node.close();
@@ -158,7 +158,9 @@ describe("TestReadState with each digest", () => {
     ["SHA-1 of the data", sum("sha1", data)],
     ["SHA-256 of the data", sum("sha256", data)],
     ["data with SHA-256 of nothing behind", Buffer.concat([Buffer.from(data), sum("sha256", "")])],
-  ])("%s is read", (_, digest) => expect(decodeBallot(envelope(data, digest), "f")).toEqual(ballot));
+  ])("a state file is accepted if its digest is %s", (_, digest) =>
+    expect(decodeBallot(envelope(data, digest), "f")).toEqual(ballot),
+  );
 
   test("a state file written by Go is read, and is written again byte for byte", () => {
     expect(decodeBallot(Buffer.from(BY_GO), "f")).toEqual(ballot);

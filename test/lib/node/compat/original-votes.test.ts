@@ -36,7 +36,7 @@ test.each([
   [4, 3],
   [9, 5],
   [12, 7],
-])("TestQuorum: of %i, %i are a majority", (size, quorum) => expect(quorumOf(size)).toBe(quorum));
+])("TestQuorum: in a cluster of %i nodes, the quorum is %i", (size, quorum) => expect(quorumOf(size)).toBe(quorum));
 
 describe("TestVoteRequestAsFollower", () => {
   test("a request of an older term is refused and changes nothing", async () => {
@@ -141,7 +141,7 @@ describe("TestVoteRequestAsLeader", () => {
   });
 });
 
-test("TestVoteRequestAsLeaderStepsDownDueToErrorOnSave: a leader that cannot save refuses the vote in its stored term and steps down", async () => {
+test("TestVoteRequestAsLeaderStepsDownDueToErrorOnSave: a leader that cannot save a newer term refuses the vote and steps down", async () => {
   rig = new Rig(1);
   const node = await rig.start("a");
   await rig.until(() => node.isLeader());

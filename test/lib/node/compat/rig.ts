@@ -1,6 +1,6 @@
 /**
  * Runs nodes of protocol `graft` in virtual time, with an in-memory network and in-memory disks. Nothing happens until
- * the test advances the rig, and every message is recorded.
+ * the test advances the time, and every message is recorded.
  */
 
 import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";

@@ -19,28 +19,26 @@ const present = readdirSync(HERE)
     [...read(name).matchAll(/["(](Test[A-Z]\w+)/g)].map(([, test]) => `${name.split(".")[0]} ${test}`),
   );
 
-describe("the table of the original's tests", () => {
+describe("the documentation of protocol graft", () => {
   const rows = rowsOf("README.md");
 
-  test("lists exactly the ported tests, each with its file", () => {
+  test("has a table in README.md that lists exactly the tests ported from Go, each with its file", () => {
     expect(rows.length).toBeGreaterThan(25);
     expect([...new Set(present)].sort()).toEqual([...rows].sort());
   });
 
-  test("is the same in Chinese", () => expect(rowsOf("README.zh-CN.md")).toEqual(rows));
+  test("has the same table of ported tests in the Chinese README", () =>
+    expect(rowsOf("README.zh-CN.md")).toEqual(rows));
 
-  test.each(["reference/errors.md", "zh/reference/errors.md"])(
-    "%s lists the error codes of protocol graft",
-    (document) => {
-      const codes: ErrorCode[] = [
-        "STATE_MISSING",
-        "STATE_EMPTY",
-        "STATE_CORRUPT",
-        "STATE_NOT_SAVED",
-        "TWO_LEADERS",
-        "HOOK_FAILED",
-      ];
-      for (const code of codes) expect(read("../../../../docs", document)).toContain(`\`${code}\``);
-    },
-  );
+  test.each(["reference/errors.md", "zh/reference/errors.md"])("lists the protocol's error codes in %s", (document) => {
+    const codes: ErrorCode[] = [
+      "STATE_MISSING",
+      "STATE_EMPTY",
+      "STATE_CORRUPT",
+      "STATE_NOT_SAVED",
+      "TWO_LEADERS",
+      "HOOK_FAILED",
+    ];
+    for (const code of codes) expect(read("../../../../docs", document)).toContain(`\`${code}\``);
+  });
 });

@@ -1,4 +1,4 @@
-/** What a restore and a rescue say and leave behind if the disk refuses one of their operations. */
+/** Tests the error messages and the files that a restore or a rescue leaves when one of its disk operations fails. */
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -50,25 +50,28 @@ async function* failures(initial: MemoryFileSystem, code: string, run: Run) {
   }
 }
 
-test.each(["ENOSPC", "EIO"])("after %s a rescue removes a copy that failed, and keeps a complete one", async (code) => {
-  const initial = await diskWith();
-  const before = imageOf(initial);
-  const run: Run = (disk) => rescueFolder(FOLDER, { confirm: true }, environmentOn(disk));
-  const steps = new Set<unknown>();
-  for await (const { disk, error, message } of failures(initial, code, run)) {
-    steps.add(error.values.step);
-    if (error.values.step === "copy") {
-      expect(message).toContain(`the node's data in ${FOLDER} is unchanged`);
-      expect([imageOf(disk), imageOf(disk, KEPT_IN)]).toEqual([before, []]);
-    } else {
-      expect(message).toContain(`the rescue is unfinished. Do not delete ${KEPT_IN}`);
-      expect(imageOf(disk, KEPT_IN)).toEqual(before);
+test.each(["ENOSPC", "EIO"])(
+  "a rescue first copies the node's old files, and after %s it removes a copy that failed but keeps a complete one",
+  async (code) => {
+    const initial = await diskWith();
+    const before = imageOf(initial);
+    const run: Run = (disk) => rescueFolder(FOLDER, { confirm: true }, environmentOn(disk));
+    const steps = new Set<unknown>();
+    for await (const { disk, error, message } of failures(initial, code, run)) {
+      steps.add(error.values.step);
+      if (error.values.step === "copy") {
+        expect(message).toContain(`the node's data in ${FOLDER} is unchanged`);
+        expect([imageOf(disk), imageOf(disk, KEPT_IN)]).toEqual([before, []]);
+      } else {
+        expect(message).toContain(`the rescue is unfinished. Do not delete ${KEPT_IN}`);
+        expect(imageOf(disk, KEPT_IN)).toEqual(before);
+      }
     }
-  }
-  expect([...steps]).toEqual(["copy", "rescue"]);
-});
+    expect([...steps]).toEqual(["copy", "rescue"]);
+  },
+);
 
-test("a copy that fails on a real disk leaves no subfolder", async () => {
+test("a rescue on a real disk leaves no subfolder if it fails while it copies the old files", async () => {
   const folder = await testFolder();
   for (const [name, bytes] of releasedFiles("a")) writeFileSync(join(folder, name), bytes);
   const before = readdirSync(folder);
@@ -82,7 +85,7 @@ test("a copy that fails on a real disk leaves no subfolder", async () => {
 test.each([
   ["ENOSPC", ["STORAGE_FAILED", "DISK_FULL"]],
   ["EIO", ["STORAGE_FAILED"]],
-])("after %s a restore says that it is unfinished, and can be run again", async (code, errorCodes) => {
+])("a restore that fails with %s says that it is unfinished, and can be run again", async (code, errorCodes) => {
   const file = await backupOf(busyReplica());
   const run: Run = (disk) => restoreBackup(file, { dataDir: FOLDER }, environmentOn(disk));
   const codes = new Set<string>();

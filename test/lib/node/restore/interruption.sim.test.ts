@@ -21,13 +21,13 @@ function seeded(seed: number): Choose {
   };
 }
 
-/** Keeps only one of the unsynced changes, which shows a missing sync between that change and an earlier one. */
+/** Returns a crash in which only one unsynced change survives. It exposes a missing sync before that change. */
 function onlyChoice(kept: number): Choose {
   let count = 0;
   return (bound) => (count++ === kept ? bound - 1 : 0);
 }
 
-/** Returns false if `run` has fewer operations. */
+/** Calls `run`, and stops the disk after `operations` file operations. Returns false if `run` finished before that. */
 async function cutAfter(disk: MemoryFileSystem, operations: number, run: Run): Promise<boolean> {
   let left = operations;
   disk.onOperation = () => {
@@ -40,7 +40,7 @@ async function cutAfter(disk: MemoryFileSystem, operations: number, run: Run): P
   return left <= 0;
 }
 
-/** Describes what a node would find. It works on a copy, because a start changes the folder. */
+/** Describes what a starting node finds on `disk`. The node starts on a copy, because a start changes the folder. */
 async function findings(disk: MemoryFileSystem): Promise<string> {
   try {
     const { storage, replica } = await startOn(disk.copy());
@@ -67,8 +67,8 @@ const COMMANDS: Record<string, () => Promise<{ initial: MemoryFileSystem; run: R
 
 describe.each(Object.entries(COMMANDS))("a %s", (_, prepare) => {
   /**
-   * Each of `stops` ends the process or the host, and may interrupt further runs. Returns what
-   * nodes found on the disks.
+   * Interrupts the command after each file operation in turn, once with each of `stops` (a kill or a power cut).
+   * Returns the different outcomes that a starting node then found.
    */
   async function cutEverywhere(
     stops: readonly ((disk: MemoryFileSystem, run: Run) => unknown)[],
@@ -76,12 +76,14 @@ describe.each(Object.entries(COMMANDS))("a %s", (_, prepare) => {
     const { initial, run, keptIn = "" } = await prepare();
     const whole = initial.copy();
     await run(whole);
-    // What the command has reported as done survives a loss of power.
+    // Cut the power after a complete run, because a result that was reported as done must be durable.
     whole.crash(() => 0);
     const untouched = await findings(initial);
     const complete = await findings(whole);
     expect(complete).toMatch(/^true 0 \w/);
-    /** Many cuts leave the same files, which need to be checked only once. */
+    /**
+     * The outcome for each disk content seen so far. Many interruptions leave the same files, which are checked once.
+     */
     const checked = new Map<string, string>();
     async function check(disk: MemoryFileSystem): Promise<void> {
       const image = `${imageOf(disk)} | ${imageOf(disk, keptIn)}`;
@@ -102,12 +104,12 @@ describe.each(Object.entries(COMMANDS))("a %s", (_, prepare) => {
     return new Set(checked.values());
   }
 
-  test("that is killed leaves a folder that is untouched, refused or complete, and can be run again", async () => {
+  test("that is killed leaves the data folder untouched, complete, or marked as unfinished, and can be run again", async () => {
     expect((await cutEverywhere([(disk) => disk.kill()])).size).toBe(3);
   });
 
   test(
-    "that loses power leaves a folder that is untouched, refused or complete, whichever unsynced changes survive",
+    "that loses power leaves the data folder untouched, complete, or marked as unfinished, whichever unsynced changes survive",
     LONG,
     async () => {
       const chosen = [-1, 0, 1, 2].map((kept) => (disk: MemoryFileSystem) => disk.crash(onlyChoice(kept)));

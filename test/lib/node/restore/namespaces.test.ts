@@ -11,7 +11,7 @@ import { ClaimState, loggedCommands } from "../../../../src/lib/wire/store-codec
 import { leaseId, StoreLeader } from "../server/store-leader.ts";
 import { backupOf, busyReplica, diskWith, environmentOn, FOLDER, OLD_ID, startOn } from "./old-cluster.ts";
 
-/** Backs up `busyReplica` after `change`. */
+/** Applies `change` to the sample state of `busyReplica()`, and returns the path of a backup of the result. */
 function backupAfter(change: (leader: StoreLeader) => void): Promise<string> {
   const replica = busyReplica();
   const leader = new StoreLeader({ store: replica.store });
@@ -20,7 +20,7 @@ function backupAfter(change: (leader: StoreLeader) => void): Promise<string> {
   return backupOf(replica, { last: { index: leader.index, term: 3 } });
 }
 
-/** The namespace `shop` has two keys, a watch and a holder. `gone` is being deleted. */
+/** Creates two namespaces, each with two keys, a watch and a held lock, and starts to delete the one named `gone`. */
 function withNamespaces(leader: StoreLeader): void {
   leader.create("shop", { leaseTtlMs: 900_000 });
   leader.create("gone");
@@ -67,7 +67,7 @@ test.each<[number, string, (leader: StoreLeader) => void]>([
   expect((await restored(await backupAfter(change))).featureLevel).toBe(level);
 });
 
-test("after a restore no namespace grants a claim before the wait is over, also one that is created meanwhile", async () => {
+test("after a restore, no namespace grants a claim on a lock until the old leases must have expired, not even a newly created namespace", async () => {
   const { leader } = await restored(await backupAfter(withNamespaces), 800);
   leader.pass(200);
   leader.create("gone");
@@ -84,7 +84,7 @@ test("after a restore no namespace grants a claim before the wait is over, also 
     );
 });
 
-test("a rescue keeps a namespace that only the log has, and begins at feature level 3", async () => {
+test("a rescue keeps a namespace that is only in the log, and the new cluster begins at feature level 3, which namespaces need", async () => {
   const disk = await diskWith([]);
   const { storage } = await startOn(disk);
   const command = encodeLoggedCommand(loggedCommands.encode({ createNamespace: { namespace: "shop" } }));

@@ -1,5 +1,6 @@
 /**
- * Fixtures for the tests of restore and rescue: the state of a busy cluster, its backups, and released data folders.
+ * Fixtures for the tests of restore and rescue: the state of a busy cluster, its backups, and data folders that an
+ * earlier release wrote.
  */
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
@@ -37,7 +38,7 @@ export const RELEASED = join(import.meta.dirname, "../../../released/fixtures/2c
 
 export const environmentOn = (fileSystem: MemoryFileSystem, wallMs = NOW_MS): RestoreEnvironment => ({
   fileSystem,
-  // The in-memory file system lists only files, so an empty folder does not show.
+  // This can do nothing, because the in-memory file system lists only files and never shows an empty folder.
   removeEmptyFolder: async () => undefined,
   wallMs: () => wallMs,
   randomHex: () => randomBytes(16).toString("hex"),
@@ -116,7 +117,7 @@ export const releasedFiles = (id: string): [string, Buffer][] =>
     gunzipSync(readFileSync(join(RELEASED, id, file))),
   ]);
 
-/** Returns a disk with these files in FOLDER. The default is the folder of the released node "a". */
+/** Returns an in-memory disk with `files` in FOLDER. The default is the data folder that an earlier release wrote. */
 export async function diskWith(files = releasedFiles("a")): Promise<MemoryFileSystem> {
   const disk = new MemoryFileSystem();
   await disk.makeFolder(FOLDER);

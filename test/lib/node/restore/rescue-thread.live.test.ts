@@ -1,4 +1,4 @@
-/** A command that needs much stack, on real nodes in both thread modes and in a rescue of their folders. */
+/** Tests a state machine command that needs a large call stack: on nodes in both thread modes, and during a rescue. */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,7 +10,9 @@ import { testFolder } from "../../../support/live-cluster.ts";
 import definition from "./stack-machine.mjs";
 
 const MODULE = fileURLToPath(new URL("stack-machine.mjs", import.meta.url));
-/** Twice the stack of the main thread, and half that of a worker. */
+/**
+ * A number of call arguments that overflows the stack of the main thread, but fits the larger stack of a worker thread.
+ */
 const FITS_A_WORKER = 250_000;
 const FITS_NO_THREAD = 2_000_000;
 const OVERFLOW = { code: "APPLY_FAILED", message: expect.stringContaining("Maximum call stack size exceeded") };
@@ -38,7 +40,7 @@ async function clusterAfter(count: number) {
   return { dataDir, start };
 }
 
-test("a rescue keeps an acknowledged command that needs the stack of a worker", async () => {
+test("a rescue can replay a command that overflows the main thread's stack if the state machine is given as a module, which runs in a worker", async () => {
   const { dataDir, start } = await clusterAfter(FITS_A_WORKER);
   const files = readdirSync(dataDir);
   await expect(rescue(dataDir, { stateMachine: definition, confirm: true })).rejects.toMatchObject(OVERFLOW);
@@ -59,7 +61,7 @@ test.each([
   ["same", FITS_A_WORKER],
   ["worker", FITS_NO_THREAD],
 ] as const)(
-  'a node with thread: "%s" refuses a command whose input or state overflows its stack',
+  'a node with thread: "%s" refuses a command that would overflow its call stack, and keeps serving',
   async (thread, count) => {
     const { commands, queries } = await (await cluster()).start(thread);
     const calls = [
@@ -76,12 +78,12 @@ test.each([
   },
 );
 
-test("a node that has stopped at a command names it, and starts with all its data once the handler is corrected", async () => {
+test("a node that fails to replay a command names the command in its error, and starts with all its data once the handler is corrected", async () => {
   const { start } = await cluster();
   const { node, commands } = await start("worker");
   await Promise.all([commands.spread(1), commands.pad(FITS_A_WORKER), commands.spread(1)]);
   await node.close();
-  // The log is replayed during the start or just after it.
+  // The error may come from the start or just after it, depending on when the log is replayed.
   const replay = start("same").then(async (smaller) => {
     throw await smaller.failed.finally(() => smaller.node.close());
   });
@@ -97,7 +99,7 @@ test("a node that has stopped at a command names it, and starts with all its dat
   await expect(again.commands.spread(1)).rejects.toMatchObject({ code: "MACHINE_REJECTED" });
 });
 
-test("a rescue in a worker changes nothing if it is not confirmed, a callback throws, or the module exits", async () => {
+test("a rescue in a worker thread changes no file if it is not confirmed, the confirm callback throws, or the state machine module exits", async () => {
   const { dataDir } = await clusterAfter(1);
   const files = readdirSync(dataDir);
   expect(await rescue(dataDir, { stateMachine: MODULE })).toMatchObject({ rescued: null });

@@ -1,4 +1,4 @@
-/** What `rescue` shows, writes and keeps, on the in-memory file system and the data folders of the released version. */
+/** Tests what `rescue` reports, writes and keeps, using an in-memory disk and data folders of an earlier release. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -16,8 +16,8 @@ const rescueOn = (disk: MemoryFileSystem, options: RescueOptions = { confirm: tr
   rescueFolder(FOLDER, options, environmentOn(disk));
 
 /**
- * The folder of a counter whose snapshot covers the first two of the commands 1, 20 and 300, and
- * whose node has seen `term`.
+ * Returns the data folder of a node in `term` that runs a counter. Its log adds 1, 20 and 300, and its snapshot covers
+ * the first two commands.
  */
 async function counterFolder(term = 2): Promise<MemoryFileSystem> {
   const disk = await diskWith([["own-machine", Buffer.of()]]);
@@ -40,7 +40,7 @@ async function counterFolder(term = 2): Promise<MemoryFileSystem> {
 test.each<[string, RescueOptions]>([
   ["by default", {}],
   ["if the confirmation says no", { confirm: async () => false }],
-])("a rescue only describes the folder %s", async (_, options) => {
+])("a rescue only describes the data folder, and changes nothing, %s", async (_, options) => {
   const disk = await diskWith();
   const operations = new Set<string>();
   disk.onOperation = ({ type, path }) => void operations.add(type === "makeFolder" ? path : type);
@@ -51,7 +51,7 @@ test.each<[string, RescueOptions]>([
   expect(operations).toEqual(new Set([FOLDER, "open"]));
 });
 
-test("a released folder is rescued with its snapshot and its whole log, and the old files are kept", async () => {
+test("a rescue recovers the snapshot and the whole log from a data folder of an earlier release, and keeps a copy of the old files", async () => {
   const disk = await diskWith();
   const before = imageOf(disk);
   const { plan, rescued } = await rescueOn(disk);
@@ -67,7 +67,7 @@ test("a released folder is rescued with its snapshot and its whole log, and the 
   expect(imageOf(disk, plan.keptIn)).toEqual(before);
 });
 
-test("each command after the snapshot reaches the application's state machine once", async () => {
+test("a rescue applies each command after the snapshot to the application's state machine once", async () => {
   const disk = await counterFolder();
   await rescueOn(disk, { confirm: true, stateMachine: COUNTER });
   const { replica } = await startOn(disk, (await loadMachine(machineUrl(COUNTER)))());
@@ -75,7 +75,7 @@ test("each command after the snapshot reaches the application's state machine on
   expect(disk.names(FOLDER)).toContain("own-machine");
 });
 
-test("the new term is above the highest that the node has seen, even without an entry of it", async () => {
+test("a rescue chooses a term above the highest that the node has seen, even if the log has no entry of that term", async () => {
   const { rescued } = await rescueOn(await counterFolder(NOW_MS + 50), { confirm: true, stateMachine: COUNTER });
   expect(rescued).toMatchObject({ term: NOW_MS + 51, isClockBehind: true });
 });
@@ -111,14 +111,14 @@ test.each<[string, () => Promise<MemoryFileSystem>, object]>([
     },
     { code: "LOG_DAMAGED" },
   ],
-])("a folder %s is refused and not changed", async (_, prepare, error) => {
+])("a rescue refuses a data folder %s, and leaves it unchanged", async (_, prepare, error) => {
   const disk = await prepare();
   const before = imageOf(disk);
   await expect(rescueOn(disk)).rejects.toMatchObject(error);
   expect(imageOf(disk)).toEqual(before);
 });
 
-test("a rescue keeps out the writes that the memory alarm refused, and ends the alarm", async () => {
+test("a rescue does not apply logged writes that were refused during a memory alarm, and clears the alarm", async () => {
   const disk = await diskWith([]);
   const { storage, replica } = await startOn(disk);
   const put = (key: string) =>

@@ -79,7 +79,7 @@ describe("the restored cluster", () => {
     expect([made.keys, (await startOn(disk)).replica.store.memoryAlarm]).toEqual([1, null]);
   });
 
-  test("grants no claim for the longest TTL that was allowed, and then grants them in order", async () => {
+  test("grants no claim on a lock until the longest allowed lease TTL has passed, and then serves the waiters in order", async () => {
     const { disk, made } = await restored(await backupOf(busyReplica()));
     const { replica } = await startOn(disk);
     const claim = (id: number, more = {}) =>
@@ -91,7 +91,7 @@ describe("the restored cluster", () => {
     all();
     replica.lead({ elapsedMs: made.lockWaitMs - 1 });
     expect(all()).toMatchObject(Array(4).fill({ state: ClaimState.WAITING }));
-    // A node that joins meanwhile gets the pause and the waiters with its snapshot.
+    // A node that joins while grants are paused learns of the pause and the waiters from its snapshot.
     const joiner = new Replica();
     await joiner.sessions.restore(replica.sessions.snapshot());
     joiner.index = replica.index;
@@ -101,7 +101,7 @@ describe("the restored cluster", () => {
     expect(all()).toMatchObject([held, { state: ClaimState.WAITING }, held, held]);
   });
 
-  test("waits for a lease that is longer than a lowered limit, unless maxTtlMs says otherwise", async () => {
+  test("delays lock grants for the TTL of the longest old lease, even under a lowered limit on TTLs, unless maxTtlMs is given", async () => {
     const old = busyReplica();
     old.apply({ setLimits: { limits: [{ name: "leaseTtlMs", value: 1000 }] } });
     const file = await backupOf(old);
@@ -116,19 +116,22 @@ describe("the restored cluster", () => {
     expect(replica.store.state.queues.pausedUntilMs).toBeNull();
   });
 
-  test.each(["1", "2"])("has the application's state from snapshot data of version %s", async (version) => {
-    const create = await loadMachine(machineUrl("examples/counter-machine.js"));
-    const counter = create();
-    counter.apply(Buffer.from("42"), 1);
-    const old = version === "1" ? new Replica(counter) : busyReplica(counter);
-    expect(String((await old.data())[0])).toBe(version);
-    const { disk, made } = await restored(await backupOf(old, { hasStateMachine: true }));
-    const { replica } = await startOn(disk, create());
-    expect([String(replica.sessions.query(new Uint8Array())), made.hasStateMachine]).toEqual(["42", true]);
-  });
+  test.each(["1", "2"])(
+    "has the state of the application's state machine from a backup with snapshot format %s",
+    async (version) => {
+      const create = await loadMachine(machineUrl("examples/counter-machine.js"));
+      const counter = create();
+      counter.apply(Buffer.from("42"), 1);
+      const old = version === "1" ? new Replica(counter) : busyReplica(counter);
+      expect(String((await old.data())[0])).toBe(version);
+      const { disk, made } = await restored(await backupOf(old, { hasStateMachine: true }));
+      const { replica } = await startOn(disk, create());
+      expect([String(replica.sessions.query(new Uint8Array())), made.hasStateMachine]).toEqual(["42", true]);
+    },
+  );
 });
 
-test("a folder that the first version of restore wrote opens with its keys, its pause and its lineage", async () => {
+test("a data folder that the first release of restore wrote still opens, with its keys, its delay of lock grants and its link to the old cluster", async () => {
   const files = JSON.parse(readFileSync(join(import.meta.dirname, "fixtures/restored-1.json"), "utf8"));
   const disk = await diskWith(
     Object.entries<string>(files).map(([name, text]) => [name, gunzipSync(Buffer.from(text, "base64"))]),
@@ -150,7 +153,7 @@ describe("a restore is refused and changes nothing", () => {
   test.each<[string, (bytes: Buffer) => Uint8Array]>([
     ["truncated", (bytes) => bytes.subarray(0, -1)],
     ["altered", (bytes) => bytes.with(-65, (bytes.at(-65) ?? 0) ^ 1)],
-  ])("for a backup that is %s, even in the application's part", async (reason, damage) => {
+  ])("if the backup is %s, even in the application's part of the data", async (reason, damage) => {
     const snapshot = () => [Buffer.alloc(300_000, 1)];
     const machine = { apply: () => Buffer.of(), query: () => Buffer.of(), snapshot, restore: async () => {} };
     const file = await backupOf(busyReplica(machine), { hasStateMachine: true });
@@ -174,7 +177,7 @@ describe("a restore is refused and changes nothing", () => {
     await expectRefusal(disk, await backupOf(busyReplica()), { code: "DATA_FOLDER_IN_USE" });
   });
 
-  test("in a restored folder, for another backup or once a node has run on it", async () => {
+  test("in an already restored folder, if the backup is a different one or once a node has run on the folder", async () => {
     const file = await backupOf(busyReplica());
     const { disk, made } = await restored(file);
     await expectRefusal(disk, await backupOf(new Replica()), { code: "DATA_FOLDER_NOT_EMPTY" });
@@ -187,19 +190,19 @@ describe("a restore is refused and changes nothing", () => {
     expect(imageOf(disk)).toEqual(before);
   });
 
-  test("if the clock would take the indexes beyond the safe integers", async () => {
+  test("if the system clock is so far ahead that the log index derived from it would not be a safe integer", async () => {
     const error = { code: "INVALID_OPTION", values: { option: "system clock" } };
     await expectRefusal(new MemoryFileSystem(), await backupOf(busyReplica()), error, Date.UTC(2300, 0));
   });
 });
 
-test("the root of a new volume counts as empty", async () => {
+test("a restore accepts a folder that holds only lost+found, as the root of a new volume does", async () => {
   const disk = await diskWith([["lost+found", Buffer.of()]]);
   await restoreBackup(await backupOf(busyReplica()), { dataDir: FOLDER }, environmentOn(disk));
   expect(disk.names(FOLDER)).toEqual(expect.arrayContaining(["lost+found", "snapshot.dat"]));
 });
 
-test("a restore is repeated in a folder that was refused as a second restore, and removes the verdict", async () => {
+test("a restore can be run again in a folder whose node was refused as a second restore of one backup, and the node then starts", async () => {
   const file = await backupOf(busyReplica());
   const { disk, made } = await restored(file);
   await writeVerdict(disk, FOLDER, { clusterId: made.clusterId, code: "OLD_CLUSTER_RUNNING", nodes: "b" });

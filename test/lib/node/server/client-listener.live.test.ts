@@ -47,7 +47,7 @@ async function settled(...links: NatsLink[]): Promise<void> {
 async function client() {
   const link = await linkTo("client");
   const requester = new Requester({ link, clusterName: "zy" });
-  // The requester has asked which node is listening. Wait for that message to be delivered.
+  // A new requester asks which node is the leader. Wait until that question has been delivered.
   await link.flush();
   return { link, requester };
 }
@@ -65,29 +65,32 @@ function responseOf(outcome: RequestOutcome): ClientResponse {
   return decoded.response;
 }
 
-describe("an attempt that arrives twice", () => {
+describe("a command that NATS delivers twice", () => {
   const command = codec.encodeRequest({ ...propose, clientId: 7, sequence: 1 });
   const refusal = { type: "error", code: "OVERLOADED", message: "", mayHaveExecuted: false, leader: null } as const;
 
   test.each([
     ["alone", command],
     ["in a batch", encodeBatch([codec.encodeRequest({ type: "register" }), command])],
-  ])("is not executed after its first copy was refused, but the next attempt is: %s", async (_, bytes) => {
-    const { link, clientListener, requests, serve } = await node("n1");
-    const requesting = await linkTo("client");
-    const send = async (reply: string): Promise<void> => {
-      await link.flush();
-      requesting.publish(PROPOSE, bytes, reply);
-      await settled(requesting, link);
-    };
-    clientListener.open((_request, respond) => respond(refusal));
-    await send("_INBOX.first");
-    clientListener.open(serve);
-    await send("_INBOX.first");
-    expect(requests).toEqual([]);
-    await send("_INBOX.second");
-    expect(requests.at(-1)).toMatchObject({ clientId: 7 });
-  });
+  ])(
+    "is not executed after its first copy was refused, but the client's own retry is executed (sent %s)",
+    async (_, bytes) => {
+      const { link, clientListener, requests, serve } = await node("n1");
+      const requesting = await linkTo("client");
+      const send = async (reply: string): Promise<void> => {
+        await link.flush();
+        requesting.publish(PROPOSE, bytes, reply);
+        await settled(requesting, link);
+      };
+      clientListener.open((_request, respond) => respond(refusal));
+      await send("_INBOX.first");
+      clientListener.open(serve);
+      await send("_INBOX.first");
+      expect(requests).toEqual([]);
+      await send("_INBOX.second");
+      expect(requests.at(-1)).toMatchObject({ clientId: 7 });
+    },
+  );
 
   test("is not refused after its first copy was accepted, even if the listener closed in between", async () => {
     const { link, clientListener } = await node("n1");
@@ -100,7 +103,7 @@ describe("an attempt that arrives twice", () => {
   });
 });
 
-describe("the listener", () => {
+describe("the client listener", () => {
   test("serves requests while it is open, and clients get noResponders before and afterwards", async () => {
     const { link, clientListener, requests, serve } = await node("n1");
     const { link: requesting, requester } = await client();
@@ -127,7 +130,7 @@ describe("the listener", () => {
     ["an old and a new leader", "n2", PROPOSE],
     // The second node belongs to another cluster or was replaced. One node could refuse what the other executes.
     ["two nodes of one name", "n1", "graft.zy.propose.n1"],
-  ])("answers each request once when %s are both listening", async (_, name, subject) => {
+  ])("answers each request exactly once when %s are both listening", async (_, name, subject) => {
     const older = await node("n1");
     const newer = await node(name);
     for (const { link, clientListener, serve } of [older, newer]) {
@@ -238,7 +241,7 @@ describe("the listener", () => {
     expect(logged).toEqual([["NATS does not let this node answer clients", values]]);
   });
 
-  test("publishes no answer while NATS is away, and counts it", async () => {
+  test("drops an answer while it is disconnected from NATS, and counts the drop", async () => {
     const line = await FaultyProxy.start(broker.port);
     cleanups.push(() => line.close());
     const link = await linkTo("n1", line.url);
@@ -258,7 +261,7 @@ describe("the listener", () => {
   });
 });
 
-describe("a requester", () => {
+describe("a client's Requester", () => {
   test("gives each request its own answer, through one subscription", async () => {
     const { link, clientListener } = await node("n1");
     clientListener.open((request, respond) => {

@@ -7,7 +7,7 @@ import { LockKind, type StoreQuery, storeCommands, storeQueries } from "../../..
 
 const LEASE = "a".repeat(32);
 
-/** Opens the query on a node whose store holds claim 1 of `LEASE`. */
+/** Returns whether `query` needs a quorum check, on a node whose store has granted a lock to claim 1 of `LEASE`. */
 function needsQuorum(query: StoreQuery, leadingTerm: number | null = 1): boolean {
   const store = new Store();
   store.apply(storeCommands.encode({ grantLease: { id: LEASE, ttlMs: 5000 } }), 1);
@@ -25,7 +25,7 @@ function needsQuorum(query: StoreQuery, leadingTerm: number | null = 1): boolean
     .needsQuorum;
 }
 
-test("only a leader's answer about a claim that it knows needs no quorum", () => {
+test("reads need a quorum check, and only a leader's answer about a claim on a lock that is already in its store may skip the check", () => {
   expect(needsQuorum({ awaitClaim: { leaseId: LEASE, claim: 1 } })).toBe(false);
   expect(needsQuorum({ awaitClaim: { leaseId: LEASE, claim: 2 } })).toBe(true);
   expect(needsQuorum({ awaitClaim: { leaseId: LEASE, claim: 1 } }, null)).toBe(true);

@@ -29,7 +29,7 @@ describe("the fair queue", () => {
     return names;
   }
 
-  test("gives clients equal shares of the cost, and keeps the order of each", () => {
+  test("gives each client an equal share, measured by the cost of its jobs, and keeps each client's jobs in order", () => {
     const queue = new FairQueue<{ expectedCost: number; name: string; cost: number }>();
     for (let at = 0; at < 3; at++) queue.push("large", { expectedCost: 0, name: `L${at}`, cost: 25 });
     for (let at = 0; at < 6; at++) queue.push("small", { expectedCost: 0, name: `s${at}`, cost: 10 });
@@ -45,7 +45,7 @@ describe("the fair queue", () => {
   });
 });
 
-describe("commands", () => {
+describe("the leader's command scheduler", () => {
   function rig() {
     const clock = new VirtualClock();
     const log: { name: number; respond: Respond }[] = [];
@@ -72,7 +72,7 @@ describe("commands", () => {
     return { clock, scheduler, log, answers, submit, executeAll, a: new ClientAccount("a"), b: new ClientAccount("b") };
   }
 
-  test("a small command of another client passes the large ones that wait for the log", () => {
+  test("a client's small command overtakes another client's large commands that wait to enter the log", () => {
     const { log, submit, executeAll, a, b } = rig();
     for (const name of [1, 2, 3, 4]) submit(a, name, 100_000);
     submit(b, 9, 100);
@@ -88,7 +88,7 @@ describe("commands", () => {
     expect(executeAll()).toEqual([0, 1, 2, 3]);
   });
 
-  test("a large command is admitted although the allowances of modest clients keep the window full", () => {
+  test("a large command is admitted even while many clients keep the log busy with one small command each", () => {
     const { clock, log, submit, a } = rig();
     for (let at = 0; at < 80; at++) submit(new ClientAccount(`modest ${at}`), 1, 1000);
     submit(a, 2, 100_000);
@@ -105,7 +105,7 @@ describe("commands", () => {
     expect(executeAll()).toEqual([0, 1, 2, 11, 3, 12, 4]);
   });
 
-  test("a large command, and the small one behind it, wait for few of another client's small commands", () => {
+  test("a client's large command is not starved by thousands of small commands from another client", () => {
     const { log, submit, clock, a, b } = rig();
     for (let at = 0; at < 2000; at++) submit(a, 1, 20);
     submit(b, 2, 250_000);
@@ -118,7 +118,7 @@ describe("commands", () => {
     expect(names.slice(0, 100).filter((name) => name > 1)).toEqual([2, 3]);
   });
 
-  test("a command that has waited too long is refused with the later ones of its client, and never admitted", () => {
+  test("a command that has waited too long is refused with OVERLOADED, and so are the later commands of its client", () => {
     const { clock, scheduler, answers, submit, executeAll, a, b } = rig();
     for (const name of [1, 2, 3]) submit(a, name, 100_000);
     clock.pass(ADMITTED_WITHIN_MS - 1000);
@@ -143,7 +143,7 @@ describe("commands", () => {
     expect(answers).toEqual(["1 ok", "2 ok", "first", "retry"]);
   });
 
-  test("the retry of a command that was admitted on an allowance does not wait in the queue", () => {
+  test("the retry of a small command that has bypassed the queue does not wait in the queue either", () => {
     const { scheduler, log, answers, submit, a, b } = rig();
     for (const name of [1, 2]) submit(a, name, 100_000);
     const command = new Uint8Array(1500);
@@ -153,7 +153,7 @@ describe("commands", () => {
     expect(answers).toEqual(["first", "retry"]);
   });
 
-  test("a retry that is answered with its first copy does not make a slow log look fast", () => {
+  test("the quick answer to a retried command does not lower the estimate of the log's latency", () => {
     const { clock, scheduler, log, submit, a } = rig();
     const propose = (sequence: number) =>
       scheduler.submit(a, { type: "propose", clientId: 7, sequence, command: new Uint8Array(3000) }, () => {});
@@ -163,7 +163,7 @@ describe("commands", () => {
     for (const { respond } of log.splice(0)) respond(ok());
     for (let at = 0; at < 5; at++) submit(a, 1, 3000);
     expect(log).toHaveLength(5);
-    // The log is known to be slow, so the commands in the queue get more time.
+    // The scheduler has measured a slow log, so it lets queued commands wait longer before it refuses them.
     for (let at = 0; at < 20; at++) submit(a, 1, 3000);
     clock.pass(ADMITTED_WITHIN_MS + 1500);
     expect(scheduler.refused).toBe(0);
@@ -178,7 +178,7 @@ describe("commands", () => {
     expect(answers).toEqual(["2 OVERLOADED"]);
   });
 
-  test("the commands that wait when the node stops listening are refused, and never admitted", () => {
+  test("commands that are still queued when the node stops serving clients get NOT_LEADER, and never enter the log", () => {
     const { scheduler, answers, submit, executeAll, a } = rig();
     for (const name of [1, 2, 3]) submit(a, name, 100_000);
     scheduler.refuseAll();
@@ -187,7 +187,7 @@ describe("commands", () => {
   });
 });
 
-describe("reads", () => {
+describe("the leader's read scheduler", () => {
   const QUERIES = {
     get: storeQueries.encode({ get: { key: "k" } }),
     renewal: storeQueries.encode({ renewLease: { lease: { id: "l" } } }),
@@ -232,7 +232,7 @@ describe("reads", () => {
     };
   }
 
-  test("while the uplink is full no answer is built, except for renewals and claims", () => {
+  test("while the connection to NATS is congested, only lease renewals and queries about lock claims are answered", () => {
     const { clock, uplink, counts, answers, read, makeRoom, a } = rig();
     uplink.hasRoom = false;
     for (const kind of ["get", "renewal", "claim"] as const) read(a, kind);
@@ -242,7 +242,7 @@ describe("reads", () => {
     expect(answers.at(-1)).toBe("a get ok");
   });
 
-  test("in a flood of reads about claims, only a few are served while the uplink is full", () => {
+  test("while the connection to NATS is congested, only a few of many queries about lock claims are answered", () => {
     const { clock, uplink, answers, read, makeRoom, a } = rig();
     uplink.hasRoom = false;
     for (let at = 0; at < 100; at++) read(a, "claim");
@@ -252,7 +252,7 @@ describe("reads", () => {
     expect(answers).toHaveLength(100);
   });
 
-  test("a bulk read is served during a flood of reads about claims, and its wait is reported", () => {
+  test("an ordinary read is not starved by a flood of queries about lock claims, and its waiting time is reported", () => {
     const { clock, scheduler, uplink, answers, read, makeRoom, a, b } = rig();
     uplink.hasRoom = false;
     for (let at = 0; at < 1000; at++) read(a, "claim");
@@ -263,7 +263,7 @@ describe("reads", () => {
     expect([answers.indexOf("b get ok"), scheduler.waitMs]).toEqual([CLAIMS_WITHOUT_ROOM_MAX + CLAIMS_IN_A_ROW_MAX, 0]);
   });
 
-  test("the read of another client passes the reads that one client has waiting", () => {
+  test("a client's single read overtakes the many queued reads of another client", () => {
     const { uplink, answers, read, makeRoom, a, b } = rig();
     uplink.hasRoom = false;
     for (let at = 0; at < 100; at++) read(a);
@@ -272,7 +272,7 @@ describe("reads", () => {
     expect(answers.indexOf("b get ok")).toBe(1);
   });
 
-  test("a pause of the thread during a small read does not put its client behind the large reads of others", () => {
+  test("a client is not charged for a pause of the thread during its small read, so it stays ahead of another client's large reads", () => {
     const { clock, uplink, scheduler, makeRoom, a, b } = rig();
     const order: string[] = [];
     const queue = (client: ClientAccount, bytes: number, pauseMs = 0) => {
@@ -291,7 +291,7 @@ describe("reads", () => {
     expect(order.join("")).toBe("bbaaa");
   });
 
-  test("expensive reads give the event loop a turn every few ms, and those that have waited too long are refused", () => {
+  test("expensive reads yield to the event loop every few ms, and reads that have waited too long are refused", () => {
     const { clock, answers, read, a } = rig({ eachMs: 3 });
     let lastMs = clock.now;
     let longestMs = 0;
@@ -308,7 +308,7 @@ describe("reads", () => {
     expect(answers).toEqual(answers.map((_, at) => (at < served ? "a get ok" : "a get OVERLOADED")));
   });
 
-  test("a client with too many waiting reads is refused, but its renewals and claims and other clients are not", () => {
+  test("a client with too many queued reads gets OVERLOADED, which affects neither its lease renewals and lock queries nor other clients", () => {
     const { uplink, answers, read, makeRoom, a, b } = rig();
     uplink.hasRoom = false;
     for (let at = 0; at <= WAITING_READS_MAX.client; at++) read(a);
@@ -330,7 +330,7 @@ describe("reads", () => {
     expect(answers).toEqual(["c0 get OVERLOADED"]);
   });
 
-  test("a result that is larger than the read allows is replaced by its size", () => {
+  test("a result above the read's resultBytesMax is not sent, and the error gives its size", () => {
     const { scheduler, a } = rig({ resultBytes: 1000 });
     const answers: ClientResponse[] = [];
     for (const resultBytesMax of [999, 1000])
@@ -340,7 +340,7 @@ describe("reads", () => {
     expect(answers).toMatchObject([{ code: "OVERLOADED", resultBytes: 1000 }, { type: "ok" }]);
   });
 
-  test("a node that stops while it serves a read refuses the other reads, also those of the same client", () => {
+  test("if the node stops in the middle of a read, all other queued reads get NOT_LEADER, including those of the same client", () => {
     const { uplink, answers, scheduler, read, makeRoom, a, b } = rig();
     uplink.hasRoom = false;
     scheduler.enqueueResult(
@@ -355,7 +355,7 @@ describe("reads", () => {
     expect(answers).toEqual(["b get NOT_LEADER", "a get NOT_LEADER"]);
   });
 
-  test("the reads that wait when the node stops listening are refused", () => {
+  test("reads that are still queued when the node stops serving clients get NOT_LEADER", () => {
     const { uplink, answers, scheduler, read, a } = rig();
     uplink.hasRoom = false;
     read(a);
@@ -364,7 +364,7 @@ describe("reads", () => {
   });
 });
 
-test("the busiest clients of the last period are reported by the prefix of their reply subjects", () => {
+test("the leader reports the busiest clients of the last measuring period, and identifies each by its inbox prefix", () => {
   const accounts = new ClientAccounts(0);
   for (let at = 0; at < 8; at++)
     for (const token of ["x", "y"]) accounts.of(`_INBOX.c${at}.${token}`, 100).bytes += 5000 * at;

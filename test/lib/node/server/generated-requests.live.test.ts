@@ -19,10 +19,12 @@ import { SEED } from "../../../support/seed.ts";
 import { LEASE, oddEncodings, storeQuery } from "../../wire/odd-encodings.ts";
 
 const MESSAGES_PER_SUBJECT = 80;
-/** The server's `max_control_line` is 4096, and the sizes take the rest. */
+/**
+ * The most bytes for a subject and its reply subject. The server allows 4096 in a protocol line, including the sizes.
+ */
 const SUBJECTS_BYTES_MAX = 4080;
 
-// The strings of this file hold one byte in each character.
+// This file keeps binary data in Latin-1 strings, with one byte in each character.
 const latin1 = (bytes: Uint8Array): string => Buffer.from(bytes).toString("latin1");
 const anyBytes = fc.uint8Array({ maxLength: 40 }).map(latin1);
 const anyToken = anyBytes.map((text) => text.replace(/[ \t\r\n.]/g, "") || "x");
@@ -131,7 +133,7 @@ const messageTo = (pattern: string): fc.Arbitrary<string> =>
 
 describe.each(SAMPLED_SERVERS)("$name", ({ missing, start }) => {
   test.skipIf(missing)(
-    `no generated message disconnects or stops a node, or costs another namespace its claim (seed ${SEED})`,
+    `randomly generated messages never disconnect or stop a node, or make a client of another namespace lose its lock (seed ${SEED})`,
     { timeout: 120_000 },
     async () => {
       const server = await start();
@@ -139,7 +141,7 @@ describe.each(SAMPLED_SERVERS)("$name", ({ missing, start }) => {
       const subscribe = vi.spyOn(ClientLink.prototype, "subscribe");
       onTestFinished(() => subscribe.mockRestore());
       const errors: string[] = [];
-      // In production, this would end the thread of a node.
+      // Collect uncaught exceptions, each of which would end a node's thread in production.
       const onUncaught = (error: Error): number => errors.push(error.message);
       process.on("uncaughtExceptionMonitor", onUncaught);
       onTestFinished(() => void process.off("uncaughtExceptionMonitor", onUncaught));
@@ -178,7 +180,7 @@ describe.each(SAMPLED_SERVERS)("$name", ({ missing, start }) => {
       onTestFinished(() => sender.end());
       await sender.exchange(`${CONNECT}SUB graft-ns.graft.shop.> 1\r\n`);
       for (const pattern of [...patterns].sort()) {
-        // The length varies the messages among the subjects, and does not depend on a random inbox or on who leads.
+        // Adding the subject's length to the seed gives subjects different messages, and is the same in every run.
         const messages = fc.sample(messageTo(pattern), {
           seed: SEED + pattern.length,
           numRuns: MESSAGES_PER_SUBJECT,

@@ -1,8 +1,8 @@
-/** The leader's measurement of each client, as `graft clients` looks it up by lease. */
+/** Tests how `graft clients` finds the load that the leader has measured for a client, given the client's lease. */
 import { expect, test } from "vitest";
 import { ClientAccounts } from "../../../../src/lib/node/server/flow/client-accounts.ts";
 
-test("a lease shows its own client's load in the last complete period, and no load from another namespace", () => {
+test("useOfLease returns the load of the lease's client in the last measuring period, and ignores an equal lease id in another namespace", () => {
   const accounts = new ClientAccounts(0);
   Object.assign(accounts.of("a.1", 0, "shop"), { leaseId: "x", requests: 50 });
   Object.assign(accounts.of("b.1", 0, "mail"), { leaseId: "x", requests: 10 });

@@ -1,4 +1,7 @@
-/** An entry that removes many keys or claims is applied over several turns, and no read sees the state in between. */
+/**
+ * A log entry that removes many keys or lock claims is applied in slices, over several turns of the event loop. The
+ * unfinished part is the backlog. No read may see the state in between.
+ */
 import { expect, test } from "vitest";
 import { DEFERRED_READS_MAX, READS_FIRST_MS } from "../../../../src/lib/node/server/coordinator/deferred-reads.ts";
 import { POLL_PROBES_MAX } from "../../../../src/lib/node/server/coordinator/presence.ts";
@@ -25,7 +28,10 @@ const OWNER = { id: leaseId("owner") };
 const OTHER = { id: leaseId("other") };
 const keyOf = (at: number): string => String(at).padStart(100, "k");
 
-/** In `shop`, OWNER has many ephemeral keys, and holds a lock for which many shared claims of OTHER wait. */
+/**
+ * Returns a leader with the namespace `shop`, in which the lease OWNER has many ephemeral keys and holds a lock, and
+ * the lease OTHER has many requests waiting for that lock.
+ */
 function crowded() {
   const leader = new StoreLeader();
   leader.create("shop");
@@ -65,7 +71,7 @@ test.each<[string, (store: Store) => Uint8Array]>([
         expiry(OWNER.id, OTHER.id)(store),
       ]),
   ],
-])("%s is done in slices, with the same result and state as at once", (_, apply) => {
+])("the store applies %s in small slices, with the same result and state as in a single step", (_, apply) => {
   const { store, state } = crowded();
   const { store: reference } = crowded();
   const backlog = store.deferLongWork();
@@ -79,7 +85,7 @@ test.each<[string, (store: Store) => Uint8Array]>([
   expect(snapshotOf(store).equals(snapshotOf(reference))).toBe(true);
 });
 
-test("the keys of a lease are removed in sorted order, as released versions remove them", () => {
+test("the ephemeral keys of a revoked lease are removed in sorted order, as in earlier releases", () => {
   const { store, state } = crowded();
   revoke(store);
   const removed = Array.from(state.history?.after(COUNT) ?? [], ({ changes }) => changes[0]?.key);
@@ -89,7 +95,7 @@ test("the keys of a lease are removed in sorted order, as released versions remo
 test.each<[string, (store: Store) => Uint8Array]>([
   ["snapshot", snapshotOf],
   ["command", byClient({ increment: { key: keyOf(9), by: 1 } })],
-])("a %s that cannot wait finishes the backlog first", (_, use) => {
+])("a %s that cannot wait makes the store first finish a partly applied entry", (_, use) => {
   const { store } = crowded();
   const { store: reference } = crowded();
   store.deferLongWork();
@@ -97,7 +103,7 @@ test.each<[string, (store: Store) => Uint8Array]>([
   expect(Buffer.compare(use(store), use(reference))).toBe(0);
 });
 
-test("during a backlog, renewals and other namespaces are served, and no read sees half of the change", () => {
+test("while a long entry is partly applied, lease renewals and other namespaces are served, and no read sees half of the change", () => {
   const { leader, store } = crowded();
   const held = leader.read("shop", { awaitClaim: { leaseId: OTHER.id, claim: 1 } }, 1000);
   store.deferLongWork();
@@ -136,7 +142,7 @@ function busy() {
   return leader;
 }
 
-test("deferred reads are limited, report their wait, and are refused when leadership ends", () => {
+test("reads that wait for a partly applied entry are limited in number, and get NOT_LEADER when leadership ends", () => {
   const leader = busy();
   const reads = Array.from({ length: DEFERRED_READS_MAX + 1 }, () => open(leader, { countKeys: {} }));
   expect(reads.flat()).toMatchObject([{ code: "OVERLOADED" }]);
@@ -147,7 +153,7 @@ test("deferred reads are limited, report their wait, and are refused when leader
   expect([reads[0], leader.coordinator.readWaitMs]).toMatchObject([[{ code: "NOT_LEADER" }], 0]);
 });
 
-test("the leader's next command waits for a deferred read's turn, but not for long", () => {
+test("after a long entry, the leader briefly delays its own next command so that the waiting reads can run first", () => {
   const leader = busy();
   const turns = [];
   const answers = open(leader, { countKeys: {} }, (serve) => turns.push(serve));
@@ -156,7 +162,7 @@ test("the leader's next command waits for a deferred read's turn, but not for lo
   expect([leader.poll(), turns.length]).toEqual([0, 1]);
   leader.nowMs += READS_FIRST_MS;
   expect(leader.poll()).toBe(1);
-  // That command has left another backlog.
+  // The command that the leader has just issued is only partly applied too, so the read must wait again.
   turns.shift()();
   expect(answers).toEqual([]);
   leader.store.backlog.finish();
@@ -165,10 +171,10 @@ test("the leader's next command waits for a deferred read's turn, but not for lo
   expect(answers).toMatchObject([{ type: "ok" }]);
 });
 
-test("a command of another namespace passes the backlog, and one of the same namespace waits for it", () => {
+test("while a long entry is partly applied, a command of another namespace is applied, and a command of the same namespace waits", () => {
   const { store, state } = crowded();
   let nowMs = 0;
-  // Each slice takes a millisecond.
+  // Make each slice of the long entry take one millisecond.
   const runSlice = store.backlog.runSlice.bind(store.backlog);
   store.backlog.runSlice = () => {
     nowMs += 1;
@@ -198,7 +204,7 @@ test("a command of another namespace passes the backlog, and one of the same nam
   expect([host.appliedIndex, state.keys.size]).toEqual([3, 1]);
 });
 
-test("many holders are probed over several polls", () => {
+test("the leader limits how many lock holders it checks for liveness in one step", () => {
   const leader = new StoreLeader();
   for (let at = 0; at <= COUNT; at += 1) {
     const lease = { id: leaseId(`c${at}`) };

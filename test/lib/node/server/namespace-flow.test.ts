@@ -1,4 +1,4 @@
-/** A namespace that floods the leader, under any number of reply subjects, takes only its share. */
+/** Tests that a namespace which floods the leader gets only its fair share, however many clients it appears to have. */
 import { expect, test } from "vitest";
 import { ClientAccount } from "../../../../src/lib/node/server/flow/client-accounts.ts";
 import {
@@ -31,7 +31,7 @@ test("a namespace with one client is served as often as a namespace with a hundr
   expect([order.length, queue.size]).toEqual([103, 0]);
 });
 
-/** Returns a scheduler whose log never answers a command. */
+/** Returns a command scheduler whose admitted commands never complete, so that its queue fills up. */
 function commandRig() {
   const seen = { admitted: 0, refused: [] as string[] };
   const scheduler = new CommandScheduler(new VirtualClock(), () => {
@@ -53,7 +53,7 @@ test("a namespace that has filled the queue of commands is refused, and another 
   expect(new Set(seen.refused)).toEqual(new Set(["flood"]));
 });
 
-test("a flood of small commands, each with a new reply subject, cannot fill the log or keep another namespace out of it", () => {
+test("a flood of small commands from many clients of one namespace neither fills the log nor blocks another namespace", () => {
   const { seen, submit } = commandRig();
   for (let at = 0; at < 2000; at += 1) submit("flood", 1024);
   const { admitted } = seen;
@@ -62,7 +62,7 @@ test("a flood of small commands, each with a new reply subject, cannot fill the 
   expect(seen.admitted).toBe(admitted + 1);
 });
 
-test("each large command of a namespace waits for few commands of a namespace that floods the log with small ones", () => {
+test("the large commands of one namespace are not starved by a flood of small commands from another namespace", () => {
   const clock = new VirtualClock();
   const log: { bytes: number; respond: Respond }[] = [];
   const scheduler = new CommandScheduler(clock, (request, respond) => {
@@ -102,7 +102,7 @@ function readRig(admit: OnRequest) {
   return { clock, uplink, scheduler, answers, read };
 }
 
-test("a flood of reads and renewals, each with a new reply subject, leaves room in the Raft core for another namespace", () => {
+test("a flood of reads and lease renewals from many clients of one namespace does not get the reads of another namespace refused", () => {
   let waiting = 0;
   const { answers, read } = readRig(() => {
     waiting += 1;
@@ -115,7 +115,7 @@ test("a flood of reads and renewals, each with a new reply subject, leaves room 
   expect(waiting).toBeLessThan(READS_MAX);
 });
 
-test("a flood of queries about claims does not hold back the reads of another namespace", () => {
+test("a flood of queries about lock claims in one namespace does not delay the reads of another namespace", () => {
   const { clock, uplink, scheduler, answers, read } = readRig((_, respond, enqueue) =>
     enqueue(() => respond({ type: "ok", index: 1, result: new Uint8Array() }), respond),
   );

@@ -1,4 +1,4 @@
-/** Nothing that happens in one namespace shows in another. */
+/** Tests that nothing which happens in one namespace is visible in another. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { encodeCommand, encodeQuery } from "../../../../src/lib/store/keys/format.ts";
@@ -58,8 +58,8 @@ type Script = typeof scripts extends fc.Arbitrary<infer Value> ? Value : never;
 const TIGHT: Partial<NamespaceLimits> = { storeBytes: 700, holders: 3, waiters: 1, watchers: 2, ephemeralKeys: 1 };
 
 /**
- * Returns what each of the `active` namespaces sees. Each counts its revisions by itself, and all histories have one
- * id, so that tokens and cursors collide as often as lease ids and names.
+ * Runs the steps of `script` that belong to the `active` namespaces, and returns what each namespace sees. The
+ * namespaces use the same revisions and history id, so that their fencing tokens and watch cursors often collide.
  */
 function play(script: Script, pair: readonly [string, string], active: readonly string[]) {
   const leader = new StoreLeader({ sameHistoryIds: true });
@@ -101,16 +101,19 @@ function play(script: Script, pair: readonly [string, string], active: readonly 
 test.each([
   ["default", "shop"],
   ["shop", "billing"],
-] as const)("generated requests from %s and %s each get the answers that they would get alone", (...pair) => {
-  fc.assert(
-    fc.property(scripts, (script) => {
-      expect(play(script, pair, pair).views).toEqual(pair.flatMap((each) => play(script, pair, [each]).views));
-    }),
-    { numRuns: 40 },
-  );
-});
+] as const)(
+  "generated requests from %s and %s get the same answers whether or not the other namespace is in use",
+  (...pair) => {
+    fc.assert(
+      fc.property(scripts, (script) => {
+        expect(play(script, pair, pair).views).toEqual(pair.flatMap((each) => play(script, pair, [each]).views));
+      }),
+      { numRuns: 40 },
+    );
+  },
+);
 
-test("a snapshot of two busy namespaces loads into a store that has the same snapshot and size", async () => {
+test("a store loaded from a snapshot of two busy namespaces produces the same snapshot, and reports the same memory use", async () => {
   await fc.assert(
     fc.asyncProperty(scripts, async (script) => {
       const { store } = play(script, ["shop", "default"], ["shop", "default"]);
@@ -125,63 +128,69 @@ test.each([
   ["default", "shop"],
   ["shop", "default"],
   ["shop", "billing"],
-])("a lease id, a claim, a fence and a cursor of %s are unknown in %s", (own, other) => {
-  const leader = new StoreLeader();
-  for (const namespace of ["shop", "billing"]) leader.create(namespace);
-  const token = leader.claim(own, "x")?.claim?.token ?? 0;
-  const cursor = leader.read(own, { watch: {} }).result?.watch?.cursor ?? null;
-  leader.put(own, "secret");
-  const lease = { id: leaseId("x") };
-  const fence = { leaseId: lease.id, claim: 1, token };
-  expect(leader.execute(own, { transaction: { fence } })?.transaction?.done).toBe(true);
-  expect(leader.execute(other, { transaction: { fence } })?.refusal?.code).toBe(RefusalCode.LOCK_LOST);
-  expect(leader.execute(other, { release: { lease, claim: 1 } })?.refusal?.code).toBe(RefusalCode.LEASE_EXPIRED);
-  expect(leader.renew(other, "x").result?.refusal?.code).toBe(RefusalCode.LEASE_EXPIRED);
-  expect(leader.read(other, { awaitClaim: fence }).result?.claim?.state).toBe(ClaimState.GONE);
-  leader.read(other, { watch: {} });
-  const { watch } = leader.read(other, { watch: { after: cursor } }).result ?? {};
-  expect(watch).toMatchObject({ reset: true, entries: [], changes: [] });
-  leader.execute(other, { revokeLease: lease });
-  leader.operator({ evictClient: { namespace: other, leaseId: lease.id, now: true } });
-  expect(leader.read(own, { awaitClaim: fence }).result?.claim).toMatchObject({ state: ClaimState.HELD, token });
-});
+])(
+  "namespaces share no handles: a lease id, a lock claim, a fence and a cursor of %s are unknown in %s",
+  (own, other) => {
+    const leader = new StoreLeader();
+    for (const namespace of ["shop", "billing"]) leader.create(namespace);
+    const token = leader.claim(own, "x")?.claim?.token ?? 0;
+    const cursor = leader.read(own, { watch: {} }).result?.watch?.cursor ?? null;
+    leader.put(own, "secret");
+    const lease = { id: leaseId("x") };
+    const fence = { leaseId: lease.id, claim: 1, token };
+    expect(leader.execute(own, { transaction: { fence } })?.transaction?.done).toBe(true);
+    expect(leader.execute(other, { transaction: { fence } })?.refusal?.code).toBe(RefusalCode.LOCK_LOST);
+    expect(leader.execute(other, { release: { lease, claim: 1 } })?.refusal?.code).toBe(RefusalCode.LEASE_EXPIRED);
+    expect(leader.renew(other, "x").result?.refusal?.code).toBe(RefusalCode.LEASE_EXPIRED);
+    expect(leader.read(other, { awaitClaim: fence }).result?.claim?.state).toBe(ClaimState.GONE);
+    leader.read(other, { watch: {} });
+    const { watch } = leader.read(other, { watch: { after: cursor } }).result ?? {};
+    expect(watch).toMatchObject({ reset: true, entries: [], changes: [] });
+    leader.execute(other, { revokeLease: lease });
+    leader.operator({ evictClient: { namespace: other, leaseId: lease.id, now: true } });
+    expect(leader.read(own, { awaitClaim: fence }).result?.claim).toMatchObject({ state: ClaimState.HELD, token });
+  },
+);
 
 test.each([
   ["default", "shop"],
   ["shop", "default"],
-])("when %s uses up each of its limits, %s has the same limits left and its watch is not reset", (greedy, other) => {
-  const limits = { storeBytes: 300_000, leases: 2, ephemeralKeys: 1, holders: 1, waiters: 1, watchers: 1 };
-  const leader = new StoreLeader();
-  leader.create("shop");
-  for (const namespace of [greedy, other])
-    leader.operator({ setNamespaceLimits: { namespace, limits: limitList({ ...limits, historyBytes: 2 ** 20 }) } });
-  const cursorOf = (namespace: string) => leader.read(namespace, { watch: {} }).result?.watch?.cursor ?? null;
-  const greedyCursor = cursorOf(greedy);
-  const otherCursor = cursorOf(other);
-  leader.put(other, "before");
-  const lease = { id: leaseId("x") };
-  const ephemeral = (key: string) => ({ transaction: { lease, writes: [{ key, ephemeral: true }] } });
-  const useUp = (namespace: string) =>
-    [
-      leader.claim(namespace, "x"),
-      leader.execute(namespace, { acquire: { lease, claim: 2, name: "second" } }),
-      leader.claim(namespace, "y"),
-      leader.execute(namespace, { acquire: { lease, claim: 3, name: "job" } }),
-      leader.execute(namespace, { grantLease: { id: leaseId("z"), ttlMs: 1000 } }),
-      ...["one", "two"].map((key) => leader.execute(namespace, ephemeral(key))),
-      ...["one", "two"].map((name) => leader.read(namespace, { observeElection: { name } }, 500).result),
-      ...["large", "larger"].map((key) => leader.put(namespace, key, "x".repeat(200_000))),
-    ].flatMap((result) => result?.refusal?.name ?? []);
-  const refused = ["holders", "waiters", "leases", "ephemeralKeys", "watchers", "storeBytes"];
-  expect(useUp(greedy)).toEqual(refused);
-  for (let round = 0; round < 6; round += 1) leader.put(greedy, "large", "x".repeat(200_000));
-  expect(leader.read(greedy, { watch: { after: greedyCursor } }).result?.watch?.reset).toBe(true);
-  const { watch } = leader.read(other, { watch: { after: otherCursor } }).result ?? {};
-  expect(watch).toMatchObject({ reset: false, changes: [{ key: "before" }] });
-  expect(useUp(other)).toEqual(refused);
-});
+])(
+  "when the namespace %s exhausts all its limits, the limits and the watch of the namespace %s are unaffected",
+  (greedy, other) => {
+    const limits = { storeBytes: 300_000, leases: 2, ephemeralKeys: 1, holders: 1, waiters: 1, watchers: 1 };
+    const leader = new StoreLeader();
+    leader.create("shop");
+    for (const namespace of [greedy, other])
+      leader.operator({ setNamespaceLimits: { namespace, limits: limitList({ ...limits, historyBytes: 2 ** 20 }) } });
+    const cursorOf = (namespace: string) => leader.read(namespace, { watch: {} }).result?.watch?.cursor ?? null;
+    const greedyCursor = cursorOf(greedy);
+    const otherCursor = cursorOf(other);
+    leader.put(other, "before");
+    const lease = { id: leaseId("x") };
+    const ephemeral = (key: string) => ({ transaction: { lease, writes: [{ key, ephemeral: true }] } });
+    const useUp = (namespace: string) =>
+      [
+        leader.claim(namespace, "x"),
+        leader.execute(namespace, { acquire: { lease, claim: 2, name: "second" } }),
+        leader.claim(namespace, "y"),
+        leader.execute(namespace, { acquire: { lease, claim: 3, name: "job" } }),
+        leader.execute(namespace, { grantLease: { id: leaseId("z"), ttlMs: 1000 } }),
+        ...["one", "two"].map((key) => leader.execute(namespace, ephemeral(key))),
+        ...["one", "two"].map((name) => leader.read(namespace, { observeElection: { name } }, 500).result),
+        ...["large", "larger"].map((key) => leader.put(namespace, key, "x".repeat(200_000))),
+      ].flatMap((result) => result?.refusal?.name ?? []);
+    const refused = ["holders", "waiters", "leases", "ephemeralKeys", "watchers", "storeBytes"];
+    expect(useUp(greedy)).toEqual(refused);
+    for (let round = 0; round < 6; round += 1) leader.put(greedy, "large", "x".repeat(200_000));
+    expect(leader.read(greedy, { watch: { after: greedyCursor } }).result?.watch?.reset).toBe(true);
+    const { watch } = leader.read(other, { watch: { after: otherCursor } }).result ?? {};
+    expect(watch).toMatchObject({ reset: false, changes: [{ key: "before" }] });
+    expect(useUp(other)).toEqual(refused);
+  },
+);
 
-test("the leader probes only the presence subjects that lie in the inboxes of the lease's own namespace", () => {
+test("to check that a client is alive, the leader probes only the presence subjects under the inbox prefix of the client's own namespace", () => {
   const subjects = ["_INBOX.p", "graft-ns.c.shop.p", "graft-ns.c.billing.p", "graft-ns.other.shop.p"];
   const probedFrom = (namespace: string) =>
     subjects.filter((subject) => {

@@ -35,13 +35,13 @@ const CONFIGURATION = natsConfig({
   ],
 }).text;
 
-/** Only the bank's data holds this word, and no request of another user does. */
+/** A marker that occurs only in the data of the namespace `bank`, so a reply that contains it reveals a leak. */
 const SECRET = "classified";
 const LEASE = { id: "the-lease-of-the-bank" };
 const BANK = "graft.graft.ns.bank";
 const BANK_INBOX = "graft-ns.graft.bank";
 
-/** A NATS user who makes requests by hand, and keeps all that arrives under `inbox`. */
+/** Connects as a NATS user that sends raw protocol requests, and records every message that arrives under `inbox`. */
 async function rawUser(login: NatsOptions, inbox: string) {
   const link = await connectNats(login);
   onTestFinished(() => link.close());
@@ -146,103 +146,106 @@ function everyRequest({ clientId, token, cursor }: Stolen): ClientRequest[] {
 }
 
 describe.each(REAL_SERVERS)("$name", ({ executable }) => {
-  test.skipIf(executable === null)("no other user sees or changes anything of a namespace", async () => {
-    const { as, log } = await clusterUnder(CONFIGURATION, executable);
-    const login = (user: string): NatsOptions => {
-      const { cluster: _, ...options } = as(user);
-      return options;
-    };
-    const operator = await connectOperator(as("admin"));
-    onTestFinished(() => operator.close());
-    for (const name of ["bank", "shop"]) await eventually(() => operator.createNamespace(name));
+  test.skipIf(executable === null)(
+    "the NATS users of other namespaces can neither read nor change a namespace's data",
+    async () => {
+      const { as, log } = await clusterUnder(CONFIGURATION, executable);
+      const login = (user: string): NatsOptions => {
+        const { cluster: _, ...options } = as(user);
+        return options;
+      };
+      const operator = await connectOperator(as("admin"));
+      onTestFinished(() => operator.close());
+      for (const name of ["bank", "shop"]) await eventually(() => operator.createNamespace(name));
 
-    const bank = await rawUser(login("bank"), BANK_INBOX);
-    const write = (message: ClientRequest) => bank.result(`${BANK}.propose`, message);
-    const registration = await bank.request(`${BANK}.propose`, { type: "register" });
-    const clientId = registration.type === "ok" ? registration.index : 0;
-    const cursorNow = async () => (await bank.result(`${BANK}.read`, read({ watch: {} })))?.watch?.cursor ?? {};
-    const cursor = await eventually(async () => {
-      const now = await cursorNow();
-      expect(now).toHaveProperty("history");
-      return now;
-    });
-    await write(execute({ grantLease: { ...LEASE, ttlMs: 60_000, client: SECRET } }));
-    const token = (await write(execute({ acquire: { lease: LEASE, claim: 1, name: "job" } })))?.claim?.token ?? 0;
-    const put = execute({ transaction: { writes: [{ key: "key", value: Buffer.from(SECRET) }] } }, clientId, 1);
-    await write(put);
-    const bankState = async () => ({
-      retried: await write(put),
-      cursor: await cursorNow(),
-      claim: await write(read({ awaitClaim: { leaseId: LEASE.id, claim: 1 } })),
-      reads: await Promise.all(
-        [{ get: { key: "key" } }, { listLocks: {} }, { getLimits: {} }].map((query) =>
-          bank.result(`${BANK}.read`, read(query)),
+      const bank = await rawUser(login("bank"), BANK_INBOX);
+      const write = (message: ClientRequest) => bank.result(`${BANK}.propose`, message);
+      const registration = await bank.request(`${BANK}.propose`, { type: "register" });
+      const clientId = registration.type === "ok" ? registration.index : 0;
+      const cursorNow = async () => (await bank.result(`${BANK}.read`, read({ watch: {} })))?.watch?.cursor ?? {};
+      const cursor = await eventually(async () => {
+        const now = await cursorNow();
+        expect(now).toHaveProperty("history");
+        return now;
+      });
+      await write(execute({ grantLease: { ...LEASE, ttlMs: 60_000, client: SECRET } }));
+      const token = (await write(execute({ acquire: { lease: LEASE, claim: 1, name: "job" } })))?.claim?.token ?? 0;
+      const put = execute({ transaction: { writes: [{ key: "key", value: Buffer.from(SECRET) }] } }, clientId, 1);
+      await write(put);
+      const bankState = async () => ({
+        retried: await write(put),
+        cursor: await cursorNow(),
+        claim: await write(read({ awaitClaim: { leaseId: LEASE.id, claim: 1 } })),
+        reads: await Promise.all(
+          [{ get: { key: "key" } }, { listLocks: {} }, { getLimits: {} }].map((query) =>
+            bank.result(`${BANK}.read`, read(query)),
+          ),
         ),
-      ),
-    });
-    const before = await bankState();
-    expect(token).toBeGreaterThan(0);
+      });
+      const before = await bankState();
+      expect(token).toBeGreaterThan(0);
 
-    const shop = await rawUser(login("shop"), "graft-ns.graft.shop");
-    const SHOP = "graft.graft.ns.shop";
-    const fence = { leaseId: LEASE.id, claim: 1, token };
-    expect([
-      await shop.request(`${SHOP}.propose`, put.type === "propose" ? { ...put, command: new Uint8Array() } : put),
-      await shop.result(`${SHOP}.propose`, read({ renewLease: { lease: LEASE } })),
-      await shop.result(`${SHOP}.propose`, execute({ transaction: { writes: [{ key: "key" }], fence } })),
-      await shop.result(`${SHOP}.read`, read({ watch: { after: cursor } })),
-    ]).toMatchObject([
-      { code: "SESSION_EXPIRED" },
-      { refusal: { code: RefusalCode.LEASE_EXPIRED } },
-      { refusal: { code: RefusalCode.LOCK_LOST } },
-      { watch: { reset: true, changes: [], entries: [] } },
-    ]);
+      const shop = await rawUser(login("shop"), "graft-ns.graft.shop");
+      const SHOP = "graft.graft.ns.shop";
+      const fence = { leaseId: LEASE.id, claim: 1, token };
+      expect([
+        await shop.request(`${SHOP}.propose`, put.type === "propose" ? { ...put, command: new Uint8Array() } : put),
+        await shop.result(`${SHOP}.propose`, read({ renewLease: { lease: LEASE } })),
+        await shop.result(`${SHOP}.propose`, execute({ transaction: { writes: [{ key: "key" }], fence } })),
+        await shop.result(`${SHOP}.read`, read({ watch: { after: cursor } })),
+      ]).toMatchObject([
+        { code: "SESSION_EXPIRED" },
+        { refusal: { code: RefusalCode.LEASE_EXPIRED } },
+        { refusal: { code: RefusalCode.LOCK_LOST } },
+        { watch: { reset: true, changes: [], entries: [] } },
+      ]);
 
-    const others = [
-      { user: shop, own: SHOP },
-      { user: await rawUser(login("client"), "_INBOX"), own: "graft.graft" },
-      { user: await rawUser(login("admin"), "_INBOX"), own: null },
-      // The reader may see the bank's data, and must not change it.
-      { user: await rawUser(login("bank-reader"), BANK_INBOX), own: null },
-    ];
-    const requests = everyRequest({ clientId, token, cursor });
-    const batch = encodeBatch(requests.map((request) => codec.encodeRequest(request)));
-    for (const { user, own } of others) {
-      for (const root of [BANK, SHOP, "graft.graft", "graft.graft.ns.default"])
-        for (const kind of ["propose", "read", "who", "propose.n1", "propose.n2", "propose.n3"]) {
-          user.send(`${root}.${kind}`, batch);
-          user.send(`${root}.${kind}`, batch, `${BANK_INBOX}.forged`);
-        }
-      for (const subject of ["graft.graft.members", "$SRV.STATS", "graft.graft.operator.status"])
-        user.send(subject, Buffer.from('{"type":"list"}'), `${BANK_INBOX}.forged`);
-      // These are awaited, and are handled after the batches of the same connection.
-      for (const kind of own === null ? [] : ["propose", "read"])
-        await Promise.all(requests.map((request) => user.request(`${own}.${kind}`, request)));
-      await user.link.taken?.();
-      expect(user.forbidden).toContain(`${BANK}.propose`);
-    }
-    const reader = others[3]?.user;
-    expect(await reader?.request(`${BANK}.read`, read({ renewLease: { lease: LEASE } }))).toMatchObject({
-      code: "INVALID_REQUEST",
-    });
+      const others = [
+        { user: shop, own: SHOP },
+        { user: await rawUser(login("client"), "_INBOX"), own: "graft.graft" },
+        { user: await rawUser(login("admin"), "_INBOX"), own: null },
+        // This read-only user of the namespace `bank` may see its data, but must not change it.
+        { user: await rawUser(login("bank-reader"), BANK_INBOX), own: null },
+      ];
+      const requests = everyRequest({ clientId, token, cursor });
+      const batch = encodeBatch(requests.map((request) => codec.encodeRequest(request)));
+      for (const { user, own } of others) {
+        for (const root of [BANK, SHOP, "graft.graft", "graft.graft.ns.default"])
+          for (const kind of ["propose", "read", "who", "propose.n1", "propose.n2", "propose.n3"]) {
+            user.send(`${root}.${kind}`, batch);
+            user.send(`${root}.${kind}`, batch, `${BANK_INBOX}.forged`);
+          }
+        for (const subject of ["graft.graft.members", "$SRV.STATS", "graft.graft.operator.status"])
+          user.send(subject, Buffer.from('{"type":"list"}'), `${BANK_INBOX}.forged`);
+        // Wait for the answers to further requests. They are handled in order, so the batches above are then done too.
+        for (const kind of own === null ? [] : ["propose", "read"])
+          await Promise.all(requests.map((request) => user.request(`${own}.${kind}`, request)));
+        await user.link.taken?.();
+        expect(user.forbidden).toContain(`${BANK}.propose`);
+      }
+      const reader = others[3]?.user;
+      expect(await reader?.request(`${BANK}.read`, read({ renewLease: { lease: LEASE } }))).toMatchObject({
+        code: "INVALID_REQUEST",
+      });
 
-    expect(await bankState()).toEqual(before);
-    const foreign = [...bank.received.keys()].filter((subject) => !/\.bank(-reader)?\.\d+$/.test(subject));
-    expect(foreign).toEqual([]);
-    for (const { user } of others.slice(0, 3)) {
-      expect([...user.received.values()].filter((bytes) => bytes.includes(SECRET))).toEqual([]);
-      const refusal = new Promise((resolve) => user.link.subscribe(`${BANK_INBOX}.>`, () => {}, resolve));
-      expect(await refusal).toMatch(/Permissions Violation for Subscription/);
-    }
+      expect(await bankState()).toEqual(before);
+      const foreign = [...bank.received.keys()].filter((subject) => !/\.bank(-reader)?\.\d+$/.test(subject));
+      expect(foreign).toEqual([]);
+      for (const { user } of others.slice(0, 3)) {
+        expect([...user.received.values()].filter((bytes) => bytes.includes(SECRET))).toEqual([]);
+        const refusal = new Promise((resolve) => user.link.subscribe(`${BANK_INBOX}.>`, () => {}, resolve));
+        expect(await refusal).toMatch(/Permissions Violation for Subscription/);
+      }
 
-    // The library works within the same permissions.
-    const readOnly = await connect({ ...as("bank-reader"), namespace: "bank" });
-    onTestFinished(() => readOnly.close());
-    expect((await readOnly.kv.get("key"))?.string()).toBe(SECRET);
-    await expect(readOnly.kv.put("key", "changed")).rejects.toBeDefined();
-    const application = await connect({ ...as("shop"), namespace: "shop", releaseOnDisconnect: true });
-    onTestFinished(() => application.close());
-    expect(await application.locks.request("own", ({ kv }) => kv.increment("visits"))).toBe(1);
-    expect(log.filter(({ msg }) => msg.includes("NATS does not let"))).toEqual([]);
-  });
+      // Check that the ordinary client works under the same NATS permissions.
+      const readOnly = await connect({ ...as("bank-reader"), namespace: "bank" });
+      onTestFinished(() => readOnly.close());
+      expect((await readOnly.kv.get("key"))?.string()).toBe(SECRET);
+      await expect(readOnly.kv.put("key", "changed")).rejects.toBeDefined();
+      const application = await connect({ ...as("shop"), namespace: "shop", releaseOnDisconnect: true });
+      onTestFinished(() => application.close());
+      expect(await application.locks.request("own", ({ kv }) => kv.increment("visits"))).toBe(1);
+      expect(log.filter(({ msg }) => msg.includes("NATS does not let"))).toEqual([]);
+    },
+  );
 });

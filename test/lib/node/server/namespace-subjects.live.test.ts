@@ -41,7 +41,7 @@ const REQUESTS: Record<string, ClientRequest> = {
   awaitClaim: storeRead({ awaitClaim: { leaseId: "l", claim: 1 } }),
 };
 
-test("a get behind an empty renewal is served as a get, and a renewal behind a get as a renewal", async () => {
+test("a malformed query that holds both a get and a lease renewal is passed on as only one of the two", async () => {
   const { send, queries } = await rig();
   const servedOn = async (kind: string, ...parts: StoreQuery[]) => {
     await send(`${SHOP}.${kind}`, codec.encodeRequest(storeRead(...parts)), SHOP_INBOX);
@@ -81,7 +81,7 @@ async function rig() {
       () => {},
     );
   await link.flush();
-  /** Returns the namespaces in which the message was served, and the replies. */
+  /** Publishes a message, and returns the namespaces in which it was served, along with the replies. */
   const send = async (subject: string, bytes: Uint8Array, reply: string) => {
     client.publish(subject, bytes, reply);
     for (const each of [client, link, link, client]) await each.flush();
@@ -101,7 +101,7 @@ async function rig() {
   return { send, queries, acceptedOn };
 }
 
-test("in a namespace, .read serves only plain reads of the store, and nothing reaches the state machine", async () => {
+test("a namespace's .read subject serves only plain reads of the store, and nothing reaches the state machine from a namespace", async () => {
   const { acceptedOn } = await rig();
   for (const node of ["", ".n1"]) {
     expect(await acceptedOn(`${SHOP}.read${node}`, SHOP_INBOX)).toEqual(["get"]);
@@ -115,14 +115,14 @@ test("in a namespace, .read serves only plain reads of the store, and nothing re
   }
 });
 
-test("in default, all reads stay on .read, and the subjects of ns.default refuse everything", async () => {
+test("the default namespace serves all reads on the cluster's .read subject, and the subjects under ns.default refuse everything", async () => {
   const { acceptedOn } = await rig();
   expect(await acceptedOn("graft.zy.read", "_INBOX.c.1")).toEqual(Object.keys(REQUESTS).slice(5));
   for (const kind of ["propose", "read"])
     expect(await acceptedOn(`graft.zy.ns.default.${kind}`, "graft-ns.zy.default.c.1")).toEqual([]);
 });
 
-test("each request of a batch gets the namespace of the subject", async () => {
+test("each request in a batch is served in the namespace of the subject on which the batch arrived", async () => {
   const { send } = await rig();
   const batch = encodeBatch([storeRead(GET), storeRead(GET)].map((read) => codec.encodeRequest(read)));
   expect((await send(`${SHOP}.read`, batch, SHOP_INBOX)).served).toEqual(["shop", "shop"]);
@@ -143,7 +143,7 @@ test("a request whose reply subject lies outside its namespace is neither served
   expect((await send(`${SHOP}.who`, new Uint8Array(), SHOP_INBOX)).replies).toMatchObject([{ subject: SHOP_INBOX }]);
 });
 
-test("a listener that may not subscribe to the subjects of namespaces says so, until the refusals end", async () => {
+test("a client listener reports that NATS refuses its subscriptions for namespaces, until the refusals end", async () => {
   const [link] = await connected();
   const subscribe = link.subscribe.bind(link);
   const refusals: (() => void)[] = [];
@@ -168,7 +168,7 @@ test("a listener that may not subscribe to the subjects of namespaces says so, u
   expect(listener.load()).not.toHaveProperty("namespacesRefused");
 });
 
-test("the last error that the micro service shows is never one of a namespace", () => {
+test("the last error in the NATS service statistics never reveals an error from a namespace", () => {
   let onRequest: OnRequest = () => {};
   const open = (handler: OnRequest) => {
     onRequest = handler;

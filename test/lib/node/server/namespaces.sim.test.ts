@@ -1,4 +1,4 @@
-/** The operator's commands and listings, and the leader's work for namespaces. */
+/** Tests the operator's commands and listings for namespaces, and the leader's background work for them. */
 import { describe, expect, test } from "vitest";
 import { EntryAges } from "../../../../src/lib/node/server/coordinator/entry-ages.ts";
 import { POLLED_NAMESPACES_MAX } from "../../../../src/lib/node/server/coordinator/namespace-duties.ts";
@@ -60,21 +60,21 @@ describe("the operator's commands", () => {
       RefusalCode.LEASE_EXPIRED,
     ],
     ["an empty command", {}, RefusalCode.INVALID],
-  ])("%s is refused and changes nothing", (_, command, code) => {
+  ])("a command is refused, and changes nothing, if it involves %s", (_, command, code) => {
     const leader = withShop();
     const before = snapshotOf(leader.store);
     expect(leader.operator(command)?.refusal?.code).toBe(code);
     expect(snapshotOf(leader.store)).toEqual(before);
   });
 
-  test("a namespace beyond the most that a cluster may have is refused, and the others take little space", () => {
+  test("creating more than the maximum number of namespaces is refused, and each namespace takes little space in a snapshot", () => {
     const leader = new StoreLeader();
     for (let count = 0; count < NAMESPACES_MAX; count += 1) expect(leader.create(`n${count}`)?.refusal).toBeNull();
     expect(leader.create("more")?.refusal).toMatchObject({ name: "namespaces", value: "1001", allowed: "1000" });
     expect(snapshotOf(leader.store).length / NAMESPACES_MAX).toBeLessThan(300);
   });
 
-  test("the limits of a namespace and of default survive a snapshot, and bound their sessions", async () => {
+  test("the limits of each namespace, including its limit on sessions, survive a snapshot", async () => {
     const leader = new StoreLeader();
     const limits = { ...NEW_NAMESPACE_LIMITS, leases: 3, sessions: 4 };
     expect(leader.create("shop", { leases: 3, sessions: 4 })?.limits?.limits).toEqual(limitList(limits));
@@ -88,7 +88,7 @@ describe("the operator's commands", () => {
     ]);
   });
 
-  test("a client can set limits only in default, and only those of version 0.2", () => {
+  test("a client can set limits only in default, the built-in namespace, and only the limits that existed in release 0.2", () => {
     const leader = withShop();
     const setLimits = { limits: limitList({ leases: 1 }) };
     expect(leader.execute("shop", { setLimits })?.refusal).toMatchObject({ name: "namespace", value: "shop" });
@@ -100,7 +100,7 @@ describe("the operator's commands", () => {
     );
   });
 
-  test("the snapshot has the bytes of level 2 again when the namespace is gone and the limits are back", () => {
+  test("once the last namespace is deleted and the limits are reset, the snapshot is byte for byte what it was before", () => {
     const leader = new StoreLeader();
     leader.put("default", "k");
     const before = snapshotOf(leader.store);
@@ -112,7 +112,7 @@ describe("the operator's commands", () => {
   });
 });
 
-test("the memory alarm and the footprint cover all namespaces", async () => {
+test("the store's memory use and its memory alarm cover all namespaces", async () => {
   const leader = withShop();
   for (const namespace of ["default", "shop"]) leader.put(namespace, "k");
   expect(leader.store.footprint().bytes).toBe(2 * leader.store.state.memoryBytes);
@@ -120,7 +120,7 @@ test("the memory alarm and the footprint cover all namespaces", async () => {
   for (const each of [leader, await leader.successor()]) expect(each.put("shop", "more")?.refusal?.name).toBe("memory");
 });
 
-describe.each(["default", "shop"])("an evicted client of %s", (namespace) => {
+describe.each(["default", "shop"])("an evicted client in the namespace %s", (namespace) => {
   function evicted(now: boolean): StoreLeader {
     const leader = withShop();
     leader.claim(namespace, "holder");
@@ -133,7 +133,7 @@ describe.each(["default", "shop"])("an evicted client of %s", (namespace) => {
     return leader;
   }
 
-  /** Renews the evicted lease in vain, and returns the time until its waiter is granted. */
+  /** Keeps trying to renew the evicted client's lease, and returns the time until the waiting client gets the lock. */
   function msUntilGrant(leader: StoreLeader): number {
     const waiter = stateOfClaim(leader, namespace, "waiter");
     const startMs = leader.nowMs;
@@ -145,7 +145,7 @@ describe.each(["default", "shop"])("an evicted client of %s", (namespace) => {
     return leader.nowMs - startMs;
   }
 
-  test("cannot renew, keeps its lock until its deadline, and may return with a new lease", () => {
+  test("cannot renew its lease, keeps its lock until the lease expires, and may return with a new lease", () => {
     const leader = evicted(false);
     expect(msUntilGrant(leader)).toBe(600);
     expect(leader.claim(namespace, "holder2")?.claim?.state).toBe(ClaimState.WAITING);
@@ -156,7 +156,7 @@ describe.each(["default", "shop"])("an evicted client of %s", (namespace) => {
     expect(msUntilGrant(await evicted(false).successor())).toBe(1000);
   });
 
-  test("loses its lock at once with `now`", () => {
+  test("loses its lock at once if the eviction has the option `now`", () => {
     expect(msUntilGrant(evicted(true))).toBe(0);
   });
 });
@@ -164,7 +164,7 @@ describe.each(["default", "shop"])("an evicted client of %s", (namespace) => {
 describe("the deletion of a namespace", () => {
   const DELETE = { deleteNamespace: { namespace: "shop" } };
 
-  test("refuses new queries and renewals, and ends those that are held, by the namespace's name", () => {
+  test("makes new and waiting queries and lease renewals fail with an error that names the namespace", () => {
     const leader = withShop();
     leader.claim("shop", "holder");
     leader.claim("shop", "waiter");
@@ -179,11 +179,11 @@ describe("the deletion of a namespace", () => {
     expect(leader.store.sessionLimits("shop")).toBeNull();
   });
 
-  test("keeps the name taken until the leases have run out, for which a new leader starts over", async () => {
+  test("keeps the name taken until the leases have run out, and a new leader restarts that wait", async () => {
     const leader = withShop();
     leader.claim("shop", "holder");
     leader.operator(DELETE);
-    // A command of the leader that was in the log already must not complete the deletion.
+    // Apply a leader's command that was issued before the deletion began. It must not complete the deletion.
     leader.operator({ namespaceCommand: { namespace: "shop", id: shopOf(leader).id, command: { elapsedMs: 1 } } });
     leader.pass(900);
     const next = await leader.successor();
@@ -211,7 +211,7 @@ describe("the deletion of a namespace", () => {
     ]);
   });
 
-  test("leaves nothing to a new namespace of the same name, also no late command of the leader", () => {
+  test("leaves nothing to a new namespace of the same name, and a late command for the old namespace does not affect the new one", () => {
     const leader = withShop();
     const { id } = shopOf(leader);
     const after = leader.read("shop", { watch: {} }).result?.watch?.cursor ?? null;
@@ -229,7 +229,7 @@ describe("the deletion of a namespace", () => {
 describe("the leader's work for many namespaces", () => {
   const names = Array.from({ length: 100 }, (_, at) => `n${at}`);
 
-  test("a poll costs no more with idle namespaces than without", () => {
+  test("a write in one namespace costs the leader no extra work for idle namespaces", () => {
     const readingsOfPut = (others: readonly string[]) => {
       const leader = withShop();
       for (const name of others) leader.create(name);
@@ -242,7 +242,7 @@ describe("the leader's work for many namespaces", () => {
     expect(readingsOfPut(names)).toBe(readingsOfPut(["one"]));
   });
 
-  test("one poll serves a limited number of namespaces, and all are served in turn", () => {
+  test("the leader handles the expired leases of a limited number of namespaces in one step, and reaches all of them in later steps", () => {
     const leader = new StoreLeader();
     for (const name of names) leader.create(name);
     for (const name of names) leader.claim(name, "holder");
@@ -255,7 +255,7 @@ describe("the leader's work for many namespaces", () => {
     ]);
   });
 
-  test("a TTL runs out on its namespace's own clock, and the others get no entry for it", () => {
+  test("a key's TTL expires through log entries for its own namespace only", () => {
     const leader = withShop();
     leader.create("billing");
     leader.put("shop", "k", "v", 500);
@@ -266,7 +266,7 @@ describe("the leader's work for many namespaces", () => {
   });
 });
 
-describe("the node's log", () => {
+describe("a node's log messages about namespaces", () => {
   const warnings = ({ logged }: StoreLeader) => logged.filter(({ level }) => level === "warn");
   function manage(leader: StoreLeader): void {
     leader.create("shop");
@@ -278,7 +278,7 @@ describe("the node's log", () => {
     leader.operator({ namespaceCommand: { namespace: "shop", id: 1, command: {} } });
   }
 
-  test("a follower writes each creation, change of limits, eviction and deletion", () => {
+  test("a follower logs a warning for each creation, change of limits, eviction and deletion", () => {
     const follower = new StoreLeader();
     follower.term = null;
     manage(follower);
@@ -291,13 +291,13 @@ describe("the node's log", () => {
     ]);
   });
 
-  test("a node that replays its log writes them only as debug lines", () => {
+  test("a node that replays its Raft log after a restart logs the old changes only at debug level", () => {
     const restarted = new StoreLeader({ storedIndex: 100 });
     manage(restarted);
     expect([warnings(restarted).length, restarted.logged.length]).toEqual([0, 5]);
   });
 
-  test("a client that keeps changing the limits causes one line a second, which ends with the last value", () => {
+  test("a client that keeps changing the limits causes only one log line a second, and the last line has the final value", () => {
     const leader = new StoreLeader();
     for (let leases = 1; leases <= 100; leases += 1)
       leader.store.apply(storeCommands.encode({ setLimits: { limits: limitList({ leases }) } }), leases) &&
@@ -345,7 +345,7 @@ describe("the operator's listings", () => {
     ]);
   });
 
-  test("a node that becomes the leader knows the ages from when it was a follower", () => {
+  test("a new leader lists the correct ages of locks and clients that appeared while it was a follower", () => {
     const node = new StoreLeader();
     node.term = null;
     node.create("shop");
@@ -363,7 +363,7 @@ describe("the operator's listings", () => {
     ]);
   });
 
-  test("what a node learns from a snapshot has the time since then as its age, and may be older", async () => {
+  test("a lock that a node knows only from a snapshot is listed with the time since loading as its age, and with mayBeOlder", async () => {
     const leader = withShop();
     const node = new StoreLeader();
     for (const client of ["holder", "waiter"]) leader.claim("shop", client);
@@ -377,7 +377,7 @@ describe("the operator's listings", () => {
     expect(jobOf(node)).toMatchObject({ holders: [age], waiters: [age] });
   });
 
-  test("after days of entries, an age is never too high and at most 2% too low", () => {
+  test("the estimated age of a log entry is never too high and at most 2% too low, even after days of entries", () => {
     const ages = new EntryAges(0, 0);
     const count = 200_000;
     for (let index = 1; index <= count; index += 1) ages.applied(index, index * 1000);

@@ -1,4 +1,7 @@
-/** A dead member of the leaders' queue group does not keep requests waiting, and live members never share a request. */
+/**
+ * Tests the NATS queue group through which leaders receive requests. A dead connection in the group must not keep
+ * requests waiting, and two live nodes must never execute the same request.
+ */
 import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
 import { connectNats } from "../../../../src/lib/nats/connection.ts";
@@ -20,7 +23,7 @@ let clock: VirtualClock;
 let links: NatsLink[];
 
 beforeEach(async () => {
-  // The members of a group take turns.
+  // Make the broker deliver to the members of a queue group in turn, instead of at random.
   let turn = 0;
   broker = await startBroker({ chooseMember: (members) => turn++ % members });
   clock = new VirtualClock();
@@ -66,7 +69,7 @@ async function leader(nodeId: string, link?: NatsLink) {
 
 const done = (index: number) => ({ type: "ok", index, result: new Uint8Array() }) as const;
 
-/** What a frozen server leaves behind: a member of the group that never answers. */
+/** Adds a queue group member that never answers, like a connection that a frozen NATS server has left behind. */
 async function deadMember(subject: string) {
   const subscription = (await connect()).subscribe(subject, ignore, ignore, LEADERS);
   await settle();
@@ -74,8 +77,8 @@ async function deadMember(subject: string) {
 }
 
 /**
- * Sends `count` requests without a session and lets a roll call pass. Counts the requests by the
- * answers that each received.
+ * Sends `count` requests, and waits for the leader to ask who else is listening. Returns how many requests got each
+ * kind of answer.
  */
 async function send(subject: string, count: number, inboxPrefix = ""): Promise<Record<string, number>> {
   const link = await connect();
@@ -101,7 +104,7 @@ async function send(subject: string, count: number, inboxPrefix = ""): Promise<R
 }
 
 test.each(["graft.zy.propose", "graft.zy.propose.n1", "graft.zy.read", "graft.zy.read.n1"])(
-  "a client whose request on %s went to a dead member is told to retry, and few requests go there afterwards",
+  "a client whose request on %s went to a dead queue group member is told to retry, and few requests go to that member afterwards",
   async (subject) => {
     await deadMember(subject);
     const node = await leader("n1");
@@ -114,17 +117,20 @@ test.each(["graft.zy.propose", "graft.zy.propose.n1", "graft.zy.read", "graft.zy
 test.each([
   ["an old and a new leader", "n2", "graft.zy.propose"],
   ["two nodes of one id", "n1", "graft.zy.propose.n1"],
-])("of %s exactly one executes and answers each request", async (_, id, subject) => {
-  const older = await leader("n1");
-  const newer = await leader(id);
-  expect([await send(subject, 20), await send(subject, 20)]).toEqual([{ ok: 20 }, { ok: 20 }]);
-  expect([older.executed, newer.executed]).toEqual([20, 20]);
-});
+])(
+  "when %s are both in the queue group, exactly one of them executes and answers each request",
+  async (_, id, subject) => {
+    const older = await leader("n1");
+    const newer = await leader(id);
+    expect([await send(subject, 20), await send(subject, 20)]).toEqual([{ ok: 20 }, { ok: 20 }]);
+    expect([older.executed, newer.executed]).toEqual([20, 20]);
+  },
+);
 
 test.each([
   ["again when a later rival leaves", 1, ["n1", "n2", "n1"]],
   ["only once when its predecessor leaves", 0, ["n1", "n2"]],
-])("a listener announces itself %s", async (_, leaving, expected) => {
+])("a leader announces itself to clients %s", async (_, leaving, expected) => {
   const announced: (string | null)[] = [];
   (await connect()).subscribe("graft.zy.events.*", ({ bytes }) => announced.push(listenerIn(bytes)), ignore);
   await settle();
@@ -134,7 +140,7 @@ test.each([
   expect(announced.filter((node) => node !== null)).toEqual(expected);
 });
 
-test("a leader that takes a request and then stops listening is not taken for a dead member", async () => {
+test("a leader that takes a request and then stops listening is not mistaken for a dead queue group member", async () => {
   const link = await connect();
   const older = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock });
   older.open((_, respond) => {
@@ -146,7 +152,7 @@ test("a leader that takes a request and then stops listening is not taken for a 
   expect(await send("graft.zy.propose", 1)).toEqual({ ok: 1 });
 });
 
-test("a node never executes a request that went to a member that it takes for dead", async () => {
+test("a node never executes a request that NATS gave to another queue group member, even if that member seems dead", async () => {
   let executedElsewhere = 0;
   (await connect()).subscribe("graft.zy.propose.n1", () => executedElsewhere++, ignore, LEADERS);
   const node = await leader("n1");
@@ -155,7 +161,7 @@ test("a node never executes a request that went to a member that it takes for de
   expect(node.executed + executedElsewhere).toBe(110);
 });
 
-test("the additional subscriptions end when the dead member has gone, and when the node stops listening", async () => {
+test("the extra subscriptions that a node makes against a dead queue group member end once that member is gone or the node stops listening", async () => {
   const subject = "graft.zy.propose.n1";
   const dead = await deadMember(subject);
   const node = await leader("n1");
@@ -164,14 +170,14 @@ test("the additional subscriptions end when the dead member has gone, and when t
   await settle();
   const before = broker.stats().subscriptions;
   expect(await send(subject, CLEAN_REQUESTS)).toEqual({ ok: CLEAN_REQUESTS });
-  // Each `send` leaves its inbox behind.
+  // The count grows by one because each call of `send` leaves its inbox subscription open.
   expect(broker.stats().subscriptions).toBe(before + 1 - (EXTRA_MEMBERS + 1));
   node.listener.close();
   await settle();
   expect(broker.stats().subscriptions).toBe(2);
 });
 
-test("a leader that has stopped checking for dead members resumes when another node announces that it listens", async () => {
+test("a leader resumes its check for dead queue group members when another node announces that it serves clients", async () => {
   await leader("n1");
   await send("graft.zy.propose", CLEAN_REQUESTS);
   (await leader("n2")).listener.close();
@@ -179,7 +185,7 @@ test("a leader that has stopped checking for dead members resumes when another n
   expect(await send("graft.zy.propose", 20)).toEqual({ ok: 10, "UNCERTAIN:true": 10 });
 });
 
-test("the client of a missed request in a namespace is told to retry only under the inboxes of that namespace", async () => {
+test("the leader tells a client to retry a missed request in a namespace only if the reply subject belongs to that namespace", async () => {
   const subject = "graft.zy.ns.shop.propose";
   await deadMember(subject);
   await leader("n1");
@@ -187,7 +193,7 @@ test("the client of a missed request in a namespace is told to retry only under 
   expect(await send(subject, 20, "graft-ns.zy.shop.")).toMatchObject({ "UNCERTAIN:true": 10 });
 });
 
-test("a node that may subscribe only in the queue group serves clients, and does not retry the other subscriptions", async () => {
+test("a node that NATS allows to subscribe only in the queue group serves clients, and does not retry the refused subscriptions", async () => {
   const link = await connect();
   const subscribe = link.subscribe.bind(link);
   let refused = 0;
@@ -203,7 +209,7 @@ test("a node that may subscribe only in the queue group serves clients, and does
   expect([await send("graft.zy.propose", 2), refused]).toEqual([{ ok: 2 }, 8]);
 });
 
-test("a node that may not subscribe to its own subjects still protects the shared ones", async () => {
+test("a node that may not subscribe to its node-specific subjects still detects a dead queue group member on the shared subjects", async () => {
   const link = await connect();
   const subscribe = link.subscribe.bind(link);
   link.subscribe = (subject, onFrame, onRefused, queue) => {

@@ -7,7 +7,7 @@ const command = (clientId: number, sequence: number): DecodedRequest => ({
   request: { type: "propose", clientId, sequence, command: new Uint8Array() },
 });
 
-test("an attempt is a repeat only if inbox, client and sequence number are all equal", () => {
+test("a command counts as a duplicate delivery only if its inbox, client id and sequence number were all seen together before", () => {
   const seen = new SeenAttempts();
   const all = (): boolean[] => [
     seen.isRepeated("_INBOX.a", [command(1, 1)]),
@@ -19,12 +19,12 @@ test("an attempt is a repeat only if inbox, client and sequence number are all e
   expect(all()).not.toContain(false);
 });
 
-test("a command without a session is new each time", () => {
+test("a command without a session never counts as a duplicate delivery", () => {
   const seen = new SeenAttempts();
   for (let time = 0; time < 2; time++) expect(seen.isRepeated("_INBOX.a", [command(0, 0)])).toBe(false);
 });
 
-test("the last attempts are known at any moment, and old ones are forgotten", () => {
+test("SeenAttempts always remembers the most recent commands, and forgets old ones", () => {
   const seen = new SeenAttempts();
   const isRepeated = (sequence: number): boolean => seen.isRepeated("_INBOX.a", [command(1, sequence)]);
   for (let sequence = 1; sequence <= 2 * ATTEMPTS_KEPT + 1; sequence++) {

@@ -35,14 +35,14 @@ export async function storeFrom(snapshot: Uint8Array): Promise<Store> {
 }
 
 export interface Read {
-  /** Null while the read is held. */
+  /** The response to the read, or null while the leader keeps the read waiting. */
   response: ClientResponse | null;
   result: Decoded<StoreResult> | null;
 }
 
 export class StoreLeader {
   nowMs = 0;
-  /** Null makes the node a follower. */
+  /** The term in which the node leads, or null if it is a follower. */
   term: number | null = 1;
   index = 0;
   /** Gives the index of the next entry for a namespace. */
@@ -53,7 +53,9 @@ export class StoreLeader {
   readonly issued: string[] = [];
   readonly logged: { level: string; message: string; values: object }[] = [];
   readonly probed: string[] = [];
-  /** Counts the clock readings. Each poll of a namespace reads the clock once. */
+  /**
+   * Counts the clock readings, as a measure of work: the coordinator reads the clock once for each namespace it visits.
+   */
   clockReadings = 0;
   #draws = 0;
 
@@ -135,7 +137,7 @@ export class StoreLeader {
     return read;
   }
 
-  /** Polls once, and applies the commands that are due. Returns their number. */
+  /** Asks the coordinator once for the commands that are due, applies them, and returns their number. */
   poll(): number {
     const commands = this.coordinator.poll();
     for (const { command, isLogged, respond } of commands) {
@@ -149,12 +151,12 @@ export class StoreLeader {
     return commands.length;
   }
 
-  /** Polls as the driver does: after entries, and while the coordinator has work. */
+  /** Applies the coordinator's due commands until it has no more work at the current time. */
   settle(): void {
     while (this.poll() > 0 || this.coordinator.wakeAtMs <= this.nowMs);
   }
 
-  /** Lets time pass in steps of 10 ms, and polls only when the coordinator asks for it. */
+  /** Advances time in steps of 10 ms, and runs the coordinator whenever its wake-up time has come. */
   pass(ms: number): void {
     for (let left = ms; left > 0; left -= 10) {
       this.nowMs += 10;
@@ -162,7 +164,7 @@ export class StoreLeader {
     }
   }
 
-  /** Returns the leader of a later term, which has loaded a snapshot of this one's store. */
+  /** Returns a new leader of a later term, whose store is loaded from a snapshot of this leader's store. */
   async successor(): Promise<StoreLeader> {
     const next = new StoreLeader({ store: await storeFrom(snapshotOf(this.store)) });
     Object.assign(next, { nowMs: this.nowMs, index: this.index });

@@ -1,4 +1,4 @@
-/** The leader's side of streams. */
+/** Tests the leader's side of streams: reads that stay open, and to which the leader pushes changes or lock grants. */
 import { expect, test } from "vitest";
 import { DECISIONS_MAX } from "../../../../src/lib/node/server/coordinator/grant-streams.ts";
 import { atOnce, type Enqueue, isLastResponse, NOT_LEADER } from "../../../../src/lib/raft/ports/client-listener.ts";
@@ -27,7 +27,7 @@ const keysIn = (stream: ReturnType<typeof open>) =>
 
 const awaiting = (waiting: number[]): StoreQuery => ({ awaitClaim: { leaseId: leaseId("waiter"), claim: 1, waiting } });
 
-/** The client "waiter" has `count` shared claims, which `release` grants. */
+/** Returns a leader on which the client "waiter" has `count` requests queued for a lock. `release` frees that lock. */
 function queued(count: number) {
   const leader = new StoreLeader();
   const lease = { id: leaseId("waiter") };
@@ -38,7 +38,7 @@ function queued(count: number) {
   return { leader, lease, release: () => leader.execute("default", { revokeLease: { id: leaseId("owner") } }) };
 }
 
-test("clients that get the same changes share their bytes, and a client with other changes does not", () => {
+test("watch streams that get the same changes share one encoded buffer, and a stream with other changes gets its own result", () => {
   const leader = new StoreLeader();
   const streams = [["a"], ["a", "c"], ["b"]].map((prefixes) => open(leader, watchOf(leader, ...prefixes)));
   leader.execute("default", { transaction: { writes: [{ key: "a" }, { key: "b" }] } });
@@ -46,7 +46,7 @@ test("clients that get the same changes share their bytes, and a client with oth
   expect(streams[0].bytes[0]).toBe(streams[1].bytes[0]);
 });
 
-test("a push waits for its turn, and then holds all changes up to then", () => {
+test("on a watch stream, a push waits for its turn in the read queue, and then includes all changes made in the meantime", () => {
   const leader = new StoreLeader();
   const turns: (() => void)[] = [];
   const stream = open(leader, watchOf(leader, ""), { enqueue: (serve) => turns.push(serve) });
@@ -58,7 +58,7 @@ test("a push waits for its turn, and then holds all changes up to then", () => {
   expect([keysIn(stream), stream.ends]).toEqual([[["a", "b"], ["c"]], 0]);
 });
 
-test("a stream ends when its credit or its time is used up, and a read without credit after one result", () => {
+test("a watch stream ends when its creditBytes or its waiting time is used up, and after one result if creditBytes is 0", () => {
   const leader = new StoreLeader();
   const streams = [0, 1000, 100_000].map((creditBytes) => open(leader, watchOf(leader, ""), { creditBytes }));
   for (const key of "abcde") leader.put("default", key);
@@ -67,7 +67,7 @@ test("a stream ends when its credit or its time is used up, and a read without c
   expect([streams[2].ends, leader.coordinator.watcherCount]).toEqual([1, 0]);
 });
 
-test("a stream beyond the limit of watchers gets the existing changes, and ends", () => {
+test("a watch stream beyond the limit on watchers gets the changes so far, and then ends", () => {
   const leader = new StoreLeader();
   leader.execute("default", { setLimits: { limits: [{ name: "watchers", value: 1 }] } });
   const query = watchOf(leader, "");
@@ -76,7 +76,7 @@ test("a stream beyond the limit of watchers gets the existing changes, and ends"
   expect(streams.map((stream) => `${keysIn(stream)} ${stream.ends}`)).toEqual(["a 0", "a 1"]);
 });
 
-test("a stream of grants ends if one result cannot hold all decisions, and the next request gets the rest", () => {
+test("a stream of lock grants ends if the grants do not fit into one result, and the next request gets the rest", () => {
   const { leader, release } = queued(DECISIONS_MAX + 2);
   const first = open(leader, awaiting([0, DECISIONS_MAX + 2]));
   release();
@@ -88,7 +88,7 @@ test("a stream of grants ends if one result cannot hold all decisions, and the n
   expect(rest?.decisions?.claims.map(({ token }) => token)).toEqual([leader.index, leader.index]);
 });
 
-test("taking and releasing a free lock pushes nothing", () => {
+test("acquiring and releasing a free lock pushes nothing to the client's stream of lock grants", () => {
   const { leader, lease } = queued(1);
   const stream = open(leader, awaiting([0, 1]));
   leader.execute("default", { acquire: { lease, claim: 2, name: "free" } });
@@ -96,7 +96,7 @@ test("taking and releasing a free lock pushes nothing", () => {
   expect(stream.bytes).toHaveLength(1);
 });
 
-test("a stream of grants ends once, whether it is refused in its turn, is replaced, or loses its leader", () => {
+test("a stream of lock grants ends exactly once, whether it is refused, is replaced by a newer stream, or loses its leader", () => {
   const { leader, release } = queued(1);
   const refuse: Enqueue = (_, respond) => respond(NOT_LEADER);
   const streams = [open(leader, awaiting([0, 1]), { enqueue: refuse })];
@@ -108,13 +108,16 @@ test("a stream of grants ends once, whether it is refused in its turn, is replac
   expect(streams.map(({ ends }) => ends)).toEqual([1, 1, 1]);
 });
 
-test.each([[[7]], [[0, 50_001]], [[0, 2 ** 60]]])("the list of waiting claims %j is refused", (waiting) => {
-  expect(open(queued(1).leader, awaiting(waiting)).results()).toMatchObject([
-    { refusal: { name: "the number of waiting claims", allowed: "1 to 50000" } },
-  ]);
-});
+test.each([[[7]], [[0, 50_001]], [[0, 2 ** 60]]])(
+  "a request for a stream of lock grants is refused if its list of waiting claims is malformed or too large: %j",
+  (waiting) => {
+    expect(open(queued(1).leader, awaiting(waiting)).results()).toMatchObject([
+      { refusal: { name: "the number of waiting claims", allowed: "1 to 50000" } },
+    ]);
+  },
+);
 
-test("consecutive claims are listed as one range", () => {
+test("rangesOf encodes consecutive claim ids as one range, and claimsIn decodes them again", () => {
   const ids = [1, 2, 3, 7, 9, 10];
   const ranges = rangesOf(ids);
   expect([ranges, countOfClaims(ranges), claimsIn(ranges)]).toEqual([[0, 3, 3, 1, 1, 2], 6, ids]);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Uplink } from "../../../../src/lib/node/server/flow/uplink.ts";
 
-test("a probe ends within three round trips, although small answers are sent all the time", async () => {
+test("the leader holds back large answers to probe its connection's latency, and a probe ends within three round trips even if small answers keep flowing", async () => {
   const ROUND_TRIP_MS = 60;
   const pings = [];
   let nowMs = 0;
@@ -21,7 +21,7 @@ test("a probe ends within three round trips, although small answers are sent all
   expect(longestMs).toBeLessThanOrEqual(3 * ROUND_TRIP_MS);
 });
 
-test("log entries ahead of a probe's ping do not lengthen the queue of answers", async () => {
+test("log entries that delay a latency measurement do not make the leader queue more answers on its NATS connection", async () => {
   const BYTES_PER_MS = 10_000;
   const ENTRIES_MS = 30;
   const pings = [];
@@ -31,7 +31,7 @@ test("log entries ahead of a probe's ping do not lengthen the queue of answers",
   let probes = 0;
   let hasAnswered = false;
   const flush = () => {
-    // The connection is idle only during a probe, so this puts log entries in front of each probe's ping.
+    // The connection is idle only while latency is being measured, so this puts log entries ahead of each such ping.
     if (nowMs > 1000 && hasAnswered && freeAtMs <= nowMs) {
       freeAtMs = nowMs + ENTRIES_MS;
       probes = probes + 1;
@@ -54,7 +54,7 @@ test("log entries ahead of a probe's ping do not lengthen the queue of answers",
   expect(longestMs).toBeLessThan(ENTRIES_MS);
 });
 
-test("a probe ends although each of its pings takes longer than the base delay", async () => {
+test("the leader holds back large answers to probe its connection's latency, and a probe ends even if that latency has risen for good", async () => {
   const pings = [];
   let nowMs = 0;
   let roomAtMs = 0;

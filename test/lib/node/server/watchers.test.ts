@@ -1,4 +1,4 @@
-/** The leader's side of a read that several watches share. */
+/** Tests how the leader serves a read that combines several watches, each with its own prefix and cursor. */
 import { expect, test } from "vitest";
 import { POLL_KEY_BYTES_MAX, Watchers } from "../../../../src/lib/node/server/coordinator/watchers.ts";
 import { SEARCHED_CHANGES_MAX } from "../../../../src/lib/store/history.ts";
@@ -31,11 +31,11 @@ function rig() {
   const ask = (prefixes: string[], after: Decoded<Cursor>[], id = "") =>
     watchers.serveMany({ prefixes, keys: [], after, id }, reply, 0);
   const changes = () => results.map(({ watch }) => watch?.changes?.map(({ key, position }) => `${position} ${key}`));
-  /** Writes `key` many times in one turn. */
+  /** Writes `key` `count` times, without letting the watchers see the changes in between. */
   const rewrite = (key: string, count: number) => {
     for (let at = 0; at < count; at += 1) state.write([{ key, value: new Uint8Array(), ttlMs: 0, lease: null }], 2);
   };
-  /** Polls while there is work, sends the answers, and returns the number of polls. */
+  /** Runs the watchers until they have no work left, sends their answers, and returns the number of steps taken. */
   const settle = (nowMs = 0) => {
     let polls = 0;
     for (; watchers.wakeAtMs <= nowMs; polls += 1) watchers.poll(nowMs);
@@ -45,14 +45,14 @@ function rig() {
   return { rewrite, settle, watchers, turns, results, cursor, put, ask, changes };
 }
 
-test("the result begins after the earliest cursor, and holds a change once although two prefixes match it", () => {
+test("a read for several watches returns the changes after the earliest cursor, each once even if two prefixes match it", () => {
   const { put, ask, changes } = rig();
   const cursors = [put("a/old"), put("a/b/1"), put("other"), put("c/2")];
   ask(["a/", "a/b/", "c/"], cursors.slice(0, 3).reverse());
   expect(changes()).toEqual([["2 a/b/1", "4 c/2"]]);
 });
 
-test("one cursor from before a rollback resets the read, although the earliest cursor is good", () => {
+test("a read for several watches is reset if any of its cursors is from before a rollback of the history", () => {
   const { put, ask, results } = rig();
   const good = put("a/1");
   const later = put("a/2");
@@ -60,7 +60,7 @@ test("one cursor from before a rollback resets the read, although the earliest c
   expect(results).toEqual([{ watch: { reset: true } }]);
 });
 
-test("the answer to a held read is built in its client's turn, with all changes up to then", () => {
+test("the answer to a waiting watch read is built only when it leaves the read queue, and includes all changes up to then", () => {
   const { watchers, turns, cursor, put, ask, changes } = rig();
   ask(["a/", "b/"], [cursor()]);
   expect(watchers.size).toBe(2);
@@ -70,7 +70,7 @@ test("the answer to a held read is built in its client's turn, with all changes 
   expect(changes()).toEqual([["2 b/1", "3 a/2"]]);
 });
 
-test("a read replaces a held one only if both have the same id", () => {
+test("a new watch read replaces a waiting one only if both have the same id", () => {
   const { watchers, results, cursor, ask } = rig();
   for (const id of ["x", "y", "", ""]) ask(["a/"], [cursor()], id);
   expect([watchers.size, results]).toEqual([4, []]);
@@ -78,7 +78,7 @@ test("a read replaces a held one only if both have the same id", () => {
   expect([watchers.size, results]).toEqual([5, [{ watch: {} }]]);
 });
 
-test("a read without prefixes or cursors, or with too many, is refused", () => {
+test("a watch read is refused if it has no prefixes, too many prefixes, or no cursors", () => {
   const { cursor, ask } = rig();
   const refusal = (name: string) => expect.objectContaining({ refusal: expect.objectContaining({ name }) });
   expect(() => ask([], [cursor()])).toThrow(refusal("the number of prefixes"));
@@ -86,7 +86,7 @@ test("a read without prefixes or cursors, or with too many, is refused", () => {
   expect(() => ask(["a"], [])).toThrow(refusal("the number of cursors"));
 });
 
-test("many changed keys are matched with the held reads over several polls", () => {
+test("the leader matches a large number of changed keys against the waiting watches in several steps", () => {
   const { cursor, ask, rewrite, settle, changes } = rig();
   ask(["a/"], [cursor()]);
   rewrite("k".repeat(1024), (3 * POLL_KEY_BYTES_MAX) / 1024);
@@ -94,7 +94,7 @@ test("many changed keys are matched with the held reads over several polls", () 
   expect([settle(), changes()]).toEqual([4, [[`${cursor().position} a/1`]]]);
 });
 
-test("a long history is searched over several polls, and an empty result is sent only at its end", () => {
+test("the leader searches a long history of changes in several steps, and sends an empty result only after the last step", () => {
   const { watchers, cursor, ask, rewrite, settle, changes, results } = rig();
   const start = cursor();
   rewrite("other", 3 * SEARCHED_CHANGES_MAX);

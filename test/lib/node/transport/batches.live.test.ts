@@ -43,7 +43,7 @@ function responseOf(outcome: RequestOutcome): ClientResponse {
   return decoded.response;
 }
 
-/** A node that leaves the answers to the test. */
+/** Opens a client listener that collects the requests, so that the test can answer them. */
 async function clientListener() {
   const link = await linkTo();
   const clientListener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
@@ -69,7 +69,7 @@ async function leader() {
 async function newRequester(clock?: VirtualClock, url?: string) {
   const link = await linkTo(url);
   const requester = new Requester({ link, clusterName: "zy", ...(clock === undefined ? {} : { clock }) });
-  // The requester has asked which node is listening. Wait for that message to be delivered.
+  // A new requester asks which node is the leader. Wait until that question has been delivered.
   await link.flush();
   const outcomes: RequestOutcome[] = [];
   const sendRequest = (bytes: Uint8Array, timeoutMs = WAIT_MS): void => {
@@ -88,7 +88,7 @@ async function settled(...links: NatsLink[]): Promise<void> {
   for (const link of [...links, ...links]) await link.flush();
 }
 
-describe("the requests of a turn", () => {
+describe("requests that a client makes in one event-loop turn", () => {
   test("are sent in order in one batch, except the first, which is sent at once", async () => {
     const { link, messages } = await leader();
     const client = await newRequester();
@@ -181,7 +181,7 @@ describe("the requests of a turn", () => {
     expect(client.outcomes).toEqual(new Array(3).fill({ kind: "timedOut" }));
   });
 
-  test("time out even if they were submitted at the moment when another timed out", async () => {
+  test("time out even if they are submitted at the very moment when an earlier request times out", async () => {
     await leader();
     const clock = new VirtualClock();
     const client = await newRequester(clock);
@@ -252,7 +252,7 @@ describe("a new leader", () => {
     expect(outcomes.map(responseOf)).toEqual([done(7)]);
   });
 
-  test("ends the old leader's unanswered requests with leaderChanged, and wakes each waiter once", async () => {
+  test("makes a client end its unanswered requests with leaderChanged, and wake each caller that waits for a leader once", async () => {
     const { link } = await leader();
     const client = await newRequester();
     await client.link.flush();
@@ -278,7 +278,7 @@ describe("a new leader", () => {
   });
 });
 
-describe("a batch at the listener", () => {
+describe("a batch of requests that reaches the leader", () => {
   test("is served request by request, and only the malformed or misaddressed ones are refused", async () => {
     const { link, clientListener: opened, requested } = await clientListener();
     const read = codec.encodeRequest({ type: "read", consistency: "stale", query: new Uint8Array() });
@@ -310,7 +310,7 @@ describe("a batch at the listener", () => {
     expect(opened.counters).toMatchObject({ requests: 4, refused: 2 });
   });
 
-  test("is answered in as many messages as its results take", async () => {
+  test("is answered in several messages if its results do not fit into one", async () => {
     const { link, requested } = await clientListener();
     const client = await newRequester();
     for (let count = 0; count < 4; count += 1) client.sendRequest(proposal(count));
@@ -323,7 +323,7 @@ describe("a batch at the listener", () => {
     expect(sizes).toEqual(new Array(4).fill(large.length));
   });
 
-  test("gets NOT_LEADER for each request when the listener has just closed", async () => {
+  test("gets NOT_LEADER for each request if the client listener has just closed", async () => {
     const { link, clientListener: opened } = await clientListener();
     opened.open((_, respond) => {
       respond(done(1));
@@ -341,7 +341,7 @@ describe("a batch at the listener", () => {
   });
 });
 
-test("large answers arrive whole, both those that the socket takes at once and those that wait for it", async () => {
+test("large answers arrive whole at the client, even when they overflow the socket's send buffer", async () => {
   const { link, requested } = await clientListener();
   const client = await newRequester();
   const read = codec.encodeRequest({ type: "read", consistency: "linearizable", query: Uint8Array.of(1) });
@@ -350,7 +350,7 @@ test("large answers arrive whole, both those that the socket takes at once and t
   );
   await settled(client.link, link);
   const result = new Uint8Array(200 * 1024).fill(7);
-  // The broker runs in this thread, so nothing is read until the loop ends.
+  // The broker shares this thread and reads nothing during the loop, so the answers fill the socket's buffer.
   for (const { respond } of requested) respond(done(1, result));
   expect(link.isDrained).toBe(false);
   for (const response of (await Promise.all(replies)).map(responseOf))

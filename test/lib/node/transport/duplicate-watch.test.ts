@@ -24,8 +24,8 @@ class Twin {
   }
 }
 
-describe("a frame with this node's id and another boot id", () => {
-  test("is answered at once with a presence that names that boot, and reports no duplicate", () => {
+describe("a frame with this node's id, sent by another process (another boot id)", () => {
+  test("is answered at once with a frame that names the sender's boot id, and is not yet reported as a duplicate node", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     twin.watch.handleForeignBoot("other", false);
@@ -33,7 +33,7 @@ describe("a frame with this node's id and another boot id", () => {
     expect([twin.named, twin.found]).toEqual([["other"], 0]);
   });
 
-  test("proves a duplicate only if it names this boot, because it may be a delayed frame of an earlier run", () => {
+  test("proves a duplicate node only if it answers this process, because otherwise it may be a delayed frame from before a restart", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     for (let ms = 0; ms < 5_000; ms += 1) {
@@ -45,7 +45,7 @@ describe("a frame with this node's id and another boot id", () => {
     expect(twin.found).toBe(1);
   });
 
-  test("shares one answer with others of the same interval, which names the latest boot", () => {
+  test("is answered together with other such frames of the same interval, by one frame that names the latest boot id", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     for (const boot of ["first", "second", "third"]) twin.watch.handleForeignBoot(boot, false);
@@ -54,7 +54,7 @@ describe("a frame with this node's id and another boot id", () => {
   });
 });
 
-test("presences sent in answer are at least 50 ms apart, however many frames arrive", () => {
+test("a node answers frames that carry its own id at most once in 50 ms, however many arrive", () => {
   const clock = new VirtualClock();
   const twin = new Twin(clock);
   for (let boots = 0; boots < 500; boots += 1) {
@@ -66,7 +66,7 @@ test("presences sent in answer are at least 50 ms apart, however many frames arr
   expect(Math.min(...gaps)).toBeGreaterThanOrEqual(PRESENCE_GAP_MS);
 });
 
-test("a duplicate node is reported once", () => {
+test("a second process with the same node id is reported once, however many frames it sends", () => {
   const clock = new VirtualClock();
   const twin = new Twin(clock);
   for (let count = 0; count < 10; count += 1) {
@@ -76,7 +76,7 @@ test("a duplicate node is reported once", () => {
   expect(twin.found).toBe(1);
 });
 
-test("silent() waits for the last presences after a duplicate, and resolves at once otherwise or after stop()", async () => {
+test("silent() waits until a node has sent its last answers to a duplicate node, and resolves at once without a duplicate or after stop()", async () => {
   const clock = new VirtualClock();
   const twin = new Twin(clock);
   await twin.watch.silent();

@@ -47,7 +47,7 @@ test("a broadcast reaches all other nodes, a direct message only its receiver, a
 });
 
 describe("a node that loses its connection", () => {
-  test("gets an event, counts the frames that it could not send, and receives none from that time", async () => {
+  test("gets a disconnected event, and counts the frames that it could not send", async () => {
     const { network, n1, n2 } = await three();
     n2.transport.send(heartbeat("n2", 1, "n1"));
     n1.link.drop("gone");
@@ -61,7 +61,7 @@ describe("a node that loses its connection", () => {
     expect(n1.transport.counters).toMatchObject({ droppedDisconnected: 1, reconnects: 1 });
   });
 
-  test("broadcasts its presence when it reconnects", async () => {
+  test("broadcasts an empty frame when it reconnects, to show that it is present", async () => {
     const { network, n1, n2 } = await three();
     const { framesReceived } = n2.transport.counters;
     n1.link.flap();
@@ -87,7 +87,7 @@ describe("a node drops and counts", () => {
     return { encode: (frame) => codec.encode(change(frame)), decode: (bytes) => codec.decode(bytes) };
   };
 
-  test("a body that names another sender than its subject", async () => {
+  test("a frame whose sender differs from the sender in its NATS subject", async () => {
     const other = { id: "n3", incarnation: "n3-inc" };
     const { network, n1, n2 } = await three(
       lying((frame) =>
@@ -100,7 +100,7 @@ describe("a node drops and counts", () => {
     expect(n2.transport.counters.misaddressed).toBe(1);
   });
 
-  test("a body whose receiver does not match its subject", async () => {
+  test("a frame whose receiver differs from the receiver in its NATS subject", async () => {
     for (const [given, meant] of [
       ["n2", "n3"],
       ["n2", null],
@@ -116,7 +116,7 @@ describe("a node drops and counts", () => {
     }
   });
 
-  test("a frame of another cluster of the same name, logged once", async () => {
+  test("a frame from another cluster with the same name, and logs the problem once", async () => {
     const { network, n1, n2, logged } = await three();
     const outsider = await network.join("n9", { clusterId: "c2" });
     for (const round of [1, 2, 3]) outsider.transport.send(heartbeat("n9", round));
@@ -124,7 +124,8 @@ describe("a node drops and counts", () => {
     expect([n1.reported.messages, n2.reported.messages]).toEqual([[], []]);
     expect(n1.transport.counters.otherCluster).toBe(4);
     const lines = logged.filter((line) => line.startsWith("another cluster"));
-    expect(lines.length).toBe(3); // Each of the three nodes logs it once.
+    // Each of the three nodes logs the foreign cluster once.
+    expect(lines.length).toBe(3);
   });
 
   test("a frame of another cluster that uses its node id, without reporting a duplicate node", async () => {
@@ -192,7 +193,7 @@ describe("two hosts with the same node id", () => {
     expect(first.reported.messages).toEqual([]);
   });
 
-  test("another incarnation with the same id is counted and logged once, but not reported as a duplicate node", async () => {
+  test("a frame from another incarnation (another data folder) is counted and logged, but not reported as a duplicate node", async () => {
     const { network, n1, logged } = await three();
     const other = await network.join("n1", { incarnation: "new" }, "boot-b");
     network.flush();

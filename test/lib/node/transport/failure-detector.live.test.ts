@@ -9,7 +9,7 @@ import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const NOTHING = new Uint8Array();
 
-/** Answers each flush at once. */
+/** A fake NATS link whose `flush` resolves at once. */
 class PromptLink extends ScriptedLink {
   override async flush(): Promise<void> {}
 }
@@ -35,8 +35,8 @@ function detectorOver(link: NatsLink, nodeId = "n1", sources = ALL_HINTS) {
 const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 const ALIVE = "graft-alive.zy.n2";
 
-describe("a disabled hint source", () => {
-  test("without noResponders, no probe is sent and no peer is reported gone", async () => {
+describe("the failure detector", () => {
+  test("sends no probe and reports no peer as gone if the option noResponders is off", async () => {
     const link = new PromptLink();
     const { detector, gone } = detectorOver(link, "n1", { ...ALL_HINTS, noResponders: false });
     detector.handleHeartbeat("n2");
@@ -46,7 +46,7 @@ describe("a disabled hint source", () => {
     expect([gone, link.published, detector.report.noResponders]).toEqual([[], [], "unproven"]);
   });
 
-  test("without connectionEnds, disconnect events are ignored", () => {
+  test("ignores NATS disconnect events if the option connectionEnds is off", () => {
     const link = new PromptLink();
     const { detector, ended } = detectorOver(link, "n1", { ...ALL_HINTS, connectionEnds: false });
     const event = { server: { id: "S" }, client: { id: 7 } };
@@ -55,8 +55,8 @@ describe("a disabled hint source", () => {
   });
 });
 
-describe('a "no responders" answer to a probe', () => {
-  test("is a hint once an earlier probe has found the live leader's subscription", async () => {
+describe('a "no responders" answer to a liveness probe of the leader', () => {
+  test("reports the leader as gone if an earlier probe has reached the leader's subscription", async () => {
     const link = new PromptLink();
     const { detector, gone } = detectorOver(link);
     detector.handleHeartbeat("n2");
@@ -69,7 +69,7 @@ describe('a "no responders" answer to a probe', () => {
     expect([gone, detector.report.missed]).toEqual([["n2"], 1]);
   });
 
-  test("is not a hint before that subscription was found, or for a node other than the leader", async () => {
+  test("is ignored until a probe has reached the leader once, and nodes other than the leader are not probed", async () => {
     const link = new PromptLink();
     link.deserted.add("graft-alive.zy.n3");
     const { detector, gone } = detectorOver(link);
@@ -81,7 +81,7 @@ describe('a "no responders" answer to a probe', () => {
     expect([gone, link.published]).toEqual([[], [ALIVE]]);
   });
 
-  test("is not a hint for a leader that keeps sending heartbeats, which may lack permission to subscribe", async () => {
+  test("is ignored while the leader keeps sending heartbeats, because the leader may only lack permission to subscribe", async () => {
     const link = new PromptLink();
     link.deserted.add(ALIVE);
     const { detector, clock, gone, logged } = detectorOver(link);
@@ -96,7 +96,7 @@ describe('a "no responders" answer to a probe', () => {
     expect(link.published.length).toBeLessThan(10);
   });
 
-  test("is ignored until the leader's subscription has crossed a NATS route, and is a hint afterwards", async () => {
+  test("is ignored until the leader's subscription has spread to this NATS server, and reports the leader as gone afterwards", async () => {
     const link = new PromptLink();
     link.deserted.add(ALIVE);
     const { detector, clock, gone } = detectorOver(link);
@@ -143,7 +143,7 @@ describe('a "no responders" answer to a probe', () => {
   });
 });
 
-describe("a disconnect event", () => {
+describe("a NATS disconnect event", () => {
   const event = (server: unknown, client: unknown): Uint8Array =>
     new TextEncoder().encode(JSON.stringify({ type: "x", server: { id: server }, client: { id: client } }));
 
@@ -190,7 +190,7 @@ describe("over a broker", () => {
     return broker.url;
   }
 
-  test("a closed node is reported by the disconnect event with its connection's name, and by a probe", async () => {
+  test("a node that closes its connection is detected both by the NATS disconnect event and by a liveness probe", async () => {
     const url = await brokerUrl();
     const n1 = await node(url, "n1");
     const n2 = await node(url, "n2");
@@ -206,7 +206,7 @@ describe("over a broker", () => {
     expect([n1.ended, n1.gone]).toEqual([[connection], ["n2"]]);
   });
 
-  test("a wildcard subscriber hides a closed node from probes, but not from the disconnect event", async () => {
+  test("a wildcard subscriber hides a closed node from liveness probes, but the NATS disconnect event still reveals it", async () => {
     const url = await brokerUrl();
     const n1 = await node(url, "n1");
     const n2 = await node(url, "n2");

@@ -58,6 +58,6 @@ test.each([
       data: new Uint8Array(SNAPSHOT_CHUNK_BYTES),
     } as const,
   ],
-])("%s fits into FRAME_BYTES_SENT_MAX", (_, body) =>
+])("a Raft message with %s is no larger than FRAME_BYTES_SENT_MAX", (_, body) =>
   expect(frameBytes(body)).toBeLessThanOrEqual(FRAME_BYTES_SENT_MAX),
 );

@@ -35,7 +35,7 @@ describe("the transport reports that it is connected", () => {
     expect(link.published).toEqual(["graft.zy.from.n1.all", "graft.zy.from.n1.all"]);
   });
 
-  test("after a reconnect only once the flush is answered, and sends a presence first", async () => {
+  test("after a reconnect only once the server has answered a flush, and first sends a frame to announce itself", async () => {
     const { link, transport, reported } = scripted();
     await link.answer(0);
     link.fall();
@@ -70,7 +70,7 @@ describe("the transport reports that it is connected", () => {
   });
 });
 
-test("a subscription refused later counts as a lost connection, and is logged", async () => {
+test("a subscription that NATS refuses after the start counts as a lost connection, and is logged", async () => {
   const { link, transport, reported, logged } = scripted();
   await link.answer(0);
   link.refusals.get("graft.zy.from.*.to.n1")?.("Permissions Violation");
@@ -182,7 +182,7 @@ describe("a node without permission to publish", () => {
   });
 });
 
-test("a node without permission for failure detection keeps working, and logs each refused subject once", async () => {
+test("a node that may not subscribe to the subjects for failure detection keeps working, and logs each refused subject once", async () => {
   const { link, transport, reported, logged } = scripted();
   await link.answer(0);
   for (const subject of ["graft-alive.zy.n1", "graft.disconnect", "graft.disconnect"])
@@ -192,7 +192,7 @@ test("a node without permission for failure detection keeps working, and logs ea
   expect(logged).toEqual(new Array(2).fill("NATS does not let this node detect failures"));
 });
 
-test("a flush that is answered after close reports no event", async () => {
+test("the transport reports no event if the server answers a flush after the transport was closed", async () => {
   const { link, transport, reported, started } = scripted();
   const failed = expect(started).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
   await transport.close();
@@ -221,7 +221,7 @@ test("a reconnect to a server whose max_payload is too small leaves the node dis
   expect(reported.events.at(-1)).toBe("connected");
 });
 
-test("a second start throws, and so does a send before the start", () => {
+test("the transport throws if it is started twice, or if a message is sent before it is started", () => {
   const { transport } = scripted();
   expect(() => transport.start(identityOf("n1"), new Recorder())).toThrow(/once/);
   const fresh = new LinkTransport({
@@ -234,7 +234,7 @@ test("a second start throws, and so does a send before the start", () => {
   expect(() => fresh.send(heartbeat("n1", 1))).toThrow(/started/);
 });
 
-test("a node without permission to probe its leader tries once, and does not rely on probes", async () => {
+test("a node that may not publish liveness probes to its leader tries only once, and then does not rely on probes", async () => {
   const { link, clock, transport, logged } = scripted();
   await link.answer(0);
   const other = new ScriptedLink();

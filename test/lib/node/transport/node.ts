@@ -14,7 +14,7 @@ export const identityOf = (nodeId: string, changes: Partial<TransportIdentity> =
   ...changes,
 });
 
-/** Returns the production transport without hints, so that only Raft's frames cross the link. */
+/** Returns the production transport with failure detection turned off, so that it sends only Raft's frames. */
 export const plainTransport = (
   options: Pick<LinkTransportOptions, "link" | "clock" | "boot"> & Partial<LinkTransportOptions>,
 ): LinkTransport =>
@@ -74,7 +74,7 @@ export class Recorder implements TransportHandlers {
     return this.events.filter((event) => event.startsWith(start)).length;
   }
 
-  /** Resolves once `holds` returns true. It is checked after each event. */
+  /** Resolves once `holds` returns true. `holds` is called again after each recorded event. */
   until(holds: () => boolean): Promise<void> {
     if (holds()) return Promise.resolve();
     return new Promise((resolve) => {

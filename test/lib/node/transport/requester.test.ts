@@ -50,7 +50,7 @@ class GuardedLink extends MemoryLink {
 
 test.each<[string, string, RequestOutcome]>([
   ["publish requests", PROPOSE, { kind: "timedOut" }],
-  // The refusal is known before the request is sent.
+  // The subscription is refused before the first request, so that request is never sent.
   ["subscribe to answers", "_INBOX.", { kind: "disconnected", wasSent: false }],
 ])(
   "a client without permission to %s gets NATS_REFUSED, and is served once the permission is granted",
@@ -76,7 +76,7 @@ test.each<[string, string, RequestOutcome]>([
   },
 );
 
-test("the requests of one turn are batched only up to the server's max_payload", () => {
+test("a client batches the requests of one event-loop turn only up to the server's max_payload", () => {
   class NarrowLink extends MemoryLink {
     override readonly payloadBytesMax = 4096;
     readonly sizes: number[] = [];
@@ -98,10 +98,10 @@ test("the requests of one turn are batched only up to the server's max_payload",
   expect(Math.max(...link.sizes)).toBe(4096);
 });
 
-describe("a leader that has announced itself", () => {
+describe("after a leader has announced itself, a client", () => {
   const clock = new VirtualClock();
 
-  /** A hung former leader subscribed first, so this server gives it every request on the shared subject. */
+  /** Sets up a client, the leader n2, and a hung former leader n1 that gets every request on the shared subject. */
   function scene() {
     const nats = new MemoryNats(clock);
     const received: string[] = [];
@@ -134,21 +134,21 @@ describe("a leader that has announced itself", () => {
     return { received, hanging, link, clientListener, request, announce };
   }
 
-  test("gets the requests directly, so that a hung former leader does not", async () => {
+  test("sends its requests to that leader's own subject, so that a hung former leader does not get them", async () => {
     const { received, request, announce } = scene();
     expect(await request()).toBe("timedOut");
     announce();
     expect([await request(), await request(), received]).toEqual(["reply", "reply", ["n1", "n2", "n2"]]);
   });
 
-  test("and has since closed its listener is skipped, and the same request goes to any leader", async () => {
+  test("resends a request on the subject that all leaders share if that leader has stopped listening", async () => {
     const { received, clientListener, request, announce } = scene();
     announce();
     clientListener.drain();
     expect([await request(), received]).toEqual(["timedOut", ["n1"]]);
   });
 
-  test("is addressed through the shared subject if its direct subject is not permitted", async () => {
+  test("uses the subject that all leaders share if it may not publish to that leader's own subject", async () => {
     const { received, link, request, announce } = scene();
     link.refused = directSubject("n2", PROPOSE);
     announce();
@@ -162,7 +162,7 @@ describe("a leader that has announced itself", () => {
     expect([await request(), received]).toEqual(["reply", ["n1", "n2"]]);
   });
 
-  test("and then does not answer is forgotten, and the next request goes to any leader", async () => {
+  test("forgets that leader when a request times out, and sends the next request on the subject that all leaders share", async () => {
     const { received, hanging, request, announce } = scene();
     announce();
     hanging.add("n2");
@@ -171,7 +171,10 @@ describe("a leader that has announced itself", () => {
 });
 
 describe("a client that knows no leader", () => {
-  /** n1 is a hung former leader, which gets every request on the shared subject. n2 leads once its listener is open. */
+  /**
+   * Sets up a hung former leader n1, which gets every request on the shared subject, and a node n2 that starts to serve
+   * clients when the test calls `open`.
+   */
   function scene() {
     const clock = new VirtualClock();
     const nats = new MemoryNats(clock);
@@ -212,7 +215,7 @@ describe("a client that knows no leader", () => {
   const REGISTER = createClientCodec().encodeRequest({ type: "register" });
   const QUESTION = "n1: ";
 
-  test("asks which node listens and is served by it at once, although a former leader hangs", () => {
+  test("asks which node leads and sends its requests there, so that a hung former leader does not delay them", () => {
     const { open, connect, received } = scene();
     open();
     const { outcomes, request } = connect();
@@ -224,7 +227,7 @@ describe("a client that knows no leader", () => {
     ]);
   });
 
-  test("asks again after a reconnect and after a request has timed out", () => {
+  test("asks again which node leads after a reconnect, and after a request has timed out", () => {
     const { clock, open, slow, connect, received } = scene();
     open();
     const { link, outcomes, request } = connect();
@@ -240,7 +243,7 @@ describe("a client that knows no leader", () => {
     expect(received).toEqual([QUESTION, QUESTION, "n2", "n2", QUESTION, "n2"]);
   });
 
-  test("sends its requests in order to any leader after 500 ms without an answer, except those that have timed out", () => {
+  test("waits 500 ms for a leader to identify itself, and then sends its unexpired requests in order on the subject that all leaders share", () => {
     const { clock, connect, received } = scene();
     const { requester, outcomes, request } = connect();
     request(new Uint8Array([1]), 100);

@@ -64,7 +64,7 @@ describe("a call to a worker", () => {
     expect(await errorOf(call)).toMatchObject(STOPPED);
   });
 
-  test("gets the node's own errors, with class, code and values", async () => {
+  test("rejects with the error that the node threw, and keeps its class, code and values", async () => {
     const { worker } = await spawn();
     const server = await nobodysAddress();
     const error = await errorOf(worker.call((api) => api.open([server])));
@@ -90,7 +90,7 @@ describe("a call to a worker", () => {
     expect(calls.filter((call) => call.deref() !== undefined)).toEqual([]);
   });
 
-  test("causes no listener warning when hundreds are pending", async () => {
+  test("causes no MaxListenersExceededWarning when hundreds of calls are pending", async () => {
     const warnings: Error[] = [];
     const listen = (warning: Error): void => void warnings.push(warning);
     process.on("warning", listen);
@@ -129,7 +129,7 @@ describe("a worker", () => {
     expect(events.at(-1)).toEqual({ type: "stopped", error: null });
   });
 
-  test("counts as closed even if the state machine's leftover tasks throw afterwards", async () => {
+  test("counts as cleanly closed even if tasks that the state machine left behind throw after the close", async () => {
     const stateMachine = new URL("../../../e2e/machines/leaves.mjs", import.meta.url).href;
     const { worker } = await spawn({ stateMachine });
     const server = await nobodysAddress();
@@ -139,7 +139,7 @@ describe("a worker", () => {
     expect(worker.end.how).toBe("closed");
   });
 
-  test("exits when it is closed while it opens, and the open is rejected", async () => {
+  test("exits if its node is closed while open() is running, and open() rejects", async () => {
     const { worker } = await spawn();
     const broker = await startBroker();
     onTestFinished(() => broker.close());

@@ -1,4 +1,4 @@
-/** Which flags of Node.js a thread gets. */
+/** Tests which Node.js command-line flags a worker thread inherits. */
 import { Worker } from "node:worker_threads";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { operatingErrorMessage } from "../../../../src/i18n/error-message.ts";
@@ -14,7 +14,7 @@ function startedWith(execArgv: string[], variable = ""): void {
   });
 }
 
-test("threads inherit all flags if none concerns only the main program", () => {
+test("a worker thread inherits all Node.js flags if none of them is meant only for the main program", () => {
   startedWith(["--inspect", "--import", "tsx"], '--require "a --inspect-brk.cjs"');
   expect(withThreadFlags((options) => options)).toEqual({});
 });
@@ -26,16 +26,19 @@ test.each([
   "--inspect-wait",
   "--input-type=module",
   "--input-type module",
-])("%s is left out on the command line and in NODE_OPTIONS, and the other flags are kept", (flag) => {
-  const kept = { execArgv: ["--import", "tsx"], env: { NODE_OPTIONS: '--require "my  file.cjs"' } };
-  startedWith([...flag.split(" "), ...kept.execArgv], kept.env.NODE_OPTIONS);
-  expect(withThreadFlags((options) => options)).toMatchObject(kept);
-  process.execArgv = kept.execArgv;
-  vi.stubEnv("NODE_OPTIONS", `${kept.env.NODE_OPTIONS} ${flag}`);
-  expect(withThreadFlags((options) => options)).toMatchObject(kept);
-});
+])(
+  "a worker thread does not inherit %s from the command line or NODE_OPTIONS, but inherits the other flags",
+  (flag) => {
+    const kept = { execArgv: ["--import", "tsx"], env: { NODE_OPTIONS: '--require "my  file.cjs"' } };
+    startedWith([...flag.split(" "), ...kept.execArgv], kept.env.NODE_OPTIONS);
+    expect(withThreadFlags((options) => options)).toMatchObject(kept);
+    process.execArgv = kept.execArgv;
+    vi.stubEnv("NODE_OPTIONS", `${kept.env.NODE_OPTIONS} ${flag}`);
+    expect(withThreadFlags((options) => options)).toMatchObject(kept);
+  },
+);
 
-test("flags for the whole process, which Node.js refuses for a thread, are left out with their values", async () => {
+test("a worker thread does not inherit process-wide flags, which Node.js would refuse, or their values", async () => {
   startedWith(
     ["--max-old-space-size=300", "--title", "app", "--inspect-brk", "--expose-gc", "--no-warnings"],
     "--use-openssl-ca",
@@ -48,7 +51,7 @@ test("flags for the whole process, which Node.js refuses for a thread, are left 
   expect(execArgv).toEqual(["--no-warnings"]);
 });
 
-test("an error of a thread's start names the preloads in both languages, and is unchanged without any", () => {
+test("the error of a worker thread that fails to start lists any --require and --import modules, in English and in Chinese", () => {
   const error = { message: "boom", values: { node: "n1", reason: "boom" } };
   startedWith([]);
   expect(withPreloads("n1", error)).toEqual(error);

@@ -1,4 +1,4 @@
-/** The backup file format. The fixture holds a snapshot of the released version, and must never change. */
+/** Tests the backup file format. The fixture holds a snapshot that an earlier release wrote, and must never change. */
 import { createHash, randomBytes } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -52,7 +52,7 @@ test.each([0, 1, 256 * 1024, 600_000])("a backup of %i bytes is read as it was w
   expect(found.data.equals(data)).toBe(true);
 });
 
-test("the fixture of version 1 is read, and written again byte for byte", async () => {
+test("a stored backup in format version 1 is read, and is written again byte for byte", async () => {
   const { header, data } = await read(FIXTURE);
   const snapshot = gunzipSync(
     readFileSync(join(import.meta.dirname, "../../../released/fixtures/2ca22b8/a/snapshot.dat.gz")),
@@ -95,7 +95,8 @@ describe("the reader refuses", () => {
     const { file, bytes } = await small();
     for (let at = 0; at < bytes.length; at++) {
       writeFileSync(file, bytes.with(at, (bytes[at] ?? 0) ^ 4), { flag: "r+" });
-      // A larger length of the header points beyond the end of this small file.
+      // Byte 11 belongs to the header's length. Changing it points past the end of the file, which then looks
+      // truncated.
       const reason = at < 8 ? "foreign" : at === 11 ? "truncated" : "altered";
       await expect(verify(file), `byte ${at}`).rejects.toMatchObject(refusal(file, reason));
     }
@@ -107,7 +108,7 @@ describe("the reader refuses", () => {
     await expect(verify(file)).rejects.toMatchObject(refusal(file, "altered"));
   });
 
-  test("a valid head in front of the data of another backup", async () => {
+  test("a file with a valid head in front of the data of another backup", async () => {
     const { file } = await small();
     writeFileSync(file, encodeHead({ ...headerFor(8), clusterName: "others" }), { flag: "r+" });
     await expect(verify(file)).rejects.toMatchObject(refusal(file, "altered"));
@@ -128,7 +129,7 @@ describe("the reader refuses", () => {
     await expect(verify(file)).rejects.toMatchObject(refusal(file, expect.stringContaining("version 9 is unknown")));
   });
 
-  test("a newer version and a newer feature level", async () => {
+  test("a backup with a newer format version or a newer feature level", async () => {
     const head = encodeHead(headerFor(0));
     head.writeUInt16LE(2, 8);
     head.writeUInt32LE(crc32(head.subarray(0, -4)), head.length - 4);
@@ -163,7 +164,7 @@ describe("the writer", () => {
     expect(readdirSync(join(file, ".."))).toEqual(["orders.backup"]);
   });
 
-  test("starts over after a failure", async () => {
+  test("can write the backup again from the start after a failed attempt", async () => {
     const file = await newFile();
     const writer = await createBackup(file);
     onTestFinished(writer.close);

@@ -73,7 +73,7 @@ async function disturbed(disturb: (node: string) => Promise<unknown>) {
   return { info, disturbedNode: first?.node };
 }
 
-test("a backup comes from a follower, and has the state hash of the nodes", async () => {
+test("a backup is taken from a follower, and has the same state hash as that node", async () => {
   const { leader } = await healthy();
   const progress: unknown[] = [];
   const info = await backup(await newFile(), { ...target, onProgress: (step) => progress.push(step) });
@@ -83,7 +83,7 @@ test("a backup comes from a follower, and has the state hash of the nodes", asyn
   expect(progress.at(-1)).toSatisfy(({ bytes, totalBytes }) => bytes === totalBytes && bytes > 300_000);
 });
 
-test("a node with an alarm is asked last, and one whose state is outvoted is not asked", async () => {
+test("a backup tries a node with an alarm last, and never uses a node whose state has diverged from the majority", async () => {
   const status = await healthy();
   const [first = "", second, leader] = sourcesIn(status).map(({ id }) => id);
   const orderWith = (type: Alarm["type"], side: string) =>
@@ -106,18 +106,18 @@ test("a node that compacts during the transfer still supplies the snapshot that 
   expect(info.index).toBeLessThan(revision);
 });
 
-test("another node takes over from one whose snapshot is damaged on disk", async () => {
+test("a backup switches to another node if the first node's snapshot is damaged on disk", async () => {
   const { info, disturbedNode = "" } = await disturbed(async (id) => {
     const file = join(dataDir, id, "snapshot.dat");
     writeFileSync(file, readFileSync(file).fill("!", 250_000, 250_010), { flag: "r+" });
   });
   expect(info.node).not.toBe(disturbedNode);
   expect(info.stateHash).toBe((await cluster.node(info.node).stateHash()).hash);
-  // The next backup replaces the damaged snapshot.
+  // Write a key, so that the next test's backup takes a new snapshot in place of the damaged one.
   await graft.kv.put("b", Buffer.alloc(100_000, "y"));
 });
 
-test("a backup to a stream fails with its node, and the partial output is not accepted as a backup", async () => {
+test("a backup to a stream fails with its node instead of switching to another, and verify refuses the partial output", async () => {
   const channel = await openChannel();
   const stream = new PassThrough();
   const request = channel.request.bind(channel);
@@ -126,7 +126,7 @@ test("a backup to a stream fails with its node, and the partial output is not ac
   channel.request = async (verb, node, bytes, timeoutMs) => {
     const step = decodeRequest(bytes);
     first ??= node.id;
-    // This reply has no data.
+    // Partway through the transfer, make the first node answer reads with an empty chunk.
     const isBroken = node.id === first && step.type === "read" && step.offset > 100_000;
     return isBroken ? Uint8Array.of(0) : request(verb, node, bytes, timeoutMs);
   };
@@ -149,12 +149,12 @@ test("a cancelled backup leaves no file", async () => {
   expect(readdirSync(folder)).toEqual([]);
 });
 
-test("a wrong cluster name is reported as such", async () => {
+test("a backup with a wrong cluster name fails with BACKUP_FAILED and the reason noAnswer", async () => {
   const refusal = { code: "BACKUP_FAILED", values: { cluster: "other", reason: "noAnswer" } };
   await expect(backup(await newFile(), { ...target, cluster: "other" })).rejects.toMatchObject(refusal);
 });
 
-test("when every node serves its limit of backups, the error names each node", async () => {
+test("a backup fails with an error that names each node when all nodes are at their limit of concurrent backups", async () => {
   const channel = await openChannel();
   const { clusterId } = await healthy();
   const downloads = cluster.nodeIds.flatMap((id) =>
@@ -170,7 +170,7 @@ test("when every node serves its limit of backups, the error names each node", a
   for (const node of cluster.nodeIds) expect(error.values.details).toContain(`${node}: OVERLOADED`);
 });
 
-test("another node takes over from one that dies during the transfer", async () => {
+test("a backup switches to another node if the first node dies during the transfer", async () => {
   const { info, disturbedNode } = await disturbed((id) => cluster.node(id).crash());
   expect(disturbedNode).toBeDefined();
   expect(info.node).not.toBe(disturbedNode);

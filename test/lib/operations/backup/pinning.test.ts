@@ -1,4 +1,6 @@
-/** How a node pins a snapshot: in its storage, and as a member of a cluster on a virtual clock. */
+/**
+ * Tests how a node pins a snapshot, which keeps the snapshot readable during a backup even if a newer one replaces it.
+ */
 import { crc32 } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
@@ -24,7 +26,7 @@ describe("the storage", () => {
 
   const textOf = async (pinned: PinnedSnapshot): Promise<string> => Buffer.from(await pinned.read(0, 99)).toString();
 
-  test("keeps a replaced snapshot readable until its last pin is released", async () => {
+  test("keeps a replaced snapshot readable until the last backup that has pinned it releases it", async () => {
     const storage = await withSnapshot();
     const first = storage.snapshots.pin();
     const second = storage.snapshots.pin();
@@ -38,7 +40,7 @@ describe("the storage", () => {
     expect(await textOf(storage.snapshots.pin())).toBe("newer");
   });
 
-  test("releases all pins when it closes, and knows the checksum after a restart", async () => {
+  test("releases all pinned snapshots when it closes, and still knows the latest snapshot's checksum after a restart", async () => {
     const disk = new MemoryFileSystem();
     const storage = await withSnapshot(disk);
     const pinned = storage.snapshots.pin();
@@ -49,8 +51,8 @@ describe("the storage", () => {
   });
 });
 
-describe("a member", () => {
-  /** Frames to and from the node in `cut` are lost. */
+describe("a member that is asked for a backup", () => {
+  /** Starts a cluster of three nodes. A test isolates a node by adding its id to `cut`. */
   async function started() {
     const cut = new Set<string>();
     const rig = new NetworkRig({ size: 3, delayMs: ({ from, to }) => (cut.has(from) || cut.has(to) ? Infinity : 1) });
@@ -60,7 +62,7 @@ describe("a member", () => {
       nodes.find(({ state }) => (state.role.name === "leader") === leads),
     );
     if (leader === undefined || follower === undefined) throw new Error("there is no leader");
-    /** Resolves to the index of an acknowledged write. */
+    /** Commits one write, and resolves to its log index. */
     const commit = async (): Promise<number> => {
       let index = 0;
       const request = { type: "propose", clientId: 0, sequence: 0, command: Uint8Array.of(1) } as const;
@@ -69,7 +71,7 @@ describe("a member", () => {
       expect(index).toBeGreaterThan(0);
       return index;
     };
-    /** Resolves to the index of the pinned snapshot, or to the code of the error. */
+    /** Asks a node to pin a current snapshot for a backup. Resolves to the snapshot's index, or to the error code. */
     const pin = ({ driver }: Instance): Promise<number | string> =>
       driver.snapshotSupplier.pinCurrent().then(
         ({ meta }) => meta.last.index,
@@ -78,7 +80,7 @@ describe("a member", () => {
     return { rig, cut, leader, follower, commit, pin };
   }
 
-  test("that has missed a write supplies a snapshot with that write", async () => {
+  test("catches up first if it has missed a write, so that its snapshot includes the write", async () => {
     const { rig, cut, follower, commit, pin } = await started();
     cut.add(follower.id);
     const index = await commit();
@@ -88,7 +90,7 @@ describe("a member", () => {
     expect(await pinned).toBe(index);
   });
 
-  test("that leads without a majority refuses to supply a snapshot", async () => {
+  test("refuses with NOT_LEADER if it leads without a majority", async () => {
     const { rig, cut, leader, pin } = await started();
     cut.add(leader.id);
     const pinned = pin(leader);
@@ -113,7 +115,7 @@ describe("a member", () => {
     expect(snapshots.journal.filter((step) => step.startsWith("commit"))).toHaveLength(2);
   });
 
-  test("with a full disk fails with DISK_FULL, and keeps running", async () => {
+  test("fails with DISK_FULL if its disk is full, and keeps running", async () => {
     const { rig, follower, pin } = await started();
     follower.storage.snapshots.full = true;
     const pinned = pin(follower);

@@ -65,7 +65,7 @@ test.each([
   ["ends inside gzip's trailer", "truncated", GZIPPED.subarray(0, -1)],
   ["has a wrong gzip checksum", "altered", flipped(GZIPPED, -6)],
   ["holds something else, gzipped,", "foreign", gzipSync("notes")],
-])("a pipe that %s is refused as %s, and no folder is made", async (_, reason, bytes) => {
+])("a piped backup that %s is refused with the reason %s, and restore creates no folder", async (_, reason, bytes) => {
   const dataDir = await newPath();
   const refusal = { code: "BACKUP_UNREADABLE", values: { file: "pipe", reason } };
   await expect(verify(piped(bytes))).rejects.toMatchObject(refusal);
@@ -73,7 +73,7 @@ test.each([
   expect(existsSync(dataDir)).toBe(false);
 });
 
-test("a piped backup that exceeds the spool's memory is restored whole, and leaves no copy", async () => {
+test("a piped backup that is too large to buffer in memory is restored whole, and leaves no temporary file", async () => {
   const file = await newPath();
   const dataDir = await newPath();
   const state = randomBytes(SPOOL_MEMORY_BYTES + 300_000);
@@ -86,7 +86,7 @@ test("a piped backup that exceeds the spool's memory is restored whole, and leav
   expect(readdirSync(dirname(dataDir))).toEqual(["n1"]);
 });
 
-test("a signal ends the wait for a silent pipe with its own reason", async () => {
+test("verify rejects with the reason of its AbortSignal if it is aborted while it waits for data from a pipe", async () => {
   const stream = new PassThrough();
   const cancel = new AbortController();
   const verifying = verify(new NamedStream("pipe", stream), { signal: cancel.signal });
@@ -96,7 +96,7 @@ test("a signal ends the wait for a silent pipe with its own reason", async () =>
 });
 
 describe("a backup that is written to a stream", () => {
-  test("has the bytes of the file, and cannot start over once it has begun", async () => {
+  test("has the same bytes as a backup file, and cannot be restarted once writing has begun", async () => {
     const reader = await fixture();
     const stream = new PassThrough();
     const writer = streamWriter(new NamedStream("pipe", stream));
@@ -116,7 +116,7 @@ describe("a backup that is written to a stream", () => {
     });
   });
 
-  test("waits for a stream that takes nothing, until a signal ends the wait", async () => {
+  test("waits while the stream accepts no data, until its AbortSignal is aborted", async () => {
     const reader = await fixture();
     const cancel = new AbortController();
     const stream = new Writable({ write: () => setImmediate(() => cancel.abort(new Error("enough"))) });
@@ -127,7 +127,7 @@ describe("a backup that is written to a stream", () => {
 });
 
 describe.skipIf(!hasFifos)("a named pipe", () => {
-  test("is verified and restored once a writer opens it", async () => {
+  test("can supply a backup to verify and to restore once a writer opens it", async () => {
     const fifo = await newFifo();
     const dataDir = await newPath();
     expect(await Promise.all([verify(fifo), writeFile(fifo, BYTES)])).toMatchObject([{ keys: 94 }, undefined]);
@@ -135,7 +135,7 @@ describe.skipIf(!hasFifos)("a named pipe", () => {
     expect(restored.keys).toBe(94);
   });
 
-  test("without a writer or a reader is waited for, until a signal ends the wait", async () => {
+  test("whose other end is not open makes the caller wait until its AbortSignal is aborted", async () => {
     const timedOut = { name: "TimeoutError" };
     await expect(verify(await newFifo(), { signal: AbortSignal.timeout(60) })).rejects.toMatchObject(timedOut);
     await expect(openNamedPipe(await newFifo(), AbortSignal.timeout(60))).rejects.toMatchObject(timedOut);

@@ -73,7 +73,7 @@ async function copy(download: Download): Promise<Buffer> {
 const settled = (): Promise<void> => new Promise(setImmediate);
 const fakeTimers = () => useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "performance"] });
 
-test("the data arrives whole, and closing releases the snapshot", async () => {
+test("a download receives the whole snapshot, and closing the download releases the snapshot on the node", async () => {
   const { data, node, download } = fixture();
   const one = download();
   expect((await one.open()).header).toMatchObject({
@@ -89,20 +89,23 @@ test("the data arrives whole, and closing releases the snapshot", async () => {
   expect(node.pins).toBe(0);
 });
 
-test("data that has changed on the node's disk is refused", async () => {
+test("a download fails if the snapshot's data has changed on the node's disk", async () => {
   const { data, download } = fixture();
   data.fill(0, 5000, 5100);
   await expect(copy(download())).rejects.toThrow("damaged on the node's disk");
 });
 
-test.each(["node", "client"])("replies fit the small max_payload of the %s's server", async (side) => {
-  const { data, node, link, channel, download } = fixture(20_000);
-  Object.assign(side === "node" ? link : channel.link, { payloadBytesMax: 1024 });
-  expect((await copy(download())).equals(data)).toBe(true);
-  expect(Math.max(...node.reads)).toBe(1022);
-});
+test.each(["node", "client"])(
+  "a download uses chunks that fit a small max_payload on the NATS server of the %s",
+  async (side) => {
+    const { data, node, link, channel, download } = fixture(20_000);
+    Object.assign(side === "node" ? link : channel.link, { payloadBytesMax: 1024 });
+    expect((await copy(download())).equals(data)).toBe(true);
+    expect(Math.max(...node.reads)).toBe(1022);
+  },
+);
 
-test("a client that does not consume its chunks requests no more", async () => {
+test("a download stops requesting chunks while its caller does not consume them", async () => {
   const { node, download } = fixture();
   const one = download();
   await one.chunks(await one.open()).next();
@@ -110,7 +113,7 @@ test("a client that does not consume its chunks requests no more", async () => {
   expect(node.reads).toHaveLength(READS_IN_FLIGHT);
 });
 
-test("a lost reply is requested again", async () => {
+test("a download requests a chunk again if the reply was lost", async () => {
   fakeTimers();
   const { data, link, download } = fixture(100);
   const one = download();
@@ -122,7 +125,7 @@ test("a lost reply is requested again", async () => {
   expect(publish).toHaveBeenCalledTimes(3);
 });
 
-test("a node of another cluster with the same name and id does not answer", async () => {
+test("a download gets no answer from a node of another cluster that has the same cluster name and node id", async () => {
   fakeTimers();
   const { node, download } = fixture();
   const refused = expect(download({ clusterId: "old", timeoutMs: 1 }).open()).rejects.toMatchObject({
@@ -133,7 +136,7 @@ test("a node of another cluster with the same name and id does not answer", asyn
   expect(node.pins).toBe(0);
 });
 
-test("the client sees the snapshot grow, and gives up when it stops growing", async () => {
+test("a download reports progress while the node writes its snapshot, and gives up when the snapshot stops growing", async () => {
   fakeTimers();
   const { node, download } = fixture();
   node.prepared = new Promise(() => undefined);
@@ -144,7 +147,7 @@ test("the client sees the snapshot grow, and gives up when it stops growing", as
   expect(onProgress).toHaveBeenLastCalledWith({ bytes: 77, totalBytes: null });
 });
 
-describe("the node", () => {
+describe("a node that supplies a backup", () => {
   test("releases the snapshot of a client that has vanished, and keeps that of a slow one", async () => {
     fakeTimers();
     const { node, download } = fixture();
@@ -159,7 +162,7 @@ describe("the node", () => {
     await expect(copy(slow)).resolves.toHaveLength(300_000);
   });
 
-  test("keeps the snapshot of a client whose pipe is full, until that client closes the transfer", async () => {
+  test("keeps the snapshot for a client whose output is blocked, until that client closes the transfer", async () => {
     useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "performance"] });
     const { node, download } = fixture();
     const one = download();
@@ -222,10 +225,10 @@ describe("the node", () => {
   });
 });
 
-describe("the size of the reads", () => {
+describe("the adaptive chunk size of a download", () => {
   /**
-   * Simulates a link, and returns the longest time that a reply waited for it and the share of the
-   * time for which it was used.
+   * Simulates a download over a network link. Returns the longest time that a chunk was queued, and the link's
+   * utilization.
    */
   function over(bytesPerMs: number, roundTripMs: number) {
     const size = new ReadSize();
@@ -255,7 +258,7 @@ describe("the size of the reads", () => {
     [100, 30],
     [1000, 1],
   ])(
-    "fills a link of %i Mbit/s and %i ms, and delays a heartbeat by less than a lease allows",
+    "fills a link of %i Mbit/s with a round trip of %i ms, but delays heartbeats by less than 150 ms",
     (mbits, roundTripMs) => {
       const { queuedMs, used } = over(mbits * 125, roundTripMs);
       expect(queuedMs).toBeLessThan(150);
@@ -273,7 +276,7 @@ describe("the size of the reads", () => {
   });
 });
 
-test("the data arrives whole although a stream acknowledges every request first", async () => {
+test("a download succeeds even if a JetStream stream captures its requests and acknowledges each one first", async () => {
   const { data, link, download } = fixture();
   link.subscribe(
     "graft.c.operator.>",

@@ -1,4 +1,4 @@
-/** `verify` on the data folders of the released version. */
+/** Tests `verify` on data folders that an earlier release wrote. */
 import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { gunzipSync } from "node:zlib";
@@ -21,7 +21,7 @@ async function releasedFolder(id = "a"): Promise<string> {
   return folder;
 }
 
-/** Returns the content and the time of change of the folder and its files. */
+/** Returns the names, modification times and contents of the folder and its files, to detect any change. */
 const imageOf = (folder: string): string[] =>
   [".", ...readdirSync(folder)].map((name) => {
     const status = statSync(join(folder, name));
@@ -33,29 +33,32 @@ function flipByte(file: string, at: number): void {
   writeFileSync(file, bytes.with(at, (bytes[at] ?? 0) ^ 1));
 }
 
-test.each(["a", "b", "c"])("the released folder %s is described, and not changed", async (id) => {
-  const folder = await releasedFolder(id);
-  writeFileSync(join(folder, "snapshot.dat.new"), "a starting node would remove this");
-  for (const name of readdirSync(folder)) chmodSync(join(folder, name), 0o400);
-  const before = imageOf(folder);
-  expect(await verify(folder)).toMatchObject({
-    type: "folder",
-    cluster: "fixture",
-    clusterId: "c7434f2b05da8b513b4683adec43bba0",
-    node: id,
-    term: 1,
-    snapshotIndex: 100,
-    lastIndex: 130,
-    lastTerm: 1,
-    voters: ["a", "b", "c"],
-    featureLevel: 1,
-    stateMachine: "store",
-    tornBytes: 0,
-  });
-  expect(imageOf(folder)).toEqual(before);
-});
+test.each(["a", "b", "c"])(
+  "verify describes the data folder that node %s of an earlier release wrote, and does not change it",
+  async (id) => {
+    const folder = await releasedFolder(id);
+    writeFileSync(join(folder, "snapshot.dat.new"), "a starting node would remove this");
+    for (const name of readdirSync(folder)) chmodSync(join(folder, name), 0o400);
+    const before = imageOf(folder);
+    expect(await verify(folder)).toMatchObject({
+      type: "folder",
+      cluster: "fixture",
+      clusterId: "c7434f2b05da8b513b4683adec43bba0",
+      node: id,
+      term: 1,
+      snapshotIndex: 100,
+      lastIndex: 130,
+      lastTerm: 1,
+      voters: ["a", "b", "c"],
+      featureLevel: 1,
+      stateMachine: "store",
+      tornBytes: 0,
+    });
+    expect(imageOf(folder)).toEqual(before);
+  },
+);
 
-test("files are opened for reading only, and the result is what a starting node recovers", async () => {
+test("readFolder opens files for reading only, and returns the same state as a starting node recovers", async () => {
   const folder = await releasedFolder();
   const open = vi.spyOn(realFileSystem, "open");
   onTestFinished(() => open.mockRestore());
@@ -68,7 +71,7 @@ test("files are opened for reading only, and the result is what a starting node 
   expect(contents.recovered).toEqual(storage.recovered);
 });
 
-test("a torn write is reported, and not repaired", async () => {
+test("verify reports a torn write at the end of the log, and does not repair it", async () => {
   const folder = await releasedFolder();
   const found = recover([{ name: "segment-0.log", bytes: readFileSync(join(folder, "segment-0.log")) }]);
   flipByte(join(folder, "segment-0.log"), (found.type === "found" ? (found.log.segments[0]?.end ?? 0) : 0) - 1);
@@ -77,15 +80,18 @@ test("a torn write is reported, and not repaired", async () => {
   expect(imageOf(folder)).toEqual(before);
 });
 
-test.each(["segment-0.log", "snapshot.dat"])("damage to %s is refused with the file's name", async (name) => {
-  const folder = await releasedFolder();
-  flipByte(join(folder, name), 1000);
-  const before = imageOf(folder);
-  await expect(verify(folder)).rejects.toMatchObject({ code: "LOG_DAMAGED", values: { file: join(folder, name) } });
-  expect(imageOf(folder)).toEqual(before);
-});
+test.each(["segment-0.log", "snapshot.dat"])(
+  "verify fails with LOG_DAMAGED and the file's name if %s is damaged",
+  async (name) => {
+    const folder = await releasedFolder();
+    flipByte(join(folder, name), 1000);
+    const before = imageOf(folder);
+    await expect(verify(folder)).rejects.toMatchObject({ code: "LOG_DAMAGED", values: { file: join(folder, name) } });
+    expect(imageOf(folder)).toEqual(before);
+  },
+);
 
-test("a snapshot without a log is damage, and a folder without both is not a data folder", async () => {
+test("verify fails with LOG_DAMAGED for a snapshot without a log, and with DATA_FOLDER_UNREADABLE if both are missing", async () => {
   const folder = await releasedFolder();
   for (const name of ["segment-0.log", "segment-1.log"]) rmSync(join(folder, name));
   await expect(verify(folder)).rejects.toMatchObject({ code: "LOG_DAMAGED" });
@@ -98,7 +104,7 @@ const LOCKS = [
   ...(process.platform === "linux" ? ([["another container", lockFromWithin]] as const) : []),
 ] as const;
 
-test.each(LOCKS)("a folder that a node on %s has locked is refused", async (_, take) => {
+test.each(LOCKS)("verify refuses a data folder that a running node has locked from %s", async (_, take) => {
   const folder = await releasedFolder();
   const lock = await take(folder);
   const refused = verify(folder).finally(() => lock?.release());

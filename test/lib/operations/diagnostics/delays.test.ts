@@ -3,7 +3,7 @@ import { DelayMonitor } from "../../../../src/lib/operations/diagnostics/delays.
 import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
 import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 
-/** Returns the monitor of a leader that had a sync and a round trip of each duration, one in each second. */
+/** Returns a leader's delay monitor after one disk sync and one round trip of each given duration, one second apart. */
 function monitorAfter(durationsMs: number[]) {
   const disk = {};
   const follower = {};
@@ -26,11 +26,11 @@ test.for([
   ["outliers do not count", [...times(9, 5), 700, 5, 700, ...times(9, 5)], 5],
   ["answers that one pause has held up count once", [...times(9, 5), 5500, 4500, 3500, 2500, 1500, 500, 5], 5],
   ["a slow spell counts after it has ended", [...times(9, 5), ...times(5, 80), ...times(30, 5)], 80],
-] as const)("%s", ([, durationsMs, ms]) => {
+] as const)("when the monitor estimates round-trip and disk sync times, %s", ([, durationsMs, ms]) => {
   expect(monitorAfter([...durationsMs]).read(60_000)).toMatchObject({ rttMs: ms, syncMs: ms, coveredMs: 60_000 });
 });
 
-test("a pause counts with the period of its timer, and all delays are forgotten after an hour", () => {
+test("the monitor adds its timer's period to a measured event-loop pause, and forgets all delays after an hour", () => {
   const monitor = monitorAfter(times(9, 5));
   monitor.noteEventLoopDelay(10_000, 600);
   expect(monitor.read(3_600_000)).toMatchObject({ rttMs: 5, pauseMs: 725 });

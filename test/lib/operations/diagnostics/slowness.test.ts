@@ -5,7 +5,8 @@ import { configurationOfVoters, FEATURE_LEVEL_MAX } from "../../../../src/lib/ra
 import { a, b, c, heartbeatAck, leader, on, persisted, receiveFrom } from "../../raft/core/unit.ts";
 
 /**
- * Monitors a leader that always has entries to write. Only b answers it, and a slow disk does not make it step down.
+ * Runs a slowness monitor on a leader that always has entries to write. Only the follower b answers the leader, which
+ * does not step down for a slow disk.
  */
 function monitored(leaseMs = 300, readWaitMs = () => 0) {
   let { state, nowMs } = leader({ configuration: configurationOfVoters([a, b, c], leaseMs, FEATURE_LEVEL_MAX) });
@@ -31,7 +32,7 @@ function monitored(leaseMs = 300, readWaitMs = () => 0) {
   return { state, run, logged };
 }
 
-test("a slow disk raises an alarm with its node, which is logged once and ends with the slowness", () => {
+test("a slow disk raises a diskSlow alarm, which is logged once and ends when the disk is fast again", () => {
   const { run, logged } = monitored();
   expect(run(10_000, { syncMs: 430 })).toMatchObject([{ type: "diskSlow", node: "a", values: { syncMs: 430 } }]);
   expect(run(4_000)).toEqual([]);
@@ -41,7 +42,7 @@ test("a slow disk raises an alarm with its node, which is logged once and ends w
   ]);
 });
 
-test("one spike of the disk, the round trip and the queue raises no alarm", () => {
+test("a single spike in disk latency, round-trip time and queueing time raises no alarm", () => {
   const { run, logged } = monitored();
   run(600, { syncMs: 500, roundTripMs: 300, waitMs: 5_000 });
   run(5_000);
@@ -60,7 +61,7 @@ test("a full disk is not reported as slow", () => {
   expect(monitored().run(5_000, { syncMs: Infinity, isFull: true })).toEqual([]);
 });
 
-test("a round trip that is too long for the lease raises an alarm, and the advised lease raises none", () => {
+test("a round trip that is too long for the leader's lease raises an alarm, but not with the leaseMs that the alarm advises", () => {
   expect(monitored().run(5_000, { roundTripMs: 180 })).toEqual([]);
   const values = {
     roundTripMs: 200,
@@ -82,7 +83,7 @@ test("commands that queue for seconds raise an alarm", () => {
   ]);
 });
 
-test("reads that wait almost until they are refused raise an alarm, which ends with the wait", () => {
+test("reads that queue almost long enough to be refused raise an alarm, which ends when the wait gets shorter", () => {
   let waitMs = 450;
   const { run } = monitored(300, () => waitMs);
   expect(run(3_000)).toMatchObject([{ type: "readsQueued", node: "a", values: { waitMs: 450 } }]);

@@ -1,4 +1,4 @@
-/** A node's survey of the jobs in its store. */
+/** Tests how a node reports on the schedules and shard groups that are recorded in its store. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { NO_CONTROL } from "../../../../src/lib/client/jobs/schedules/state.ts";
@@ -35,7 +35,7 @@ function rig() {
   return { store, time, monitor, put, hold };
 }
 
-test("a schedule is overdue if its replica is gone or hangs, but not while it is paused or its run delays no later tick", () => {
+test("a schedule is reported as overdue if the process that runs it is gone or hangs, but not if it is paused or its long run delays no later run", () => {
   const { monitor, put, hold } = rig();
   const dueMs = NOW_MS - HOUR_MS;
   const running = (followingMs: number) =>
@@ -51,7 +51,7 @@ test("a schedule is overdue if its replica is gone or hangs, but not while it is
   expect(totals).toMatchObject({ schedules: 5, overdue: 3, paused: 1, failed: 0 });
 });
 
-test("a group's report lists its shards by owner, and a key with a wrongly escaped name adds no second group", () => {
+test("the report of a shard group lists its shards by owner, and ignores a key whose group name is wrongly escaped", () => {
   const { monitor, put, hold } = rig();
   put("shards/a%25/list", ["eu", "us"]);
   put("shards/a%/list", ["other"]);
@@ -67,7 +67,7 @@ test("a group's report lists its shards by owner, and a key with a wrongly escap
   ]);
 });
 
-test("a survey of 3,000 schedules runs in slices and is reused, and counts all failures although it lists only 100", async () => {
+test("the job monitor scans 3,000 schedules in slices, caches the result, and counts all failures although it lists only 100", async () => {
   const { store, time, monitor, put } = rig();
   const shop = store.namespaces.add("shop", 1).state;
   for (let at = 0; at < 2850; at += 1) put(`schedules/${at}`, storedState(NOW_MS));
@@ -85,7 +85,7 @@ test("a survey of 3,000 schedules runs in slices and is reused, and counts all f
   expect((await monitor.view("2849")).schedules).toMatchObject([{ name: "2849" }]);
 });
 
-test("a damaged field in any record hides no other job", async () => {
+test("a damaged field in one job's record does not hide other jobs from the report", async () => {
   const fields = [
     ...Object.keys({ ...FAILED, ...FAILED.lastRun, ...NO_CONTROL }),
     "followingMs",

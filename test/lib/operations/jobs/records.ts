@@ -1,4 +1,4 @@
-/** Records of schedules as replicas store them. */
+/** Builds the records that clients keep in the store for a schedule and its runs. */
 import type { ScheduleState, StoredRun } from "../../../../src/lib/client/jobs/schedules/state.ts";
 
 export const storedRun = (dueMs: number, fields: Partial<StoredRun> = {}): StoredRun => ({

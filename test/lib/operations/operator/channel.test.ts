@@ -24,7 +24,7 @@ function channelTo(ids: readonly string[], verbs: Record<string, OperatorHandler
   return { link, channel: new OperatorChannel(link, "graft") };
 }
 
-test("a request reaches the node that it names, and errors come back typed", async () => {
+test("an operator's request reaches the node that it names, and each kind of failure comes back with its own error code", async () => {
   const { channel } = channelTo(["n1", "n2"], {
     echo: (request, reply) => reply(request),
     fail: () => Promise.reject(new GraftError("OVERLOADED", "busy")),
@@ -43,7 +43,7 @@ test("a request reaches the node that it names, and errors come back typed", asy
   await open;
 });
 
-test("a node does not reply outside the operator's prefix", async () => {
+test("a node ignores an operator's request whose reply subject is outside the operator's prefix", async () => {
   const { link, channel } = channelTo(["n1"]);
   const replies: string[] = [];
   for (const inbox of ["_INBOX.a", "graft-operator.other.a", "graft-operator.grafter.a", "graft.graft.propose"]) {
@@ -54,12 +54,12 @@ test("a node does not reply outside the operator's prefix", async () => {
   expect(replies).toEqual([]);
 });
 
-test("status does not wait for its timeout if all members have answered, or if nobody subscribes", async () => {
+test("a status request does not wait for its timeout if all members have answered, or if no node subscribes", async () => {
   expect((await requestStatus(channelTo(["n1", "n2", "n3"]).channel, PATIENCE_MS)).state).toBe("healthy");
   expect((await requestStatus(channelTo([]).channel, PATIENCE_MS)).state).toBe("noCluster");
 });
 
-test("status does not blame the nodes for its own lost connection", async () => {
+test("a status request that loses its own connection fails with NATS_UNREACHABLE, instead of reporting the nodes as down", async () => {
   const { link, channel } = channelTo(["n1", "n2", "n3"]);
   const status = requestStatus(channel, PATIENCE_MS);
   link.flap();

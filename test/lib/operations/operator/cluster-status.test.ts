@@ -1,4 +1,4 @@
-/** The verdict on a cluster, for each combination of answers. */
+/** Tests how the status of a cluster is derived from the answers of its nodes. */
 import { describe, expect, test } from "vitest";
 import type { ClusterStatus } from "../../../../src/lib/operations/operator/cluster-status.ts";
 import { type Alarm, encodeStatus, statusFrom } from "../../../../src/lib/operations/operator/node-status.ts";
@@ -38,23 +38,23 @@ test.each([
   expect(summary(judged(statuses))).toEqual(expected);
 });
 
-test("a quorum needs a majority of the outgoing voters too, and learners do not count", () => {
+test("the status is noQuorum without a majority of the outgoing voters of a joint configuration, and learners do not count", () => {
   expect(judged([statusOf("n1", { outgoing: membersOf("n1", "n4", "n5") }), n2, n3]).state).toBe("noQuorum");
   expect(judged([statusOf("n1", { learners: membersOf("n4") }), statusOf("n4")]).state).toBe("noQuorum");
 });
 
-test("silence means that there is no cluster only if nobody subscribes", () => {
+test("when no node answers, the status is noCluster if NATS reports no subscribers, and noAnswer otherwise", () => {
   expect(judged([], { hasSubscribers: false }).state).toBe("noCluster");
   expect(judged([]).state).toBe("noAnswer");
 });
 
-test("an alarm makes the cluster unhealthy, and is listed once with its lowest index", () => {
+test("an alarm that several nodes report makes the cluster degraded, and is listed once with the lowest log index", () => {
   const alarm = (index: number): Alarm => ({ type: "diverged", node: "n3", message: "", values: { index } });
   const status = judged([statusOf("n1", {}, { alarms: [alarm(5)] }), statusOf("n2", {}, { alarms: [alarm(9)] }), n3]);
   expect(status).toMatchObject({ state: "degraded", alarms: [alarm(5)] });
 });
 
-describe("nodes of version 0.1", () => {
+describe("nodes of release 0.1, which do not support status requests", () => {
   const versions = (...ids: string[]) => new Map(ids.map((id) => [id, "0.1.0"]));
   const list = (third: Partial<MemberReport> = {}) => ({
     cluster: "graft",
@@ -66,7 +66,7 @@ describe("nodes of version 0.1", () => {
     ] as const,
   });
 
-  test("are judged by their leader's list", () => {
+  test("get their status from the leader's list of members", () => {
     const all = { hasSubscribers: false, versions: versions("n1", "n2", "n3") };
     expect(judged([], { ...all, members: list() })).toMatchObject({ state: "healthy", leader: "n1", term: 2 });
     expect(summary(judged([], { ...all, members: list({ silentMs: 9000 }) }))).toEqual([
@@ -77,7 +77,7 @@ describe("nodes of version 0.1", () => {
     ]);
   });
 
-  test("are down if they do not answer, even if the leader has heard from them a moment ago", () => {
+  test("count as down if they do not answer service discovery, even if the leader has just heard from them", () => {
     expect(summary(judged([n2], { versions: versions("n1", "n2"), members: list() }))).toEqual([
       "degraded",
       null,
@@ -86,12 +86,12 @@ describe("nodes of version 0.1", () => {
     ]);
   });
 
-  test("are a cluster without a quorum if no leader answers", () => {
+  test("are reported as a cluster without a quorum if no leader answers", () => {
     expect(judged([], { hasSubscribers: false, versions: versions("n1") }).state).toBe("noQuorum");
   });
 });
 
-test("a reply that is not a status is ignored", () => {
+test("statusFrom returns null for a reply that is not a valid node status", () => {
   expect(statusFrom(encodeStatus(n1))).toEqual(n1);
   const broken = [{ id: "a b" }, { report: {} }, { store: null }, { alarms: [null] }, { lastLeaderChange: 1 }];
   for (const change of broken) expect(statusFrom(encodeStatus({ ...n1, ...change } as never))).toBeNull();

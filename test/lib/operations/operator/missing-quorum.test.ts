@@ -1,4 +1,4 @@
-/** What the status says when nothing can be committed. */
+/** Tests what the cluster status reports when too few voters are available to commit anything. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { statusLines } from "../../../../src/cli/terminal/status-lines.ts";
@@ -25,24 +25,27 @@ test.each([
     [statusOf("n1"), withAlarm("n2", "diskHung")],
     { down: ["n3"], cannotStore: ["n2"] },
   ],
-])("when %s, the status names the nodes and a section of the manual", (_, statuses, missing) => {
-  const status = judged(statuses);
-  expect(status.missingQuorum).toEqual({
-    isChangeStuck: false,
-    down: [],
-    dataLost: [],
-    cannotStore: [],
-    stalled: [],
-    ...missing,
-  });
-  expect(statusLines(status, "en")[0]).toContain("cannot accept writes: ");
-  for (const language of ["en", "zh"] as const) {
-    const [verdict] = statusLines(status, language).join("\n").split("\n\n");
-    expect(verdict).toMatch(/n3.*graft rescue/s);
-    const page = readFileSync(verdict.match(/docs\/[\w/]+\.md/)[0], "utf8");
-    expect(page).toContain(`# ${verdict.match(/["“](.+)["”]/)[1]}\n`);
-  }
-});
+])(
+  "when no quorum is left because %s, the status names the missing nodes and points to a section of the manual",
+  (_, statuses, missing) => {
+    const status = judged(statuses);
+    expect(status.missingQuorum).toEqual({
+      isChangeStuck: false,
+      down: [],
+      dataLost: [],
+      cannotStore: [],
+      stalled: [],
+      ...missing,
+    });
+    expect(statusLines(status, "en")[0]).toContain("cannot accept writes: ");
+    for (const language of ["en", "zh"] as const) {
+      const [verdict] = statusLines(status, language).join("\n").split("\n\n");
+      expect(verdict).toMatch(/n3.*graft rescue/s);
+      const page = readFileSync(verdict.match(/docs\/[\w/]+\.md/)[0], "utf8");
+      expect(page).toContain(`# ${verdict.match(/["“](.+)["”]/)[1]}\n`);
+    }
+  },
+);
 
 test.each([
   ["one node is dead", [statusOf("n1"), statusOf("n2")]],
@@ -50,11 +53,11 @@ test.each([
   ["a change waits for a slow disk", [...changing, withAlarm("n3", "diskSlow", 2000)]],
   ["all disks are very slow during a change", ["n1", "n2", "n3"].map((id) => withAlarm(id, "diskSlow", 6000, JOINT))],
   ["two nodes are starting", [statusOf("n1"), waiting("n2", null), waiting("n3", { type: "proposer" })]],
-])("when %s, no voter is called missing", (_, statuses) => {
+])("the status does not report a missing quorum when %s", (_, statuses) => {
   expect(judged(statuses)).not.toHaveProperty("missingQuorum");
 });
 
-test("a change that waits for a very slow disk is reported without the advice to rescue", () => {
+test("the status reports a membership change that waits for a very slow disk, but does not advise a rescue", () => {
   const status = judged([...changing, withAlarm("n3", "diskSlow", 6000)]);
   expect(status.missingQuorum).toMatchObject({ cannotStore: [], stalled: ["n3"] });
   const text = statusLines(status, "en").join("\n");

@@ -1,6 +1,6 @@
 /**
- * The operator's channel on real servers, under the example configuration and under the one that was
- * released with version 0.1.
+ * Tests the operator's channel on real NATS servers, with the permissions of the current example configuration and with
+ * those that release 0.1 shipped.
  */
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -16,27 +16,30 @@ import { clusterUnder, EXAMPLE, RELEASED } from "./cluster-under.ts";
 const NO_BACKUP = { code: "BACKUP_FAILED", values: { reason: "notPermitted" } };
 
 describe.each(REAL_SERVERS)("$name", ({ executable }) => {
-  test.skipIf(executable === null)("only the operator can ask for the status and read the replies", async () => {
-    const { log, as } = await clusterUnder(EXAMPLE, executable);
-    await eventually(async () => expect((await clusterStatus(as("admin"))).state).toBe("healthy"));
-    const file = join(await testFolder(), "backup");
-    expect(await backup(file, as("admin"))).toMatchObject({ cluster: "graft" });
-    for (const user of ["client", "n1"]) {
-      await expect(backup(file, as(user))).rejects.toMatchObject(NO_BACKUP);
-      await expect(clusterStatus(as(user))).rejects.toMatchObject({ code: "NATS_REFUSED" });
-      const link = await connectNats(as(user));
-      onTestFinished(() => link.close());
-      const refusal = new Promise((resolve) => link.subscribe("graft-operator.graft.>", () => undefined, resolve));
-      expect(await refusal).toMatch(/Permissions Violation for Subscription/);
-      const denial = new Promise((resolve) => link.watch({ onPublicationRefused: resolve }));
-      link.publish("graft.graft.operator.status", new Uint8Array(), link.newInbox());
-      expect(await denial).toBe("graft.graft.operator.status");
-    }
-    expect(log).toEqual([]);
-  });
+  test.skipIf(executable === null)(
+    "only the operator's NATS user can request the status or a backup, and subscribe to the replies",
+    async () => {
+      const { log, as } = await clusterUnder(EXAMPLE, executable);
+      await eventually(async () => expect((await clusterStatus(as("admin"))).state).toBe("healthy"));
+      const file = join(await testFolder(), "backup");
+      expect(await backup(file, as("admin"))).toMatchObject({ cluster: "graft" });
+      for (const user of ["client", "n1"]) {
+        await expect(backup(file, as(user))).rejects.toMatchObject(NO_BACKUP);
+        await expect(clusterStatus(as(user))).rejects.toMatchObject({ code: "NATS_REFUSED" });
+        const link = await connectNats(as(user));
+        onTestFinished(() => link.close());
+        const refusal = new Promise((resolve) => link.subscribe("graft-operator.graft.>", () => undefined, resolve));
+        expect(await refusal).toMatch(/Permissions Violation for Subscription/);
+        const denial = new Promise((resolve) => link.watch({ onPublicationRefused: resolve }));
+        link.publish("graft.graft.operator.status", new Uint8Array(), link.newInbox());
+        expect(await denial).toBe("graft.graft.operator.status");
+      }
+      expect(log).toEqual([]);
+    },
+  );
 
   test.skipIf(executable === null)(
-    "nodes run under the released configuration, and log each missing feature once",
+    "nodes work with the NATS permissions of release 0.1, and log once for each feature that those permissions block",
     async () => {
       const { log, as } = await clusterUnder(RELEASED, executable);
       const { client, close } = await connectKv(as("client"));
@@ -47,7 +50,7 @@ describe.each(REAL_SERVERS)("$name", ({ executable }) => {
       await expect(backup(join(await testFolder(), "backup"), as("admin"))).rejects.toMatchObject(NO_BACKUP);
       const nodesThatLogged = (text: string) => log.filter(({ msg }) => msg.includes(text)).map(({ node }) => node);
       expect(nodesThatLogged("does not let this node receive operator requests").sort()).toEqual(["n1", "n2", "n3"]);
-      // Only a node that has campaigned or led has tried the subjects of namespaces.
+      // A node subscribes to the subjects of namespaces only when it campaigns or leads, so not all log this refusal.
       const listeners = nodesThatLogged("subscribe to the subjects of namespaces");
       expect(listeners).not.toEqual([]);
       expect(log).toHaveLength(3 + new Set(listeners).size);

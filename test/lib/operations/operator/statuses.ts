@@ -1,4 +1,4 @@
-/** The answers of made-up nodes in a cluster of n1, n2 and n3, which n1 leads in term 2. */
+/** Builds fake status answers for a cluster of n1, n2 and n3, in which n1 leads term 2. */
 
 import {
   type Answers,

@@ -1,4 +1,4 @@
-/** The status of a cluster beside nodes that were replaced, and beside nodes of other clusters of its name. */
+/** Tests the cluster status when replaced nodes, or nodes of another cluster with the same name, also answer. */
 import { describe, expect, test } from "vitest";
 import { statusLines } from "../../../../src/cli/terminal/status-lines.ts";
 import { sourcesIn } from "../../../../src/lib/operations/backup/backup.ts";
@@ -23,30 +23,30 @@ const ofEarlierCluster = (id, report = {}) =>
 const rows = ({ nodes }) => nodes.map(({ id, problem }) => `${id} ${problem ?? "ready"}`);
 const textOf = (status, language = "en") => statusLines(status, language).join("\n");
 
-describe("a replaced node", () => {
-  test("does not stand in for the dead member with its id, even if it answers as a service", () => {
+describe("in the cluster status, a replaced node that is still running", () => {
+  test("does not stand in for a dead member with the same id, even if it answers NATS service discovery", () => {
     const status = judged([n1, n2, replaced("n3")], { versions: new Map([["n3", "0.2.0"]]) });
     expect(rows(status)).toEqual(["n1 ready", "n2 ready", "n3 down", "n3 notMember"]);
     expect(textOf(status)).toMatch(/removed or replaced member: n3\. Stop each/);
     expect(textOf(status, "zh")).toMatch(/n3。请停止/);
   });
 
-  test("gives no quorum, and the member is named as missing", () => {
+  test("does not count towards the quorum, and the member with its id is listed as down", () => {
     const status = judged([n1, replaced("n2"), replaced("n3")]);
     expect(status).toMatchObject({ state: "noQuorum", missingQuorum: { down: ["n2", "n3"], dataLost: [] } });
   });
 
-  test("does not end the wait for the member's answer", () => {
+  test("does not end the wait for the answer of the current member with its id", () => {
     expect([isComplete([n1, n2, replaced("n3")]), isComplete([n1, n2, replaced("n3"), n3])]).toEqual([false, true]);
   });
 
-  test("is not believed although it has the highest term", () => {
+  test("does not determine the reported leader and term, although it has the highest term", () => {
     const status = judged([replaced("n3", { term: 3, role: "candidate" }), n1, n2, n3]);
     expect(status).toMatchObject({ state: "degraded", leader: "n1", term: 2 });
     expect(rows(status)).toEqual(["n1 ready", "n2 ready", "n3 ready", "n3 notMember"]);
   });
 
-  test("raises no alarm, and supplies neither the store's figures nor a backup", () => {
+  test("has its alarms ignored, and is not used as the source of store statistics or of a backup", () => {
     const alarms = [{ type: "diskFull", node: "n1", message: "", values: {} }];
     const status = judged([
       replaced("n1", {}, { alarms }),
@@ -59,17 +59,20 @@ describe("a replaced node", () => {
   });
 });
 
-describe("a node of another cluster", () => {
+describe("in the cluster status, a node of another cluster with the same name", () => {
   test.each([
     ["is healthy", [n1, n2, n3], "degraded"],
     ["holds an election", [electing("n2"), electing("n3")], "noLeader"],
-  ])("is the stranger, despite its higher term, if it has no quorum and the cluster %s", (_, members, state) => {
-    const status = judged([ofEarlierCluster("n3"), ...members]);
-    const otherClusters = [{ clusterId: "earlier", nodes: ["n3"], hasQuorum: false }];
-    expect(status).toMatchObject({ clusterId: "11", state, otherClusters });
-    expect(textOf(status)).toMatch(/\(earlier\), which has no quorum: n3\. Stop each/);
-    expect(textOf(status)).not.toContain("rescue");
-  });
+  ])(
+    "is named as the one to stop, despite its higher term, if it has no quorum and the main cluster %s",
+    (_, members, state) => {
+      const status = judged([ofEarlierCluster("n3"), ...members]);
+      const otherClusters = [{ clusterId: "earlier", nodes: ["n3"], hasQuorum: false }];
+      expect(status).toMatchObject({ clusterId: "11", state, otherClusters });
+      expect(textOf(status)).toMatch(/\(earlier\), which has no quorum: n3\. Stop each/);
+      expect(textOf(status)).not.toContain("rescue");
+    },
+  );
 
   const alone = { role: "leader", voters: votersOf("old", ["n9"]), term: 1 };
 
@@ -82,15 +85,18 @@ describe("a node of another cluster", () => {
     ["both have a quorum", [n1, n2, ofEarlierCluster("n2"), ofEarlierCluster("n3")], "earlier"],
     ["neither has a quorum", [electing("n2"), ofEarlierCluster("n3")], "earlier"],
     ["only one ready node of the cluster has answered so far", [n2, ofEarlierCluster("n9", alone)], "11"],
-  ])("is not called the stranger if %s: the higher term decides, and both are named", (_, statuses, clusterId) => {
-    const status = judged(statuses);
-    expect(status.clusterId).toBe(clusterId);
-    expect(textOf(status)).toMatch(/Two clusters answer under this name. This status describes (11|earlier), and/);
-    expect(textOf(status)).not.toContain("Stop each");
-  });
+  ])(
+    "is not called the stranger that must be stopped if %s, and the status warns that two clusters answer",
+    (_, statuses, clusterId) => {
+      const status = judged(statuses);
+      expect(status.clusterId).toBe(clusterId);
+      expect(textOf(status)).toMatch(/Two clusters answer under this name. This status describes (11|earlier), and/);
+      expect(textOf(status)).not.toContain("Stop each");
+    },
+  );
 });
 
-test("a restored cluster without a quorum is not called the stranger beside the old cluster, which has one", () => {
+test("in the cluster status, a restored cluster without a quorum is not called the stranger that must be stopped, even if the old cluster has a quorum", () => {
   const term = 1_800_000_000_000;
   const clusterId = successorId("11", term, "1".repeat(32));
   const status = judged([n1, n2, n3, ofEarlierCluster("n1", { clusterId, term })]);
@@ -99,7 +105,7 @@ test("a restored cluster without a quorum is not called the stranger beside the 
   expect(sourcesIn(status).map(({ detail }) => detail.report.clusterId)).toEqual([clusterId]);
 });
 
-test("a learner that has not stored the entry which added it is catching up, and no stranger", () => {
+test("a new learner that has not yet stored the entry that added it is shown as catching up, and not as a non-member", () => {
   const leader = statusOf("n1", { learners: votersOf("00", ["n4"]) });
   const status = judged([leader, n2, n3, statusOf("n4", {}, { notReady: "notMember" })]);
   expect(rows(status).at(-1)).toBe("n4 catchingUp");

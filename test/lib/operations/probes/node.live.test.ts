@@ -14,7 +14,7 @@ import { nobodysAddress, STEADY, settledLeader, testFolder } from "../../../supp
 const valuesIn = (text: string): Record<string, number> =>
   Object.fromEntries([...text.matchAll(/^graft_(\S+) (\S+)$/gm)].map(([, name, value]) => [name, Number(value)]));
 
-test("the metrics and the status follow what clients do, up to the quota alarm", async () => {
+test("the metrics and the status reflect a client's keys, locks and watches, and show an alarm when the store nears its quota", async () => {
   const { url, leader: node } = await ownCluster(1, { thread: "same" });
   const { kv, locks, limits } = node.client;
   await kv.put("a", "x".repeat(9700));
@@ -46,7 +46,7 @@ test("the metrics and the status follow what clients do, up to the quota alarm",
 });
 
 test.for(["worker", "same"] as const)(
-  "the probes answer from before the start until after the stop, with thread %s",
+  "the health probes answer in every phase of a node, from before its start until after its stop (thread: %s)",
   async (thread) => {
     const folder = await testFolder();
     const servers = await nobodysAddress();
@@ -82,7 +82,7 @@ test.for(["worker", "same"] as const)(
   },
 );
 
-test("a worker that hangs is not live, and its metrics say so", async () => {
+test("a node whose worker thread hangs is reported as not live, by health() and by its metrics", async () => {
   const release = join(await testFolder(), "release");
   const stateMachine = new URL("../../../e2e/machines/blocks.mjs", import.meta.url);
   const { leader: node } = await ownCluster(1, { stateMachine });
@@ -94,7 +94,7 @@ test("a worker that hangs is not live, and its metrics say so", async () => {
   expect(valuesIn(await node.metrics()).event_loop_delay_seconds_sum).toBeGreaterThan(1);
 });
 
-test("a follower whose disk holds back a committed entry is catching up, until it has stored the entry", async () => {
+test("a follower whose disk is stuck is reported as catching up until it has stored the committed entry", async () => {
   const cluster = await startCluster({ size: 3, timing: STEADY });
   onTestFinished(() => cluster.close());
   const leader = await settledLeader(cluster);

@@ -1,4 +1,4 @@
-/** The probes and the metrics, over a made-up Raft thread and in virtual time. */
+/** Tests the health probes and the metrics, with a fake Raft thread and in virtual time. */
 import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { GraftError } from "../../../../src/lib/errors.ts";
@@ -39,14 +39,14 @@ function probesOver(sample: () => Promise<NodeSample | null>): NodeProbes {
 const statusCode = ({ handler }: NodeProbes, url: string, method = "GET"): Promise<number> =>
   new Promise((resolve) => handler({ method, url }, { writeHead: resolve, end: () => undefined }));
 
-test("a node without a leader is live but not ready, and other paths and methods are refused", async () => {
+test("a node without a leader passes /livez but fails /readyz, and unknown paths and methods are refused", async () => {
   const probes = probesOver(async () => sampleOf({ notReady: "noLeader" }));
   const paths = ["/livez", "/readyz", "/readyz?verbose", "/metrics", "/", "//"];
   expect(await Promise.all(paths.map((path) => statusCode(probes, path)))).toEqual([200, 503, 503, 200, 404, 404]);
   expect(await statusCode(probes, "/livez", "POST")).toBe(405);
 });
 
-test("a thread that hangs is not live until it answers again, and gets only one request", async () => {
+test("a node whose Raft thread hangs is reported as not live until the thread answers, and repeated probes send it only one request", async () => {
   useFakeHostTime();
   const answers: ((sample: NodeSample) => void)[] = [];
   const probes = probesOver(() => new Promise((resolve) => answers.push(resolve)));
@@ -108,7 +108,7 @@ test("the metrics show proposals, cumulative buckets in seconds, alarms and memo
   );
 });
 
-test("a leader change is counted once, under its final cause or under the one that it has after 15 seconds", () => {
+test("the metrics count a leader change once: when its cause is final, or after 15 seconds under its provisional cause", () => {
   let nowMs = 0;
   const metrics = new NodeMetrics({ nowMs: () => nowMs });
   const change = (term: number, cause: Why["cause"], final: boolean, refined: boolean) =>

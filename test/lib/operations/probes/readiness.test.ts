@@ -10,7 +10,9 @@ const self = { id: "n2", incarnation: "00" };
 const other = membersOf("n1");
 const lag = (isReplaying: boolean) => ({ targetIndex: 2, targetSetAtMs: 0, isReplaying });
 
-/** Without changes, the node is a follower in term 2 that has applied its whole log. */
+/**
+ * Returns why a node is not ready, or null if it is. By default the node is a follower in term 2 that has caught up.
+ */
 function reasonOf(
   changes: Partial<ServerState> = {},
   report: Partial<NodeReport> = {},
@@ -34,7 +36,7 @@ test("a node is not ready without NATS or without a leader", () => {
   expect(reasonOf({}, { lastContactMs: DEFAULT_TIMING.electionTimeoutMaxMs + 1 })).toBe("noLeader");
 });
 
-test("a node is not ready unless its own incarnation is a voter", () => {
+test("a node is not ready if it is a learner, or if the voter with its id is another incarnation", () => {
   expect(reasonOf({}, {}, configurationOfVoters([{ ...self, incarnation: "01" }, ...other]))).toBe("notMember");
   expect(reasonOf({}, {}, { ...configurationOfVoters(other), learners: [self] })).toBe("catchingUp");
 });

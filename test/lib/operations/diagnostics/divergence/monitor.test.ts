@@ -1,4 +1,4 @@
-/** Members name a replica that has diverged, and no other. */
+/** Tests that members detect a replica whose state machine has diverged, and never accuse a correct one. */
 import { beforeEach, describe, expect, test } from "vitest";
 import {
   ResultDigests,
@@ -13,7 +13,10 @@ import { TypedMachine } from "../../../../../src/lib/store/machine/typed-machine
 import { decodeDigestReport, encodeDigestReport } from "../../../../../src/lib/wire/digest-report.ts";
 import { Replicas } from "./replicas.ts";
 
-/** Adds 1 for each command, but `zone` for the command "local". The result is the sum, unless the machine is silent. */
+/**
+ * Returns a counter that adds 1 for each command, but adds `zone` for the command "local", so that replicas with
+ * different zones diverge. Each command returns the sum, or nothing if `isSilent` is set.
+ */
 function counter(zone: number, { isSilent = false, hasCanonicalSnapshots = false, padding = "" } = {}) {
   let sum = 0;
   const machine = {
@@ -75,7 +78,7 @@ async function divergeAt(index: number, zones = [1, 1, 8]) {
   return replicas;
 }
 
-describe("different results", () => {
+describe("command results that differ between replicas", () => {
   test("make every member report the diverged node and the first differing index, once", async () => {
     const replicas = startAll([1, 1, 8], counter);
     cluster.commit("same", 4320);
@@ -93,7 +96,7 @@ describe("different results", () => {
     expectEverywhere([{ node: "n3", index: 1 }]);
   });
 
-  test("name the minority of five members", async () => {
+  test("are blamed on the two nodes in the minority of a five-node cluster", async () => {
     await divergeAt(7, [8, 1, 1, 8, 1]);
     expectEverywhere([
       { node: "n1", isOutvoted: true },
@@ -101,7 +104,7 @@ describe("different results", () => {
     ]);
   });
 
-  test("name both sides if neither is larger", async () => {
+  test("are reported for both nodes if neither has a majority", async () => {
     await divergeAt(7, [1, 8]);
     expectEverywhere([
       { node: "n1", isOutvoted: false },
@@ -123,7 +126,7 @@ describe("different results", () => {
   });
 });
 
-describe("different states with equal results", () => {
+describe("replica states that differ although all command results are equal", () => {
   test("are found in a typed state machine once the log is idle", async () => {
     startAll([1, 8, 1], typed);
     cluster.commit('{"command":"local"}', 3);
@@ -131,7 +134,7 @@ describe("different states with equal results", () => {
     expectEverywhere([{ node: "n2", kind: "state", index: 3 }]);
   });
 
-  test("are found under constant load if the snapshots are canonical", async () => {
+  test("are found under constant load if the state machine sets hasCanonicalSnapshots", async () => {
     startAll([1, 1, 8], (zone) => counter(zone, CANONICAL));
     for (let interval = 0; interval < 5; interval += 1) {
       cluster.commit("local", 500);
@@ -149,8 +152,8 @@ describe("different states with equal results", () => {
   });
 });
 
-describe("no alarm is raised", () => {
-  test("by snapshots that are not canonical, which are not even taken", async () => {
+describe("no divergence alarm is raised", () => {
+  test("for a state machine without hasCanonicalSnapshots, whose snapshots are never taken for comparison", async () => {
     const machines = [" ", "  ", "   "].map((padding) => counter(1, { padding }));
     for (const [at, machine] of machines.entries()) cluster.start(`n${at + 1}`, machine);
     cluster.commit("same", 3000);
@@ -159,7 +162,7 @@ describe("no alarm is raised", () => {
     expect(machines.map(({ snapshots }) => snapshots)).toEqual([0, 0, 0]);
   });
 
-  test("by the wording of a typed state machine's rejection", async () => {
+  test("when replicas of a typed state machine reject a command with different error messages", async () => {
     startAll([1, 1, 8], typed);
     cluster.commit('{"command":"fail"}');
     await cluster.pass();
@@ -182,7 +185,7 @@ describe("no alarm is raised", () => {
     expectEverywhere([]);
   });
 
-  test("by a state that is half restored", async () => {
+  test("while a replica is in the middle of restoring a snapshot", async () => {
     const [first, second] = startAll([1, 1], () => counter(1, CANONICAL));
     if (first === undefined || second === undefined) throw new Error("a replica is missing");
     cluster.commit("same");
@@ -196,7 +199,7 @@ describe("no alarm is raised", () => {
     ["another cluster", { clusterId: "other" }],
     ["a process that is no member", { isMember: false }],
     ["a process without the cluster key", { keys: [Buffer.alloc(32, 2)] }],
-  ])("by the reports of %s", async (_, options) => {
+  ])("by differing digests that come from %s", async (_, options) => {
     const keys = [Buffer.alloc(32, 1)];
     const members = ["n1", "n2"].map((id) => cluster.start(id, counter(1), { keys }));
     cluster.start("n3", counter(8), { keys, ...options });
@@ -206,7 +209,7 @@ describe("no alarm is raised", () => {
   });
 });
 
-describe("an alarm", () => {
+describe("a divergence alarm", () => {
   test("persists after the diverged node restarts from its own snapshot", async () => {
     const [, , odd] = await divergeAt(5);
     if (odd === undefined) throw new Error("n3 is missing");
@@ -230,7 +233,7 @@ describe("an alarm", () => {
     expectEverywhere([]);
   });
 
-  test("about states ends when they are equal again", async () => {
+  test("about differing states ends when the states are equal again", async () => {
     const [first] = startAll([1, 1, 1], () => null);
     first?.store.state.keys.set(byteStringOf("other"), Buffer.from("w"), 1);
     cluster.commit(PUT);
@@ -271,7 +274,7 @@ describe("the divergence monitor", () => {
   });
 });
 
-test("results that have left the ring are not compared", () => {
+test("ResultDigests gives no digest for entries that have dropped out of its ring buffer", () => {
   const digests = new ResultDigests();
   for (let index = 1; index <= RING_ENTRIES + 10; index += 1) digests.add(index, 7);
   const fresh = new ResultDigests();
@@ -280,7 +283,7 @@ test("results that have left the ring are not compared", () => {
   expect(digests.digestOf({ from: 12, to: 20 })).toBe(fresh.digestOf({ from: 12, to: 20 }));
 });
 
-describe("a report", () => {
+describe("a node's report of its digests", () => {
   const member = { id: "n".repeat(64), incarnation: "i".repeat(64) };
   const index = Number.MAX_SAFE_INTEGER;
   const largest: DigestReport = {
@@ -291,7 +294,7 @@ describe("a report", () => {
     differences: Array(16).fill({ peer: member, kind: "results", index }),
   };
 
-  test("fits into an event", () => {
+  test("stays below 8 KiB even at its largest, and decodes unchanged", () => {
     const event = encodeDigestReport(largest, []);
     expect(JSON.stringify(event).length).toBeLessThan(8192);
     expect(decodeDigestReport(event, [])).toEqual(largest);
@@ -309,7 +312,7 @@ describe("a report", () => {
     expect(decodeDigestReport({ ...encodeDigestReport(largest, []), version: 2 }, [])).toBeNull();
   });
 
-  test("of version 1 keeps its digests, or else an upgrade would raise an alarm", async () => {
+  test("has fixed digests for a given log, because a change would raise false alarms during an upgrade", async () => {
     const reports: unknown[] = [];
     cluster.nats.connect().subscribe(
       ">",

@@ -39,7 +39,7 @@ export class Replicas {
   readonly #replicas = new Map<string, Replica>();
   readonly #log: Entry[] = [];
 
-  /** Starts a replica with an empty state, in place of an earlier one with that id. */
+  /** Starts a replica with an empty state. It replaces any earlier replica with the same id. */
   start(id: string, own: NamedStateMachine | null, options: ReplicaOptions = {}): Replica {
     const { incarnation = "first", clusterId = "c", keys = [], isMember = true } = options;
     const { clock } = this;

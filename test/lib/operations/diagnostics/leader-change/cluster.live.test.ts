@@ -1,4 +1,7 @@
-/** Injects faults into the leader of a real cluster. The `why` record must name each fault from measurements alone. */
+/**
+ * Injects faults into the leader of a real cluster. The record of each leader change (`why`) must name the fault, using
+ * only what the nodes have measured.
+ */
 import { expect, test } from "vitest";
 import type { ClusterEvent } from "../../../../../src/lab/cluster/events.ts";
 import { PAST_STEADY_TIMEOUT_MS, settledLeader } from "../../../../support/live-cluster.ts";
@@ -25,7 +28,7 @@ test.each([
   expect(cluster.whys.some((one) => one.term === why.term && one.cause === cause)).toBe(true);
 });
 
-test("a crash, a hand-over, a removal and a stop are told apart", async () => {
+test("a crash, a leadership transfer, a shutdown and a removal of the leader are each recorded with their own cause", async () => {
   const sabotage = new Sabotage({ size: 5 });
   const cluster = await sabotage.cluster;
   await settledLeader(cluster);
@@ -63,7 +66,7 @@ test("a healthy leader is not blamed when the majority crashes", async () => {
   expect(await sabotage.why(term)).toMatchObject({ cause: "crash", blamed: others, previous: leader });
 });
 
-test("a node of higher priority is handed leadership, and the record says so", async () => {
+test("a transfer of leadership to a node of higher priority is recorded with the cause priority", async () => {
   const sabotage = new Sabotage({ priorities: { n3: 1 } });
   const cluster = await sabotage.cluster;
   await settledLeader(cluster);
@@ -73,7 +76,7 @@ test("a node of higher priority is handed leadership, and the record says so", a
   expect(await sabotage.why(from)).toMatchObject({ cause: "priority", leader: "n3" });
 });
 
-test("a leader that spends its election timeout on a client's read is called overloaded", async () => {
+test("a leader that is busy with one client's read for a whole election timeout loses leadership with the cause overloaded", async () => {
   const sabotage = new Sabotage();
   await settledLeader(await sabotage.cluster);
   const { leader, term } = await leaderOf(await sabotage.cluster);

@@ -1,4 +1,4 @@
-/** How long a thread stalled and why, with a clock and a CPU meter that the test controls. */
+/** Tests how the monitor measures and classifies stalls of the event loop, with a fake clock and a fake CPU meter. */
 import { describe, expect, test } from "vitest";
 import { EventLoopMonitor } from "../../../../../src/lib/operations/diagnostics/leader-change/event-loop-monitor.ts";
 import type { ThreadUse } from "../../../../../src/lib/platform/thread-meter.ts";
@@ -82,7 +82,7 @@ describe("a stall of the event loop", () => {
     ["blocked", 2_900, 50],
     ["starved", 300, 2_600],
   ] as const)(
-    "is classified as %s when the thread ran for %i ms and waited for a CPU for %i",
+    "is classified as %s if the thread ran for %i ms and waited %i ms for a CPU during it",
     (kind, ranMs, waitedMs) => {
       const { bench, monitor } = start();
       bench.stalls(3_125, ranMs, waitedMs);
@@ -98,7 +98,7 @@ describe("a stall of the event loop", () => {
     expect(monitor.stallsSince(0)).toHaveLength(1);
   });
 
-  test("is checked for on each turn of a busy thread, without waking it by a timer", () => {
+  test("is detected from the regular activity of a busy thread, so the monitor's timer need not fire", () => {
     const { bench, monitor, beats } = start();
     const firedBefore = bench.fired;
     beats(20, 100);
@@ -113,14 +113,14 @@ describe("a stall of the event loop", () => {
     expect(bench.read).toBe(readBefore);
   });
 
-  test("is checked for at a limited rate when turns are frequent", () => {
+  test("is checked for at a limited rate, however often the thread reports activity", () => {
     const { bench, beats } = start();
     const readBefore = bench.read;
     beats(1_000, 1);
     expect(bench.read - readBefore).toBeLessThanOrEqual(16);
   });
 
-  test("is classified as stood when the host provides no CPU statistics", () => {
+  test('gets the unspecific kind "stood" when the host provides no CPU statistics', () => {
     const { bench, monitor } = start();
     bench.use = null;
     bench.stalls(3_125, 0, 0);

@@ -90,7 +90,9 @@ const missed = (
 const started = (node: string, atMs: number): Observation => ({ type: "started", node, boot: `b${node[1]}`, atMs });
 const goodbye = (node: string, atMs: number) =>
   ({ ...missed(node), boot: "before", atMs, cause: "closed" }) as Observation;
-/** n1 kept running, but got no answer from 4 s before n2 was elected. */
+/**
+ * The observation of a leader n1 that kept running, but lost its quorum: its followers fell silent 4 s before n2 won.
+ */
 const unanswered = lost({ cause: "lostQuorum", atMs: T - 3_000, quorumSilenceMs: 1_000, natsEchoMs: 1 });
 
 const stop = (kind: StallKind, forMs: number, atMs = T + 50): Stall => ({ kind, atMs, forMs });
@@ -113,7 +115,10 @@ interface Row {
   readonly final?: boolean;
 }
 
-/** n1 stepped down for a stalled disk. `load` and `stops` describe its thread during the second before. */
+/**
+ * Returns the observation of a leader n1 that stepped down because its disk seemed stalled. `load` and `stops` give the
+ * load and the stalls of its thread in the second before.
+ */
 const busy = (load: Partial<ThreadLoad>, stops = [stop("blocked", 250, T - 500), stop("blocked", 200)]) =>
   lost({
     cause: "diskStalled",
@@ -571,7 +576,7 @@ const TABLE: readonly Row[] = [
 
 describe("the cause of a leader change", () => {
   test.each(TABLE)(
-    "for the old leader, when $what, is $cause",
+    "is derived from what happened to the old leader: when $what, the cause is $cause",
     ({ leads: won = leads(), ledAtMs, output, cause, ...row }) => {
       const { blamed = ["n1"], forMs, final = true } = row;
       const before = { ...led, atMs: ledAtMs ?? led.atMs };
@@ -581,7 +586,7 @@ describe("the cause of a leader change", () => {
     },
   );
 
-  test("is covered by the table for every cause except firstElection", () => {
+  test("has a test case for every possible value, and is firstElection for the first leader", () => {
     const known = new Set<WhyCause>(TABLE.map(({ cause }) => cause));
     expect(WHY_CAUSES.filter((cause) => !known.has(cause))).toEqual(["firstElection"]);
     expect(explain(led, null, [led])).toMatchObject({ cause: "firstElection", previous: null, blamed: [] });
@@ -591,18 +596,18 @@ describe("the cause of a leader change", () => {
     ["the log is empty, after elections that failed", { term: 3, lastLedTerm: 0 }, "firstElection"],
     ["the log has entries of an earlier leader", { term: 3, lastLedTerm: 2 }, "unknown"],
     ["an older node wins a later term", { term: 3 }, "unknown"],
-  ])("without a previous leader, when %s, is derived from the log", (_, more, cause) => {
+  ])("is derived from the log if the previous leader is not known and %s", (_, more, cause) => {
     const won = leads({ previous: null, ...more });
     expect(explain(won, null, [won])).toMatchObject({ cause, previous: null, blamed: [], final: true });
   });
 
-  test("does not blame a known leader if the log shows that another one has led since", () => {
+  test("is unknown, and the last known leader is not blamed, if the log shows that another node has led since", () => {
     const won = leads({ term: 4, lastLedTerm: 3 });
     const why = explain(won, { node: "n1", term: 1 }, [led, missed("n3", {}, "connectionEnded"), won]);
     expect(why).toMatchObject({ cause: "unknown", previous: null, blamed: [] });
   });
 
-  describe("when n1 has led with n3 alone, loses its quorum, and is elected again once n2 starts", () => {
+  describe("when the leader n1 loses its only follower n3, and is re-elected after the absent n2 returns", () => {
     const won = leads({ node: "n1", boot: "b1", silenceMs: null });
     const alone = { ...unanswered, answering: ["n3"] };
     const whyWith = (...output: Observation[]) =>
@@ -612,22 +617,22 @@ describe("the cause of a leader change", () => {
       expect(whyWith()).toMatchObject({ cause: "unknown", blamed: [], final: false });
     });
 
-    test("is unknown too if n2 had been paused instead of down", () => {
+    test("is unknown if n3 has not reported and n2 was paused during its absence", () => {
       const resumed = { ...missed("n2"), health: hurt({ stops: [stop("paused", 13_000)] }) };
       const why = explain(won, { node: "n1", term: 1 }, [led, alone, resumed, won]);
       expect(why).toMatchObject({ cause: "unknown", blamed: [] });
     });
 
-    test("is the crash of n3 alone if n3 has restarted too", () => {
+    test("is a crash, blamed only on n3, if n3 reports a restart", () => {
       expect(whyWith(started("n3", T - 400))).toMatchObject({ cause: "crash", blamed: ["n3"] });
     });
 
-    test("is a partition if n3 ran and missed its leader", () => {
+    test("is a partition if n3 reports that it kept running but did not hear the leader", () => {
       expect(whyWith(missed("n3"))).toMatchObject({ cause: "partition", blamed: ["n1"] });
     });
   });
 
-  test("is a crash when a leader died before it reported its election, unless the exit was of an earlier run", () => {
+  test("is a crash if the old leader exited before it reported its election, but not if that exit preceded its latest start", () => {
     const started = (atMs: number): Observation => ({ type: "started", node: "n1", boot: "b1", atMs });
     const causeOf = (...output: Observation[]): WhyCause => explain(leads(), { node: "n1", term: 1 }, output).cause;
     expect(causeOf(started(T - 900), ended(), leads())).toBe("crash");
@@ -652,7 +657,7 @@ describe("the cause of a leader change", () => {
     );
   });
 
-  test("never finally blames a node that neither it nor its supervisor has reported on", () => {
+  test("never blames the old leader in a final record without an observation from that node or its supervisor", () => {
     const others = TABLE.flatMap(({ output }) => output).filter(({ node }) => node !== "n1");
     fc.assert(
       fc.property(fc.subarray(others), (output) => {
@@ -663,7 +668,7 @@ describe("the cause of a leader change", () => {
   });
 });
 
-describe("the history", () => {
+describe("the history of leader changes", () => {
   test("reports a record once, and again when a later observation refines it", () => {
     const reported: string[] = [];
     const history = new WhyHistory(({ why, refined }) =>
@@ -691,9 +696,9 @@ describe("the history", () => {
   });
 });
 
-describe("an observation received over NATS", () => {
+describe("an observation about a leader change that arrives over NATS", () => {
   test.each(TABLE.flatMap(({ output }) => output).concat(led))(
-    "is accepted only if it is complete and a node's report about itself: %#",
+    "is accepted only if a node reports it about itself (case %#)",
     (one) => {
       const sent: unknown = JSON.parse(JSON.stringify(one));
       expect(parseObservation(one.node, sent)).toEqual(one.type === "ended" ? null : one);
@@ -714,7 +719,7 @@ describe("an observation received over NATS", () => {
   });
 });
 
-describe("a history that has seen many changes", () => {
+describe("a history that has seen many leader changes", () => {
   const nodeOf = (term: number): string => `n${1 + (term % 2)}`;
   const won = (term: number): Leads => leads({ node: nodeOf(term), boot: `b${1 + (term % 2)}`, term, atMs: term * T });
   function historyOf(first: readonly Observation[], terms: number): WhyHistory {
@@ -724,7 +729,7 @@ describe("a history that has seen many changes", () => {
     return history;
   }
 
-  test("no longer reads the observations of the first change", () => {
+  test("does not read the observations of the first change again when it handles a new change", () => {
     let checks = 0;
     const get = (target: Leads, key: keyof Leads): unknown => {
       checks += 1;
@@ -736,7 +741,7 @@ describe("a history that has seen many changes", () => {
     expect(checks).toBe(0);
   });
 
-  test("still knows a node's latest start, and blames its crash when it wins and dies before reporting", () => {
+  test("remembers a node's latest start, and so recognizes a crash if that node wins an election and dies before reporting it", () => {
     const instances = [started("n3", 3_000), { ...started("n3", 1_000), boot: "before" }];
     const history = historyOf([...instances, ended({ node: "n3", atMs: 2_000, how: "closed" })], 20);
     history.handle(ended({ node: "n3", atMs: 21 * T }));

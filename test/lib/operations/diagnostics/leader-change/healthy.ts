@@ -1,4 +1,4 @@
-/** The health of a node that has had no trouble. */
+/** The health measurements of a node that has had no faults, for use in test observations. */
 import type { NodeHealth } from "../../../../../src/lib/operations/diagnostics/leader-change/observation.ts";
 
 export const HEALTHY: NodeHealth = {

@@ -10,7 +10,7 @@ import { VirtualClock } from "../../../../support/virtual-clock.ts";
 
 type Cause = Extract<Effect, { type: "announce" }>["cause"];
 
-/** This is longer than a node waits before it sends its observations. */
+/** A time after which every node has sent its observations of a leader change. */
 const REPORTED_MS = 100;
 
 class Environment {
@@ -30,7 +30,7 @@ class Environment {
     this.clock.pass(REPORTED_MS);
   }
 
-  /** All share one clock here, so the others elect `leader` as the sleep begins. */
+  /** Suspends the host of `asleep` for `forMs`. All nodes share one clock, so the others elect `leader` first. */
   sleep(asleep: NodeId, leader: NodeId, forMs: number): void {
     const handleOn = (node: (typeof this.nodes)[number], cause: Cause): void => {
       const to: RoleStatus = { role: node.id === leader ? "leader" : "follower", term: 2, leader };
@@ -103,7 +103,7 @@ test("a leader whose host was suspended is reported as paused, although its mono
   expect(reported).toEqual(Array(3).fill({ term: 2, cause: "paused", blamed: ["n1"], forMs: 30_000 }));
 });
 
-test("a deposed leader reports its last work for clients, and collections that it learns of only afterwards", () => {
+test("the record of a leader change includes the time that the old leader spent on clients and on garbage collection, even if measured late", () => {
   const environment = new Environment();
   const { clock } = environment;
   const recorder = environment.nodes[0]?.recorder;

@@ -46,7 +46,7 @@ export class Sabotage {
     await settledLeader(cluster);
     for (;;) {
       const lead = await leaderOf(cluster);
-      // The read is linearizable, because a deposed leader that has not noticed yet would answer a stale read too.
+      // Use a linearizable read, because a deposed leader that has not noticed yet would answer a stale read.
       const { result } = await client.query(new TextEncoder().encode(`${lead.leader} ${what}`), "linearizable");
       // On a busy machine, another node may lead by now.
       if (new TextDecoder().decode(result) !== lead.leader) continue;

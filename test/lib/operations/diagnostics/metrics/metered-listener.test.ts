@@ -6,7 +6,7 @@ import { VirtualClock } from "../../../../support/virtual-clock.ts";
 const READ: ClientRequest = { type: "read", consistency: "stale", query: new Uint8Array() };
 const OK: ClientResponse = { type: "ok", index: 1, result: new Uint8Array() };
 
-test("the metered listener counts requests, answers, errors and latency across reopenings", () => {
+test("MeteredListener counts requests, answers, errors and latency, and keeps its counts when it is closed and opened again", () => {
   const clock = new VirtualClock();
   let submit: (request: ClientRequest, respond: Respond) => void = () => {};
   let shut = 0;

@@ -1,6 +1,6 @@
 /**
- * A recording is enough for a replay: random histories of the core, recorded in little space, replay to exactly the
- * same state. A changed core is detected at the first step that differs.
+ * Tests the flight recorder of the Raft core. Replaying a recording of a random run must give exactly the same state,
+ * and replaying it on a modified core must report the first step that differs.
  */
 import fc from "fast-check";
 import { afterEach, describe, expect, test, vi } from "vitest";
@@ -18,7 +18,7 @@ import { histories, play } from "../../../raft/core/schedule.ts";
 const recorderOf = (state: ServerState, bytesMax: number): FlightRecorder =>
   new FlightRecorder({ state, cluster: "c", bytesMax, wallMs: () => 1e12, save: async () => "" });
 
-/** Runs the steps of an instance again, with a recorder that holds at most `bytesMax` bytes. */
+/** Repeats the steps of one simulated node with a recorder attached that holds at most `bytesMax` bytes. */
 function recorded({ first, taken }: Instance, bytesMax: number): { recorder: FlightRecorder; state: ServerState } {
   const state = structuredClone(first);
   const recorder = recorderOf(state, bytesMax);
@@ -37,7 +37,9 @@ afterEach(() => {
 });
 
 describe("a recording", () => {
-  test("of any history, in however little space, replays to the same state, bit for bit", { timeout: 120_000 }, () => {
+  test("of a random run of the Raft core replays to exactly the same state, however small the recorder's size limit is", {
+    timeout: 120_000,
+  }, () => {
     const seen = { steps: 0, dropped: 0, chunks: 0, taken: 0 };
     fc.assert(
       fc.property(histories({ actionsMax: 200 }), fc.integer({ min: 100, max: 20_000 }), (history, bytesMax) => {
@@ -57,7 +59,7 @@ describe("a recording", () => {
       }),
       { numRuns: 40, interruptAfterTimeLimit: 100_000 },
     );
-    // The histories must be long enough that the recorders drop many steps and still keep many.
+    // Check that the random runs were long enough for the recorders to drop many steps and still keep many.
     expect(seen.taken).toBeGreaterThan(1_000);
     expect(seen.dropped).toBeGreaterThan(200);
     expect(seen.steps).toBeGreaterThan(150);
@@ -98,7 +100,7 @@ describe("a recording", () => {
     });
   });
 
-  test("fails with a GraftError if an effect is not a plain value, without disturbing the node", () => {
+  test("that meets a value which it cannot serialize does not disturb the node, and fails with a GraftError when it is read out", () => {
     const { instance } = busyLeader(1);
     const { recorder } = recorded(instance, 1e6);
     const strange = { type: "wakeAt" as const, atMs: 1, why: () => 1 };
@@ -124,8 +126,8 @@ function busyLeader(count: number): { lab: Lab; instance: Instance } {
   return { lab, instance };
 }
 
-describe("the replay of a changed core", () => {
-  test("differs first at the step in which the removed rule mattered", async () => {
+describe("the replay of a recording", () => {
+  test("on a core that lacks the up-to-date check for votes reports the first step at which that check mattered", async () => {
     const disk = { term: 1, votedFor: null };
     const lasts = { n2: { index: 2, term: 1 } };
     const ids = ["n1", "n2", "n3"];
@@ -165,7 +167,7 @@ describe("the replay of a changed core", () => {
   });
 });
 
-describe("a file that is damaged", () => {
+describe("a recording file", () => {
   const whole = (): Buffer => bytesOf(recorded(busyLeader(30).instance, 8192).recorder);
   const refusal = (bytes: Buffer): unknown => {
     try {
@@ -201,7 +203,7 @@ describe("a file that is damaged", () => {
     expect(refusal(bytes.subarray(0, headerEnds))).toMatchObject({ message: expect.stringContaining("0 of 1 chunks") });
   });
 
-  test("is refused with its version when another version has written it", () => {
+  test("is refused with an error that names its format version if that version is unknown", () => {
     const bytes = whole();
     bytes.writeUInt8(2, 8);
     expect(refusal(bytes)).toMatchObject({ message: expect.stringContaining("version 2") });

@@ -46,7 +46,7 @@ const { value } = fc.letrec((tie) => ({
   ),
 }));
 
-describe("a value that was written", () => {
+describe("a value that the flight recorder encodes", () => {
   test("is read back as it was, whatever was written before it", () => {
     fc.assert(
       fc.property(fc.array(value, { maxLength: 6 }), (values) => {
@@ -61,7 +61,7 @@ describe("a value that was written", () => {
     expect([...(read[2] as Set<string>)]).toEqual(["z", "a"]);
   });
 
-  test("keeps the index, term and length of commands, and stores a long run of them in a few bytes", () => {
+  test("keeps the index, term and length of command entries, and takes only a few bytes for thousands of similar entries", () => {
     const noOp = { type: "noOp", index: 1, term: 1 } as const;
     const entries = [
       noOp,
@@ -76,12 +76,12 @@ describe("a value that was written", () => {
     expect(writer.length).toBeLessThan(100);
   });
 
-  test("loses the bytes of a command, which the core never looks at", () => {
+  test("omits the payload of a command entry, which the Raft core never reads", () => {
     const entry: Entry = { type: "command", index: 1, term: 1, command: Uint8Array.of(1, 2, 3) };
     expect(throughBytes([entry])).toEqual([commands(1, 1, 1, 3)]);
   });
 
-  test("as a graph keeps its shared references", () => {
+  test("with writeGraph keeps its shared object references", () => {
     const lease = { untilMs: 1 };
     const writer = new ValueWriter();
     writer.writeGraph({ lease, role: { lease }, other: { untilMs: 1 }, list: [[], lease] });
@@ -95,7 +95,7 @@ describe("a value that was written", () => {
     expect(read.other).not.toBe(read.lease);
   });
 
-  test("takes few bytes when its strings and shapes repeat", () => {
+  test("takes few bytes when its strings and object keys have been written before", () => {
     const writer = new ValueWriter();
     const message = { from: { id: "n1", incarnation: "0123456789abcdef" }, term: 3 };
     writer.write(message);

@@ -16,7 +16,7 @@ async function contents(files: FileSystem, path: string): Promise<number[]> {
 }
 
 describe("saving a recording in a folder", () => {
-  test("uses the first free number, and returns the path", async () => {
+  test("gives the file the first unused number, and returns its path", async () => {
     const files = new MemoryFileSystem();
     expect(await saveInFolder(files, "/data/n1", "n1", BYTES)).toBe(normalize("/data/n1/recording-n1-1.graft"));
     expect(await saveInFolder(files, "/data/n1", "n1", Uint8Array.of(9))).toBe(
@@ -27,7 +27,7 @@ describe("saving a recording in a folder", () => {
     expect(await contents(files, "/data/n1/recording-n1-2.graft")).toEqual([9]);
   });
 
-  test("is refused when the node already has ten, so that repeated failures cannot fill the disk", async () => {
+  test("is refused when the node already has ten recordings, so that repeated failures cannot fill the disk", async () => {
     const files = new MemoryFileSystem();
     for (let number = 1; number <= 10; number++) await saveInFolder(files, "/d", "n1", BYTES);
     await expect(saveInFolder(files, "/d", "n1", BYTES)).rejects.toMatchObject({
@@ -48,7 +48,7 @@ describe("a recording that cannot be written", () => {
     expect(await contents(files, "/d/mine")).toEqual([1, 2, 3]);
   });
 
-  test("to its end leaves no file behind", async () => {
+  test("completely, because the disk is full, leaves no file behind", async () => {
     const files = new MemoryFileSystem();
     const full: FileSystem = {
       makeFolder: (path) => files.makeFolder(path),

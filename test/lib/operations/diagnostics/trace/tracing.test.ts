@@ -1,4 +1,6 @@
-/** A node is traced only for an observer that keeps collecting, and at a cost that does not grow with the load. */
+/**
+ * Tests that a node records a trace only while an observer keeps fetching it, at a cost that does not grow with load.
+ */
 import { expect, test } from "vitest";
 import { OBSERVERS_MAX, Tracing } from "../../../../../src/lib/operations/diagnostics/trace/tracing.ts";
 import { createViewer } from "../../../../../src/lib/operations/diagnostics/trace/viewer.ts";
@@ -29,7 +31,7 @@ function traced() {
   const tracing = new Tracing(state, viewer);
   const observer = (id: string) => ({ id, nowMs, keepMs: 1000 });
   const receive = (): void => tracing.stepped({ type: "receive", message: ack });
-  /** Whether a step and a message make the node do any work for a trace. */
+  /** Returns whether the node is tracing, judged by whether it reads the clock when it receives and sends a message. */
   const isWorking = (): boolean => {
     const { reads } = time;
     receive();
@@ -39,7 +41,7 @@ function traced() {
   return { state, store, viewer, tracing, time, nowMs, observer, receive, isWorking };
 }
 
-test("tracing begins with the first collection, and ends when the collections do", () => {
+test("a node starts tracing when an observer first fetches records, and stops when the observer leaves or stops fetching", () => {
   const { tracing, time, observer, isWorking } = traced();
   expect(isWorking()).toBe(false);
   tracing.collect(observer("a"), REQUEST);
@@ -52,7 +54,7 @@ test("tracing begins with the first collection, and ends when the collections do
   expect(isWorking()).toBe(false);
 });
 
-test("the trace of a node's start ends at its first applied entry, and waits for the observer", () => {
+test("a trace of a node's start-up ends at the first applied entry, and is kept until the observer fetches it", () => {
   const { state, tracing, observer, receive, isWorking } = traced();
   tracing.traceStart(observer("a"));
   receive();
@@ -63,7 +65,7 @@ test("the trace of a node's start ends at its first applied entry, and waits for
   expect(tracing.collect(observer("a"), REQUEST)?.records.map(({ view }) => view?.applied)).toEqual([0, 1, 1]);
 });
 
-test("a flood of messages is sampled, but a change of term within it is recorded", () => {
+test("a trace keeps only samples of a flood of messages, but always records a change of term", () => {
   const { state, tracing, observer, receive } = traced();
   tracing.collect(observer("a"), REQUEST);
   for (let count = 0; count < 10_000; count += 1) {
@@ -75,7 +77,7 @@ test("a flood of messages is sampled, but a change of term within it is recorded
   expect(records.filter(({ isKey }) => isKey).map(({ view }) => view?.term)).toEqual([1, 2]);
 });
 
-test("each observer gets all records, and their number is limited", () => {
+test("each observer of a trace gets all records, and the number of observers is limited", () => {
   const { tracing, observer, receive } = traced();
   const all = Array.from({ length: OBSERVERS_MAX }, (_, at) => observer(`o${at}`));
   for (const one of all) tracing.collect(one, REQUEST);
@@ -84,7 +86,7 @@ test("each observer gets all records, and their number is limited", () => {
   expect(tracing.collect(observer("another"), REQUEST)).toBeNull();
 });
 
-test("a view names the first entry of each term, and shows a bounded part of the store", () => {
+test("a traced node's view lists the first log index of each term, and only a limited number of keys with shortened values", () => {
   const { state, store, viewer } = traced();
   append(
     state.log,
@@ -106,7 +108,7 @@ test("a view names the first entry of each term, and shows a bounded part of the
   expect(viewer.store("b").keys).toMatchObject([{ text: null, bytes: 1 }]);
 });
 
-test("the operator's verb answers a request, and refuses a malformed one", () => {
+test("the handler of the operator's trace request answers a valid request, and refuses a malformed one", () => {
   const { tracing, nowMs } = traced();
   const replies: Uint8Array[] = [];
   const ask = (query: object) =>

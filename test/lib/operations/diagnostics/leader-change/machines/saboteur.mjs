@@ -11,7 +11,7 @@ function busy(ms) {
   while (performance.now() < untilMs);
 }
 
-/** For `ms`, calls `instead` with the I/O thread whenever the node asks one for a sync, alone or along with a write. */
+/** For `ms` milliseconds, `disk` intercepts each sync that the node sends to an I/O thread, and calls `instead`. */
 const { postMessage } = Worker.prototype;
 function disk(instead, ms) {
   Worker.prototype.postMessage = function (call, ...rest) {
@@ -49,7 +49,7 @@ export const createStateMachine = () => ({
   apply: (command) => command,
   query(query) {
     const [node, what, ms] = Buffer.from(query).toString().split(" ");
-    // Only an overload happens while the query is being handled.
+    // An overload blocks the thread inside the query. All other faults begin after the query has been answered.
     if (what === "overload") busy(node === workerData.nodeId ? Number(ms) : 0);
     else if (node === workerData.nodeId) setTimeout(() => harm[what](Number(ms)), ANSWER_MS);
     return Buffer.from(workerData.nodeId);
