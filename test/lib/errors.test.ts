@@ -10,7 +10,9 @@ test.each([
   ["tls://me:p@ss:s3cret@h", "tls://h"],
   ["nats://me:p/s3cret@h", "nats://h"],
   ["nats://me:s3cret\n@h", "nats://h"],
-])("the address %j is shown as %j", (address, shown) => expect(withoutCredentials(address)).toBe(shown));
+])("withoutCredentials turns the address %j into %j", (address, shown) =>
+  expect(withoutCredentials(address)).toBe(shown),
+);
 
 const revoked = Proxy.revocable({}, {});
 revoked.revoke();
@@ -37,7 +39,7 @@ test.each<[string, string, unknown, string | number]>([
   ["a cluster key", "clusterKeyFile", `${"ab".repeat(32)} (ENOENT)`, "(hidden)"],
   ["a path with an @", "stateMachine", "file:///app/@scope/machine.js", "file:///app/@scope/machine.js"],
   ["a huge string", "key", "k".repeat(1_000_000), `${"k".repeat(400)}... (1000000 characters)`],
-])("invalidOption shows %s safely", (_, option, given, value) => {
+])("invalidOption describes %s in its message without throwing or revealing a secret", (_, option, given, value) => {
   expect(invalidOption(option, given, "another")).toMatchObject({
     code: "INVALID_OPTION",
     message: `Invalid ${option}: got ${value}, expected another.`,
@@ -45,7 +47,7 @@ test.each<[string, string, unknown, string | number]>([
   });
 });
 
-test("invalidOption names an empty value, and adds the details to the values", () => {
+test("invalidOption describes an empty string as an empty value, and adds the given details to the error's values", () => {
   expect(invalidOption("file", "", "a path", { reason: "ENOENT" })).toMatchObject({
     message: "Invalid file: got an empty value, expected a path.",
     values: { option: "file", value: "", allowed: "a path", reason: "ENOENT" },
@@ -56,7 +58,7 @@ test("reasonOf describes a thrown object that has no prototype", () => {
   expect(reasonOf(Object.create(null))).toBe("an object");
 });
 
-test("a GraftError has a message and values, whatever it was made from", () => {
+test("a GraftError has a string message and a values object, even if it is constructed with arguments of the wrong types", () => {
   const error: GraftError = Reflect.construct(GraftError, ["TIMED_OUT", Symbol("late"), null]);
   expect([error.message, error.values]).toEqual(["Symbol(late)", {}]);
 });

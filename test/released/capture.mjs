@@ -1,4 +1,4 @@
-/** What the scripts that write fixtures share: they copy data folders, and record the messages on a NATS server. */
+/** Helpers for the scripts that write fixtures: they copy data folders, and record the messages on a NATS server. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -29,7 +29,7 @@ export function copyFolder(folder, target) {
     if (file.isFile()) copyZipped(join(folder, file.name), join(target, file.name));
 }
 
-/** Records every message of the server in `traffic`. */
+/** Subscribes to all subjects of the NATS server, and records every message in `traffic`. */
 export async function startTap(servers) {
   const tap = await connect({ servers });
   const traffic = [];
@@ -42,7 +42,7 @@ export async function startTap(servers) {
   async function exchange(subjects, call) {
     await call();
     await tap.flush();
-    // A client may meanwhile have sent a read that the leader holds.
+    // Skip requests without a response: a client may meanwhile have sent a long-polling read that is still open.
     const responseTo = (reply) => traffic.findLast(({ subject }) => subject === reply);
     const request = traffic.findLast(({ subject, reply }) => reply && subjects.test(subject) && responseTo(reply));
     return { request: request.hex, response: responseTo(request.reply).hex };
@@ -51,7 +51,7 @@ export async function startTap(servers) {
   return { tap, traffic, exchange };
 }
 
-/** Keeps one message for each key: the longest that is shorter than 1 KiB, or else the first. */
+/** Picks one recorded message for each value of `keyOf`: the longest that is shorter than 1 KiB, or else the first. */
 export function sample(traffic, subjects, keyOf) {
   const kept = new Map();
   for (const { hex } of traffic.filter(({ subject }) => subjects.test(subject))) {
@@ -64,8 +64,9 @@ export function sample(traffic, subjects, keyOf) {
 }
 
 /**
- * One frame for each version and type of body, and one vote for each last field. The version is the first field of an
- * envelope, and the body is the last.
+ * Picks one recorded Raft message for each combination of protocol version and message type. Vote responses are also
+ * told apart by their last field. In the protobuf `Envelope`, the version is the first field and the message body is
+ * the last.
  */
 export function sampleOfFrames(traffic) {
   return sample(traffic, /^graft\.fixture\.from\.\w+\.(all|to\.\w+)$/, (bytes) => {

@@ -12,7 +12,7 @@ import { errorCodeType, exportedTypes } from "./api-report.mjs";
 
 const words = (text: string): string[] => text.trim().split(/\s+/);
 
-/** The names of version 0.1.0. */
+/** The functions, classes and constants that release 0.1.0 exports. */
 const VALUES = words(`
   DEFAULT_TIMING GraftError KvClient connectClient connectKv connectMembers isGraftError runChaos startCluster
   startNode
@@ -31,7 +31,7 @@ const TYPES = words(`
 
 type Names = Record<"values" | "types", Record<string, string>> & { errorCodes: string };
 
-/** The names of the later versions, from their modules and their API reports. */
+/** The names that each release since 0.3.0 exports, as recorded in its fixtures. */
 const LATER = releasesSince("0.3.0").map((version): [string, Names] => [
   version,
   JSON.parse(readFileSync(new URL(`fixtures/${fixtureFolderOf(version)}/exports.json`, import.meta.url), "utf8")),
@@ -47,9 +47,12 @@ test.each([
     ["graft-ts/client", version, words(values.client ?? ""), client],
     ["graft-ts/lab", version, words(values.lab ?? ""), lab],
   ]),
-])("%s still exports every function, class and constant of version %s", (_entry, _version, names, module) => {
-  expect(names.filter((name) => !(name in module))).toEqual([]);
-});
+])(
+  "the module %s still exports every function, class and constant that it exported in release %s",
+  (_entry, _version, names, module) => {
+    expect(names.filter((name) => !(name in module))).toEqual([]);
+  },
+);
 
 test.each([
   ["graft-ts", "0.1.0", TYPES],
@@ -57,12 +60,12 @@ test.each([
     ["graft-ts", version, words(types.index ?? "")],
     ["graft-ts-lab", version, words(types.lab ?? "")],
   ]),
-])("the API report %s still has every type of version %s", (report, _version, names) => {
+])("the API report %s still lists every type that release %s exported", (report, _version, names) => {
   const exported = exportedTypes(reportOf(report));
   expect(names.filter((name) => !exported.includes(name))).toEqual([]);
 });
 
-test.each(LATER)("every error code of version %s still exists", (_version, names) => {
+test.each(LATER)("every error code of release %s still exists", (_version, names) => {
   const codes = errorCodeType(reportOf("graft-ts"));
   expect(words(names.errorCodes).filter((code) => !codes.includes(`"${code}"`))).toEqual([]);
 });

@@ -23,7 +23,9 @@ export function fixturesOf<Manifest>(commit: string) {
   const manifest: Manifest = JSON.parse(readFileSync(join(root, "manifest.json"), "utf8"));
   const unzipped = (...path: string[]): Buffer => gunzipSync(readFileSync(join(root, ...path)));
 
-  /** Returns a copy that is removed after the test. */
+  /**
+   * Unpacks the data folder of node `id` into a temporary folder that is removed after the test, and returns its path.
+   */
   async function dataFolderOf(id: string): Promise<string> {
     const folder = join(await testFolder(), id);
     mkdirSync(folder, { recursive: true });

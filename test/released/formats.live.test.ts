@@ -1,9 +1,11 @@
 /**
- * The current code reads what version 0.1.0 wrote. The fixtures come from `write-fixtures.mjs` and must never change.
+ * The current code must read what release 0.1.0 wrote. The fixtures come from `write-fixtures.mjs` and must never
+ * change.
  *
- * The three data folders hold log segments (version 2), snapshot files (2) and formation files (1), with sessions (1)
- * and the key-value store (1) both in the snapshots and in the logs. The recording has version 1, and so have the NATS
- * messages. The frames that nodes exchange are in `test/lib/wire/golden.test.ts`.
+ * The three data folders hold log segments and snapshot files in format 2, and formation files (the first
+ * configuration) in format 1. Sessions and keys, in format 1, are both in the snapshots and in the logs. The recording
+ * of a node's Raft steps and the NATS messages are in format 1 too. The Raft messages between nodes are tested in
+ * `test/lib/wire/golden.test.ts`.
  */
 import { expect, onTestFinished, test } from "vitest";
 import { connectKv, type Member, startNode } from "../../src/index.ts";
@@ -24,7 +26,7 @@ interface Manifest {
   readonly clusterId: string;
   readonly voters: readonly Member[];
   readonly snapshotIndex: number;
-  /** Requests of released clients and the responses of the released leader, in hex. */
+  /** Requests that clients of release 0.1.0 sent, and the leader's responses, in hex. */
   readonly exchanges: Record<"inSnapshot" | "inLog" | "batch" | "get" | "list" | "membersList", Exchange>;
   /** The messages with which the nodes formed the cluster, in hex. */
   readonly formation: readonly string[];
@@ -36,7 +38,7 @@ const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>("2ca22b8");
 const { clusterId, voters, exchanges } = manifest;
 const codec = createClientCodec();
 
-test("a cluster starts on released data folders with all its keys and sessions", async () => {
+test("the current code starts a cluster on the data folders of release 0.1.0, with all their keys and sessions", async () => {
   const broker = await startBroker({ port: 0 });
   onTestFinished(() => broker.close());
   const servers = broker.url;
@@ -68,7 +70,7 @@ test("a cluster starts on released data folders with all its keys and sessions",
   expect(await entries()).toEqual(manifest.entries);
 });
 
-test("released formation files are read", async () => {
+test("the current code reads the files in which release 0.1.0 stored how the cluster was first formed", async () => {
   const records = await Promise.all(
     voters.map(async ({ id, incarnation }) => {
       const file = await openFormationFile({ fileSystem: realFileSystem, folder: await dataFolderOf(id), incarnation });
@@ -79,7 +81,7 @@ test("released formation files are read", async () => {
   expect(records).toEqual(["proposing", "bound", "bound"].map((type) => ({ type, proposal })));
 });
 
-test("a released recording is read to its last step, and replays bit for bit", () => {
+test("the current code reads a recording of a node's Raft steps from release 0.1.0, and replays it bit for bit", () => {
   expect(replay(decodeRecording(unzipped("recording.graft.gz"))).difference).toBeNull();
   const { header, chunks } = decodeRecording(unzipped("recording.graft.gz"));
   const steps = chunks.flatMap((chunk) => chunk.steps);
@@ -88,7 +90,7 @@ test("a released recording is read to its last step, and replays bit for bit", (
   expect(steps.map(({ event }) => event.type)).toEqual(expect.arrayContaining(["receive", "propose"]));
 });
 
-test("released formation messages are read", () => {
+test("the current code decodes the messages with which nodes of release 0.1.0 formed a cluster", () => {
   const formation = createFormationCodec("fixture", noKeys);
   const types = manifest.formation.map((hex) => {
     const decoded = formation.decode(fromHex(hex));
@@ -100,7 +102,7 @@ test("released formation messages are read", () => {
   expect(new Set(types)).toEqual(new Set(["free", "proposing", "bound", "formed"]));
 });
 
-test("a released batch of requests and its responses are read", () => {
+test("the current code decodes a batch of client requests from release 0.1.0, and the responses to it", () => {
   const requests = batchFrom(fromHex(exchanges.batch.request))?.map((bytes) => codec.decodeRequest(bytes));
   expect(requests).toMatchObject(Array(3).fill({ ok: true, request: { type: "propose" } }));
   const answers = answersFrom(fromHex(exchanges.batch.response));
@@ -111,7 +113,7 @@ test("a released batch of requests and its responses are read", () => {
   ]);
 });
 
-test("a released request for the members and its response are read", () => {
+test("the current code decodes a request for the member list from release 0.1.0, and the response to it", () => {
   const { request, response } = exchanges.membersList;
   expect(requestFrom(fromHex(request))).toMatchObject({ type: "list" });
   expect(answerFrom(fromHex(response))).toMatchObject({ type: "members", members: voters.map(({ id }) => ({ id })) });

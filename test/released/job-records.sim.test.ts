@@ -1,4 +1,7 @@
-/** The keys that each format of the records had for a paused schedule and a failing shard. Never regenerate them. */
+/**
+ * The current code must read the keys that earlier versions stored for schedules and shards. The fixtures hold paused
+ * schedules and a failing shard, and must never be regenerated.
+ */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { shardGroupsOf } from "../../src/cli/commands/schedule/shards.ts";
@@ -11,7 +14,7 @@ const recordsIn = (name) =>
 const RECORDS = recordsIn("job-records");
 
 test(
-  "a stored schedule keeps its history and its pause, and its interrupted trigger runs",
+  "a schedule that an earlier version stored keeps its history and stays paused, and its interrupted triggered run is run again",
   simulated(async (sim) => {
     const client = recordingClient(sim);
     for (const [key, text] of RECORDS) await client.kv.put(key, text);
@@ -32,7 +35,7 @@ test(
   }),
 );
 
-test("a stored group of shards shows its list and its failure without a replica", () => {
+test("a group of shards that an earlier version stored reports its unserved and failing shards when no replica is running", () => {
   const records = RECORDS.filter(([key]) => !key.includes("/replicas/"));
   expect(shardGroupsOf(records, () => null)).toMatchObject([
     { name: "mail/boxes", unserved: ["eu", "us"], failing: ["eu"] },
@@ -40,7 +43,7 @@ test("a stored group of shards shows its list and its failure without a replica"
 });
 
 test(
-  "a stored schedule keeps the wait of its retry, the attempts of its held tick, and both its pauses",
+  "a schedule that an earlier version stored keeps its retry delay and its attempt counts, and skips the ticks of its two pauses",
   simulated(async (sim) => {
     const client = recordingClient(sim);
     const runs = [];

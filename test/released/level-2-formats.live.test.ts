@@ -1,9 +1,9 @@
 /**
- * The current code reads what version 0.2.0 wrote. The fixtures come from
+ * The current code must read what release 0.2.0 wrote, which is at feature level 2. The fixtures come from
  * `write-level-2-fixtures.mjs` and must never change.
  *
- * Leases, claims, TTLs, limits, sessions and a typed state machine are both in the snapshots and in the
- * logs of the data folders.
+ * Leases, claims, TTLs, limits, sessions and a typed state machine are both in the snapshots and in the logs of the
+ * data folders.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -36,10 +36,12 @@ interface Manifest {
   readonly entries: readonly string[];
   readonly locks: readonly LockState[];
   readonly machine: object;
-  /** A cursor of the prefix `late/`, and the key, the revision and the kind of each change after it. */
+  /**
+   * A watch cursor for the prefix `late/`. `changes` has the key, the revision and the kind of each change after it.
+   */
   readonly cursor: string;
   readonly changes: readonly string[];
-  /** Requests of released clients and the responses of the released leader, in hex. */
+  /** Requests that clients of release 0.2.0 sent, and the leader's responses, in hex. */
   readonly commands: Record<"inSnapshot" | "inLog", Exchange>;
   readonly reads: Record<"get" | "locks" | "limits" | "machine" | "watch" | "election", Exchange>;
   /** The operator's requests and their replies, as text. */
@@ -54,7 +56,10 @@ const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>("d01bc547");
 const { clusterId, voters, operator } = manifest;
 const OPTIONS = { stateMachine: new URL("stock-machine.mjs", import.meta.url) };
 
-/** Checks the state that a restore keeps too. */
+/**
+ * Checks the part of the state that must also survive a restore from a backup: keys, state machine, limits and `once`
+ * jobs.
+ */
 async function expectState(graft: Graft, entries: readonly string[]): Promise<void> {
   const { items } = await graft.kv.list();
   expect(items.map(({ key, revision, value }) => `${key} ${revision} ${toHex(value)}`)).toEqual(entries);
@@ -63,7 +68,7 @@ async function expectState(graft: Graft, entries: readonly string[]): Promise<vo
   for (const name of ["early", "late"]) expect(await graft.once(name, () => undefined)).toMatchObject({ ran: false });
 }
 
-test("the data folders hold snapshot files 3 with data of version 2, and the envelopes 4 to 6 after them", async () => {
+test("the fixtures of release 0.2.0 contain a snapshot and every type of log entry that feature level 2 introduced", async () => {
   const snapshot = unzipped("a", "snapshot.dat.gz");
   expect({ data: snapshot[0], file: snapshot.readUInt16LE(snapshot.length - 6) }).toEqual({ data: 2, file: 3 });
   const { recovered, snapshots, configuration, close } = await readFolder(realFileSystem, await dataFolderOf("a"));
@@ -73,7 +78,7 @@ test("the data folders hold snapshot files 3 with data of version 2, and the env
   expect([configuration?.featureLevel, new Set(envelopes)]).toEqual([2, new Set([4, 5, 6])]);
 });
 
-test("a cluster starts on the data folders with its keys, claims, sessions, cursors and state machine", async () => {
+test("the current code starts a cluster on the data folders of release 0.2.0, with their keys, locks, sessions, watch cursors and state machine", async () => {
   const { servers, nodes, graft } = await clusterOn(
     await Promise.all(voters.map(({ id }) => dataFolderOf(id))),
     OPTIONS,
@@ -92,7 +97,7 @@ test("a cluster starts on the data folders with its keys, claims, sessions, curs
   // A command that is sent again gets its first response, and is not executed a second time.
   for (const exchange of Object.values(manifest.commands))
     await expect.poll(() => send("propose", exchange)).toEqual(okResponse(fromHex(exchange.response)));
-  // The limits are left out, because later versions may list more of them.
+  // Do not compare the recorded read of the limits, because later releases may return more limits.
   const { limits: _, ...reads } = manifest.reads;
   for (const [name, exchange] of Object.entries(reads)) {
     const { result } = okResponse(fromHex(exchange.response));
@@ -118,22 +123,25 @@ async function restoredBackup(): Promise<string> {
 test.each([
   ["a backup is restored", restoredBackup],
   ["a restored folder opens", () => dataFolderOf("restored")],
-])("%s without its ephemeral keys, and a TTL in it runs out", async (_, folder) => {
-  const { graft } = await clusterOn([await folder()], OPTIONS);
-  await expect.poll(() => graft.kv.get("soon")).toBeNull();
-  await expectState(
-    graft,
-    manifest.entries.filter((entry) => !entry.includes("/ephemeral ")),
-  );
-});
+])(
+  "with data from release 0.2.0, %s without its ephemeral keys, and a key with a TTL still expires",
+  async (_, folder) => {
+    const { graft } = await clusterOn([await folder()], OPTIONS);
+    await expect.poll(() => graft.kv.get("soon")).toBeNull();
+    await expectState(
+      graft,
+      manifest.entries.filter((entry) => !entry.includes("/ephemeral ")),
+    );
+  },
+);
 
-test("a recording replays bit for bit", () => {
+test("the current code replays a recording of a node's Raft steps from release 0.2.0 bit for bit", () => {
   const recording = decodeRecording(unzipped("recording.graft.gz"));
   expect(recording.header.steps).toBeGreaterThan(100);
   expect(replay(recording).difference).toBeNull();
 });
 
-test("the frames of versions 1 and 2, and a vote that waives a lease, are read and written again unchanged", () => {
+test("the Raft messages of release 0.2.0 are decoded and encoded again to the same bytes", () => {
   const codec = createCodec();
   const messages = manifest.frames.map((hex) => {
     const decoded = codec.decode(fromHex(hex));
@@ -151,14 +159,14 @@ test("the frames of versions 1 and 2, and a vote that waives a lease, are read a
   });
 });
 
-test("the replies to `trace`, `status` and the list of members are read whole", () => {
+test("the replies of release 0.2.0 to trace, status and member list requests are decoded without losing a field", () => {
   const { trace, status, members } = operator;
   expect(traceFrom(Buffer.from(trace.response))).toEqual(JSON.parse(trace.response));
   expect({ type: "status", ...statusFrom(Buffer.from(status.response)) }).toEqual(JSON.parse(status.response));
   expect(answerFrom(Buffer.from(members.response))).toEqual(JSON.parse(members.response));
 });
 
-test("the events of the nodes and the digest of applied entries are read", () => {
+test("the current code decodes the monitoring events and the digest of applied entries that nodes of release 0.2.0 published", () => {
   const events = manifest.events.map((text) => JSON.parse(text));
   const ofType = (type: string) => events.filter((event) => event.type === type);
   const observations = ofType("testimony").map(({ testimony }) => parseObservation(testimony.node, testimony)?.type);

@@ -1,6 +1,6 @@
 /**
- * The current code reads the commands and the snapshot records of shared claims, claims on several names and mixed
- * limits. The fixture must never change.
+ * The current code must read the log entries and the snapshot in which feature level 3 stores shared locks, locks on
+ * several names and semaphores with different limits. The fixture must never change.
  */
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
@@ -10,15 +10,15 @@ import { extendedCommands, storeQueries, storeResults } from "../../src/lib/wire
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
 
 interface Fixture {
-  /** The entries from index 1 on, in hex. */
+  /** The log entries from index 1 on, each with its command and its result in hex. */
   readonly log: readonly { readonly isExtended: boolean; readonly command: string; readonly result: string }[];
-  /** The store after those entries, in hex. */
+  /** A snapshot of the store after all entries of `log`, in hex. */
   readonly snapshot: string;
 }
 
 const fixture: Fixture = JSON.parse(readFileSync(new URL("fixtures/level-3-claims.json", import.meta.url), "utf8"));
 
-/** Returns each lock's claims as `client:limit:token`. */
+/** Returns the holders and waiters of each lock, each as `client:limit:fencing token`. */
 function queuesOf(store: Store): Record<string, string> {
   const { locks = [] } = storeResults.decode(store.query(storeQueries.encode({ listLocks: {} })))?.locks ?? {};
   const queues = locks.map(({ name, limit, holders, waiters }) => [
@@ -41,7 +41,7 @@ function expectClaims(store: Store): void {
   expect(queuesOf(store)).toEqual({ api: "new:3:7 new:3:22", doc: "new:1:22", 账户: "new:1:22" });
 }
 
-test("the logged commands give their recorded results, and the claims are granted in their order", () => {
+test("lock commands that an earlier version logged still give their recorded results, and the waiters are granted in order", () => {
   const store = new Store();
   const results = fixture.log.map(({ isExtended, command }, at) =>
     toHex(isExtended ? store.applyExtendedCommand(fromHex(command), at + 1) : store.apply(fromHex(command), at + 1)),
@@ -50,7 +50,7 @@ test("the logged commands give their recorded results, and the claims are grante
   expectClaims(store);
 });
 
-test("the snapshot opens with its claims, and they are granted in their order", async () => {
+test("a snapshot from an earlier version restores its lock holders and waiters, and the waiters are granted in order", async () => {
   const store = new Store();
   await store.restore(Readable.from([fromHex(fixture.snapshot)]));
   expectClaims(store);

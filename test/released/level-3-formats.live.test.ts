@@ -1,9 +1,9 @@
 /**
- * The current code reads what the versions since 0.3.0 wrote. The fixtures come from
- * `write-level-3-fixtures.mjs` and must never change.
+ * The current code must read what each release since 0.3.0 wrote. Those releases are at feature level 3. The fixtures
+ * come from `write-level-3-fixtures.mjs` and must never change.
  *
- * Namespaces, their sessions, deletions, evictions, counters and all kinds of claims are both in the
- * snapshots and in the logs.
+ * Namespaces, their sessions, deletions, evictions, counters and all kinds of claims are both in the snapshots and in
+ * the logs.
  */
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -19,13 +19,15 @@ import { clusterOn } from "./fixture-cluster.ts";
 import { type Exchange, fixturesOf, okResponse, rawClient } from "./fixture-files.ts";
 
 interface NamespaceFixture {
-  /** The key, the revision and the value in hex of every entry. */
+  /** Every key of the namespace, with its revision and its value in hex. */
   readonly entries: readonly string[];
   readonly locks: readonly LockState[];
-  /** A cursor of the prefix `late/`, and the key, the revision and the kind of each change after it. */
+  /**
+   * A watch cursor for the prefix `late/`. `changes` has the key, the revision and the kind of each change after it.
+   */
   readonly cursor: string;
   readonly changes: readonly string[];
-  /** Requests of released clients and the responses of the released leader, in hex. The commands are increments. */
+  /** Requests that the release's clients sent, and the leader's responses, in hex. The commands are increments. */
   readonly commands: Record<"inSnapshot" | "inLog", Exchange>;
   readonly reads: Record<"get" | "count" | "list" | "locks", Exchange>;
 }
@@ -34,7 +36,10 @@ interface Manifest {
   readonly clusterId: string;
   readonly voters: readonly Member[];
   readonly namespaces: Record<"default" | "shop", NamespaceFixture>;
-  /** The operator's lists of namespaces and clients, and the leader's reply to `status`. */
+  /**
+   * The namespaces that the release listed to an operator. The next fields hold its list of clients and its `status`
+   * reply.
+   */
   readonly listed: readonly object[];
   readonly clients: readonly object[];
   readonly status: string;
@@ -44,7 +49,7 @@ interface Manifest {
 
 const ACCESS = { cluster: "fixture", callTimeoutMs: 30_000 };
 
-/** Checks the state that a restore keeps too. */
+/** Checks the part of the state that must also survive a restore from a backup: keys, `once` jobs and a counter. */
 async function expectState(graft: Graft, entries: readonly string[]): Promise<void> {
   await using mirror = await graft.kv.mirror();
   expect([...mirror].map(([key, { revision, value }]) => `${key} ${revision} ${toHex(value)}`)).toEqual(entries);
@@ -52,11 +57,11 @@ async function expectState(graft: Graft, entries: readonly string[]): Promise<vo
   expect(await graft.kv.increment("counter")).toBe(15);
 }
 
-describe.each(releasesSince("0.3.0").map(fixtureFolderOf))("the release %s", (commit) => {
+describe.each(releasesSince("0.3.0").map(fixtureFolderOf))("with the fixtures of the release %s", (commit) => {
   const { manifest, dataFolderOf } = fixturesOf<Manifest>(commit);
   const { clusterId, voters } = manifest;
 
-  test("the data folders are at feature level 3, and hold a snapshot and the envelopes 4 to 7 after it", async () => {
+  test("the data folders are at feature level 3, and contain a snapshot and every type of log entry that feature levels 2 and 3 introduced", async () => {
     const { recovered, snapshots, configuration, close } = await readFolder(realFileSystem, await dataFolderOf("a"));
     await close();
     const later = recovered.entries.filter(({ index }) => index > (snapshots.latest?.last.index ?? index));
@@ -64,7 +69,7 @@ describe.each(releasesSince("0.3.0").map(fixtureFolderOf))("the release %s", (co
     expect([configuration?.featureLevel, envelopes]).toEqual([3, new Set([4, 5, 6, 7])]);
   });
 
-  test("a cluster starts on the data folders with the keys, claims, sessions and cursors of each namespace", async () => {
+  test("the current code starts a cluster on the data folders, with the keys, locks, sessions and watch cursors of each namespace", async () => {
     const { servers, nodes } = await clusterOn(await Promise.all(voters.map(({ id }) => dataFolderOf(id))));
     for (const node of nodes) expect(await node.report()).toMatchObject({ clusterId, voters });
     const operator = await connectOperator({ ...ACCESS, servers });
@@ -108,20 +113,23 @@ describe.each(releasesSince("0.3.0").map(fixtureFolderOf))("the release %s", (co
   test.each([
     ["a backup is restored", restoredBackup],
     ["a restored folder opens", () => dataFolderOf("restored")],
-  ])("%s with its namespaces and without its leases, and the deletions in it are completed", async (_, folder) => {
-    const { servers } = await clusterOn([await folder()]);
-    const operator = await connectOperator({ ...ACCESS, servers });
-    onTestFinished(() => operator.close());
-    const shop = { name: "shop", leases: 0, limits: { storeBytes: 2 ** 27, sessions: 77 } };
-    await expect.poll(() => operator.namespaces()).toMatchObject([{ name: "default", leases: 0 }, shop]);
-    for (const [namespace, { entries }] of Object.entries(manifest.namespaces)) {
-      await using graft = await connect({ ...ACCESS, servers, namespace });
-      const kept = entries.filter((entry) => !entry.includes("/ephemeral "));
-      await expectState(graft, kept);
-    }
-  });
+  ])(
+    "%s with its namespaces and without its leases, and unfinished deletions of namespaces are completed",
+    async (_, folder) => {
+      const { servers } = await clusterOn([await folder()]);
+      const operator = await connectOperator({ ...ACCESS, servers });
+      onTestFinished(() => operator.close());
+      const shop = { name: "shop", leases: 0, limits: { storeBytes: 2 ** 27, sessions: 77 } };
+      await expect.poll(() => operator.namespaces()).toMatchObject([{ name: "default", leases: 0 }, shop]);
+      for (const [namespace, { entries }] of Object.entries(manifest.namespaces)) {
+        await using graft = await connect({ ...ACCESS, servers, namespace });
+        const kept = entries.filter((entry) => !entry.includes("/ephemeral "));
+        await expectState(graft, kept);
+      }
+    },
+  );
 
-  test("the frames of feature level 3 are read and written again unchanged", () => {
+  test("the recorded Raft messages are decoded and encoded again to the same bytes", () => {
     const codec = createCodec();
     const frames = manifest.frames.map((hex) => codec.decode(fromHex(hex))).flatMap((one) => (one.ok ? one.frame : []));
     expect(frames.map((frame) => toHex(codec.encode(frame)))).toEqual(manifest.frames);
@@ -129,7 +137,7 @@ describe.each(releasesSince("0.3.0").map(fixtureFolderOf))("the release %s", (co
     expect(marked.sort()).toEqual(["appendEntries", "heartbeat", "installSnapshot"]);
   });
 
-  test("the reply to `status` is read whole", () => {
+  test("the recorded reply to a status request is decoded without losing a field", () => {
     expect({ type: "status", ...statusFrom(Buffer.from(manifest.status)) }).toEqual(JSON.parse(manifest.status));
   });
 });

@@ -1,6 +1,6 @@
 /**
- * The current code applies the logged increments and deletions of prefixes as they were first applied. The
- * fixture must never change.
+ * The current code must apply logged `increment` and `deletePrefix` commands with the same results as the version that
+ * introduced them. The fixture must never change.
  */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -8,12 +8,12 @@ import { Store } from "../../src/lib/store/store.ts";
 import { storeQueries, storeResults } from "../../src/lib/wire/store-codec.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
 
-/** The entries from index 1 on, in hex. */
+/** The log entries from index 1 on, each with its command and its result in hex. */
 const log: readonly { readonly command: string; readonly result: string }[] = JSON.parse(
   readFileSync(new URL("fixtures/level-3-keys.json", import.meta.url), "utf8"),
 );
 
-test("logged increments and deletions of prefixes give their recorded results, and leave the same keys", () => {
+test("increment and deletePrefix commands that an earlier version logged still give their recorded results, and leave the same keys", () => {
   const store = new Store();
   const results = log.map(({ command }, at) => toHex(store.applyExtendedCommand(fromHex(command), at + 1)));
   expect(results).toEqual(log.map(({ result }) => result));

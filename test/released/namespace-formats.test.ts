@@ -20,7 +20,7 @@ interface Manifest {
 
 const { manifest } = fixturesOf<Manifest>("namespaces");
 
-test("the entries give their recorded results, and lead to the same namespaces as the snapshot", async () => {
+test("namespace entries that an earlier version logged still give their recorded results, and build the same state as its snapshot", async () => {
   const replayed = new Replica();
   const restored = new Replica();
   const responses = manifest.entries.map((entry, at) => replayed.sessions.apply(fromHex(entry), at + 1));
@@ -44,7 +44,7 @@ test("the entries give their recorded results, and lead to the same namespaces a
   }
 });
 
-test("the backup is verified, and restored with its namespaces and without their ephemeral keys", async () => {
+test("a backup with namespaces from an earlier version passes verify(), and is restored without its ephemeral keys", async () => {
   const file = join(import.meta.dirname, "fixtures/namespaces/fixture.backup.gz");
   expect(await verify(file)).toMatchObject({ featureLevel: 3, namespaces: 1, keys: 5 });
   const disk = new MemoryFileSystem();

@@ -1,4 +1,7 @@
-/** The recordings come from `write-recordings.mjs` and `write-level-3-fixtures.mjs`, and must never change. */
+/**
+ * A recording holds the inputs and outputs of one node's Raft core. The current core must reproduce the recordings of
+ * earlier releases. They come from `write-recordings.mjs` and `write-level-3-fixtures.mjs`, and must never change.
+ */
 import { expect, test } from "vitest";
 import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
 import { replay } from "../../src/lab/simulator/search/replay.ts";
@@ -15,13 +18,13 @@ test.each([
   ["a follower whose disk is slow", "slow-disk-follower"],
   ["the first leader of a cluster with priorities", "priorities-leader"],
   ["a follower of a cluster with priorities", "priorities-follower"],
-])("what version 0.3.0 recorded of %s replays bit for bit", (_, name) => {
+])("the current Raft core replays, bit for bit, what release 0.3.0 recorded of %s", (_, name) => {
   const recording = decodeRecording(unzipped(`${name}.graft.gz`));
   expect(recording.header.steps).toBeGreaterThan(100);
   expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
 });
 
-test("what version 0.6.0 recorded of a preferred node that loses transfers replays bit for bit", () => {
+test("the current Raft core replays, bit for bit, what release 0.6.0 recorded of a high-priority node whose leadership transfers keep failing", () => {
   const recording = decodeRecording(fixturesOf("303142b4").unzipped("lost-transfer-preferred.graft.gz"));
   const events = recording.chunks.flatMap(({ steps }) => steps.map(({ event }) => event));
   const offers = events.filter((event) => event.type === "receive" && event.message.body.type === "timeoutNow");
@@ -29,7 +32,10 @@ test("what version 0.6.0 recorded of a preferred node that loses transfers repla
   expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
 });
 
-test.each(releasesSince("0.4.0"))("what version %s recorded of a leader replays bit for bit", (version) => {
-  const recording = decodeRecording(fixturesOf(fixtureFolderOf(version)).unzipped("recording.graft.gz"));
-  expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
-});
+test.each(releasesSince("0.4.0"))(
+  "the current Raft core replays, bit for bit, what release %s recorded of a leader",
+  (version) => {
+    const recording = decodeRecording(fixturesOf(fixtureFolderOf(version)).unzipped("recording.graft.gz"));
+    expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
+  },
+);

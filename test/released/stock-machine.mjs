@@ -1,4 +1,4 @@
-/** The typed state machine in the fixtures of version 0.2.0. Its commands must never change. */
+/** The state machine that runs in the fixtures of release 0.2.0. Its commands must never change. */
 import { defineMachine } from "../../dist/index.js";
 
 export default defineMachine({

@@ -30,7 +30,7 @@ const access = { servers, name: "fixture", cluster: cluster.name };
 const [early, late, pooled] = await Promise.all([1, 1, 4].map((concurrency) => connectKv({ ...access, concurrency })));
 const members = await connectMembers(access);
 
-// The snapshot holds the session of `early` and these keys.
+// The next writes come before the snapshot, so the snapshot holds these keys and the session of the client `early`.
 await early.client.put("配置/ü", Uint8Array.of(0, 255, 10));
 await early.client.put("empty", new Uint8Array());
 await early.client.put("deleted-later", Buffer.from("x"));
@@ -41,7 +41,8 @@ await fill(0, 110);
 const batch = await exchange(/\.propose/, () => fill(110, 4));
 for (const node of nodes) while ((await node.report()).snapshotIndex === 0) await pause(10);
 
-// Only the log holds the session of `late` and these commands, one of each kind.
+// The next commands, one of each kind, come after the snapshot. Only the log holds them and the session of the client
+// `late`.
 await late.client.delete("deleted-later");
 await late.client.compareAndSet("key/1", { type: "value", value: Buffer.from("1") }, Buffer.from("swapped"));
 await late.client.compareAndSet("created", { type: "absent" }, Buffer.from("new"));

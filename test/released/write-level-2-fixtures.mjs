@@ -41,7 +41,10 @@ const [early, late] = await Promise.all(
 const leader = () => nodes.find((node) => node.state === "leader");
 const forEver = () => new Promise(() => {});
 
-/** Makes one change of each kind. The first caller holds the lock `queue`, and the second waits for it. */
+/**
+ * Uses each feature of the store once through the client `graft`. The first client to do so holds the lock `queue`, and
+ * the second waits for that lock.
+ */
 async function useEverything(graft, name) {
   await graft.kv.put(`${name}/配置`, Uint8Array.of(0, 255, 10));
   await graft.kv.put(`${name}/ttl`, "a day", { ttlMs: DAY_MS });
@@ -63,7 +66,8 @@ async function useEverything(graft, name) {
   await assert.rejects(graft.machine().commands.add({ item: name, n: -1 }));
 }
 
-// The snapshot holds what `early` does. The history of changes begins with the first watch.
+// The writes of the client `early` come before the snapshot. Watch first, because the store keeps a history of changes
+// only from the first watch on.
 await firstOf(early.kv.watch());
 await useEverything(early, "early");
 await early.limits.set({ watchers: 77 });
@@ -72,7 +76,7 @@ for (let round = 0; round < 3; round++)
   await Promise.all(Array.from({ length: 100 }, (_, i) => late.kv.put(`key/${i % 10}`, `${round}.${i}`)));
 for (const node of nodes) await until(async () => (await node.report()).snapshotIndex > 0);
 
-// Only the log holds what `late` does now, so a watch from this cursor needs no reset.
+// The writes of the client `late` come after the snapshot and stay in the log, so a watch can resume from this cursor.
 const { cursor } = await firstOf(late.kv.watch({ prefix: "late/" }));
 await useEverything(late, "late");
 await late.limits.set({ holders: 88 });
@@ -80,7 +84,7 @@ const closed = await release.connect(access);
 await closed.kv.put("late/closed", "", { ephemeral: true });
 await closed.close();
 
-// A transfer of leadership makes the old leader waive its lease in its vote.
+// Transfer leadership, to record a vote in which the old leader gives up its leader lease.
 const successor = nodes.find((node) => node !== leader());
 await leader().transferLeadership(successor.id);
 await until(() => leader() === successor);
@@ -94,7 +98,7 @@ async function operate(verb, request) {
 }
 const traceRequest = JSON.stringify({ observer: "fixture", sentAtMs: 12.5, storeOf: successor.id, prefix: "early/" });
 await operate("trace", traceRequest);
-// A session keeps the result of its last command only.
+// This must be the last command of the client `late`, because a session keeps only the result of its last command.
 const inLog = await exchange(/\.propose/, () => late.machine().commands.add({ item: "tea", n: 1 }));
 const operator = { trace: await operate("trace", traceRequest), status: await operate("status", "") };
 operator.members = {
@@ -120,11 +124,12 @@ const changes = results.watch.changes.map(({ key, revision, type, cause }) => `$
 
 const { clusterId, voters } = await successor.report();
 copyZipped(await successor.dumpRecording(join(data, "recording.graft")), join(target, "recording.graft"));
-// The clients stay open, so that their leases stay in the folders.
+// Stop the nodes without closing the clients, so that the clients' leases remain in the data folders.
 for (const node of [...nodes.filter((node) => node !== successor), successor]) await node.close();
 for (const id of IDS) copyFolder(join(data, id), join(target, id));
 
-// A backup makes a node write a snapshot, so it comes after the copies. It also holds a key that is about to expire.
+// Take the backup only after the folders are copied, because a backup makes a node write a new snapshot. The backup
+// also holds a key that is about to expire.
 const restarted = await Promise.all(IDS.map((id) => start(id)));
 const file = join(data, "fixture.backup");
 await late.kv.put("soon", "", { ttlMs: 1_500 });
@@ -134,7 +139,7 @@ copyZipped(file, join(target, "fixture.backup"));
 await release.restore(file, { dataDir: join(data, "restored"), maxTtlMs: 0 });
 copyFolder(join(data, "restored"), join(target, "restored"));
 
-// A restored cluster has no old log, so it sends a snapshot to a node that joins.
+// Let a node join the restored cluster, to record a snapshot transfer: a restored cluster has no old log to send.
 await start("restored", { cluster: { name: "fixture" } });
 await start("joined", { cluster: { name: "fixture" }, join: true });
 await tap.flush();

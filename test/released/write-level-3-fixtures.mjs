@@ -35,7 +35,10 @@ const access = { servers, cluster: "fixture", callTimeoutMs: 30_000 };
 const operator = await release.connectOperator(access);
 const connect = (namespace, name) => release.connect({ ...access, namespace, name, ttlMs: 600_000 });
 
-/** Makes one change of each kind with a new client, and returns its last command, whose result the session keeps. */
+/**
+ * Uses each feature of the store once through a new client. Returns the request and the response of the client's last
+ * command, whose result its session keeps.
+ */
 async function useEverything(namespace, name) {
   const graft = await connect(namespace, name);
   const { kv, locks } = graft;
@@ -49,7 +52,7 @@ async function useEverything(namespace, name) {
   await graft.once(name, () => undefined, { keepMs: DAY_MS });
   await locks.acquire("document", { mode: "shared" });
   await locks.acquire("pool", { limit: name === "early" ? 3 : 2 });
-  // The first caller gets both names, and the second waits for them.
+  // The client `early` gets both locks. The client `late` comes second, and has to wait for the lock `account`.
   void locks.acquire(["account", `account/${name}`]);
   await locks.query();
 
@@ -59,7 +62,7 @@ async function useEverything(namespace, name) {
   return exchange(/\.propose/, () => kv.increment("counter", 7));
 }
 
-/** Deletes one namespace, and leaves another in the middle of its deletion, where it waits for a lease. */
+/** Deletes one namespace, and leaves another half deleted: its deletion waits for a client's lease to end. */
 async function deleteNamespaces(name) {
   for (const [namespace, ephemeral] of Object.entries({ [`gone-${name}`]: false, [`going-${name}`]: true })) {
     await operator.createNamespace(namespace);
@@ -72,7 +75,8 @@ async function deleteNamespaces(name) {
   }
 }
 
-// The snapshot holds what the clients named `early` do. The history of changes begins with the first watch.
+// The writes of the clients named `early` come before the snapshot. Each namespace is watched first, because the store
+// keeps a history of changes only from the first watch on.
 await operator.createNamespace("shop", { storeBytes: 2 ** 27 });
 const readers = { default: await connect("default", "reader"), shop: await connect("shop", "reader") };
 const namespaces = {};
@@ -84,7 +88,8 @@ await deleteNamespaces("early");
 await Promise.all(Array.from({ length: 300 }, (_, n) => readers.shop.kv.put(`key/${n % 3}`, String(n))));
 for (const node of nodes) await until(async () => (await node.report()).snapshotIndex > 0);
 
-// Only the log holds what follows, so a watch from these cursors needs no reset.
+// The remaining writes come after the snapshot, so they are stored only in the log. A restarted node replays them, and
+// a watch can therefore resume from the cursors that are saved below.
 await operator.setLimits("shop", { sessions: 77 });
 await deleteNamespaces("late");
 for (const [namespace, { kv, locks }] of Object.entries(readers)) {
@@ -125,11 +130,11 @@ const asOperator = { reply: "graft-operator.fixture.fixtures", noMux: true, time
 const status = (await tap.request(`graft.fixture.operator.status.${leader.id}`, "", asOperator)).string();
 const { clusterId, voters } = await leader.report();
 copyZipped(await leader.dumpRecording(join(data, "recording.graft")), join(target, "recording.graft"));
-// The clients stay open, so that their leases stay in the folders.
+// Stop the nodes without closing the clients, so that the clients' leases remain in the data folders.
 for (const node of [...nodes.filter((node) => node !== leader), leader]) await node.close();
 for (const id of IDS) copyFolder(join(data, id), join(target, id));
 
-// A backup makes a node write a snapshot, so it comes after the copies.
+// Take the backup only after the folders are copied, because a backup makes a node write a new snapshot.
 const restarted = await Promise.all(IDS.map((id) => start(id)));
 const file = join(data, "fixture.backup");
 await release.backup(file, access);
@@ -138,11 +143,12 @@ copyZipped(file, join(target, "fixture.backup"));
 await release.restore(file, { dataDir: join(data, "restored"), maxTtlMs: 0 });
 copyFolder(join(data, "restored"), join(target, "restored"));
 
-// A restored cluster has no old log, so it sends a snapshot to a node that joins.
+// Let a node join the restored cluster, to record a snapshot transfer: a restored cluster has no old log to send.
 const restored = await start("restored", { cluster: { name: "fixture" } });
 const joined = await start("joined", { cluster: { name: "fixture" }, join: true });
 
-// The removal of a voter leaves its check in the leader's log and in its recording.
+// Remove a voter. The leader first logs its configuration again to check the remaining voters, so the fixtures get that
+// entry in the log and in the recording.
 joined.on("error", () => undefined);
 const { client: members } = await release.connectMembers(access);
 await members.remove("joined");

@@ -20,8 +20,8 @@ const scratch = mkdtempSync(join(tmpdir(), "graft-fixtures-"));
 mkdirSync(target, { recursive: true });
 
 /**
- * Runs `situation` on a new cluster. Saves the recordings of the nodes that it returns by their roles, or else those of
- * the first leader and of one of its followers.
+ * Runs `situation` on a new cluster, and saves recordings of some nodes. `situation` may return those nodes as `{ role:
+ * id }`. By default they are the first leader and one of its followers.
  */
 async function record(name, options, situation) {
   if (names.length > 0 && !names.includes(name)) return;
@@ -65,7 +65,7 @@ await record("slow-disk", {}, async ({ cluster, leader, follower, write }) => {
   await slowDown([leader], 400, 10);
   // The leader steps down, because its disk takes longer than an election timeout.
   await slowDown([leader], 2500, 5);
-  // The same happens to all nodes, so that candidates and voters wait for their disks too.
+  // Now slow down the disks of all nodes, so that candidates and voters wait for their disks too.
   for (const id of cluster.nodeIds) await cluster.node(id).disk("slow", { ms: 1500, force: true });
   await Promise.all([write(5, 1024), pause(6000).then(() => cluster.heal())]);
 });

@@ -7,7 +7,7 @@ import { follow, hold, simulated } from "./simulated.ts";
 
 const channel = tracingChannel<TracedCall, TracedCall>("graft-ts:call");
 
-/** Returns the calls that have ended, in that order. */
+/** Subscribes to the tracing channel. Returns an array that collects each call when that call ends. */
 function subscribe() {
   const ended: TracedCall[] = [];
   const listener = (call: unknown) => void ended.push(call as TracedCall);
@@ -21,7 +21,7 @@ const ANY_VALUE = { "~standard": { version: 1, vendor: "test", validate: (value:
 const inCluster = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 1");
 
 test(
-  "each call is published once, with its operation and its target",
+  "each client call is published once on the tracing channel, with its operation and its target",
   inCluster(async (sim) => {
     const client = sim.client();
     const ended = subscribe();
@@ -63,7 +63,7 @@ test(
 );
 
 test(
-  "a call or a watch that fails is published with its error, and counted by its code",
+  "a call or a watch that fails is traced with its error, and stats() counts the failure by its code",
   inCluster(async (sim) => {
     const client = sim.client();
     const ended = subscribe();
@@ -83,7 +83,7 @@ test(
 );
 
 test(
-  "the calls in a lock's callback run in the context of their own request, although the requests share a queue",
+  "when several lock requests queue for one lock, the calls in each callback are traced as children of their own request",
   inCluster(async (sim) => {
     const client = sim.client();
     const storage = new AsyncLocalStorage<TracedCall>();
@@ -104,7 +104,7 @@ test(
 );
 
 test(
-  "writes keep the order of their calls when a subscriber comes and goes between them",
+  "writes keep their order when a subscriber joins and leaves the tracing channel between them",
   inCluster(async (sim) => {
     const { kv } = sim.client();
     const listener = () => {};
@@ -119,7 +119,7 @@ test(
 );
 
 test(
-  "stats follow the claims, the watches and the queue, and count the retries of an outage",
+  "stats() reports the current claims, watches and queued bytes, and counts the retries during an outage",
   inCluster(async (sim) => {
     const client = sim.client({ ttlMs: 20_000 });
     const idle = { claims: 0, claimsLost: 0, watches: 0, queuedBytes: 0 };
@@ -145,7 +145,7 @@ test(
 );
 
 test(
-  "a spy that passes calls on sees each of them once, and the method works after the spy is removed",
+  "a client method that is wrapped by vi.spyOn is recorded once per call, and works after the spy is removed",
   inCluster(async (sim) => {
     const client = sim.client();
     const json = client.kv.json("j/", ANY_VALUE);
@@ -175,7 +175,7 @@ test(
 );
 
 test(
-  "a method works after it was taken from its object",
+  "a client method works after it was destructured from its object",
   inCluster(async (sim) => {
     const { kv, locks } = sim.client();
     const { get } = kv;

@@ -40,7 +40,7 @@ test("connect passes its options on to the client", async () => {
   expect(await settingsOf(options)).toMatchObject(options);
 });
 
-test("by default a client is named after its process, keeps its claims when it disconnects, and has no limits of its own", async () => {
+test("by default a client is named hostname:pid, has releaseOnDisconnect off, and leaves ttlMs, callTimeoutMs and maxRuns unset", async () => {
   const settings = await settingsOf({ cluster: "billing" });
   expect(settings).toMatchObject({ name: `${hostname()}:${process.pid}`, releaseOnDisconnect: false });
   expect([settings?.ttlMs, settings?.callTimeoutMs, settings?.maxRuns]).toEqual([undefined, undefined, undefined]);

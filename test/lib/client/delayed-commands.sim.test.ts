@@ -1,12 +1,15 @@
-/** A command that is sent before a rollback and arrives after it does not hide that rollback from its client. */
+/**
+ * A client must notice that the cluster was rolled back to a backup, even if one of its commands was sent before the
+ * rollback and arrives after it.
+ */
 import { expect, test } from "vitest";
 import { type Client, deferred, simulated } from "./simulated.ts";
 
 const OPTIONS = { ttlMs: 20_000, callTimeoutMs: 2000 };
 
 /**
- * Holds back all copies of an ephemeral put, which raises the lease's version. Resolves with a function
- * that sends the first copy.
+ * Makes an ephemeral put, and holds back the request and all its retries. Resolves with a function that sends the first
+ * request. When applied, the put raises the lease's version, the counter by which a client detects a rollback.
  */
 async function delayedPut({ link, kv }: Client): Promise<() => void> {
   const publish = link.publish.bind(link);
@@ -22,7 +25,7 @@ async function delayedPut({ link, kv }: Client): Promise<() => void> {
 }
 
 test(
-  "a command that is sent when a release is answered, and arrives after a rollback, is refused and the lock comes free",
+  "after a rollback undoes a lock's release, a delayed put that was sent after that release is refused, and the lock is freed again",
   simulated(async (sim) => {
     const client = sim.client(OPTIONS);
     const other = sim.client();
@@ -30,7 +33,8 @@ test(
     const kept = await client.locks.acquire("kept");
     const restore = sim.backUp();
     await sim.leader();
-    // The large write and the release fill the window, so the put is sent when the release is answered.
+    // The large write and the release use up the limit on bytes in flight, so the put is sent only after the release is
+    // answered.
     const large = () => client.kv.put("large", Buffer.alloc(250_000));
     const [, , deliver] = await Promise.all([lock.release(), large(), delayedPut(client)]);
     restore();
@@ -44,7 +48,7 @@ test(
 );
 
 test(
-  "a claim that a rollback brings back ends, although a delayed command has made up for the lost version",
+  "a client notices a rollback and drops the claims that it brought back, even if a delayed put is applied after the rollback",
   simulated(async (sim) => {
     const client = sim.client(OPTIONS);
     const other = sim.client(OPTIONS);

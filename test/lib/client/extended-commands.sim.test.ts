@@ -1,4 +1,7 @@
-/** How a command or query of feature level 3 travels from a client to the store, and how older clusters refuse it. */
+/**
+ * *Extended* commands and queries are those that need feature level 3. These tests check how they travel from a client
+ * to the store, and how older clusters refuse them.
+ */
 import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
 import { CLUSTER_NAME } from "../../../src/lab/simulator/scenario/environment.ts";
@@ -19,20 +22,21 @@ function rawClient(sim: Simulation) {
 const put = (key: string) => ({ transaction: { writes: [{ key, value: Uint8Array.of(1) }] } });
 
 test.each([0, 1, 127, 128, 16_384, 262_144])(
-  "an extended command of %d bytes is logged as the field client_command of a LoggedCommand",
+  "a feature level 3 command of %d bytes is encoded in the log as the field client_command of a LoggedCommand",
   (bytes) => {
     const command = new Uint8Array(bytes).fill(7);
     const pipelining = { floor: 2, target: "extended" } as const;
     const request = { type: "propose", clientId: 9, sequence: 3, command, pipelining } as const;
     const envelope = encodeEnvelope(request);
     expect(Buffer.compare(envelope.subarray(26), loggedCommands.encode({ clientCommand: command }))).toBe(0);
-    deepStrictEqual(decodeEnvelope(envelope), request); // Much faster than `toEqual` on many bytes.
+    // `deepStrictEqual` is much faster than `toEqual` on large byte arrays.
+    deepStrictEqual(decodeEnvelope(envelope), request);
     expect(decodeEnvelope(Buffer.concat([envelope, Uint8Array.of(0x12, 0)]))).toBeNull();
   },
 );
 
 test(
-  "extended and released commands of one session are executed in the order of the calls",
+  "feature level 3 commands and older commands of one session are executed in the order of the calls",
   simulated(async (sim) => {
     const { client, store } = rawClient(sim);
     const extended = async (key: string) =>

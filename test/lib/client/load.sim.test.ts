@@ -10,7 +10,7 @@ const codes = async (calls: Promise<unknown>[]) =>
   new Set((await Promise.allSettled(calls)).map((one) => (one.status === "fulfilled" ? "ok" : one.reason.code)));
 
 test(
-  "writes that take four times the call timeout all succeed, are sent once, and cost the client no lock",
+  "over a slow link, writes that together take four call timeouts all succeed without being resent, and the client keeps its lock",
   simulated(async (sim) => {
     const client = sim.client({ line: newLine(100_000) });
     const holder = hold(client, "import");
@@ -33,7 +33,7 @@ test(
 );
 
 test(
-  "large reads that follow small ones all succeed, are received once, and cost the client no lock",
+  "over a slow link, many large reads after many small ones all succeed without being repeated, and the client keeps its lock",
   simulated(async (sim) => {
     const client = sim.client({ line: newLine(100_000) });
     await sim.client().kv.put("large", new Uint8Array(10_000));
@@ -69,7 +69,7 @@ test(
     sim.stopAll();
     const stoppedMs = sim.now;
     const errors = (await settled).flatMap((one) => (one.status === "rejected" ? [one.reason] : []));
-    // The answers that were in transit still arrive. A window holds at most 700 ms of them.
+    // Answers that were in transit when the nodes stopped still arrive, for at most 700 ms.
     expect(answeredMs - stoppedMs).toBeLessThan(700);
     expect(sim.now - answeredMs).toBeLessThan(2010);
     expect(errors.length).toBeGreaterThan(300);
@@ -79,7 +79,7 @@ test(
 );
 
 test(
-  "a call beyond the size of the client's queue is refused at once, and later calls are accepted again",
+  "a call is refused at once with OVERLOADED when the client's queue is full, and calls are accepted again once it has emptied",
   simulated(async (sim) => {
     const { kv } = sim.client();
     const heal = sim.cut("c1", null);
@@ -120,7 +120,7 @@ test(
 );
 
 test(
-  "watches that begin at different times share a read, and each sees exactly the changes after its first batch",
+  "watches of one client that begin at different times each see exactly the changes after their own initial state",
   simulated(async (sim) => {
     const writer = sim.client();
     const client = sim.client();
@@ -138,7 +138,7 @@ test(
 );
 
 test(
-  "a stalled consumer does not hold up the client's other watches, gets no data meanwhile, and misses nothing",
+  "a watch whose consumer stalls stops receiving data, does not delay the client's other watches, and later gets every change",
   simulated(async (sim) => {
     const writer = sim.client();
     const client = sim.client();
@@ -156,7 +156,7 @@ test(
 );
 
 test(
-  "the first batch arrives while listed keys are rewritten by more than one page in each round trip",
+  "a watch delivers its initial state even while its keys are rewritten by more than one page of data in each round trip",
   simulated(async (sim) => {
     const { kv } = sim.client();
     const value = new Uint8Array(150_000);
@@ -171,7 +171,7 @@ test(
 );
 
 test(
-  "a quiet watch gets its turn beside busy watches of the same client that have fallen far behind",
+  "a watch with few changes gets them promptly while busy watches of the same client have fallen far behind",
   simulated(async (sim) => {
     const writer = sim.client();
     const client = sim.client({ line: newLine(1_000_000) });

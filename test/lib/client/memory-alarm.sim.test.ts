@@ -13,7 +13,7 @@ const grow = (client: Client) =>
     (error) => error.values.limit ?? error.code,
   );
 
-/** Lets a follower run out of its memory budget, and waits until the alarm is raised. */
+/** Makes a follower report 85% of its memory budget in use, and waits until the cluster raises its memory alarm. */
 async function raiseAlarm(simulation: Simulation) {
   const leader = await simulation.leader();
   const node = present(simulation.nodes.find((one) => one !== leader));
@@ -23,7 +23,7 @@ async function raiseAlarm(simulation: Simulation) {
 }
 
 test(
-  "when a follower is short of memory, growth is refused, and deletes, locks, renewals and expiry go on",
+  "when a follower is short of memory, writes that grow the store are refused, but deletes, locks, lease renewals and expiry go on",
   simulated(async (simulation) => {
     const client = simulation.client();
     for (const key of ["deleted", "shrunk", "same"]) await client.kv.put(key, "value");
@@ -52,7 +52,7 @@ test(
 );
 
 test(
-  "the alarm ends only when every voter has stayed well below its budget for a while",
+  "the memory alarm ends only when every voter has stayed well below its memory budget for a while",
   simulated(async (simulation) => {
     const client = simulation.client();
     const node = await raiseAlarm(simulation);
@@ -68,11 +68,11 @@ test(
 );
 
 test(
-  "the alarm survives a leader change, and a restart of all nodes from their snapshots",
+  "the memory alarm survives a leader change, and a restart of all nodes from their snapshots",
   simulated(async (simulation) => {
     const client = simulation.client();
     const node = await raiseAlarm(simulation);
-    // This is too little to raise the alarm again.
+    // Using 75% of the memory budget keeps an existing alarm on, but is too little to raise a new one.
     node.memoryShare = 0.75;
     const raisedAt = simulation.committed;
     await simulation.replaceLeader();
@@ -87,7 +87,7 @@ test(
 );
 
 test(
-  "the alarm outlasts the death of the node that it names, but not for ever",
+  "when the node that is short of memory dies, the memory alarm stays on for a while and then ends",
   simulated(async (simulation) => {
     const client = simulation.client();
     (await raiseAlarm(simulation)).die("kill");

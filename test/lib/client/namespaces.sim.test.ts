@@ -5,7 +5,7 @@ import { connect } from "../../../src/lib/client/connect.ts";
 import { type LoggedStoreCommand, loggedCommands } from "../../../src/lib/wire/store-codec.ts";
 import { aborted, type Client, follow, hold, present, type Simulation, simulated, TTL_MS } from "./simulated.ts";
 
-/** Has the leader log one of the operator's commands. */
+/** Makes the leader append an operator's command to the log, and expects the command to succeed. */
 async function operate(sim: Simulation, logged: LoggedStoreCommand): Promise<void> {
   const host = present((await sim.leader()).driver).operatorHost;
   const response = await new Promise((respond) => host.logCommand(loggedCommands.encode(logged), respond));
@@ -46,7 +46,7 @@ test(
 );
 
 test(
-  "a client that only reads and watches never publishes to .propose, and one that waits for a lock never to .read",
+  "in a namespace, a client that only reads and watches publishes only to .read, and a client that waits for a lock only to .propose",
   simulated(async (sim) => {
     await create(sim, "shop");
     const [reader, holder, waiter] = [1, 2, 3].map(() => sim.client({ namespace: "shop" })) as [Client, Client, Client];
@@ -83,7 +83,7 @@ test(
 );
 
 test(
-  "every call in an unknown namespace is refused with its name, and works once it has been created",
+  "calls in an unknown namespace fail with UNKNOWN_NAMESPACE, and succeed once the namespace has been created",
   simulated(async (sim) => {
     const client = sim.client({ namespace: "shop" });
     const calls = [
@@ -100,7 +100,7 @@ test(
 );
 
 test(
-  "a call that no leader receives fails with the namespace's name and the likely causes, also on a command line",
+  "when no leader receives a call in a namespace, the error and its command-line message name the namespace and the likely causes",
   simulated(async (sim) => {
     const client = sim.client({ namespace: "shop" });
     sim.stopAll();
@@ -112,7 +112,7 @@ test(
 );
 
 test(
-  "when a namespace is deleted, its holder loses the claim at its next renewal, and its waiter is refused",
+  "when a namespace is deleted, a lock holder in it loses the lock at its next lease renewal, and a waiter is refused",
   simulated(async (sim) => {
     await create(sim, "shop");
     const ttlMs = 20_000;
@@ -129,7 +129,7 @@ test(
 );
 
 test(
-  "the state machine is refused in a namespace, and nothing is sent",
+  "calls to the application's state machine are refused for a client in a namespace, and nothing is sent",
   simulated(async (sim) => {
     const client = sim.client({ namespace: "shop" });
     const { commands, queries } = client.machine() as never as Record<string, { any(): Promise<unknown> }>;
@@ -147,13 +147,13 @@ test.each([
   ["inboxPrefix", { inboxPrefix: "graft-ns.c.shop" }],
   ["inboxPrefix", { inboxPrefix: "graft-ns.c.shop2", namespace: "shop" }],
 ])("connect refuses the option %s in %j before it connects", async (option, options) => {
-  // The signal ends a call that wrongly goes on to connect.
+  // The aborted signal keeps `connect` from opening a connection if it wrongly accepts the option.
   const connecting = connect({ cluster: "c", signal: AbortSignal.abort(), ...options });
   await expect(connecting).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option } });
 });
 
 test(
-  "a lock does not stay taken if its release is refused during a deletion, and its delayed request reaches the new namespace",
+  "an aborted lock request that arrives late, after its namespace was deleted and created again, does not keep the lock for ever",
   simulated(async (sim) => {
     await create(sim, "shop");
     const client = sim.client({ namespace: "shop" });

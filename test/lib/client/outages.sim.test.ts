@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { deferred, hold, simulated, TTL_MS } from "./simulated.ts";
 
 test(
-  "a waiter that is cut off for longer than keepMs learns that the once was completed, and does not run it",
+  "a once() caller that is cut off for longer than keepMs while it waits learns that the job was completed, and does not run it",
   simulated(async (sim) => {
     const runner = sim.client();
     const waiter = sim.client({ ttlMs: 20_000 });
@@ -21,7 +21,7 @@ test(
 );
 
 test.each(["its lease has ended", "a rollback has undone its claim"])(
-  "a waiter of a once that nobody completed runs it, although %s",
+  "a waiter of a once() job that nobody completed runs the job, although %s",
   (cause) =>
     simulated(async (sim) => {
       const runner = sim.client();
@@ -40,13 +40,13 @@ test.each(["its lease has ended", "a rollback has undone its claim"])(
 );
 
 test(
-  "a holder learns that a rollback has undone its lock, although a request from before the grant is still being repeated",
+  "a holder learns that a rollback has undone its lock, even while it is retrying another request that it made before it got the lock",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000, callTimeoutMs: 30_000 });
     await client.kv.put("has a lease", "x", { ephemeral: true });
     const restore = sim.backUp();
     await sim.sleep(3000);
-    // The second request is made while the first is on its way, and is lost until the restore.
+    // Request the second lock while the first request is in flight, and drop the second request until the restore.
     const firstSent = deferred();
     const { publish } = client.link;
     client.link.publish = (...message) => {
@@ -65,13 +65,13 @@ test(
 );
 
 test(
-  "an ephemeral key comes back although the lease under which it was written again ends before that write is answered",
+  "a client restores an ephemeral key after an outage, even if the lease under which it was written again ends before that write is answered",
   simulated(async (sim) => {
     const client = sim.client({ callTimeoutMs: 30_000 });
     const other = sim.client();
     await client.kv.put("workers/a", "x", { ephemeral: true });
     void sim.sleep(2 * TTL_MS).then(sim.isolate(client.name));
-    // The second outage begins when the key is on its way to the cluster again.
+    // Begin a second outage at the moment when the client writes its ephemeral key again.
     const secondOutage = deferred();
     const { publish } = client.link;
     client.link.publish = (...message) => {
@@ -85,7 +85,7 @@ test(
     await sim.sleep(2 * TTL_MS).then(sim.cut(client.name, null));
     expect(await other.kv.get("workers/a")).toBeNull();
     heal();
-    // This write finds the lease ended, and takes the next one.
+    // This write makes the client notice that its lease has ended, and take a new lease.
     await client.kv.put("status/a", "fine", { ephemeral: true });
     await sim.sleep(2 * TTL_MS);
     expect((await other.kv.get("workers/a"))?.string()).toBe("x");
@@ -93,7 +93,7 @@ test(
 );
 
 test(
-  "an ephemeral key comes back although a conditional write of it, which then fails, is in flight at that moment",
+  "a client restores an ephemeral key after an outage, even while failing compareAndSet calls on that key are in flight",
   simulated(async (sim) => {
     const client = sim.client();
     await client.kv.put("workers/a", "x", { ephemeral: true });

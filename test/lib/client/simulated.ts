@@ -1,4 +1,4 @@
-/** A simulated cluster with coordination clients, in virtual time. The simulator's Raft checkers run throughout. */
+/** A simulated cluster and its clients, in virtual time. The simulator checks Raft's safety properties throughout. */
 import { expect } from "vitest";
 import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
 import { Checkers } from "../../../src/lab/simulator/environment/checkers.ts";
@@ -91,7 +91,7 @@ export class Simulation {
     return Object.assign(graft, { name, host, link, kill, traffic });
   }
 
-  /** Loses all messages from `from` to `to`, where null is everybody. Returns the function that heals the link. */
+  /** Drops all messages from `from` to `to`, where null means everybody. Returns a function that heals the link. */
   cut(from: string | null, to: string | null) {
     const rule = cutLink(from, to);
     this.environment.conditions.begin(rule);
@@ -118,7 +118,7 @@ export class Simulation {
     return () => this.nodes.map((node) => this.environment.cluster.start(node));
   }
 
-  /** Backs all folders up, and returns the function that puts them back. */
+  /** Backs up the data folders of all nodes. Returns a function that rolls the cluster back to that backup. */
   backUp() {
     const start = this.stopAll();
     const ignored = new Checkers(() => this.now, DEFAULT_TIMING);
@@ -221,7 +221,7 @@ export function follow(client: Client, prefix: string, after?: string) {
     lines: [] as string[],
     revisions: [] as number[],
     cursor: "",
-    /** The consumer waits for this after each batch. */
+    /** The consumer awaits this promise after each batch, so a test can replace it to stall the watch. */
     stalled: Promise.resolve(),
     onBatch: () => {},
     stop: () => stop.abort(),

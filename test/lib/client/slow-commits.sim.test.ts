@@ -5,7 +5,7 @@ import { times } from "../../../src/lab/workload/greedy/load-client.ts";
 import { hold, simulated } from "./simulated.ts";
 
 test.each([1200, 3000, 4500])(
-  "with syncs of %i ms and the default call timeout, steady writes soon take two syncs and are sent once",
+  "when disk syncs slow down to %i ms, a client's steady writes soon complete within two syncs each, and are not resent",
   (syncMs) =>
     simulated(async (sim) => {
       const client = sim.client();
@@ -34,7 +34,7 @@ test.each([1200, 3000, 4500])(
 );
 
 test(
-  "clients that saturate one link do not let its queue grow so long that a lock is lost",
+  "clients that saturate a shared link keep its queue short enough that another client on that link keeps its lock",
   simulated(async (sim) => {
     const line = newLine(100_000);
     const holder = hold(sim.client({ line }), "import");

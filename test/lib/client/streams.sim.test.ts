@@ -1,4 +1,7 @@
-/** Pushed changes and grants: how many messages they take, and what happens when one is lost, repeated or late. */
+/**
+ * The leader answers one request with a *stream*: for a few seconds it pushes key changes or lock grants to the client.
+ * These tests count the messages, and check what happens when a push is lost, repeated or late.
+ */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { cutLink, type LinkRule } from "../../../src/lab/simulator/environment/link-conditions.ts";
 import { HOLD_MS, StoreAccess } from "../../../src/lib/client/calls/store-access.ts";
@@ -14,7 +17,10 @@ async function messagesDuring(sim: Simulation, work: () => Promise<unknown>, cli
   return count;
 }
 
-/** Applies `rule` to what `client` receives during `work` and shortly after it. By default everything is lost. */
+/**
+ * Applies the network fault `rule` to the messages to `client`, during `work` and for 50 ms more. The default drops
+ * them all.
+ */
 async function disturbed(sim: Simulation, client: Client, work: () => unknown, rule: Partial<LinkRule> = {}) {
   const active = { ...cutLink(null, client.name), ...rule };
   sim.environment.conditions.begin(active);
@@ -34,9 +40,9 @@ async function watching(sim: Simulation) {
   return { kv, watcher, seen };
 }
 
-describe("changes", () => {
+describe("changes that the leader pushes to a watch", () => {
   test(
-    "a change to 64 clients takes at most 80 messages, with the heartbeats and the confirmations",
+    "one change reaches 64 clients in at most 80 messages, including the cluster's own Raft messages",
     simulated(async (sim) => {
       const { kv } = sim.client();
       const all = Array.from({ length: 64 }, () => follow(sim.client(), "a"));
@@ -52,7 +58,7 @@ describe("changes", () => {
   );
 
   test(
-    "the push after a lost one shows the gap, and the watch resumes at once",
+    "when a push is lost, the next push shows the gap, and the watch fetches the missing change at once",
     simulated(async (sim) => {
       const { kv, watcher, seen } = await watching(sim);
       await kv.put("a", "1");
@@ -65,7 +71,7 @@ describe("changes", () => {
   );
 
   test(
-    "the end of the stream shows that its last push was lost",
+    "when the leader ends a stream of pushes, the watch notices that its last push was lost, and fetches the change",
     simulated(async (sim) => {
       const { kv, watcher, seen } = await watching(sim);
       await disturbed(sim, watcher, () => kv.put("a", "1"));
@@ -75,7 +81,7 @@ describe("changes", () => {
   );
 
   test(
-    "a repeated push is dropped, and costs no request",
+    "a duplicated push is ignored, and causes no further request",
     simulated(async (sim) => {
       const { kv, watcher, seen } = await watching(sim);
       const write = async () => [await kv.put("a", "1"), await kv.put("a", "2")];
@@ -86,7 +92,7 @@ describe("changes", () => {
   );
 
   test(
-    "a late push does not make a mirror seem younger than a change that it lacks",
+    "a late push does not reset a kv.mirror's ageMs, so the age still covers a later change that the mirror lacks",
     simulated(async (sim) => {
       const { kv } = sim.client();
       const reader = sim.client();
@@ -102,7 +108,7 @@ describe("changes", () => {
   );
 
   test(
-    "a client that does not ask again receives no more than its credit, and later gets the rest",
+    "the leader pushes at most CREDIT_BYTES for one request, and the client gets the remaining changes with its next request",
     simulated(async (sim) => {
       const { kv, watcher, seen } = await watching(sim);
       const heal = sim.cut(watcher.name, null);
@@ -130,8 +136,10 @@ describe("changes", () => {
   );
 });
 
-describe("grants", () => {
-  /** One client holds the locks "a" and "b", and the other has a lease. */
+describe("lock grants that the leader pushes to a waiting client", () => {
+  /**
+   * Returns the client `owner`, which holds the locks "a" and "b", and the client `waiter`, which already has a lease.
+   */
   async function contended(sim: Simulation) {
     const owner = sim.client({ ttlMs: 20_000 });
     const waiter = sim.client({ ttlMs: 20_000 });
@@ -142,7 +150,7 @@ describe("grants", () => {
   }
 
   test(
-    "an idle client sends as many messages with 10,000 waiting claims as with one",
+    "an idle client sends as many messages with 10,000 waiting lock requests as with one",
     simulated(async (sim) => {
       const owner = sim.client();
       await owner.locks.acquire("a");
@@ -150,7 +158,8 @@ describe("grants", () => {
         const client = sim.client({ ttlMs: 600_000 });
         for (let count = 0; count < claims; count++) hold(client, "a");
         await sim.sleep(20_000);
-        // The count begins just after a request, so both periods hold the same number of them.
+        // Begin counting just after the client has sent a request, so that both measurements contain equally many
+        // requests.
         const { sent } = client.traffic;
         await sim.until(() => client.traffic.sent > sent);
         await sim.sleep(100);
@@ -164,7 +173,7 @@ describe("grants", () => {
   );
 
   test(
-    "a claim that is queued while the stream is open needs no request but its own",
+    "a client that is already waiting for one lock needs only one message to wait for a second lock",
     simulated(async (sim) => {
       const { waiter, b } = await contended(sim);
       hold(waiter, "a");
@@ -175,7 +184,7 @@ describe("grants", () => {
   );
 
   test(
-    "a grant whose push is lost arrives after the end of the stream",
+    "if the push of a grant is lost, the client gets the lock when that stream of pushes ends and it asks again",
     simulated(async (sim) => {
       const { waiter, a } = await contended(sim);
       const waiting = hold(waiter, "a");
@@ -187,7 +196,7 @@ describe("grants", () => {
   );
 
   test.each(["before", "after"])(
-    "a claim whose answer is late starts with that answer, if the stream was opened %s its grant",
+    "a lock request whose answer is delayed gets the lock when that answer arrives, if the client subscribed to pushes %s the grant",
     (opened) =>
       simulated(async (sim) => {
         const { waiter, b } = await contended(sim);
@@ -202,7 +211,7 @@ describe("grants", () => {
   );
 
   test(
-    "a client that misses the completion of a once learns of it from the next leader, and does not run the work",
+    "a client that misses the completion of a once() job learns of it from the next leader, and does not run the job",
     simulated(async (sim) => {
       const { owner, waiter } = await contended(sim);
       const finish = deferred();
@@ -218,7 +227,7 @@ describe("grants", () => {
   );
 
   test(
-    "a client pulls from a leader that has no streams, and uses a stream again after an upgrade",
+    "a client asks separately for each lock if the leader is too old to push, and uses pushes again after an upgrade",
     simulated(async (sim) => {
       const { query } = StoreAccess.prototype;
       const spy = vi.spyOn(StoreAccess.prototype, "query").mockImplementation(function (
@@ -253,7 +262,7 @@ describe("election observers", () => {
     const leaders = observer.election("chair").observe();
     const next = async () => (await leaders.next()).value?.value ?? null;
     expect(await next()).toBeNull();
-    /** Returns the function that resigns. */
+    /** Enters the election with `value`, and returns a function that resigns. */
     const campaign = (value: string) => {
       const stop = new AbortController();
       void candidate.election("chair").run(({ signal }) => aborted(signal), { value, signal: stop.signal });
@@ -263,7 +272,7 @@ describe("election observers", () => {
   }
 
   test(
-    "an observer gets ten changes of the leader for one request",
+    "an observer learns of ten changes of the election's winner with a single request",
     simulated(async (sim) => {
       const { observer, next, campaign } = await observing(sim);
       const terms = async () => {
@@ -281,7 +290,7 @@ describe("election observers", () => {
   );
 
   test(
-    "an observer recovers from a lost push, and does not mistake the broken stream for an election without a leader",
+    "an observer recovers from a lost push, and does not wrongly report that the election has no winner",
     simulated(async (sim) => {
       const { observer, next, campaign } = await observing(sim);
       const resign = campaign("a");
@@ -295,7 +304,7 @@ describe("election observers", () => {
   );
 
   test(
-    "a consumer that was busy beyond the end of its stream gets the current leader",
+    "an observer whose consumer was busy for several seconds yields the current winner, and skips the winners in between",
     simulated(async (sim) => {
       const { next, campaign } = await observing(sim);
       const resigns = [campaign("a"), campaign("b")];

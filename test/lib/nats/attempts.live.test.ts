@@ -17,7 +17,7 @@ const INFO = infoWith({});
 
 interface Accepted {
   readonly socket: Socket;
-  /** The TLS socket, if there is one. */
+  /** The socket that carries the NATS protocol: the TLS socket if there is one, and otherwise the TCP socket. */
   readonly upper: Socket & { readonly servername?: unknown };
   readonly closed: Promise<unknown>;
   /** All that the client has sent. */
@@ -31,7 +31,7 @@ interface Greeter {
 }
 
 interface GreeterOptions {
-  /** The delay before the greeting, for each connection in turn. */
+  /** For each connection in turn, how long the server waits before it sends INFO. */
   readonly greetsAfterMs?: readonly number[];
   readonly info?: string;
   /** The certificate, if the server requires TLS. */
@@ -39,7 +39,7 @@ interface GreeterOptions {
   readonly isTlsFirst?: boolean;
 }
 
-/** Starts a server that sends its greeting only on the connections whose numbers the test gives. */
+/** Starts a fake NATS server. It sends INFO on its nth connection only if `greets(n)` is true. */
 async function greeter(
   greets: (connection: number) => boolean,
   { info = INFO, signed, greetsAfterMs = [], isTlsFirst = false }: GreeterOptions = {},
@@ -106,11 +106,12 @@ test("an abandoned connection attempt does not connect later, and its closing do
   expect([reported, accepted.length]).toEqual([["down", "up"], 3]);
 });
 
-test("a server that was away when the client first connected is found once it is back", async () => {
+test("a client can reconnect to a listed server that did not answer when the client first connected", async () => {
   let isBack = false;
   const away = await greeter(() => isBack);
   const there = await greeter(() => !isBack);
-  const random = vi.spyOn(Math, "random").mockReturnValue(0.999); // The client then keeps the order of its servers.
+  // Fix the random numbers, so that the client tries its servers in the given order.
+  const random = vi.spyOn(Math, "random").mockReturnValue(0.999);
   const link = await connectNats({ servers: [away.url, there.url], name: "n1", timeoutMs: 500 });
   random.mockRestore();
   onTestFinished(() => link.close());
@@ -133,7 +134,7 @@ test("a client with a large send backlog leaves a dead server for the next one",
   expect(next.accepted.length).toBe(1);
 }, 10_000);
 
-test("a connection whose pongs wait behind a message that trickles in is kept", async () => {
+test("a connection is not declared dead while its PONGs are stuck behind a message that arrives slowly", async () => {
   const { url, accepted } = await greeter(() => true);
   const link = await connectNats({ servers: [url], name: "n1", pingIntervalMs: 20 });
   onTestFinished(() => link.close());
@@ -148,7 +149,7 @@ test("a connection whose pongs wait behind a message that trickles in is kept", 
   expect(outcome).toBe("12345678");
 });
 
-test("pings are sent between publications", async () => {
+test("the client sends a PING after each large publication, without waiting for the ping interval", async () => {
   const { url, accepted } = await greeter(() => true);
   const link = await connectNats({ servers: [url], name: "n1", pingIntervalMs: 3_600_000 });
   onTestFinished(() => link.close());
@@ -156,7 +157,7 @@ test("pings are sent between publications", async () => {
   await expect.poll(() => accepted[0]?.text.match(/PING|PUB \w/g)).toEqual(["PING", "PUB a", "PING", "PUB b", "PING"]);
 });
 
-test("a flush that waits when the connection is lost is rejected", async () => {
+test("a pending flush() rejects when the connection is lost", async () => {
   const { url, accepted } = await greeter(() => true);
   const link = await connectNats({ servers: [url], name: "n1" });
   onTestFinished(() => link.close());
@@ -164,7 +165,7 @@ test("a flush that waits when the connection is lost is rejected", async () => {
   await expect(link.flush()).rejects.toThrow();
 });
 
-test("a server in lame duck mode is used until another one accepts the login, which then gets the subscriptions", async () => {
+test("a client keeps using a server in lame duck mode until another server accepts its login, and then subscribes there", async () => {
   const other = await greeter(() => false);
   const lame = await greeter((connection) => connection === 1);
   const link = await connectNats({ servers: [lame.url], name: "n1", timeoutMs: 60_000, pingIntervalMs: 60_000 });
@@ -210,7 +211,7 @@ test("a server that is slow to send INFO is not mistaken for one that expects TL
   await link.close();
 });
 
-test("an INFO that arrives in the same turn as the connection is read", async () => {
+test("the client reads an INFO that arrives in the same event-loop turn as the socket's connect event", async () => {
   const { url } = await greeter(() => false);
   const { emit } = Socket.prototype;
   const spy = vi.spyOn(Socket.prototype, "emit").mockImplementation(function (this: Socket, ...args) {
@@ -224,7 +225,7 @@ test("an INFO that arrives in the same turn as the connection is read", async ()
   await link.close();
 });
 
-test("by default, the first connection waits for a lookup that outlasts its timeout", async () => {
+test("the first connection waits for a DNS lookup that takes longer than the default timeout, unless timeoutMs is given", async () => {
   const { url } = await greeter(() => true);
   const late = new Promise((resolve) => setTimeout(resolve, 2600, [{ address: "127.0.0.1" }]));
   resolveToLoopback().mockReturnValue(late as never);
@@ -239,7 +240,7 @@ test.each([
     { user: "me", pass: "pw" },
     { user: "me", pass: "pw" },
   ],
-])("creds are sent together with %j, as auth callout needs", async (identity, sent) => {
+])("the login sends the JWT of a creds file together with %j, as NATS auth callout needs", async (identity, sent) => {
   const { url, accepted } = await greeter(() => true, { info: infoWith({ nonce: "abc" }) });
   const credsFile = join(await testFolder(), "sentinel.creds");
   writeFileSync(credsFile, new Operator().newUser("sentinel"));
@@ -248,7 +249,7 @@ test.each([
   expect(login).toMatchObject({ ...sent, jwt: expect.stringMatching(/^eyJ/), sig: expect.stringMatching(/./) });
 });
 
-test("tls: null declines TLS that the server merely offers", async () => {
+test("with tls: null, the client uses plain text if the server offers TLS but does not require it", async () => {
   const { url, accepted } = await greeter(() => true, { info: infoWith({ tls_available: true }) });
   await (await connectNats({ servers: [url], name: "n1", tls: null })).close();
   expect(accepted[0]?.text).toMatch(/^CONNECT /);
@@ -265,7 +266,7 @@ test.each([
   expect(accepted[0]?.text).toBe("");
 });
 
-describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl)" : ""}`, () => {
+describe.skipIf(opensslMissing)(`connecting over TLS${opensslMissing ? " (skipped: no openssl)" : ""}`, () => {
   const pemOf = ({ cert, key }: Signed): Signed => ({
     cert: readFileSync(cert, "utf8"),
     key: readFileSync(key, "utf8"),
@@ -289,7 +290,7 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
     expect(names).toEqual(["nats.test", false]);
   });
 
-  test("a reconnect needs nothing from the thread pool, and keeps a CA whose file is gone", async () => {
+  test("a reconnect does not use the libuv thread pool, and succeeds even if the CA file has been deleted", async () => {
     const lookup = resolveToLoopback();
     const authority = new Authority(await testFolder(), "ca");
     const { url, accepted } = await secured("DNS:nats.test", authority);
@@ -309,7 +310,7 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
     expect(requests).toEqual([]);
   });
 
-  test("TLS that is offered is used by default and with a TLS option, and a failed handshake is final", async () => {
+  test("the client uses TLS if the server offers it, and does not fall back to plain text when the handshake fails", async () => {
     const authority = new Authority(await testFolder(), "ca");
     const { url, accepted } = await secured("IP:127.0.0.1", authority, { tls_required: false, tls_available: true });
     const reasonWith = (options: object): Promise<unknown> =>
@@ -320,12 +321,12 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
     expect(accepted.map(({ text }) => text.slice(0, 7))).toEqual(["", "", "CONNECT"]);
   });
 
-  test("tls: null does not decline TLS that the server requires", async () => {
+  test("with tls: null, the client still starts TLS if the server requires it", async () => {
     const { url } = await secured("IP:127.0.0.1", new Authority(await testFolder(), "ca"));
     await expect(connectNats({ servers: [url], name: "n1", tls: null })).rejects.toThrow("signed by nobody");
   });
 
-  test("a server that would take TLS first, and then falls back to plain INFO, is reached", async () => {
+  test("the client connects to a server that first waits for a TLS handshake, and then falls back to sending a plain INFO", async () => {
     const authority = new Authority(await testFolder(), "ca");
     const signed = pemOf(authority.sign("own", "IP:127.0.0.1"));
     const { url, accepted } = await greeter(() => false, { signed });
@@ -337,7 +338,7 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
     expect(accepted[0]?.text).toMatch(/^CONNECT /);
   });
 
-  test("a certificate that is only for clients is a refusal, not an unreachable server", async () => {
+  test("a server whose certificate is only for client use gives NATS_REFUSED, not NATS_UNREACHABLE", async () => {
     const authority = new Authority(await testFolder(), "ca");
     const signed = pemOf(authority.sign("client", "IP:127.0.0.1", 1, "clientAuth"));
     const { url } = await greeter(() => true, { info: infoWith({ tls_required: true }), signed });
@@ -357,9 +358,10 @@ describe.skipIf(opensslMissing)(`by TLS${opensslMissing ? " (skipped: no openssl
     });
   });
 
-  test("a server that another one announces is verified against its own IP address", async () => {
+  test("the certificate of a server that is discovered through connect_urls is checked against that server's own IP address", async () => {
     const authority = new Authority(await testFolder(), "ca");
-    const reported = await secured("IP:0.0.0.0", authority); // 0.0.0.0 is another address of this host.
+    // The second server needs an IP address of its own, and 0.0.0.0 is another address of this host.
+    const reported = await secured("IP:0.0.0.0", authority);
     const urls = [reported.url.replace("nats://127.0.0.1", "0.0.0.0")];
     const given = await secured("IP:127.0.0.1", authority, { connect_urls: urls });
     const link = await connectNats({ servers: [given.url], name: "n1", tls: { caFile: authority.cert } });

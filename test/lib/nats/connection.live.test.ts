@@ -131,7 +131,7 @@ describe("messages", () => {
     expect(n3.reported.messages[1]).toEqual(heartbeat("n1", 2, "n3"));
   });
 
-  test("frames and bytes are counted on both sides", async () => {
+  test("the sender counts the frames that it sends, and the receiver counts the frames and bytes that it receives", async () => {
     const n1 = await join("n1");
     const n2 = await join("n2");
     const before = { ...n2.transport.counters };
@@ -143,12 +143,13 @@ describe("messages", () => {
       from: heartbeat("n1", 1).from,
       message: heartbeat("n1", 1, "n2"),
     }).length;
-    expect(n1.transport.counters.framesSent).toBe(2); // This includes the presence that was sent at the start.
+    // The count of 2 includes the frame with which the node announced itself at its start.
+    expect(n1.transport.counters.framesSent).toBe(2);
     expect(n2.transport.counters.framesReceived - before.framesReceived).toBe(1);
     expect(n2.transport.counters.bytesReceived - before.bytesReceived).toBe(bytes);
   });
 
-  test("a frame sent under another node's subject, noise, and a frame of another cluster are counted and dropped", async () => {
+  test("a node counts and drops frames that come on the wrong subject, are malformed, or belong to another cluster", async () => {
     const n1 = await join("n1");
     const connection = await nonMember();
     const from = { id: "n2", incarnation: "n2-inc" };
@@ -174,7 +175,7 @@ describe("connecting", () => {
     expect(error.message).toContain(address);
   });
 
-  test("fails after one timeout of 2.5 s in all when every server of the list accepts and stays silent", async () => {
+  test("fails after a single timeout of 2.5 s, not one for each server, when all listed servers accept the connection and stay silent", async () => {
     const silent = createServer((socket) => socket.on("error", () => {}));
     const address = await listening(silent);
     const error = await errorOf(connectNats({ servers: [address, address, address], name: "n1" }));
@@ -200,7 +201,8 @@ describe("connecting", () => {
   test("fails with NATS_REFUSED and the reason when the server is at its connection limit", async () => {
     const server = createServer((socket) => {
       socket.on("error", () => {});
-      socket.setNoDelay(); // The reply can then arrive in two packets.
+      // Turn off Nagle's algorithm, so that INFO and the error can arrive in separate packets.
+      socket.setNoDelay();
       socket.write('INFO {"server_id":"x","version":"2.9.0","proto":1,"max_payload":1024} \r\n');
       setTimeout(() => socket.end("-ERR 'maximum connections exceeded'\r\n"), 10);
     });
@@ -294,7 +296,7 @@ test("a server that lowers max_payload below the frame size counts as a lost con
 });
 
 describe("when the connection is lost", () => {
-  test("the node is notified at once, publishes nothing meanwhile, and is notified again after the reconnect", async () => {
+  test("the node is notified of the loss and of the reconnect, and drops the messages that it sends in between", async () => {
     const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url });
     const n2 = await join("n2");
@@ -313,7 +315,7 @@ describe("when the connection is lost", () => {
     expect(n1.transport.counters.reconnects).toBe(1);
   });
 
-  test("nothing published before or during the next handshake is sent after it", async () => {
+  test("messages that the node sends before or during the next NATS handshake are dropped, not delivered late", async () => {
     const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url });
     const n2 = await join("n2");
@@ -332,7 +334,7 @@ describe("when the connection is lost", () => {
     expect(n1.transport.counters.droppedDisconnected).toBe(99);
   });
 
-  test("nothing published between the socket's close and the client's notice of it is sent later", async () => {
+  test("messages that the node sends after the socket has closed, but before the client notices, are not delivered later", async () => {
     const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url });
     const n2 = await join("n2");
@@ -378,7 +380,7 @@ describe("when the connection is lost", () => {
     }
   }, 5000);
 
-  test("silently, with the socket still open, unanswered pings detect it", async () => {
+  test("without the socket closing, the node detects the loss by its unanswered pings", async () => {
     const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url, nats: { pingIntervalMs: 30 } });
     line.die();
@@ -387,7 +389,7 @@ describe("when the connection is lost", () => {
     expect(n1.reported.events[1]).toContain(line.url);
   });
 
-  test("because the credentials were revoked, the node gets that reason", async () => {
+  test("because the credentials were revoked, the node is told that reason", async () => {
     const server = refusing({}, "PONG\r\n");
     const sockets: Socket[] = [];
     server.on("connection", (socket) => sockets.push(socket));
@@ -397,7 +399,7 @@ describe("when the connection is lost", () => {
     expect(n1.reported.events[1]).toMatch(/ended the connection: AUTHORIZATION_VIOLATION$/);
   });
 
-  test("and new logins are refused, the refusal is logged once and the node reconnects once they succeed", async () => {
+  test("and the server refuses new logins, the node logs the refusal once, and reconnects when logins succeed again", async () => {
     let answer = "PONG\r\n";
     const sockets: Socket[] = [];
     const server = createServer((socket) => {
@@ -423,7 +425,7 @@ describe("when the connection is lost", () => {
     expect([logged, transport.counters.reconnects]).toEqual([["NATS refused the connection"], 1]);
   });
 
-  test("for a reason that the client has no code for, the node gets the server's own text", async () => {
+  test("with a server error that the client does not know, the node is told the server's own error text", async () => {
     const sockets: Socket[] = [];
     const server = refusing({}, "PONG\r\n");
     server.on("connection", (socket) => sockets.push(socket));
@@ -434,7 +436,7 @@ describe("when the connection is lost", () => {
     expect(n1.reported.events[1]).toMatch(/ended the connection: 'maximum connections exceeded'$/);
   });
 
-  test("the node publishes a presence after the reconnect", async () => {
+  test("the node announces itself to the other nodes again after the reconnect", async () => {
     const connection = await nonMember();
     const received: string[] = [];
     connection.subscribe("graft.zy.>", { callback: (_, message) => received.push(message.subject) });
@@ -451,7 +453,7 @@ describe("when the connection is lost", () => {
 });
 
 describe("duplicate node ids", () => {
-  test("both nodes detect the duplicate, even if each closes as soon as it does", async () => {
+  test("two nodes with the same id both detect the duplicate, even if each closes as soon as it detects it", async () => {
     const twins = [await join("n1", { boot: "boot-a" }), await join("n1", { boot: "boot-b" })];
     const closed = twins.map(async ({ reported, transport }) => {
       await reported.until(() => reported.count("duplicate") > 0);
@@ -476,13 +478,13 @@ describe("duplicate node ids", () => {
     n2.transport.send(heartbeat("n2", 2));
     await n1.reported.until(() => n1.reported.rounds.includes(2));
     expect(n1.reported.events).toEqual(["connected", "message of n2"]);
-    // Four frames have arrived: the two echoes, once each, a presence and a heartbeat.
+    // Four frames have arrived: the node's own frame twice, the frame with which n2 announced itself, and a heartbeat.
     expect(n1.transport.counters.framesReceived - receivedBefore).toBe(4);
   });
 });
 
-describe("closing", () => {
-  test("sends what was just published, and calls no handler afterwards", async () => {
+describe("closing the transport", () => {
+  test("sends the messages that were just published, and calls no handler afterwards", async () => {
     const n1 = await join("n1");
     const n2 = await join("n2");
     const gone = await nextDisconnect();
@@ -495,7 +497,7 @@ describe("closing", () => {
     expect(n1.reported.events).toEqual(["connected"]);
   });
 
-  test("a second call has no further effect", async () => {
+  test("twice at the same time does not fail", async () => {
     const n1 = await join("n1");
     await Promise.all([n1.transport.close(), n1.transport.close()]);
   });
@@ -517,7 +519,7 @@ describe("closing", () => {
     expect(n1.link.isUp).toBe(false);
   });
 
-  test("while a reconnect is under way leaves no connection behind when that succeeds later", async () => {
+  test("during a reconnect leaves no connection open, even if the reconnect succeeds later", async () => {
     const line = await faultyProxy();
     const n1 = await join("n1", { url: line.url });
     line.hold();
@@ -530,7 +532,7 @@ describe("closing", () => {
     expect(n1.reported.events.map((event) => event.split(":")[0])).toEqual(["connected", "disconnected"]);
   });
 
-  test("during the start makes the start reject", async () => {
+  test("while start() is pending makes start() reject", async () => {
     const line = await faultyProxy();
     const link = await connectNats({ servers: [line.url], name: "n1" });
     const transport = transportOver({ link, codec, boot: "b" });
@@ -541,7 +543,7 @@ describe("closing", () => {
   });
 });
 
-test("an adopted connection is left open, without our subscriptions", async () => {
+test("closing a transport that uses the application's own NATS connection removes its subscriptions, and leaves the connection open", async () => {
   const connection = await nonMember();
   const transport = transportOver({ link: adoptNats(connection), codec, boot: "b" });
   const reported = new Recorder();
@@ -555,10 +557,11 @@ test("an adopted connection is left open, without our subscriptions", async () =
   await connection.flush();
   expect(connection.isClosed()).toBe(false);
   expect(reported.rounds).toEqual([1]);
-  expect(broker.stats().subscriptions).toBe(6); // Only the subscriptions of n2 are left.
+  // Only the six subscriptions of the node n2 are left.
+  expect(broker.stats().subscriptions).toBe(6);
 });
 
-test("an adopted connection echoes the node's applied digests, which are not counted as malformed", async () => {
+test("when the application's own NATS connection echoes a node's digest of applied entries back, the node does not count it as malformed", async () => {
   const logged: string[] = [];
   const link = adoptNats(await nonMember());
   const transport = transportOver({ link, codec, boot: "b", log: (message) => logged.push(message) });
@@ -571,7 +574,7 @@ test("an adopted connection echoes the node's applied digests, which are not cou
   expect([transport.counters.malformed, logged]).toEqual([0, []]);
 });
 
-test("an adopted connection that is away is down until it is back", async () => {
+test("a link over the application's own NATS connection is down while that connection is reconnecting, and up afterwards", async () => {
   const line = await faultyProxy();
   const connection = await connect({ servers: line.url, reconnectTimeWait: 100 });
   cleanups.push(() => connection.close());
@@ -585,7 +588,7 @@ test("an adopted connection that is away is down until it is back", async () => 
   expect(link.isUp).toBe(true);
 });
 
-test("an adopted connection keeps no reference to a closed transport", async () => {
+test("a closed transport can be garbage collected while the application's own NATS connection stays open", async () => {
   const connection = await nonMember();
   async function use(): Promise<WeakRef<Recorder>> {
     const transport = transportOver({ link: adoptNats(connection), codec, boot: "b" });
@@ -604,23 +607,26 @@ test("an adopted connection keeps no reference to a closed transport", async () 
   await expect.poll(isKept).toBe(false);
 });
 
-test.each(["close", "drain"] as const)("an adopted connection that the application ends by %s is lost", async (how) => {
-  const connection = await nonMember();
-  const transport = transportOver({ link: adoptNats(connection), codec, boot: "b" });
-  cleanups.push(() => transport.close());
-  const reported = new Recorder();
-  await transport.start(identityOf("n1"), reported);
-  const ended = connection[how]();
-  transport.send(heartbeat("n1", 1));
-  await reported.until(() => reported.count("ended for good") === 1);
-  await ended;
-  transport.send(heartbeat("n1", 2));
-  expect(reported.events.slice(1)).toEqual([expect.stringMatching(/is closed$/), "ended for good: NATS_CLOSED"]);
-  expect(transport.counters.droppedDisconnected).toBe(2);
-  expect(() => adoptNats(connection)).toThrow(expect.objectContaining({ code: "NATS_UNREACHABLE" }));
-});
+test.each(["close", "drain"] as const)(
+  "when the application calls %s() on the NATS connection that it gave to a node, the node is told that the connection has ended for good",
+  async (how) => {
+    const connection = await nonMember();
+    const transport = transportOver({ link: adoptNats(connection), codec, boot: "b" });
+    cleanups.push(() => transport.close());
+    const reported = new Recorder();
+    await transport.start(identityOf("n1"), reported);
+    const ended = connection[how]();
+    transport.send(heartbeat("n1", 1));
+    await reported.until(() => reported.count("ended for good") === 1);
+    await ended;
+    transport.send(heartbeat("n1", 2));
+    expect(reported.events.slice(1)).toEqual([expect.stringMatching(/is closed$/), "ended for good: NATS_CLOSED"]);
+    expect(transport.counters.droppedDisconnected).toBe(2);
+    expect(() => adoptNats(connection)).toThrow(expect.objectContaining({ code: "NATS_UNREACHABLE" }));
+  },
+);
 
-test("large frames arrive whole, both those that the socket takes at once and those that wait for it", async () => {
+test("large frames arrive whole, whether the socket writes them at once or has to buffer them", async () => {
   const sender = await join("n1");
   const { reported } = await join("n2");
   const commands: Uint8Array[] = [];

@@ -16,7 +16,7 @@ test.each([
       `-----BEGIN NATS USER JWT-----\nxyz\n------END NATS USER JWT------\n\n-----BEGIN USER NKEY SEED-----\n${seed}\n------END USER NKEY SEED------\n`,
   ],
 ] as const)(
-  "a %s that is replaced while a node runs takes effect at once, unless it is invalid",
+  "when a %s is replaced while a node runs, the new content is used at once, unless it is invalid",
   (option, secret, text) => {
     const folder = mkdtempSync(join(tmpdir(), "graft-secrets-"));
     onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -34,7 +34,7 @@ test.each([
   },
 );
 
-test("{node} is replaced in string options, and other options are unchanged", () => {
+test("securityFor replaces the placeholder {node} with the node's id in string options, and leaves other options unchanged", () => {
   const tls = { certFile: "{node}.pem", keyFile: "{node}/key.pem", handshakeFirst: true };
   expect(securityFor("n1", { user: "u-{node}", tls })).toEqual({
     user: "u-n1",

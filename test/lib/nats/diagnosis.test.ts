@@ -9,6 +9,6 @@ test.each([
   ["tls://h:443", "h", 443],
   ["tls://[::1]:80", "::1", 80],
   ["nats://bücher.example:80", "xn--bcher-kva.example", 80],
-])("the diagnosis of %s connects to host %s, port %i", (server, host, port) =>
+])("endpointOf parses the server URL %s into host %s and port %i", (server, host, port) =>
   expect(endpointOf(server)).toEqual({ host, port }),
 );

@@ -3,10 +3,11 @@ import { LoginRefused } from "../../../src/lib/nats/diagnosis.ts";
 import { Dialer } from "../../../src/lib/nats/dialer.ts";
 import { VirtualClock } from "../../support/virtual-clock.ts";
 
-/** A number is the time in ms that the login takes. */
+/** How a fake server treats a login. A number means that the login succeeds after that many ms. */
 type Behaviour = number | "silent" | "down" | "refuses" | "lame";
 
-// The dialer then keeps the order of its servers, and every wait has nearly its full length.
+// Fix the random numbers, so that the dialer tries servers in the given order, and each random wait is nearly its
+// maximum.
 beforeEach(() => void vi.spyOn(Math, "random").mockReturnValue(0.9999));
 afterEach(() => void vi.restoreAllMocks());
 
@@ -42,7 +43,9 @@ function network(
         });
       }),
   });
-  /** Runs for `ms`, and returns how `work` has settled by then. */
+  /**
+   * Advances the virtual clock by `ms`. Returns the value or the error of `work`, or "pending" if it has not settled.
+   */
   const run = async <T>(work: Promise<T>, ms: number): Promise<T | Error | "pending"> => {
     let outcome: T | Error | "pending" = "pending";
     const keep = (value: T | Error): void => {
@@ -60,31 +63,34 @@ function network(
 
 const never = new AbortController().signal;
 
-test("a login gets its whole timeout after a lookup of 5 s, also beside a server that is down", async () => {
+test("a login gets its whole timeout after a DNS lookup of 5 s, even if another listed server is down", async () => {
   const { dialer, run } = network({ down: "down", a: 2000 }, { slow: ["a"] }, ["down", "slow"], 5000);
   expect(await run(dialer.connect(30_000), 7100)).toMatchObject({ ip: "a" });
 });
 
-test("the time for lookups ends, and does not lengthen the wait for a silent server", async () => {
+test("the extra time that connect() allows for DNS lookups is limited, and does not lengthen the wait for a silent server", async () => {
   const slow = network({ a: 0 }, { slow: ["a"] }, ["slow"], 60_000);
   expect(await slow.run(slow.dialer.connect(1000), 3600)).toBeInstanceOf(Error);
   const silent = network({ a: "silent", b: "silent" });
   expect(await silent.run(silent.dialer.connect(30_000), 2600)).toBeInstanceOf(Error);
 });
 
-test.each([1, 3, 20])("a login that takes 2 s succeeds with %i addresses, and one connection stays", async (count) => {
-  const { dialer, open, run } = network(Object.fromEntries(Array.from({ length: count }, (_, n) => [`s${n}`, 2000])));
-  expect(await run(dialer.connect(), 3000)).toMatchObject({ ip: "s0" });
-  expect([...open]).toEqual(["s0"]);
-  expect(
-    await run(
-      dialer.reconnect(never, () => {}),
-      2100,
-    ),
-  ).toHaveProperty("ip");
-});
+test.each([1, 3, 20])(
+  "with %i servers whose logins each take 2 s, the dialer connects and leaves only one connection open",
+  async (count) => {
+    const { dialer, open, run } = network(Object.fromEntries(Array.from({ length: count }, (_, n) => [`s${n}`, 2000])));
+    expect(await run(dialer.connect(), 3000)).toMatchObject({ ip: "s0" });
+    expect([...open]).toEqual(["s0"]);
+    expect(
+      await run(
+        dialer.reconnect(never, () => {}),
+        2100,
+      ),
+    ).toHaveProperty("ip");
+  },
+);
 
-test("silent addresses cost a fraction of a second, and closed ports nothing", async () => {
+test("the dialer moves on from a silent address after a fraction of a second, and from a closed port at once", async () => {
   const silent = network({ a: "silent", b: "silent", c: 0 });
   expect(await silent.run(silent.dialer.connect(), 450)).toMatchObject({ ip: "c" });
   const down = network({ a: "down", b: "down", c: 0 });
@@ -92,18 +98,18 @@ test("silent addresses cost a fraction of a second, and closed ports nothing", a
   expect([silent.clock.pending, down.clock.pending]).toEqual([0, 0]);
 });
 
-test("all IP addresses of a name are tried, under that name", async () => {
+test("the dialer tries every IP address of a host name, and uses the host name for TLS each time", async () => {
   const { dialer, attempts, run } = network({ x: "silent", y: 1000 }, { "nats.test": ["x", "y"] }, ["nats.test"]);
   expect(await run(dialer.connect(), 1300)).toMatchObject({ ip: "y" });
   expect(attempts.map(({ tlsName }) => tlsName)).toEqual(["nats.test", "nats.test"]);
 });
 
-test("a refusal is reported rather than the silence of another server", async () => {
+test("when one server refuses the login and another is silent, the dialer reports the refusal", async () => {
   const { dialer, run } = network({ a: "refuses", b: "silent" });
   expect(await run(dialer.connect(), 2510)).toBeInstanceOf(LoginRefused);
 });
 
-test("a server that refuses the login is tried less and less often, until it has accepted one", async () => {
+test("the dialer retries a server that refuses the login at growing intervals, and resets the interval after a successful login", async () => {
   const hosts: Record<string, Behaviour> = { a: "refuses" };
   const { dialer, attempts, run } = network(hosts);
   const waits = (): number[] => attempts.slice(1).map(({ atMs }, n) => atMs - (attempts[n]?.atMs ?? 0));
@@ -121,7 +127,7 @@ test("a server that refuses the login is tried less and less often, until it has
   expect(waits()).toEqual([500]);
 });
 
-test("servers that refuse or are silent do not delay the return to one that was down", async () => {
+test("servers that refuse logins or stay silent do not delay the reconnect to another server that has just come back", async () => {
   const hosts: Record<string, Behaviour> = { a: "refuses", b: "silent", c: "down" };
   const { dialer, run } = network(hosts);
   const reconnecting = dialer.reconnect(never, () => {});
@@ -130,7 +136,7 @@ test("servers that refuse or are silent do not delay the return to one that was 
   expect(await run(reconnecting, 170)).toMatchObject({ ip: "c" });
 });
 
-test("a server in lame duck mode is used for a reconnect, but is not chosen as a replacement", async () => {
+test("the dialer reconnects to a server in lame duck mode if it must, but findOther() does not move to such a server", async () => {
   const { clock, dialer, open, run } = network({ a: "lame", b: "down" });
   const search = new AbortController();
   const moving = dialer.findOther(search.signal);
@@ -145,7 +151,7 @@ test("a server in lame duck mode is used for a reconnect, but is not chosen as a
   ).toMatchObject({ ip: "a" });
 });
 
-test("announced servers are used under the name of the announcing one, until they are withdrawn", async () => {
+test("the dialer uses only the latest list of discovered servers, with the TLS name of the server that announced them", async () => {
   const hosts: Record<string, Behaviour> = { a: 0, "127.0.0.2": 0, "127.0.0.3": 0 };
   const { dialer, attempts, run } = network(hosts, {}, ["a"]);
   await run(dialer.connect(), 10);

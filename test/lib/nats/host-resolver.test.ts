@@ -15,17 +15,17 @@ async function resolverWith(next: () => Promise<unknown>) {
   return { lookup, resolve: () => resolver.resolve("nats.test") };
 }
 
-test("a new answer replaces the remembered one", async () => {
+test("a new DNS answer replaces the cached addresses", async () => {
   const { resolve } = await resolverWith(async () => [{ address: "127.0.0.2" }]);
   expect(await resolve()).toEqual(["127.0.0.2"]);
 });
 
-test("while a lookup waits, the remembered addresses are used and no further lookup is queued", async () => {
+test("while a DNS lookup hangs, the cached addresses are used, and no further lookup is started", async () => {
   const { lookup, resolve } = await resolverWith(() => new Promise(() => {}));
   expect([await resolve(), await resolve(), lookup.mock.calls.length]).toEqual([["127.0.0.1"], ["127.0.0.1"], 2]);
 });
 
-test("the addresses outlast a failure of the resolver, but not the removal of the name", async () => {
+test("the cached addresses are used when DNS fails temporarily, but not when the name no longer exists", async () => {
   const codes = ["EAI_AGAIN", "ENOTFOUND"];
   const { resolve } = await resolverWith(() => failure(codes.shift() ?? ""));
   expect(await resolve()).toEqual(["127.0.0.1"]);

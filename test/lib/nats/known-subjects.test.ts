@@ -1,4 +1,7 @@
-/** Cached subjects equal those that `subjects` gives, and the cache is bounded. */
+/**
+ * `KnownSubjects` caches built and parsed NATS subjects. The cached results must be correct, and the cache must be
+ * bounded.
+ */
 import { expect, test } from "vitest";
 import { KnownSubjects } from "../../../src/lib/nats/known-subjects.ts";
 import { fromAll, fromTo, parseSubject } from "../../../src/lib/nats/subjects.ts";
@@ -14,7 +17,7 @@ test("a cached subject equals a freshly built or parsed one, for each receiver a
   }
 });
 
-test("parsed subjects are cached until there are more than a cluster can have", () => {
+test("a parsed subject is cached, but is dropped once more subjects have been seen than a cluster can have", () => {
   const known = new KnownSubjects("c", "n1");
   const first = known.addressesOf(fromAll("c", "n2"));
   expect(known.addressesOf(fromAll("c", "n2"))).toBe(first);

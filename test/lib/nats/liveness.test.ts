@@ -5,8 +5,8 @@ import { VirtualClock } from "../../support/virtual-clock.ts";
 const KIB = 1024;
 
 /**
- * A connection whose uplink carries `bytesPerSecond`. A pong arrives when all that was sent before
- * its ping has been carried.
+ * Returns a fake connection that sends `bytesPerSecond` to the server. A PONG arrives once everything before its PING
+ * has been sent.
  */
 function connection(bytesPerSecond: number, probe: () => Promise<void> = async () => {}) {
   const clock = new VirtualClock();
@@ -49,13 +49,13 @@ function connection(bytesPerSecond: number, probe: () => Promise<void> = async (
 
 const noGreeting = (): Promise<void> => Promise.reject(new Error("no answer"));
 
-test("a silent server is dead after three intervals, and no timer is left", async () => {
+test("a silent server is declared dead after three ping intervals, and no timer is left", async () => {
   const { clock, state, run } = connection(0);
   await run(10);
   expect([state.deadAfterMs, state.probes, clock.pending]).toEqual([3000, 0, 0]);
 });
 
-test("incoming bytes keep a connection whose pongs wait behind them", async () => {
+test("a connection counts as alive while any bytes arrive, even if no PONG does", async () => {
   const { state, run } = connection(0);
   await run(30, () => {
     state.received += 1;
@@ -65,7 +65,7 @@ test("incoming bytes keep a connection whose pongs wait behind them", async () =
   expect(state.deadAfterMs).toBe(32_000);
 });
 
-test("a backlog of small messages on a thin uplink is proven alive by the pings between them", async () => {
+test("a slow connection with a backlog of small messages counts as alive, because the PINGs between the messages are answered", async () => {
   const { state, send, run } = connection(32 * KIB, noGreeting);
   for (let count = 0; count < 1024; count += 1) send(KIB);
   await run(40);
@@ -79,7 +79,7 @@ test("a backlog of small messages does not delay the detection of a dead connect
   expect(state.deadAfterMs).toBe(2000);
 });
 
-test("one large message on a thin uplink gets the time that it needs", async () => {
+test("a slow connection is not declared dead while it is sending one large message", async () => {
   const { state, send, run } = connection(20 * KIB);
   send(1024 * KIB);
   await run(70);
@@ -89,14 +89,17 @@ test("one large message on a thin uplink gets the time that it needs", async () 
 test.each([
   ["greets no new connection", noGreeting, 2000],
   ["still greets new connections", async () => {}, 64_000],
-])("a connection that swallows a large message is given up if the server %s", async (_, probe, afterMs) => {
-  const { state, send, run } = connection(0, probe);
-  send(1024 * KIB);
-  await run(70);
-  expect(state.deadAfterMs).toBe(afterMs);
-});
+])(
+  "a connection that goes silent during a large message is declared dead, at a time that depends on a probe: the server %s",
+  async (_, probe, afterMs) => {
+    const { state, send, run } = connection(0, probe);
+    send(1024 * KIB);
+    await run(70);
+    expect(state.deadAfterMs).toBe(afterMs);
+  },
+);
 
-test("a server is not dead if its answer is still unread because timers kept the event loop from its sockets", () => {
+test("a server is not declared dead if its answer has arrived but a blocked event loop has not read it yet", () => {
   const clock = new VirtualClock();
   const state = { received: 0, isDead: false };
   new LivenessMonitor({

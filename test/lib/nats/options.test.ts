@@ -4,12 +4,12 @@ import { natsAddress } from "../../../src/lib/nats/options.ts";
 
 const of = (...servers: string[]) => natsAddress({ servers, name: "n" });
 
-test("addresses are completed, and shown without their credentials", () => {
+test("a server address without a scheme gets nats://, and credentials are removed from the listed addresses", () => {
   expect(of("localhost:4222").servers).toEqual(["nats://localhost:4222"]);
   expect(of("nats://u:p@h:1", "tls://h", "[::1]:4222").servers).toEqual(["nats://h:1", "tls://h", "nats://[::1]:4222"]);
 });
 
-test("credentials are taken out of the URL, decoded; a lone one is a token", () => {
+test("credentials in a URL are percent-decoded, and a user name without a password is taken as a token", () => {
   expect(of("nats://me:p%40ss:x@h").credentials).toEqual({ user: "me", pass: "p@ss:x" });
   expect(of("nats://h", "nats://s3cret@h2").credentials).toEqual({ token: "s3cret" });
   expect(of("nats://h").credentials).toEqual({});

@@ -22,7 +22,7 @@ function chunksOf(stream: Buffer, sizes: readonly number[]): Buffer[] {
   return chunks;
 }
 
-/** The payload looks like the protocol itself. */
+/** Builds a NATS message whose payload itself looks like NATS protocol lines, to mislead a parser. */
 const message = (start: string, bytes: number): Buffer =>
   Buffer.concat([Buffer.from(`${start} ${bytes}\r\n`), Buffer.alloc(bytes, "\r\nMSG a 1 9\r\n"), Buffer.from("\r\n")]);
 
@@ -50,7 +50,7 @@ test("a protocol operation is returned as soon as its last byte is read", () => 
   expect(chunksOf(Buffer.concat(operations), [1])).toEqual(operations);
 });
 
-test("a message of several megabytes fits", () => {
+test("ReadBuffer returns a message of several megabytes as one chunk", () => {
   const large = message("MSG a 1", 5_000_000);
   expect(chunksOf(large, [65_536]).map((chunk) => chunk.equals(large))).toEqual([true]);
 });
@@ -59,6 +59,6 @@ test.each([
   ["a message without a size", "MSG a b\r\n"],
   ["a message with an absurd size", `MSG a 1 ${"0".repeat(400)}1\r\n`],
   ["a line that does not end", "x".repeat(LINE_BYTES_MAX + 1)],
-])("%s is passed on, so that its reader can refuse it", (_, text) => {
+])("ReadBuffer passes on %s instead of waiting for more bytes, so that the parser can refuse it", (_, text) => {
   expect(Buffer.concat(chunksOf(Buffer.from(text), [65_536]))).toHaveLength(text.length);
 });

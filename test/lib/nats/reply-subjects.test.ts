@@ -16,10 +16,10 @@ test.each([
   ["a wildcard", "*.a"],
   ["a final wildcard", ">"],
   ["an empty token", "a..b"],
-])("a reply subject with %s gets no answer", (_, end) => {
+])("a node does not answer a request whose reply subject contains %s", (_, end) => {
   expect(verdicts(end)).toEqual([false, false, false, false]);
 });
 
-test("a long reply subject in any script gets an answer", () => {
+test("a node answers a request whose reply subject is long and contains non-ASCII characters", () => {
   expect(verdicts(`收件箱.a*b.${"x".repeat(1900)}`)).toEqual([true, true, true, true]);
 });

@@ -1,11 +1,11 @@
-/** The check of a server's INFO. */
+/** `openSocket` validates the INFO line with which a NATS server greets a client. */
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { openSocket } from "../../../src/lib/nats/socket.ts";
 
 test.each(['{"proto":1,"tls_required":"true"}', '{"proto":"one"}', '{"proto":}'])(
-  "a server that greets with INFO %s is refused",
+  "a server that greets with the malformed INFO %s is refused",
   async (json) => {
     const server = createServer((socket) => socket.on("error", () => undefined).end(`INFO ${json}\r\n`));
     onTestFinished(() => void server.close());

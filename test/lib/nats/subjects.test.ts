@@ -17,7 +17,7 @@ import {
 } from "../../../src/lib/nats/subjects.ts";
 import { name } from "../wire/arbitraries.ts";
 
-test("the subjects are the documented ones", () => {
+test("the functions that build NATS subjects return the documented subjects", () => {
   expect(fromAll("zy", "n1")).toBe("graft.zy.from.n1.all");
   expect(fromTo("zy", "n1", "n2")).toBe("graft.zy.from.n1.to.n2");
   expect(subscriptionToAll("zy")).toBe("graft.zy.from.*.all");
@@ -40,7 +40,7 @@ test("the sender is parsed from an event subject, and other subjects give null",
     expect(eventSender(other), other).toBeNull();
 });
 
-test("a subject parses back to its names, even if a name equals a fixed token of the subject", () => {
+test("parseSubject recovers the cluster, sender and receiver, even if a name equals a fixed token such as all or from", () => {
   const tricky = fc.oneof(name, fc.constantFrom("all", "to", "from", "graft"));
   fc.assert(
     fc.property(tricky, tricky, tricky, (cluster, from, to) => {
@@ -50,7 +50,7 @@ test("a subject parses back to its names, even if a name equals a fixed token of
   );
 });
 
-test("a subject that is not a frame's subject parses to null", () => {
+test("parseSubject returns null for a subject that does not carry Raft messages between nodes", () => {
   const others = [
     "",
     "graft",
@@ -69,7 +69,7 @@ test("a subject that is not a frame's subject parses to null", () => {
   for (const subject of others) expect(parseSubject(subject), subject).toBeNull();
 });
 
-test("names that would change the meaning of a subject are refused", () => {
+test("building a subject throws for a name that is empty or contains a wildcard, a dot, whitespace or a non-ASCII character", () => {
   for (const bad of ["", "*", ">", "a.b", "a b", "n\r\nPUB x 0", "é"]) {
     expect(() => fromAll(bad, "n1")).toThrow(TypeError);
     expect(() => fromTo("zy", bad, "n2")).toThrow(TypeError);
@@ -79,7 +79,7 @@ test("names that would change the meaning of a subject are refused", () => {
   }
 });
 
-test("an answer is published to a client's subject, never to one of the cluster's or the server's", () => {
+test("isInbox accepts a client's reply subject, and refuses the subjects of the cluster and of the NATS server", () => {
   for (const inbox of ["_INBOX.abc.1", "my.replies", "graftless.x"]) expect(isInbox(inbox), inbox).toBe(true);
   for (const own of ["", "graft.zy.from.n1.all", "graft.zy.propose", "graft-alive.zy.n1", "$SYS.x", "$SRV.PING"])
     expect(isInbox(own), own).toBe(false);

@@ -1,4 +1,7 @@
-/** Tests how running code finds the work that is awaiting it. */
+/**
+ * `awaitersAmong` uses async stack traces to find which callbacks, started by `callInFrame`, are awaiting the running
+ * code.
+ */
 
 import { execFileSync } from "node:child_process";
 import { EventEmitter } from "node:events";
@@ -9,7 +12,10 @@ import { awaitersAmong, callInFrame, newFrameName } from "../../../src/lib/platf
 
 type Shape = (probe: () => Promise<void>) => unknown;
 
-/** Runs `shape` as one of two pieces of work, and returns the work that its probe finds. */
+/**
+ * Runs `shape` beside an unrelated callback. Returns which of the two ("own", "other") `awaitersAmong` finds when
+ * `shape` calls `probe`.
+ */
 async function found(shape: Shape): Promise<string[]> {
   const own = newFrameName();
   const other = newFrameName();
@@ -36,7 +42,7 @@ test.each<[string, Shape]>([
   ["in a chain of then and finally", (probe) => nextTurn().then(probe).finally(nextTurn)],
   ["under Promise.all", (probe) => Promise.all([nested(1, probe), nextTurn()])],
   ["under Promise.race", (probe) => Promise.race([nested(1, probe), new Promise(() => {})])],
-])("code that work runs %s finds that work, and no other", async (_, shape) => {
+])("when a callback runs code %s, awaitersAmong in that code finds that callback and no other", async (_, shape) => {
   expect(await found(shape)).toEqual(["own"]);
 });
 
@@ -44,11 +50,11 @@ test.each<[string, Shape]>([
   ["a timer", (probe) => new Promise((resolve) => setImmediate(() => probe().then(() => resolve(null))))],
   ["a listener on its own stack", (probe) => nextTurn(new EventEmitter().on("stop", probe).emit("stop"))],
   ["a task that it does not await", (probe) => nextTurn(void nested(1, probe))],
-])("code that work has left to %s does not find that work", async (_, shape) => {
+])("when a callback hands code over to %s, awaitersAmong in that code does not find the callback", async (_, shape) => {
   expect(await found(shape)).toEqual([]);
 });
 
-test("the application's settings for stack traces neither hide the work nor are changed", async () => {
+test("awaitersAmong works whatever Error.stackTraceLimit and Error.prepareStackTrace are, and leaves both unchanged", async () => {
   const { stackTraceLimit, prepareStackTrace } = Error;
   const settings = { stackTraceLimit: 0, prepareStackTrace: () => "hidden" };
   Object.assign(Error, settings);
@@ -60,8 +66,8 @@ test("the application's settings for stack traces neither hide the work nor are 
   }
 });
 
-test("work under a lock and under a node's lease does not turn on promise hooks, which slow down every await", () => {
-  // A promise's continuation has an asynchronous id only while hooks are on.
+test("running a callback under a lock or in lead() does not turn on promise hooks, which would slow down every await", () => {
+  // The program detects promise hooks by `executionAsyncId`, which changes across an `await` only while hooks are on.
   const program = `import(${JSON.stringify(pathToFileURL("dist/index.js"))}).then(async ({ startCluster }) => {
     const { executionAsyncId } = require("node:async_hooks");
     const cluster = await startCluster({ size: 1 });

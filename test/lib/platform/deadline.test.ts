@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import { within } from "../../../src/lib/platform/deadline.ts";
 import { realClock } from "../../../src/lib/platform/real-clock.ts";
 
-test("settles like a promise that is in time, and cancels its timer", async () => {
+test("within() resolves or rejects like its promise if that promise settles in time, and cancels its timer", async () => {
   const cancel = vi.fn();
   const clock = { ...realClock, at: () => ({ cancel }) };
   await expect(within(Promise.resolve(7), 1000, clock)).resolves.toBe(7);
@@ -10,7 +10,7 @@ test("settles like a promise that is in time, and cancels its timer", async () =
   expect(cancel).toHaveBeenCalledTimes(2);
 });
 
-test("resolves to late after the wait, and ignores a later rejection", async () => {
+test("within() resolves to 'late' when the time is up, and ignores a later rejection of its promise", async () => {
   let reject: (error: Error) => void = () => undefined;
   const pending = new Promise<never>((_, rejectPending) => {
     reject = rejectPending;

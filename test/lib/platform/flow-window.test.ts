@@ -15,7 +15,10 @@ interface Conditions {
   readonly bytes?: number;
 }
 
-/** Returns a function that simulates a path for some time, and reports the link's utilization and the longest delay. */
+/**
+ * Returns a function that simulates sending through a `FlowWindow` for some time, and reports the link's utilization
+ * and the longest delay.
+ */
 function newPath(gain = OPTIONS.gain) {
   const window = new FlowWindow({ ...OPTIONS, gain });
   const flights = new Fifo<{ flight: Flight; madeMs: number; arrivalMs: number }>();
@@ -73,14 +76,14 @@ test("the window shrinks when the link becomes slower", () => {
   expect(pass(1000, { bytesPerMs: 1000 }).longestMs).toBeLessThan(35);
 });
 
-test("large messages on a link that has become slower are not sent at its old rate", () => {
+test("when a link becomes slower, the window soon stops sending large messages at the old rate", () => {
   const pass = newPath();
   pass(1000, { bytes: 100_000 });
   expect(pass(5000, { bytes: 100_000, bytesPerMs: 1000 }).longestMs).toBeLessThan(600);
   expect(pass(5000, { bytes: 100_000, bytesPerMs: 1000 }).longestMs).toBeLessThan(150);
 });
 
-test("the window does not grow far beyond what was ever carried", () => {
+test("the window stays at its minimum while the sender never has much data in flight", () => {
   const window = new FlowWindow(OPTIONS);
   for (let nowMs = 0; nowMs < 1000; nowMs++) window.acknowledge(window.send(1000, nowMs), nowMs + 0.5);
   expect(window.limitBytes).toBe(OPTIONS.bytesMin);
@@ -112,7 +115,7 @@ test.each([
 );
 
 test.each([60, 300, 1200])(
-  "when syncs begin to take %i ms, the sender fills the link again within 5 s or 20 syncs",
+  "when the receiver's disk syncs slow down to %i ms, the sender fills the link again within 5 s or 20 syncs",
   (ms) => {
     const pass = newPath(BATCHED_PATH.gain);
     const slow = { bytesPerMs: 1000, syncMs: () => ms };
@@ -123,7 +126,7 @@ test.each([60, 300, 1200])(
 );
 
 test.each([60, 1200, 5000])(
-  "when syncs begin to take %i ms, a steady load waits for only two syncs once eight have passed",
+  "when the receiver's disk syncs slow down to %i ms, the delay of a steady load settles at two syncs after the first eight",
   (ms) => {
     const pass = newPath(BATCHED_PATH.gain);
     const load = { everyMs: 16, bytes: 4000 };
@@ -135,7 +138,7 @@ test.each([60, 1200, 5000])(
   },
 );
 
-test("a steady load is carried by a disk whose syncs vary between 10 and 100 ms", () => {
+test("a steady load is delayed by less than 500 ms when the receiver's disk syncs vary between 10 and 100 ms", () => {
   const pass = newPath(BATCHED_PATH.gain);
   const rng = new Rng("syncs");
   const load = { everyMs: 4, bytes: 4000 };
@@ -144,7 +147,7 @@ test("a steady load is carried by a disk whose syncs vary between 10 and 100 ms"
   expect(pass(60_000, { ...load, syncMs: () => rng.scaled(10, 100) }).longestMs).toBeLessThan(500);
 });
 
-test("a long latency that the owner knows becomes the base delay without a probe", () => {
+test("on a slow path, the window takes its base delay from the latencyMs option instead of draining the path to measure it", () => {
   const window = new FlowWindow({ ...OPTIONS, latencyMs: () => 900 });
   window.acknowledge(window.send(100, 0), 1);
   const flights = [window.send(5000, 2), window.send(5000, 2)];
@@ -153,7 +156,7 @@ test("a long latency that the owner knows becomes the base delay without a probe
   expect([window.delayMs, window.isProbing]).toEqual([900, false]);
 });
 
-test("a probe whose message is lost sends another", () => {
+test("when the single message that measures the round trip is lost, the window admits another message", () => {
   const window = new FlowWindow(OPTIONS);
   window.acknowledge(window.send(100, 0), 1);
   const flights = [window.send(5000, 2), window.send(5000, 2)];
@@ -165,7 +168,7 @@ test("a probe whose message is lost sends another", () => {
   expect(window.admits()).toBe(true);
 });
 
-test("a base delay that rests on an outdated estimate follows the new one, up to the measured delay", () => {
+test("when the latencyMs estimate rises, the window raises its base delay too, but no higher than the delay that it has measured", () => {
   let estimateMs = 1;
   const window = new FlowWindow({ ...OPTIONS, latencyMs: () => estimateMs });
   window.acknowledge(window.send(10_000, 0), 200);

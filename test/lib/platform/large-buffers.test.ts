@@ -3,13 +3,13 @@ import { freeIfLarge } from "../../../src/lib/platform/large-buffers.ts";
 
 const KIB = 1024;
 
-test("a large buffer is freed, while a small one and a part of a larger one are left alone", () => {
+test("freeIfLarge detaches a large buffer, but not a small one or a view of part of a larger one", () => {
   const all = [Buffer.allocUnsafe(64 * KIB), Buffer.allocUnsafe(100), new Uint8Array(128 * KIB).subarray(0, 64 * KIB)];
   for (const bytes of all) freeIfLarge(bytes);
   expect(all.map(({ length }) => length)).toEqual([0, 100, 64 * KIB]);
 });
 
-test("a buffer is freed only if its unused part is within the given limit", () => {
+test("freeIfLarge detaches the buffer behind a view only if the bytes outside the view are within the given limit", () => {
   const all = [64, 65].map((unused) => new Uint8Array(64 * KIB + unused).subarray(0, 64 * KIB));
   for (const bytes of all) freeIfLarge(bytes, 64);
   expect(all.map(({ length }) => length)).toEqual([0, 64 * KIB]);

@@ -12,9 +12,12 @@ test.each([
   [640, undefined, "--max_semi_space_size=100", 256],
   [96, undefined, "--no-warnings --max-old-space-size=48", 48],
   [148, undefined, "--max-old-space-size=48 --max_old_space_size=100", 100],
-])("a heap of %i MiB with a young generation of %s and the flags '%s' may hold %i MiB", (both, young, flags, old) => {
-  expect(oldSpaceLimit(both * MIB, young, flags)).toBe(old * MIB);
-});
+])(
+  "with a total heap limit of %i MiB, a young generation of %s and the flags '%s', the limit of the old space is %i MiB",
+  (both, young, flags, old) => {
+    expect(oldSpaceLimit(both * MIB, young, flags)).toBe(old * MIB);
+  },
+);
 
 const UNLIMITED_V1 = "9223372036854771712";
 
@@ -41,7 +44,7 @@ test.each<[string, string, Record<string, string>]>([
     "0::/a.slice/b.service",
     { "a.slice/memory.max": "3000", "a.slice/b.service/memory.max": "max" },
   ],
-])("the limit of the process is %s", (_, groups, files) => {
+])("the cgroup memory limit of the process is %s", (_, groups, files) => {
   const read = (path: string) => (path === "/proc/self/cgroup" ? groups : files[path.replace("/sys/fs/cgroup/", "")]);
   expect(cgroupLimitBytes((path) => `${read(path) ?? ""}\n`)).toBe(3000);
 });

@@ -1,13 +1,14 @@
 /**
- * The uses of private fields of Node.js, and what the built package does on a version whose timers have other fields.
+ * The package reads a few private fields of Node.js. These tests check what the built package does on a version of
+ * Node.js where those fields have changed.
  */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
 
 /**
- * Imitates such a version: a socket hides its idle timer, and the timer functions return objects with
- * only the public methods.
+ * A script that imitates a Node.js with different private timer fields: a socket hides its idle timer, and the timer
+ * functions return objects with only the public methods.
  */
 const OTHER_FIELDS = `
   import { Socket } from "node:net";
@@ -41,22 +42,22 @@ const printOutcome = (call: string): string => `
   }
 `;
 
-/** `checkDeterminism` waits for a timer. */
+/** A script that makes the package use a timer, by calling `checkDeterminism`. */
 const USE_A_TIMER = printOutcome(
   `graft.checkDeterminism(graft.defineMachine({ initial: () => ({}), commands: { touch() {} } }), [["touch"]])`,
 );
 
-test("a program without fake timers keeps working", async () => {
+test("on a Node.js with different private timer fields, a program without fake timers keeps working", async () => {
   expect(await printedBy(OTHER_FIELDS, USE_A_TIMER)).toBe("done");
 });
 
-test("under the fake timers of node:test, the first timer fails and names the version of Node.js", async () => {
+test("on a Node.js with different private timer fields, using node:test's fake timers gives an error that names the Node.js version", async () => {
   expect(await printedBy(OTHER_FIELDS, FAKE_TIMERS, USE_A_TIMER)).toContain(
     `cannot stay on real time under these fake timers on Node.js ${process.version}`,
   );
 });
 
-test("simulate fails before it runs the application, and names the version of Node.js", async () => {
+test("on a Node.js with different timer internals, simulate fails before it runs the application, and names the Node.js version", async () => {
   const otherIntervals = `
     import { AsyncResource } from "node:async_hooks";
     import timers from "node:timers";
@@ -73,6 +74,6 @@ test("simulate fails before it runs the application, and names the version of No
   expect(printed).not.toMatch(/^ran$/m);
 });
 
-test("this version of Node.js has the private method with which a dying command makes its pipes blocking", async () => {
+test("this version of Node.js has the private method stdout._handle.setBlocking, with which the CLI makes its pipes blocking again before it dies of a signal", async () => {
   expect(await printedBy("console.log(typeof process.stdout._handle.setBlocking);")).toBe("function");
 });

@@ -21,7 +21,7 @@ describe.each<[string, (value: string) => unknown]>([
   ["tls.keyFile", (keyFile) => connectWith({ tls: { certFile: import.meta.filename, keyFile } })],
   ["tls.keyFile without a certificate", (keyFile) => connectWith({ tls: { keyFile } })],
   ["clusterKeyFile", (file) => openClusterKeys(file, realClock, noLog)],
-])("as %s", (_, use) => {
+])("when a secret is given in place of the file name in %s", (_, use) => {
   test.each([
     ["a seed", `SUA${MARK}${"A".repeat(49)}`],
     ["a seed that is cut short", `SUA${MARK}${"A".repeat(30)}`],
@@ -30,7 +30,7 @@ describe.each<[string, (value: string) => unknown]>([
     ["keys under a comment", `# keys\n${HEX}`],
     ["a key in base64", `abc/${MARK}defghij/klmnopqrstu+vwxyz0123/4567=`],
     ["a text too long for a path", MARK.repeat(2000)],
-  ])("%s is refused, and no part of the error repeats it", async (_, secret) => {
+  ])("%s is refused, and the error does not reveal the secret", async (_, secret) => {
     for (const value of [secret, resolve(secret), win32.normalize(secret)]) {
       const error = await (async () => use(value))().catch((thrown: unknown) => thrown);
       expect(error).toMatchObject({ code: "INVALID_OPTION" });
@@ -39,7 +39,7 @@ describe.each<[string, (value: string) => unknown]>([
   });
 });
 
-test("a missing file is named, and an existing one is read, even in a folder whose name looks like a key", async () => {
+test("readSecretFile reads an existing file and names a missing one in its error, even if the path looks like a secret key", async () => {
   const folder = join(await testFolder(), HEX);
   mkdirSync(folder);
   writeFileSync(join(folder, HEX), "content");

@@ -89,7 +89,7 @@ test("a timer beyond Node's maximum delay fires on time, with few wake-ups befor
   expect(armed.mock.calls.length).toBeLessThan(5);
 });
 
-test("a callback does not run in the asynchronous context of another caller", async () => {
+test("a timer's callback does not run in the AsyncLocalStorage context of a caller that set another timer", async () => {
   vi.useRealTimers();
   const storage = new AsyncLocalStorage<string>();
   onTestFinished(() => storage.disable());

@@ -1,4 +1,4 @@
-/** Every text file that the program reads gives the same result, however it was saved. */
+/** Every text file that the program reads gives the same result, whatever its encoding and line endings are. */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -46,13 +46,13 @@ const CREDS = `-----BEGIN NATS USER JWT-----\na.b.c\n------END NATS USER JWT----
 const jwtSentFor = (credsFile: string): unknown =>
   credsAuthenticator(readSecrets({ credsFile }, () => true).creds ?? new Uint8Array())("nonce");
 
-describe.each(FORMS)("a file with %s", (_, form) => {
-  test("gives the same text", () => {
+describe.each(FORMS)("a text file that is saved with %s", (_, form) => {
+  test("is read as the same text as a plain UTF-8 file", () => {
     const text = "# 一个\u3000集群 🙂\ncluster of 3\n\nwait leader\n";
     expect(readTextFile("file", saved(form(text)))).toBe(text);
   });
 
-  test("gives the same creds, seed and cluster keys", () => {
+  test("works as a creds file, an nkey seed file and a cluster key file", () => {
     expect(jwtSentFor(saved(form(CREDS)))).toMatchObject({ jwt: "a.b.c" });
     const { nkeySeed } = readSecrets({ nkeyFile: saved(form(`${seed}\n`)) }, () => true);
     expect(Buffer.from(nkeySeed?.() ?? []).toString()).toBe(seed);
@@ -65,7 +65,7 @@ describe.each(FORMS)("a file with %s", (_, form) => {
 test("creds may be indented and have trailing spaces", () =>
   expect(jwtSentFor(saved(CREDS.replaceAll("\n", " \n  ")))).toMatchObject({ jwt: "a.b.c" }));
 
-test("concatenated files lose each byte order mark, and a stray zero byte does not make UTF-16", () => {
+test("readTextFile removes every byte order mark from concatenated files, and does not take a stray zero byte for UTF-16", () => {
   expect(readTextFile("file", saved("\uFEFFa\n\uFEFFb\n"))).toBe("a\nb\n");
   expect(readTextFile("file", saved(`${seed}\n\0`))).toBe(`${seed}\n\0`);
 });
@@ -75,26 +75,26 @@ test.each([
   ["is a folder", () => folder, "EISDIR"],
   ["is too large", () => saved(Buffer.alloc(TEXT_FILE_BYTES_MAX + 1, "a")), "at most 16 MiB"],
   ["is in UTF-32", () => saved(Buffer.from("fffe000061000000", "hex")), "UTF-32"],
-])("a file that %s is refused by its name", (_, make, detail) => {
+])("a creds file that %s is refused with an error that names the file", (_, make, detail) => {
   const credsFile = make();
   const read = () => readSecrets({ credsFile }, () => true);
   expect(read).toThrow(expect.objectContaining({ code: "INVALID_OPTION" }));
   for (const part of ["credsFile", credsFile, detail]) expect(read).toThrow(part);
 });
 
-test("a damaged CA file is refused by its name", () => {
+test("a damaged CA file is refused with an error that names the file", () => {
   const caFile = saved("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
   expect(() => readSecrets({ tls: { caFile } }, () => true)).toThrow(caFile);
 });
 
-test("a scenario in UTF-16 is played", async () => {
+test("the simulator runs a scenario file that is saved in UTF-16", async () => {
   const program = fileURLToPath(new URL("../../../dist/simulate.js", import.meta.url));
   const args = [program, `--scenario＝${saved(asWindowsSaves("cluster of 1\nwait leader\n"))}`];
   await expect(promisify(execFile)(process.execPath, args)).resolves.toMatchObject({ stderr: "" });
 });
 
 describe.skipIf(opensslMissing)(`TLS files${opensslMissing ? " (skipped: no openssl on PATH)" : ""}`, () => {
-  test("in UTF-16 are used for the connection", async () => {
+  test("that are saved in UTF-16 work for a TLS connection", async () => {
     const authority = new Authority(folder, "ca");
     const own = authority.sign("node", "IP:127.0.0.1");
     const pem = { ca: readFileSync(authority.cert), cert: readFileSync(own.cert), key: readFileSync(own.key) };
@@ -118,7 +118,7 @@ describe.skipIf(opensslMissing)(`TLS files${opensslMissing ? " (skipped: no open
     expect(link.isUp).toBe(true);
   });
 
-  test("are read again for each attempt, and a new certificate is used only once its key is there too", () => {
+  test("are read again for each connection attempt, and a new certificate is used only once its key file is replaced too", () => {
     const authority = new Authority(folder, "rotating");
     const old = authority.sign("old", "DNS:a");
     const next = authority.sign("next", "DNS:a");

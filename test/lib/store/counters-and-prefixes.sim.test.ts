@@ -1,4 +1,7 @@
-/** Counters and the commands and queries for prefixes, as a client in another language would send them. */
+/**
+ * Tests the store's commands for counters and key prefixes with raw protobuf, as a client in another language would
+ * send it.
+ */
 import { expect, test } from "vitest";
 import { PrefixSet } from "../../../src/lib/store/prefix-set.ts";
 import { Store } from "../../../src/lib/store/store.ts";
@@ -64,12 +67,15 @@ test.each(["", "abc", "1.5", "1e3", " 1", "1\n", "+1", "01", "-0", "900719925474
 test.each([
   [MAX, 2, "9007199254740993"],
   [-MAX, -1, "-9007199254740992"],
-])("a counter of %d that would leave the safe range is refused with the exact sum", (before, by, value) => {
-  const { apply, put, textOf } = rig();
-  put("n", String(before));
-  expect(apply({ increment: { key: "n", by } }).refusal).toMatchObject({ code: RefusalCode.NOT_A_COUNTER, value });
-  expect(textOf("n")).toBe(String(before));
-});
+])(
+  "an increment is refused if a counter of %d would leave the safe range of integers, and the refusal gives the exact sum",
+  (before, by, value) => {
+    const { apply, put, textOf } = rig();
+    put("n", String(before));
+    expect(apply({ increment: { key: "n", by } }).refusal).toMatchObject({ code: RefusalCode.NOT_A_COUNTER, value });
+    expect(textOf("n")).toBe(String(before));
+  },
+);
 
 test("an increment sets a TTL only on a key that it creates, and does not restart it", () => {
   const { apply, lead, put, textOf } = rig();
@@ -103,7 +109,7 @@ test("an increment that would exceed the quota is refused, and one that does not
   expect(refusals).toEqual([undefined, "storeBytes", "storeBytes"]);
 });
 
-test("an increment and a step of a deletion are refused if their fence does not hold", () => {
+test("an increment and a deletePrefix are refused with LOCK_LOST if they carry the fencing token of a lock that is not held", () => {
   const { apply, put, textOf } = rig();
   put("n", "1");
   const fence = { leaseId: LEASE.id, claim: 1, token: 1 };
@@ -129,25 +135,28 @@ test.each<[string, ExtendedCommand]>([
 test.each([
   [8, [1000, 1000, 100]],
   [1024, [...Array(16).fill(128), 52]],
-])("with keys of %d bytes, each step of a deletion is bounded and fits one result of a watch", (bytes, counts) => {
-  const { store, apply, lead, put, count } = rig();
-  for (let at = 0; at < 2100; at++) put(`p/${at}`.padEnd(bytes, "."));
-  for (const key of ["p", "p.", "p0", "q/1"]) put(key);
-  lead({ history: 1 });
-  const history = present(store.state.history);
-  const steps: number[] = [];
-  for (let step = { after: "", beforeRevision: 0, more: true }; step.more; ) {
-    const { position } = history;
-    step = present(apply({ deletePrefix: { ...step, prefix: "p/" } }).deletion);
-    const watch = changesAfter(history, position, new PrefixSet([""]), true);
-    expect(storeResults.encode({ watch }).length).toBeLessThan(256 * 1024);
-    steps.push(watch.changes?.length ?? 0);
-  }
-  expect(steps).toEqual(counts);
-  expect([count("p/"), count("")]).toEqual([0, 4]);
-});
+])(
+  "with keys of %d bytes, each deletePrefix command deletes few enough keys for the changes to fit into one answer to a watch",
+  (bytes, counts) => {
+    const { store, apply, lead, put, count } = rig();
+    for (let at = 0; at < 2100; at++) put(`p/${at}`.padEnd(bytes, "."));
+    for (const key of ["p", "p.", "p0", "q/1"]) put(key);
+    lead({ history: 1 });
+    const history = present(store.state.history);
+    const steps: number[] = [];
+    for (let step = { after: "", beforeRevision: 0, more: true }; step.more; ) {
+      const { position } = history;
+      step = present(apply({ deletePrefix: { ...step, prefix: "p/" } }).deletion);
+      const watch = changesAfter(history, position, new PrefixSet([""]), true);
+      expect(storeResults.encode({ watch }).length).toBeLessThan(256 * 1024);
+      steps.push(watch.changes?.length ?? 0);
+    }
+    expect(steps).toEqual(counts);
+    expect([count("p/"), count("")]).toEqual([0, 4]);
+  },
+);
 
-test("a deletion keeps the keys that were written after its first step, and continues past any number of them", () => {
+test("a deletePrefix that takes several steps keeps the keys that were written after its first step, and deletes the older keys beyond them", () => {
   const { apply, put, count } = rig();
   const name = (at: number) => `p/${String(at).padStart(4, "0")}`;
   for (let at = 0; at < 2500; at++) put(name(at));
@@ -162,7 +171,7 @@ test("a deletion keeps the keys that were written after its first step, and cont
   expect(count("p/")).toBe(1300);
 });
 
-test("a count includes exactly the keys of its prefix, also those with the highest bytes", () => {
+test("countKeys counts exactly the keys with the prefix, including a key that continues with the highest Unicode character", () => {
   const { put, count } = rig();
   for (const key of ["a", "a/", "a/b", "a/\u{10ffff}", "a0", "配置/一", "配置/二", "配"]) put(key);
   expect(["", "a", "a/", "a/b", "b", "配", "配置/"].map(count)).toEqual([8, 5, 3, 1, 0, 3, 2]);

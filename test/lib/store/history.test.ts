@@ -7,7 +7,7 @@ import { ChangeKind } from "../../../src/lib/wire/store-codec.ts";
 const text = (maxLength: number) => fc.string({ unit: fc.constantFrom("a", "b", "c"), maxLength });
 const put = (key: string) => ({ kind: ChangeKind.PUT, key, value: new Uint8Array() });
 
-test("the history finds the same changes for a set of prefixes as a full scan", () => {
+test("the change history finds the same changes for a set of prefixes as a full scan does", () => {
   const steps = fc.array(fc.array(text(4), { minLength: 1, maxLength: 2 }), { minLength: 1100, maxLength: 1300 });
   fc.assert(
     fc.property(
@@ -34,7 +34,7 @@ test("the history finds the same changes for a set of prefixes as a full scan", 
   );
 });
 
-test("a watch that is far behind does not look at the changes of other keys", () => {
+test("the change history finds the changes of a rarely written prefix without examining most changes of other keys", () => {
   const history = new History({ history: 1, position: 0, digest: 0 });
   for (let at = 0; at < 20_000; at++) history.add(at, [put(at % 5000 === 0 ? "quiet/k" : `busy/${at}`)]);
   let looks = 0;
@@ -45,7 +45,7 @@ test("a watch that is far behind does not look at the changes of other keys", ()
   expect(looks).toBeLessThan(600);
 });
 
-test("a value in the history keeps no other bytes alive", () => {
+test("the change history keeps each value in a buffer of its exact size, so that it retains no larger buffer", () => {
   const history = new History({ history: 1, position: 0, digest: 0 });
   history.add(1, [{ ...put("k"), value: Buffer.from("12") }, put("empty")]);
   const [step] = history.after(0);

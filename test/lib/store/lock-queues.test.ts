@@ -1,6 +1,6 @@
 /**
- * Shared locks, locks on several names and mixed limits in the store, driven by commands as another
- * language would send them.
+ * Tests shared locks, locks on several names and semaphores with different limits in the store. The tests send raw
+ * protobuf commands, as a client in another language would.
  */
 import { Readable } from "node:stream";
 import fc from "fast-check";
@@ -20,7 +20,7 @@ import {
 const lease = { id: "x".repeat(16) };
 const bytesOf = (store: Store) => Buffer.concat([...store.snapshot()]);
 
-/** A store with one lease. Claims are numbered from 1 in the order of the calls. */
+/** Returns a store with one lease, and functions that request and release locks. Requests are numbered from 1. */
 function rig() {
   const store = new Store();
   let index = 0;
@@ -36,7 +36,7 @@ function rig() {
     apply,
     acquire: (names: string[], limit = 1, ifAvailable = false) =>
       apply({ acquireLocks: { lease, claim: ++claims, names, limit, ifAvailable } }),
-    /** Sends `Acquire`, the command of feature level 2, which makes a strict claim. */
+    /** Sends the older command `Acquire` (feature level 2). All such requests for one lock must have the same limit. */
     acquireStrict: (name: string, limit = 1) => apply({ acquire: { lease, claim: ++claims, name, limit } }),
     release: (claim: number) => apply({ release: { lease, claim } }),
     holders: () =>
@@ -67,7 +67,7 @@ test("readers behind a waiting writer are granted when the writer gives up", () 
   expect(holders()).toEqual([1, 3]);
 });
 
-test("a claim on several names holds none until it can hold all, and keeps its place in each queue", () => {
+test("a request for several locks holds none until it can hold all, and keeps its place in the queue of each lock", () => {
   const { store, acquire, release, holders } = rig();
   acquire(["b"]);
   acquire(["a", "b"]);
@@ -80,7 +80,7 @@ test("a claim on several names holds none until it can hold all, and keeps its p
   expect(holders()).toEqual([4]);
 });
 
-test("the grant of a shared claim on several names also admits the readers behind it in its other queues", () => {
+test("when a shared request for several locks is granted, the shared requests behind it on its other locks are granted too", () => {
   const { acquire, release, holders } = rig();
   acquire(["a"]);
   acquire(["a", "b"], SHARED);
@@ -89,7 +89,7 @@ test("the grant of a shared claim on several names also admits the readers behin
   expect(holders()).toEqual([2, 3]);
 });
 
-test("with different limits, the first waiter is granted once it can join the holders without exceeding the smallest limit", () => {
+test("when requests for a semaphore come with different limits, the first waiter is granted once the smallest limit leaves space for it", () => {
   const { acquire, release, holders } = rig();
   for (const limit of [2, 4, 4, 4, 3]) acquire(["a"], limit);
   const seen = [holders()];
@@ -101,7 +101,7 @@ test("with different limits, the first waiter is granted once it can join the ho
   ]);
 });
 
-test("the limit of a strict claim must agree only with those of other strict claims, also after a snapshot", async () => {
+test("the limit in an older Acquire command must match that of other Acquire commands on the lock, but not that of AcquireLocks commands", async () => {
   const { acquire, acquireStrict, release, reload } = rig();
   acquire(["a"], 8);
   expect(acquireStrict("a", 4)?.claim?.state).toBe(ClaimState.HELD);
@@ -112,7 +112,7 @@ test("the limit of a strict claim must agree only with those of other strict cla
   expect(acquireStrict("a", 5)?.claim?.state).toBe(ClaimState.HELD);
 });
 
-test("a command of feature level 2 that carries AcquireLocks is refused as unknown", () => {
+test("AcquireLocks needs feature level 3, and is refused as an unknown command if it is sent in the format of feature level 2", () => {
   const { store } = rig();
   const command = extendedCommands.encode({ acquireLocks: { lease, claim: 1, names: ["a"] } });
   expect(storeResults.decode(store.apply(command, 9))?.refusal).toMatchObject({ name: "command" });
@@ -131,7 +131,7 @@ test.each([
   expect(bytesOf(store)).toEqual(before);
 });
 
-test("a claim counts against the limits on holders and waiters once for each of its names", () => {
+test("a request for several locks counts towards the limits on holders and waiters once for each lock", () => {
   const { apply, acquire } = rig();
   apply({ setLimits: { limits: ["holders", "waiters"].map((name) => ({ name, value: 3 })) } });
   acquire(["a", "b"]);
@@ -140,7 +140,7 @@ test("a claim counts against the limits on holders and waiters once for each of 
   expect(acquire(["b", "d"])?.refusal).toMatchObject({ name: "waiters", value: "4" });
 });
 
-test("readers that one release admits beyond the limit on holders count as waiters, so claims stay bounded", () => {
+test("when one release admits more readers than the limit on holders allows, the excess counts towards the limit on waiters", () => {
   const { apply, acquire, acquireStrict, release } = rig();
   apply({ setLimits: { limits: ["holders", "waiters"].map((name) => ({ name, value: 3 })) } });
   for (const name of "abc") acquire([name]);
@@ -152,7 +152,7 @@ test("readers that one release admits beyond the limit on holders count as waite
   );
 });
 
-test("paused queues grant no shared claim and no claim on several names, and grant both when the pause ends", async () => {
+test("while the store has paused granting locks, shared requests and requests for several names wait, and are granted when the pause ends", async () => {
   const { store, acquire, holders, reload } = rig();
   store.state.queues.pause(100);
   acquire(["a", "b"], SHARED);
@@ -163,7 +163,7 @@ test("paused queues grant no shared claim and no claim on several names, and gra
   expect(holders()).toEqual([1, 2]);
 });
 
-test("a reader waits while a lock has the most holders that it can have", () => {
+test("a shared request waits while the lock already has the maximum number of holders", () => {
   const { store, acquire, release } = rig();
   acquire(["a"]);
   for (let reader = 0; reader <= SHARED; reader++) acquire(["a"], SHARED);
@@ -178,7 +178,10 @@ interface ModelClaim {
   holds: boolean;
 }
 
-/** Grants claims by the documented rule, on one list of all claims in the order of their arrival. */
+/**
+ * A simple model of the lock queues. In order of arrival, a claim is granted if, on each of its locks, all earlier
+ * claims are holders and no claim's limit would be exceeded.
+ */
 function grantInModel(claims: readonly ModelClaim[]): void {
   for (const [at, claim] of claims.entries())
     claim.holds ||= claim.names.every((name) => {
@@ -187,7 +190,7 @@ function grantInModel(claims: readonly ModelClaim[]): void {
     });
 }
 
-test("after random claims, releases and restores from a snapshot, the holders are exactly those of the documented rule", async () => {
+test("after random lock requests, releases and restores from a snapshot, the store has the same holders as a simple model", async () => {
   const step = fc.record({
     action: fc.constantFrom("acquire", "acquire", "strict", "release", "release", "reload"),
     names: fc.shuffledSubarray(["a", "b", "c"], { minLength: 1 }),

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { PrefixTree } from "../../../src/lib/store/prefix-tree.ts";
 
-test("after any additions and deletions, the tree finds the same prefixes as a scan", () => {
+test("after any additions and deletions, PrefixTree finds the same prefixes of a key as a full scan does", () => {
   const text = fc.string({ unit: fc.constantFrom("a", "b"), maxLength: 5 });
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.constantFrom("add", "delete"), text, text), { minLength: 60 }), (steps) => {

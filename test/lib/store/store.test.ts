@@ -1,4 +1,7 @@
-/** The built-in store as a state machine, driven by commands as another language would send them. */
+/**
+ * Tests the built-in store as a state machine, with raw protobuf commands as a client in another language would send
+ * them.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { encodeCommand } from "../../../src/lib/store/keys/format.ts";
@@ -139,7 +142,7 @@ test("a waiter whose lease ends together with the holder's is never granted", ()
   ]);
 });
 
-test("a fence holds only with the token of its own claim, and never for a waiter", () => {
+test("a fenced transaction is accepted only with the fencing token of the request that holds the lock, and never from a waiter", () => {
   const { apply } = rig();
   apply({ grantLease: { id: id("x"), ttlMs: 1000 } });
   const acquire = (claim: number) => apply({ acquire: { lease: { id: id("x") }, claim, name: "job" } })?.claim;
@@ -153,7 +156,7 @@ test("a fence holds only with the token of its own claim, and never for a waiter
   expect([isRefused(1, 2), isRefused(1, 3), isRefused(2, 0), isRefused(3, 2)]).toEqual([false, true, true, true]);
 });
 
-test("a new store has a quota, and one that held keys before the upgrade has none", () => {
+test("a new store has a default quota, but a store that already held keys from a release without quotas has none", () => {
   const fresh = rig();
   const upgraded = rig();
   upgraded.store.kv.apply(encodeCommand({ type: "put", key: "a", value: new Uint8Array() }), 1);
@@ -161,14 +164,14 @@ test("a new store has a quota, and one that held keys before the upgrade has non
   expect([fresh, upgraded].map(({ store }) => store.state.limits.storeBytes)).toEqual([2 ** 30, 0]);
 });
 
-test("a client of version 0.1 is told that its put into a full store changed nothing", () => {
+test("a put in the format of release 0.1 into a full store changes nothing, and gets a refusal that such an old client understands", () => {
   const { store, apply } = rig();
   apply({ setLimits: { limits: [{ name: "storeBytes", value: 1 }] } });
   const result = store.kv.apply(encodeCommand({ type: "put", key: "a", value: new Uint8Array() }), 2);
   expect([[...result], store.state.keys.size]).toEqual([[1, 3], 0]);
 });
 
-test("when a delete is about to leave the history, a lagging watcher gets either the delete or a reset", () => {
+test("a lagging watcher gets a delete while it is in the change history, and the full state without the key afterwards", () => {
   const { store, apply, lead } = rig();
   apply({ transaction: { writes: [{ key: "doomed" }] } });
   lead({ history: 1 });

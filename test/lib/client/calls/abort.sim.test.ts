@@ -39,7 +39,7 @@ const reads = (client: Client, kv: Kv, signal: AbortSignal): Promise<unknown>[] 
   client.locks.query({ signal }),
   client.shards("group", 1).owners({ signal }),
   client.shards("group", 1).status({ signal }),
-  // Each call of a schedule begins with a read.
+  // These methods of a schedule count as reads here, because the first request that each of them sends is a read.
   ...(["status", "history", "trigger", "pause", "resume", "cancel", "remove"] as const).map((call) =>
     client.schedule(call, { cron: "@daily" })[call]({ signal }),
   ),
@@ -49,7 +49,7 @@ const reasonsOf = async (calls: Promise<unknown>[]): Promise<unknown[]> =>
   (await Promise.allSettled(calls)).map((each) => (each.status === "rejected" ? each.reason : "fulfilled"));
 
 test(
-  "every call with an aborted signal rejects with its reason and sends nothing",
+  "every client call that is given an already aborted signal rejects with the abort reason, and sends nothing",
   simulated(async (sim) => {
     const client = sim.client();
     await client.kv.put("x", "1");
@@ -63,7 +63,7 @@ test(
 );
 
 test(
-  "without answers, an abort ends writes that were sent with UNCERTAIN and reads with its reason, at once",
+  "when the cluster's answers are lost, an abort at once rejects sent writes with UNCERTAIN and reads with the abort reason",
   simulated(async (sim) => {
     const client = sim.client();
     await client.kv.put("x", "1");
@@ -91,7 +91,7 @@ test(
 );
 
 test(
-  "a fenced write that is aborted by the loss of another claim does not cost its own claim",
+  "a write under one lock that is aborted by the lost signal of another lock does not make the client lose the first lock",
   simulated(async (sim) => {
     const client = sim.client();
     const kept = hold(client, "kept");
@@ -117,7 +117,7 @@ test(
 );
 
 test(
-  "an abort ends the wait for a lock, a once and a triggered run with its reason, and ends an observer",
+  "an abort rejects a waiting locks.acquire, once() or schedule trigger with the abort reason, and ends an election observer",
   simulated(async (sim) => {
     const client = sim.client();
     await client.locks.acquire("job");

@@ -2,7 +2,7 @@ import { getEventListeners } from "node:events";
 import { expect, test } from "vitest";
 import { onAbort } from "../../../../src/lib/client/calls/signals.ts";
 
-test("many callbacks share one listener, and those that are not cancelled get the reason in order", () => {
+test("onAbort adds one listener for many callbacks, and calls those that are not cancelled in order, with the abort reason", () => {
   const controller = new AbortController();
   const seen: string[] = [];
   const cancels = ["a", "b", "c"].map((name) => onAbort(controller.signal, (reason) => seen.push(`${name} ${reason}`)));
@@ -12,7 +12,7 @@ test("many callbacks share one listener, and those that are not cancelled get th
   expect(seen).toEqual(["a now", "c now"]);
 });
 
-test("cancelling the last callback leaves no listener, and a later callback is still called", () => {
+test("onAbort removes its listener when the last callback is cancelled, and still calls a callback that is added later", () => {
   const controller = new AbortController();
   const seen: string[] = [];
   const cancel = onAbort(controller.signal, () => seen.push("first"));

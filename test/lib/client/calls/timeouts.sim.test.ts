@@ -1,4 +1,4 @@
-/** What a client adds to the reason of a signal that times out while it waits. */
+/** When a call's signal times out, the client adds to the TimeoutError what the call was waiting for. */
 import { setMaxListeners } from "node:events";
 import { expect, test } from "vitest";
 import { CLUSTER_NAME } from "../../../../src/lab/simulator/scenario/environment.ts";
@@ -45,7 +45,7 @@ test(
 );
 
 test(
-  "a signal that a hundred requests share names only three of them",
+  "when a hundred lock requests share a signal that times out, the error message names only three of the requests",
   simulated(async (sim) => {
     const client = sim.client();
     const signal = timeout(sim, 500);

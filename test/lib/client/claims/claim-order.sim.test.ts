@@ -1,37 +1,41 @@
-/** Which commands a release passes, and in which order callbacks start. */
+/**
+ * Tests which queued commands of a client the release of a lock may overtake, and in which order lock callbacks start.
+ */
 import { describe, expect, test } from "vitest";
 import { type Client, simulated } from "../simulated.ts";
 
 const onOneNode = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 1");
 const OPTIONS = { ttlMs: 20_000 };
 
-/** Makes more requests than a new client's window holds. */
+/** Makes more lock requests than a new client may have in flight, so that some of them stay in its queue. */
 const backlog = ({ locks }: Client) => Array.from({ length: 60 }, (_, at) => locks.acquire(`${at}`.padEnd(1000, "-")));
 const lastToken = async (locks: ReturnType<typeof backlog>) => (await Promise.all(locks)).at(-1)?.fencingToken ?? 0;
 
-describe("a release", () => {
-  test.each([2, 3])("passes unsent requests for other claims at feature level %i", (level) =>
-    simulated(
-      async (sim) => {
-        const client = sim.client(OPTIONS);
-        const other = sim.client();
-        const lock = await client.locks.acquire("a", { limit: 1 });
-        const next = other.locks.acquire("a");
-        await sim.sleep(100);
-        const requests = backlog(client);
-        await lock.release();
-        expect((await next).fencingToken).toBeLessThan(await lastToken(requests));
-        await sim.sleep(OPTIONS.ttlMs);
-        expect((await Promise.all(requests)).filter(({ lost }) => lost.aborted)).toEqual([]);
-      },
-      "cluster of 1",
-      1,
-      level,
-    )(),
+describe("a release of a lock", () => {
+  test.each([2, 3])(
+    "overtakes the client's unsent requests for other locks, in a cluster at feature level %i",
+    (level) =>
+      simulated(
+        async (sim) => {
+          const client = sim.client(OPTIONS);
+          const other = sim.client();
+          const lock = await client.locks.acquire("a", { limit: 1 });
+          const next = other.locks.acquire("a");
+          await sim.sleep(100);
+          const requests = backlog(client);
+          await lock.release();
+          expect((await next).fencingToken).toBeLessThan(await lastToken(requests));
+          await sim.sleep(OPTIONS.ttlMs);
+          expect((await Promise.all(requests)).filter(({ lost }) => lost.aborted)).toEqual([]);
+        },
+        "cluster of 1",
+        1,
+        level,
+      )(),
   );
 
   test(
-    "follows a write that was called before it",
+    "follows a write that was called before the release, and does not overtake that write",
     onOneNode(async (sim) => {
       const client = sim.client(OPTIONS);
       const lock = await client.locks.acquire("a");
@@ -41,7 +45,7 @@ describe("a release", () => {
   );
 
   test(
-    "follows its own unsent request, and keeps no other release waiting",
+    "follows its own lock request if that is not sent yet, without delaying the release of another lock",
     onOneNode(async (sim) => {
       const client = sim.client(OPTIONS);
       const other = sim.client();
@@ -74,7 +78,7 @@ describe("a release", () => {
   );
 
   test(
-    "follows the requests that must be sent again, so each is executed once",
+    "does not overtake lock requests that were lost and must be resent, so each request is executed once",
     onOneNode(async (sim) => {
       const client = sim.client(OPTIONS);
       const lock = await client.locks.acquire("a");
@@ -88,7 +92,7 @@ describe("a release", () => {
   );
 
   test(
-    "does not extend the time limit of the requests that it has passed",
+    "does not extend the time limit of the requests that it has overtaken",
     onOneNode(async (sim) => {
       const client = sim.client({ ...OPTIONS, callTimeoutMs: 2000 });
       const lock = await client.locks.acquire("a");
@@ -103,9 +107,9 @@ describe("a release", () => {
   );
 });
 
-describe("callbacks", () => {
+describe("the callbacks of lock requests", () => {
   test(
-    "start in the order of their grants if the answer with the first grant is lost",
+    "start in the order in which the locks were granted, even if the answer with the first grant is lost",
     onOneNode(async (sim) => {
       const client = sim.client(OPTIONS);
       const other = sim.client();

@@ -1,4 +1,6 @@
-/** For how long `close` waits for running work, and which work it does not wait for. */
+/**
+ * Tests how long `close` waits for callbacks that run under a lock, an election or `once`, and when it does not wait.
+ */
 
 import { AsyncResource } from "node:async_hooks";
 import { describe, expect, test } from "vitest";
@@ -19,21 +21,23 @@ describe.each(CALLS)("close() during 15 s of work under %s", (_, call) => {
     { own: { drainMs: 30_000 }, ofClose: {}, waitsS: 15 },
     { own: {}, ofClose: { drainMs: 30_000 }, waitsS: 15 },
     { own: { drainMs: 30_000 }, ofClose: { drainMs: 2000 }, waitsS: 2 },
-  ])("waits $waitsS s if the call has $own and close has $ofClose", ({ own, ofClose, waitsS }) =>
-    simulated(async (sim) => {
-      const client = sim.client({ ttlMs: 60_000 });
-      const started = deferred();
-      call(client, () => Promise.all([started.resolve(), sim.sleep(15_000)]), own).catch(() => undefined);
-      await started.promise;
-      const closingMs = sim.now;
-      await client.close(ofClose);
-      expect(Math.round((sim.now - closingMs) / 1000)).toBe(waitsS);
-    }, "cluster of 1")(),
+  ])(
+    "waits $waitsS s if the call that started the work has the options $own and close() has the options $ofClose",
+    ({ own, ofClose, waitsS }) =>
+      simulated(async (sim) => {
+        const client = sim.client({ ttlMs: 60_000 });
+        const started = deferred();
+        call(client, () => Promise.all([started.resolve(), sim.sleep(15_000)]), own).catch(() => undefined);
+        await started.promise;
+        const closingMs = sim.now;
+        await client.close(ofClose);
+        expect(Math.round((sim.now - closingMs) / 1000)).toBe(waitsS);
+      }, "cluster of 1")(),
   );
 });
 
 test(
-  "a second close() shortens the drain, and one with an invalid drainMs leaves the client open",
+  "a second close() can shorten the wait for running work, and a close() with an invalid drainMs leaves the client open",
   simulated(async (sim) => {
     const client = sim.client();
     const holder = hold(client, "job");
@@ -41,14 +45,14 @@ test(
     await expect(client.close({ drainMs: -1 })).rejects.toMatchObject({ values: { option: "drainMs" } });
     expect(holder.grant?.signal.aborted).toBe(false);
     const closingMs = sim.now;
-    // As a listener of a signal, close() receives the signal's name.
+    // After `process.on("SIGTERM", client.close)`, close() is called with the signal's name as its argument.
     await Promise.all([client.close("SIGTERM" as never), sim.sleep(1000).then(() => client.close({ drainMs: 0 }))]);
     expect(Math.round((sim.now - closingMs) / 1000)).toBe(1);
   }, "cluster of 1"),
 );
 
 test(
-  "close() waits within drainMs until the completion of a once is recorded, so an outage does not run it again",
+  "close() waits, up to drainMs, until the cluster has recorded that a once() job is complete, so the job does not run again",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000 });
     const finished = deferred();
@@ -65,7 +69,7 @@ test(
 );
 
 test(
-  "close() in a listener that the work has created waits for that work",
+  "close() waits for a lock's work to finish, even when it is called in a listener that the work has created",
   simulated(async (sim) => {
     const client = sim.client();
     let onSignal: (() => Promise<void>) | undefined;
@@ -86,7 +90,7 @@ test(
 );
 
 test.each(CALLS)(
-  "close() under a lock inside the work of %s waits for neither of them, but for other work",
+  "when the work of %s takes an inner lock and calls close() there, close() waits only for unrelated work",
   (_, call) =>
     simulated(async (sim) => {
       const client = sim.client();
@@ -104,11 +108,11 @@ test.each(CALLS)(
     }, "cluster of 1")(),
 );
 
-describe.each(CALLS)("the work of %s keeps its claim until it returns", (_, call) => {
+describe.each(CALLS)("when the client is closed, the work of %s keeps its claim until it returns", (_, call) => {
   test.each([
     { how: "awaits close()", order: ["close resolved", "last write"] },
     { how: "triggers a listener that calls close()", order: ["last write", "close resolved"] },
-  ])("if it $how", ({ how, order }) =>
+  ])("even if the work itself $how", ({ how, order }) =>
     simulated(async (sim) => {
       const client = sim.client();
       const seen: string[] = [];
@@ -130,7 +134,7 @@ describe.each(CALLS)("the work of %s keeps its claim until it returns", (_, call
 });
 
 test(
-  "two pieces of work that both await close() do not wait for each other",
+  "two once() callbacks that both await close() do not deadlock",
   simulated(async (sim) => {
     const client = sim.client();
     const work = (ms: number) => client.once(`after ${ms}`, () => sim.sleep(ms).then(() => client.close()));

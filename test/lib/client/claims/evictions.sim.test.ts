@@ -5,7 +5,8 @@ import { StoreRecorder } from "../../../../src/lab/simulator/workloads/coordinat
 import { aborted, hold, present, type Simulation, simulated, TTL_MS } from "../simulated.ts";
 
 /**
- * Evicts a holder that does not stop its work, just after `before`. Returns the times since the eviction was applied.
+ * Calls `before`, and then evicts a lock holder that does not stop its work. Returns how many ms after the eviction the
+ * holder lost the lock (`lostMs`) and the next client got the lock (`grantedMs`).
  */
 async function evictHolder(
   sim: Simulation,
@@ -36,9 +37,9 @@ async function evictHolder(
   return { lostMs: await lost, grantedMs, first, successor, cause: holder.grant?.lost.reason };
 }
 
-describe.each(["default", "shop"])("an evicted holder in %s", (namespace) => {
+describe.each(["default", "shop"])("an evicted lock holder in the namespace %s", (namespace) => {
   test(
-    "learns of the loss at its next renewal, before its successor starts, and can take the lock again",
+    "learns of the eviction at its next lease renewal, before the next holder starts, and can take the lock again later",
     simulated(async (sim) => {
       const { lostMs, grantedMs, first, successor, cause } = await evictHolder(sim, namespace, () => {});
       expect(cause).toMatchObject({ message: expect.stringContaining("evicted"), values: { reason: "evicted" } });
@@ -51,7 +52,7 @@ describe.each(["default", "shop"])("an evicted holder in %s", (namespace) => {
   );
 
   test(
-    "that is cut off gives up before its successor starts, for which a new leader waits one full TTL",
+    "gives up the lock before the next holder starts, even if it is cut off and the leader changes",
     simulated(async (sim) => {
       const isolate = (holder: string) => sim.isolate(holder);
       const { lostMs, grantedMs } = await evictHolder(sim, namespace, isolate, () => sim.replaceLeader());
@@ -61,7 +62,7 @@ describe.each(["default", "shop"])("an evicted holder in %s", (namespace) => {
   );
 
   test(
-    "gets no renewal from a new leader either",
+    "cannot renew its lease with a newly elected leader, and loses the lock before the next holder starts",
     simulated(async (sim) => {
       const { lostMs, grantedMs } = await evictHolder(
         sim,

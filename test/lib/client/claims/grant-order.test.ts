@@ -1,4 +1,7 @@
-/** When a granted claim may start, for each order in which answers and grants can arrive. */
+/**
+ * `GrantOrder` starts a client's granted lock requests in the order of their grants, even if answers arrive out of
+ * order.
+ */
 import { expect, test } from "vitest";
 import { GrantOrder, Ticket } from "../../../../src/lib/client/claims/grant-order.ts";
 
@@ -15,7 +18,7 @@ function rig() {
     order.noteWaiting(ticket);
     return ticket;
   };
-  /** Resolves with the numbers of all requests that have started. */
+  /** Reports that a request was granted. Resolves with the numbers of all requests that have started so far. */
   const grant = async (ticket: Ticket, token: number) => {
     void order.untilDue(ticket, token).then(() => started.push(ticket.number));
     await new Promise(setImmediate);
@@ -24,7 +27,7 @@ function rig() {
   return { order, send, queue, grant };
 }
 
-test("claims that are granted one lock together start in the order of their requests", async () => {
+test("two requests that are granted the same lock together start in the order in which they were sent", async () => {
   const { queue, grant } = rig();
   const first = queue("a");
   const second = queue("b", "a");
@@ -32,7 +35,7 @@ test("claims that are granted one lock together start in the order of their requ
   expect(await grant(first, 9)).toEqual([1, 2]);
 });
 
-test("a grant waits neither for a waiter on another lock nor for a request that was sent after the grant", async () => {
+test("a granted request starts without waiting for a request that is queued on another lock, or that was sent after the grant", async () => {
   const { order, send, queue, grant } = rig();
   queue("a");
   const waiter = queue("b");
@@ -43,18 +46,21 @@ test("a grant waits neither for a waiter on another lock nor for a request that 
   expect(await grant(free, 10)).toEqual([2, 3]);
 });
 
-test.each(["leave", "noteWaiting"] as const)("a grant waits for an earlier request until %s", async (step) => {
-  const { order, send, grant } = rig();
-  const first = send("a");
-  const second = send("b");
-  const started = await grant(second, 9);
-  expect(started).toEqual([]);
-  order[step](first);
-  await new Promise(setImmediate);
-  expect(started).toEqual([2]);
-});
+test.each(["leave", "noteWaiting"] as const)(
+  "a granted request waits for an earlier, unanswered request until GrantOrder.%s is called for the earlier one",
+  async (step) => {
+    const { order, send, grant } = rig();
+    const first = send("a");
+    const second = send("b");
+    const started = await grant(second, 9);
+    expect(started).toEqual([]);
+    order[step](first);
+    await new Promise(setImmediate);
+    expect(started).toEqual([2]);
+  },
+);
 
-test("a request that was given up before it was sent delays no grant", async () => {
+test("a request that was aborted before it was sent does not delay the start of a granted request", async () => {
   const { order, send, grant } = rig();
   const aborted = new Ticket(["a"]);
   order.leave(aborted);

@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import { LazyAbort } from "../../../../src/lib/client/claims/lazy-abort.ts";
 import { WorkRunner } from "../../../../src/lib/client/claims/work.ts";
 
-test("a signal that is first asked for after the abort has the first reason, which is created only then and only once", () => {
+test("LazyAbort keeps the reason of the first abort, and creates that reason once, when it is first needed", () => {
   const lazy = new LazyAbort();
   const createReason = vi.fn(() => new Error("first"));
   lazy.abort(createReason);
@@ -12,7 +12,7 @@ test("a signal that is first asked for after the abort has the first reason, whi
   expect([lazy.signal.aborted, createReason.mock.calls.length]).toEqual([true, 1]);
 });
 
-test("when an abort is forwarded, the listeners of either signal find both aborted with one reason", () => {
+test("when one LazyAbort forwards its abort to another, both signals are aborted with the same reason before any listener runs", () => {
   const source = new LazyAbort();
   const follower = new LazyAbort();
   source.forwardTo(follower);
@@ -24,7 +24,7 @@ test("when an abort is forwarded, the listeners of either signal find both abort
   expect(follower.signal.reason).toBe(source.signal.reason);
 });
 
-test("an abort is forwarded although nobody has asked for a signal, also if it came first, but not after a cancellation", () => {
+test("forwardTo passes on both earlier and later aborts although no signal was read, unless the forwarding is cancelled", () => {
   const source = new LazyAbort();
   const before = new LazyAbort();
   const after = new LazyAbort();
@@ -39,7 +39,7 @@ test("an abort is forwarded although nobody has asked for a signal, also if it c
   expect(spared.aborted).toBe(false);
 });
 
-test("a lazy signal of a grant can be spread, read through a proxy or a prototype, and assigned", async () => {
+test("the lazily created signal on a lock's grant object acts like a plain property when it is spread, proxied, inherited or assigned", async () => {
   const lost = new LazyAbort();
   const grant = await new WorkRunner(null, () => null).start({ name: "job", lost }, (given) => given, {}).result;
   expect(Reflect.ownKeys({ ...grant })).toEqual(["name", "fencingToken", "kv", "signal", "lost"]);

@@ -26,7 +26,7 @@ test.for([
 );
 
 test(
-  "default claims and calls outlast a failover of more than 5 s, and given limits stay as they are",
+  "a client with default options keeps its locks and calls through a failover of over 5 s, but one with explicit 5 s limits does not",
   simulated(async (simulation) => {
     const holder = simulation.client(DEFAULTS);
     const idle = simulation.client(DEFAULTS);
@@ -40,7 +40,7 @@ test(
 );
 
 test(
-  "a client that has missed the announcement learns the timeout from the answer to its registration",
+  "a client that has missed the leader's announcement learns the cluster's election timeout when it registers its session",
   simulated(async (simulation) => {
     const heal = simulation.isolate("c1");
     const client = simulation.client(DEFAULTS);
@@ -54,17 +54,19 @@ test.for([
   [5000, [{ ttlMs: 5000, advisedTtlMs: 40_000, electionTimeoutMaxMs: 8000 }]],
   [16_000, []],
   [undefined, []],
-] as const)("a TTL of %s ms gets one warning if it is below two election timeouts", ([ttlMs, warnings]) =>
-  simulated(async (simulation) => {
-    const logger = spyingLogger();
-    await simulation.client({ ttlMs, logger }).locks.acquire("a");
-    await simulation.sleep(30_000);
-    expect(logger.warn.mock.calls.map(([values]) => values)).toMatchObject(warnings);
-  }, SLOW)(),
+] as const)(
+  "a client with a lease TTL of %s ms logs one warning only if that TTL is below two election timeouts",
+  ([ttlMs, warnings]) =>
+    simulated(async (simulation) => {
+      const logger = spyingLogger();
+      await simulation.client({ ttlMs, logger }).locks.acquire("a");
+      await simulation.sleep(30_000);
+      expect(logger.warn.mock.calls.map(([values]) => values)).toMatchObject(warnings);
+    }, SLOW)(),
 );
 
 test(
-  "the default TTL grows only as far as the limit leaseTtlMs allows",
+  "a long election timeout raises the default lease TTL no higher than the cluster's limit leaseTtlMs",
   simulated(async (simulation) => {
     await simulation.client().limits.set({ leaseTtlMs: 10_000 });
     expect(await ttlSecondsOf(simulation.client(DEFAULTS))).toBe(10);
@@ -75,7 +77,7 @@ test(
 );
 
 async function restartWithLongerTimeouts(simulation: Simulation) {
-  // All nodes are started with this one object.
+  // All nodes share this timing object, so changing it changes the election timeout of every restarted node.
   Object.assign(present((await simulation.leader()).state).timing, { electionTimeoutMaxMs: 3000 });
   simulation.stopAll()();
   await simulation.leader();
@@ -83,7 +85,7 @@ async function restartWithLongerTimeouts(simulation: Simulation) {
 }
 
 test(
-  "after the timeouts were raised, an unused lease is replaced, and one with a claim or a key stays and gets a warning",
+  "after the election timeout is raised, an idle client takes a longer lease, while a client whose lease is in use keeps it and warns",
   simulated(async (simulation) => {
     const logger = spyingLogger();
     const connect = () => simulation.client({ ...DEFAULTS, logger });
@@ -101,7 +103,7 @@ test(
   }),
 );
 
-test("a lease counts on the TTL of its first request, although the election timeout has grown before the request is repeated", async () => {
+test("a lease counts on the TTL of its first request even if the election timeout grows before that request is retried", async () => {
   const timing = new ClusterTiming();
   const requested: unknown[] = [];
   const execute = async (...[, , , hooks]: Parameters<StoreAccess["execute"]>) => {

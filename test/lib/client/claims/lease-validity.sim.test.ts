@@ -37,7 +37,7 @@ async function renewing() {
   return { lease, clock, seen, answer };
 }
 
-test("an answer that arrived while the event loop was blocked is read before the lease is given up", async () => {
+test("a client whose event loop was blocked reads the renewal answer that arrived meanwhile, and keeps its lease", async () => {
   const { clock, seen, answer } = await renewing();
   clock.freeze(750);
   clock.fireDue();
@@ -46,7 +46,7 @@ test("an answer that arrived while the event loop was blocked is read before the
   expect(seen).toEqual([true]);
 });
 
-test("the lease is given up in the same turn if no answer has arrived", async () => {
+test("a client whose event loop was blocked gives up its expired lease in the same event-loop turn if no renewal answer has arrived", async () => {
   const { clock, seen } = await renewing();
   clock.freeze(750);
   clock.fireDue();
@@ -54,21 +54,21 @@ test("the lease is given up in the same turn if no answer has arrived", async ()
   expect(seen).toEqual([true, false]);
 });
 
-test("after a pause that no answer can cover, the lease is given up before any input is read", async () => {
+test("a client gives up its lease before it reads any input if it was paused for so long that no answer can cover the pause", async () => {
   const { clock, seen } = await renewing();
   clock.freeze(1000);
   clock.fireDue();
   expect(seen).toEqual([true, false]);
 });
 
-test("listeners learn of a lapse even if an old renewal is acknowledged before the timer fires", async () => {
+test("listeners are told that the lease has expired, even if an outdated renewal is acknowledged before the expiry timer fires", async () => {
   const { clock, seen, answer } = await renewing();
   clock.freeze(1000);
   await answer(0);
   expect(seen).toEqual([true, false]);
 });
 
-test("a claim that waits for a valid lease is woken by a renewal that undoes a lapse before listeners learn of it", async () => {
+test("a late renewal that makes an expired lease valid again wakes the caller of nextRenewal, and listeners see no expiry", async () => {
   const { lease, clock, seen, answer } = await renewing();
   clock.freeze(750);
   expect(lease.isValid).toBe(false);
@@ -78,7 +78,7 @@ test("a claim that waits for a valid lease is woken by a renewal that undoes a l
   expect({ isWoken, isValid: lease.isValid, seen }).toEqual({ isWoken: true, isValid: true, seen: [true] });
 });
 
-test("a claim that waits for a valid lease is woken when the lease ends", async () => {
+test("nextRenewal resolves when the lease ends, so its caller does not wait for ever", async () => {
   const { lease } = await renewing();
   const woken = lease.nextRenewal(new AbortController().signal);
   lease.end();

@@ -8,7 +8,7 @@ import { repeats } from "../../../support/repeats.ts";
 import { aborted, deferred, follow, hold, present, simulated, TTL_MS } from "../simulated.ts";
 
 test.each([0.99, 1.01])(
-  "a holder that is cut off, with a clock at rate %d, is aborted before the next is granted",
+  "a lock holder that is cut off, and whose clock runs at rate %d, is aborted before the next client gets the lock",
   (clockRate) =>
     simulated(async (sim) => {
       (await sim.leader()).setClockRate(2 - clockRate);
@@ -31,7 +31,7 @@ test.each([0.99, 1.01])(
 );
 
 test(
-  "renewals need no log entry",
+  "lease renewals add no entry to the Raft log",
   simulated(async (sim) => {
     const holder = hold(sim.client(), "job");
     await sim.until(() => holder.grant);
@@ -42,7 +42,7 @@ test(
 );
 
 test(
-  "a holder counts from the sending of a renewal how long its lease lasts, however late the answer comes",
+  "a holder counts from the sending of a renewal, not from its late answer, and so gives up its lock before the next client gets it",
   simulated(async (sim) => {
     const holder = sim.client();
     const first = hold(holder, "job");
@@ -139,7 +139,7 @@ test(
 );
 
 test(
-  "live clients carry on by themselves after the majority was lost for three TTLs",
+  "after the cluster has had no majority for three TTLs, a client wins its election again and has its ephemeral key again",
   simulated(async (sim) => {
     const client = sim.client();
     const terms: boolean[] = [];
@@ -187,7 +187,7 @@ test(
 );
 
 test(
-  "a key with a TTL or a lease that is overwritten is not deleted by its old timer",
+  "a key with a TTL or a lease is not deleted at its old expiry time once it has been overwritten",
   simulated(async (sim) => {
     const client = sim.client();
     const other = sim.client();
@@ -205,16 +205,16 @@ test(
 );
 
 test(
-  "when renewal and expiry race, an acknowledged renewal is never overruled",
+  "when lease renewal and expiry race, a lease whose renewal was acknowledged does not expire",
   simulated(async (sim) => {
-    // A slow disk keeps each expiry in the log, and not applied, for a while.
+    // Slow disks lengthen the time in which a lease's expiry is in the log but not yet applied.
     for (const node of sim.nodes) node.disk.slowMs = 40;
     const outcomes = new Set<boolean>();
     for (let lateMs = -24; lateMs <= 60; lateMs += repeats(6, 1)) {
       const client = sim.client({ ttlMs: 1000 });
       await client.kv.put(`k${lateMs}`, "x", { ephemeral: true });
       await sim.sleep(300);
-      // Renewals are replaced by one that arrives near the deadline.
+      // Hold back the client's renewals, and later send a single one that arrives close to the lease's deadline.
       const { publish } = client.link;
       const renewals: Parameters<typeof publish>[] = [];
       client.link.publish = (...message) => renewals.push(message) > 0;
@@ -242,7 +242,7 @@ test(
 );
 
 test(
-  "snapshot, restart and replay give the same leases, queues and TTLs on all nodes",
+  "a node that restarts from a snapshot has the same leases, lock queues and TTLs as the other nodes",
   simulated(async (sim) => {
     const clients = [sim.client(), sim.client(), sim.client()];
     const seen = follow(sim.client(), "");
@@ -274,7 +274,7 @@ test(
 );
 
 test(
-  "a holder learns that a restore has taken its claim away, and a claim that a restore brings back is freed",
+  "a holder learns that a restore from a backup has undone its lock, and a released lock that the restore brings back is freed again",
   simulated(async (sim) => {
     const early = sim.client({ ttlMs: 8000 });
     const late = sim.client({ ttlMs: 8000 });
@@ -295,7 +295,7 @@ test(
 );
 
 test(
-  "an ephemeral key survives a restore that brings back a lease from before the client's last one",
+  "an ephemeral key survives a restore from a backup in which the key belongs to an earlier lease of the same client",
   simulated(async (sim) => {
     const client = sim.client();
     await client.kv.put("workers/a", "x", { ephemeral: true });
@@ -367,7 +367,7 @@ test(
 );
 
 test(
-  "a host that slept beyond its TTL starts no work on a grant that was waiting for it",
+  "a client whose host was suspended for longer than its TTL does not start work on a lock that was granted meanwhile",
   simulated(async (sim) => {
     const first = hold(sim.client(), "job");
     await sim.until(() => first.grant);
@@ -385,7 +385,7 @@ test(
 );
 
 test(
-  "an ephemeral key is kept alive after an update that changed nothing, and a refused lease does not flood the log",
+  "a client restores its ephemeral keys although later writes to them failed, and does not flood the log while its new lease is refused",
   simulated(async (sim) => {
     const client = sim.client();
     const other = sim.client({ ttlMs: 500 });
@@ -408,7 +408,7 @@ test(
 );
 
 test(
-  "when a restore brings back a waiter of a completed once, another client can still run that once",
+  "when a restore brings back a waiter of a completed once() job, that waiter does not block another client from running the job",
   simulated(async (sim) => {
     const worker = sim.client({ ttlMs: 8000 });
     const waiter = sim.client({ ttlMs: 8000 });

@@ -1,4 +1,7 @@
-/** A consumer that leaves an iteration, and work that ends in an unusual way. Neither may leave anything waiting. */
+/**
+ * Nothing may be left waiting when a consumer leaves a watch or an election observer early, or when work throws a
+ * thenable.
+ */
 import { getEventListeners } from "node:events";
 import { describe, expect, test } from "vitest";
 import { type Client, simulated } from "../simulated.ts";
@@ -8,7 +11,7 @@ describe.each([
   ["an observer", (client: Client, signal?: AbortSignal) => client.election("mailer").observe({ signal })],
 ])("%s that waits for a change", (_, iterate) => {
   test(
-    "ends at once on return(), and gives up its place among the watchers",
+    "ends at once on return(), and no longer counts towards the limit on watchers",
     simulated(async (sim) => {
       const client = sim.client();
       await client.limits.set({ watchers: 1 });

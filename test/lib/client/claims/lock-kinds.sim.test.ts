@@ -1,5 +1,6 @@
 /**
- * `locks.acquire`, locks on several names and semaphores with different limits, and all of these below feature level 3.
+ * Tests `locks.acquire`, locks on several names, and semaphores with different limits. The last tests use a cluster at
+ * feature level 2, which supports neither shared locks, nor several names, nor different limits.
  */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { LockOptions } from "../../../../src/index.ts";
@@ -8,9 +9,9 @@ import { aborted, hold, present, simulated, TTL_MS } from "../simulated.ts";
 
 const onOneNode = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 1");
 
-describe("acquire", () => {
+describe("locks.acquire", () => {
   test(
-    "holds the lock until the end of an await using block, and gives null with ifAvailable meanwhile",
+    "holds the lock until the end of an await using block, during which another client's ifAvailable request gets null",
     onOneNode(async (sim) => {
       const client = sim.client();
       const other = sim.client();
@@ -24,7 +25,7 @@ describe("acquire", () => {
   );
 
   test(
-    "a released lock aborts its signals and refuses writes, and a second release leaves the next holder alone",
+    "a released lock aborts its signals and refuses writes, and releasing it again does not affect the next holder",
     onOneNode(async (sim) => {
       const { locks } = sim.client();
       const first = await locks.acquire("a");
@@ -38,7 +39,7 @@ describe("acquire", () => {
   );
 
   test(
-    "a lost lock aborts its signal with LOCK_LOST, and its release resolves without the cluster",
+    "when the cluster is down, the lock's signal aborts with LOCK_LOST, and release() resolves at once",
     onOneNode(async (sim) => {
       const lock = await sim.client().locks.acquire("a");
       sim.stopAll();
@@ -52,25 +53,27 @@ describe("acquire", () => {
   test.each([
     ["is released after 300 ms", 300],
     ["is never released", 1000],
-  ])("close aborts the signal of a lock that %s, and keeps the lock for %i ms of its drainMs of 1000", (_, heldMs) =>
-    onOneNode(async (sim) => {
-      const client = sim.client();
-      const lock = await client.locks.acquire("a", { drainMs: 1000 });
-      const next = sim.client().locks.acquire("a");
-      const closedMs = sim.now;
-      void client.close();
-      expect([lock.signal.reason.code, lock.lost.aborted]).toEqual(["CLIENT_CLOSED", false]);
-      if (heldMs < 1000) void sim.sleep(heldMs).then(lock.release);
-      await next;
-      expect([Math.floor((sim.now - closedMs) / 100) * 100, lock.lost.aborted]).toEqual([heldMs, true]);
-      await lock.release();
-    })(),
+  ])(
+    "when a client with a drainMs of 1000 closes, a lock that %s has its signal aborted at once and passes on after %i ms",
+    (_, heldMs) =>
+      onOneNode(async (sim) => {
+        const client = sim.client();
+        const lock = await client.locks.acquire("a", { drainMs: 1000 });
+        const next = sim.client().locks.acquire("a");
+        const closedMs = sim.now;
+        void client.close();
+        expect([lock.signal.reason.code, lock.lost.aborted]).toEqual(["CLIENT_CLOSED", false]);
+        if (heldMs < 1000) void sim.sleep(heldMs).then(lock.release);
+        await next;
+        expect([Math.floor((sim.now - closedMs) / 100) * 100, lock.lost.aborted]).toEqual([heldMs, true]);
+        await lock.release();
+      })(),
   );
 });
 
 describe("a lock on several names", () => {
   test(
-    "callers that name the same locks in opposite orders all finish, one at a time, through a leader change",
+    "clients that list the same names in opposite orders neither deadlock nor overlap, even through a leader change",
     simulated(async (sim) => {
       const counter = sim.client().kv;
       const transfer = async (names: string[]) => {
@@ -90,7 +93,7 @@ describe("a lock on several names", () => {
   );
 
   test(
-    "has one token for all its names, and a lost holder can neither write nor keep any of them",
+    "has one fencing token for all its names, and a holder that is cut off loses all the names and cannot write",
     onOneNode(async (sim) => {
       const client = sim.client({ callTimeoutMs: 60_000 });
       const other = sim.client();
@@ -106,7 +109,7 @@ describe("a lock on several names", () => {
   );
 
   test(
-    "with releaseOnDisconnect, a dead waiter stops blocking a free name long before its TTL is over",
+    "with releaseOnDisconnect, a client that dies while it waits for two names stops blocking the free one long before its TTL is over",
     onOneNode(async (sim) => {
       const dying = sim.client({ ttlMs: 30 * TTL_MS, releaseOnDisconnect: true });
       await sim.client().locks.acquire("a");
@@ -134,7 +137,7 @@ test(
 );
 
 test(
-  "a semaphore counts as shared if its limit is above 1",
+  "a semaphore reports the mode shared if its limit is above 1, and exclusive otherwise",
   onOneNode(async (sim) => {
     const { locks } = sim.client();
     const grants = [await locks.acquire("a", { limit: 1 }), await locks.acquire("b", { limit: 2 })];
@@ -144,7 +147,7 @@ test(
 );
 
 test(
-  "a query lists 100 holders and 100 waiters of a lock, and counts all of them",
+  "locks.query lists at most 100 holders and 100 waiters of a lock, but counts all of them",
   onOneNode(async (sim) => {
     const client = sim.client();
     for (let at = 0; at < 203; at++) hold(client, "a", { mode: at < 101 ? "shared" : "exclusive" });
@@ -155,7 +158,7 @@ test(
 );
 
 test(
-  "a query returns all locks in the order of their names, although they fill several pages",
+  "locks.query returns all locks in the order of their names, even if they fill several pages",
   onOneNode(async (sim) => {
     const { locks } = sim.client();
     const names = Array.from({ length: 320 }, (_, at) => String(at).padStart(1000, "0"));
@@ -165,7 +168,7 @@ test(
 );
 
 test(
-  "a query reports pausedMs while the store grants no locks",
+  "locks.query reports pausedMs while the store has paused the granting of locks",
   onOneNode(async (sim) => {
     const { locks } = sim.client();
     await locks.acquire("a");
@@ -184,18 +187,20 @@ test.each([
   ["the mode null", "a", { mode: null }, "mode"],
   ["mode with limit", "a", { mode: "exclusive", limit: 2 }, "mode"],
   ["steal", "a", { steal: true }, "options"],
-])("a request with %s is refused by name, and sends nothing", (_, names, options, option) =>
-  onOneNode(async (sim) => {
-    const { locks, traffic } = sim.client();
-    const args = [names as string[], options as LockOptions] as const;
-    for (const call of [locks.acquire(...args), locks.request(...args, () => {})])
-      await expect(call).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option } });
-    expect(traffic.sent).toBe(0);
-  })(),
+])(
+  "a lock request with %s is refused with an error that names the wrong option, and nothing is sent",
+  (_, names, options, option) =>
+    onOneNode(async (sim) => {
+      const { locks, traffic } = sim.client();
+      const args = [names as string[], options as LockOptions] as const;
+      for (const call of [locks.acquire(...args), locks.request(...args, () => {})])
+        await expect(call).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option } });
+      expect(traffic.sent).toBe(0);
+    })(),
 );
 
 test(
-  "a query behind an unanswered request ends with its signal, and fails within one time limit of an outage",
+  "during an outage, a locks.query behind an unanswered lock request can be aborted, and otherwise fails within one call timeout",
   onOneNode(async (sim) => {
     const client = sim.client({ callTimeoutMs: 1000 });
     sim.stopAll();
@@ -211,11 +216,11 @@ test(
   }),
 );
 
-describe("at feature level 2", () => {
+describe("in a cluster at feature level 2, which lacks the newer lock command", () => {
   const atLevel2 = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 3", 1, 2);
 
   test(
-    "shared locks and locks on several names are refused by name, and leave no claim",
+    "shared locks and locks on several names are refused with FEATURE_NOT_ENABLED, and leave nothing in the lock's queue",
     atLevel2(async (sim) => {
       const { locks } = sim.client();
       const refusal = (call: string) => ({ code: "FEATURE_NOT_ENABLED", values: { call } });
@@ -231,13 +236,13 @@ describe("at feature level 2", () => {
   );
 
   test(
-    "a semaphore is granted in the order of the calls, and a different limit is refused as before",
+    "a semaphore is granted in the order of the calls, and a request with a different limit is refused",
     atLevel2(async (sim) => {
       const client = sim.client();
       await client.locks.request("warm", () => {});
       const order: number[] = [];
       const calls = [];
-      // The calls go on while the first ones are refused for their level.
+      // Keep making requests while the cluster refuses the first ones, which use a command that needs feature level 3.
       for (let at = 0; at < 40; at++) {
         calls.push(client.locks.request("api", { limit: 1 }, () => order.push(at)));
         await sim.sleep(0.1);
@@ -255,7 +260,7 @@ describe("at feature level 2", () => {
   );
 
   test(
-    "a semaphore is granted although the first refusal of its level was lost",
+    "a semaphore is granted through the older command, even if the first answer that refuses the newer command is lost",
     atLevel2(async (sim) => {
       const client = sim.client({ ttlMs: 60_000 });
       await client.locks.request("warm", () => {});
@@ -265,7 +270,7 @@ describe("at feature level 2", () => {
   );
 
   test(
-    "a semaphore request that is aborted before its level is refused leaves no claim",
+    "a semaphore request that is aborted before the cluster refuses the newer command leaves nothing in the queue",
     atLevel2(async (sim) => {
       const client = sim.client();
       const controller = new AbortController();

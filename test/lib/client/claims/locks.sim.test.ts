@@ -4,7 +4,7 @@ import { ClientClaim } from "../../../../src/lib/client/claims/claim.ts";
 import { aborted, deferred, hold, present, simulated, TTL_MS } from "../simulated.ts";
 
 test(
-  "a lock is granted in the order of the requests, with growing tokens, and a waiter does not poll",
+  "a lock is granted in the order of the requests, with growing fencing tokens, and each waiter gets it without delay",
   simulated(async (sim) => {
     const clients = [sim.client(), sim.client(), sim.client(), sim.client()];
     const holders = [];
@@ -36,7 +36,7 @@ test(
 );
 
 test(
-  "a semaphore admits its limit; busy, lost and unreachable are different outcomes",
+  "a semaphore admits as many holders as its limit, and a request gives null if busy, LOCK_LOST if lost, and NO_LEADER in an outage",
   simulated(async (sim) => {
     const client = sim.client();
     const holders = [1, 2, 3].map(() => hold(client, "api", { limit: 2 }));
@@ -91,7 +91,7 @@ test(
 );
 
 test(
-  "a former holder's guarded write is refused, by its own client or else by the state machine",
+  "a former holder's write through the lock's kv fails with LOCK_LOST, whether it was sent before or after the lock was lost",
   simulated(async (sim) => {
     const client = sim.client({ callTimeoutMs: 60_000 });
     const first = hold(client, "job");
@@ -100,7 +100,7 @@ test(
     const revision = await kv.put("state", "first");
     expect(await kv.compareAndSet("state", { type: "absent" }, "x")).toEqual({ done: false, revision });
     const second = hold(sim.client(), "job");
-    // This write leaves while the claim is valid, and arrives when it is not.
+    // This write is made while the client holds the lock, but reaches the cluster only after the lock is lost.
     const heal = sim.isolate(client.name);
     const late = kv.put("state", "late").catch((error) => error.code);
     await sim.until(() => second.grant);
@@ -113,30 +113,32 @@ test(
   }),
 );
 
-test.each([5000, 30_000, 180_000])("after the cluster was away for %i ms, exactly one work function runs", (awayMs) =>
-  simulated(async (sim) => {
-    let running = 0;
-    let most = 0;
-    for (const client of [sim.client(), sim.client(), sim.client()])
-      void client.election("job").run(async ({ signal }) => {
-        most = Math.max(most, ++running);
-        await aborted(signal);
-        await sim.sleep(10);
-        running -= 1;
-      });
-    await sim.until(() => running === 1);
-    const start = sim.stopAll();
-    await sim.sleep(awayMs);
-    expect(running).toBe(0);
-    start();
-    await sim.until(() => running === 1, 5000);
-    await sim.sleep(3 * TTL_MS);
-    expect([running, most]).toEqual([1, 1]);
-  })(),
+test.each([5000, 30_000, 180_000])(
+  "after all nodes were down for %i ms, exactly one of an election's three candidates runs its work",
+  (awayMs) =>
+    simulated(async (sim) => {
+      let running = 0;
+      let most = 0;
+      for (const client of [sim.client(), sim.client(), sim.client()])
+        void client.election("job").run(async ({ signal }) => {
+          most = Math.max(most, ++running);
+          await aborted(signal);
+          await sim.sleep(10);
+          running -= 1;
+        });
+      await sim.until(() => running === 1);
+      const start = sim.stopAll();
+      await sim.sleep(awayMs);
+      expect(running).toBe(0);
+      start();
+      await sim.until(() => running === 1, 5000);
+      await sim.sleep(3 * TTL_MS);
+      expect([running, most]).toEqual([1, 1]);
+    })(),
 );
 
 test(
-  "when a client reconnects twice quickly, the clean-up of its first attempt does not remove its new claim",
+  "when a client aborts a lock request and makes another between two reconnects, cancelling the first does not remove the second",
   simulated(async (sim) => {
     const client = sim.client();
     await client.locks.request("warm", () => {});
@@ -180,7 +182,7 @@ test(
 );
 
 test(
-  "if the answer to a grant is lost, the retry makes no second claim, and a request that times out leaves none",
+  "if the answer that grants a lock is lost, the retry does not queue twice, and a request that times out does not keep the lock",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000 });
     await client.locks.request("warm", () => {});
@@ -202,7 +204,7 @@ test(
 );
 
 test(
-  "if the wait is aborted as the grant arrives, either the callback runs or the lock is free",
+  "if a lock request is aborted just as the lock is granted, the lock ends up free whether or not the callback ran",
   simulated(async (sim) => {
     const client = sim.client();
     const other = sim.client();
@@ -226,7 +228,7 @@ test(
 );
 
 test.each(["signal", "close"])(
-  "after a stop by %s during 2 s of work, the successor starts when the work has ended",
+  "when an election's winner is stopped by %s and needs 2 s to finish its work, the next winner starts only after that work",
   (how) =>
     simulated(async (sim) => {
       const client = sim.client({ ttlMs: 1000 });
@@ -256,7 +258,7 @@ test.each(["signal", "close"])(
 );
 
 test(
-  "a failed release does not hide the work's own error, and is retried",
+  "when a lock's callback throws and the release fails too, the request rejects with the callback's error, and the release is retried",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000 });
     const failure = new Error("the work failed");
@@ -274,7 +276,7 @@ test(
 );
 
 test(
-  "releases that time out do not pile up in the log of a cluster that is too slow for them",
+  "lock releases that time out on a slow cluster do not flood the log with retries",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000, callTimeoutMs: 200 });
     await client.locks.request("job", () => {});
@@ -292,7 +294,7 @@ test(
 );
 
 test(
-  "work that outlasts drainMs sees its lost signal before the successor starts, and work may close its own client",
+  "an election winner that outlasts drainMs has its lost signal aborted before the next winner starts",
   simulated(async (sim) => {
     const stop = new AbortController();
     let lost: AbortSignal | undefined;
@@ -322,7 +324,7 @@ test(
 );
 
 test(
-  "observers see each leader with its value, and null when there is no leader",
+  "an election's observer sees each winner with its value, and null while there is no winner",
   simulated(async (sim) => {
     const seen: unknown[] = [];
     const observer = sim.client();
@@ -348,7 +350,7 @@ test(
 );
 
 test(
-  "once: the others wait for the completion, the next caller takes over from one that throws or dies, and keepMs counts from the end",
+  "callers of once() wait until one of them completes the job, and the next caller takes over if the running one throws or dies",
   simulated(async (sim) => {
     const throws = sim.client();
     const dies = sim.client();
@@ -379,7 +381,7 @@ test(
 );
 
 test(
-  "close lets a once finish and records it, ends the waiting, and flushes writes",
+  "close() lets a running once() job complete, rejects waiting lock requests, and waits for pending writes",
   simulated(async (sim) => {
     const client = sim.client();
     const other = sim.client();
@@ -397,7 +399,7 @@ test(
 );
 
 test(
-  "once: work is not cut short by close, and its completion is recorded through an outage",
+  "close() does not abort a running once() job, and a job's completion is recorded even if answers are lost for a while",
   simulated(async (sim) => {
     const closing = sim.client();
     const patient = sim.client({ ttlMs: 30_000 });
@@ -416,7 +418,7 @@ test(
 );
 
 test(
-  "neither work that returns at once nor requests that failed in an outage flood the log",
+  "the log is flooded neither by election work that returns at once, nor by lock requests that failed in an outage",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000 });
     const stop = new AbortController();
@@ -437,7 +439,7 @@ test(
 );
 
 test(
-  "once: work that outlasts the drain is aborted before the next caller runs it",
+  "a once() job that outlasts drainMs after close() is aborted before the next caller runs the job",
   simulated(async (sim) => {
     const client = sim.client();
     let first: AbortSignal | undefined;
@@ -454,7 +456,7 @@ test(
 );
 
 test(
-  "a lock, an election and a once of one name are separate, and an observer sees the leader's token and an empty value",
+  "a lock, an election and a once() job with the same name do not block each other",
   simulated(async (sim) => {
     const client = sim.client();
     const election = client.election("job");
@@ -474,7 +476,7 @@ test(
 );
 
 test(
-  "once: a name is kept for one day by default",
+  "once() remembers a completed job for one day by default",
   simulated(async (sim) => {
     const complete = vi.spyOn(ClientClaim.prototype, "complete");
     onTestFinished(() => complete.mockRestore());

@@ -1,11 +1,14 @@
-/** Work ends well only if its claim is proven to have held throughout. */
+/** A call that runs work under a lock succeeds only if the client is sure that it held the lock for the whole work. */
 import { expect, test } from "vitest";
 import { aborted, type Client, hold, type Simulation, simulated, TTL_MS } from "../simulated.ts";
 
 const inCluster = (body: (sim: Simulation, client: Client) => Promise<void>) =>
   simulated((sim) => body(sim, sim.client()), "cluster of 1");
 
-/** The lease runs out during a synchronous last step, while a renewal that was sent in time is unanswered. */
+/**
+ * Imitates work that ends by blocking the event loop until the lease has run out. Beforehand, the network loses either
+ * the client's lease renewals or the answers to them.
+ */
 async function blockedLastStep(sim: Simulation, client: Client, lost: "renewals" | "answers"): Promise<void> {
   const heal = lost === "renewals" ? sim.cut(client.name, null) : sim.cut(null, client.name);
   await sim.sleep(0.8 * TTL_MS);
@@ -16,7 +19,7 @@ async function blockedLastStep(sim: Simulation, client: Client, lost: "renewals"
 }
 
 test(
-  "request rejects if another client had the lock during a blocked last step",
+  "locks.request rejects if another client took the lock while the end of the callback blocked the event loop",
   inCluster(async (sim, client) => {
     const outcome = client.locks.request("job", async ({ lost }) => {
       const rival = hold(sim.client(), "job");
@@ -31,17 +34,19 @@ test(
 test.each([
   ["renewals", true],
   ["answers", false],
-] as const)("if %s are lost before a blocked last step, wasLost of an acquired lock is %s", (lost, wasLost) =>
-  inCluster(async (sim, client) => {
-    const lock = await client.locks.acquire("job");
-    await blockedLastStep(sim, client, lost);
-    await lock.release();
-    expect([lock.wasLost, client.stats().claimsLost]).toEqual([wasLost, Number(wasLost)]);
-  })(),
+] as const)(
+  "if the network loses a lease's %s and the event loop is then blocked past the TTL, wasLost of the released lock is %s",
+  (lost, wasLost) =>
+    inCluster(async (sim, client) => {
+      const lock = await client.locks.acquire("job");
+      await blockedLastStep(sim, client, lost);
+      await lock.release();
+      expect([lock.wasLost, client.stats().claimsLost]).toEqual([wasLost, Number(wasLost)]);
+    })(),
 );
 
 test(
-  "a once that loses its claim in a blocked last step rejects, and reports the loss",
+  "once() rejects with LOCK_LOST if its lease runs out while the end of its work blocks the event loop",
   inCluster(async (sim, client) => {
     await expect(client.once("job", () => blockedLastStep(sim, client, "renewals"))).rejects.toMatchObject({
       code: "LOCK_LOST",
@@ -51,7 +56,7 @@ test(
 );
 
 test(
-  "a leader whose work fails after a loss in a blocked last step reports the loss, and campaigns again",
+  "an election winner whose work blocks the event loop past its TTL and then throws counts a lost claim, and campaigns again",
   inCluster(async (sim, client) => {
     const stop = new AbortController();
     let terms = 0;
@@ -68,22 +73,24 @@ test(
 test.each([
   [false, "released"],
   [true, "LOCK_LOST"],
-])("if releaseOnDisconnect is %s, a request whose release is unanswered ends as %s", (releaseOnDisconnect, outcome) =>
-  inCluster(async (sim) => {
-    const client = sim.client({ releaseOnDisconnect });
-    const holder = hold(client, "job");
-    await sim.until(() => holder.grant);
-    sim.isolate(client.name);
-    holder.release();
-    expect(await holder.outcome).toBe(outcome);
-  })(),
+])(
+  "if releaseOnDisconnect is %s, a lock request whose release gets no answer has the outcome %s",
+  (releaseOnDisconnect, outcome) =>
+    inCluster(async (sim) => {
+      const client = sim.client({ releaseOnDisconnect });
+      const holder = hold(client, "job");
+      await sim.until(() => holder.grant);
+      sim.isolate(client.name);
+      holder.release();
+      expect(await holder.outcome).toBe(outcome);
+    })(),
 );
 
 test.each<[string, (sim: Simulation, client: Client, release: () => void) => unknown]>([
   ["released", (_sim, _client, release) => release()],
   ["notRenewed", (sim, client) => sim.isolate(client.name)],
   ["closed", (_sim, client) => client.close({ drainMs: 0 })],
-])("LOCK_LOST gives the reason %s", (reason, end) =>
+])("the LOCK_LOST error on a lock's lost signal says why the lock ended: %s", (reason, end) =>
   inCluster(async (sim, client) => {
     const { lost, release } = await client.locks.acquire("job");
     end(sim, client, release);

@@ -15,14 +15,14 @@ async function warnedTerms(sim: Simulation, count: number, work: (term: number) 
 }
 
 test(
-  "work that returns at once causes one warning after its tenth term, and is still elected afterwards",
+  "an election whose work returns at once logs one warning after ten such wins, and the client keeps campaigning",
   simulated(async (sim) => {
     expect(await warnedTerms(sim, 30, () => {})).toMatchObject([{ term: 10, election: "mailer" }]);
   }, "cluster of 1"),
 );
 
 test(
-  "a term of 100 ms starts the count again, and a second row of short terms causes no second warning",
+  "election work that lasts over 100 ms resets the count of short terms, and the warning about short terms is logged only once",
   simulated(async (sim) => {
     const work = (term: number) => sim.sleep(term === 10 || term === 25 ? 101 : 90);
     expect(await warnedTerms(sim, 40, work)).toMatchObject([{ term: 20 }]);
@@ -30,14 +30,14 @@ test(
 );
 
 test(
-  "a tenth short term causes no warning if its signal has aborted",
+  "the tenth short term of an election causes no warning if the campaign's signal was aborted in that term",
   simulated(async (sim) => {
     expect(await warnedTerms(sim, 9, () => {})).toEqual([]);
   }, "cluster of 1"),
 );
 
 test(
-  "without a logger, a process warning names the election and says what to write instead",
+  "without a logger, election work that keeps returning at once causes a process warning that names the election and the fix",
   simulated(async (sim) => {
     const emitWarning = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
     onTestFinished(() => emitWarning.mockRestore());

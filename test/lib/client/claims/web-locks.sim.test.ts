@@ -11,7 +11,7 @@ const never = () => expect.unreachable("the callback must not run");
 const isAvailable = (client: Client, name: string, mode: LockMode) =>
   client.locks.request(name, { mode, ifAvailable: true }, (lock) => lock !== null);
 
-describe("mode", () => {
+describe("the option mode", () => {
   test(
     "a lock is exclusive by default, and reports its name and its mode",
     onOneNode(async (sim) => {
@@ -63,9 +63,9 @@ describe("mode", () => {
   );
 });
 
-describe("the promise of a request", () => {
+describe("the promise of locks.request", () => {
   test(
-    "settles as the callback did, and only when the lock is free again",
+    "rejects with what the callback threw, and only after the lock is free again",
     onOneNode(async (sim) => {
       const client = sim.client();
       const other = sim.client();
@@ -81,17 +81,19 @@ describe("the promise of a request", () => {
   );
 });
 
-describe("ifAvailable", () => {
+describe("the option ifAvailable", () => {
   test.each([
     ["exclusive", "exclusive", false],
     ["exclusive", "shared", false],
     ["shared", "exclusive", false],
     ["shared", "shared", true],
-  ] as const)("beside a holder in mode %s, whether a request in mode %s is granted is %s", (held, mode, expected) =>
-    onOneNode(async (sim) => {
-      const client = sim.client();
-      expect(await client.locks.request("a", { mode: held }, () => isAvailable(client, "a", mode))).toBe(expected);
-    })(),
+  ] as const)(
+    "while a lock is held in mode %s, a request in mode %s reports that the lock is available: %s",
+    (held, mode, expected) =>
+      onOneNode(async (sim) => {
+        const client = sim.client();
+        expect(await client.locks.request("a", { mode: held }, () => isAvailable(client, "a", mode))).toBe(expected);
+      })(),
   );
 
   test(
@@ -106,7 +108,7 @@ describe("ifAvailable", () => {
   );
 
   test(
-    "the request rejects with the error of a callback that got null",
+    "if the lock is busy and the callback, called with null, rejects, the request rejects with that error",
     onOneNode(async (sim) => {
       const client = sim.client();
       hold(client, "a");
@@ -116,7 +118,7 @@ describe("ifAvailable", () => {
   );
 });
 
-describe("signal", () => {
+describe("the option signal", () => {
   test(
     "a signal that has aborted rejects the request with its reason, and nothing is sent",
     onOneNode(async (sim) => {
@@ -128,7 +130,7 @@ describe("signal", () => {
   );
 
   test.each(["exclusive", "shared"] as const)(
-    "an abort right after a request in mode %s wins, and the next request finds the lock available",
+    "a request in mode %s that is aborted right after the call never runs its callback, and leaves the lock available",
     (mode) =>
       onOneNode(async (sim) => {
         const client = sim.client();
@@ -140,7 +142,7 @@ describe("signal", () => {
   );
 
   test(
-    "the abort of a writer that waits lets the readers behind it in",
+    "aborting a waiting exclusive request lets the shared requests behind it get the lock",
     onOneNode(async (sim) => {
       const client = sim.client();
       const controller = new AbortController();
@@ -169,7 +171,7 @@ describe("signal", () => {
   );
 });
 
-describe("query", () => {
+describe("locks.query", () => {
   test(
     "lists the requests that the client has just made, with their modes and in their order",
     simulated(async (sim) => {

@@ -52,7 +52,7 @@ test(
 );
 
 test(
-  "a shutdown does not count towards maxStarts, even while the start is being stored",
+  "a run that is interrupted by close() does not count towards maxStarts, even if its start was still being stored",
   onOneNode(async (sim) => {
     const options = { ...EVERY_2_S, maxStarts: 1 };
     const a = replica(sim, options);
@@ -71,7 +71,7 @@ test(
 
 for (const dies of [false, true])
   test(
-    `an outage does not count towards maxStarts if the runner ${dies ? "exits in" : "survives"} it`,
+    `a run that a cluster outage interrupts does not count towards maxStarts, if its replica ${dies ? "exits in" : "survives"} the outage`,
     onOneNode(async (sim) => {
       const [a, b] = await pair(sim, { ...EVERY_2_S, maxStarts: 1 }, ({ signal }) => aborted(signal));
       await untilSecond(sim, 3);
@@ -87,7 +87,7 @@ for (const dies of [false, true])
 
 for (const readsSignal of [false, true])
   test(
-    `work that blocks the event loop and then returns ${readsSignal ? "runs three times if it has" : "completes its tick if it has not"} read its signal`,
+    `a tick whose work blocks the event loop past the TTL ${readsSignal ? "runs three times if the work has" : "succeeds if the work has not"} checked its abort signal`,
     onOneNode(async (sim) => {
       const a = replica(sim, EVERY_2_S, async (tick): Promise<unknown> => {
         if (a.ticks.at(-1) === 2) await block(sim, a.client);
@@ -101,7 +101,7 @@ for (const readsSignal of [false, true])
   );
 
 test(
-  "a run that outlasts later ticks causes warnings at growing intervals",
+  "a run that is still going when later ticks fall due causes warnings at growing intervals",
   onOneNode(async (sim) => {
     const a = replica(sim, EVERY_2_S, hang);
     await untilSecond(sim, 15);
@@ -133,7 +133,7 @@ for (const hangs of [false, true])
   );
 
 test(
-  "a replica whose hung run was taken over runs ticks again",
+  "a replica runs ticks again after its work has hung and another replica has taken that tick over",
   onOneNode(async (sim) => {
     const [a, b] = await pair(sim, EVERY_2_S, () => sim.now < 3000 && hang(), { drainMs: 1000 });
     await untilSecond(sim, 3);
@@ -156,7 +156,7 @@ test(
 );
 
 test(
-  "a replica that has failed once leaves last place after 4 intervals, even if its peer stores no run count, as in version 0.4.0",
+  "a replica that has failed once gets ticks again after 4 intervals, even beside a replica of release 0.4.0, which stores no run count",
   onOneNode(async (sim) => {
     let runs = 0;
     const [a] = await pair(sim, { everyMs: 1000 }, () => (++runs === 3 ? Promise.reject(new Error("once")) : null));
@@ -171,7 +171,7 @@ test(
 );
 
 test(
-  "a replica in a crash loop does not delay a healthy one, and an unproven replica runs the ticks when it is alone",
+  "a replica in a crash loop does not delay a healthy one, and a newly started replica runs the ticks when it is alone",
   onOneNode(async (sim) => {
     const options = { everyMs: 1000, catchUp: "none" } as const;
     const lateMs = [];
@@ -188,7 +188,7 @@ test(
 );
 
 test(
-  "a replica does not queue for a claim that is held, so its own death does not delay the next holder",
+  "a replica does not queue for a schedule's lock while another holds it, so its death does not delay the next run",
   onOneNode(async (sim) => {
     const options = { everyMs: 1000 };
     const holder = replica(sim, options, hang);
@@ -205,7 +205,7 @@ test(
 );
 
 test(
-  "work that throws in a shutdown reaches onError, and its tick runs again without using a retry",
+  "if work throws while its replica is stopping, onError gets the error, and the tick runs again without using up a retry",
   onOneNode(async (sim) => {
     const stop = new AbortController();
     const errors = [];

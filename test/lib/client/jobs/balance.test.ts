@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { balance, type Share } from "../../../../src/lib/client/jobs/shards/balance.ts";
 
-test("after each join or departure the shares are even, and no shard moves between the replicas that stay", () => {
+test("after each replica joins or leaves, the shards are divided evenly, and none moves between the replicas that stay", () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 100 }), fc.array(fc.nat(8), { minLength: 10 }), (count, steps) => {
       const listed = new Set(Array.from({ length: count }, (_, at) => String(at)));
@@ -22,7 +22,7 @@ test("after each join or departure the shares are even, and no shard moves betwe
   );
 });
 
-test("with different lists each shard goes to one replica that lists it, and a second pass changes nothing", () => {
+test("when replicas list different shards, balance gives each shard to one replica that lists it, and a second call changes nothing", () => {
   fc.assert(
     fc.property(fc.array(fc.tuple(fc.subarray([..."abcdefghij"]), fc.nat(10), fc.boolean())), (replicas) => {
       const shares = replicas.map(([list, had, isProven]) => ({
@@ -46,7 +46,7 @@ test.each([
   ["a departure", false, "ab", [2, 2, 2]],
   ["an early death", true, "ab", [6, 0, 0]],
 ])(
-  "after %s, two unproven replicas get only unassigned shards, and only if no replica died early",
+  "after %s, two newly started replicas get only unassigned shards, and none if a replica has recently died soon after its start",
   (_, afterEarlyDeath, had, sizes) => {
     const shares = [had, "", ""].map((own) => ({
       listed: new Set("abcdef"),

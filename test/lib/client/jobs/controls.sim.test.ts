@@ -7,7 +7,7 @@ import { BEGAN_MS, EVERY_2_S, hang, KEY, onOneNode, pair, replica, untilSecond }
 const NIGHTLY = { cron: "0 3 * * *" };
 
 test(
-  "a trigger reruns a given tick with its retries, and the regular ticks do not move",
+  "trigger() runs the tick with the given dueAt, retries it on failure, and does not move the regular ticks",
   onOneNode(async (sim) => {
     const { schedule, ticks } = replica(sim, { ...NIGHTLY, retries: 1 }, ({ attempt, triggered }) =>
       expect([attempt, triggered]).toEqual([2, true]),
@@ -22,7 +22,7 @@ test(
 );
 
 test(
-  "a trigger waits for a replica, and survives the death of its runner",
+  "a triggered run waits until a replica exists, and moves to another replica if the first one dies",
   onOneNode(async (sim) => {
     const run = sim.client().schedule("job", NIGHTLY).trigger({ wait: true });
     await sim.sleep(1000);
@@ -35,7 +35,7 @@ test(
 );
 
 test(
-  "a trigger that is stored during a run still runs, although the runner was not notified of it",
+  "a trigger that arrives while a replica is running the job still runs, although the runner was not notified of it",
   onOneNode(async (sim) => {
     const a = replica(sim, NIGHTLY, () => sim.sleep(300));
     const operator = sim.client().schedule("job", NIGHTLY);
@@ -49,7 +49,7 @@ test(
 );
 
 test(
-  "triggers and ticks alternate, and the seventeenth open trigger is refused",
+  "triggered runs alternate with regular ticks, and trigger() is refused when 16 triggers are already pending",
   onOneNode(async (sim) => {
     const operator = sim.client().schedule("job", EVERY_2_S);
     await Promise.all(Array.from({ length: 16 }, () => operator.trigger({ dueAt: new Date(BEGAN_MS) })));
@@ -61,7 +61,7 @@ test(
 );
 
 test(
-  "a pause outlasts a deployment, skips its ticks even under catchUp all, and lets a trigger run",
+  "a paused schedule stays paused when its replicas are replaced, and skips its ticks even with catchUp all, but runs a trigger",
   onOneNode(async (sim) => {
     const options = { ...EVERY_2_S, catchUp: "all" } as const;
     const [a, b] = await pair(sim, options);
@@ -95,7 +95,7 @@ test(
 
 for (const runner of ["returns", "hangs", "is dead"])
   test(
-    `a cancelled run fails without a retry if its runner ${runner}`,
+    `a cancelled run is recorded as failed and is not retried, if the replica that runs it ${runner}`,
     onOneNode(async (sim) => {
       const [a, b] = await pair(
         sim,
@@ -116,7 +116,7 @@ for (const runner of ["returns", "hangs", "is dead"])
   );
 
 test(
-  "the history has the latest 20 runs, each run writes one of its keys, and a damaged one is left out",
+  "history() returns the latest 20 runs, each stored in a key of its own, and leaves out a damaged record",
   onOneNode(async (sim) => {
     const seen = follow(sim.client(), "_graft/runs/");
     await untilSecond(sim, 1.01);
@@ -133,7 +133,7 @@ test(
 );
 
 test(
-  "remove deletes all keys of a schedule, even damaged ones, and ends the wait for a trigger",
+  "remove() deletes all keys of a schedule, even damaged ones, and rejects a trigger() call that is waiting for its run",
   onOneNode(async (sim) => {
     const a = replica(sim, EVERY_2_S);
     await untilSecond(sim, 3);
@@ -167,7 +167,7 @@ test(
 );
 
 test(
-  "a retry waits for retryDelayMs without a claim, and a cancellation in that wait lists no run twice",
+  "a failed run holds no lock while it waits for retryDelayMs, and cancelling it then adds no duplicate to the history",
   onOneNode(async (sim) => {
     const a = replica(sim, { ...NIGHTLY, retries: 5, retryDelayMs: 5000 }, () => Promise.reject("bad"));
     const final = a.schedule.trigger({ wait: true });
@@ -184,7 +184,7 @@ for (const [how, remove, withinMs] of [
   ["a deletion of its key", (client) => client.kv.delete(KEY), 2100],
 ])
   test(
-    `${how} aborts the run of a schedule, which begins again without a history`,
+    `${how} aborts the current run of a schedule, and the schedule starts afresh with an empty history`,
     onOneNode(async (sim) => {
       let hasStopped = false;
       const a = replica(sim, { everyMs: 5000 }, async ({ signal }) => {
@@ -200,7 +200,7 @@ for (const [how, remove, withinMs] of [
   );
 
 test(
-  "status works without the times on a client that has just started the schedule",
+  "status() works on a schedule that is opened by name alone, right after the same client has started that schedule",
   onOneNode(async (sim) => {
     expect(await replica(sim, NIGHTLY).client.schedule("job").status()).toMatchObject(NIGHTLY);
   }),
@@ -208,7 +208,7 @@ test(
 
 for (const transactionOperations of [2, 3])
   test(
-    `a schedule runs, pauses, is triggered and is removed when transactionOperations is only ${transactionOperations}`,
+    `a schedule can be run, paused, triggered and removed when the limit transactionOperations is only ${transactionOperations}`,
     onOneNode(async (sim) => {
       await sim.client().limits.set({ transactionOperations });
       const { client, schedule, ticks } = replica(sim, EVERY_2_S);
@@ -222,7 +222,7 @@ for (const transactionOperations of [2, 3])
   );
 
 test(
-  "a removal just after a run does not make the other replicas repeat its tick",
+  "removing a schedule just after a run does not make the other replicas repeat that run's tick",
   onOneNode(async (sim) => {
     const all = [1, 2, 3].map(() => replica(sim, EVERY_2_S));
     for (const second of [4.1, 6.1, 8.1, 10.1]) await untilSecond(sim, second).then(() => all[0].schedule.remove());
@@ -231,12 +231,12 @@ test(
   }),
 );
 
-/** Matches a date less than 50 ms from that second of the simulation. */
+/** Matches a date that is less than 50 ms from `second`, counted from the start of the simulation. */
 const about = (second: number) =>
   expect.toSatisfy((date: Date) => Math.abs(date.getTime() - BEGAN_MS - second * 1000) < 50, `about second ${second}`);
 
 test(
-  "the status follows a tick that runs and fails, and then its rerun",
+  "status() reports each stage as a tick runs, fails, and is run again by a trigger",
   onOneNode(async (sim) => {
     const { schedule } = replica(sim, { everyMs: 5000 }, async ({ triggered }) => {
       await sim.sleep(1000);
@@ -296,7 +296,7 @@ test(
 );
 
 test(
-  "pause names a replica of version 0.4.0, whose claim has no value",
+  "pause() reports in ignoredBy a replica of release 0.4.0, which does not support pauses",
   onOneNode(async (sim) => {
     const old = sim.client();
     void old.election(KEY).run(({ signal }) => aborted(signal));

@@ -11,7 +11,7 @@ import { repeats } from "../../../support/repeats.ts";
 
 const MINUTE_MS = 60_000;
 
-/** One replica that performs the steps of the core at once. */
+/** Plays one replica: asks the scheduler's core for its next steps, and performs each of them at once in memory. */
 class Driver {
   control = NO_CONTROL;
   tokens = 0;
@@ -70,9 +70,9 @@ class Driver {
 }
 
 /**
- * A model of what must happen to each tick. The job has one tick in each minute, and new times change only its second,
- * so the minute identifies a tick. Events happen in the second half of a minute, when that minute's tick has fallen due
- * under any times.
+ * A model of what must happen to each tick. The job has one tick in each minute, and a change of its cron expression
+ * moves only the second, so the minute identifies a tick. Events happen in the second half of a minute, when that
+ * minute's tick has fallen due under every expression that the test uses.
  */
 class Ledger {
   ticks = new Map();
@@ -178,7 +178,7 @@ function play(catchUp, events) {
 }
 
 test.each(["latest", "all", "none"])(
-  "under catchUp %s, every tick is accounted for after any sequence of events",
+  "with catchUp %s, every tick is accounted for as run or skipped after any sequence of failures, deaths and pauses",
   (catchUp) => {
     const property = fc.property(fc.array(event, { maxLength: 80, size: "max" }), (events) => {
       const { ledger, driver } = play(catchUp, events);
@@ -203,7 +203,7 @@ test.each([
   ["from monthly to daily", "0 3 1 * *", "0 11 * * *", ["2T11:00", "3T11:00"]],
   ["from hourly to daily", "0 * * * *", "0 9 * * *", ["3T09:00"]],
   ["to a second time of day", "0 3 * * *", "0 3,11 * * *", ["2T11:00", "3T03:00", "3T11:00"]],
-])("a job that is moved %s neither loses nor repeats a run", (_, from, to, ticks) => {
+])("a job whose cron time is moved %s neither loses nor repeats a run", (_, from, to, ticks) => {
   const driver = new Driver({ cron: from }, {}, at("1T00:00"));
   driver.runUntil(at("2T10:10"));
   driver.restart({ cron: to });
@@ -215,7 +215,7 @@ test.each([
   ["a tick that a later one can replace", "* * * * * *", "latest", 3],
   ["a late tick under catchUp all", "* * * * * *", "all", 10],
 ])(
-  "%s fails after its default number of starts, and only the final one counts as a last start",
+  "%s that is interrupted every time fails after the default maxStarts, and only its final start has the kind last",
   (_, cron, catchUp, starts) => {
     const driver = new Driver({ cron }, { catchUp });
     const kinds = [];
@@ -227,7 +227,7 @@ test.each([
   },
 );
 
-test("a last start becomes overdue when it has delayed later ticks for too long", () => {
+test("the final allowed start of an interrupted tick has the kind overdue when the tick has delayed later ticks for too long", () => {
   const driver = new Driver({ cron: "* * * * * *" });
   const kinds = [];
   for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 60_000) {
@@ -237,7 +237,7 @@ test("a last start becomes overdue when it has delayed later ticks for too long"
   expect(kinds).toEqual(["first", "repeated", "overdue"]);
 });
 
-test("a new replica leaves a tick that it has missed to the other replicas for 20 s, and then skips it", () => {
+test("with catchUp none, a replica that starts just after a tick waits 20 s for another replica to run that tick, and then skips it", () => {
   const driver = new Driver({ cron: "@daily" }, { catchUp: "none" }, at("1T12:00"));
   driver.nowMs = driver.startedMs = at("2T00:00:01");
   expect(driver.check({ decidesAtOnce: false })).toEqual({ type: "sleep", untilMs: at("2T00:00:20") });
@@ -259,7 +259,7 @@ test("after years without a replica, catchUp all begins with the latest 1000 tic
   expect(driver.check().run.dueMs).toBe(at("1T00:00") - 999 * MINUTE_MS);
 });
 
-test("new times on a clock that is behind bring no completed tick back", () => {
+test("a changed cron expression and a replica clock that is behind bring no completed tick back to run again", () => {
   const driver = new Driver({ cron: "0 */2 * * *" }, {}, at("1T00:30"));
   driver.runUntil(at("1T06:30"));
   driver.nowMs = at("1T02:30");

@@ -1,4 +1,6 @@
-/** Work that has thrown is told to stop, under every kind of claim. */
+/**
+ * When the work of a lock, an election, `once`, a schedule or a shard throws, the signal that was passed to it aborts.
+ */
 import { expect, test } from "vitest";
 import { onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
 
@@ -64,7 +66,7 @@ async function abortOfUnrecordedFailure(sim, options, disturb, afterMs = 0) {
 }
 
 test(
-  "the signal of a tick whose failure cannot be recorded aborts after a second",
+  "when a tick's work throws and the failure cannot be stored, the work's signal aborts after one second",
   onOneNode(async (sim) => {
     const abort = await abortOfUnrecordedFailure(sim, {}, () => sim.isolate("c1"));
     expect(abort).toMatchObject({ afterMs: expect.closeTo(1000, -1), message: expect.stringContaining("threw") });
@@ -72,7 +74,7 @@ test(
 );
 
 test(
-  "timeoutMs aborts the signal at once while a failure waits to be recorded",
+  "while a tick's failure is still being stored, reaching timeoutMs aborts the work's signal at once",
   onOneNode(async (sim) => {
     const abort = await abortOfUnrecordedFailure(sim, { timeoutMs: 300 }, () => sim.isolate("c1"));
     expect(abort).toMatchObject({ afterMs: expect.closeTo(300, -1), message: expect.stringContaining("time limit") });
@@ -80,7 +82,7 @@ test(
 );
 
 test(
-  "a lost claim aborts the signal at once while a failure waits to be recorded",
+  "while a tick's failure is still being stored, losing the schedule's lock aborts the work's signal at once",
   onOneNode(async (sim) => {
     const abort = await abortOfUnrecordedFailure(sim, {}, () => sim.isolate("c1"), 1200);
     expect(abort.isLost).toBe(true);
@@ -89,11 +91,11 @@ test(
 );
 
 test(
-  "cancel aborts the signal at once while a failure waits to be recorded",
+  "while a tick's failure is still being stored, cancel() aborts the work's signal at once",
   onOneNode(async (sim) => {
     const operator = sim.client();
     await operator.kv.put("session", "");
-    // The cancellation is half way through its sync when the work throws.
+    // Slow the disk down, so that the cancellation is still being written to disk when the work throws.
     const cancelOnSlowDisk = () => {
       sim.nodes[0].disk.slowMs = 600;
       void operator.schedule("job").cancel();
@@ -105,7 +107,7 @@ test(
 );
 
 test(
-  "the signal of a once does not abort when only its completion fails",
+  "the signal of a once() job does not abort when the work succeeds and only storing its completion fails",
   onOneNode(async (sim) => {
     const client = sim.client();
     let given: AbortSignal | undefined;
@@ -120,7 +122,7 @@ test(
 );
 
 test(
-  "the log shows the original dueAt of a failed tick, although the work has changed its copy",
+  "the logger gets the original dueAt of a failed tick, although the work has modified the Date that it was given",
   onOneNode(async (sim) => {
     const logged = [];
     const logger = { debug() {}, info() {}, warn() {}, error: ({ dueAt }) => logged.push(dueAt) };

@@ -4,7 +4,7 @@ import { simulated } from "../simulated.ts";
 import { BEGAN_MS, EVERY_2_S, KEY, replica, untilSecond } from "./schedule-replicas.ts";
 
 test(
-  "in a full store an existing schedule runs and records its failures, while other writes that grow under _graft/ are refused",
+  "when the store is over its quota, an existing schedule still runs and records its failures, while other large writes are refused",
   simulated(async (sim) => {
     const { kv, limits } = sim.client();
     const a = replica(sim, EVERY_2_S, () => {
@@ -27,7 +27,7 @@ test(
 );
 
 test(
-  "beyond half of the quota a history overwrites its oldest run, and it grows again when there is room",
+  "when the store is over half of its quota, a schedule's history overwrites its oldest run, and grows again when there is space",
   simulated(async (sim) => {
     const { client, schedule } = replica(sim, { everyMs: 1000 });
     const seconds = async () => (await schedule.history()).map(({ dueAt }) => (dueAt.getTime() - BEGAN_MS) / 1000);
@@ -43,7 +43,7 @@ test(
 );
 
 test(
-  "300 new schedules that a full store refuses do not hold an existing one up",
+  "300 new schedules that a full store refuses do not delay the ticks of an existing schedule",
   simulated(async (sim) => {
     const { client, ticks } = replica(sim, EVERY_2_S);
     await untilSecond(sim, 3);

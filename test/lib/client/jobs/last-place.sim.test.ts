@@ -1,11 +1,14 @@
-/** A replica whose run has failed goes last in the order of that schedule. */
+/**
+ * The replicas of a schedule try to take each tick in an agreed order. A replica whose run has failed goes to the end
+ * of that order for a while, so that healthy replicas get the ticks.
+ */
 import { expect, test } from "vitest";
 import { recordingClient } from "./recording-client.ts";
 import { hang, onOneNode, replica, untilSecond } from "./schedule-replicas.ts";
 
 const fail = () => Promise.reject(new Error("the database is down"));
 
-/** Starts a replica whose clock is so far ahead that it wins every tick unless it goes last. */
+/** Starts a replica whose clock is 1 s ahead, so that it takes every tick unless it gives way after a failure. */
 function fastReplica(sim, options, work) {
   const one = replica(sim, options, work);
   one.client.host.setWall(1000);
@@ -15,7 +18,7 @@ function fastReplica(sim, options, work) {
 const gapsOf = (ticks) => ticks.slice(1).map((tick, at) => tick - ticks[at]);
 
 test(
-  "a replica that fails while another succeeds goes last for 4, 16 and then always 64 intervals, although its clock is 1 s ahead",
+  "a replica that keeps failing leaves the ticks to a healthy one for 4, 16 and then always 64 intervals, although its clock is 1 s ahead",
   onOneNode(async (sim) => {
     replica(sim, { everyMs: 1000 });
     await untilSecond(sim, 2.5);
@@ -36,7 +39,7 @@ test(
 );
 
 test(
-  "after a long failure of all replicas, they share the ticks with a new replica again within 4 intervals",
+  "after a long failure of all replicas ends, the recovered replicas share the ticks with a new replica within 4 intervals",
   onOneNode(async (sim) => {
     const work = () => sim.now < 20_000 && fail();
     const old = [1, 2].map(() => replica(sim, { everyMs: 1000 }, work));
@@ -47,12 +50,15 @@ test(
   }),
 );
 
-/** To store a start takes a read and a write: eight hops of at most 1 ms on the simulated LAN, and a sync of 2 ms. */
+/**
+ * The time to record that a run has started: a read and a write take eight hops of at most 1 ms, and a disk sync of 2
+ * ms.
+ */
 const STORING_MS = 10;
 
 for (const count of [2, 4])
   test(
-    `while all ${count} replicas fail, no tick of a frequent job waits for more than four tenths of its interval before its start is stored`,
+    `while all ${count} replicas fail, no tick of a frequent job starts later than 40% of its interval, plus the time to record the start`,
     onOneNode(async (sim) => {
       const lateMs = [];
       const work = () => lateMs.push(sim.now % 500) && fail();
@@ -60,7 +66,7 @@ for (const count of [2, 4])
       await untilSecond(sim, 20.4);
       expect(lateMs).toHaveLength(40);
       expect(Math.max(...lateMs)).toBeLessThanOrEqual(0.4 * 500 + STORING_MS);
-      // The longest wait really occurs, so a longer one would fail, and a tenth less could not be promised.
+      // Check that the upper bound above is tight: some tick does wait for more than 30% of the interval.
       expect(Math.max(...lateMs)).toBeGreaterThan(0.3 * 500 + STORING_MS);
     }),
   );
@@ -77,13 +83,13 @@ async function startBusyPeer(sim, options) {
 }
 
 test(
-  "after a busy peer has left a run to it, a failing replica omits its extra wait for a minute, and so skips few ticks",
+  "a failing replica that has waited in vain for a busy replica to take a tick omits its extra wait for a minute, and so skips few ticks",
   onOneNode(async (sim) => {
     const options = { everyMs: 500, catchUp: "none" };
     await startBusyPeer(sim, options);
     const { ticks } = replica(sim, options, fail);
     await untilSecond(sim, 75);
-    // The first tick is the one that has waited for the busy replica.
+    // The first tick fell due before this replica started, and the busy replica could not run it.
     expect(ticks[0]).toBe(1.5);
     const ticksBeforeGaps = ticks.filter((tick, at) => at > 0 && ticks[at + 1] - tick > 0.5);
     expect(gapsOf(ticksBeforeGaps)).toEqual([61.5]);
@@ -91,7 +97,7 @@ test(
 );
 
 test(
-  "beside a busy peer, a job skips few ticks even if four of its intervals are shorter than the extra wait",
+  "a job with a 250 ms interval skips few ticks when one replica fails now and then and the other is too busy to run any",
   onOneNode(async (sim) => {
     const options = { everyMs: 250, catchUp: "none" };
     await startBusyPeer(sim, options);
@@ -107,7 +113,7 @@ for (const options of [
   { everyMs: 1000, retries: 1, retryDelayMs: 3000 },
 ])
   test(
-    `beside a busy peer, with a retryDelayMs of ${options.retryDelayMs}, only the first retry waits an extra second`,
+    `with a retryDelayMs of ${options.retryDelayMs}, a failing replica delays only its first retry to give a busy replica the chance to take it`,
     onOneNode(async (sim) => {
       await startBusyPeer(sim, options);
       const pausesMs = [];
@@ -131,7 +137,7 @@ for (const [brokenCount, aheadMs, options] of [
   test(
     `with ${brokenCount} broken replicas whose clocks are ${aheadMs} ms ahead and a retryDelayMs of ${options.retryDelayMs}, no replica retries its own failed tick`,
     onOneNode(async (sim) => {
-      // Each schedule draws its own order, so several of them give many retries in a short time.
+      // Each schedule has its own order of replicas, so twelve schedules test many orders and retries in a short time.
       const names = Array.from({ length: 12 }, (_, at) => `job-${at}`);
       const healthy = recordingClient(sim);
       for (const name of names) void healthy.schedule(name, options).run(() => {});
@@ -149,7 +155,7 @@ for (const [brokenCount, aheadMs, options] of [
   );
 
 test(
-  "a replica leaves last place when the retry of its failed tick is cancelled",
+  "a replica whose tick has failed gets its share of the ticks again when the retry of that tick is cancelled",
   onOneNode(async (sim) => {
     const options = { everyMs: 1000, retries: 1, retryDelayMs: 600_000 };
     let runs = 0;
@@ -162,7 +168,7 @@ test(
 );
 
 test(
-  "a broken replica leaves its retry to a healthy one after a pause in which a trigger has run",
+  "a broken replica leaves the retry of its failed tick to a healthy one, even if the schedule is paused and triggered meanwhile",
   onOneNode(async (sim) => {
     const options = { everyMs: 1000, retries: 1, retryDelayMs: 3000 };
     const healthy = recordingClient(sim);

@@ -17,7 +17,8 @@ test(
     const before = sim.committed;
     await untilSecond(sim, 25);
     expect([begun.size, begun.has("7")]).toEqual([500, false]);
-    // Each run needs two entries for its claim. The other entries store the starts and the ends, in batches.
+    // Each run needs two log entries, to take and release its lock. The other entries record starts and ends in
+    // batches.
     expect(sim.committed - before - 2 * 500).toBeLessThan(200);
     expect((Math.max(...begun.values()) - Math.min(...begun.values())) / 500).toBeCloseTo(1, 0);
     for (const schedule of schedules.slice(480)) expect((await schedule.status()).lastRun.outcome).toBe("succeeded");
@@ -25,7 +26,7 @@ test(
 );
 
 test(
-  "with syncs of 1.2 s, two replicas run each tick of 1,000 schedules once, and another client's puts stay timely",
+  "when disk syncs take 1.2 s, two replicas run each tick of 1,000 schedules once, and another client's puts take under four syncs",
   simulated(async (sim) => {
     const replicas = [recordingClient(sim), recordingClient(sim)];
     const runs = [];
@@ -47,7 +48,7 @@ test(
 );
 
 test(
-  "a job that crashes its process does not use up the starts of the jobs that are due with it",
+  "a job that crashes its process does not make other jobs that are due at the same time fail by using up their maxStarts",
   onOneNode(async (sim) => {
     const names = Array.from({ length: 30 }, (_, at) => `${at}`);
     const startReplica = () => {
@@ -70,7 +71,7 @@ test(
 );
 
 test(
-  "the last start of a frequent job waits for a long interrupted run, but holds its later ticks up for only 15 s",
+  "after a crash, a frequent job's last try under maxStarts waits for another interrupted job to finish, but for only 15 s",
   onOneNode(async (sim) => {
     const polls = [];
     const start = (poll) => {
@@ -95,7 +96,7 @@ test(
 
 for (const maxStarts of [10, 2])
   test(
-    `a frequent job with maxStarts ${maxStarts} waits for the last starts of three long jobs for only 15 s`,
+    `after a crash, a frequent job with maxStarts ${maxStarts} waits only 15 s for three long jobs that are on their last allowed try`,
     onOneNode(async (sim) => {
       const polls = [];
       const exports = ["a", "b", "c"];
@@ -121,7 +122,7 @@ for (const [everyMs, waitMs] of [
   [3_600_000, 60_000],
 ])
   test(
-    `a job with an interval of ${everyMs} ms waits for the last start of a long one for ${waitMs} ms`,
+    `after a crash, a job with an interval of ${everyMs} ms waits ${waitMs} ms for a long job that is on its last allowed try`,
     onOneNode(async (sim) => {
       const start = async (work) => {
         const client = recordingClient(sim);
@@ -142,8 +143,8 @@ for (const [everyMs, waitMs] of [
   );
 
 /**
- * Kills a replica that runs "sync" beside a job that never ends. Returns the second at which the last
- * start of "sync" then begins.
+ * Kills a replica while it runs the job "sync" and a job that never ends, and starts a new replica. Returns the second
+ * at which "sync" starts again, which is the last start that its `maxStarts` allows.
  */
 async function secondOfLastStart(sim, { beforeKill, restartSecond, afterRestart = async () => {} }) {
   const start = async (work) => {
@@ -167,14 +168,14 @@ async function secondOfLastStart(sim, { beforeKill, restartSecond, afterRestart 
 }
 
 test(
-  "the last start of a triggered run delays the next tick by no more than the job's patience",
+  "the last start of a triggered run that maxStarts allows waits for another interrupted job until the next tick is one interval late",
   onOneNode(async (sim) => {
     expect(await secondOfLastStart(sim, { beforeKill: (sync) => sync.trigger(), restartSecond: 10 })).toBe(100);
   }),
 );
 
 test(
-  "during a pause, the wait of a last start is limited by the tick that would have come next",
+  "in a paused schedule, a run's last try under maxStarts waits for another job only until the tick that would have come next is one interval late",
   onOneNode(async (sim) => {
     const beforeKill = (sync) => sync.pause().then(() => sync.trigger());
     expect(await secondOfLastStart(sim, { beforeKill, restartSecond: 110 })).toBe(200);
@@ -182,7 +183,7 @@ test(
 );
 
 test(
-  "ticks that a pause has skipped do not make a last start overdue",
+  "ticks that a pause has skipped do not shorten the time that a run's last try under maxStarts waits for another interrupted job",
   onOneNode(async (sim) => {
     const afterRestart = async (sync) => {
       await sync.pause();
@@ -194,7 +195,7 @@ test(
 );
 
 test(
-  "a pause that skips no tick does not prolong the wait of a last start",
+  "a pause that skips no tick does not lengthen the time that a run's last try under maxStarts waits for another interrupted job",
   onOneNode(async (sim) => {
     const afterRestart = async (sync) => {
       await untilSecond(sim, 110);
@@ -232,7 +233,7 @@ test(
 );
 
 test(
-  "waiting triggers run one after another without delay, although a read can overtake the release of the claim",
+  "15 pending triggers run one after another without delay, even when slow disks delay the release of the schedule's lock",
   simulated(async (sim) => {
     const schedule = sim.client({ ttlMs: 20_000 }).schedule("job", { cron: "@yearly" });
     let runs = 0;
@@ -245,7 +246,7 @@ test(
 );
 
 test(
-  "a run whose end conflicts with a new trigger does not report that the times have changed",
+  "a run that triggers its own schedule logs no warning, although the new trigger conflicts with storing the run's end",
   onOneNode(async (sim) => {
     const client = recordingClient(sim);
     const schedule = client.schedule("job", { cron: "@yearly" });
@@ -258,7 +259,7 @@ test(
 );
 
 test(
-  "a deployment stores the new times of a schedule that begins a moment after another one",
+  "a newly deployed replica stores a schedule's changed cron expression, even if it starts that schedule 300 ms after another one",
   onOneNode(async (sim) => {
     const start = async (cron) => {
       const client = sim.client();
@@ -276,7 +277,7 @@ test(
 );
 
 test(
-  "maxRuns limits the runs in progress, and a tick that waits for a place still runs, even after a change of replica",
+  "maxRuns limits the runs in progress, and a tick that is waiting because of that limit still runs after its replica is replaced",
   onOneNode(async (sim) => {
     const done = [];
     const counts = [];
@@ -294,7 +295,7 @@ test(
 );
 
 test(
-  "six replicas need fewer than four log entries for a run, and a client with another, idle schedule gets no traffic from them",
+  "six replicas need fewer than four log entries per run, and cause almost no traffic to a client that runs an unrelated schedule",
   onOneNode(async (sim) => {
     const idle = sim.client();
     let runs = 0;
@@ -312,7 +313,7 @@ test(
 );
 
 test(
-  "the work of each schedule runs in the asynchronous context of its call of run",
+  "the work of each schedule runs in the AsyncLocalStorage context in which its run() was called",
   onOneNode(async (sim) => {
     const client = sim.client();
     const tenant = new AsyncLocalStorage();

@@ -10,8 +10,14 @@ const failed = (dueMs: number, fields: Partial<StoredRun> = {}) =>
 
 test.each([
   ["a failure with a retry to come", [failed(1, { isFinal: false })], null, undefined, undefined],
-  ["the same by a replica of 0.4.0", [storedRun(NEXT_MS, { outcome: "failed" })], null, undefined, undefined],
-  ["a final failure by a replica of 0.4.0", [storedRun(1, { outcome: "failed" })], "failed", 1, 1],
+  [
+    "a failure with a retry to come, stored by release 0.4.0",
+    [storedRun(NEXT_MS, { outcome: "failed" })],
+    null,
+    undefined,
+    undefined,
+  ],
+  ["a final failure, stored by release 0.4.0", [storedRun(1, { outcome: "failed" })], "failed", 1, 1],
   ["a failed retry", [failed(1, { isFinal: false }), failed(1)], "failed", 1, 1],
   ["two failed ticks and a good one", [failed(1), failed(2), storedRun(3)], "succeeded", 2, 2],
   ["a rerun of the failed tick", [failed(1), storedRun(1, RERUN)], "succeeded", 1, undefined],
@@ -21,7 +27,7 @@ test.each([
   ["a failed trigger", [failed(1), storedRun(2), failed(3, { trigger: "id" })], "failed", 2, 1],
   ["a corrected backfill", [failed(1, RERUN), storedRun(2, RERUN)], "succeeded", 1, undefined],
   [
-    "the same after an old failure",
+    "a corrected backfill that follows an old failure",
     [failed(1), storedRun(2), failed(3, RERUN), storedRun(4, RERUN)],
     "succeeded",
     2,

@@ -2,8 +2,9 @@ import { expect, test } from "vitest";
 import { RunPlaces } from "../../../../src/lib/client/jobs/schedules/run-places.ts";
 
 /**
- * Requests one place for each of `kinds`. In the result, `atOnce` lists the owners that got a place at once, `called`
- * those that got one later, and `timers` the timers that are set.
+ * `RunPlaces` is a semaphore for the runs of one client. Requests one permit for each of `kinds`. In the result,
+ * `atOnce` lists the requests that were granted at once, `called` those granted later, and `timers` the timers that are
+ * set.
  */
 function ask(kinds, maxRuns) {
   const timers = new Set();
@@ -26,20 +27,44 @@ function ask(kinds, maxRuns) {
 
 test.each([
   ["runs beyond maxRuns wait in order", 2, ["first", "first", "first", "first"], [0, 1], [2]],
-  ["a last start waits for other interrupted ticks", undefined, ["repeated", "last", "first"], [0, 2], [1]],
-  ["interrupted ticks wait for a last start", undefined, ["last", "repeated", "last", "repeated"], [0], [1, 3]],
-  ["a repeated start does not wait for a second last start", undefined, ["last", "last", "repeated"], [0], [2]],
-  ["an overdue start waits for nobody", undefined, ["last", "overdue"], [0, 1], []],
-  ["an overdue start keeps interrupted ticks away", undefined, ["overdue", "repeated", "last"], [0], [1]],
-  ["interrupted ticks wait for both of two last starts", undefined, ["last", "overdue", "repeated"], [0, 1], []],
-])("%s", (_, maxRuns, kinds, expectedAtOnce, afterFirst) => {
+  [
+    "a tick's last allowed start waits for other interrupted ticks",
+    undefined,
+    ["repeated", "last", "first"],
+    [0, 2],
+    [1],
+  ],
+  [
+    "interrupted ticks wait for another tick's last allowed start",
+    undefined,
+    ["last", "repeated", "last", "repeated"],
+    [0],
+    [1, 3],
+  ],
+  [
+    "a restart waits for only one of two ticks that are on their last allowed start",
+    undefined,
+    ["last", "last", "repeated"],
+    [0],
+    [2],
+  ],
+  ["a start that has waited too long (overdue) waits for nobody", undefined, ["last", "overdue"], [0, 1], []],
+  ["an overdue start keeps other interrupted ticks waiting", undefined, ["overdue", "repeated", "last"], [0], [1]],
+  [
+    "a restart waits for both a last allowed start and an overdue start",
+    undefined,
+    ["last", "overdue", "repeated"],
+    [0, 1],
+    [],
+  ],
+])("which runs of a client start at once and which wait: %s", (_, maxRuns, kinds, expectedAtOnce, afterFirst) => {
   const { places, owners, called, atOnce } = ask(kinds, maxRuns);
   expect(atOnce).toEqual(expectedAtOnce);
   places.leave(owners[0]);
   expect(called).toEqual(afterFirst);
 });
 
-test("each repeated start waits for a last start no longer than its own patience", () => {
+test("the restart of an interrupted tick waits at most its patienceMs for another tick that is on its last try under maxStarts", () => {
   const { called, advanceTo } = ask(["last", "repeated", "repeated"]);
   advanceTo(14_999);
   expect(called).toEqual([]);
@@ -51,7 +76,7 @@ test("each repeated start waits for a last start no longer than its own patience
   expect(called).toEqual([1, 2]);
 });
 
-test("an overdue start that begins during a last start does not prolong the wait of a repeated start", () => {
+test("a run that starts out of turn because it is overdue does not prolong the time that an interrupted tick waits to restart", () => {
   const { places, called, advanceTo } = ask(["last", "repeated"]);
   advanceTo(10_000);
   expect(places.take({ patienceMs: 15_000, checkSoon() {} }, "overdue")).toBe(true);
@@ -59,7 +84,7 @@ test("an overdue start that begins during a last start does not prolong the wait
   expect(called).toEqual([1]);
 });
 
-test("a last start waits for an overdue start no longer than its own patience", () => {
+test("a tick on its last try under maxStarts waits for an overdue start no longer than patienceMs (overdue: begun after too long a wait)", () => {
   const { called, advanceTo } = ask(["overdue", "last"]);
   advanceTo(14_999);
   expect(called).toEqual([]);
@@ -67,7 +92,7 @@ test("a last start waits for an overdue start no longer than its own patience", 
   expect(called).toEqual([1]);
 });
 
-test("a last start waits its full patience for an overdue start, even after a long wait for an earlier last start", () => {
+test("a tick on its last try under maxStarts waits its full patienceMs for a newly started overdue run, however long it has waited before", () => {
   const { places, owners, called, advanceTo } = ask(["last", "last"]);
   advanceTo(100_000);
   places.take({ patienceMs: 15_000, checkSoon() {} }, "overdue");
@@ -78,14 +103,14 @@ test("a last start waits its full patience for an overdue start, even after a lo
   expect(called).toEqual([1]);
 });
 
-test("last starts that have waited for an overdue start follow each other without another wait", () => {
+test("two ticks on their last try under maxStarts run one right after the other once both have waited their patienceMs for an overdue run", () => {
   const { places, owners, called, advanceTo } = ask(["overdue", "last", "last"]);
   advanceTo(30_000);
   places.leave(owners[1]);
   expect(called).toEqual([1, 2]);
 });
 
-test("a repeated start whose patience is over still waits for a place under maxRuns", () => {
+test("the restart of an interrupted tick keeps waiting beyond its patienceMs while maxRuns runs are in progress", () => {
   const { places, owners, called, advanceTo } = ask(["last", "repeated", "first"], 2);
   advanceTo(15_000);
   expect(called).toEqual([]);
@@ -94,16 +119,16 @@ test("a repeated start whose patience is over still waits for a place under maxR
 });
 
 test.each([
-  ["the last start ends", 0],
-  ["the repeated start gives up", 1],
-])("a wait leaves no timer behind if %s", (_, leaving) => {
+  ["that try ends", 0],
+  ["the restart gives up", 1],
+])("a restart that waits for another tick's last try under maxStarts leaves no timer behind if %s", (_, leaving) => {
   const { places, owners, timers } = ask(["last", "repeated"]);
   expect(timers.size).toBe(1);
   places.leave(owners[leaving]);
   expect(timers.size).toBe(0);
 });
 
-test("a last start waits until another last start has ended, because that job may be the one that crashes", () => {
+test("a tick's last start under maxStarts waits until another last start has ended, because the other job may be the one that crashes", () => {
   const { places, owners, called, advanceTo } = ask(["last", "last"]);
   advanceTo(3_600_000);
   expect([places.take(owners[1], "last"), called]).toEqual([false, []]);

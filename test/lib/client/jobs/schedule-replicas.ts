@@ -27,7 +27,7 @@ export function replica(
   return { client, schedule, ticks, ended: mayStart?.then(run) ?? run() };
 }
 
-/** Starts two replicas, of which the second joins when the first has begun a tick. */
+/** Starts two replicas. The second one joins the schedule when the first has begun a tick. */
 export async function pair(
   sim: Simulation,
   options: ScheduleOptions,

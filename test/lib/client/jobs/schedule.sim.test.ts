@@ -34,7 +34,7 @@ for (const [catchUp, ticks, skipped] of [
 ] as const)
   for (const gap of ["an outage", "a long run"])
     test(
-      `after ${gap}, catchUp ${catchUp ?? "by default"} skips, counts and logs ${skipped} of 3 ticks`,
+      `when ${gap} makes a schedule miss 3 ticks, catchUp ${catchUp ?? "by default"} skips ${skipped} of them, and counts and logs the skipped ones`,
       simulated(async (sim) => {
         const a = replica(
           sim,
@@ -54,7 +54,7 @@ for (const [catchUp, ticks, skipped] of [
     );
 
 test(
-  "a stored state of the first format opens, and catchUp all begins with the latest 1000 ticks",
+  "a schedule continues from a state that was stored in the oldest format, and catchUp all runs only the latest 1000 missed ticks",
   simulated(async (sim) => {
     await sim.client().kv.put(
       KEY,
@@ -69,7 +69,7 @@ test(
 );
 
 test(
-  "a schedule catches up when its interval allows three round trips to the cluster, but not four",
+  "a schedule that is behind catches up over a slow link on which only three round trips to the cluster fit into one interval",
   simulated(async (sim) => {
     const [a, b] = await pair(sim, { everyMs: 1000, catchUp: "all" }, () => sim.now < 20_000 && untilSecond(sim, 20));
     for (const { client } of [a, b]) sim.environment.conditions.extraHopMs.set(client.name, 130);
@@ -91,7 +91,7 @@ test(
 );
 
 test(
-  "a tick whose runner died runs again elsewhere, even under catchUp none",
+  "a tick whose runner died runs again on another replica, even with catchUp none",
   simulated(async (sim) => {
     const [a, b] = await pair(sim, { ...EVERY_2_S, catchUp: "none" }, ({ signal }) => aborted(signal));
     await untilSecond(sim, 5);
@@ -102,7 +102,7 @@ test(
 );
 
 test(
-  "work that returns because its claim is lost has not completed its tick",
+  "work that returns because its replica has lost the schedule's lock has not completed its tick, so the tick runs again",
   simulated(async (sim) => {
     const a = replica(sim, EVERY_2_S, ({ signal }) => aborted(signal));
     await untilSecond(sim, 3);
@@ -122,7 +122,7 @@ test(
 );
 
 test(
-  "a completion that arrives after other replicas have run later ticks does not turn the schedule back",
+  "a tick's completion that arrives after other replicas have run later ticks does not turn the schedule back to repeat them",
   simulated(async (sim) => {
     const [a, b] = await pair(sim, { ...EVERY_2_S, catchUp: "all" }, () => {
       if (sim.now < 3000) void sim.sleep(7000).then(sim.isolate("c1"));
@@ -133,7 +133,7 @@ test(
 );
 
 test(
-  "work that throws is recorded, logged and repeated, and the schedule goes on",
+  "when a tick's work throws, the failure is recorded and logged, the tick is retried, and later ticks still run",
   simulated(async (sim) => {
     const a = replica(sim, { everyMs: 5000, retries: 2 }, ({ attempt }) =>
       Promise.reject(new Error(`${attempt}`.repeat(9999))),
@@ -153,7 +153,7 @@ test(
 );
 
 test(
-  "onError receives the error, and may throw itself",
+  "onError receives the error of a failed tick, and an error from onError itself is logged",
   simulated(async (sim) => {
     const a = replica(sim, EVERY_2_S, () => Promise.reject("bad"), {
       onError: (error, { name }) => Promise.reject(`${error} ${name}`),
@@ -169,7 +169,7 @@ for (const [drainMs, isAborted, next] of [
 ] as const)
   for (const end of ["close", "the signal"])
     test(
-      `${end} ${isAborted ? "gives a run up after" : "lets a run finish within"} drainMs`,
+      `stopping a schedule with ${end} ${isAborted ? "aborts a run that takes longer than" : "lets a run finish within"} drainMs`,
       simulated(async (sim) => {
         const stop = new AbortController();
         const seen: boolean[] = [];
@@ -187,7 +187,7 @@ for (const [drainMs, isAborted, next] of [
     );
 
 test(
-  "work that awaits close completes its tick",
+  "a tick whose work awaits client.close() counts as completed, and does not run again",
   simulated(async (sim) => {
     const [a, b] = await pair(sim, EVERY_2_S, async (): Promise<void> => {
       await a.client.close();
@@ -198,7 +198,7 @@ test(
 );
 
 test(
-  "a last run in the future shows in the status, and blocks the schedule until its key is deleted",
+  "a run that a replica with a fast clock has dated in the future shows in status(), and blocks the schedule until its key is deleted",
   simulated(async (sim) => {
     const a = replica(sim, EVERY_2_S);
     a.client.host.setWall(3_600_000);
@@ -222,11 +222,11 @@ test(
   }),
 );
 
-/** The simulation begins at 22:13:20. */
+/** Returns a daily cron expression that is due `second` seconds after the simulation begins, which is at 22:13:20. */
 const dailyAt = (second: number) => ({ cron: `${20 + second} 13 22 * * *` });
 
 test(
-  "a daily job that is moved earlier runs once, although a replica with the old times still runs at the new time",
+  "a daily job that is moved to an earlier time runs once, although a replica with the old cron expression is still alive at that time",
   onOneNode(async (sim) => {
     const a = replica(sim, dailyAt(20));
     await untilSecond(sim, 6);
@@ -255,7 +255,7 @@ test(
 );
 
 test(
-  "new times are stored at once and their nearest tick runs, and a replica with the old times does not change them back",
+  "a changed cron expression is stored at once and its nearest tick runs, and a replica with the old expression does not revert it",
   onOneNode(async (sim) => {
     const a = replica(sim, { cron: "@daily" });
     await untilSecond(sim, 7);
@@ -266,7 +266,7 @@ test(
 );
 
 test(
-  "a replica with other times and a clock that is behind repeats no tick",
+  "a replica with a different interval and a clock that is behind repeats no tick",
   onOneNode(async (sim) => {
     const a = replica(sim, EVERY_2_S);
     await untilSecond(sim, 5);
@@ -281,7 +281,7 @@ test(
 );
 
 test(
-  "a tick that was computed from other time zone data does not run again an hour later",
+  "a stored next tick that was computed with different time zone data runs once, and not again an hour later",
   onOneNode(async (sim) => {
     const times = { cron: "22 13 23 * * *", timeZone: "UTC" };
     await sim
@@ -331,7 +331,7 @@ test(
 );
 
 test(
-  "with more schedules than may start at once, all run their tick, and all can be stopped during an outage",
+  "all 300 schedules of one client run their tick, although not all may start at once, and all can be stopped during an outage",
   onOneNode(async (sim) => {
     const client = recordingClient(sim);
     const stop = new AbortController();
@@ -368,7 +368,7 @@ test(
 );
 
 test(
-  "cron is read in timeZone, and by default in UTC",
+  "a cron expression is interpreted in the given timeZone, and by default in UTC",
   onOneNode(async (sim) => {
     const client = sim.client();
     const cron = "0 3 * * *";
@@ -383,7 +383,7 @@ test(
 );
 
 test(
-  "a client has at most maxRuns runs under way, and the others follow",
+  "a client runs at most maxRuns ticks at a time, and starts the others as earlier ones end",
   onOneNode(async (sim) => {
     const client = sim.client({ maxRuns: 2 });
     const seconds: number[] = [];
@@ -395,7 +395,7 @@ test(
 );
 
 test(
-  "a full store is logged, and the schedule begins once there is room",
+  "a new schedule that a full store refuses logs the error, and begins once the store has space",
   simulated(async (sim) => {
     const { limits } = sim.client();
     await limits.set({ storeBytes: 10 });
@@ -408,7 +408,7 @@ test(
 );
 
 test(
-  "a key that holds something else gives INVALID_VALUE",
+  "run() rejects with INVALID_VALUE if the schedule's key holds something other than a schedule's state",
   simulated(async (sim) => {
     await sim.client().kv.put(KEY, "{}");
     await expect(replica(sim, EVERY_2_S).ended).rejects.toMatchObject({ code: "INVALID_VALUE" });
@@ -416,7 +416,7 @@ test(
 );
 
 test(
-  "bad options give INVALID_OPTION, and nothing is sent",
+  "bad options of a schedule give INVALID_OPTION, and nothing is sent",
   simulated(async (sim) => {
     const client = sim.client();
     const bad = {

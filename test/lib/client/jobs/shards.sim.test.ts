@@ -29,7 +29,7 @@ function replica(
 }
 
 test(
-  "three replicas get 10 of 30 shards each, a fourth takes 7, and its death moves only those",
+  "three replicas get 10 of 30 shards each, a fourth takes 7, and only those 7 move when the fourth dies",
   simulated(async (sim) => {
     const three = [replica(sim, 30), replica(sim, 30), replica(sim, 30)];
     const starts = () => three.flatMap(({ startedMs }) => startedMs).length;
@@ -52,7 +52,7 @@ for (const [cause, moving] of [
   ["the signal", 6],
 ] as const)
   test(
-    `after ${cause} a slow shard keeps its claim for drainMs, and delays no other`,
+    `when ${cause} makes a replica give up shards, a shard whose work is slow to stop stays for drainMs, and the others move at once`,
     simulated(async (sim) => {
       let isFirst = true;
       const a = replica(sim, 6, async ({ signal, lost }) => {
@@ -74,7 +74,7 @@ for (const [cause, moving] of [
   );
 
 test(
-  "a shard that returns to a replica does not start until the work from its lost claim has ended",
+  "a shard that returns to a replica that had lost it does not start until the replica's earlier work on that shard has ended",
   simulated(async (sim) => {
     const a = replica(sim, 1, ({ signal }) => aborted(signal).then(() => sim.sleep(4500)));
     await sim.until(() => a.owned.size === 1);
@@ -91,7 +91,7 @@ test(
 );
 
 test(
-  "work that returns starts again after a second, and work that throws after growing pauses",
+  "a shard's work is restarted after one second if it returns, and after growing delays if it throws",
   simulated(async (sim) => {
     let calls = 0;
     const a = replica(sim, ["eu"], () => (++calls > 2 ? Promise.reject(new Error("bad")) : null));
@@ -104,7 +104,7 @@ test(
 );
 
 test(
-  "a shard goes only to a replica that lists it, and has no owner without one",
+  "a shard goes only to a replica that lists it, and has no owner if no replica lists it",
   simulated(async (sim) => {
     const a = replica(sim, ["plan", "__proto__", "亚洲"]);
     const b = replica(sim, ["亚洲", "new"]);
@@ -120,7 +120,7 @@ test(
 );
 
 test(
-  "a slash in a name does not mix two groups",
+  "two groups of shards stay separate although slashes in their names make their keys look alike",
   simulated(async (sim) => {
     const both = [replica(sim, ["replicas/x"], undefined, "g"), replica(sim, ["x"], undefined, "g/replicas")];
     await sim.sleep(1000);
@@ -129,7 +129,7 @@ test(
 );
 
 test(
-  "a group recovers when its keys are deleted or overwritten",
+  "a group of shards recovers when its keys in the store are deleted or overwritten",
   simulated(async (sim) => {
     const both = [replica(sim, 4), replica(sim, 4)];
     const { kv } = sim.client();
@@ -142,7 +142,7 @@ test(
 );
 
 test(
-  "a replica that stops in an outage leaves the group afterwards, although its client lives on",
+  "a replica that is stopped during an outage hands its shards over after the outage, although its client stays open",
   simulated(async (sim) => {
     const a = replica(sim, 4);
     const b = replica(sim, 4);
@@ -189,7 +189,7 @@ test(
 
 for (const lifeMs of [500, 3000])
   test(
-    `a replica that keeps dying after ${lifeMs} ms takes no shards, and one that stays does`,
+    `a replica that keeps dying after ${lifeMs} ms is soon given no shards, and gets its share once it stays alive`,
     onOneNode(async (sim) => {
       const a = replica(sim, 6);
       const starts: number[] = [];
@@ -212,7 +212,7 @@ for (const lifeMs of [500, 3000])
   );
 
 test(
-  "a rolling deployment counts no replica as an early death, so new replicas get their shares quickly",
+  "replicas that close in a rolling deployment are not mistaken for a crash loop, so new replicas get their shards quickly",
   onOneNode(async (sim) => {
     for (let step = 0, old = replica(sim, 6); step < 4; step++) {
       const next = replica(sim, 6);
@@ -238,7 +238,7 @@ test(
 );
 
 test(
-  "a shard that fails everywhere moves ever more rarely, and the status shows its cause",
+  "a shard whose work fails on every replica moves between them less and less often, and status() shows the error",
   onOneNode(async (sim) => {
     const tokens = new Set<number>();
     const work: Work = ({ shard, signal, fencingToken }) =>
@@ -257,7 +257,7 @@ test(
 );
 
 test(
-  "no shard moves while the work fails on all replicas, and the failures clear afterwards",
+  "no shard moves while the work of every shard fails on all replicas, and status() shows no failures once the work recovers",
   onOneNode(async (sim) => {
     const work: Work = ({ signal }) => (sim.now < 10_000 ? fail() : aborted(signal));
     const { shards } = replica(sim, 6, work);
@@ -310,7 +310,7 @@ test(
 );
 
 test(
-  "a bad count or list gives INVALID_OPTION, and nothing is sent",
+  "an invalid count or list of shards gives INVALID_OPTION, and nothing is sent",
   simulated(async (sim) => {
     const client = sim.client();
     const names = (length: number, width: number) => Array.from({ length }, (_, at) => String(at).padStart(width));
@@ -335,7 +335,7 @@ test(
 );
 
 test(
-  "after early deaths, unproven replicas take the shards of one that leaves, and share them evenly",
+  "after a crash loop, newly started replicas get shards only when an older replica leaves, and share those shards evenly",
   onOneNode(async (sim) => {
     const old = [replica(sim, 12), replica(sim, 12)];
     await sim.sleep(2000);
@@ -354,7 +354,7 @@ test(
 );
 
 test(
-  "a host that keeps dying after 3 s takes shards only until its first death is known",
+  "a replica that keeps dying after 3 s takes shards in its first life, and none after it is restarted",
   onOneNode(async (sim) => {
     const healthy = replica(sim, 12);
     await sim.sleep(2000);
@@ -397,7 +397,7 @@ test(
 );
 
 test(
-  "after early deaths, replicas that start together and find no other serve all shards at once",
+  "after a crash loop, new replicas that start together serve all shards at once if there is no older replica",
   onOneNode(async (sim) => {
     for (let life = 0; life < 3; life++) await sim.sleep(300).then(replica(sim, 12).client.kill);
     await sim.sleep(3000);
@@ -408,7 +408,7 @@ test(
 );
 
 test(
-  "a proven replica deletes its leftover offer under newcomers/, and gets its share",
+  "a replica that is no longer new deletes its leftover key under newcomers/, and keeps its share of the shards",
   simulated(async (sim) => {
     const first = replica(sim, 4);
     await sim.sleep(3000);
@@ -418,7 +418,8 @@ test(
     await sim.sleep(500);
     const [offer] = await newcomers();
     await sim.until(() => second.owned.size === 2);
-    // On slow disks a replica can become proven before its mirror shows its first offer, and then it writes both keys.
+    // Put the replica's key under newcomers/ back. On slow disks that key can be left over: the replica stops counting
+    // as new before it has seen its own write of the key, and then writes its regular key too.
     await kv.put(offer.key, offer.value);
     await sim.sleep(1000);
     expect(await newcomers()).toEqual([]);

@@ -17,10 +17,13 @@ async function expectToPass(seed) {
 
 const SEEDS = Array.from({ length: repeats(30, 500) }, (_, at) => SEED + at);
 
-// The first 18 stories, which have each disturbance three times, have a title of their own, so that mutants can run
-// only those.
+// The first 18 seeds cover each kind of disturbance three times. They have a title of their own, so that mutation tests
+// can select only these seeds.
 test.each(SEEDS.slice(0, 18))(
-  "healthy jobs spread and complete their ticks in time, in the basic story %i",
+  "schedules and shards spread over the replicas and recover in time from a deployment or a crash (basic scenario, seed %i)",
   expectToPass,
 );
-test.each(SEEDS.slice(18))("healthy jobs spread and complete their ticks in time, in the story %i", expectToPass);
+test.each(SEEDS.slice(18))(
+  "schedules and shards spread over the replicas and recover in time from a deployment or a crash (further scenario, seed %i)",
+  expectToPass,
+);

@@ -1,7 +1,7 @@
 /**
- * A service with schedules and shards, as an application for `simulate`. A *story* is one seed's run of it: the seed
- * draws the jobs, the replicas, one disturbance and perhaps an operator. It uses only the public API, with the default
- * options of the client.
+ * A service with schedules and shards, as an application for `simulate`. A *story* is one simulated run of the service.
+ * Its seed chooses the jobs, the number of replicas, one disturbance (such as a deployment or a crash), and whether an
+ * operator pauses a job. The service uses only the public API, with the client's default options.
  */
 import assert from "node:assert/strict";
 import { once } from "node:events";
@@ -13,18 +13,18 @@ const BEGAN_MS = Date.parse(STORY_OPTIONS.startAt);
 /** The hourly, daily and monthly jobs all have their one tick at this time. */
 const TICK_MS = BEGAN_MS + 5000;
 /**
- * After a disturbance, a healthy job completes a tick within its own duration plus this time: two leases and the
- * longest random wait.
+ * The time that a healthy job may need after a disturbance to complete a tick, on top of the duration of its work. It
+ * covers two lease TTLs and the scheduler's longest random delay.
  */
 const RECOVERY_MS = 32_000;
 /**
- * The longest time for which a replica may have no shards: up to 40 s until it is proven, and one lease until a dead
- * replica's shards are free.
+ * The longest time for which a replica may have no shards. After a crash loop, a new replica must stay alive for up to
+ * 40 s before it is given any, and a dead replica's shards are free only after one lease TTL.
  */
 const IDLE_MS_MAX = 47_000;
 /**
- * Other interrupted ticks wait for a last start for at least this long. After that, a job that kills its process can
- * make that start fail.
+ * When a tick is on the last start that `maxStarts` allows, the other interrupted ticks of its process wait for at
+ * least this long. Work that takes longer can be killed by a job that crashes the process, and its tick then fails.
  */
 const APART_MS = 15_000;
 const STARTS_MAX = 10;
@@ -67,7 +67,7 @@ const DISTURBANCES = {
 };
 
 class Story {
-  /** The number of shards of each process, by its signal. */
+  /** How many shards each process is serving. The key is the process's shutdown signal. */
   served = new Map();
   /** The number of hourly, daily and monthly jobs that each replica has begun. */
   begun = new Map();
@@ -107,7 +107,7 @@ class Story {
       if (job.times.cron) this.begun.set(name, (this.begun.get(name) ?? 0) + 1);
       job.starts += 1;
       await sleep(job.workMs);
-      // The service closes its database when it is asked to stop.
+      // Fail if the process is shutting down, as real work would once the service has closed its database.
       signal.throwIfAborted();
       if (!triggered) job.done.add(dueAt.getTime());
     };
@@ -133,7 +133,7 @@ class Story {
     }
   }
 
-  /** Pauses the job that has catchUp "all", often while it is behind, and triggers it during the pause. */
+  /** Acts as an operator: pauses the job that has catchUp "all", triggers it during the pause, and resumes it. */
   async operate() {
     const job = this.graft.schedule("job 1");
     await sleep(this.rng.between(0, 6000));
@@ -161,7 +161,8 @@ class Story {
 
   script = async ({ graft, replicas }) => {
     Object.assign(this, { graft, replicas });
-    // The quota allows for the marks of each process (`roster.ts`). A bad release starts up to nine processes.
+    // The store's quota includes space for the keys by which each process shows that it is alive (`roster.ts`). The
+    // disturbance "a bad release" starts up to nine more processes.
     const processes = this.size + (this.disturbance.includes("bad release") ? 9 : 0);
     const storeBytes = 2500 * (this.jobs.length + processes) + 20_000;
     await graft.limits.set({ storeBytes });

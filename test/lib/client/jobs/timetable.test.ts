@@ -44,7 +44,7 @@ test.each([
     ["11-07T05:00", "11-07T06:00", "11-07T07:00"],
   ],
 ])(
-  "ticks fall due %s, whether they are found forwards, backwards or by counting",
+  "the ticks of a cron expression fall due %s, and after(), latest() and count() agree on them",
   (_, cron, timeZone, from, expected) => {
     const timeOf = (text: string) => Date.parse(`2027-${text}Z`);
     const { after, latest, count } = timetableOf({ cron, timeZone });
@@ -56,7 +56,7 @@ test.each([
 );
 
 test.each([{ everyMs: 2000 }, { cron: "*/2 * * * * *" }])(
-  "a range of %o includes its end but not its start",
+  "for the timetable %o, count() includes a tick at the end of the range but not one at its start",
   (times) => {
     const { latest, count } = timetableOf(times);
     expect([8000, 7999, 2000].map((untilMs) => count(2000, untilMs))).toEqual([3, 2, 0]);
@@ -70,7 +70,7 @@ test("for a gap of years, the latest tick and the count are found without visiti
 });
 
 test.each(["*/30 * * * *", "30 2 * * *", "30 1 * * *", "10,40 5 */6 * * SAT,SUN", "0 9 L * *"])(
-  "the count of %s equals the ticks found one by one, across changes of daylight saving time",
+  "count() for the cron expression %s equals the number of ticks found one by one, across changes of daylight saving time",
   (cron) => {
     for (const timeZone of ["UTC", "America/New_York", "Europe/Berlin"])
       for (const day of ["03-12", "03-27", "10-29", "11-05"]) {
@@ -107,11 +107,14 @@ test.each([
   ["0 9 * * FRIL", "0 9 * * 5L"],
   ["0 0 9 * * 2", "0 9 * * TUE"],
   ["0 9 1-7 * +MON", "0 9 * * MON#1"],
-])("%s means %s without a warning, also after its times have been stored", (cron, plain) => {
-  const { times, warnings } = timetableOf({ cron });
-  expect(warnings).toEqual([]);
-  for (const each of [{ cron }, times]) expect(firstTicks(each)).toEqual(firstTicks({ cron: plain }));
-});
+])(
+  "the expression %s has the same ticks as %s and causes no warning, also in the form in which it is stored",
+  (cron, plain) => {
+    const { times, warnings } = timetableOf({ cron });
+    expect(warnings).toEqual([]);
+    for (const each of [{ cron }, times]) expect(firstTicks(each)).toEqual(firstTicks({ cron: plain }));
+  },
+);
 
 test.each([
   [{ cron: "0 3 * * ? *" }, "3 * * * *", 'write "cron(0 3 * * ? *)"'],
@@ -119,7 +122,7 @@ test.each([
   [{ cron: "0 9 1-31 * MON" }, "0 9 * * *", '"+MON"'],
   [{ cron: "0 3 * * *", timeZone: "CST" }, "0 9 * * *", "America/Chicago"],
   [{ cron: "0 3 * * *", timeZone: "Etc/GMT+8" }, "0 11 * * *", "UTC-8"],
-])("the ambiguous %o keeps the meaning %s, with a warning", (times, plain, warning) => {
+])("the ambiguous timetable %o has the same ticks as %s, and causes a warning", (times, plain, warning) => {
   expect(firstTicks(times)).toEqual(firstTicks({ cron: plain }));
   expect(timetableOf(times).warnings).toEqual([expect.stringContaining(warning)]);
 });
@@ -147,7 +150,7 @@ test.each([
   [{ cron: "cron(0 3 * * *)" }, "six fields"],
   [{ cron: "CRON_TZ=Asia/Tokyo @daily", timeZone: "UTC" }, "Asia/Tokyo"],
   [{ cron: "@every 1d", timeZone: "Asia/Tokyo" }, "an interval"],
-])("%o is refused with its cause", (times, cause) => {
+])("the invalid timetable %o is refused with an error that says what is wrong", (times, cause) => {
   expect(() => timetableOf(times)).toThrow(cause);
 });
 
@@ -157,7 +160,7 @@ test.each([
   ["0 21-06/2 * * *", "0 1,3,5,21,23 * * *"],
   ["0 5 1 JUN,NOV-FEB *", "0 5 1 1,2,6,11,12 *"],
   ["0 0 1 ? * FRI-MON", "0 1 * * 0,1,5,6"],
-])("the error for %s suggests a replacement that means %s", async (cron, plain) => {
+])("the error for the cron expression %s suggests a replacement that has the same ticks as %s", async (cron, plain) => {
   const { values } = await (async () => timetableOf({ cron }))().catch((error) => error);
   expect(firstTicks({ cron: cron.replace(values.part, values.instead) })).toEqual(firstTicks({ cron: plain }));
 });
@@ -167,17 +170,17 @@ test.each([
   ["America/New_York", "2027-11-07T06:00Z"],
   ["Europe/Berlin", "2027-03-28T01:00Z"],
   ["Europe/Berlin", "2027-10-31T01:00Z"],
-  // These clocks change at midnight.
+  // In this time zone, the clocks change at midnight.
   ["America/Santiago", "2024-04-07T03:00Z"],
   ["America/Santiago", "2024-09-08T04:00Z"],
-  // These change by half an hour, by two hours, and by a day.
+  // In these time zones, the clocks change by half an hour, by two hours, and by a whole day.
   ["Australia/Lord_Howe", "2024-04-06T15:00Z"],
   ["Australia/Lord_Howe", "2024-10-05T15:30Z"],
   ["Antarctica/Troll", "2024-03-31T01:00Z"],
   ["Antarctica/Troll", "2024-10-27T01:00Z"],
   ["Pacific/Apia", "2011-12-30T10:00Z"],
 ])(
-  "around the change of the clocks in %s at %s, counting and searching backwards agree with stepping",
+  "around the clock change in %s at %s, count() and latest() agree with stepping through the ticks one by one",
   (timeZone, change) => {
     const listOf = (...values: number[]) => fc.subarray(values, { minLength: 1 }).map(String);
     const minutes = fc.oneof(listOf(0, 15, 30, 45, 59), fc.constantFrom("*/20", "10-12"));

@@ -38,7 +38,7 @@ test(
 );
 
 test(
-  "an increment of a key that holds no counter, or by a fraction, gives an error that names it",
+  "increment fails with INVALID_VALUE on a key that holds no whole number, and with INVALID_OPTION for a fractional amount",
   simulated(async (sim) => {
     const { kv } = sim.client();
     await kv.put("name", "alice");
@@ -52,7 +52,7 @@ test(
 );
 
 test(
-  "the remaining TTL of a key falls with real time, although the leader logs the time only now and then",
+  "the remaining TTL of a key falls with real time, although the leader writes the elapsed time to the log only now and then",
   simulated(async (sim) => {
     const { kv } = sim.client();
     await sim.sleep(60_000);
@@ -66,7 +66,7 @@ test(
 );
 
 test(
-  "fifty concurrent updates lose nothing, and take under a third of the 1,275 attempts that they would without pauses",
+  "fifty concurrent updates lose nothing, and need under a third of the 1,275 attempts that immediate retries would take",
   simulated(async (sim) => {
     const clients = Array.from({ length: 5 }, () => sim.client());
     let attempts = 0;
@@ -108,7 +108,7 @@ test(
 );
 
 test(
-  "an update whose write is uncertain is not repeated",
+  "kv.update fails with UNCERTAIN and does not write again when the answer to its write is lost",
   simulated(async (sim) => {
     const client = sim.client();
     await client.kv.put("n", "0");
@@ -124,7 +124,7 @@ test(
 );
 
 test(
-  "deletePrefix deletes the client's earlier writes, keeps its later ones, and reports each step",
+  "deletePrefix deletes the keys that the client wrote before the call, keeps its later ones, and reports its progress",
   simulated(async (sim) => {
     const client = sim.client();
     const { kv } = client;
@@ -143,7 +143,7 @@ test(
 );
 
 test(
-  "deletePrefix is uncertain if it is aborted after its first step",
+  "deletePrefix rejects with UNCERTAIN if it is aborted after its first step has deleted some of the keys",
   simulated(async (sim) => {
     const client = sim.client();
     await fill(client, 1100);
@@ -155,7 +155,7 @@ test(
 );
 
 test(
-  "a client does not bring back an ephemeral key that it has incremented, updated or deleted by prefix",
+  "after its lease has expired, a client does not bring back an ephemeral key that it has incremented, updated or deleted by prefix",
   simulated(async (sim) => {
     const client = sim.client();
     const { kv } = client;
@@ -172,7 +172,7 @@ test(
 );
 
 test(
-  "an increment, a deletion, an update and a typed put get LOCK_LOST if their claim ends while they are on their way",
+  "increment, deletePrefix, update and a JSON put under a lock get LOCK_LOST if the lock is lost before they reach the cluster",
   simulated(async (sim) => {
     const client = sim.client();
     await client.kv.put("n", "1");
@@ -213,7 +213,7 @@ test(
 );
 
 test(
-  "a leader without a majority answers each kind of read only if it is stale, which is not the default",
+  "a leader without a majority answers reads with consistency stale, but not reads with the default consistency",
   simulated(async (sim) => {
     const { kv } = sim.client({ callTimeoutMs: 300 });
     const typed = kv.json("", { "~standard": { validate: (value: unknown) => ({ value }) } });

@@ -28,7 +28,7 @@ const codec = createClientCodec();
 const text = (bytes: Uint8Array | undefined): string => new TextDecoder().decode(bytes);
 const bytes = (value: string): Uint8Array => new TextEncoder().encode(value);
 
-/** A fake cluster of one node. Each request meets the next of `fates`, and succeeds when none are left. */
+/** A fake cluster of one node. `fates` lists how the next requests end, and any request beyond that list succeeds. */
 class Cluster {
   readonly clock = new VirtualClock();
   readonly store = new Store();
@@ -197,7 +197,7 @@ describe("the client", () => {
     expect(items.map(({ key, value }) => [key, text(value)])).toEqual(["a", "b", "c"].map((key) => [key, key]));
   });
 
-  test("with a session pool sends each write in a free session, up to the pool's size", async () => {
+  test("with a session pool, sends each write in an idle session, and opens no more sessions than the pool's size", async () => {
     const cluster = new Cluster();
     const client = cluster.pool(2);
     await client.put("a", bytes("1"));
@@ -227,7 +227,7 @@ describe("the client", () => {
     await expect(cluster.client().put("a", bytes("1"))).rejects.toMatchObject({ code: "UNCERTAIN" });
   });
 
-  test("retries as soon as a leader is announced, and then stops listening for one", async () => {
+  test("retries as soon as a leader is announced, and then stops listening for announcements", async () => {
     const cluster = new Cluster();
     cluster.fates = ["noResponders", "noResponders"];
     const put = cluster.client().put("a", bytes("1"));
@@ -274,7 +274,7 @@ describe("the client", () => {
     expect(cluster.sent).toEqual(["register", "1/1", "1/2", "register", "4/1"]);
   });
 
-  test("fails with UNCERTAIN instead of resending in a new session a write that may have been executed", async () => {
+  test("fails a write with UNCERTAIN, and does not resend it, if it may have been executed before its session expired", async () => {
     const cluster = new Cluster();
     const client = cluster.client();
     await client.put("a", bytes("1"));
@@ -296,7 +296,7 @@ describe("the error of a call that does not succeed", () => {
     ["the connection was cut after the write was sent", ["cut", ...always("notSent")], "UNCERTAIN"],
     ["one early attempt is uncertain and all later ones failed", ["lost", ...always("noResponders")], "UNCERTAIN"],
     ["the leader answers UNCERTAIN", always({ code: "UNCERTAIN", may: true }), "UNCERTAIN"],
-  ])("has the matching code when %s", async (_, fates, code) => {
+  ])("has the code that describes the failure when %s", async (_, fates, code) => {
     const cluster = new Cluster();
     cluster.fates = ["done", ...fates];
     await expect(cluster.settled(cluster.client(2_500).put("a", bytes("1")))).rejects.toMatchObject({ code });
@@ -311,7 +311,7 @@ describe("the error of a call that does not succeed", () => {
     await expect(client.get("a")).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
   });
 
-  test("is NO_LEADER, not UNCERTAIN, when only the registration went unanswered", async () => {
+  test("is NO_LEADER, not UNCERTAIN, when only the session's registration went unanswered and the write was never sent", async () => {
     const cluster = new Cluster();
     cluster.fates = ["lost", ...always("noResponders")];
     await expect(cluster.settled(cluster.client(2_500).put("a", bytes("1")))).rejects.toMatchObject(SURELY_NOT);
@@ -334,7 +334,7 @@ describe("the error of a call that does not succeed", () => {
   });
 });
 
-test("a write that the client gave up is refused if it arrives after the client's next write", async () => {
+test("a write that has timed out at the client is refused if it reaches the cluster after the client's next write", async () => {
   const cluster = new Cluster();
   const client = cluster.client(1_500);
   await client.put("a", bytes("1"));
@@ -350,13 +350,13 @@ test.each([
   ["an empty key", "", "INVALID_OPTION"],
   ["a key that is too long", "k".repeat(1025), "INVALID_OPTION"],
   ["a key with a lone surrogate", "\ud800", "INVALID_OPTION"],
-])("%s is refused before anything is sent", async (_, key, code) => {
+])("a put with %s is refused before anything is sent", async (_, key, code) => {
   const cluster = new Cluster();
   await expect(cluster.client().put(key, bytes("1"))).rejects.toMatchObject({ code });
   expect(cluster.sent).toEqual([]);
 });
 
-test("against another kind of state machine, a write gives UNCERTAIN and a read gives INVALID_REQUEST", async () => {
+test("if the cluster does not run the key-value state machine, a write gives UNCERTAIN and a read gives INVALID_REQUEST", async () => {
   const answer = async () => ({ index: 1, result: bytes("5") });
   const client = new KvClient({ execute: answer, query: answer });
   await expect(client.put("a", bytes("1"))).rejects.toMatchObject({ code: "UNCERTAIN" });
@@ -392,7 +392,7 @@ test("a raw command or query that is a string is refused before anything is sent
   expect(cluster.sent).toEqual([]);
 });
 
-test("a value that is too large is refused before anything is sent, with both sizes", async () => {
+test("a value that is too large is refused before anything is sent, and the error gives its size and the limit", async () => {
   const cluster = new Cluster();
   const put = cluster.client().put("a", new Uint8Array(VALUE_BYTES_MAX + 1));
   const values = { bytes: VALUE_BYTES_MAX + 1, allowedBytes: VALUE_BYTES_MAX };

@@ -1,4 +1,6 @@
-/** A typed update keeps the stored fields that its schema does not know. In these tests, their names begin with `_`. */
+/**
+ * `update` on JSON keys keeps stored fields that the schema does not know. In these tests, such fields begin with `_`.
+ */
 import { expect, test } from "vitest";
 import { present, simulated } from "../simulated.ts";
 
@@ -80,18 +82,20 @@ test.each<Row>([
     compute: () => ({}),
     written: JSON.parse('{"__proto__":{"n":1}}'),
   },
-])("an update $what", ({ stored, parse = strip, compute, written, warnings = 0 }) =>
-  simulated(async (sim) => {
-    const warned: unknown[] = [];
-    const { kv } = sim.client({
-      logger: { debug() {}, info() {}, error() {}, warn: (values: object) => warned.push(values) },
-    });
-    const validate = (value: unknown) => ({ value: parse(value) });
-    await kv.put("doc/1", JSON.stringify(stored));
-    await kv
-      .json<Doc, Doc>("doc/", { "~standard": { version: 1, vendor: "test", validate } })
-      .update("1", (entry) => compute(present(entry).value));
-    expect((await kv.get("doc/1"))?.json()).toEqual(written);
-    expect(warned).toMatchObject(Array(warnings).fill({ key: "doc/1" }));
-  }, "cluster of 1")(),
+])(
+  "when a schema strips unknown fields from a stored JSON value, update() $what",
+  ({ stored, parse = strip, compute, written, warnings = 0 }) =>
+    simulated(async (sim) => {
+      const warned: unknown[] = [];
+      const { kv } = sim.client({
+        logger: { debug() {}, info() {}, error() {}, warn: (values: object) => warned.push(values) },
+      });
+      const validate = (value: unknown) => ({ value: parse(value) });
+      await kv.put("doc/1", JSON.stringify(stored));
+      await kv
+        .json<Doc, Doc>("doc/", { "~standard": { version: 1, vendor: "test", validate } })
+        .update("1", (entry) => compute(present(entry).value));
+      expect((await kv.get("doc/1"))?.json()).toEqual(written);
+      expect(warned).toMatchObject(Array(warnings).fill({ key: "doc/1" }));
+    }, "cluster of 1")(),
 );

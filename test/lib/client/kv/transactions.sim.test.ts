@@ -7,7 +7,7 @@ import { type Client, follow, hold, present, simulated } from "../simulated.ts";
 const sum = (values: Iterable<string>) => [...values].reduce((total, value) => total + Number(value), 0);
 
 test(
-  "every reader and watcher sees the same sum during transfers between accounts under faults",
+  "while transactions move money between accounts during network faults and a leader change, every reader and watcher sees the same total",
   simulated(async (sim) => {
     const keys = ["bank/a", "bank/b", "bank/c"];
     await sim.client().kv.transact({ write: keys.map((put) => ({ put, value: "100" })) });
@@ -60,7 +60,7 @@ test(
 );
 
 test(
-  "256 concurrent puts share their round trips",
+  "256 concurrent puts are pipelined, and finish within 50 ms in all",
   simulated(async (sim) => {
     const { kv } = sim.client();
     await kv.put("warm", "x");
@@ -100,7 +100,7 @@ test.each([1, 2, 3])(
 );
 
 test(
-  "the quota refuses growth, and still serves deletes, locks and expiry",
+  "a store over its quota refuses writes that grow it, but still deletes keys, grants locks and expires TTLs",
   simulated(async (sim) => {
     const client = sim.client();
     const { kv, limits } = client;
@@ -172,7 +172,7 @@ test(
 );
 
 test(
-  "limits begin with their defaults, and set changes only the given ones and returns all",
+  "limits.get returns the defaults at first, and limits.set changes only the given limits and returns all of them",
   simulated(async (sim) => {
     const { limits } = sim.client();
     const defaults = {
@@ -249,7 +249,7 @@ test(
   }, "cluster of 1"),
 );
 
-test("a transaction keeps the value of a condition although the caller changes its buffer before the next attempt", () => {
+test("a transaction copies the value in a condition, so the caller may change its buffer afterwards", () => {
   const value = Uint8Array.of(1);
   const { conditions } = checkedTransaction({ expect: [{ key: "a", value }] });
   value[0] = 2;

@@ -1,4 +1,7 @@
-/** Many calls of `kv.update` on one key at the same time, on a simulated cluster. */
+/**
+ * Tests many concurrent calls of `kv.update` on one key. Updates of one client that lose a conflict take turns, so that
+ * they retry one at a time.
+ */
 import { expect, test } from "vitest";
 import type { StoredEntry } from "../../../../src/lib/client/kv/kv-entry.ts";
 import { TURN_MS_MAX, UpdateTurns } from "../../../../src/lib/client/kv/update-turns.ts";
@@ -9,8 +12,8 @@ const times = <T>(length: number, make: () => T) => Array.from({ length }, make)
 const counterOf = async ({ kv }: Client) => (await kv.get("n"))?.json();
 
 /**
- * Starts an update that loses a conflict, and resolves when its function has been called again. That
- * call waits for `finish`.
+ * Starts an update that loses a conflict, and resolves when its retry has begun. The retry blocks the retries of other
+ * updates until the test calls `finish`.
  */
 async function holdTurn({ kv }: Client, signal?: AbortSignal) {
   const hasTurn = deferred();
@@ -29,7 +32,7 @@ async function holdTurn({ kv }: Client, signal?: AbortSignal) {
   return { outcome, finish: finished.resolve };
 }
 
-/** Starts an update that loses a conflict, and resolves when it waits for its turn. */
+/** Starts an update that loses a conflict, and resolves while that update is waiting for its turn to retry. */
 async function waitForTurn(sim: Simulation, { kv }: Client, signal?: AbortSignal) {
   const calls: number[] = [];
   const compute = async (entry: StoredEntry | null) => {
@@ -45,22 +48,24 @@ async function waitForTurn(sim: Simulation, { kv }: Client, signal?: AbortSignal
 test.each([
   { clients: 1, updates: 300, callsMax: 2 },
   { clients: 3, updates: 60, callsMax: 4 },
-])("$updates updates at once in each of $clients clients call the function at most $callsMax times each", (row) =>
-  simulated(async (sim) => {
-    const clients = times(row.clients, () => sim.client());
-    let calls = 0;
-    const compute = (entry: StoredEntry | null) => {
-      calls += 1;
-      return plusOne(entry);
-    };
-    await Promise.all(clients.flatMap(({ kv }) => times(row.updates, () => kv.update("n", compute))));
-    expect(await counterOf(sim.client())).toBe(row.clients * row.updates);
-    expect(calls / row.clients / row.updates).toBeLessThanOrEqual(row.callsMax);
-  })(),
+])(
+  "$updates concurrent updates of one key in each of $clients clients need at most $callsMax attempts each on average",
+  (row) =>
+    simulated(async (sim) => {
+      const clients = times(row.clients, () => sim.client());
+      let calls = 0;
+      const compute = (entry: StoredEntry | null) => {
+        calls += 1;
+        return plusOne(entry);
+      };
+      await Promise.all(clients.flatMap(({ kv }) => times(row.updates, () => kv.update("n", compute))));
+      expect(await counterOf(sim.client())).toBe(row.clients * row.updates);
+      expect(calls / row.clients / row.updates).toBeLessThanOrEqual(row.callsMax);
+    })(),
 );
 
 test(
-  "updates through the kv of different grants share the turns of their client",
+  "conflicting updates of one client retry one at a time, even if each uses the kv of a different lock",
   simulated(async (sim) => {
     const client = sim.client();
     const holders = Array.from({ length: 50 }, (_, at) => hold(client, `job ${at}`));
@@ -76,7 +81,7 @@ test(
 );
 
 test(
-  "a function that hangs delays the next turn by a second, and delays neither a first attempt nor another key",
+  "an update whose retry hangs delays the next retry on that key by a second, and delays neither first attempts nor other keys",
   simulated(async (sim) => {
     const client = sim.client();
     const holder = await holdTurn(client);
@@ -93,7 +98,7 @@ test(
 );
 
 test(
-  "a function that has the turn can wait for another update of the same key, which needs a turn too",
+  "an update's function can await other updates of the same key without deadlock, even during a retry",
   simulated(async (sim) => {
     const client = sim.client();
     let calls = 0;
@@ -106,7 +111,7 @@ test(
 );
 
 test(
-  "when the function refuses the stored value, the updates that wait for a turn are refused together",
+  "when the update function throws on the stored value, all updates that are waiting to retry fail together, not one by one",
   simulated(async (sim) => {
     const { kv } = sim.client();
     const buyLast = async (entry: StoredEntry | null) => {
@@ -123,7 +128,7 @@ test(
 );
 
 test(
-  "quick updates do not wait behind the turns of slow ones",
+  "the retries of updates with a quick function do not wait behind the retries of updates with a slow function",
   simulated(async (sim) => {
     const client = sim.client();
     const slowly = (entry: StoredEntry | null) => sim.sleep(900).then(() => plusOne(entry));
@@ -138,7 +143,7 @@ test(
 );
 
 test(
-  "a signal ends the wait for a turn at once, and the call behind gets that turn",
+  "aborting an update that is waiting to retry rejects it at once, and the next waiting update takes its turn",
   simulated(async (sim) => {
     const client = sim.client();
     const holder = await holdTurn(client);
@@ -158,7 +163,7 @@ test(
 );
 
 test(
-  "close ends the wait for a turn with CLIENT_CLOSED",
+  "close() rejects an update that is waiting to retry with CLIENT_CLOSED",
   simulated(async (sim) => {
     const client = sim.client();
     await holdTurn(client);
@@ -171,7 +176,7 @@ test(
 );
 
 test(
-  "in an outage, the updates that wait for a turn fail together, and not one a second",
+  "in an outage, the updates that are waiting to retry fail together, not one per second",
   simulated(async (sim) => {
     const { kv } = sim.client({ callTimeoutMs: 3000 });
     let calls = 0;
@@ -189,7 +194,7 @@ test(
 );
 
 test(
-  "a key is forgotten when its attempts have succeeded, failed, run out of time or been aborted",
+  "UpdateTurns keeps no state for a key once the retries on that key have succeeded, failed, timed out or been aborted",
   simulated(async (sim) => {
     const turns = new UpdateTurns(sim.client().host.clock);
     const never = new AbortController().signal;

@@ -2,7 +2,10 @@ import { expect, test } from "vitest";
 import { WriteBatcher } from "../../../../src/lib/client/kv/write-batcher.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 
-/** `answer` gets the keys of a transaction, and returns whether it is done. */
+/**
+ * Returns a WriteBatcher over a fake store. `answer` gets the keys of each transaction, and returns whether it
+ * succeeds.
+ */
 function rig(answer = (_keys: string[]) => true) {
   const sent = [];
   const writerOf = (claim) => ({
@@ -27,7 +30,7 @@ function rig(answer = (_keys: string[]) => true) {
 
 const claim = (leaseId: string, token: number) => ({ token, fence: () => ({ leaseId }) });
 
-test("the writes of one lease form a batch, with the fence of the claim that was granted last", async () => {
+test("writes under the same lease are sent as one transaction, with the fencing token of the lock that was granted last", async () => {
   const { sent, write } = rig();
   const claims = [claim("x", 2), claim("x", 7), claim("y", 9), null, claim("x", 3), null];
   await Promise.all(claims.map((each, at) => write("abcdef"[at], each)));
@@ -52,15 +55,18 @@ test("a conflict in a batch fails only the write that has caused it", async () =
 test.each([
   ["LIMIT_EXCEEDED", true],
   ["UNCERTAIN", "UNCERTAIN"],
-])("if one write makes its batch fail with %s, the outcome of the other write is %s", async (code, other) => {
-  const { write } = rig((keys) => {
-    if (keys.includes("b")) throw new GraftError(code, "", {});
-    return true;
-  });
-  expect(await Promise.all([write("a"), write("b")])).toEqual([other, code]);
-});
+])(
+  "if one of two batched writes makes the transaction fail with %s, the outcome of the other write is %s",
+  async (code, other) => {
+    const { write } = rig((keys) => {
+      if (keys.includes("b")) throw new GraftError(code, "", {});
+      return true;
+    });
+    expect(await Promise.all([write("a"), write("b")])).toEqual([other, code]);
+  },
+);
 
-test("a write whose caller has given up before the batch leaves is not sent", async () => {
+test("a write is left out of its batch if its caller has given up before the batch is sent", async () => {
   const { sent, write } = rig();
   const stop = new AbortController();
   const writes = [write("a", claim("x", 1), stop.signal), write("b", claim("x", 2))];

@@ -11,7 +11,7 @@ describe.each<[string, (client: Client, use: (kv: Kv) => Promise<void>) => Promi
   ["the kv of a lock", (client, use) => client.locks.request("job", ({ kv }) => use(kv))],
 ])("through %s", (_, withKv) => {
   test(
-    "compareAndSet writes a key that ends with its ttlMs or with its client",
+    "compareAndSet honours ttlMs and ephemeral: the key is deleted after the TTL, or when its client closes",
     simulated(async (sim) => {
       const client = sim.client();
       const other = sim.client();
@@ -53,7 +53,7 @@ describe.each<[string, (client: Client, use: (kv: Kv) => Promise<void>) => Promi
   );
 
   test(
-    "a transaction needs all of its conditions, and each of its puts has its own lifetime",
+    "a transaction writes only if all of its conditions hold, and each of its puts has its own ttlMs or ephemeral setting",
     simulated(async (sim) => {
       const client = sim.client();
       const other = sim.client();
@@ -86,7 +86,7 @@ describe.each<[string, (client: Client, use: (kv: Kv) => Promise<void>) => Promi
   );
 
   test(
-    "delete with a revision deletes only that revision",
+    "delete with a revision deletes the key only if the key is at that revision",
     simulated(async (sim) => {
       await withKv(sim.client(), async (kv) => {
         const old = await kv.put("key", "1");

@@ -23,7 +23,7 @@ function recordingLogger() {
   return { lines, logger };
 }
 
-/** Each begins an outage, and returns the function that ends it. */
+/** Kinds of outage. Each function begins an outage, and returns a function that ends that outage. */
 const OUTAGES: Record<string, (sim: Simulation) => Promise<() => unknown>> = {
   "both followers die": async (sim) => {
     const leader = await sim.leader();
@@ -40,7 +40,7 @@ const OUTAGES: Record<string, (sim: Simulation) => Promise<() => unknown>> = {
 
 describe.each(Object.entries(OUTAGES))("when %s", (_, begin) => {
   test.each([200, TTL_MS, 30_000])(
-    "a client with a lease of %i ms reports it within that time, and recovers",
+    "a client with a lease TTL of %i ms goes to the state noLeader within that TTL, and back to ready after the outage",
     (ttlMs) =>
       simulated(async (sim) => {
         const client = sim.client({ ttlMs });
@@ -57,7 +57,7 @@ describe.each(Object.entries(OUTAGES))("when %s", (_, begin) => {
   );
 
   test(
-    "clients with a watch report it within 10 s, wherever their held reads are, and recover",
+    "clients with a watch go to the state noLeader within 10 s, whenever their watch began, and back to ready after the outage",
     simulated(async (sim) => {
       const clients: Client[] = [];
       for (const callTimeoutMs of [1000, 2400, 5000, 5000, 5000, Number.POSITIVE_INFINITY]) {
@@ -76,7 +76,7 @@ describe.each(Object.entries(OUTAGES))("when %s", (_, begin) => {
   );
 
   test(
-    "an idle client learns of it from its next call, and of the recovery from a ping",
+    "an idle client goes to the state noLeader only when its next call fails, and back to ready when a ping succeeds",
     simulated(async (sim) => {
       const client = sim.client({ callTimeoutMs: 1500 });
       await client.ping();
@@ -94,7 +94,7 @@ describe.each(Object.entries(OUTAGES))("when %s", (_, begin) => {
 });
 
 test(
-  "a mirror's client reports a lost majority within 10 s while ageMs grows, and both recover",
+  "when all nodes fall silent, a client with a kv.mirror reports noLeader within 10 s, and the mirror's ageMs grows until they are back",
   simulated(async (sim) => {
     const client = sim.client();
     const mirror = await client.kv.mirror();
@@ -108,7 +108,7 @@ test(
 );
 
 test(
-  "leader changes in quick succession do not change the state of a holder, a watcher or a writer",
+  "quick leader changes cause no state event in a client that holds a lock, watches or writes",
   simulated(async (sim) => {
     const holder = sim.client({ ttlMs: 5000 });
     const watcher = sim.client();
@@ -132,7 +132,7 @@ test(
 );
 
 test(
-  "a stale read from a leader without a majority does not make a client with a lapsed lease ready",
+  "a client whose lease has expired stays in the state noLeader although a leader without a majority answers its stale read",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 200 });
     await client.kv.put("alive", "x", { ephemeral: true });
@@ -144,7 +144,7 @@ test(
 );
 
 test(
-  "a ping fails while the leader has no majority, and one that times out sets the state",
+  "a ping times out while the leader has no majority, and puts the client into the state noLeader",
   simulated(async (sim) => {
     const client = sim.client();
     await client.ping();
@@ -157,7 +157,7 @@ test(
 );
 
 test(
-  "a ping that the caller cancels leaves the state alone, and a closing client fails its pings",
+  "a ping that the caller aborts does not change the client's state, and a ping on a closing client fails with CLIENT_CLOSED",
   simulated(async (sim) => {
     const client = sim.client();
     const cancel = new AbortController();
@@ -176,7 +176,7 @@ test(
 );
 
 test(
-  "a client that loses NATS for longer than its TTL is disconnected, then ready, and at last closed",
+  "a client that loses NATS for longer than its TTL and is later closed emits the states disconnected, ready and closed",
   simulated(async (sim) => {
     const client = sim.client();
     const states = statesOf(client);
@@ -189,7 +189,7 @@ test(
 );
 
 test(
-  "a client that was paused for longer than its TTL loses its claim, but does not blame the cluster",
+  "a client that was paused for longer than its TTL emits claimLost, but does not report that the cluster has no leader",
   simulated(async (sim) => {
     const client = sim.client();
     const states = statesOf(client);
@@ -205,7 +205,7 @@ test(
 );
 
 test(
-  "a lock, an election and a once that are lost cause one event each, and a claim that only waits causes none",
+  "a client that is cut off emits one claimLost for each lock, election and once() job that it held, and none for a waiting request",
   simulated(async (sim) => {
     const client = sim.client();
     const other = sim.client();
@@ -229,7 +229,7 @@ test(
 );
 
 test(
-  "a release, a completed once and a close that outlasts its drain cause no claimLost",
+  "a client emits no claimLost when it releases a lock, completes a once() job, or gives up a lock because close() has reached drainMs",
   simulated(async (sim) => {
     const client = sim.client();
     const losses = lossesOf(client);
@@ -265,7 +265,7 @@ test(
 );
 
 test(
-  "a watch on a misspelt cluster is reported once: to the logger, or to a listener, or else as unnoticed",
+  "a watch with a misspelt cluster name causes one report: to the logger or a state listener, or to onUnnoticed if there is neither",
   simulated(async (sim) => {
     const { lines, logger } = recordingLogger();
     const onUnnoticed = vi.fn();
@@ -286,7 +286,7 @@ test(
 );
 
 test(
-  "the log has ten lines for a hundred lost claims, counts the rest in the next minute, and shows no value",
+  "when a hundred locks are lost, the logger gets only ten lines, and a later line counts the 90 that were suppressed",
   simulated(async (sim) => {
     const { lines, logger } = recordingLogger();
     const client = sim.client({ logger });
@@ -305,7 +305,7 @@ test(
 );
 
 test(
-  "a logger that throws does not keep a holder from learning of its loss",
+  "a logger that throws does not keep a holder from learning that it has lost its lock",
   simulated(async (sim) => {
     const fail = () => {
       throw new Error("broken");

@@ -10,7 +10,10 @@ import { testFolder } from "../../../support/live-cluster.ts";
 
 const { publish, subscribe } = natsConfig({ cluster: "app" }).users[0] ?? expect.unreachable();
 
-/** Returns the server's accounts. The node has the permissions that `graft nats-config` prints. */
+/**
+ * Returns the `accounts` section of a nats-server configuration. The node's user has the permissions that `graft
+ * nats-config` prints.
+ */
 const accounts = (responseType: string): string => `
   accounts {
     NODES {
@@ -56,7 +59,7 @@ describe.for(REAL_SERVERS)("$name", ({ executable, missing }) => {
     ["Singleton", 1],
     ["Stream", 0],
   ] as const)(
-    "with the response type %s, no grant, change, leader or batched answer is lost",
+    "through a service export with response_type %s, a client in another NATS account misses no lock grant, change or answer",
     async ([type, warnings]) => {
       const { client, start, advice } = await setUp(type);
       const near = await start();
@@ -90,7 +93,7 @@ describe.for(REAL_SERVERS)("$name", ({ executable, missing }) => {
   );
 
   test.skipIf(missing)(
-    "a client that connects before the cluster starts also detects that the export carries only single replies",
+    "a client in another NATS account warns about a Singleton service export, even if it connected before the cluster started",
     async () => {
       const { client, start, advice } = await setUp("Singleton");
       const far = await client("far");

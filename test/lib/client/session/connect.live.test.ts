@@ -38,21 +38,24 @@ test.each<[string, object]>([
       { inboxPrefix },
     ],
   ),
-])("%s is refused before anything is connected", async (_, wrong) => {
+])("connectKv refuses %s before it opens a connection", async (_, wrong) => {
   const refused = expect(connectKv({ ...options, ...wrong } as ClientConnectionOptions)).rejects;
   await refused.toMatchObject({ code: "INVALID_OPTION", values: { option: Object.keys(wrong)[0] } });
 });
 
-test.each([undefined, null, "nats://me:s3cret@127.0.0.1:1"])("%s in place of the options is refused", async (wrong) => {
-  for (const open of [connectKv, connectClient, connectMembers])
-    await expect(open(wrong as never)).rejects.toMatchObject({
-      code: "INVALID_OPTION",
-      values: { option: "options", value: expect.not.stringContaining("s3cret") },
-    });
-});
+test.each([undefined, null, "nats://me:s3cret@127.0.0.1:1"])(
+  "the connect functions refuse %s in place of an options object",
+  async (wrong) => {
+    for (const open of [connectKv, connectClient, connectMembers])
+      await expect(open(wrong as never)).rejects.toMatchObject({
+        code: "INVALID_OPTION",
+        values: { option: "options", value: expect.not.stringContaining("s3cret") },
+      });
+  },
+);
 
 test.each([{ tls: null }, { tls: false }, { user: null, token: null }])(
-  "the options %j are treated as not given",
+  "connectKv treats the options %j as if they were not given",
   async (absent) => {
     const broker = await startBroker();
     onTestFinished(() => broker.close());
@@ -90,7 +93,10 @@ test("a client accepts a comma-separated list of servers, as a node does", async
   await expect(asked).rejects.toMatchObject({ code: "NATS_UNREACHABLE", values: { servers: servers.join(", ") } });
 });
 
-/** A client over NATS in memory. The leader registers it, and then stops answering. */
+/**
+ * Returns a client on an in-memory NATS. After `serve`, a fake leader answers the session's registration and nothing
+ * else.
+ */
 function silentCluster() {
   const clock = new VirtualClock();
   const nats = new MemoryNats(clock);
@@ -121,7 +127,8 @@ test("closing a client rejects pending reads with CLIENT_CLOSED and sent writes 
   const record = (call: Promise<unknown>): void => void call.catch(({ code }) => codes.push(code));
   record(client.get("a"));
   await settled();
-  expect(clock.alarms).toBe(1); // The read waits for a leader.
+  // The one pending timer belongs to the read, which waits for a leader.
+  expect(clock.alarms).toBe(1);
   serve();
   record(client.put("a", new Uint8Array(1)));
   record(client.put("b", new Uint8Array(1)));

@@ -7,7 +7,7 @@ import { encodeListensEvent } from "../../../../src/lib/wire/listener-events.ts"
 import { follow, simulated } from "../simulated.ts";
 
 test(
-  "calls stay quick while NATS gives most attempts to dead subscribers",
+  "calls stay quick even when NATS delivers most requests to dead members of the leader's queue group",
   simulated(async (simulation) => {
     const { id } = await simulation.leader();
     const { kv } = simulation.client();

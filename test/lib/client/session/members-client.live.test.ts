@@ -1,4 +1,7 @@
-/** The members client and the leader's members listener, over the embedded broker. */
+/**
+ * Tests `MembersClient`, which lists and changes members, against the leader's `MembersListener` over the embedded
+ * broker.
+ */
 import { setTimeout as pause } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
@@ -68,7 +71,7 @@ const codeOf = (promise: Promise<unknown>): Promise<unknown> =>
     (error: unknown) => (error instanceof GraftError ? error.code : error),
   );
 
-test("requests are answered while the client listener is open, and fail with NO_LEADER after it closes", async () => {
+test("requests about members are answered while the leader's listener is open, and fail with NO_LEADER after it closes", async () => {
   const { clientListener, clients, link, asked } = await node("n1");
   const admin = await client();
   expect(await admin.list()).toEqual(REPORT);
@@ -121,7 +124,7 @@ test("the leader's error reaches the client with its code, message and values", 
   expect(error).toMatchObject({ code: "TOO_FEW_VOTERS", message: refused.message, values: { node: "n3" } });
 });
 
-test("an unanswered change is sent once and fails with UNCERTAIN", async () => {
+test("a removal of a member that gets no answer is sent only once, and fails with UNCERTAIN", async () => {
   const removals: string[] = [];
   await node("n1", {
     remove: (id) => {
@@ -133,7 +136,7 @@ test("an unanswered change is sent once and fails with UNCERTAIN", async () => {
   expect(removals).toEqual(["n3"]);
 });
 
-test("a removal tells the leader how long the client will still wait", async () => {
+test("a request to remove a member tells the leader how long the client will still wait", async () => {
   const timeouts: unknown[] = [];
   await node("n1", { remove: async (_, timeoutMs) => void timeouts.push(timeoutMs) });
   await (await client(200_000)).remove("n2");
@@ -141,7 +144,7 @@ test("a removal tells the leader how long the client will still wait", async () 
   expect(timeouts[0]).toBeLessThanOrEqual(200_000);
 });
 
-test("a change succeeds with an infinite timeout", async () => {
+test("a removal of a member succeeds when the client's timeout is infinite", async () => {
   await node("n1", { remove: () => pause(50) });
   expect(await codeOf((await client(Number.POSITIVE_INFINITY)).remove("n3"))).toBe("done");
 });

@@ -24,7 +24,8 @@ const PUT = encodeCommand({ type: "put", key: "a", value: new Uint8Array() });
 
 /**
  * Returns a client whose requests, except registrations, go to `answer`, which returns null to leave one unanswered.
- * `line` describes the request: "1/3 from 2" is client 1, sequence 3 and floor 2.
+ * `line` describes the request: "1/3 from 2" means client 1 and sequence number 3, where 2 is the lowest sequence
+ * number whose answer the client still waits for.
  */
 function rig(answer: (line: string, request: ClientRequest) => Reply | null, options = {}) {
   const clock = new VirtualClock();
@@ -71,7 +72,7 @@ function rig(answer: (line: string, request: ClientRequest) => Reply | null, opt
   return { clock, client, store: storeClientOf(client), sent, pass, outcomes, execute };
 }
 
-test("a new client has about 8 KiB or two commands in flight, and the commands that it never sent are not uncertain", async () => {
+test("a new client has at most about 8 KiB or two commands in flight, and unsent commands fail with TIMED_OUT, not UNCERTAIN", async () => {
   for (const [bytes, inFlight] of [
     [1000, 8],
     [250_000, 2],
@@ -85,7 +86,7 @@ test("a new client has about 8 KiB or two commands in flight, and the commands t
   }
 });
 
-test("at most 1024 commands follow the oldest unanswered one, however fast the others are answered", async () => {
+test("a client sends at most 1024 commands, counted from its oldest unanswered one, however fast the others are answered", async () => {
   const { sent, pass, outcomes, execute } = rig((line) => (line.startsWith("1/1 ") ? null : ok()));
   const all = outcomes(execute(1100, 1), 0);
   await pass(100);
@@ -109,7 +110,7 @@ test("a permanently refused command does not block the next one", async () => {
   expect(sent.at(-1)).toBe("1/2 from 2");
 });
 
-test("when the session expires, a command with an unanswered copy is uncertain, and only the others go to a new session", async () => {
+test("when the session expires, a command whose attempt went unanswered fails with UNCERTAIN, and the others are resent in a new session", async () => {
   const { sent, outcomes, execute } = rig((line) =>
     line.startsWith("2/") ? ok() : sent.length === 2 ? null : refusal("SESSION_EXPIRED"),
   );
@@ -117,7 +118,7 @@ test("when the session expires, a command with an unanswered copy is uncertain, 
   expect(sent.slice(3)).toEqual(["2/1 from 1", "2/2 from 1"]);
 });
 
-test("a leader of version 0.1 gets one command at a time, and pipelining resumes after the upgrade", async () => {
+test("a client sends one command at a time to a leader of release 0.1, which lacks pipelining, and pipelines again after an upgrade", async () => {
   let isOld = true;
   const { sent, outcomes, execute } = rig((line) => (isOld && line.includes("from") ? UNKNOWN : ok()));
   expect(await outcomes(execute(2), 1100)).toEqual(["ok", "ok"]);
@@ -126,7 +127,7 @@ test("a leader of version 0.1 gets one command at a time, and pipelining resumes
   expect(sent).toEqual(["1/1 from 1", "1/2 from 1", "1/1", "1/2", "1/3 from 3", "1/4 from 3"]);
 });
 
-test("a leader of version 0.1 serves plain keys, and a new feature is refused with an error that names the leader", async () => {
+test("a leader of release 0.1 serves puts and gets, and a lease command fails with a FEATURE_NOT_ENABLED that names the leader", async () => {
   const page = ok(1, encodeResult({ type: "page", more: false, items: [] }));
   const { store, outcomes } = rig((line) => (/from|store/.test(line) ? UNKNOWN : page));
   const revoke = store.execute(storeCommands.encode({ revokeLease: { id: "x" } }));
@@ -140,7 +141,7 @@ test("a leader of version 0.1 serves plain keys, and a new feature is refused wi
   await expect(revoke).rejects.toMatchObject({ values: { nodes: "n2" } });
 });
 
-test("a leader of version 0.2 refuses extended commands at once, and the commands around them keep their order", async () => {
+test("a leader of release 0.2 refuses extended commands at once (they need feature level 3), and the commands around them keep their order", async () => {
   const executed: number[] = [];
   const { client, store, outcomes } = rig((_, request) => {
     if (request.type !== "propose" || request.pipelining?.target === "extended") return UNKNOWN;
@@ -155,7 +156,7 @@ test("a leader of version 0.2 refuses extended commands at once, and the command
   expect(executed).toEqual([1, 3, 5]);
 });
 
-test("a put succeeds right after an upgrade, although earlier puts were refused", async () => {
+test("a put succeeds right after the cluster is upgraded, although the old leader refused earlier puts", async () => {
   let isOld = true;
   const { store, outcomes } = rig((line) => (isOld && line !== "read" ? UNKNOWN : ok(1, Buffer.from("{}"))));
   expect(await outcomes([store.execute(PUT), store.execute(PUT)], 0)).toEqual(Array(2).fill("FEATURE_NOT_ENABLED"));
@@ -165,7 +166,7 @@ test("a put succeeds right after an upgrade, although earlier puts were refused"
 });
 
 test.each([ok(1, Buffer.from("{}")), refusal("INVALID_REQUEST")])(
-  "a put is never sent to an old cluster that runs a custom state machine",
+  "a client does not resend a put in the old format to an old cluster that runs a custom state machine, and fails with FEATURE_NOT_ENABLED",
   async (toQuery) => {
     const { store, sent, outcomes } = rig((line) => (line === "read" ? toQuery : UNKNOWN));
     expect(await outcomes([store.execute(PUT)], 0)).toEqual(["FEATURE_NOT_ENABLED"]);
@@ -182,7 +183,7 @@ test("FEATURE_NOT_ENABLED for one custom command does not turn pipelining off", 
   expect(sent).toEqual(["1/1 from 1", "1/2 from 2", "1/3 from 2"]);
 });
 
-test("the first of thousands of calls does not time out while a long loop is still making the others", async () => {
+test("the first of thousands of calls does not time out while a long synchronous loop is still making the others", async () => {
   const { clock, client, outcomes } = rig(() => ok());
   const calls = Array.from({ length: 8192 }, () => {
     clock.freeze(1);
@@ -203,7 +204,7 @@ test("commands that are aborted before they are sent reject with the reason, are
   expect(sent.map((line) => line.split("/")[1])).toEqual(["1 from 1", "2 from 1"]);
 });
 
-test("a command that is aborted in flight is uncertain at once, is not sent again, and does not block the next one", async () => {
+test("a command that is aborted in flight fails with UNCERTAIN at once, is not sent again, and does not block the next one", async () => {
   const { client, sent, pass, outcomes } = rig((line) =>
     line.startsWith("1/1") ? null : line.endsWith("from 1") ? refusal("OUT_OF_ORDER") : ok(),
   );
@@ -218,9 +219,9 @@ test("a command that is aborted in flight is uncertain at once, is not sent agai
 });
 
 test.each<[string, Reply, string]>([
-  ["got no answer is uncertain", { kind: "timedOut" }, "UNCERTAIN"],
-  ["reached no node rejects with the reason", { kind: "noResponders" }, "STOP"],
-])("a command that is aborted after an attempt which %s", async (_, reply, code) => {
+  ["it fails with UNCERTAIN if the attempt got no answer", { kind: "timedOut" }, "UNCERTAIN"],
+  ["it rejects with the abort reason if the attempt reached no node", { kind: "noResponders" }, "STOP"],
+])("a command that is aborted after one attempt is not sent again: %s", async (_, reply, code) => {
   const { client, sent, outcomes } = rig(() => reply);
   const stop = new AbortController();
   const call = client.execute(PUT, { signal: stop.signal });
@@ -230,7 +231,7 @@ test.each<[string, Reply, string]>([
   expect(sent).toHaveLength(1);
 });
 
-test("aborting commands in flight does not let a client send more than its window", async () => {
+test("aborted commands still count towards the client's limit on bytes in flight", async () => {
   const { client, sent, pass } = rig(() => null);
   for (let count = 0; count < 5; count++) {
     const stop = new AbortController();
@@ -275,7 +276,7 @@ test("a command does not time out while the invalid commands before it are refus
   expect(await outcomes(execute(21))).toEqual([...Array(20).fill("INVALID_REQUEST"), "ok"]);
 });
 
-test("commands that are sent again behind a refused one count as retries for that refusal, not as timeouts", async () => {
+test("commands that must be resent because an earlier one was refused are counted as retries under that refusal's code, not as timeouts", async () => {
   const activity = new SessionActivity("graft", new VirtualClock());
   const answer = (line: string): Reply => {
     if (line === "1/1 from 1") return refusal("INVALID_REQUEST");
@@ -286,7 +287,7 @@ test("commands that are sent again behind a refused one count as retries for tha
   expect(activity.retries).toEqual({ INVALID_REQUEST: 2 });
 });
 
-test("a refusal does not count as the cause of retries by commands that are called after it has settled", async () => {
+test("the retry of a new command is not counted under the code of a refusal that had settled before the command was called", async () => {
   const activity = new SessionActivity("graft", new VirtualClock());
   const answers = [refusal("INVALID_REQUEST"), ok(), refusal("OUT_OF_ORDER"), ok()];
   const { outcomes, execute } = rig(() => answers.shift() ?? null, { activity });

@@ -18,7 +18,7 @@ async function greatestAgeMs(sim: Simulation, mirror: { ageMs: number }, forMs: 
 
 describe("a watch of one key", () => {
   test(
-    "yields only that key, and does not receive the values of longer keys, also when it catches up from a cursor",
+    "yields only that key, and receives no data for longer keys that begin with it, also when it resumes from a cursor",
     simulated(async (sim) => {
       const writer = sim.client();
       const reader = sim.client();
@@ -42,7 +42,7 @@ describe("a watch of one key", () => {
   );
 
   test(
-    "gets no other key from a read that it shares with a watch of the prefix, and does not resume from that watch's cursor",
+    "stays separate from the same client's watch of that key as a prefix: it gets no other key, and resets on that watch's cursor",
     simulated(async (sim) => {
       const { kv } = sim.client();
       const [one, all] = await Promise.all([kv.mirror({ key: "mode" }), kv.mirror({ prefix: "mode" })]);
@@ -57,9 +57,9 @@ describe("a watch of one key", () => {
   );
 });
 
-describe("a mirror", () => {
+describe("kv.mirror, a local copy of a prefix", () => {
   test(
-    "begins with the prefix's state, applies a transaction in one event, refuses writes, and stops when it is closed",
+    "begins with the current keys, emits one change event for a transaction, is read-only, and stops when it is closed",
     simulated(async (sim) => {
       const client = sim.client();
       const { kv } = client;
@@ -88,7 +88,7 @@ describe("a mirror", () => {
   );
 
   test(
-    "is at most twice the hold time old in a healthy cluster, ages without a majority, and recovers by itself",
+    "has an ageMs of a few seconds at most in a healthy cluster, which grows during an outage and falls again afterwards",
     simulated(async (sim) => {
       const { kv } = sim.client();
       const mirror = await kv.mirror();
@@ -104,7 +104,7 @@ describe("a mirror", () => {
   );
 
   test(
-    "never claims an age at which it lacks a change, while it catches up over a slow line",
+    "never claims an ageMs so low that it should contain a change that it lacks, while it catches up over a slow link",
     simulated(async (sim) => {
       const { kv } = sim.client();
       const mirror = await sim.client({ line: newLine(500_000) }).kv.mirror();
@@ -116,7 +116,7 @@ describe("a mirror", () => {
   );
 
   test(
-    "drops the keys that a rollback has undone, and reports only what differs",
+    "drops the keys that a rollback has undone, and emits changes only for those keys",
     simulated(async (sim) => {
       const { kv } = sim.client();
       await kv.put("kept", "1");
@@ -134,7 +134,7 @@ describe("a mirror", () => {
   );
 
   test(
-    "stops waiting for its first state when its signal aborts or the client closes, and ignores the signal afterwards",
+    "rejects if its signal aborts or the client closes before the initial state arrives, and ignores the signal afterwards",
     simulated(async (sim) => {
       const client = sim.client();
       const cutOff = sim.client();
@@ -152,7 +152,7 @@ describe("a mirror", () => {
   );
 
   test(
-    "reports the error when the limit of watchers ends it",
+    "emits a LIMIT_EXCEEDED error when the cluster's limit on watchers is exceeded",
     simulated(async (sim) => {
       const client = sim.client();
       await client.limits.set({ watchers: 1 });
@@ -166,7 +166,7 @@ describe("a mirror", () => {
   );
 });
 
-/** Takes `{ n: "7" }`, and gives the number 7. It throws on null. */
+/** A synchronous schema that turns `{ n: "7" }` into the number 7. Its validator throws on null. */
 const sync: InputSchema<{ n: string }, number> = {
   "~standard": {
     validate(value) {
@@ -177,9 +177,9 @@ const sync: InputSchema<{ n: string }, number> = {
 };
 const async: typeof sync = { "~standard": { validate: async (value) => sync["~standard"].validate(value) } };
 
-describe.each(Object.entries({ sync, async }))("JSON keys with a schema that is %s", (_, schema) => {
+describe.each(Object.entries({ sync, async }))("kv.json with a schema that is %s", (_, schema) => {
   test(
-    "store the input under the prefix, and return the output under keys without it",
+    "stores the schema's input under the prefix, and reads return the schema's output with the prefix removed from the keys",
     simulated(async (sim) => {
       const { kv } = sim.client();
       const typed = kv.json("配置/", schema);
@@ -195,7 +195,7 @@ describe.each(Object.entries({ sync, async }))("JSON keys with a schema that is 
   );
 
   test(
-    "refuse to write or return a bad value, with an error that names the key and the reason",
+    "refuses to write or return an invalid value, with an error that names the key and the reason",
     simulated(async (sim) => {
       const { kv } = sim.client();
       const typed = kv.json("p/", schema);
@@ -220,7 +220,7 @@ describe.each(Object.entries({ sync, async }))("JSON keys with a schema that is 
   );
 
   test(
-    "are watched and mirrored past a bad value, which is reported",
+    "its watches and mirrors report an invalid value, and go on with the other keys",
     simulated(async (sim) => {
       const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
       onTestFinished(() => warn.mockRestore());
@@ -253,7 +253,7 @@ describe.each(Object.entries({ sync, async }))("JSON keys with a schema that is 
 });
 
 test(
-  "a typed put with a synchronous schema keeps its place among the client's writes",
+  "a kv.json put with a synchronous schema stays in order with the client's other writes",
   simulated(async (sim) => {
     const { kv } = sim.client();
     await Promise.all([kv.json("", sync).put("a", { n: "1" }), kv.delete("a")]);
@@ -262,7 +262,7 @@ test(
 );
 
 test(
-  "a typed mirror ages while its schema is still checking a change",
+  "a kv.json mirror ages while its schema is still checking a change, so ageMs shows that the change is missing",
   simulated(async (sim) => {
     const { kv } = sim.client();
     const checked = deferred();
@@ -277,7 +277,7 @@ test(
 );
 
 test(
-  "typed writes honour ttlMs, ephemeral and revision, and return what they have written or deleted",
+  "kv.json writes honour ttlMs, ephemeral and revision, and return what they have written or deleted",
   simulated(async (sim) => {
     const client = sim.client();
     const typed = client.kv.json("p/", sync);
@@ -300,7 +300,7 @@ test(
 );
 
 test(
-  "a typed list, mirror and watch select by prefix or key, and the watch resumes from a cursor and ends with its signal",
+  "list, mirror and watch of kv.json select by prefix or key, and the watch resumes from a cursor and ends with its signal",
   simulated(async (sim) => {
     const { kv } = sim.client();
     const typed = kv.json("p/", sync);

@@ -1,9 +1,12 @@
-/** Watches on a leader that answers as version 0.2 does. */
+/** Watches must keep working with a leader of release 0.2, which lacks the newer watch features. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { StoreAccess } from "../../../../src/lib/client/calls/store-access.ts";
 import { follow, simulated } from "../simulated.ts";
 
-/** The leader refuses shared reads, ignores `exact`, and sets neither `position` nor `moreChanges`. */
+/**
+ * Makes the leader answer as release 0.2 does: it refuses `watchMany` queries, ignores `exact`, and sets neither
+ * `position` nor `moreChanges`.
+ */
 function answerAsOldLeader() {
   const { query } = StoreAccess.prototype;
   const spy = vi.spyOn(StoreAccess.prototype, "query").mockImplementation(async function (
@@ -22,7 +25,7 @@ function answerAsOldLeader() {
 }
 
 test(
-  "a watch gets each change once, and a mirror of one key gets no other key, from a leader of version 0.2",
+  "with a leader of the old release 0.2, a watch gets each change once, and a mirror of one key gets no other key",
   simulated(async (sim) => {
     const queries = answerAsOldLeader();
     const client = sim.client();

@@ -6,7 +6,7 @@ import { type Client, deferred, follow, present, simulated } from "../simulated.
 const LARGE = new Uint8Array(250_000);
 const SMALL_LOG = "cluster of 3, snapshot every 20 entries, keep 0 entries";
 
-/** Writes so much to another key that all earlier changes leave the ring. */
+/** Writes so much to another key that all earlier changes drop out of the store's bounded history of changes. */
 async function churn({ kv }: Client) {
   for (let bytes = 0; bytes <= DEFAULT_OPERATOR_LIMITS.historyBytes; bytes += LARGE.length)
     await kv.put("other", LARGE);
@@ -15,7 +15,7 @@ async function churn({ kv }: Client) {
 const numbered = (count: number, from = 0) => Array.from({ length: count }, (_, at) => `a/k=${from + at}`);
 
 test(
-  "a watch begins with the state, and then gets each change of its prefix",
+  "a watch begins with the current keys of its prefix, and then gets each change under that prefix",
   simulated(async (sim) => {
     const { kv } = sim.client();
     await kv.put("a/1", "one");
@@ -29,7 +29,7 @@ test(
 );
 
 test(
-  "when a node that needed a snapshot takes over, revisions never go back, and a gap is announced",
+  "when a node that caught up by snapshot becomes leader, a lagging watch gets a reset with the full state, and its revisions never go back",
   simulated(async (sim) => {
     const writer = sim.client();
     const watcher = sim.client();
@@ -55,7 +55,7 @@ test(
 );
 
 test(
-  "a consumer that stalls until a delete has left the ring gets a reset without the key, never a silent jump",
+  "a watch that stalls until a delete has dropped out of the change history gets a reset: the full state, without the deleted key",
   simulated(async (sim) => {
     const writer = sim.client();
     await writer.kv.put("a/doomed", "x");
@@ -63,7 +63,7 @@ test(
     const stall = deferred();
     seen.stalled = stall.promise;
     await sim.until(() => seen.lines.length === 1);
-    // This is more than the client buffers for a watch.
+    // These two values are more than the client buffers for a watch, so it stops fetching changes.
     for (const value of [LARGE, LARGE]) await writer.kv.put("a/doomed", value);
     await sim.sleep(100);
     await writer.kv.delete("a/doomed");
@@ -77,7 +77,7 @@ test(
 );
 
 test(
-  "progress never overtakes a change, and a quiet prefix resumes without a reset after other keys have churned",
+  "a watch of a quiet prefix resumes from its recent cursors without a reset or a missed change, after heavy writes to other keys",
   simulated(async (sim) => {
     const writer = sim.client();
     const first = follow(sim.client(), "a/");
@@ -93,7 +93,8 @@ test(
     }
     await sim.sleep(100);
     expect(first.lines).toEqual(["reset", ...numbered(4)]);
-    // From each cursor, including those of batches without changes, exactly the rest follows.
+    // A watch that resumes from any recent cursor, even that of an empty batch, gets exactly the changes after that
+    // cursor.
     const recent = [...cursors].slice(-6);
     expect(recent.length).toBeGreaterThan(4);
     const resumed = recent.map(([cursor]) => follow(sim.client(), "a/", cursor));
@@ -112,7 +113,7 @@ test(
     await sim.sleep(100);
     const old = await sim.leader();
     const others = sim.nodes.filter((node) => node !== old);
-    // The watcher misses the new leader's announcement, and the old leader never says anything again.
+    // The watcher misses the new leader's announcement, and the old leader never sends anything again.
     const deaf = others.map(({ name }) => sim.cut(name, watcher.name));
     old.host?.pause();
     await sim.until(() => others.some(({ isLeader }) => isLeader));
@@ -124,7 +125,7 @@ test(
 );
 
 test.each([0, 5])(
-  "a watcher is reset when an older backup is restored, and %i changes follow before it asks",
+  "a watcher is reset when an older backup is restored, even if the restored cluster makes %i changes before the watcher reconnects",
   (count) =>
     simulated(async (sim) => {
       const writer = sim.client();
@@ -146,7 +147,7 @@ test.each([0, 5])(
 );
 
 test(
-  "an expiry is a delete with its cause, and a dropped message loses nothing",
+  "a watch reports whether a key expired or its client closed, and misses no change when a message is dropped",
   simulated(async (sim) => {
     const writer = sim.client();
     const watcher = sim.client();
@@ -177,7 +178,7 @@ test(
 );
 
 test(
-  "a reset of many pages is the state at one moment, while transactions go on",
+  "a watch's initial state is consistent although it takes many pages to fetch and transactions go on meanwhile",
   simulated(async (sim) => {
     const writer = sim.client();
     const key = (at: number) => `a/${String(at).padStart(2, "0")}`;
@@ -212,7 +213,7 @@ test(
 );
 
 test(
-  "a cursor of another prefix gives a reset",
+  "a watch that is given the cursor of another prefix starts over with the full state",
   simulated(async (sim) => {
     const client = sim.client();
     await client.kv.put("b/k", "x");
@@ -224,7 +225,7 @@ test(
 );
 
 test(
-  "a reset ends although a large key that it has listed is rewritten all the time",
+  "a watch finishes fetching its initial state although one of the large keys is rewritten all the time",
   simulated(async (sim) => {
     const { kv } = sim.client();
     for (let at = 0; at < 10; at++) await kv.put(`a/${at}`, new Uint8Array(60_000));

@@ -11,7 +11,10 @@ import { JournalMachine } from "../../raft/driver/journal-machine.ts";
 const KIB = 1024;
 const keyAt = (at: number): string => String(at).padStart(4, "0");
 
-/** The chunks that versions 0.1 and 0.2 produce for these items. */
+/**
+ * Returns the snapshot chunks that the releases 0.1 and 0.2 write for these items. The current code must write the
+ * same.
+ */
 function releasedChunks(model: ReadonlyMap<string, KvItem>): Buffer[] {
   const chunks = [new KvWriter().value(new KvWriter().u8(1).u64(model.size).bytes())];
   let chunk = chunks[0] ?? new KvWriter();
@@ -31,7 +34,7 @@ function fill(machine: KvMachine, revision: number): KvMachine {
   return machine;
 }
 
-test("a snapshot that is read between writes shows the state at its beginning, in the same chunks as versions 0.1 and 0.2", () => {
+test("a snapshot shows the state at its beginning although writes go on while it is read, and keeps the chunk format of releases 0.1 and 0.2", () => {
   const key = fc.constantFrom("\0", "1\0", "1\0\0", "\xc3\xa9", ...Array.from({ length: 12 }, (_, at) => String(at)));
   const bytes = fc.constantFrom(null, 0, 5, 22_000, 22_001, 33_000, 70_000);
   const step = fc.oneof(
@@ -66,7 +69,7 @@ test("a snapshot that is read between writes shows the state at its beginning, i
   );
 });
 
-test("a snapshot keeps one old value for each overwritten key that it has not read, and frees the value after reading it", () => {
+test("an open snapshot retains one old value for each key that is overwritten before the snapshot reaches it, and frees that value once read", () => {
   const machine = fill(new KvMachine(), 1);
   const bytes = machine.allocatedBytes;
   const chunks = machine.snapshot();
@@ -113,7 +116,7 @@ test.each([0, 4])(
   },
 );
 
-test("a deletion returns the revision of its own key, although another record moves into its place", () => {
+test("a delete returns the revision of the deleted key, although another key's record is moved into the freed memory", () => {
   const machine = new KvMachine();
   for (const [at, key] of ["a", "b"].entries()) machine.set(key, new Uint8Array(1), at + 1);
   const command = encodeCommand({ type: "delete", key: "a" });

@@ -21,7 +21,7 @@ const keyAt = (at: number): string => String(at).padStart(6, "0");
 test("a record map behaves like a sorted map while values change their sizes", () => {
   const name = fc.constantFrom(...NAMES);
   const write = fc.tuple(name, fc.constantFrom(0, 1, 7, 8, 9, 30, 600));
-  // Runs of writes and of deletions split and merge many blocks.
+  // Each run is a series of writes or a series of deletions, so that many of the map's blocks split and merge.
   const run = fc.record({ isSet: fc.boolean(), writes: fc.array(write, { maxLength: 60, size: "max" }), from: name });
   fc.assert(
     fc.property(fc.integer({ min: 2, max: 8 }), fc.array(run, { maxLength: 8 }), (blockLength, runs) => {
@@ -50,7 +50,7 @@ test("a record map behaves like a sorted map while values change their sizes", (
   );
 });
 
-test("a listing of old records does not visit the many new ones between them", () => {
+test("listing only the records up to an old generation does not visit the many newer records between them", () => {
   const map = new RecordMap();
   for (const key of ["", "z"]) map.set(itemOf(key, 0), 0);
   for (let at = 0; at < 10_000; at += 1) map.set(itemOf(keyAt(at), 0), 1);
@@ -74,7 +74,7 @@ test("the memory of a map stays close to the size of its data when every value c
   }
 });
 
-test("deleting all but a few scattered keys frees their pages and blocks", () => {
+test("deleting all but a few scattered keys frees almost all of the map's memory", () => {
   const map = new RecordMap();
   for (let at = 0; at < 20_000; at += 1) map.set(itemOf(keyAt(at), 100), 0);
   for (let at = 0; at < 20_000; at += 1) if (at % 200 !== 0) map.delete(keyAt(at));
@@ -82,14 +82,14 @@ test("deleting all but a few scattered keys frees their pages and blocks", () =>
   expect(map.allocatedBytes).toBeLessThan(32 * KIB);
 });
 
-test("keys that arrive in descending order after a full block do not each get a block of their own", () => {
+test("keys that are inserted in descending order after a full block of records do not each allocate a new block", () => {
   const map = new RecordMap();
   for (let at = 0; at < 255; at += 1) map.set(itemOf(keyAt(at), 0), 0);
   for (let at = 2255; at >= 255; at -= 1) map.set(itemOf(keyAt(at), 0), 0);
   expect(map.allocatedBytes).toBeLessThan(200 * KIB);
 });
 
-test("the page of a deleted large value is given up at once, even if something still refers to it", () => {
+test("deleting a large value frees its buffer at once, even if something still refers to that buffer", () => {
   const map = new RecordMap();
   map.set(itemOf("large", 200 * KIB), 0);
   const page = map.get("large")?.value.buffer;

@@ -170,7 +170,7 @@ describe("a stored value", () => {
     expect(found(machine, "a")).toMatchObject({ value: bytes("a") });
   });
 
-  test("that is overwritten after a restore does not change earlier snapshots of either state machine", async () => {
+  test("can be overwritten after a restore without changing the open snapshots of the original or the restored state machine", async () => {
     const machine = machineAfter([{ type: "put", key: "a", value: bytes("one") }]);
     const before = machine.snapshot();
     const other = new KvMachine();
@@ -200,7 +200,7 @@ describe("a snapshot", () => {
     );
   });
 
-  test("shows nothing of what is applied while it is read", () => {
+  test("does not include commands that are applied while it is being read", () => {
     fc.assert(
       fc.property(commands, commands, (before, later) => {
         const machine = machineAfter(before);
@@ -233,7 +233,7 @@ describe("a snapshot", () => {
     return streamed([writer.bytes()], writer.length);
   }
 
-  test("with the longest key, the largest value and the highest revision is restored, and counted for the quota", async () => {
+  test("with the longest key, the largest value and the highest revision is restored, and its bytes count towards the quota", async () => {
     const machine = new KvMachine();
     const longest = "k".repeat(KEY_BYTES_MAX);
     await machine.restore(snapshotOf([record("k", 0), record(longest, VALUE_BYTES_MAX, 2 ** 21 - 1)]));
@@ -287,7 +287,7 @@ describe("decoding", () => {
   });
 });
 
-test("the bytes that the documentation shows are those that are sent", () => {
+test("a put and a get are encoded as exactly the bytes that the documentation shows", () => {
   const hex = (one: Uint8Array): string => Buffer.from(one).toString("hex");
   expect(hex(encodeCommand({ type: "put", key: "k", value: bytes("v") }))).toBe("010100016b0000000176");
   expect(hex(encodeQuery({ type: "get", key: "k" }))).toBe("011000016b");

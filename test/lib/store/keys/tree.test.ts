@@ -20,7 +20,8 @@ function expectTree(tree: Tree<number>, items: readonly [string, number][], from
 
 test("a tree behaves like a sorted map, and its frozen versions never change", () => {
   const name = fc.constantFrom(...NAMES);
-  // Runs of writes and of deletions make the tree grow by several levels, and empty whole branches.
+  // Each run is a series of writes or a series of deletions, so that the tree grows by several levels and loses whole
+  // branches.
   const run = fc.record({ isSet: fc.boolean(), names: fc.array(name, { maxLength: 60, size: "max" }), from: name });
   fc.assert(
     fc.property(fc.integer({ min: 3, max: 6 }), fc.array(run, { maxLength: 8 }), (width, runs) => {
@@ -53,7 +54,7 @@ test("changes to a frozen copy of a tree do not affect the original", () => {
   expect(Object.fromEntries(other.from(""))).toEqual({ a: 0, b: 20, d: 3 });
 });
 
-test("a tree stays flat when it is used as a queue", () => {
+test("a tree's height stays small when keys are added at one end and deleted at the other", () => {
   const tree = new Tree<number>();
   const name = (at: number): string => String(at).padStart(6, "0");
   for (let at = 0; at < 200_000; at += 1) {

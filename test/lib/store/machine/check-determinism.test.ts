@@ -21,7 +21,7 @@ const definition = defineMachine({
   },
 });
 
-test("a deterministic log gives the state and each command's outcome", async () => {
+test("for deterministic commands, checkDeterminism returns the final state and the outcome of each command", async () => {
   const log = [
     ["add", 2],
     ["add", -1],
@@ -37,15 +37,18 @@ test.each([
   ["clock", "state.sum"],
   ["count", "result"],
   ["order", "state.byName"],
-] as const)("the nondeterministic command %s is detected at %s", async (name, path) => {
-  const values = { step: `log[1] (${name})`, path };
-  await expect(checkDeterminism(definition, [["add", 1], [name]])).rejects.toMatchObject({
-    code: "NOT_DETERMINISTIC",
-    values,
-  });
-});
+] as const)(
+  "checkDeterminism detects the nondeterministic command %s, and reports the difference at %s",
+  async (name, path) => {
+    const values = { step: `log[1] (${name})`, path };
+    await expect(checkDeterminism(definition, [["add", 1], [name]])).rejects.toMatchObject({
+      code: "NOT_DETERMINISTIC",
+      values,
+    });
+  },
+);
 
-test("a random initial state is detected", async () => {
+test("checkDeterminism detects a random initial state", async () => {
   const random = defineMachine({ initial: () => ({ id: Math.random() }), commands: {} });
   await expect(checkDeterminism(random, [])).rejects.toMatchObject({ values: { step: "initial", path: "state.id" } });
 });
@@ -56,7 +59,10 @@ test.each<[unknown, unknown, string]>([
   [definition, ["add"], "log[0]"],
   [definition, [["toString"]], "log[0]"],
   [definition, [["add", Number.NaN]], "log[0] input"],
-])("a wrong argument is refused with an error that names it (%#)", async (given, log, option) => {
-  const checked = checkDeterminism(given as typeof definition, log as []);
-  await expect(checked).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option } });
-});
+])(
+  "checkDeterminism refuses a wrong argument with an error that names the argument (%#)",
+  async (given, log, option) => {
+    const checked = checkDeterminism(given as typeof definition, log as []);
+    await expect(checked).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option } });
+  },
+);

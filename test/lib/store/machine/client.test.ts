@@ -20,7 +20,7 @@ function answering(answer: string) {
   return { sent, client: machineClient<typeof definition>(client) };
 }
 
-test("calls are sent as the documented JSON, at once and in their order", async () => {
+test("commands and queries are sent as the documented JSON, immediately and in the order of the calls", async () => {
   const { client, sent } = answering('{"ok":true}');
   const calls = [
     client.commands.put({ key: "a", note: undefined }),
@@ -44,7 +44,7 @@ test("awaiting, printing or serializing the client sends nothing", async () => {
   expect(sent).toEqual([]);
 });
 
-test("a wrong consistency or name is refused before anything is sent", async () => {
+test("a call with an invalid consistency or an empty command name is refused before anything is sent", async () => {
   const { client, sent } = answering('{"ok":true}');
   const fresh = client.queries.size(undefined, { consistency: "fresh" as never });
   await expect(fresh).rejects.toMatchObject({ code: "INVALID_OPTION", values: { value: "fresh" } });
@@ -52,13 +52,13 @@ test("a wrong consistency or name is refused before anything is sent", async () 
   expect(sent).toEqual([]);
 });
 
-test("a command that another kind of state machine has answered is uncertain", async () => {
+test("if the answer does not come from a defineMachine state machine, a command fails with UNCERTAIN and a query with INVALID_REQUEST", async () => {
   const { client } = answering("42");
   await expect(client.commands.clear()).rejects.toMatchObject({ code: "UNCERTAIN", message: /defineMachine/ });
   await expect(client.queries.size()).rejects.toMatchObject({ code: "INVALID_REQUEST" });
 });
 
-test("a command and a query each pass their signal on", async () => {
+test("a command and a query each pass their abort signal on to the underlying client", async () => {
   const signals = [];
   const send = async (...args) => {
     signals.push(args.at(-1).signal);

@@ -27,15 +27,15 @@ test.each<[string, unknown, string, unknown]>([
   expect(() => defineMachine(definition as typeof valid)).toThrow(error);
 });
 
-test("only the result of defineMachine is a definition", () => {
+test("isMachineDefinition is true only for an object that defineMachine has returned", () => {
   expect([defineMachine(valid), valid, null].map(isMachineDefinition)).toEqual([true, false, false]);
 });
 
-test("the announcement of the maximum number of commands fits into a heartbeat acknowledgement", () => {
+test("the list by which a node tells the leader which commands it knows fits into a heartbeat response, even with the most commands allowed", () => {
   const { commands } = defineMachine({ ...valid, commands: many(COMMANDS_MAX) });
   expect(announcementOf(Object.keys(commands)).length).toBeLessThanOrEqual(COMMANDS_BYTES_MAX);
 });
 
-test("the announcement has the form that raft.proto describes", () => {
+test("announcementOf encodes a node's command names as the list of short hashes that raft.proto describes", () => {
   expect(announcementOf(["abc", "a"])).toBe("ungWv4,ypeBEs");
 });

@@ -1,4 +1,7 @@
-/** An error that depends on the host is never a command's result, and no other error stops a node. */
+/**
+ * An error that depends on the host, such as a stack overflow, may not happen on other nodes. So it stops the node
+ * instead of becoming a command's result. Any other error only rejects the command.
+ */
 import { readFileSync } from "node:fs";
 import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
@@ -71,11 +74,11 @@ test.each<[string, () => unknown]>([
     },
   ],
   ["an error that cannot be read", () => raise(Object.defineProperty(new Error(), "code", { get: () => raise(1) }))],
-])("a command that throws %s is rejected", async (_, work) => {
+])("a command that throws %s is rejected as an ordinary failure, and does not stop the node", async (_, work) => {
   await expect(running(work).commands.run()).rejects.toMatchObject(rejected("threw"));
 });
 
-test("a command that nests the state deeper than any stack is rejected for its depth", async () => {
+test("a command that nests the state 100,000 levels deep is rejected as not JSON, instead of overflowing the stack", async () => {
   const { commands } = running((state) => {
     state.tree = JSON.parse("[".repeat(100_000) + "]".repeat(100_000));
   });

@@ -1,10 +1,13 @@
-/** Nodes of every version must apply the placeholder of an unchecked command alike. */
+/**
+ * When a command's validator returns a promise, the leader logs a deliberately malformed *placeholder* instead of the
+ * command. Nodes of every release must apply the placeholder with the same result.
+ */
 import { expect, test } from "vitest";
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
 import { PLACEHOLDER } from "../../../../src/lib/store/machine/placeholder.ts";
 import { TypedMachine } from "../../../../src/lib/store/machine/typed-machine.ts";
 
-test("the placeholder changes nothing, and has the result that versions 0.2 to 0.6 give it", () => {
+test("the entry that a leader logs in place of a command that it cannot validate changes nothing, and has the same result as in releases 0.2 to 0.6", () => {
   const machine = new TypedMachine(
     defineMachine({ initial: () => ({ n: 0 }), commands: { add: (state) => ++state.n } }),
   );

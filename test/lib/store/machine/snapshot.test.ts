@@ -11,14 +11,17 @@ function* cut(bytes: Uint8Array, size: number): Generator<Uint8Array> {
   for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
 }
 
-/** Describes everything that a handler can find out about a value. */
+/**
+ * Returns everything that a command or query can observe about a value: its entries, its prototype and whether it is
+ * frozen.
+ */
 function described(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   const entries = Object.entries(value).map(([key, child]) => [key, described(child)]);
   return { isFrozen: Object.isFrozen(value), prototype: Object.getPrototypeOf(value)?.constructor.name, entries };
 }
 
-test("version 1 keeps its format", async () => {
+test("a state machine's snapshot is written and read in exactly the bytes of snapshot format 1", async () => {
   const snapshot = { state: { left: { tea: 3 }, log: ["é"] }, inUse: ["take"] };
   expect(Buffer.concat([...writeSnapshot(snapshot)]).toString()).toBe(FIXTURE);
   expect(await readSnapshot([Buffer.from(FIXTURE)])).toEqual(snapshot);
@@ -55,7 +58,7 @@ test("a handler cannot tell a state that was built from the log from one that wa
   expect(replayed).toEqual(await queries.inspect());
 });
 
-test("a large state comes in bounded chunks, which later commands do not affect", async () => {
+test("the snapshot of a large state is split into chunks of bounded size, which later commands do not affect", async () => {
   const initial = () => ({ list: Array.from({ length: 20_000 }, (_, n) => `item ${n}`) });
   const { commands, machine } = local(defineMachine({ initial, commands: { clear: (state) => (state.list = []) } }));
   const snapshot = machine.snapshot();
@@ -76,7 +79,7 @@ test.each([
   ["skips a level", FIXTURE.replace('2,"tea"', '3,"tea"'), /malformed/],
   ["lacks a key", FIXTURE.replace('"tea"', "null"), /malformed/],
   ["has two roots", FIXTURE.replace('1,"log"', "0,null"), /malformed/],
-])("a snapshot that %s is refused, and the state stays", async (_, text, reason) => {
+])("restoring a snapshot that %s fails, and leaves the state unchanged", async (_, text, reason) => {
   const { machine } = local(defineMachine({ initial: () => ({ n: 1 }), commands: {} }));
   const error = { code: "SNAPSHOT_UNREADABLE", values: { reason: expect.stringMatching(reason) } };
   await expect(machine.restore([Buffer.from(text)])).rejects.toMatchObject(error);

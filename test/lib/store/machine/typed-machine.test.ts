@@ -103,7 +103,7 @@ describe("a value that JSON would change", () => {
     [" is an object with a prototype of its own", Object.create({ inherited: 1 })],
     [`${".self".repeat(7)}... is nested too deeply, or contains itself`, cycle],
     [` is a string of ${STRING_CHARACTERS_MAX + 1} characters`, "x".repeat(STRING_CHARACTERS_MAX + 1)],
-  ])("is refused in the state, a result and an input: value%s", async (found, value) => {
+  ])("is refused in the state, in a result and in an input, with an error that says: value%s", async (found, value) => {
     const stored = running((state) => void Object.assign(state, { count: 1, value }));
     const inState = rejected("notJson", expect.stringContaining(`state.value${found}`));
     await expect(stored.commands.run()).rejects.toMatchObject(inState);
@@ -123,7 +123,7 @@ describe("a value that JSON would change", () => {
     expect(() => running(() => 1, { since: new Date(0) })).toThrow("state.since is a Date");
   });
 
-  test("is told apart from a plain object of another realm, which is accepted", async () => {
+  test("does not include a plain object from another vm context, so such an object is accepted", async () => {
     expect(await running(() => runInNewContext("({ list: [1] })")).commands.run()).toEqual({ list: [1] });
   });
 
@@ -156,7 +156,7 @@ describe("bytes that are not a command", () => {
 });
 
 describe.each(["__proto__", "toString", "constructor", "hasOwnProperty"])("the name %s", (name) => {
-  test("is a key like any other, before and after a snapshot", async () => {
+  test("works as an ordinary key in the state, before and after a snapshot", async () => {
     const { commands, machine } = running(
       (state, key) => {
         state.users[key] ??= { visits: 0 };
@@ -171,7 +171,7 @@ describe.each(["__proto__", "toString", "constructor", "hasOwnProperty"])("the n
     expect("visits" in {}).toBe(false);
   });
 
-  test("is a command or query only if it is defined", async () => {
+  test("can be called as a command or query only if the state machine defines it", async () => {
     const handlers = Object.fromEntries([[name, () => "called"]]);
     const defined = local(defineMachine({ initial: () => ({}), commands: handlers, queries: handlers }));
     expect([await defined.commands[name]?.(), await defined.queries[name]?.()]).toEqual(["called", "called"]);
@@ -207,7 +207,7 @@ describe("a schema", () => {
     expect(await validating((text) => ({ value: Number(text) })).commands.add("2")).toBe(2);
   });
 
-  test("rejects an input with its issues, and the handler does not run", async () => {
+  test("refuses an invalid input with an error that lists the schema's issues, and the handler does not run", async () => {
     const issues = [{ message: "too small", path: ["items", { key: 0 }] }, { message: "odd" }];
     const { commands, machine } = validating(() => ({ issues }));
     await expect(commands.add("2")).rejects.toMatchObject(
@@ -216,13 +216,13 @@ describe("a schema", () => {
     expect(machine.state).toEqual({ sum: 0 });
   });
 
-  test("that is asynchronous rejects the call", async () => {
+  test("that validates asynchronously makes the command fail", async () => {
     const { commands } = validating(() => Promise.reject(new Error("late")));
     await expect(commands.add("2")).rejects.toMatchObject(rejected("async", expect.stringContaining("validator")));
   });
 });
 
-test("a command counts as in use once it has been applied or listed by the leader, also after a snapshot", async () => {
+test("a command counts as in use once it has been applied or the leader has logged its name, and a snapshot preserves that", async () => {
   const definition = defineMachine({ initial: () => ({}), commands: { a() {}, b() {}, c() {} } });
   const { commands, machine } = local(definition);
   await commands.a();
