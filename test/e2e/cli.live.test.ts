@@ -184,19 +184,15 @@ describe("a cluster that cannot start prints one line and exits with 1", () => {
     expect(stderr).toContain(folder);
   });
 
-  test.each([
-    ["--bogus"],
-    ["--size", "0"],
-    ["--size", "x"],
-    ["--size", "100"],
-    ["--snapshot-every", "99"],
-    ["--election-timeout", "1000-500"],
-  ])("except that invalid arguments exit with 2: %s %s", async (...args) => {
-    const { code, stderr, lines } = await runCluster(...args.filter((arg) => arg !== undefined));
-    expect(code).toBe(2);
-    expect(stderr).not.toContain("    at ");
-    expect(lines).toEqual([]);
-  });
+  test.each(["--bogus", "--size 0", "--size x", "--size 100", "--snapshot-every 99", "--election-timeout 1000-500"])(
+    "except that the invalid arguments %s exit with 2",
+    async (line) => {
+      const { code, stderr, lines } = await runCluster(...line.split(" "));
+      expect(code).toBe(2);
+      expect(stderr).not.toContain("    at ");
+      expect(lines).toEqual([]);
+    },
+  );
 });
 
 test.each(["cluster", "simulate"])(

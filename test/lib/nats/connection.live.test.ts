@@ -499,7 +499,7 @@ describe("closing the transport", () => {
 
   test("twice at the same time does not fail", async () => {
     const n1 = await join("n1");
-    await Promise.all([n1.transport.close(), n1.transport.close()]);
+    await expect(Promise.all([n1.transport.close(), n1.transport.close()])).resolves.toEqual([undefined, undefined]);
   });
 
   test("does not hang when the server is gone", async () => {

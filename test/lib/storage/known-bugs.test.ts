@@ -266,7 +266,6 @@ describe("a reused segment with entries", () => {
 
 describe("duplicate node ids", () => {
   test("a copied folder keeps its incarnation, so that the duplicate nodes can detect each other", async () => {
-    const original = await open(new MemoryFileSystem());
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, vote(2, "n2"));
@@ -277,6 +276,7 @@ describe("duplicate node ids", () => {
       const file = await copy.open(`${FOLDER}/${name}`, "create");
       await file.write(disk.contents(`${FOLDER}/${name}`), 0);
     }
-    expect((await reopen(copy)).identity).toEqual(original.recovered.identity);
+    const { identity } = await reopen(copy, { makeIncarnation: () => "f".repeat(32) });
+    expect(identity).toEqual(storage.recovered.identity);
   });
 });

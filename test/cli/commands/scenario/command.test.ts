@@ -83,14 +83,14 @@ describe("npm run simulate -- --scenario", () => {
     expect(errors.join("")).toContain("--html would overwrite ./good.scenario");
   });
 
-  test.each([
-    ["--scenario", "--help"],
-    ["--scenario", "good.scenario", "--help"],
-  ])("prints its help for the arguments %s %s, and plays nothing", async (...args) => {
-    const { run, out, played } = setup(args);
-    expect([await run(), played]).toEqual([0, []]);
-    expect(out.join("")).toContain("--trace");
-  });
+  test.each(["--scenario --help", "--scenario good.scenario --help"])(
+    "prints its help for the arguments %s, and plays nothing",
+    async (line) => {
+      const { run, out, played } = setup(line.split(" "));
+      expect([await run(), played]).toEqual([0, []]);
+      expect(out.join("")).toContain("--trace");
+    },
+  );
 
   test("exits with 1 on a failure, and prints the line and the command that traces it", async () => {
     const { run, errors } = setup(["--scenario=good.scenario"], FAILURE);

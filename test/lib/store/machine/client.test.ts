@@ -54,7 +54,10 @@ test("a call with an invalid consistency or an empty command name is refused bef
 
 test("if the answer does not come from a defineMachine state machine, a command fails with UNCERTAIN and a query with INVALID_REQUEST", async () => {
   const { client } = answering("42");
-  await expect(client.commands.clear()).rejects.toMatchObject({ code: "UNCERTAIN", message: /defineMachine/ });
+  await expect(client.commands.clear()).rejects.toMatchObject({
+    code: "UNCERTAIN",
+    message: expect.stringContaining("defineMachine"),
+  });
   await expect(client.queries.size()).rejects.toMatchObject({ code: "INVALID_REQUEST" });
 });
 
