@@ -4,8 +4,8 @@ import { initialState } from "../../../../src/lib/raft/core/state.ts";
 import { configurationOfVoters, DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 
 /**
- * Whether the server reports that it is replaying, at each of the heartbeats [time, leader's
- * commit index, applied index].
+ * Returns, for each heartbeat, whether the follower reports that it is still replaying its log. A heartbeat is given as
+ * [time, leader's commit index, follower's applied index].
  */
 function reports(...heartbeats: [number, number, number][]) {
   const self = { id: "n1", incarnation: "a" };
@@ -18,7 +18,7 @@ function reports(...heartbeats: [number, number, number][]) {
   });
 }
 
-describe("the replaying flag of a follower", () => {
+describe("isReplaying, the flag by which a follower reports that it is far behind in applying its log", () => {
   test("is set from the first heartbeat until the committed entries are applied", () => {
     expect(reports([0, 500, 0], [100, 500, 200], [200, 500, 500])).toEqual([true, true, false]);
   });

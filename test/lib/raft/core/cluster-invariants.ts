@@ -19,7 +19,7 @@ interface Server {
   readonly member: Member;
   readonly disk: HardState;
   readonly entries: readonly Entry[];
-  /** The latest snapshot. If the log does not reach it, it replaces the whole log at the next start. */
+  /** The latest snapshot on disk. If the log ends before the snapshot does, the next start discards the log. */
   readonly snapshot: SnapshotMeta | null;
 }
 
@@ -35,7 +35,7 @@ export class ClusterInvariants {
     this.leaders.set(state.term, member);
   }
 
-  /** Checks the vote on disk, which no crash can take back. */
+  /** Checks that a server never stores votes for two different candidates in one term, even across restarts. */
   oneVotePerTerm({ id, member, disk }: Server): void {
     if (disk.votedFor === null) return;
     const key = `${id} ${member.incarnation} ${disk.term}`;

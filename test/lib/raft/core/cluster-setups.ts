@@ -27,7 +27,10 @@ export function part(lab: Lab, some: readonly NodeId[], others: readonly NodeId[
   lab.network.take(({ to, message }) => some.includes(to) !== some.includes(message.from.id));
 }
 
-/** Lets `id` time out and win an election with the votes of `voters`. None of its entries is delivered yet. */
+/**
+ * Lets server `id` time out and win an election with the votes of `voters`. The new leader's entries are not delivered
+ * yet.
+ */
 export function elect(lab: Lab, id: NodeId, voters: readonly NodeId[]): void {
   const among = (link: { to: NodeId; from: NodeId }): boolean =>
     (link.to === id && voters.includes(link.from)) || (link.from === id && voters.includes(link.to));

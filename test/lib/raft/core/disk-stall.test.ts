@@ -36,7 +36,7 @@ function beat(state: ServerState, untilMs: number): void {
 }
 
 describe("a leader whose disk stalls", () => {
-  test("steps down with the cause diskStalled after the maximum election timeout, although a majority answers", () => {
+  test("steps down with the cause diskStalled after the maximum election timeout, although a majority answers its heartbeats", () => {
     const { state, nowMs } = leader();
     beat(state, nowMs + LIMIT_MS - TIMING.heartbeatMs);
     expect(state.role.name).toBe("leader");
@@ -54,7 +54,7 @@ describe("a leader whose disk stalls", () => {
     ]);
   });
 
-  test("steps down even when reads are so frequent that no heartbeat is ever due", () => {
+  test("steps down even when frequent reads keep sending heartbeats, so that the heartbeat timer never fires", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -99,7 +99,7 @@ describe("a leader whose disk stalls", () => {
     expect(state.role.name).toBe("leader");
   });
 
-  test("does not campaign, on a timeout or on TimeoutNow, until its pending write completes", () => {
+  test("does not campaign as a follower, on a timeout or on TimeoutNow, until its pending write completes", () => {
     const state = followerOf(b, 1, 1000);
     receiveFrom(state, b, 1, appendEntries(NO_LOG, [command(1, 1)]), 1000);
     on(state, { type: "wake" }, 1000 + 2 * LIMIT_MS);
@@ -130,7 +130,7 @@ describe("a leader whose disk stalls", () => {
 });
 
 describe("a candidate whose disk stalls", () => {
-  test("sends nothing once its own vote is overdue, and wins when the write completes", () => {
+  test("stops sending requests when the write of its own vote outlasts an election timeout, and wins when the write completes", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteGranted, nowMs);
     while (state.wakeAtMs <= nowMs + LIMIT_MS) expire(state);

@@ -1,6 +1,6 @@
 /**
- * A follower that learns from NATS that its leader is gone (a hint) does not wait for an election timeout. Safety never
- * depends on a hint.
+ * A hint is a sign from NATS that the leader is gone: its connection has ended, or a message to it gets "no
+ * responders". A follower that gets a hint does not wait for an election timeout. Safety never depends on a hint.
  */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
@@ -86,7 +86,7 @@ const answersOf = (effects: readonly Effect[]) =>
     body.type === "preVoteResponse" ? [body.granted] : [],
   );
 
-describe("the successor of a leader that is gone", () => {
+describe("when NATS signals that the leader is gone, the follower that the leader named as its successor", () => {
   test("campaigns at once, without PreVote, when the leader's connection has ended", () => {
     const state = follower({ successor: "n2" });
     const effects = ended(state, 1001);
@@ -95,7 +95,7 @@ describe("the successor of a leader that is gone", () => {
     expect(state).toMatchObject({ term: 4, votedFor: memberOf("n2"), role: { name: "candidate" } });
   });
 
-  test("starts with a PreVote when the only hint is that the leader has no subscription", () => {
+  test("starts with a PreVote if the only sign is that nobody subscribes to the leader's subject", () => {
     const state = follower({ successor: "n2" });
     const effects = gone(state, 1001);
     expect(preVotes(effects)).toMatchObject([{ body: { nextTerm: 4, isHinted: true } }]);
@@ -103,7 +103,7 @@ describe("the successor of a leader that is gone", () => {
     expect(state.term).toBe(3);
   });
 
-  test("sends no request while its own disk is stalled", () => {
+  test("requests neither votes nor PreVotes while its own disk is stalled", () => {
     const state = follower({ successor: "n2" });
     state.diskBusySinceMs = 0;
     expect(sentMessages(ended(state, 1001))).toEqual([]);
@@ -111,7 +111,7 @@ describe("the successor of a leader that is gone", () => {
     expect(state.role.name).toBe("follower");
   });
 
-  test("goes first, and the other followers wait one step each in the order of their ids", () => {
+  test("campaigns first, and the other followers follow at intervals of earlyStartStepMs, in the order of their ids", () => {
     const waits = ["n2", "n3", "n4", "n5"].map((id) => {
       const state = follower({ id, ids: IDS, successor: "n4" });
       ended(state, 1001);
@@ -138,8 +138,11 @@ describe("the successor of a leader that is gone", () => {
   });
 });
 
-/** The leader's last entry reached only one follower, so only that one can win. The successor campaigns anyway. */
-describe("a follower whose log is ahead of the successor's", () => {
+/**
+ * In these tests the old leader's last entry reached only n3, so only n3 can win. n2, which the leader named as its
+ * successor, campaigns anyway.
+ */
+describe("after the leader is gone, a follower that is not the leader's named successor", () => {
   const campaignOfN2 = (state: ServerState, atMs: number): Effect[] => {
     const body = { type: "voteRequest", last: { index: 1, term: 3 }, transfer: false } as const;
     return step(state, { type: "receive", message: from("n2", body, 4) }, atMs);
@@ -148,7 +151,7 @@ describe("a follower whose log is ahead of the successor's", () => {
 
   const ELECTION_MS = DEFAULT_TIMING.heartbeatMs / 2;
 
-  test("refuses the successor its vote, and starts a PreVote half a heartbeat interval later", () => {
+  test("refuses to vote for a successor with a shorter log, and starts its own PreVote half a heartbeat interval later", () => {
     const state = n3();
     ended(state, 1001);
     expect(held(campaignOfN2(state, 1002))).toMatchObject([{ body: { type: "voteResponse", granted: false } }]);
@@ -156,7 +159,7 @@ describe("a follower whose log is ahead of the successor's", () => {
     expect(preVotes(step(state, { type: "wake" }, state.wakeAtMs))).toMatchObject([{ body: { nextTerm: 5 } }]);
   });
 
-  test("retries after half a heartbeat interval when a newer term interrupts its PreVote", () => {
+  test("retries its PreVote after half a heartbeat interval when a newer term interrupts the first attempt", () => {
     const refusal = { type: "preVoteResponse", nextTerm: 4, granted: false } as const;
     const term4Deliveries = [
       campaignOfN2,
@@ -171,7 +174,7 @@ describe("a follower whose log is ahead of the successor's", () => {
     }
   });
 
-  test("waits a full election timeout if it has granted its vote after all", () => {
+  test("waits a full election timeout once it has voted for the successor", () => {
     const state = follower({ id: "n3", successor: "n2", entries: logOf(3) });
     ended(state, 1001);
     expect(held(campaignOfN2(state, 1002))).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
@@ -179,7 +182,7 @@ describe("a follower whose log is ahead of the successor's", () => {
   });
 });
 
-describe("a hint that does not apply", () => {
+describe("a hint (a sign from NATS that a server is gone) that is outdated or not about the leader", () => {
   test.each([
     [
       "the end of another connection, such as an earlier one of the leader",
@@ -187,21 +190,21 @@ describe("a hint that does not apply", () => {
     ],
     ["the end of a connection without a name", (state: ServerState) => ended(state, 1001, "")],
     ["a hint that another peer is gone", (state: ServerState) => gone(state, 1001, "n3")],
-  ])("a follower ignores %s", (_, hint) => {
+  ])("is ignored by a follower when the hint is %s", (_, hint) => {
     const state = follower({ successor: "n2" });
     const before = structuredClone(state);
     expect(hint(state)).toEqual([]);
     expect(state).toEqual(before);
   });
 
-  test("after the leader reconnects, only the end of its new connection starts an election", () => {
+  test("starts no election: after the leader reconnects, only the end of its new connection does", () => {
     const state = follower({ successor: "n2" });
     receiveHeartbeat(state, 1050, "n2", "S/2");
     expect(ended(state, 1051)).toEqual([]);
     expect(causes(ended(state, 1052, "S/2"))).toEqual(["leaderGone"]);
   });
 
-  test("a heartbeat from the leader cancels an earlier hint", () => {
+  test("is forgotten by a follower when a later heartbeat shows that the leader is alive", () => {
     const state = follower({ id: "n3", successor: "n2" });
     ended(state, 1001);
     receiveHeartbeat(state, 1002, "n2");
@@ -210,7 +213,7 @@ describe("a hint that does not apply", () => {
     expect(preVotes(step(state, { type: "wake" }, 1001 + 5 * STEP_MS))).toEqual([]);
   });
 
-  test("a server sends no PreVote on a hint about itself, or while it is disconnected", () => {
+  test("starts no PreVote if it is about the server itself, or if the server is disconnected", () => {
     const leader = follower({ ids: ["n2"], id: "n2" });
     expect(preVotes(gone(leader, 1001, "n2"))).toEqual([]);
     const cut = follower({ successor: "n2" });
@@ -220,7 +223,7 @@ describe("a hint that does not apply", () => {
 });
 
 describe("a follower that has recently heard from its leader", () => {
-  test("grants a PreVote once it has received the hint too", () => {
+  test("grants a PreVote once NATS has told this follower too that the leader is gone", () => {
     const state = follower({ id: "n2", ids: IDS, successor: "n3" });
     expect(answersOf(preVoteFromN3(state, 1001, false))).toEqual([false]);
     ended(state, 1001);
@@ -228,7 +231,7 @@ describe("a follower that has recently heard from its leader", () => {
     expect(state.role).toMatchObject({ name: "follower", leader: { id: "n1" } });
   });
 
-  test("probes the leader and does not answer when a PreVote cites a hint that it has not received", () => {
+  test("probes the leader instead of answering a PreVote request that claims that the leader is gone", () => {
     const state = follower({ successor: "n3" });
     const effects = preVoteFromN3(state, 1001, true);
     expect([probes(effects), answersOf(effects)]).toEqual([["n1"], []]);
@@ -236,7 +239,7 @@ describe("a follower that has recently heard from its leader", () => {
     expect(answersOf(preVoteFromN3(state, 1003, true))).toEqual([true]);
   });
 
-  test("probes the leader and does not answer a vote request until it has received the hint", () => {
+  test("probes the leader instead of answering a vote request, and grants the vote once NATS reports the leader gone", () => {
     const state = follower({ successor: "n3" });
     const body = { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false } as const;
     const request = (atMs: number): Effect[] => step(state, { type: "receive", message: from("n3", body, 4) }, atMs);
@@ -246,7 +249,7 @@ describe("a follower that has recently heard from its leader", () => {
     expect(held(request(1003))).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
   });
 
-  test("refuses a hinted PreVote at once if the term is stale or it cannot probe the leader", () => {
+  test("refuses at once a PreVote request that claims that the leader is gone, if its term is stale or the follower cannot probe the leader", () => {
     const behind = follower({ successor: "n3" });
     const old = {
       type: "preVoteRequest",
@@ -262,8 +265,8 @@ describe("a follower that has recently heard from its leader", () => {
   });
 });
 
-describe("probing the leader", () => {
-  test("a follower probes every half interval once a heartbeat is half an interval late, and does not campaign early", () => {
+describe("probing through NATS whether a silent leader is still connected", () => {
+  test("a follower probes every half heartbeat interval once a heartbeat is half an interval late, and does not campaign early", () => {
     const state = follower({ successor: "n2" });
     const probedAtMs: number[] = [];
     while (state.role.name === "follower") {
@@ -274,7 +277,7 @@ describe("probing the leader", () => {
     expect(probedAtMs.at(-1)).toBeGreaterThan(1400);
   });
 
-  test("in a recording of version 0.1, a heartbeat postpones the probe, and AppendEntries does not", () => {
+  test("a follower whose state was recorded by release 0.1 postpones its probe on a heartbeat, but not on AppendEntries", () => {
     const state = recordedByVersion01(follower({ successor: "n2" }));
     const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
     step(state, { type: "receive", message: from("n1", entries, 3) }, 1090);
@@ -284,10 +287,10 @@ describe("probing the leader", () => {
   });
 
   test.each([
-    ["one step after a message that came at once", 1001, 1001 + STEP_MS],
-    ["after four gaps", 1010, 1050],
-    ["no later than a late heartbeat would be", 1090, 1240],
-  ])("under load a follower does not wait for a late heartbeat, and probes %s", (_, atMs, probeAtMs) => {
+    ["after earlyStartStepMs, if they came almost without a gap", 1001, 1001 + STEP_MS],
+    ["after four times the gap between the last two messages", 1010, 1050],
+    ["at the latest when a heartbeat is half an interval late", 1090, 1240],
+  ])("a follower that gets frequent messages from the leader probes as soon as they stop: %s", (_, atMs, probeAtMs) => {
     const state = follower({ successor: "n2" });
     const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
     step(state, { type: "receive", message: from("n1", entries, 3) }, atMs);
@@ -295,7 +298,7 @@ describe("probing the leader", () => {
     expect(probes(step(state, { type: "wake" }, probeAtMs))).toHaveLength(1);
   });
 
-  test("a follower probes again after half the silence so far, but at least every half interval", () => {
+  test("a follower repeats its probe at growing intervals, which never exceed half a heartbeat interval", () => {
     const state = follower({ successor: "n2" });
     receiveHeartbeat(state, 1000, "n2");
     const silences = Array.from({ length: 8 }, () => {
@@ -306,14 +309,14 @@ describe("probing the leader", () => {
     expect(silences).toEqual([10, 20, 30, 45, 67.5, 101.25, 151.25, 201.25]);
   });
 
-  test("a follower without a named NATS connection never probes", () => {
+  test("a follower that does not know the id of its own NATS connection never probes", () => {
     const state = follower({ successor: "n2", connection: "" });
     expect(state.wakeAtMs).toBeGreaterThanOrEqual(1500);
     expect(probes(step(state, { type: "wake" }, 1200))).toEqual([]);
   });
 });
 
-test("a vote granted after a hint is marked early while the old leader's lease may still run", () => {
+test("a follower that votes right after NATS reported the leader gone flags its vote as early, because the old leader's lease may still run", () => {
   const state = follower({ leaseMs: 300, successor: "n3" });
   ended(state, 1001);
   const body = { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false } as const;

@@ -30,7 +30,7 @@ describe("checkState", () => {
     ["appliedIsCommitted", { ...follower(), appliedIndex: 1 }],
   ];
 
-  test.each(cases)("throws for a state that breaks %s", (invariant, state) => {
+  test.each(cases)("throws for a server state that breaks %s, and names that invariant", (invariant, state) => {
     expect(() => checkState(state)).toThrow(`invariant ${invariant} is broken`);
   });
 
@@ -52,7 +52,10 @@ function withGrants(state: ServerState, ids: readonly string[]): ServerState {
   return { ...state, role: { ...role, granted: new Set(ids) } };
 }
 
-/** Lets a candidate time out. It then asks for PreVotes, but still counts the votes of its term. */
+/**
+ * Returns the state of a candidate after its election timeout: it asks for PreVotes, but still counts the votes of its
+ * term.
+ */
 function overdue(state: ServerState): ServerState {
   const { role } = preCandidate().state;
   if (state.role.name !== "candidate" || role.name !== "preCandidate") throw new Error("it does not campaign");
@@ -70,7 +73,7 @@ describe("checkStep", () => {
     ["leaderHasQuorum", candidate().state, withGrants(leader().state, ["a"])],
     ["leaderHasQuorum", overdue(candidate().state), withGrants(leader().state, ["a"])],
     ["committedIsKept", { ...follower(), commitIndex: 1 }, follower()],
-  ])("throws for a step that breaks %s", (invariant, before, after) => {
+  ])("throws for a state transition that breaks %s, and names that invariant", (invariant, before, after) => {
     expect(() => checkStep(captureBeforeStep(before), after)).toThrow(`invariant ${invariant} is broken`);
   });
 

@@ -1,4 +1,4 @@
-/** Which ids the leader accepts from a node that asks to join. */
+/** Tests under which ids the leader lets a node join the cluster. */
 import { expect, test } from "vitest";
 import { mayJoin } from "../../../../src/lib/raft/core/membership.ts";
 import { ledByN1, THREE } from "./cluster-setups.ts";
@@ -16,7 +16,7 @@ test("the leader admits a new incarnation under a member's id only after that me
   expect(mayJoin(lab.state("n2"), { id: "n4", incarnation: "another" }, lab.nowMs)).toBe(false);
 });
 
-test("a paused member keeps its id, even when the pause lasts many election timeouts", () => {
+test("the leader does not give a paused member's id to a joining node, even when the pause lasts many election timeouts", () => {
   const timing = { electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24, heartbeatMs: 3, earlyStartStepMs: 1 };
   const lab = ledByN1({ ids: THREE, timing });
   const admits = (): boolean => mayJoin(lab.state("n1"), { id: "n3", incarnation: "another" }, lab.nowMs);

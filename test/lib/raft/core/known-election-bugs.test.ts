@@ -76,7 +76,7 @@ describe("a vote either survives a crash or was never sent", () => {
   });
 });
 
-test("a voter that has lost its disk is a new incarnation, whose vote is not counted and which does not campaign", () => {
+test("a voter that restarts with an empty disk counts as a different member: its vote is ignored, and it does not campaign", () => {
   const lab = new Lab({ ids: THREE, seed: 1, lasts: { n1: { index: 9, term: 0 }, n2: { index: 9, term: 0 } } });
   lab.connectAll();
   lab.run(3000);
@@ -116,7 +116,7 @@ describe("one broken link", () => {
     expect(lab.state("n3")).toMatchObject({ term: 1, role: { name: "follower", leader: memberOf("n1") } });
   });
 
-  test("a leader that can send and not receive steps down, and another leads", () => {
+  test("a leader that can send but not receive steps down, and another server is elected", () => {
     const lab = ledByN1();
     lab.network.cut("n2", "n1");
     lab.network.cut("n3", "n1");
@@ -153,7 +153,7 @@ describe("PreVote never locks a majority out", () => {
   const pairs = logs.flatMap((ofA) => logs.filter(({ term }) => term <= 1).map((ofC) => [ofA, ofC] as const));
 
   test.each(pairs)(
-    "a leader is elected when A is in term 5 with log %o, C returns in term 1 with log %o, and B is down",
+    "with one of three servers down, a leader is elected when a server in term 5 (last entry %o) meets a server in term 1 (last entry %o)",
     (ofA, ofC) => {
       const lab = new Lab({
         ids: THREE,
@@ -249,7 +249,7 @@ test("a burst of delayed messages from and to a deposed leader does not restore 
   expect(THREE.map((id) => lab.state(id).term)).toEqual([term, term, term]);
 });
 
-test("ten minutes with 1% loss and pauses of a follower change no leader", () => {
+test("the leader does not change in ten minutes of 1% message loss and repeated pauses of a follower", () => {
   const lab = ledByN1({ ids: FIVE, lossRate: 0.01 });
   const changes = lab.changes.length;
   for (let second = 0; second < 600; second += 1) {
@@ -295,7 +295,7 @@ describe("a delayed TimeoutNow", () => {
     expect(THREE.map((id) => lab.state(id).term)).toEqual([2, 2, 2]);
   });
 
-  test("is ignored in a later term, and by a successor that has restarted", () => {
+  test("is ignored if it arrives in a later term, or if its receiver has restarted meanwhile", () => {
     const lab = ledByN1();
     lab.transfer("n1", "n3");
     const [late] = lab.network.take(flightsOf("n1>n3", "timeoutNow"));

@@ -36,33 +36,36 @@ describe("a power cut with unsynced writes", () => {
 });
 
 describe("a snapshot over a conflicting log", () => {
-  test.each([4, 5, 9])("replaces a log of %i entries that has another term at the snapshot's last index", (length) => {
-    const disk = { term: 1, votedFor: null };
-    const lab = new Lab({
-      ids: THREE,
-      seed: 1,
-      disks: { n1: disk, n2: disk, n3: disk },
-      lasts: { n3: { index: length, term: 1 } },
-    });
-    lab.connect("n1", "n2");
-    lab.run(400);
-    lab.propose("n1", "a", "b", "c");
-    lab.run(400);
-    for (const id of ["n1", "n2"]) {
-      lab.snapshot(id);
-      lab.restart(id);
-      lab.connect(id);
-    }
-    const end = lab.node("n1").snapshot?.last;
-    expect(end).toEqual({ index: 4, term: 2 });
-    expect(entryAt(lab.state("n3").log, 4)?.term).toBe(1);
-    lab.run(2000);
-    const lines = lab.lines.length;
-    lab.connect("n3");
-    lab.run(3000);
-    expect(lab.lines.slice(lines).filter((line) => line.includes("n3 takes up snapshot"))).toHaveLength(1);
-    expect(appliedBy(lab, "n3")).toEqual(texts(lab));
-  });
+  test.each([4, 5, 9])(
+    "replaces a follower's log of %i entries whose entry at the snapshot's last index has a different term",
+    (length) => {
+      const disk = { term: 1, votedFor: null };
+      const lab = new Lab({
+        ids: THREE,
+        seed: 1,
+        disks: { n1: disk, n2: disk, n3: disk },
+        lasts: { n3: { index: length, term: 1 } },
+      });
+      lab.connect("n1", "n2");
+      lab.run(400);
+      lab.propose("n1", "a", "b", "c");
+      lab.run(400);
+      for (const id of ["n1", "n2"]) {
+        lab.snapshot(id);
+        lab.restart(id);
+        lab.connect(id);
+      }
+      const end = lab.node("n1").snapshot?.last;
+      expect(end).toEqual({ index: 4, term: 2 });
+      expect(entryAt(lab.state("n3").log, 4)?.term).toBe(1);
+      lab.run(2000);
+      const lines = lab.lines.length;
+      lab.connect("n3");
+      lab.run(3000);
+      expect(lab.lines.slice(lines).filter((line) => line.includes("n3 takes up snapshot"))).toHaveLength(1);
+      expect(appliedBy(lab, "n3")).toEqual(texts(lab));
+    },
+  );
 });
 
 describe("stale acknowledgements", () => {
@@ -83,7 +86,7 @@ describe("stale acknowledgements", () => {
     expect(texts(lab).join()).not.toContain("late");
   });
 
-  test("the completion of an overwritten write makes nothing durable and sends no acknowledgement", () => {
+  test("when a disk write completes after its entries were overwritten, the follower neither counts them as durable nor acknowledges them", () => {
     const disk = { term: 1, votedFor: null };
     const lab = new Lab({ ids: THREE, seed: 1, disks: { n1: disk, n2: disk, n3: disk } });
     lab.connectAll();
@@ -106,7 +109,7 @@ describe("stale acknowledgements", () => {
 });
 
 describe("nothing is committed or applied before it is durable", () => {
-  test("a single voter commits and applies only durable entries, and loses the others in a restart", () => {
+  test("a single voter commits and applies only the entries on its disk, and a restart loses the unsynced entries", () => {
     const lab = new Lab({ ids: ["n1"], seed: 1 });
     lab.connectAll();
     lab.run(100);
@@ -119,7 +122,7 @@ describe("nothing is committed or applied before it is durable", () => {
     expect(texts(lab).join()).not.toContain("lost");
   });
 
-  test("a restarted leader serves no read before it knows again what was committed", () => {
+  test("a restarted leader serves no read until it has learned the commit index again", () => {
     const lab = ledByN1({ promptDisk: true });
     lab.propose("n1", "a", "b");
     lab.run(100);
@@ -153,7 +156,8 @@ test("a slow snapshot transfer never restarts from the beginning, and causes no 
   const { term } = lab.state(leader);
   lab.network.heal();
   const answer = flightsOf(`n3>${leader}`, "snapshotAck");
-  // One delay is shorter than the leader's retry time, and one longer. A retry must repeat only the same chunk.
+  // Delay the follower's answer twice: once for less than the leader's retry time, and once for more. A retry must
+  // repeat only the unanswered chunk.
   for (const waitMs of [250, 650]) {
     expect(lab.runUntil(() => lab.flights.some(answer), 3000)).toBe(true);
     const late = lab.network.take(answer);

@@ -55,7 +55,7 @@ describe("membership changes during partitions and crashes", () => {
     for (const id of FIVE) expect(appliedBy(lab, id).slice(0, acknowledged.length)).toEqual(acknowledged);
   });
 
-  test("a member is removed under load while others are cut off and killed: nothing acknowledged is lost", () => {
+  test("no acknowledged entry is lost when a member is removed under load while other members are cut off and killed", () => {
     for (let seed = 1; seed <= 10; seed += 1) {
       const lab = ledByN1({ ids: FIVE, seed });
       const load = (times: number): void => {
@@ -102,7 +102,7 @@ describe("a voter with an empty disk", () => {
     expect(lab.state("n3").ignored.otherIncarnation).toBeGreaterThan(0);
   });
 
-  test("confirms neither an entry nor a read for a leader that its previous incarnation voted out", () => {
+  test("confirms neither entries nor reads for a stale leader, which it had helped to replace before it lost its disk", () => {
     const lab = ledByN1({ promptDisk: true });
     part(lab, ["n1"], ["n2", "n3"]);
     elect(lab, "n3", ["n2"]);
@@ -138,9 +138,10 @@ test("a transfer to a learner is refused, and the leader keeps accepting command
   expect(lab.answerTo(lab.propose("n1", "goes on")[0])).toContain("accepted");
 });
 
-describe("a transfer during a joint configuration", () => {
+describe("a leadership transfer during a joint configuration", () => {
   /**
-   * n4 has the joint configuration that promotes it, and is told to campaign. Then n2 and n3 commit that configuration.
+   * Returns a cluster in which n1 is transferring leadership to n4, while a joint configuration promotes n4 to a voter.
+   * n2 and n3 have stored that configuration, and the TimeoutNow to n4 is still in flight.
    */
   function transferWhileJoint(): Lab {
     const lab = ledByN1({ ids: [...THREE, "n4"], voters: THREE, promptDisk: true });
@@ -153,7 +154,7 @@ describe("a transfer during a joint configuration", () => {
     return lab;
   }
 
-  test("succeeds, because the log does not grow after TimeoutNow, and the successor completes the change", () => {
+  test("succeeds, and the new leader completes the membership change", () => {
     const lab = transferWhileJoint();
     lab.settle();
     expect([lab.leading(), lab.state("n4").term]).toEqual([["n4"], 2]);
@@ -161,7 +162,7 @@ describe("a transfer during a joint configuration", () => {
     expect(members(lab, "n2")).toBe("n1,n2,n3,n4");
   });
 
-  test("that times out leaves the change to the old leader", () => {
+  test("that times out leaves the old leader in place, which completes the membership change", () => {
     const lab = transferWhileJoint();
     lab.network.take(flightsOf(null, "timeoutNow"));
     lab.run(1000);

@@ -1,4 +1,4 @@
-/** The lab's options, and its record of each server. These are plain values that only the lab changes. */
+/** The options of the simulated cluster (`Lab`), and the data that it keeps about each server. */
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 import type { Event } from "../../../../src/lib/raft/core/event.ts";
@@ -22,7 +22,7 @@ export interface Write {
   readonly dueAtMs: number;
 }
 
-/** A recorded step, which a test can replay. */
+/** One recorded step of a server: the event, its time, and the effects that the core returned. */
 export interface Taken {
   readonly event: Event;
   readonly nowMs: number;
@@ -47,11 +47,11 @@ export interface LabNode {
   snapshot: SnapshotMeta | null;
   /** The received part of a leader's snapshot. A crash loses it. */
   arriving: Arriving | null;
-  /** The events that the server receives after the current step. */
+  /** Events that are queued for the server, and are delivered after its current step. */
   news: Event[];
   /** The entries that the state machine has applied since the server started. */
   applied: Entry[];
-  /** Null while the server is down. */
+  /** The state of the server's Raft core, or null while the server is down. */
   state: ServerState | null;
   writes: Write[];
   wakeAtMs: number;
@@ -68,7 +68,9 @@ export interface LabOptions {
   readonly disks?: Readonly<Record<NodeId, HardState>>;
   /** The initial voters, by default all servers. The others start without a configuration and wait to be added. */
   readonly voters?: readonly NodeId[];
-  /** The last position of each initial log. All entries of such a log have the term of that position. */
+  /**
+   * For each server, the index and term of the last entry of its initial log. All earlier entries have the same term.
+   */
   readonly lasts?: Readonly<Record<NodeId, LogPosition>>;
   /** Initial logs that span several terms, given as the term of each entry. */
   readonly logs?: Readonly<Record<NodeId, readonly Term[]>>;
@@ -76,7 +78,7 @@ export interface LabOptions {
   readonly promptDisk?: boolean;
   /** The fraction of messages that are lost. The default is 0. */
   readonly lossRate?: number;
-  /** The default is 0, which turns leases off. */
+  /** The duration of the leader's lease. The default is 0, which turns leases off. */
   readonly leaseMs?: number;
   /** Each clock runs at a rate between 1 - drift and 1 + drift. The default is 0. */
   readonly drift?: number;

@@ -32,7 +32,10 @@ export class LabSnapshots {
     this.#committed = committed;
   }
 
-  /** Takes a snapshot of `node`, which is durable at once. @throws if nothing has been applied since the last one */
+  /**
+   * Takes a snapshot of `node`, which is durable at once.
+   * @throws if the node has applied nothing since its last snapshot
+   */
   take(node: LabNode, state: ServerState): Event {
     const last = positionAt(state, state.appliedIndex);
     if (last === null || last.index <= (node.snapshot?.last.index ?? 0))
@@ -42,7 +45,9 @@ export class LabSnapshots {
     return { type: "snapshotSaved", snapshot: node.snapshot };
   }
 
-  /** Returns the requested chunk, or null if a newer snapshot has replaced the requested one. */
+  /**
+   * Returns the message with the requested snapshot chunk, or null if a newer snapshot has replaced the requested one.
+   */
   chunk(node: LabNode, state: ServerState, wanted: Extract<Effect, { type: "sendSnapshot" }>): Message | null {
     const { to, last, offset } = wanted;
     if (node.snapshot?.last.index !== last.index) return null;
@@ -71,8 +76,8 @@ export class LabSnapshots {
   }
 
   /**
-   * Returns the log with which a server starts. If the stored log does not reach the snapshot, the snapshot replaces
-   * it.
+   * Returns the log with which a server starts: its stored log, or the snapshot's entries if the stored log does not
+   * contain the snapshot's last entry.
    */
   recovered({ snapshot, entries }: LabNode): Entry[] {
     if (snapshot === null || entries[snapshot.last.index - 1]?.term === snapshot.last.term) return entries;

@@ -62,7 +62,7 @@ export class Lab {
   readonly leases = new LeaseInvariants();
   readonly snapshots = new LabSnapshots(this.log.committed);
   readonly lines: string[] = [];
-  /** The text of every change of role, term or leader. */
+  /** One line of text for every change of a server's role, term or leader. */
   readonly changes: string[] = [];
   readonly timing: Timing;
   /** The number of commands generated so far, which keeps their texts distinct. */
@@ -139,14 +139,14 @@ export class Lab {
     return node;
   }
 
-  /** @throws where the node is down */
+  /** Returns the state of a server's Raft core. @throws if the server is down */
   state(id: NodeId): ServerState {
     const { state } = this.node(id);
     if (state === null) throw new Error(`${id} is down`);
     return state;
   }
 
-  // Events at a server.
+  // Methods that deliver an event to one server.
 
   connect(...ids: NodeId[]): void {
     for (const id of ids) this.#step(this.node(id), { type: "connected" });
@@ -179,7 +179,7 @@ export class Lab {
     return requestId;
   }
 
-  /** Asks `id` to add the current incarnation of `joiner` to the cluster. */
+  /** Asks server `id` to add server `joiner` to the cluster. */
   add(id: NodeId, joiner: NodeId): number {
     return this.#changeMembers(id, { type: "add", member: this.node(joiner).member });
   }
@@ -204,7 +204,10 @@ export class Lab {
     return this.#answers.get(requestId ?? 0);
   }
 
-  /** Takes a snapshot of all that `id` has applied. At the next start, its log begins after the snapshot. */
+  /**
+   * Takes a snapshot of all that server `id` has applied. At the server's next start, its log begins after the
+   * snapshot.
+   */
   snapshot(id: NodeId): void {
     const node = this.node(id);
     this.#step(node, this.snapshots.take(node, this.state(id)));
@@ -228,7 +231,7 @@ export class Lab {
     this.#start(node);
   }
 
-  /** Restarts a server with an empty disk, which makes it a new incarnation with the same id. */
+  /** Restarts a server with an empty disk. It keeps its id, but counts as a different member (a new incarnation). */
   wipe(id: NodeId): void {
     const node = this.node(id);
     this.crash(id);
@@ -257,7 +260,7 @@ export class Lab {
     this.nowMs = untilMs;
   }
 
-  // Links.
+  // Methods that control the messages in flight.
 
   get flights(): readonly Flight[] {
     return this.network.flights;
@@ -275,14 +278,14 @@ export class Lab {
     for (let rounds = 0; this.deliver(choose) > 0; rounds += 1) if (rounds > 100) throw new Error("never settles");
   }
 
-  /** Delivers `flight` to its server. The test may have built or changed the message itself. */
+  /** Delivers one message to its receiver. The test may have built or changed the message itself. */
   arrive({ to, message }: Flight): void {
     const node = this.node(to);
     if (node.state === null) this.#trace(`${to} is down: lost ${messageText(message)}`);
     else this.#step(node, { type: "receive", message });
   }
 
-  // Disks.
+  // Methods that control the servers' disks.
 
   /**
    * Completes the first `count` pending writes, sends the messages that waited for them, and notifies the server. Each
@@ -309,7 +312,7 @@ export class Lab {
     this.#step(this.node(id), { type: "persistFailed" });
   }
 
-  // Running automatically.
+  // Methods that let the cluster run by itself.
 
   /** Runs the cluster for `ms`: messages arrive, writes complete and timers fire. */
   run(ms: number): void {
@@ -460,7 +463,7 @@ export class Lab {
   }
 }
 
-/** Converts a time on a node's clock to true time, rounding up. */
+/** Converts a time on a node's drifting clock to the simulation's true time, rounding up. */
 const trueMs = ({ clockRate }: LabNode, atMs: number): number =>
   clockRate === 1 ? atMs : atMs / clockRate + Number.EPSILON * Math.abs(atMs) * 4;
 

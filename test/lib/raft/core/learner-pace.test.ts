@@ -1,5 +1,6 @@
 /**
- * The leader limits the rate at which a learner catches up, to protect the voters. The learner still gains on the log.
+ * The leader limits the rate at which a learner catches up, to protect the voters. The limit still lets the learner
+ * catch up with a log that keeps growing.
  */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
@@ -35,7 +36,10 @@ function learning(): { state: ServerState; nowMs: number; effects: readonly Effe
   return { state, nowMs, effects: receiveFrom(state, d, state.term, appendRefusal(index - 1), nowMs) };
 }
 
-/** Runs until `untilMs` while d acknowledges each batch at once. Returns the entries that d received. */
+/**
+ * Runs the leader until `untilMs`, while the learner d acknowledges each batch at once. Returns the entries that d
+ * received.
+ */
 function catchUp(state: ServerState, fromMs: number, untilMs: number, first: readonly Effect[]): Entry[] {
   const got: Entry[] = [];
   let fresh = sentTo(d, first);
@@ -51,8 +55,8 @@ function catchUp(state: ServerState, fromMs: number, untilMs: number, first: rea
   return got;
 }
 
-describe("a learner", () => {
-  test("gets small batches, at most 12 KiB per ms, even if it answers at once", () => {
+describe("a learner that is catching up", () => {
+  test("gets entries in small batches, at most 12 KiB per ms, even if it acknowledges each batch at once", () => {
     const { state, nowMs, effects } = learning();
     expect(bytesOf(sentTo(d, effects))).toBeLessThanOrEqual(LEARNER_BATCH_BYTES_MAX);
     const forMs = 90;
@@ -61,7 +65,7 @@ describe("a learner", () => {
     expect(bytes).toBeGreaterThan(forMs * 11 * 1024);
   });
 
-  test("receives the whole log, because the leader sets a timer for each delayed batch", () => {
+  test("receives the whole log, because the leader sets a timer for each batch that the rate limit delays", () => {
     const { state, nowMs, effects } = learning();
     // The first batch is small, so the second one follows at once. Only the third is delayed.
     const second = receiveFrom(state, d, state.term, appendAck(sentTo(d, effects).at(-1)?.index ?? 0), nowMs);
@@ -71,7 +75,7 @@ describe("a learner", () => {
     expect(catchUp(state, nowMs, nowMs + 400, []).at(-1)?.index).toBe(lastPosition(state.log).index);
   });
 
-  test("catches up even when the log grows faster than the rate limit", () => {
+  test("gets closer to the end of the log even when the log grows faster than the learner's rate limit", () => {
     const { state, nowMs, effects } = learning();
     const behind = (got: readonly Entry[]): number => lastPosition(state.log).index - (got.at(-1)?.index ?? 0);
     let got = sentTo(d, effects);
@@ -91,7 +95,8 @@ test("the leader does not limit the rate at which a lagging voter catches up", (
   const { state, nowMs } = leader({ voters: [a, b, c], hardState: { term: 1, votedFor: null }, entries });
   persisted(state, nowMs);
   let sent = sentTo(c, receiveFrom(state, c, state.term, appendRefusal(ENTRIES), nowMs));
-  // No time passes, so a learner would wait. The voter's window opens with each acknowledgement.
+  // No time passes in this loop, so a rate limit would hold the batches back. Instead, each acknowledgement lets the
+  // leader send the voter a larger batch.
   for (let acks = 0; acks < 4; acks++)
     sent = sentTo(c, receiveFrom(state, c, state.term, appendAck(sent.at(-1)?.index ?? 0), nowMs));
   expect(bytesOf(sent)).toBeGreaterThan(2 * LEARNER_BATCH_BYTES_MAX);

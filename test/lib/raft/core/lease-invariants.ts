@@ -1,4 +1,4 @@
-/** Tracks the leases in true time, and checks that no two servers hold one at the same moment. */
+/** Tracks the leader leases in the simulation's true time, and checks that no two servers hold a lease at once. */
 import type { Lease } from "../../../../src/lib/raft/core/effect.ts";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";
 
@@ -16,7 +16,7 @@ interface Held {
 export class LeaseInvariants {
   /** The number of leases taken, not counting renewals. */
   taken = 0;
-  /** The number of leases whose start was delayed after the election. */
+  /** The number of leases that began some time after the election, because an earlier lease might still have run. */
   delayed = 0;
   readonly #held = new Map<NodeId, Held>();
 

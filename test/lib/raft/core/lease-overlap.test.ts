@@ -1,6 +1,6 @@
 /**
- * Leader L1 is alive and holds a lease. L2 is elected anyway and crashes, and then L3 is elected. No lease of L3 may
- * overlap the lease of L1. The lab checks the leases.
+ * In these tests a first leader is alive and holds a lease. A second leader is elected anyway and crashes, and then a
+ * third is elected. The simulated cluster checks that the third leader's lease never overlaps the first leader's.
  */
 import { expect, test } from "vitest";
 import { Lab } from "./lab.ts";
@@ -64,7 +64,7 @@ test("no leases overlap when the voters restart and forget which leader they ack
   expect(lab.leases.delayed).toBeGreaterThan(0);
 });
 
-test("a successor that gets no waiver leads at once, and its lease starts when the old lease has ended", () => {
+test("a new leader that never hears that the old leader gave up its lease leads at once, but starts its own lease only after the old one has ended", () => {
   const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 1, leaseMs: LEASE_MS });
   lab.connectAll();
   lab.run(900);

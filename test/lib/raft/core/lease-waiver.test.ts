@@ -1,4 +1,7 @@
-/** A leader that has given up its lease lets its successor take one at once. The lab checks that no leases overlap. */
+/**
+ * A leader that has given up its lease says so in its vote (the lease waiver), so its successor can take a lease at
+ * once. The simulated cluster checks that no leases overlap.
+ */
 import { describe, expect, test } from "vitest";
 import { Lab } from "./lab.ts";
 import { flightsOf } from "./network.ts";
@@ -6,7 +9,7 @@ import { flightsOf } from "./network.ts";
 const LEASE_MS = 400;
 const IDS = ["n1", "n2", "n3", "n4", "n5"];
 
-/** n1 leads and holds a lease. */
+/** Returns a cluster of five servers, in which n1 leads and holds a lease. */
 function cluster(): Lab {
   const lab = new Lab({ ids: IDS, seed: 25, leaseMs: LEASE_MS });
   lab.connectAll();
@@ -26,7 +29,10 @@ function transfer(lab: Lab, from: string, to: string): void {
   expect(lab.runUntil(() => lab.leading().includes(to), 100)).toBe(true);
 }
 
-/** Lets `to` win with a TimeoutNow that arrives after `from` has abandoned the transfer and can hear nobody. */
+/**
+ * Elects `to` without the knowledge of the leader `from`. The TimeoutNow arrives late, when `from` has abandoned the
+ * transfer and no longer receives any messages.
+ */
 function electInSecret(lab: Lab, from: string, to: string): void {
   lab.transfer(from, to);
   const late = lab.network.take(flightsOf(`${from}>${to}`, "timeoutNow"));
@@ -36,8 +42,8 @@ function electInSecret(lab: Lab, from: string, to: string): void {
   expect(lab.runUntil(() => lab.leading().includes(to), 100)).toBe(true);
 }
 
-describe("the lease waiver", () => {
-  test("lets each of several successors take its lease at once", () => {
+describe("the lease waiver, by which an outgoing leader tells its successor that it has given up its lease", () => {
+  test("lets the new leader take its lease at once, in each of three transfers in a row", () => {
     const lab = cluster();
     for (const [from, to] of [
       ["n1", "n2"],
@@ -53,7 +59,7 @@ describe("the lease waiver", () => {
   test.each([
     ["before", 0],
     ["after", 50],
-  ])("counts if it arrives %s the election is won", (_, delayMs) => {
+  ])("lets the new leader take its lease if the waiver arrives %s the election is won", (_, delayMs) => {
     const lab = cluster();
     lab.transfer("n1", "n2");
     const others = ["n3", "n4", "n5"];
@@ -79,7 +85,7 @@ describe("the lease waiver", () => {
     expect(holders(lab)).toEqual(["n1"]);
   });
 
-  test("is not given by a leader whose own wait is not over", () => {
+  test("is not given by a leader whose own wait is not over, that is, while its predecessor's lease may still run", () => {
     const lab = cluster();
     electInSecret(lab, "n1", "n2");
     lab.run(10);
@@ -88,7 +94,7 @@ describe("the lease waiver", () => {
     expect(holders(lab)).toEqual(["n1"]);
   });
 
-  test("is valid for the next term only", () => {
+  test("is valid for the next term only, and does not let the leader of a later term take a lease at once", () => {
     const lab = cluster();
     transfer(lab, "n1", "n2");
     lab.run(20);

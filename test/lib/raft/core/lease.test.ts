@@ -41,14 +41,14 @@ const spec = { configuration };
 const leasesIn = (effects: readonly Effect[]): (Lease | null)[] =>
   effects.flatMap((effect) => (effect.type === "setLease" ? [effect.lease] : []));
 
-/** Returns a leader that was elected without an early vote and has no pending write. */
+/** Returns a leader that has no pending write, and that need not wait for an earlier leader's lease to end. */
 function settled() {
   const { state, nowMs } = leader(spec);
   persisted(state, nowMs);
   return { state, nowMs };
 }
 
-/** Returns a leader that was elected with an early vote from b. */
+/** Returns a leader that was elected with a vote that b flagged as early: an earlier leader's lease may still run. */
 function electedEarly() {
   const { state, nowMs } = candidate(spec);
   persisted(state, nowMs);
@@ -59,7 +59,7 @@ function electedEarly() {
 
 const voteOf = (effects: readonly Effect[]) => held(effects).map(({ body }) => body);
 
-describe("a lease", () => {
+describe("the leader's lease", () => {
   test("lasts leaseMs minus the margin, counted from the sending of a heartbeat round that a majority answered", () => {
     const { state, nowMs } = settled();
     expect(state.lease).toBeNull();
@@ -69,7 +69,7 @@ describe("a lease", () => {
     ]);
   });
 
-  test("is renewed by an answer to a later round, but not by another answer to the same round", () => {
+  test("is renewed by an answer to a later heartbeat round, but not by another answer to the same round", () => {
     const { state, nowMs } = settled();
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 10);
     expect(leasesIn(receiveFrom(state, c, 1, heartbeatAck(1), nowMs + 20))).toEqual([]);
@@ -79,7 +79,7 @@ describe("a lease", () => {
     ]);
   });
 
-  test("is not taken on the votes alone, nor on the answers of a minority", () => {
+  test("is not taken on winning the election, nor on the answers of a minority to a heartbeat", () => {
     const five = { configuration: configurationOfVoters([a, b, c, d, e], LEASE_MS) };
     const { state, nowMs, effects } = leader(five);
     expect(leasesIn(effects)).toEqual([]);
@@ -92,7 +92,7 @@ describe("a lease", () => {
     expect(state.lease).not.toBeNull();
   });
 
-  test("needs both majorities while the configuration is joint", () => {
+  test("needs heartbeat answers from both the old and the new majority while the configuration is joint", () => {
     const joint = { ...configurationOfVoters([a, b, c], LEASE_MS), outgoing: [a, d, e] };
     const { state, nowMs } = preCandidate({ configuration: joint });
     for (const voter of [b, d]) receiveFrom(state, voter, 0, preVoteGranted(1), nowMs);
@@ -105,18 +105,18 @@ describe("a lease", () => {
     expect(state.lease).not.toBeNull();
   });
 
-  test("ends on the slowest allowed clock before leaseMs have passed on the fastest", () => {
+  test("ends on the slowest allowed clock before leaseMs have passed on the fastest, so clock drift is safe", () => {
     const longestMs = (LEASE_MS - MARGIN_MS) / (1 - DRIFT_MAX);
     expect(longestMs).toBeLessThanOrEqual(LEASE_MS / (1 + DRIFT_MAX));
   });
 
-  test("does not exist in a cluster without leases", () => {
+  test("is never taken when leases are turned off", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     expect(leasesIn(receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 1))).toEqual([]);
   });
 
-  test("is taken by a single server without any answers", () => {
+  test("is taken at once in a single-server cluster", () => {
     const state = follower({ configuration: configurationOfVoters([a], LEASE_MS) });
     const { nowMs } = expire(state);
     persisted(state, nowMs);
@@ -151,7 +151,7 @@ describe("a lease", () => {
   });
 });
 
-describe("the early flag of a vote", () => {
+describe("a vote's early flag, which warns that the previous leader's lease may still run", () => {
   test("is set until leaseMs after the voter last acknowledged a leader", () => {
     for (const [afterMs, early] of [
       [LEASE_MS - 1, true],
@@ -172,7 +172,7 @@ describe("the early flag of a vote", () => {
     expect(voteOf(effects)).toMatchObject([{ granted: true, early: true }]);
   });
 
-  test("is set for leaseMs after a restart, but not on a new server", () => {
+  test("is set for leaseMs after a restart, but not after a server's very first start", () => {
     for (const [atMs, isNew, early] of [
       [LEASE_MS - 1, false, true],
       [LEASE_MS, false, false],
@@ -183,7 +183,7 @@ describe("the early flag of a vote", () => {
     }
   });
 
-  test("is set when the voter was leader until this request, however old its last quorum is", () => {
+  test("is set when the voter was leader until this request, however long ago a majority last answered it", () => {
     const { state, nowMs } = settled();
     const lateMs = nowMs + TIMING.electionTimeoutMaxMs - 1;
     const effects = receiveFrom(state, b, 2, voteRequest({ index: 9, term: 1 }, true), lateMs);
@@ -208,7 +208,7 @@ describe("the early flag of a vote", () => {
   });
 });
 
-describe("a leader elected with an early vote", () => {
+describe("a leader elected with an early vote (a vote cast while the previous leader's lease may still run)", () => {
   test("takes no lease until every lease that was running at its election has ended", () => {
     const { state, nowMs } = electedEarly();
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 1);
@@ -229,7 +229,7 @@ describe("a leader elected with an early vote", () => {
     expect(leaderIsAlive(state, nowMs + 1)).toBe(true);
   });
 
-  test("is the only one to wait: an early refusal or a non-member's early vote delays no lease", () => {
+  test("is the only leader that waits: an early flag on a refusal or on a non-member's vote does not delay the lease", () => {
     const { state, nowMs } = candidate({ configuration: configurationOfVoters([a, b, c, d, e], LEASE_MS) });
     persisted(state, nowMs);
     receiveFrom(state, e, 1, { type: "voteResponse", granted: false, early: true }, nowMs);
@@ -240,7 +240,7 @@ describe("a leader elected with an early vote", () => {
   });
 });
 
-test("a heartbeat of an old term does not make a later vote early", () => {
+test("a heartbeat from a stale leader does not make the voter flag its next vote as early (cast during a leader's lease)", () => {
   const state = followerOf(b, 5, 1000, { ...spec, isNew: true });
   receiveFrom(state, c, 4, heartbeat(9), 1200);
   const effects = receiveFrom(state, c, 6, voteRequest(NO_LOG, true), 1000 + LEASE_MS);

@@ -55,7 +55,7 @@ export class LogInvariants {
     }
   }
 
-  /** Leader completeness. */
+  /** Leader Completeness: checks that a new leader's log holds every committed entry. */
   newLeaderHoldsAll(id: NodeId, { log, term }: ServerState): void {
     for (const { index, term: ofEntry } of this.committed.slice(Math.max(0, log.base.index - 1)))
       if (termAt(log, index) !== ofEntry)

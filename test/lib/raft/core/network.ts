@@ -1,4 +1,4 @@
-/** The network of the lab. It may lose, duplicate, delay and reorder messages, but it never invents one. */
+/** The network of the simulated cluster. It may lose, duplicate, delay and reorder messages, but never invents one. */
 import type { Message } from "../../../../src/lib/raft/core/message.ts";
 import { nextBetween, nextRandom, type RandomState } from "../../../../src/lib/raft/core/random.ts";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";
@@ -53,7 +53,7 @@ export class Network {
     return first;
   }
 
-  /** Takes the chosen messages off their links. */
+  /** Removes the chosen messages from the network without delivering them, and returns them. */
   take(choose: Choose): Flight[] {
     const chosen = new Set(this.flights.filter(choose));
     this.flights = this.flights.filter((flight) => !chosen.has(flight));

@@ -84,7 +84,7 @@ describe("§5.1: servers exchange terms whenever they communicate", () => {
     expect(written(effects)).toEqual([{ term: 8, votedFor: null }]);
   });
 
-  test("an answer that needs no write of its own waits for an earlier pending write", () => {
+  test("a server holds back an answer until its earlier disk write completes, even if the answer needs no write of its own", () => {
     const state = follower();
     receiveFrom(state, b, 8, heartbeat(1), 10);
     const effects = receiveFrom(state, b, 8, heartbeat(2), 20);
@@ -185,7 +185,7 @@ describe("§5.1: servers retry unanswered requests, and retries are harmless", (
     expect(written(effects)).toEqual([]);
   });
 
-  test("a vote that comes twice counts once", () => {
+  test("a candidate counts a vote that arrives twice only once", () => {
     const { state, nowMs } = candidate({
       voters: [a, b, c, { id: "d", incarnation: "1" }, { id: "e", incarnation: "1" }],
     });

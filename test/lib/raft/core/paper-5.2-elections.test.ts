@@ -40,7 +40,7 @@ describe("§5.2: followers, and how an election begins", () => {
     });
   });
 
-  test("a follower stays one for as long as it hears heartbeats", () => {
+  test("a follower remains a follower for as long as it receives heartbeats", () => {
     const state = followerOf(b, 1, 0);
     for (let round = 2; round < 500; round += 1) {
       receiveFrom(state, b, 1, heartbeat(round), round * 400);
@@ -96,7 +96,7 @@ describe("§5.2: a candidate", () => {
     expect(state.role.name).toBe("leader");
   });
 
-  test("counts its own vote only once it is durable", () => {
+  test("counts its own vote only once it is durable on its disk", () => {
     const { state, nowMs } = candidate();
     if (state.role.name !== "candidate") throw new Error("not a candidate");
     expect([...state.role.granted]).toEqual([]);
@@ -104,7 +104,7 @@ describe("§5.2: a candidate", () => {
     expect([...state.role.granted]).toEqual(["a"]);
   });
 
-  test("does not take the completion of an earlier write as proof that its own vote is durable", () => {
+  test("does not take the completion of an earlier disk write as proof that its own vote is durable", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteGranted, nowMs);
     on(state, { type: "persisted", writeId: state.writeId - 1 }, nowMs);
@@ -134,14 +134,14 @@ describe("§5.2: the winner of an election", () => {
     expect(sentMessages(on(state, { type: "wake" }, nowMs + 200))).toMatchObject([{ to: null, body: heartbeat(3) }]);
   });
 
-  test("does not vote for another in its term", () => {
+  test("does not vote for another candidate in its term", () => {
     const { state, nowMs } = leader();
     expect(sentMessages(receiveFrom(state, c, 1, voteRequest(), nowMs))).toMatchObject([
       { to: "c", body: voteRefused },
     ]);
   });
 
-  test("ignores late votes", () => {
+  test("ignores votes that arrive after it has won", () => {
     const { state, nowMs } = leader();
     expect(receiveFrom(state, c, 1, voteGranted, nowMs)).toEqual([]);
     expect(receiveFrom(state, c, 1, voteRefused, nowMs)).toEqual([]);
@@ -189,7 +189,7 @@ describe("§5.2: votes that arrive after the candidate's election timeout", () =
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("elect it when the last one is its own vote becoming durable", () => {
+  test("elect the candidate when the last missing vote is its own, which has only now reached its disk", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteRefused, nowMs);
     const lateMs = nowMs + 2 * TIMING.heartbeatMs;
@@ -217,13 +217,13 @@ describe("§5.2: votes that arrive after the candidate's election timeout", () =
     expect(state).toMatchObject({ term: 2, role: { name: "candidate" } });
   });
 
-  test("delay its lease if they are marked early", () => {
+  test("delay the winner's lease if they are flagged as early (cast while the old leader's lease may still run)", () => {
     const { state, lateMs } = overdue();
     receiveFrom(state, b, 1, voteGrantedEarly, lateMs);
     expect(state.role.name === "leader" && state.role.leaseFromMs).toBeGreaterThan(lateMs);
   });
 
-  test("do not stop it from campaigning in the next term if they are refusals", () => {
+  test("do not stop the candidate from campaigning in the next term if they are refusals", () => {
     const { state, lateMs } = overdue();
     for (const voter of [b, c]) receiveFrom(state, voter, 1, voteRefused, lateMs);
     receiveFrom(state, b, 1, preVoteGranted(2), lateMs);
@@ -250,7 +250,7 @@ describe("§5.2 (c): an election without a winner", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("a refused candidate retries within two heartbeat intervals, and an unanswered one waits a full election timeout", () => {
+  test("a candidate retries within two heartbeat intervals if it was refused, and waits a full election timeout if nobody answered", () => {
     const { state, nowMs } = candidate({ voters: FIVE });
     persisted(state, nowMs);
     expect(state.role).toHaveProperty(
@@ -299,7 +299,7 @@ describe("§5.2 (c): an election without a winner", () => {
     expect(new Set(waitsMs).size).toBeGreaterThan(990);
   });
 
-  test("each candidacy draws its own timeout at its start", () => {
+  test("a candidate draws a new random timeout at the start of each election", () => {
     const deadlines = [1, 2, 3, 4, 5].map((seed) => {
       const { state, nowMs } = candidate({ seed });
       if (state.role.name !== "candidate") throw new Error("not a candidate");

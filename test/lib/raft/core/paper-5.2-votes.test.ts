@@ -68,14 +68,14 @@ describe("§5.2 (a): a candidate wins with votes from a majority of the whole cl
     expect(state).toMatchObject({ role: { name: "candidate" }, ignored: { notMember: 1 } });
   });
 
-  test("a vote from another incarnation of a voter is not counted", () => {
+  test("a vote from another incarnation of a voter is not counted (the same id, but a new data folder)", () => {
     const { state, nowMs } = candidate();
     persisted(state, nowMs);
     receiveFrom(state, member("b", "b-disk-2"), 1, voteGranted, nowMs);
     expect(state).toMatchObject({ role: { name: "candidate" }, ignored: { otherIncarnation: 1 } });
   });
 
-  test("a server that is a new incarnation of a voter grants no vote and never campaigns", () => {
+  test("a server that has a voter's id but a new data folder grants no vote and never campaigns", () => {
     const state = follower({ self: member("a", "a-disk-2") });
     expect(deadlineMs(state)).toBe(Number.POSITIVE_INFINITY);
     expect(held(receiveFrom(state, b, 1, voteRequest(), 10))).toMatchObject([{ body: voteRefused }]);
@@ -83,7 +83,7 @@ describe("§5.2 (a): a candidate wins with votes from a majority of the whole cl
     expect(deadlineMs(state)).toBe(Number.POSITIVE_INFINITY);
   });
 
-  test("a server follows and votes for an unknown incarnation of a voter, which may have replaced that voter", () => {
+  test("a server follows and votes for a peer that has a voter's id but a new data folder, because that peer may have replaced the voter", () => {
     const successor = member("c", "c-disk-2");
     const state = followerOf(b, 1, 0);
     expect(messages(receiveFrom(state, successor, 9, heartbeat(1), 900))).toMatchObject([
@@ -152,13 +152,13 @@ describe("§5.2: each server votes for at most one candidate in a term, first co
     expect(state).toMatchObject({ term: 1, votedFor: a, role: { name: "follower" } });
   });
 
-  test("a vote for one incarnation of a server is not granted to another incarnation", () => {
+  test("a server that has voted for a candidate refuses a second candidate with the same id but a different data folder", () => {
     const voters = [a, b, c];
     const state = follower({ voters, hardState: { term: 1, votedFor: member("b", "b-disk-0") } });
     expect(sentMessages(receiveFrom(state, b, 1, voteRequest(), 10))).toMatchObject([{ body: voteRefused }]);
   });
 
-  test("a voter that knows the leader of the term votes for nobody else in it", () => {
+  test("a voter that knows the leader of the current term votes for no other candidate in that term", () => {
     const state = followerOf(b, 1, 0);
     expect(sentMessages(receiveFrom(state, c, 1, voteRequest(), 5000))).toMatchObject([{ to: "c", body: voteRefused }]);
     expect(state.votedFor).toBeNull();

@@ -1,4 +1,4 @@
-/** §5.3 and Figure 2, AppendEntries: one test per rule, of the receiver and of the leader. */
+/** §5.3 and Figure 2 of the Raft paper: one test for each rule of AppendEntries, on the follower and on the leader. */
 import { describe, expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import {
@@ -93,7 +93,7 @@ describe("Figure 2, AppendEntries, receiver", () => {
     expect(() => receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 5)]), 11)).toThrow("committedIsKept");
   });
 
-  test("rule 4: entries that are not there are appended, and acknowledged once they are on disk", () => {
+  test("rule 4: the follower appends the entries that it lacks, and acknowledges them once they are on disk", () => {
     const state = followerOf(b, 5, 0);
     const effects = receiveFrom(state, b, 5, appendEntries(NO_LOG, [command(1, 5), command(2, 5)]), 10);
     expect(sentMessages(effects)).toEqual([]);
@@ -109,7 +109,7 @@ describe("Figure 2, AppendEntries, receiver", () => {
     expect(sentMessages(receiveFrom(state, b, 5, request, 13))).toMatchObject([{ body: appendAck(1) }]);
   });
 
-  test("rule 5: commitIndex follows the leader's, as far as this request has verified the log", () => {
+  test("rule 5: commitIndex follows the leader's commitIndex, but only up to the last entry that the request shows to match", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 1, 1) });
     expect(applied(receiveFrom(state, b, 5, appendEntries(at(2, 1), [], 9), 10))).toEqual([1, 2]);
     expect(state.commitIndex).toBe(2);
@@ -117,7 +117,7 @@ describe("Figure 2, AppendEntries, receiver", () => {
     expect(state.commitIndex).toBe(2);
   });
 
-  test("committed entries are applied only once they are durable here", () => {
+  test("the follower applies committed entries only once they are on its own disk", () => {
     const state = followerOf(b, 5, 0);
     expect(applied(receiveFrom(state, b, 5, appendEntries(NO_LOG, [command(1, 5)], 1), 10))).toEqual([]);
     expect(state.commitIndex).toBe(1);
@@ -125,8 +125,8 @@ describe("Figure 2, AppendEntries, receiver", () => {
   });
 });
 
-describe("verifiedIndex", () => {
-  test("a follower commits on a heartbeat only as far as AppendEntries of this term has verified its log", () => {
+describe("verifiedIndex, the index up to which a follower knows that its log matches the leader's", () => {
+  test("limits how far a heartbeat can advance the follower's commitIndex", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 1) });
     receiveFrom(state, b, 5, heartbeat(2, 2), 10);
     expect(state.commitIndex).toBe(0);
@@ -144,15 +144,15 @@ describe("verifiedIndex", () => {
     expect(messages(effects)).toMatchObject([{ body: { type: "heartbeatAck", verifiedIndex: 0, matchIndex: 0 } }]);
   });
 
-  test("a heartbeat's answer reports only durable entries as matched", () => {
+  test("includes entries that are not yet on disk, while the matchIndex in a heartbeat's answer does not", () => {
     const state = followerOf(b, 5, 0);
     receiveFrom(state, b, 5, appendEntries(NO_LOG, [command(1, 5)]), 10);
     expect(messages(receiveFrom(state, b, 5, heartbeat(2), 11))).toMatchObject([{ body: heartbeatAck(2, 1, 0) }]);
   });
 });
 
-describe("write completions and truncation", () => {
-  test("the completion of an overwritten write does not advance durableIndex", () => {
+describe("disk writes and log truncation", () => {
+  test("a write that completes after its entries were overwritten does not advance durableIndex", () => {
     const log = recoveredLog(NO_LOG, configurationOfVoters([a]), []);
     append(log, [command(1, 1)]);
     recordPendingWrite(log, 1);
@@ -191,14 +191,14 @@ describe("write completions and truncation", () => {
 });
 
 describe("§5.3: the leader", () => {
-  test("begins its term with a no-op, sent before it is on its own disk (§8)", () => {
+  test("begins its term with a no-op entry, and sends the entry before its own disk has stored it (§8)", () => {
     const { effects } = leader();
     expect(sentMessages(effects).slice(1)).toMatchObject(
       ["b", "c"].map((to) => ({ to, body: { prev: NO_LOG, entries: [{ type: "noOp", index: 1, term: 1 }] } })),
     );
   });
 
-  test("counts its own copy only once it is durable", () => {
+  test("counts its own copy of an entry towards the majority only once that copy is on disk", () => {
     const { state, nowMs } = leader();
     receiveFrom(state, b, 1, appendAck(1), nowMs);
     expect(state.commitIndex).toBe(0);
@@ -213,7 +213,7 @@ describe("§5.3: the leader", () => {
     expect(applied(effects)).toEqual([1]);
   });
 
-  test("ignores an acknowledgement from another incarnation, from a non-member, or beyond its own log", () => {
+  test("ignores an acknowledgement from a non-member, from a member's id with a different data folder, or for an index beyond its own log", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, member("b", "b-disk-2"), 1, appendAck(1), nowMs);
@@ -231,7 +231,7 @@ describe("§5.3: the leader", () => {
     expect(applied(receiveFrom(state, b, 4, appendAck(2), nowMs))).toEqual([1, 2]);
   });
 
-  test("moves nextIndex back to the follower's conflict hint, but never below matchIndex", () => {
+  test("moves nextIndex back to the index that the follower's refusal suggests, but never below matchIndex", () => {
     const { state, nowMs } = leader({ entries: logOf(1, 2, 2, 4), hardState: { term: 5, votedFor: null } });
     const again = sentMessages(receiveFrom(state, b, 6, appendRefusal(4, at(4, 1)), nowMs));
     expect(again).toMatchObject([{ to: "b", body: { type: "appendEntries", prev: at(1, 1) } }]);
@@ -245,7 +245,7 @@ describe("§5.3: the leader", () => {
     persisted(state, nowMs);
     receiveFrom(state, b, term, appendAck(4), nowMs);
     propose(state, nowMs, "x");
-    // b has restarted, so it reports a verified index of 0, although it had acknowledged entry 4.
+    // Follower b has restarted. Its heartbeat answer reports no matching entries, although it had acknowledged entry 4.
     on(state, { type: "wake" }, nowMs + 100);
     expect(sentMessages(receiveFrom(state, b, term, heartbeatAck(2, 0), nowMs + 101))).toMatchObject([
       { body: { prev: at(4, term) } },
@@ -271,13 +271,13 @@ describe("§5.3: the leader", () => {
     expect(sentMessages(receiveFrom(state, b, 1, appendAck(2), nowMs)).filter(({ to }) => to === "b")).toHaveLength(1);
   });
 
-  test("pipelines to a follower that voted for it, and sends one request at a time to other unmatched followers", () => {
+  test("pipelines entries at once to a follower that voted for it, but sends one request at a time to a follower whose log it does not know yet", () => {
     const { state, nowMs } = leader();
     expect(sentMessages(propose(state, nowMs, "x"))).toMatchObject([{ to: "b", body: { entries: [{ index: 2 }] } }]);
     expect(sentMessages(propose(state, nowMs, "y"))).toMatchObject([{ to: "b", body: { entries: [{ index: 3 }] } }]);
   });
 
-  test("resends once from the conflict hint when a follower that voted for it lacks entries", () => {
+  test("resends the missing entries only once when a follower refuses several pipelined requests", () => {
     const { state, nowMs } = leader({ entries: logOf(1, 1, 1), hardState: { term: 1, votedFor: null } });
     const term = state.term;
     propose(state, nowMs, "x");
@@ -296,7 +296,7 @@ describe("§5.3: the leader", () => {
     expect(again).toMatchObject([{ to: "b", body: { prev: at(1, 1), entries: [{ index: 2 }] } }]);
   });
 
-  test("resends lost entries at most every half interval, however many heartbeat rounds reads add", () => {
+  test("resends lost entries at most every half heartbeat interval, even when reads cause many extra heartbeats", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -306,7 +306,7 @@ describe("§5.3: the leader", () => {
     expect(againAfterMs).toEqual([50, 100, 150, 200]);
   });
 
-  test("counts the match in a heartbeat's answer and resends nothing when only the acknowledgement was lost", () => {
+  test("takes matchIndex from a heartbeat's answer and resends nothing when only the acknowledgement of the entries was lost", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     on(state, { type: "wake" }, nowMs + 100);
@@ -320,7 +320,7 @@ describe("§5.3: the leader", () => {
     expect(sentMessages(receiveFrom(state, b, 1, heartbeatAck(2, 1, 0), nowMs + 101))).toEqual([]);
   });
 
-  test("keeps probing a follower that has received the probe but has not stored it", () => {
+  test("sends no further entries to a follower that has received the first AppendEntries but has not stored it yet", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
     receiveFrom(state, c, 1, heartbeatAck(2, 1, 0), nowMs + 101);
@@ -333,7 +333,7 @@ describe("§5.3: the leader", () => {
     expect(answers(propose(follower(), 1, "x"))).toEqual(["notLeader"]);
   });
 
-  test("refuses commands once too many wait for commit, and takes them again afterwards", () => {
+  test("refuses new commands while too many are uncommitted, and accepts commands again after a commit", () => {
     const { state, nowMs } = leader();
     const many = Array.from({ length: UNCOMMITTED_ENTRIES_MAX }, (_, place) => `${place}`);
     expect(answers(propose(state, nowMs, ...many)).at(-1)).toBe("overloaded");

@@ -26,12 +26,12 @@ describe("§5.4.1: the voter denies its vote if its own log is more up-to-date",
     ["ends in the same term and is shorter", { index: 4, term: 3 }, false],
     ["ends in an earlier term, though it is longer", { index: 99, term: 2 }, false],
     ["is empty", { index: 0, term: 0 }, false],
-  ])("the vote follows this rule for a candidate whose log %s", (_, last, granted) => {
+  ])("the voter grants or denies its vote accordingly when the candidate's log %s", (_, last, granted) => {
     const effects = receiveFrom(follower({ last: OWN }), b, 7, voteRequest(last), 10);
     expect(held(effects)).toMatchObject([{ to: "b", body: { type: "voteResponse", granted } }]);
   });
 
-  test("a voter that refused one candidate for its log can still vote for another in that term", () => {
+  test("a voter that refused one candidate for an outdated log can still vote for another candidate in that term", () => {
     const state = follower({ last: OWN });
     receiveFrom(state, b, 7, voteRequest({ index: 4, term: 3 }), 10);
     expect(state).toMatchObject({ term: 7, votedFor: null });
@@ -39,7 +39,7 @@ describe("§5.4.1: the voter denies its vote if its own log is more up-to-date",
     expect(state.votedFor).toEqual(c);
   });
 
-  test("a PreVote compares logs in the same way", () => {
+  test("the same comparison of logs decides whether a PreVote is granted", () => {
     const request = (index: number): unknown =>
       sentMessages(receiveFrom(follower({ last: OWN }), b, 0, preVoteRequest(1, { index, term: 3 }), 10))[0]?.body;
     expect(request(4)).toMatchObject({ granted: false });
@@ -48,7 +48,7 @@ describe("§5.4.1: the voter denies its vote if its own log is more up-to-date",
 });
 
 describe("§5.4.1: RequestVote carries information about the candidate's log", () => {
-  test("the request after a successful PreVote has the index and term of the last entry", () => {
+  test("the vote request that follows a successful PreVote has the index and term of the candidate's last entry", () => {
     const { state, nowMs } = preCandidate({ last: OWN });
     expect(
       sentMessages(receiveFrom(state, c, 0, { type: "preVoteResponse", nextTerm: 1, granted: true }, nowMs)),
@@ -60,7 +60,7 @@ describe("§5.4.1: RequestVote carries information about the candidate's log", (
 describe("§5.4.1: up-to-date is a total order", () => {
   const position = fc.record({ index: fc.nat(4), term: fc.nat(4) });
 
-  test("of any two logs one is at least as up-to-date, and both are only if their last index and term are equal", () => {
+  test("of any two logs, one is at least as up-to-date as the other, and they tie only if their last index and term are equal", () => {
     fc.assert(
       fc.property(position, position, (one, other) => {
         const there = isUpToDate(one, other);

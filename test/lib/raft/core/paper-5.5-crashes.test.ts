@@ -65,7 +65,7 @@ describe("§5.5: a follower crashes", () => {
     expect(lab.answerTo(read)).toBe("read at 3");
   });
 
-  test("the leader sends the restarted follower one empty AppendEntries per round until it answers", () => {
+  test("the leader sends the restarted follower one empty AppendEntries per heartbeat round until the follower answers", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -81,7 +81,7 @@ describe("§5.5: a follower crashes", () => {
     expect(requested(receiveFrom(state, b, 1, heartbeatAck(4, 1), nowMs + 301))).toEqual([]);
   });
 
-  test("if the answer to that empty AppendEntries is lost, the leader resumes replication on a heartbeat's answer", () => {
+  test("the leader resumes replication on a heartbeat's answer if the restarted follower's answer to AppendEntries is lost", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -97,7 +97,7 @@ describe("§5.5: a follower crashes", () => {
     ]);
   });
 
-  test("a follower that crashes between its write and its answer catches up with its log unchanged", () => {
+  test("a follower that crashes after storing entries but before acknowledging them catches up with its log unchanged", () => {
     const lab = new Lab({ ids: THREE, seed: 1, promptDisk: true });
     lab.connectAll();
     lab.run(400);

@@ -56,7 +56,7 @@ const change = (state: ServerState, what: MemberChange, nowMs: number): Effect[]
   on(state, { type: "changeMembers", requestId: 1, change: what }, nowMs);
 const members = (state: ServerState): string => configurationText(configurationIn(state));
 
-/** Returns `a` as the leader of a joint configuration, with its no-op on its own disk. */
+/** Returns server a as the leader of a joint configuration. Its no-op entry is on its own disk. */
 function jointLeader(): { state: ServerState; nowMs: number } {
   const { state, nowMs } = preCandidate({ configuration: JOINT });
   for (const voter of [b, d]) receiveFrom(state, voter, 0, preVoteGranted(1), nowMs);
@@ -68,7 +68,7 @@ function jointLeader(): { state: ServerState; nowMs: number } {
 }
 
 describe("§6: joint consensus", () => {
-  test('"agreement (for elections) requires separate majorities from both": an old majority and a new one', () => {
+  test("a candidate needs the votes of both an old majority and a new majority to win an election", () => {
     const { state, nowMs } = preCandidate({ configuration: JOINT });
     for (const voter of [d, e]) receiveFrom(state, voter, 0, preVoteGranted(1), nowMs);
     expect(state.role.name).toBe("preCandidate");
@@ -83,7 +83,7 @@ describe("§6: joint consensus", () => {
   test.each([
     ["the new servers alone", [d, e], b],
     ["the old servers alone", [b, c], d],
-  ])('"agreement (for … entry commitment)": %s are not enough, an old majority and a new one are', (_, some, other) => {
+  ])("committing an entry needs both an old majority and a new majority, so %s are not enough", (_, some, other) => {
     const { state, nowMs } = jointLeader();
     for (const voter of some) receiveFrom(state, voter, 1, appendAck(1), nowMs);
     expect(state.commitIndex).toBe(0);
@@ -180,7 +180,7 @@ describe("§6: a removed server no longer campaigns once it knows that its remov
         receiveFrom(state, b, 1, { type: "installSnapshot", last, configuration, ...chunk }, 20);
       },
     ],
-  ])("when it learns that %s", (_, learns) => {
+  ])("it stays a follower after it has learned of the commit %s", (_, learns) => {
     const state = followerOf(b, 1, 0, { self: a, voters: [a, b, c] });
     learns(state);
     persisted(state, 30);
@@ -259,7 +259,7 @@ describe("§6, first issue: new servers have no log entries", () => {
     expect(state.commitIndex).toBe(1);
   });
 
-  test("a learner need not store the entries that the voters' slow disks have not stored either", () => {
+  test("a learner is promoted although it lacks the newest entries, if the voters' slow disks have not stored those either", () => {
     const { state, nowMs, lastIndex } = adding(0);
     receiveFrom(state, d, 1, heartbeatAck(1), nowMs);
     on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, nowMs);
@@ -320,7 +320,7 @@ describe("§6, first issue: new servers have no log entries", () => {
     expect(members(state)).toBe("a,b,c");
   });
 
-  test("adding a new incarnation of a voter removes the old one and adds a learner in the same change", () => {
+  test("adding a server with a voter's id but a new data folder removes the old voter and adds a learner, in one change", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);

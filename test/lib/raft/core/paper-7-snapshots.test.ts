@@ -54,7 +54,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(messages(receiveFrom(state, c, 4, heartbeat(1), 10))).toMatchObject([{ to: "c", term: 5 }]);
   });
 
-  test("rules 2-4: a chunk is saved, and then acknowledged with the offset reached", () => {
+  test("rules 2-4: the follower saves a chunk, and then acknowledges it with the number of bytes that it has so far", () => {
     const state = followerOf(b, 5, 0);
     const effects = receiveFrom(state, b, 5, chunk(at(9, 4)), 10);
     expect(typesOf(effects)).toContain("saveSnapshotChunk");
@@ -72,7 +72,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(state.leaderContactAtMs).toBe(400);
   });
 
-  test("rule 5: a snapshot older than the latest one is ignored", () => {
+  test("rule 5: the follower ignores a snapshot that is older than its latest snapshot", () => {
     const state = followerOf(b, 5, 0);
     received(state, at(9, 4));
     on(state, { type: "snapshotSaved", snapshot: meta(at(7, 4)) }, 11);
@@ -81,7 +81,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(state.commitIndex).toBe(9);
   });
 
-  test('6: "if existing log entry has same index and term as snapshot\'s last included entry, retain log entries following it and reply"', () => {
+  test('rule 6: "if existing log entry has same index and term as snapshot\'s last included entry, retain log entries following it and reply"', () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 4, 4, 5) });
     const effects = receiveFrom(state, b, 5, chunk(at(3, 4)), 10);
     expect(typesOf(effects)).not.toContain("saveSnapshotChunk");
@@ -90,7 +90,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(state).toMatchObject({ commitIndex: 3, verifiedIndex: 3 });
   });
 
-  test("rule 6: the log is also retained if the matching entry arrived while the last chunk was being written", () => {
+  test("rule 6: the follower keeps its log if the entry that matches the snapshot's last entry arrived while the last chunk was being written", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1) });
     receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 4), command(3, 4), command(4, 5)]), 10);
     persisted(state, 10);
@@ -103,15 +103,18 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
   test.each([
     ["is shorter", [1, 1]],
     ["has an entry of another term there", [1, 1, 1, 1, 1]],
-  ])('7: "discard the entire log" where it %s', (_, terms) => {
-    const state = followerOf(b, 5, 0, { entries: logOf(...terms) });
-    const effects = received(state, at(4, 4));
-    expect(state.log).toMatchObject({ base: at(4, 4), entries: [], durableIndex: 4 });
-    expect(effects).toContainEqual(expect.objectContaining({ type: "persist", restartFrom: at(4, 4), entries: [] }));
-    expect(state).toMatchObject({ commitIndex: 4, verifiedIndex: 4, applyingIndex: 4 });
-  });
+  ])(
+    "rule 7: the follower discards its entire log if, compared with the snapshot's last entry, the log %s",
+    (_, terms) => {
+      const state = followerOf(b, 5, 0, { entries: logOf(...terms) });
+      const effects = received(state, at(4, 4));
+      expect(state.log).toMatchObject({ base: at(4, 4), entries: [], durableIndex: 4 });
+      expect(effects).toContainEqual(expect.objectContaining({ type: "persist", restartFrom: at(4, 4), entries: [] }));
+      expect(state).toMatchObject({ commitIndex: 4, verifiedIndex: 4, applyingIndex: 4 });
+    },
+  );
 
-  test('8: "reset state machine using snapshot contents (and load snapshot\'s cluster configuration)"', () => {
+  test('rule 8: "reset state machine using snapshot contents (and load snapshot\'s cluster configuration)"', () => {
     const state = followerOf(b, 5, 0);
     const effects = received(state, at(4, 4));
     expect(effects).toContainEqual({ type: "restoreSnapshot", snapshot: meta(at(4, 4)) });
@@ -174,7 +177,7 @@ describe("§7: the leader", () => {
     return { state, nowMs };
   }
 
-  test("shortens its log after a durable snapshot, and keeps a margin for followers that lag", () => {
+  test("compacts its log once a snapshot is durable, but keeps some trailing entries for followers that lag", () => {
     const count = TRAILING_ENTRIES + 100;
     const { state, nowMs } = withCommitted(count);
     const effects = on(state, { type: "snapshotSaved", snapshot: meta(at(count, 1)) }, nowMs);
@@ -183,7 +186,7 @@ describe("§7: the leader", () => {
     expect(state.log.entries[0]?.index).toBe(101);
   });
 
-  test("keeps fewer trailing entries when the entries are large", () => {
+  test("keeps fewer trailing entries after a compaction when the entries are large", () => {
     const { state, nowMs } = withCommitted(1);
     const proposals = Array.from({ length: 30 }, (_, requestId) => ({ requestId, command: new Uint8Array(2 ** 20) }));
     for (const count of [31, 61]) {
@@ -196,7 +199,7 @@ describe("§7: the leader", () => {
     expect(state.log).toMatchObject({ base: at(30, 1), durableIndex: 61 });
   });
 
-  test("does not compact a log that is shorter than the trailing margin", () => {
+  test("does not compact a log that is shorter than the number of trailing entries that it keeps for lagging followers", () => {
     const { state, nowMs } = withCommitted(50);
     expect(typesOf(on(state, { type: "snapshotSaved", snapshot: meta(at(50, 1)) }, nowMs))).not.toContain("compactLog");
     expect(state.log.base.index).toBe(0);
@@ -214,7 +217,7 @@ describe("§7: the leader", () => {
     return { state, nowMs: nowMs + 101, last: at(count, 1), effects };
   }
 
-  test('sends a snapshot where it "has already discarded the next log entry that it needs to send", and entries after it', () => {
+  test("sends a snapshot to a follower that needs a compacted entry, and then continues with the entries after the snapshot", () => {
     const { state, nowMs, last, effects } = laggard();
     expect(effects).toContainEqual({ type: "sendSnapshot", to: "c", last, offset: 0 });
     on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, nowMs);
@@ -223,7 +226,7 @@ describe("§7: the leader", () => {
     expect(sentMessages(next)).toMatchObject([{ to: "c", body: { prev: last, entries: [{ index: last.index + 1 }] } }]);
   });
 
-  test("sends the next chunk when one is answered, none for an answer that is repeated, and no entries meanwhile", () => {
+  test("sends the next snapshot chunk on each new acknowledgement, ignores a repeated acknowledgement, and sends that follower no entries meanwhile", () => {
     const { state, nowMs, last } = laggard();
     const ack = { type: "snapshotAck", lastIndex: last.index, offset: 5, installed: false } as const;
     expect(receiveFrom(state, c, 1, ack, nowMs)).toContainEqual({ type: "sendSnapshot", to: "c", last, offset: 5 });
@@ -248,14 +251,14 @@ describe("§7: the leader", () => {
     ]);
   });
 
-  test("does not resend a chunk sooner because reads add heartbeat rounds", () => {
+  test("does not resend a snapshot chunk sooner when reads cause extra heartbeat rounds", () => {
     const { state, nowMs } = laggard();
     const effects = Array.from({ length: 200 }, (_, ms) => readRound(state, nowMs + ms)).flat();
     expect(typesOf(effects)).not.toContain("sendSnapshot");
     expect(typesOf(readRound(state, nowMs + 200))).toContain("sendSnapshot");
   });
 
-  test("restarts a stalled transfer with the newer snapshot if there is one", () => {
+  test("restarts a stalled snapshot transfer with a newer snapshot if there is one", () => {
     const { state, nowMs, last } = laggard();
     const index = last.index + 1;
     on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, nowMs);

@@ -13,7 +13,7 @@ const THREE = ["n1", "n2", "n3"];
 const proposal = { requestId: 1, command: new Uint8Array(1) };
 
 describe("§8: a leader", () => {
-  test('"has each leader commit a blank no-op entry into the log at the start of its term"', () => {
+  test("commits a blank no-op entry at the start of its term", () => {
     const { state, effects } = leader({ entries: logOf(1, 1), hardState: { term: 1, votedFor: null } });
     expect(state.log.entries.at(-1)).toEqual({ type: "noOp", index: 3, term: 2 });
     expect(effects).toContainEqual(
@@ -21,7 +21,7 @@ describe("§8: a leader", () => {
     );
   });
 
-  test("commits its predecessor's entries through its no-op, without any client write", () => {
+  test("commits its predecessor's entries by committing its own no-op, without any client write", () => {
     const lab = new Lab({ ids: THREE, seed: 1, promptDisk: true });
     lab.connectAll();
     lab.run(400);
@@ -35,7 +35,7 @@ describe("§8: a leader", () => {
     expect(lab.node(lab.leading()[0] ?? "").applied).toHaveLength(3);
   });
 
-  test("overwrites with its no-op an entry that its predecessor did not replicate to a majority", () => {
+  test("overwrites an entry with its no-op if its predecessor did not replicate that entry to a majority", () => {
     const lab = new Lab({ ids: THREE, seed: 1, promptDisk: true });
     lab.connectAll();
     lab.run(400);

@@ -96,7 +96,7 @@ describe("Figure 2, State, volatile on all servers", () => {
     expect(state).toMatchObject({ commitIndex: 0, appliedIndex: 0 });
   });
 
-  test("verifiedIndex is reset to 0 when a server campaigns in a new term", () => {
+  test("verifiedIndex (how far the log is known to match the leader's) is reset to 0 when a server campaigns in a new term", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 5) });
     receiveFrom(state, b, 5, appendEntries(at(2, 5)), 10);
     receiveFrom(state, b, 5, timeoutNow, 11);
@@ -107,7 +107,7 @@ describe("Figure 2, State, volatile on all servers", () => {
 });
 
 describe("Figure 2, State, volatile on leaders", () => {
-  test('nextIndex: "initialized to leader last log index + 1", matchIndex: "initialized to 0", for each other server', () => {
+  test("a new leader sets each follower's nextIndex to its own last index + 1, and matchIndex to 0", () => {
     const { state, effects } = leader({ entries: logOf(1, 1, 2), hardState: { term: 2, votedFor: null } });
     expect(progressOf(state, "c")).toMatchObject({ matchIndex: 0, nextIndex: 4 });
     // b voted for the leader, so the leader pipelines to it, and its nextIndex is already past the no-op.
@@ -129,7 +129,7 @@ describe("Figure 2, State, volatile on leaders", () => {
     expect(progressOf(state, "c")).toMatchObject({ matchIndex: 0, nextIndex: 2 });
   });
 
-  test('matchIndex: "increases monotonically": a delayed answer does not lower it', () => {
+  test("matchIndex increases monotonically: a delayed answer does not lower it", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -148,7 +148,7 @@ describe("Figure 2, Rules for followers", () => {
     ["a heartbeat", heartbeat(2), "heartbeatAck"],
     ["AppendEntries that fit", appendEntries(NO_LOG, [command(1, 5)]), "appendAck"],
     ["AppendEntries that do not fit", appendEntries(at(4, 5)), "appendRefusal"],
-  ])('"respond to RPCs from candidates and leaders": %s', (_, request, type) => {
+  ])('"respond to RPCs from candidates and leaders": a follower answers %s', (_, request, type) => {
     const state = followerOf(b, 5, 0);
     expect(messages(receiveFrom(state, b, 5, request, 10))).toMatchObject([{ to: "b", term: 5, body: { type } }]);
   });

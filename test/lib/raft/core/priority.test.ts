@@ -1,4 +1,4 @@
-/** A server of higher priority that has caught up is handed leadership. */
+/** The leader transfers leadership to a server that has a higher priority and has caught up with the log. */
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../../src/lib/raft/core/log.ts";
 import type { Body } from "../../../../src/lib/raft/core/message.ts";
@@ -26,7 +26,8 @@ const ackOf = (state: ServerState, priority: number): Body => {
 };
 
 /**
- * Runs the leader for `ms`, while `responders` answer each heartbeat with their priority. Returns the messages sent.
+ * Runs the leader for `ms`, while `responders` answer each heartbeat with their priority. Returns the ids of the
+ * servers to which the leader sent TimeoutNow.
  */
 function beat(state: ServerState, ms: number, responders: readonly (readonly [ReturnType<typeof member>, number])[]) {
   const untilMs = state.wakeAtMs + ms;
@@ -50,7 +51,7 @@ function settled() {
 
 const LIMIT_MS = TIMING.electionTimeoutMaxMs;
 
-describe("priority", () => {
+describe("leadership by priority", () => {
   test("after one election timeout, the leader transfers to the caught-up server with the highest priority", () => {
     const state = settled();
     expect(
@@ -143,7 +144,7 @@ describe("priority", () => {
     }
   });
 
-  test("a preferred server that can reach only the leader is offered leadership less and less often", () => {
+  test("a high-priority server that can reach only the leader, and so cannot win, is offered leadership less and less often", () => {
     const lab = new Lab({ ids: ["n1", "n2", "n3", "n4", "n5"], seed: 1, priorities: { n1: 10, n2: 5 } });
     for (const id of ["n3", "n4", "n5"]) {
       lab.network.cut("n1", id);
@@ -163,7 +164,7 @@ describe("priority", () => {
     expect(third - second).toBeGreaterThan(120 * LIMIT_MS);
   });
 
-  test("a server that wins the election of a transfer keeps its priority", () => {
+  test("leadership returns promptly to the server with the highest priority each time that server transfers it away", () => {
     const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 1, priorities: { n3: 7 } });
     lab.connectAll();
     for (const to of ["n1", "n2"]) {

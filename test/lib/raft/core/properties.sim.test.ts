@@ -1,7 +1,6 @@
 /**
- * Invariants over random clusters and random histories. After each step the lab checks the invariants, including
- * election safety and one durable vote per term. Its errors begin with the seed, and fast-check adds the shrunk
- * history.
+ * Property tests that run random clusters through random sequences of actions. The simulated cluster checks Raft's
+ * invariants after each step. A failure prints the seed and the shortest failing sequence that fast-check found.
  */
 import { isDeepStrictEqual } from "node:util";
 import fc from "fast-check";
@@ -20,13 +19,13 @@ import { entryText } from "./trace.ts";
 const isJointEntry = (entry: Entry): boolean => entry.type === "configuration" && isJoint(entry.configuration);
 
 /**
- * Limits the shrinking of a failure. It would also end a passing run early, so it must allow for
- * the gate's low priority.
+ * A time limit for fast-check, so that shrinking a failure cannot take for ever. The limit would also cut a passing run
+ * short, so it is generous enough for a busy host.
  */
 const BOUNDED = { interruptAfterTimeLimit: 600_000 };
 
 describe("with random message loss, duplication, reordering, partitions, crashes and restarts", () => {
-  test("election and log invariants hold, answers follow durable writes, no read is stale, and no two leases overlap", () => {
+  test("Raft's safety invariants hold, no read is stale, and no two leader leases overlap", () => {
     const seen = { leaders: 0, terms: 0, lost: 0, committed: 0, reads: 0, joint: 0, leases: 0, delayed: 0 };
     fc.assert(
       fc.property(histories({ actionsMax: 300 }), (history) => {
@@ -42,7 +41,8 @@ describe("with random message loss, duplication, reordering, partitions, crashes
       }),
       { ...BOUNDED, numRuns: 1_000 },
     );
-    // The property would also hold if nothing happened, so check that the histories were eventful.
+    // The invariants would also hold if nothing happened, so check that the runs had enough elections, commits and
+    // reads.
     expect(seen.leaders).toBeGreaterThan(200);
     expect(seen.terms).toBeGreaterThan(400);
     expect(seen.lost).toBeGreaterThan(30);
@@ -77,7 +77,8 @@ describe("a follower that needs a snapshot", () => {
 });
 
 /**
- * Replays the steps of one run on a clone of its first state, clones that again halfway, and expects the same results.
+ * Replays a server's recorded events on a clone of its initial state, and expects the same effects and final state. The
+ * state is cloned again halfway, to show that a clone loses nothing.
  */
 function replay({ first, taken, state }: Instance): void {
   let twin = structuredClone(first);
@@ -89,8 +90,8 @@ function replay({ first, taken, state }: Instance): void {
   if (!isDeepStrictEqual(twin, state)) expect(twin).toEqual(state);
 }
 
-describe("determinism", () => {
-  test("the same state, events and times give the same effects and state, also on a structured clone", () => {
+describe("the Raft core is deterministic", () => {
+  test("replaying the same events at the same times on a structured clone of the state gives the same effects and final state", () => {
     let steps = 0;
     fc.assert(
       fc.property(histories({ actionsMax: 200 }), (history) => {
@@ -103,7 +104,7 @@ describe("determinism", () => {
     expect(steps).toBeGreaterThan(5000);
   });
 
-  test("the same seed and schedule give the same history", () => {
+  test("two simulated runs with the same seed and actions give the same trace", () => {
     fc.assert(
       fc.property(histories({ actionsMax: 200 }), (history) => {
         expect(play(history).lines).toEqual(play(history).lines);
@@ -147,10 +148,16 @@ function restartOneFollower(lab: Lab, leader: string): void {
   lab.run(CALM_MS);
 }
 
-/** Three maximum election timeouts. In 20,000 histories, an election took 13 ms at the median and 1.6 s at worst. */
+/**
+ * The time that a cluster gets to elect a leader once the faults end: three maximum election timeouts. In 20,000 random
+ * runs, an election took 13 ms at the median and 1.6 s at worst.
+ */
 const CALM_MS = 3000;
 
-/** The time within which a leader retries a failed transfer by priority: five maximum election timeouts, plus drift. */
+/**
+ * The time within which a leader retries a failed transfer to a server of higher priority: five maximum election
+ * timeouts, plus clock drift.
+ */
 const OFFERS_MS = 6000;
 
 describe("liveness", () => {

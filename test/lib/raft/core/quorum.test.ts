@@ -1,4 +1,4 @@
-/** The quorum functions, compared with naive implementations. */
+/** Tests the quorum functions by comparing them with naive implementations. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { isLost, isQuorum, isVoter, majority, quorumReached, rank } from "../../../../src/lib/raft/core/quorum.ts";
@@ -42,7 +42,7 @@ describe("a majority", () => {
     [5, 3],
     [6, 4],
     [7, 4],
-  ])("of %i voters is %i", (voters, least) => {
+  ])("of %i voters needs %i votes", (voters, least) => {
     expect(majority(voters)).toBe(least);
   });
 
@@ -55,7 +55,7 @@ describe("a majority", () => {
     );
   });
 
-  test("of no voters is never reached", () => {
+  test("is never reached in a configuration without voters", () => {
     expect(isQuorum(configurationOfVoters([]), new Set(["a"]))).toBe(false);
     expect(quorumReached(configurationOfVoters([]), () => 1)).toBe(Number.NEGATIVE_INFINITY);
   });
@@ -69,7 +69,7 @@ describe("a majority", () => {
     );
   });
 
-  test("is lost exactly when the voters that have not refused are too few to form one", () => {
+  test("is out of reach (isLost) exactly when the voters that have not refused are too few to form a majority", () => {
     fc.assert(
       fc.property(configuration, someIds, (voters, refused) => {
         fc.pre(voters.voters.length > 0);
@@ -97,14 +97,14 @@ describe("quorumReached", () => {
 });
 
 describe("voters", () => {
-  test("are known by id and incarnation", () => {
+  test("are known by id and incarnation, so the same id with a new data folder is not a voter", () => {
     const voters = configurationOfVoters([a, b]);
     expect(isVoter(voters, b)).toBe(true);
     expect(isVoter(voters, c)).toBe(false);
     expect(isVoter(voters, member("b", "b-disk-2"))).toBe(false);
   });
 
-  test("are ranked by id, in whatever order the configuration names them", () => {
+  test("are ranked by id, whatever their order in the configuration", () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(IDS), (ids) => {
         const voters = configurationOfVoters(members(ids));

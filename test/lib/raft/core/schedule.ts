@@ -1,4 +1,4 @@
-/** Generates random clusters and sequences of actions for the property tests, and plays them in the lab. */
+/** Generates random clusters and sequences of actions for the property tests, and runs them on a simulated cluster. */
 import fc from "fast-check";
 import { DRIFT_MAX, type NodeId } from "../../../../src/lib/raft/core/types.ts";
 import { Lab } from "./lab.ts";
@@ -219,7 +219,10 @@ function beginBehindSnapshot(lab: Lab, id: NodeId): void {
   lab.connect(id);
 }
 
-/** Picks a server that believes that it leads. Returns `id` if there is none, and one time in eight anyway. */
+/**
+ * Usually picks a server that believes that it is the leader. Returns `id` instead if there is no such server, and also
+ * in one call of eight, so that non-leaders get requests too.
+ */
 function leaderOr(lab: Lab, id: NodeId, y: number): NodeId {
   const leading = lab.leading();
   return y % 8 === 7 ? id : (leading[y % Math.max(1, leading.length)] ?? id);

@@ -13,7 +13,7 @@ import { type Choose, flightsOf } from "./network.ts";
 import { configurationText, hardStateText, messageText, roleStatusText } from "./trace.ts";
 
 export interface Block {
-  /** Comments and commands, as written. */
+  /** The block's comment and command lines, exactly as they are written in the script. */
   readonly source: readonly string[];
   readonly golden: readonly string[];
 }

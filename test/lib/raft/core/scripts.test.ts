@@ -8,7 +8,7 @@ const update = process.env.UPDATE_GOLDEN === "1";
 const files = readdirSync(folder).filter((name) => name.endsWith(".txt"));
 
 describe("a scripted scenario produces its golden trace", () => {
-  test.each(files)("%s", (file) => {
+  test.each(files)("the commands in the script %s give the trace that is written below them", (file) => {
     const url = new URL(file, folder);
     const text = readFileSync(url, "utf8");
     const left = printBlocks(runBlocks(parseBlocks(text)));
@@ -17,7 +17,7 @@ describe("a scripted scenario produces its golden trace", () => {
   });
 });
 
-describe("the script language", () => {
+describe("the runner of scripted Raft scenarios", () => {
   test("refuses a command that it does not know", () => {
     expect(() => runBlocks(parseBlocks("cluster n1\nexplode n1\n"))).toThrow("no such command: explode");
   });
@@ -26,7 +26,7 @@ describe("the script language", () => {
     expect(() => runBlocks(parseBlocks("cluster n1\ncrash n2\n"))).toThrow("no node n2");
   });
 
-  test("prints the actual trace in place of an edited expected trace", () => {
+  test("returns the actual trace, and not the expected trace, when the two differ", () => {
     const text = "cluster n1\nconnect n1\n----\nn1 is connected\n";
     expect(printBlocks(runBlocks(parseBlocks(text)))).toBe(text);
     expect(printBlocks(runBlocks(parseBlocks(text.replace("n1 is", "n2 is"))))).toBe(text);

@@ -1,5 +1,6 @@
 /**
- * The leader's send window, step by step. `test/lib/raft/driver/slow-link.sim.test.ts` measures it over whole links.
+ * Unit tests of the send window, which limits the unacknowledged bytes that a leader has in flight to one follower.
+ * `test/lib/raft/driver/slow-link.sim.test.ts` tests the window over simulated links.
  */
 import { expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
@@ -38,7 +39,8 @@ const entriesToB = (effects: readonly Effect[]) =>
 const windowOfB = ({ role }: ServerState) => (role.name === "leader" ? role.progress.get(b.id)?.window : undefined);
 
 /**
- * A leader that has found its link to b to be fast, and has a full window in flight when it sends its second heartbeat.
+ * Returns a leader whose send window to follower b has grown to its maximum and is full. The leader has just sent its
+ * second heartbeat.
  */
 function busyLeader() {
   const { state, nowMs } = leader();
@@ -59,21 +61,21 @@ function busyLeader() {
   return { state, heartbeatAtMs, matchIndex, lastSent: inFlight?.at(-1)?.lastIndex ?? 0 };
 }
 
-test("a heartbeat that waited behind entries shrinks the window in proportion", () => {
+test("the leader shrinks a follower's send window in proportion to how long a heartbeat was queued behind entries", () => {
   const { state, heartbeatAtMs, matchIndex, lastSent } = busyLeader();
   receiveFrom(state, b, 1, heartbeatAck(2, lastSent, matchIndex), heartbeatAtMs + 8 * TIMING.heartbeatMs);
   expect(windowOfB(state)?.limitBytes).toBeLessThan(WINDOW_BYTES_MAX / 6);
   expect(windowOfB(state)?.limitBytes).toBeGreaterThan(WINDOW_BYTES_MAX / 10);
 });
 
-test("a late acknowledgement of entries does not shrink the window, because the disk may be the cause", () => {
+test("the leader does not shrink the send window when entries are acknowledged late, because the follower's disk may be the cause", () => {
   const { state, heartbeatAtMs, matchIndex, lastSent } = busyLeader();
   receiveFrom(state, b, 1, heartbeatAck(2, lastSent, matchIndex), heartbeatAtMs + 1);
   receiveFrom(state, b, 1, appendAck(lastSent), heartbeatAtMs + 8 * TIMING.heartbeatMs);
   expect(windowOfB(state)?.limitBytes).toBe(WINDOW_BYTES_MAX);
 });
 
-test("entries that wait only for the follower's disk leave the window, up to the limit of its memory", () => {
+test("entries that a follower has received but not yet stored do not count against the send window, up to a limit that protects its memory", () => {
   const { state, heartbeatAtMs, matchIndex, lastSent } = busyLeader();
   propose(state, 12_000, heartbeatAtMs);
   let received = lastSent;
@@ -82,7 +84,7 @@ test("entries that wait only for the follower's disk leave the window, up to the
   expect(((received - matchIndex) * COMMAND.length) / UNSTORED_MAX.bytes).toBeCloseTo(1, 1);
 });
 
-test("when all heartbeats take longer, the window is briefly held at its minimum, and learns the new round trip", () => {
+test("when all heartbeats become slower, the leader briefly shrinks the send window to its minimum to measure the new round-trip time", () => {
   const window = newWindow();
   const limits = Array.from({ length: 40 }, (_, round) => {
     window.heartbeat = { round, sentAtMs: 100 * round, bytesAhead: 10_000, isBehindOneMessage: false };
@@ -93,13 +95,13 @@ test("when all heartbeats take longer, the window is briefly held at its minimum
   expect(window).toMatchObject({ idleRoundTripMs: 90, baseRoundTripMs: 90 });
 });
 
-test("after a loss the leader starts again with a small message", () => {
+test("after entries are lost on the way to a follower, the leader resends only a small batch at first", () => {
   const { state, heartbeatAtMs, matchIndex } = busyLeader();
   const again = entriesToB(receiveFrom(state, b, 1, heartbeatAck(2, matchIndex), heartbeatAtMs + 1));
   expect(again.map(({ index }) => index - matchIndex)).toEqual([1, 2, 3]);
 });
 
-test("a state from a recording with a fixed window keeps that window, and gains no field", () => {
+test("a leader whose state was recorded by release 0.1, which had a fixed send window, does not switch to an adaptive window", () => {
   const recorded = recordedByVersion01(leader().state);
   if (recorded.role.name === "leader") for (const progress of recorded.role.progress.values()) delete progress.window;
   expect(entriesToB(propose(recorded, 400, 1000))).toHaveLength(400);

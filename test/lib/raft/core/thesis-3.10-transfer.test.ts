@@ -34,7 +34,7 @@ import {
 const handOver = (state: ServerState, to: NodeId | null, nowMs: number): Effect[] =>
   on(state, { type: "transferLeadership", requestId: 7, to }, nowMs);
 
-describe("thesis 3.10: the leader", () => {
+describe("thesis 3.10, leadership transfer: the leader", () => {
   test("sends TimeoutNow to the successor only, and answers that the transfer has started", () => {
     const { state, nowMs } = leader();
     receiveFrom(state, c, 1, appendAck(1), nowMs);
@@ -43,7 +43,7 @@ describe("thesis 3.10: the leader", () => {
     expect(effects).toContainEqual({ type: "answer", requestId: 7, answer: { type: "started" } });
   });
 
-  test("chooses a server that voted for it when it was just elected and no successor is named", () => {
+  test("chooses a server that voted for it as the successor, if it was just elected and the request names no successor", () => {
     const { state, nowMs } = candidate();
     persisted(state, nowMs);
     receiveFrom(state, c, 1, voteGranted, nowMs);
@@ -104,7 +104,7 @@ describe("thesis 3.10: the leader", () => {
     expect(sentMessages(handOver(state, null, nowMs + 102))).toMatchObject([{ to: "c" }]);
   });
 
-  test("prefers a voter that has the whole log to one that must catch up", () => {
+  test("prefers a successor that has the whole log to a successor that must catch up", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, c, 1, appendAck(1), nowMs);
@@ -138,14 +138,14 @@ describe("thesis 3.10: the leader", () => {
     ["follower", () => followerOf(b, 1, 0)],
     ["pre-candidate", () => preCandidate().state],
     ["candidate", () => candidate().state],
-  ])("is the only server that can transfer: a %s answers notLeader", (_, make) => {
+  ])("is the only server that accepts a transfer request, and a %s answers notLeader", (_, make) => {
     const effects = handOver(make(), "c", 2000);
     expect(answers(effects)).toEqual(["notLeader"]);
     expect(sentMessages(effects)).toEqual([]);
   });
 });
 
-describe("thesis 3.10: the successor", () => {
+describe("thesis 3.10, leadership transfer: the successor", () => {
   test("campaigns at once without PreVote, and sets the transfer flag in its vote request", () => {
     const state = followerOf(b, 1, 0);
     const effects = receiveFrom(state, b, 1, timeoutNow, 10);

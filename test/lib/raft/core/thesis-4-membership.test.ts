@@ -13,7 +13,7 @@ import { a, answers, appendAck, b, c, d, leader, member, on, persisted, receiveF
 
 const FOUR = ["n1", "n2", "n3", "n4"];
 
-/** n1 leads n1, n2 and n3; n4 is not a member yet. */
+/** Returns a cluster of the voters n1, n2 and n3, led by n1. The server n4 is not a member yet. */
 function led(options: Partial<LabOptions> = {}): Lab {
   const lab = new Lab({ ids: FOUR, voters: FOUR.slice(0, 3), seed: 1, ...options });
   lab.connectAll();
@@ -40,7 +40,7 @@ describe("§6: a change of voters", () => {
     expect(lab.answerTo(lab.remove("n1", "n2"))).toBe("changeUnderWay");
   });
 
-  test("is refused for adding a member twice, for removing an unknown member, and on a follower", () => {
+  test("is refused if it adds an existing member, removes an unknown member, or is sent to a follower", () => {
     const lab = led();
     expect(lab.answerTo(lab.add("n1", "n2"))).toBe("alreadyMember");
     expect(lab.answerTo(lab.remove("n1", "n4"))).toBe("unknownMember");
@@ -80,7 +80,7 @@ describe("§6: a change of voters", () => {
     expect(lab.state("n1").commitIndex).toBe(commitIndex);
   });
 
-  test("does not count a new incarnation's acknowledgement for the old voter with the same id", () => {
+  test("does not count a new incarnation's acknowledgement for the old voter with the same id (a new incarnation has a new data folder)", () => {
     const { state, nowMs } = leader({ voters: [a, b, c, d] });
     persisted(state, nowMs);
     for (const voter of [b, c]) receiveFrom(state, voter, state.term, appendAck(1), nowMs);
@@ -108,7 +108,7 @@ describe("§6: a change of voters", () => {
     expect(lab.state("n1").commitIndex).toBe(commitIndex);
   });
 
-  test("a transfer to a learner is refused", () => {
+  test("does not let leadership be transferred to the new server while it is still a learner", () => {
     const lab = led();
     lab.add("n1", "n4");
     const lines = lab.lines.length;
@@ -129,7 +129,7 @@ describe("no change before the leader has committed in its own term", () => {
 });
 
 describe("thesis 4.2.2: a leader that removes itself", () => {
-  test("leads until the new configuration is committed, and steps down then; the others go on", () => {
+  test("leads until the new configuration is committed and then steps down, and the remaining servers carry on", () => {
     const lab = led();
     lab.remove("n1", "n1");
     lab.run(3000);

@@ -26,7 +26,7 @@ import {
   voteRequest,
 } from "./unit.ts";
 
-describe("thesis 4.2.3: stickiness", () => {
+describe("thesis 4.2.3: a live leader is protected from disruptive vote requests", () => {
   test("a server ignores a vote request and its term soon after hearing from a leader", () => {
     const state = followerOf(b, 1, 0);
     expect(receiveFrom(state, c, 2, voteRequest(), 499)).toEqual([]);
@@ -38,7 +38,7 @@ describe("thesis 4.2.3: stickiness", () => {
     expect(held(receiveFrom(state, c, 2, voteRequest(), 500))).toMatchObject([{ to: "c", term: 2, body: voteGranted }]);
   });
 
-  test("stickiness is counted from the last heartbeat, not from the first", () => {
+  test("the time in which a follower ignores vote requests is counted from the last heartbeat, not from the first", () => {
     const state = followerOf(b, 1, 0);
     receiveFrom(state, b, 1, heartbeat(2), 400);
     expect(receiveFrom(state, c, 2, voteRequest(), 899)).toEqual([]);
@@ -51,7 +51,7 @@ describe("thesis 4.2.3: stickiness", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("stickiness protects from vote requests only: a newer leader's heartbeat is obeyed", () => {
+  test("only vote requests are ignored: a follower accepts the heartbeat of a leader with a newer term", () => {
     const state = followerOf(b, 1, 0);
     receiveFrom(state, c, 2, heartbeat(1), 10);
     expect(state).toMatchObject({ term: 2, role: { name: "follower", leader: c } });
@@ -110,7 +110,7 @@ describe("thesis 4.2.3: stickiness", () => {
   });
 });
 
-describe("without a connection", () => {
+describe("when a server has lost its connection to NATS", () => {
   test("a leader steps down", () => {
     const { state, nowMs } = leader();
     on(state, { type: "disconnected" }, nowMs + 1);
@@ -146,7 +146,7 @@ describe("a server whose disk has failed, or that is closed", () => {
   test.each([
     ["persistFailed", "diskFailed"],
     ["stop", "closed"],
-  ] as const)("stops on %s in any role, and ignores all later events", (type, cause) => {
+  ] as const)("stops on the event %s in any role, and ignores all later events", (type, cause) => {
     for (const state of [follower(), candidate().state, leader().state]) {
       expect(causes(on(state, { type }, 5000))).toEqual([cause]);
       expect(state.role.name).toBe("stopped");

@@ -36,7 +36,7 @@ function lead(state: ServerState, untilMs: number, responders: readonly (typeof 
 }
 
 describe("thesis 6.2: CheckQuorum", () => {
-  test("CheckQuorum: a leader that nobody answers steps down after the longest election timeout, and not before", () => {
+  test("a leader that nobody answers steps down after the longest election timeout, and not before", () => {
     const { state, nowMs } = leader();
     lead(state, nowMs + LIMIT_MS);
     expect(state.role.name).toBe("leader");
@@ -55,7 +55,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(state.role.name).toBe("follower");
   });
 
-  test("a leader steps down when one voter of five answers many times", () => {
+  test("a leader steps down when only one voter of five answers, however often it answers", () => {
     const { state, nowMs } = leader({ voters: FIVE });
     lead(state, nowMs + 2 * LIMIT_MS, [b, b, b, b]);
     expect(state.role.name).toBe("follower");
@@ -67,7 +67,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("a single server leads for ever", () => {
+  test("the leader of a single-server cluster never steps down", () => {
     const state = follower({ voters: [a] });
     const { nowMs } = expire(state);
     persisted(state, nowMs);
@@ -75,13 +75,13 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("a leader steps down when only other incarnations and non-members answer", () => {
+  test("a leader steps down when the only answers come from non-members, or from members' ids with different data folders", () => {
     const { state, nowMs } = leader();
     lead(state, nowMs + 2 * LIMIT_MS, [member("b", "b-disk-2"), member("c", "c-disk-2"), member("x")]);
     expect(state.role.name).toBe("follower");
   });
 
-  test("an answer counts from when its round was sent, not from when it came", () => {
+  test("a heartbeat's answer counts as contact at the time when the heartbeat was sent, not when the answer arrived", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 900);
@@ -91,7 +91,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(quorumContactMs(state, state.role, nowMs + 901)).toBe(nowMs + 100);
   });
 
-  test("a late answer to an earlier round does not move the time of quorum contact back", () => {
+  test("a late answer to an earlier heartbeat does not move back the time at which the leader last reached a majority", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
     receiveFrom(state, b, 1, heartbeatAck(2), nowMs + 150);
@@ -100,7 +100,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(quorumContactMs(state, state.role, nowMs + 160)).toBe(nowMs + 100);
   });
 
-  test("an answer to a round that was never sent is ignored", () => {
+  test("a leader ignores an answer to a heartbeat round that it never sent", () => {
     const { state, nowMs } = leader();
     lead(state, nowMs + 500);
     receiveFrom(state, b, 1, heartbeatAck(99), nowMs + 500);
@@ -108,7 +108,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(state.role.name).toBe("follower");
   });
 
-  test("a leader steps down after a long pause, even if answers to an old round then arrive", () => {
+  test("a leader steps down after a long pause, even if answers to a heartbeat from before the pause then arrive", () => {
     const { state, nowMs } = leader();
     const lateMs = nowMs + 5 * LIMIT_MS;
     receiveFrom(state, b, 1, heartbeatAck(1), lateMs);
@@ -134,7 +134,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(state.role.rounds.length).toBeLessThanOrEqual(LIMIT_MS / TIMING.heartbeatMs + 2);
   });
 
-  test("a leader sends one round per heartbeat interval", () => {
+  test("a leader sends one round of heartbeats per heartbeat interval", () => {
     const { state, nowMs } = leader();
     expect(sentMessages(on(state, { type: "wake" }, nowMs + 50))).toEqual([]);
     expect(sentMessages(on(state, { type: "wake" }, nowMs + 100))).toMatchObject([{ to: null, body: heartbeat(2) }]);

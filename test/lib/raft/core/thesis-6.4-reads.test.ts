@@ -42,7 +42,7 @@ describe("thesis 6.4: the leader", () => {
     expect(answers(receiveFrom(state, b, 1, heartbeatAck(2, 1), nowMs))).toEqual(["read at 1"]);
   });
 
-  test("lets no other incarnation and no non-member confirm a round", () => {
+  test("does not confirm a read with heartbeat answers from non-members, or from members' ids with different data folders", () => {
     const { state, nowMs } = settled();
     read(state, nowMs, 7);
     for (const from of [member("b", "b-disk-2"), member("x")])
@@ -61,7 +61,7 @@ describe("thesis 6.4: the leader", () => {
     expect(answers(receiveFrom(state, c, 2, heartbeatAck(2, 1), nowMs))).toEqual(["read at 1"]);
   });
 
-  test("serves nothing before it has committed in its own term (§8)", () => {
+  test("serves no read before it has committed an entry of its own term (§8)", () => {
     const { state, nowMs } = leader();
     expect(sentMessages(read(state, nowMs, 7))).toEqual([]);
     on(state, { type: "wake" }, nowMs + 100);
@@ -71,7 +71,7 @@ describe("thesis 6.4: the leader", () => {
     expect(answers(receiveFrom(state, b, 1, heartbeatAck(3, 1), nowMs + 104))).toEqual(["read at 1"]);
   });
 
-  test("confirms all reads that arrive during a round with the next round", () => {
+  test("confirms all reads that arrive during one heartbeat round together, with the next round", () => {
     const { state, nowMs } = settled();
     read(state, nowMs, 7);
     expect(sentMessages(read(state, nowMs, 8, 9))).toEqual([]);

@@ -29,7 +29,7 @@ import {
 } from "./unit.ts";
 
 const FIVE = [a, b, c, d, e];
-/** Larger than any tiebreaker that a server can draw. */
+/** A number above any tiebreaker, the random number that decides between two simultaneous PreVotes. */
 const LOT_MAX = 2 ** 32;
 const ANSWER_GRANTED = { type: "preVoteResponse", granted: true };
 const ANSWER_REFUSED = { type: "preVoteResponse", granted: false };
@@ -44,7 +44,7 @@ describe("thesis 9.6: PreVote, the pre-candidate", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "candidate" } });
   });
 
-  test("writes nothing, and sends its request in the current term with the next term in the body", () => {
+  test("writes nothing to disk, and sends its request in its current term with the proposed term in the body", () => {
     const state = follower({ hardState: { term: 4, votedFor: b } });
     const { effects } = expire(state);
     expect(written(effects)).toEqual([]);
@@ -75,7 +75,7 @@ describe("thesis 9.6: PreVote, the pre-candidate", () => {
     expect(state).toMatchObject({ term: 3, role: { name: "follower", leader: b } });
   });
 
-  test("counts each voter once, and ignores non-members and other incarnations", () => {
+  test("counts each voter once, and ignores non-members and voters' ids with different data folders", () => {
     const { state, nowMs } = preCandidate({ voters: FIVE });
     for (let copy = 0; copy < 5; copy += 1) receiveFrom(state, b, 0, preVoteGranted(1), nowMs);
     receiveFrom(state, member("x"), 0, preVoteGranted(1), nowMs);
@@ -92,7 +92,7 @@ describe("thesis 9.6: PreVote, the pre-candidate", () => {
     expect(state).toMatchObject({ term: 5, role: { name: "candidate" } });
   });
 
-  test("is the only role that counts grants: a follower ignores them", () => {
+  test("is the only role that counts granted PreVotes, and a follower ignores them", () => {
     const state = follower();
     for (const voter of [b, c]) receiveFrom(state, voter, 0, preVoteGranted(1), 10);
     expect(state).toMatchObject({ term: 0, role: { name: "follower" } });
@@ -146,7 +146,7 @@ describe("thesis 9.6: PreVote, the receiver", () => {
     expect(state.role.name).toBe("leader");
   });
 
-  test("refuses for a term that it has already reached, even if it has not voted in it", () => {
+  test("refuses a PreVote for a term that it has already reached, even if it has not voted in that term", () => {
     const state = follower({ hardState: { term: 4, votedFor: null } });
     expect(sentMessages(receiveFrom(state, b, 3, preVoteRequest(4), 10))).toMatchObject([
       { term: 4, body: ANSWER_REFUSED },
@@ -158,7 +158,7 @@ describe("thesis 9.6: PreVote, the receiver", () => {
     expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1), 10))).toMatchObject([{ body: ANSWER_REFUSED }]);
   });
 
-  test("a grant changes neither its term, nor its vote, nor its timeout", () => {
+  test("keeps its term, its vote and its election timeout when it grants a PreVote", () => {
     const state = follower({ hardState: { term: 1, votedFor: c } });
     const before = structuredClone(state);
     receiveFrom(state, b, 5, preVoteRequest(6), 10);
@@ -189,7 +189,7 @@ describe("thesis 9.6: PreVote, the receiver", () => {
 describe("simultaneous PreVotes (an extension): one pre-candidate yields, to avoid a split vote", () => {
   const LONGER = { index: 2, term: 1 };
 
-  test("a pre-candidate grants a request with a larger tiebreaker, becomes a follower, and ignores later grants", () => {
+  test("a pre-candidate yields to a request with a larger random tiebreaker: it grants the request, becomes a follower, and ignores later grants", () => {
     const { state, nowMs } = preCandidate({ voters: FIVE });
     expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs))).toMatchObject([
       { body: ANSWER_GRANTED },
@@ -199,7 +199,7 @@ describe("simultaneous PreVotes (an extension): one pre-candidate yields, to avo
     expect(state.role.name).toBe("follower");
   });
 
-  test("a pre-candidate refuses a request with a smaller tiebreaker and continues", () => {
+  test("a pre-candidate refuses a request with a smaller random tiebreaker, and continues its own PreVote", () => {
     const { state, nowMs } = preCandidate();
     expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, 0), nowMs))).toMatchObject([
       { body: ANSWER_REFUSED },
@@ -208,7 +208,7 @@ describe("simultaneous PreVotes (an extension): one pre-candidate yields, to avo
     expect(state.role.name).toBe("candidate");
   });
 
-  test("a pre-candidate that yielded retries within two heartbeat intervals, in case the other has crashed", () => {
+  test("a pre-candidate that yielded retries within two heartbeat intervals, in case its rival has crashed", () => {
     const { state, nowMs } = preCandidate();
     receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs);
     expect(deadlineMs(state)).toBeGreaterThanOrEqual(nowMs + TIMING.heartbeatMs);
@@ -223,7 +223,7 @@ describe("simultaneous PreVotes (an extension): one pre-candidate yields, to avo
     expect(state.role.name).toBe("preCandidate");
   });
 
-  test("a longer log or a newer term takes precedence over the tiebreaker", () => {
+  test("a longer log or a newer term takes precedence over the random tiebreaker", () => {
     for (const request of [preVoteRequest(1, LONGER, 0), preVoteRequest(2, NO_LOG, 0)]) {
       const { state, nowMs } = preCandidate({ last: NO_LOG });
       expect(sentMessages(receiveFrom(state, b, 0, request, nowMs))).toMatchObject([{ body: ANSWER_GRANTED }]);
@@ -242,7 +242,7 @@ describe("a server that has just connected starts a PreVote without waiting for 
     [a, 0],
     [b, 10],
     [c, 20],
-  ])("%o starts after its rank times earlyStartStepMs", (self, waitMs) => {
+  ])("server %o waits only earlyStartStepMs for each voter whose id sorts before its own", (self, waitMs) => {
     const state = follower({ self });
     expect(deadlineMs(state)).toBe(waitMs);
     on(state, { type: "wake" }, waitMs);

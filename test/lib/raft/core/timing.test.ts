@@ -1,10 +1,10 @@
-/** Validation of the timing options, and the random number generator. */
+/** Tests the validation of the timing options, and the core's random number generator. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { nextBetween, nextRandom } from "../../../../src/lib/raft/core/random.ts";
 import { DEFAULT_TIMING, type TimingProblem, timingProblem, WAIT_MS_MAX } from "../../../../src/lib/raft/core/types.ts";
 
-describe("timingProblem", () => {
+describe("timingProblem, which validates the timing options", () => {
   test.each<readonly [TimingProblem | null, Partial<typeof DEFAULT_TIMING>]>([
     [null, {}],
     [null, { electionTimeoutMinMs: 12, electionTimeoutMaxMs: 24, heartbeatMs: 3 }],
@@ -18,12 +18,12 @@ describe("timingProblem", () => {
     ["timeoutsReversed", { electionTimeoutMinMs: 1000 }],
     ["timeoutsReversed", { electionTimeoutMinMs: 2000 }],
     ["heartbeatTooSlow", { heartbeatMs: 167 }],
-  ])("returns %s for the default timing with %o", (problem, change) => {
+  ])("returns %s when the defaults are overridden with %o", (problem, change) => {
     expect(timingProblem({ ...DEFAULT_TIMING, ...change })).toBe(problem);
   });
 });
 
-describe("the rng", () => {
+describe("the core's random number generator", () => {
   test("gives the same values for the same seed, all within [low, high)", () => {
     fc.assert(
       fc.property(fc.integer(), fc.nat(1000), fc.integer({ min: 1, max: 1000 }), (seed, low, width) => {

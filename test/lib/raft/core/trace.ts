@@ -1,4 +1,4 @@
-/** Formats the lab's trace: one line for each event, with its effects indented below it. */
+/** Formats the trace of a simulated cluster: one line for each event, with its effects indented below it. */
 import type { Answer, Effect, RoleStatus } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 import type { Event } from "../../../../src/lib/raft/core/event.ts";
@@ -80,7 +80,7 @@ export function roleStatusText({ role, term, leader }: RoleStatus): string {
   return role === "follower" && leader !== null ? `follower t${term} of ${leader}` : `${role} t${term}`;
 }
 
-/** Returns null for an event that the trace omits. */
+/** Returns the trace line for an event, or null if the trace omits the event. */
 export function eventText(id: NodeId, event: Event): string | null {
   switch (event.type) {
     case "wake":
@@ -134,7 +134,9 @@ export function answerText(answer: Answer): string {
   }
 }
 
-/** Returns null for an effect that the trace omits. Deadlines are omitted because they are random. */
+/**
+ * Returns the trace line for an effect, or null if the trace omits it. Deadlines are omitted because they are random.
+ */
 export function effectText(id: NodeId, effect: Effect): string | null {
   switch (effect.type) {
     case "send":
@@ -153,7 +155,7 @@ export function effectText(id: NodeId, effect: Effect): string | null {
       return `  ${id} applies ${entriesText(effect.entries)}`;
     case "sendSnapshot":
     case "saveSnapshotChunk":
-      return null; // The trace shows the resulting message or event instead.
+      return null; // The trace omits these effects, and shows the message or event that they cause.
     case "restoreSnapshot":
       return `  ${id} takes up snapshot ${position(effect.snapshot.last)}`;
     case "compactLog":

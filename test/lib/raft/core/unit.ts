@@ -38,11 +38,11 @@ export interface ServerSpec {
   readonly voters?: readonly Member[];
   readonly hardState?: HardState;
   readonly configuration?: Configuration;
-  /** The last position of the initial log, whose entries all have that term. `entries` takes precedence. */
+  /** The index and term of the initial log's last entry. All entries get that term. Ignored if `entries` is given. */
   readonly last?: LogPosition;
   readonly entries?: readonly Entry[];
   readonly seed?: number;
-  /** Default: true. */
+  /** Whether the server starts for the first time, as opposed to restarting. Default: true. */
   readonly isNew?: boolean;
   readonly priority?: number;
 }
@@ -61,7 +61,7 @@ export const entriesUpTo = ({ index, term }: LogPosition): Entry[] =>
 /** Returns a log with one entry for each of the given terms, starting at index 1. */
 export const logOf = (...terms: number[]): Entry[] => terms.map((term, place) => command(place + 1, term));
 
-/** Returns a server that has no connection yet. Like a running cluster, it has the highest feature level. */
+/** Returns a server that is not connected yet. It has all features enabled (the highest feature level). */
 export const started = (spec: ServerSpec = {}): ServerState =>
   initialState({
     self: spec.self ?? a,
@@ -74,7 +74,7 @@ export const started = (spec: ServerSpec = {}): ServerState =>
     entries: spec.entries ?? entriesUpTo(spec.last ?? NO_LOG),
   });
 
-/** Returns a copy of `state` as a recording of version 0.1 holds it. */
+/** Returns a copy of `state` without the fields that release 0.1 did not have, as in a recording of that release. */
 export function recordedByVersion01(state: ServerState): ServerState {
   const { preferences: _, sizesWindows: __, disk: ___, ...recorded } = structuredClone(state);
   markIfVersion01(recorded);
@@ -165,8 +165,8 @@ export const heartbeatAck = (round: number, verifiedIndex = 0, matchIndex = veri
   status: { featureLevel: FEATURE_LEVEL_MAX, leaseMs: 0, appliedIndex: 0, isReplaying: false },
 });
 /**
- * Starts a read, and lets b and c answer its heartbeat round. c reports a verified index of 0. Returns the effects of
- * c's answer.
+ * Starts a read on the leader, and lets followers b and c answer the heartbeat that confirms it. c reports that it has
+ * no matching entries. Returns the effects of c's answer.
  */
 export function readRound(state: ServerState, nowMs: number): Effect[] {
   on(state, { type: "readIndex", requestIds: [nowMs] }, nowMs);
@@ -206,7 +206,7 @@ export const preVoteGranted = (nextTerm: number): Body => ({ type: "preVoteRespo
 export const preVoteRefused = (nextTerm: number): Body => ({ type: "preVoteResponse", nextTerm, granted: false });
 export const timeoutNow: Body = { type: "timeoutNow" };
 
-/** Returns the messages that are sent at once. */
+/** Returns the messages among `effects` that are sent at once, without waiting for a disk write. */
 export const sentMessages = (effects: readonly Effect[]): Message[] =>
   effects.flatMap((effect) => (effect.type === "send" ? [effect.message] : []));
 
@@ -214,7 +214,7 @@ export const sentMessages = (effects: readonly Effect[]): Message[] =>
 export const held = (effects: readonly Effect[]): Message[] =>
   effects.flatMap((effect) => (effect.type === "persist" ? effect.release : []));
 
-/** Returns all messages of a step, both sent and held. */
+/** Returns all messages among `effects`: those sent at once, and those held back until a write is durable. */
 export const messages = (effects: readonly Effect[]): Message[] => [...sentMessages(effects), ...held(effects)];
 
 export const written = (effects: readonly Effect[]): HardState[] =>

@@ -1,4 +1,4 @@
-/** The path of a client's request: replication, commit, the state machine, and only then the answer. */
+/** Follows a client's request through a node: it is replicated, committed and applied, and only then answered. */
 import { describe, expect, test } from "vitest";
 import {
   candidate,
@@ -16,8 +16,8 @@ import {
 
 const countOf = (rig: Rig, what: string): number => rig.journal.filter((line) => line.startsWith(what)).length;
 
-describe("proposals that arrive in one turn", () => {
-  test("make one write and one AppendEntries for each follower, in the order in which they came", async () => {
+describe("proposals that arrive together", () => {
+  test("in one event-loop turn share one disk write and one AppendEntries per follower, and keep their order", async () => {
     const rig = await readyLeader();
     rig.acknowledge("n3", 1, 1);
     const before = { writes: countOf(rig, "append "), sent: rig.sentOf("appendEntries").length };
@@ -35,7 +35,7 @@ describe("proposals that arrive in one turn", () => {
     expect(rig.machine.journal).toEqual(Array.from({ length: 50 }, (_, i) => `c${i}`));
   });
 
-  test("and find a write in progress are batched into the next write", async () => {
+  test("while a disk write is in progress are batched into the next write", async () => {
     const rig = await readyLeader();
     rig.propose("a");
     rig.clock.settle();
@@ -50,7 +50,7 @@ describe("proposals that arrive in one turn", () => {
   });
 });
 
-describe("a command", () => {
+describe("a client's command", () => {
   test("is answered only once it is committed and applied", async () => {
     const rig = await readyLeader();
     const requested = rig.propose("a");
@@ -104,7 +104,7 @@ describe("a command", () => {
     expect(rig.state.log.entries).toHaveLength(1);
   });
 
-  test("gets UNCERTAIN when the node closes if it was accepted, and NODE_STOPPED otherwise", async () => {
+  test("that is pending when the node closes gets UNCERTAIN if it is already in the log, and NODE_STOPPED otherwise", async () => {
     const rig = await readyLeader();
     const accepted = rig.propose("a");
     rig.clock.settle();
@@ -145,7 +145,7 @@ test("a leader with a slow state machine refuses excess commands with OVERLOADED
 });
 
 describe("an entry is not applied before it is durable", () => {
-  test("on a majority, which need not include the leader", async () => {
+  test("the leader applies an entry once a majority has stored it, even if its own disk has not", async () => {
     const rig = await readyLeader();
     rig.acknowledge("n3", 1, 1);
     rig.propose("a");
@@ -156,7 +156,7 @@ describe("an entry is not applied before it is durable", () => {
     expect(rig.machine.journal).toEqual(["a"]);
   });
 
-  test("on a follower that learns of the commit together with the entry", async () => {
+  test("a follower that receives an already committed entry applies it only after its own sync", async () => {
     const rig = await follower();
     const entry = { type: "noOp", index: 1, term: 1 } as const;
     rig.receive("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [entry], commitIndex: 1 });
@@ -167,7 +167,7 @@ describe("an entry is not applied before it is durable", () => {
     expect(rig.sentOf("appendAck").map(({ body }) => body.matchIndex)).toEqual([1]);
   });
 
-  test("on a single voter, which answers the client only after the sync", async () => {
+  test("a single voter applies a command and answers the client only after its sync", async () => {
     const rig = await settledLeader({ size: 1 });
     const requested = rig.propose("a");
     rig.clock.settle();
@@ -178,11 +178,11 @@ describe("an entry is not applied before it is durable", () => {
   });
 });
 
-describe("a read", () => {
+describe("a client's read", () => {
   const read = (rig: Rig, consistency: "linearizable" | "stale") =>
     rig.request({ type: "read", consistency, query: utf8("count") });
 
-  test("is answered once a majority has confirmed a round that was sent after it", async () => {
+  test("is answered once a majority has acknowledged a heartbeat that was sent after the read arrived", async () => {
     const rig = await readyLeader();
     const { answers } = read(rig, "linearizable");
     rig.clock.settle();
@@ -193,7 +193,7 @@ describe("a read", () => {
     expect(answers).toEqual([{ type: "ok", index: 1, result: utf8("0") }]);
   });
 
-  test("shares one heartbeat round with the other reads of its turn", async () => {
+  test("shares one heartbeat round with the other reads that arrive in the same event-loop turn", async () => {
     const rig = await readyLeader();
     const rounds = rig.sentOf("heartbeat").length;
     const all = Array.from({ length: 20 }, () => read(rig, "linearizable"));
@@ -222,7 +222,7 @@ describe("a read", () => {
     expect(answers).toMatchObject([{ type: "ok", index: 1 }]);
   });
 
-  test("is not confirmed by the answer to a read from before a restart", async () => {
+  test("on a restarted follower is not confirmed by the leader's late answer to a read from before the restart", async () => {
     const first = await follower({ seed: 1 });
     const second = await follower({ seed: 2 });
     for (const rig of [first, second]) {
@@ -263,7 +263,7 @@ describe("a read", () => {
 });
 
 test.each(["linearizable", "stale"] as const)(
-  "a %s read queries the state machine only in its client's turn",
+  "a %s read queries the state machine only when the caller's scheduling callback lets it run",
   async (consistency) => {
     const rig = await readyLeader();
     const turns: (() => void)[] = [];
@@ -282,8 +282,8 @@ test.each(["linearizable", "stale"] as const)(
   },
 );
 
-describe("the client listener", () => {
-  test("opens with leadership and closes when leadership is lost", async () => {
+describe("the client listener, a node's subscription to client requests", () => {
+  test("opens when the node becomes leader, and closes when it loses leadership", async () => {
     const rig = await leader();
     expect(rig.clientListener.journal).toEqual(["open"]);
     rig.receiveHeartbeat("n3", 2);
@@ -298,7 +298,7 @@ describe("the client listener", () => {
     expect(rig.clientListener.journal).toEqual([]);
   });
 
-  test("opens on a candidate, which serves the waiting requests once it is elected", async () => {
+  test("opens already on a candidate, which serves the waiting requests once it is elected", async () => {
     const rig = await candidate();
     rig.sync();
     const answers = rig.clientListener.request({ type: "register" });
@@ -381,7 +381,7 @@ describe("the client listener", () => {
   });
 });
 
-describe("local snapshots", () => {
+describe("a node's own snapshots", () => {
   test("are taken every snapshotEvery entries and reported to the core", async () => {
     const rig = await settledLeader({ size: 1, snapshotEvery: 5 });
     for (let i = 0; i < 6; i++) {

@@ -1,4 +1,4 @@
-/** A full disk refuses new writes and keeps the node alive. */
+/** A node whose disk is full refuses new writes, but keeps running. */
 import { describe, expect, test } from "vitest";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
 import type { Message } from "../../../../src/lib/raft/core/message.ts";
@@ -85,7 +85,7 @@ describe("a leader whose disk is full", () => {
     expect(rig.logged.map(({ message }) => message).filter((message) => message.includes("disk"))).toHaveLength(2);
   });
 
-  test("answers an accepted command only once it is on its own disk, if the majority needs that disk", async () => {
+  test("answers an accepted command only after its own disk has stored it, if there is no majority without the leader", async () => {
     const rig = await readyLeader();
     const requested = rig.propose("a");
     rig.clock.settle();
@@ -101,7 +101,7 @@ describe("a leader whose disk is full", () => {
     expect(rig.machine.journal).toEqual(["a"]);
   });
 
-  test("frees the log that it has stored, although its snapshot also covers a withheld entry", async () => {
+  test("compacts only the entries that it has stored, although its snapshot also covers an entry that found no space", async () => {
     const rig = await readyLeader();
     rig.propose("a");
     rig.clock.settle();
@@ -133,7 +133,7 @@ describe("a leader whose disk is full", () => {
     expect([requested.answers, again.answers]).toMatchObject([[{ code: "UNCERTAIN" }], [{ code: "UNCERTAIN" }]]);
   });
 
-  test("does not refuse such a retry after it is deposed, while the first answer still waits for the disk", async () => {
+  test("and that is then deposed answers both an accepted command and its retry with UNCERTAIN, instead of refusing the retry", async () => {
     const rig = await readyLeader();
     const request: ClientRequest = { type: "propose", clientId: levelOneClientId(9), sequence: 1, command: utf8("a") };
     const requested = rig.request(request);
@@ -167,7 +167,7 @@ describe("a leader whose disk is full", () => {
     expect(rig.request({ ...request, sequence: 2 }).answers).toMatchObject([OVERLOADED]);
   });
 
-  test("issues one empty write after a snapshot, so that the storage frees the compacted log", async () => {
+  test("issues one empty write after a snapshot, which makes the storage delete the compacted log", async () => {
     const { state, clock, storage } = await readyLeader();
     const handlers = { release: () => {}, persisted: () => {}, withheld: () => {}, failed: () => {}, broken: () => {} };
     const persister = new Persister(storage, { term: 1, votedFor: null }, handlers);
@@ -196,7 +196,7 @@ describe("a leader whose disk is full", () => {
   });
 });
 
-describe("the leadership of a node whose disk is full", () => {
+describe("when the leader's disk is full", () => {
   const timeouts = (count: number): number => (count * TIMING.electionTimeoutMaxMs) / TIMING.heartbeatMs;
 
   /** Returns a leader with a full disk, whose two followers have caught up. */
@@ -214,7 +214,7 @@ describe("the leadership of a node whose disk is full", () => {
   }
   const offered = (rig: Rig): string[] => rig.sentOf("timeoutNow").map(({ to }) => to ?? "");
 
-  test("is offered to a caught-up follower after an election timeout, and not before", async () => {
+  test("the leader offers leadership to a caught-up follower after an election timeout, and not before", async () => {
     const rig = await fullLeader();
     pass(rig, timeouts(1));
     expect(offered(rig)).toEqual([]);
@@ -222,14 +222,14 @@ describe("the leadership of a node whose disk is full", () => {
     expect(offered(rig)).toEqual(["n2"]);
   });
 
-  test("is offered to each follower in turn at growing intervals, and is kept while none takes it", async () => {
+  test("the leader offers leadership to each follower in turn at growing intervals, and keeps leading while none takes over", async () => {
     const rig = await fullLeader();
     pass(rig, timeouts(1 + 2 + 4 + 8) + 10);
     expect(offered(rig)).toEqual(["n2", "n3", "n2", "n3"]);
     expect(rig.role).toBe("leader");
   });
 
-  test("is not offered to a follower that lacks entries", async () => {
+  test("the leader does not offer leadership to a follower that lacks entries", async () => {
     const rig = await fullLeader();
     lead(rig, timeouts(2)); // n3 does not answer.
     expect(offered(rig)).toEqual(["n2"]);
@@ -242,7 +242,7 @@ describe("the leadership of a node whose disk is full", () => {
     expect(offered(behind)).toEqual([]);
   });
 
-  test("is not taken by a follower whose disk is also full", async () => {
+  test("a follower whose disk is also full ignores the leader's TimeoutNow", async () => {
     for (const isFull of [true, false]) {
       const rig = await follower();
       rig.storage.full = isFull;
@@ -253,7 +253,10 @@ describe("the leadership of a node whose disk is full", () => {
 });
 
 describe("a leader whose log has filled the disk", () => {
-  /** Returns a leader that has applied one command and is about to take a snapshot. The snapshot waits for `goOn`. */
+  /**
+   * Returns a leader with a full disk, which has applied one command and is about to take a snapshot. The snapshot's
+   * write is held until the test calls `goOn`.
+   */
   async function fullLeader() {
     const rig = await readyLeader();
     rig.propose("a");
@@ -358,7 +361,7 @@ describe("a follower whose disk is full", () => {
     expect(rig.driver.report()).toMatchObject({ term: 2, diskFull: false });
   });
 
-  test("stops when the disk fails after it was full", async () => {
+  test("stops if the retried write fails with a disk error", async () => {
     const rig = await follower();
     append(rig, 1);
     rig.storage.refuse();
@@ -372,7 +375,7 @@ describe("a follower whose disk is full", () => {
   });
 });
 
-describe("while entries are withheld for lack of disk space", () => {
+describe("while log entries wait for free disk space", () => {
   const message = (body: Message["body"]): Message => ({ from: member("n1"), to: "n2", term: 1, body });
   const write = (writeId: number, overrides: Partial<PersistEffect>): PersistEffect => ({
     type: "persist",
@@ -438,7 +441,7 @@ describe("while entries are withheld for lack of disk space", () => {
     expect([storage.log, storage.durable]).toEqual([["1@1"], { term: 2, votedFor: null }]);
   });
 
-  test("nothing stays withheld if only a vote found no space and a later write stored the hard state", () => {
+  test("no write stays queued if only a write of the term and vote found no space, and a later write has stored them", () => {
     const { storage, persister, released } = bench();
     persister.add(write(1, { hardState: { term: 1, votedFor: null } }));
     persister.flush();
@@ -450,7 +453,7 @@ describe("while entries are withheld for lack of disk space", () => {
     expect([persister.withholds, released]).toEqual([false, ["withheld", "persisted 2"]]);
   });
 
-  test("the empty writes of heartbeat answers do not accumulate", () => {
+  test("the empty writes that each heartbeat answer requests do not pile up in the queue", () => {
     const { storage, persister, released } = bench();
     persister.add(write(1, { entries: [commandAt(1, 1)] }));
     persister.flush();
@@ -467,7 +470,7 @@ describe("while entries are withheld for lack of disk space", () => {
     expect([storage.log, released.at(-1), [...lookedAt]]).toEqual([["1@1"], "persisted 100", [100]]);
   });
 
-  test("later entries replace withheld entries of the same index", () => {
+  test("a newer entry replaces a waiting entry of the same index", () => {
     const { storage, persister } = bench();
     persister.add(write(1, { entries: [commandAt(1, 1), commandAt(2, 1)] }));
     persister.flush();

@@ -15,8 +15,8 @@ import {
 
 const { electionTimeoutMaxMs, heartbeatMs } = TIMING;
 
-describe("the clock of a drain", () => {
-  test("is read after the inbox is taken, so no message gets a time before its arrival", async () => {
+describe("when the driver handles a batch of queued events", () => {
+  test("it reads the clock after taking the messages from its inbox, so no message gets a time before its arrival", async () => {
     const rig = await follower();
     let arrivedAtMs = Number.NaN;
     rig.clock.onReading = () => {
@@ -31,7 +31,7 @@ describe("the clock of a drain", () => {
     expect(rig.state.leaderContactAtMs).toBe(arrivedAtMs);
   });
 
-  test("is read once for all events of the drain", async () => {
+  test("it reads the clock only once for the whole batch", async () => {
     const rig = await follower();
     let readings = 0;
     rig.clock.onReading = () => {
@@ -44,7 +44,7 @@ describe("the clock of a drain", () => {
   });
 });
 
-describe("when its timer fires late after a pause", () => {
+describe("when a node's timer fires late because the process was paused", () => {
   test("a follower first handles the heartbeats that arrived meanwhile, and does not campaign", async () => {
     const rig = await follower();
     rig.clock.freeze(2 * electionTimeoutMaxMs);
@@ -55,7 +55,7 @@ describe("when its timer fires late after a pause", () => {
     expect(rig.sentOf("preVoteRequest")).toEqual([]);
   });
 
-  test("a follower handles waiting heartbeats first even if a drain was already scheduled", async () => {
+  test("a follower handles the waiting heartbeats first, even if another message had already scheduled the processing of its inbox", async () => {
     const rig = await follower();
     rig.clock.freeze(2 * electionTimeoutMaxMs);
     rig.arrive("n3", 1, heartbeatAck(1));
@@ -66,7 +66,7 @@ describe("when its timer fires late after a pause", () => {
     expect(rig.sentOf("preVoteRequest")).toEqual([]);
   });
 
-  test("a follower does not campaign because of an obsolete timer that fired just before the pause", async () => {
+  test("a follower does not campaign because of an outdated timer that fired just before the pause", async () => {
     const rig = await follower();
     rig.clock.fireDue();
     expect([rig.clock.waiting, rig.clock.nextAlarmMs]).toEqual([0, rig.state.wakeAtMs]);
@@ -80,7 +80,7 @@ describe("when its timer fires late after a pause", () => {
     expect(rig.sentOf("preVoteRequest")).toEqual([]);
   });
 
-  test("a follower campaigns if no heartbeat arrived, also after an obsolete timer fired just before the pause", async () => {
+  test("a follower campaigns if no heartbeat arrived, even if an outdated timer fired just before the pause", async () => {
     const rig = await follower();
     rig.clock.fireDue();
     rig.clock.freeze(2 * electionTimeoutMaxMs);
@@ -90,7 +90,7 @@ describe("when its timer fires late after a pause", () => {
     expect(rig.role).toBe("preCandidate");
   });
 
-  test("a follower whose timer fired for a probe just before the pause reads its input before it campaigns", async () => {
+  test("a follower that was about to probe its leader just before the pause checks for new messages before it campaigns", async () => {
     const rig = await follower();
     rig.transport.handlers.onConnected("connection");
     rig.receiveHeartbeat("n2", 1, 2);
@@ -126,7 +126,7 @@ describe("when its timer fires late after a pause", () => {
 });
 
 describe("applying committed entries", () => {
-  /** Returns the number of drains that `work` schedules. */
+  /** Calls `work`, and returns how often the driver then scheduled a pass over its queued events (a drain). */
   function drainsOf(rig: Awaited<ReturnType<typeof follower>>, work: () => void): number {
     const requested = vi.spyOn(rig.clock, "afterInput");
     work();
@@ -135,7 +135,7 @@ describe("applying committed entries", () => {
     return drains;
   }
 
-  test("answers the client in the same drain as the commit", async () => {
+  test("answers the client in the same event-loop turn as the commit", async () => {
     const rig = await readyLeader();
     const requested = rig.propose("x");
     rig.clock.settle();
@@ -145,7 +145,7 @@ describe("applying committed entries", () => {
     expect(requested.answers).toHaveLength(1);
   });
 
-  test("is spread over several drains when there are many, so that messages are handled in between", async () => {
+  test("is spread over several event-loop turns when there are many entries, so that messages are handled in between", async () => {
     const count = 20_000;
     const rig = await follower();
     const entries = Array.from({ length: count }, (_, place) => ({
@@ -187,13 +187,13 @@ test("a slow state machine with a long backlog yields to the event loop every fe
   expect(atOnce).toBeLessThan(30);
 });
 
-describe("the order of syncs and sends", () => {
+describe("the order of disk syncs and sent messages", () => {
   test("a vote request is sent before the candidate's own vote is synced", async () => {
     const rig = await candidate();
     expect(rig.journal).toEqual(["send preVoteRequest", "send voteRequest", "append 1"]);
   });
 
-  test("a vote is sent after its sync", async () => {
+  test("a vote is sent only after it is synced to disk", async () => {
     const rig = await startedNode();
     rig.requestVote("n2", 1);
     expect(rig.journal).toEqual(["append 1"]);
@@ -227,7 +227,7 @@ describe("the order of syncs and sends", () => {
     ]);
   });
 
-  test("a single voter leads once its vote is durable, not before", async () => {
+  test("a single voter becomes leader once its own vote is durable, and not before", async () => {
     const rig = await startedNode({ size: 1 });
     rig.clock.pass(TIMING.earlyStartStepMs);
     expect(rig.role).toBe("candidate");
@@ -235,7 +235,7 @@ describe("the order of syncs and sends", () => {
     expect(rig.role).toBe("leader");
   });
 
-  test("the events of one drain share one sync", async () => {
+  test("vote requests that arrive in one event-loop turn share one sync", async () => {
     const rig = await startedNode();
     for (let term = 1; term <= 20; term++)
       rig.arrive("n2", term, { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false });
@@ -247,7 +247,7 @@ describe("the order of syncs and sends", () => {
 });
 
 describe("the driver's timer", () => {
-  test("is the only timer, and is never later than the core's deadline", async () => {
+  test("is the node's only timer, and is never set later than the Raft core's next deadline", async () => {
     const rig = await startedNode();
     const check = (): void => {
       expect(rig.clock.alarms).toBe(1);
@@ -297,7 +297,7 @@ describe("the driver's timer", () => {
   });
 });
 
-describe("a node that loses NATS", () => {
+describe("a leader that loses its connection to NATS", () => {
   test("steps down at once with the cause disconnected, and neither campaigns nor sends until it reconnects", async () => {
     const rig = await leader();
     rig.transport.handlers.onDisconnected("connection refused");

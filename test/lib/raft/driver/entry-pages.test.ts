@@ -3,10 +3,10 @@ import { allocateEntry, fitEntryPages } from "../../../../src/lib/raft/driver/ap
 
 const KIB = 1024;
 
-test("large entries share a page until it is full, and a small container gets small pages", () => {
+test("allocateEntry packs large entries into one shared buffer until it is full, and uses buffers of 1 MiB under a memory limit of 64 MiB", () => {
   fitEntryPages(64 * KIB * KIB);
   onTestFinished(() => fitEntryPages(Number.POSITIVE_INFINITY));
-  // This fills a page of its own, whatever was allocated before.
+  // Allocate an entry so large that it fills a buffer of its own, so that the next entry starts a new buffer.
   allocateEntry(33 * KIB * KIB);
   const entries = Array.from({ length: 3 }, () => allocateEntry(400 * KIB));
   expect(entries.map(({ byteOffset }) => byteOffset)).toEqual([0, 400 * KIB, 0]);

@@ -1,4 +1,7 @@
-/** A client listener through which the test sends requests. Sending a request while it is closed throws. */
+/**
+ * A fake of the node's subscription to client requests. The test sends requests through it, which throws while it is
+ * closed.
+ */
 import {
   atOnce,
   type ClientListener,

@@ -1,5 +1,5 @@
 /**
- * A storage that the test controls. A batch becomes durable only when the test calls `sync`. Misuse of the port throws,
+ * A fake log storage that the test controls. A batch becomes durable only when the test calls `sync`. Misuse throws,
  * such as two writes at once, or a write after an error or after `close`.
  */
 

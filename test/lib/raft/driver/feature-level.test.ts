@@ -13,7 +13,9 @@ const levelOf = (rig: Rig) => featureLevelOf(configurationIn(rig.state));
 const report = (rig: Rig, id: string, status?: typeof NEW) =>
   rig.receive(id, 1, { ...heartbeatAck(1), ...(status && { status }) });
 
-/** Returns a leader that has appended the raise of the feature level as entry 2, but has not committed it. */
+/**
+ * Returns a leader that has appended, but not committed, the entry that raises the cluster's feature level (entry 2).
+ */
 async function raisingLeader() {
   const rig = await readyLeader({ preferences: NEW });
   report(rig, "n2", NEW);
@@ -21,13 +23,13 @@ async function raisingLeader() {
   return rig;
 }
 
-describe("the feature level", () => {
+describe("the cluster's feature level", () => {
   test("is reported by a follower with each heartbeat acknowledgement", async () => {
     const rig = await follower({ preferences: NEW });
     expect(rig.sentOf("heartbeatAck").at(-1)?.body.status).toMatchObject({ featureLevel: 2 });
   });
 
-  test("is raised once every member has reported it, and is enabled once that is committed", async () => {
+  test("is raised once every member has reported support for the higher level, and takes effect when that entry is committed", async () => {
     const rig = await readyLeader({ preferences: NEW });
     report(rig, "n2", NEW);
     expect(levelOf(rig)).toBe(1);
@@ -49,7 +51,7 @@ describe("the feature level", () => {
     expect(levelOf(rig)).toBe(1);
   });
 
-  test("is not raised when a member that had reported it goes back to version 0.1", async () => {
+  test("is not raised when a member that had reported support for the higher level is downgraded to release 0.1", async () => {
     const rig = await readyLeader({ preferences: NEW });
     report(rig, "n2", NEW);
     report(rig, "n2");
@@ -57,7 +59,7 @@ describe("the feature level", () => {
     expect(levelOf(rig)).toBe(1);
   });
 
-  test("is not raised until the learners have reported it too", async () => {
+  test("is not raised until the learners too have reported support for the higher level", async () => {
     const rig = await readyLeader({ preferences: NEW });
     rig.driver.admit(member("n4"), 1);
     rig.clock.settle();
@@ -75,7 +77,7 @@ describe("the feature level", () => {
     ["two members postpone it", NEW, POSTPONED, POSTPONED, "n2, n3"],
     ["the leader postpones it", POSTPONED, NEW, NEW, "n1"],
   ])(
-    "is given as the reason for a refusal only after all members have reported, with NOT_LEADER until then, if %s",
+    "is too low for a request if %s: the request gets NOT_LEADER until all members have reported, and then FEATURE_NOT_ENABLED",
     async (_, own, first, second, nodes) => {
       const rig = await readyLeader({ preferences: own });
       report(rig, "n3", first);
@@ -85,7 +87,7 @@ describe("the feature level", () => {
     },
   );
 
-  test("is refused with an error that names a member that stays silent for an election timeout", async () => {
+  test("is held back by a member that stays silent for an election timeout, and FEATURE_NOT_ENABLED then names that member", async () => {
     const rig = await readyLeader({ preferences: NEW });
     for (let ms = 0; ms <= TIMING.electionTimeoutMaxMs; ms += TIMING.heartbeatMs) {
       rig.clock.pass(TIMING.heartbeatMs);
@@ -94,7 +96,7 @@ describe("the feature level", () => {
     expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes: "n2" }]);
   });
 
-  test("marks the leader's entries and heartbeats from the raise on, so that old nodes drop them", async () => {
+  test("marks the leader's entries and heartbeats as soon as it is raised, so that nodes of older releases drop them", async () => {
     const rig = await raisingLeader();
     rig.clock.pass(TIMING.heartbeatMs);
     const raises = rig.sentOf("appendEntries").filter(({ body }) => body.entries.some(({ index }) => index === 2));
@@ -103,12 +105,12 @@ describe("the feature level", () => {
     expect(rig.sentOf("heartbeat").map(({ featureLevel }) => featureLevel)).toEqual([undefined, 2]);
   });
 
-  test("does not mark a follower's answers, which an old leader may still need", async () => {
+  test("is not included in a follower's answers, so that a leader of an older release can still read them", async () => {
     const rig = await follower({ preferences: NEW, featureLevel: 2 });
     expect(rig.sentOf("heartbeatAck").map(({ featureLevel }) => featureLevel)).toEqual([undefined]);
   });
 
-  test("lets a change of members wait for the raise instead of refusing it", async () => {
+  test("makes a membership change wait while the level is being raised, instead of refusing the change", async () => {
     const rig = await raisingLeader();
     const added = rig.driver.changeMembers({ type: "add", member: member("n4") });
     added.catch(() => undefined);
@@ -118,7 +120,7 @@ describe("the feature level", () => {
     expect(configurationIn(rig.state)).toMatchObject({ featureLevel: 2, learners: [member("n4")] });
   });
 
-  test("keeps an older node from joining, and names it in the log once", async () => {
+  test("keeps a node that supports only a lower level from joining, and the leader logs one warning that names the node", async () => {
     const rig = await settledLeader({ size: 1, preferences: NEW, featureLevel: 2 });
     rig.driver.admit(member("n2"), 1);
     rig.driver.admit(member("n2"), 1);

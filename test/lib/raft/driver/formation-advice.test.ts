@@ -1,4 +1,4 @@
-/** What a node on a new folder tells its operator about the cluster that it finds. */
+/** Tests the errors and warnings of a node that starts with an empty data folder and finds an existing cluster. */
 import { expect, test, vi } from "vitest";
 import { failureMessage } from "../../../../src/i18n/error-message.ts";
 import { FormationDriver } from "../../../../src/lib/node/bootstrap/formation-driver.ts";
@@ -7,7 +7,10 @@ import type { FormationAim, FormedBody } from "../../../../src/lib/wire/formatio
 const pods = (from: number, to: number) =>
   Array.from({ length: to - from }, (_, at) => ({ id: `pod-${from + at}`, incarnation: "old" }));
 
-/** Starts the node `id`, which hears each of `clusters` from pod-0. */
+/**
+ * Starts the node `id` with an empty data folder. Node pod-0 then sends it one description of an existing cluster for
+ * each of `clusters`.
+ */
 function start(id: string, aim: FormationAim, ...clusters: readonly Partial<FormedBody>[]) {
   const log = { debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() };
   const onWait = vi.fn();
@@ -44,7 +47,7 @@ function start(id: string, aim: FormationAim, ...clusters: readonly Partial<Form
   return { received, refusal, warn: log.warn, onWait };
 }
 
-test("a member with an empty folder is told that its data is gone and that it must join again", async () => {
+test("a member that starts with an empty data folder fails with an error that says that its data is gone and that it must join again", async () => {
   const error = await start("pod-2", "form", {}).refusal;
   expect(error).toMatchObject({
     code: "CLUSTER_FULL",
@@ -54,7 +57,7 @@ test("a member with an empty folder is told that its data is gone and that it mu
   expect(failureMessage("zh", error)).toMatch(/^pod-2 是集群 shop 的成员.*数据已经丢失.*--join/);
 });
 
-test("a node that never was a member is told to join, unless one program runs the cluster", async () => {
+test("a non-member that finds an existing cluster is advised to use --join, unless a supervisor process runs the whole cluster", async () => {
   const open = await start("pod-9", "form", {}).refusal;
   expect(failureMessage("en", open)).toMatch(/pod-9 is not a member.*--join/);
   const supervised = await start("pod-2", "form", { isClosed: true }).refusal;
@@ -65,7 +68,7 @@ test("a node that never was a member is told to join, unless one program runs th
 test.each([
   ["the eighth voter", "new", { members: pods(0, 7) }],
   ["the eighth voter, counting learners", "new", { members: pods(0, 3), learners: pods(3, 7) }],
-])("a join that adds %s logs one warning", async (_, id, cluster) => {
+])("a joining node logs one warning about too many voters when it would be %s", async (_, id, cluster) => {
   const { received, warn, onWait } = start(id, "join", cluster, { members: pods(0, 8) });
   await received;
   expect(warn.mock.calls).toEqual([
@@ -77,7 +80,7 @@ test.each([
 test.each([
   ["the seventh voter", "new", 6],
   ["a replacement among nine", "pod-2", 9],
-])("%s joins without a warning", async (_, id, voters) => {
+])("a joining node logs no warning about too many voters when it would be %s", async (_, id, voters) => {
   const { received, warn } = start(id, "join", { members: pods(0, voters) });
   await received;
   expect(warn).not.toHaveBeenCalled();

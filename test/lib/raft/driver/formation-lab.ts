@@ -30,7 +30,7 @@ export interface LabNode {
   readonly id: string;
   run: number;
   disk: FormationStatus;
-  /** Null while the node is down. */
+  /** The node's state in the formation protocol, or null while the node is down. */
   state: FormationState | null;
   inbox: FormationMessage[];
   outcome: FormationEffect | null;
@@ -54,7 +54,7 @@ export class FormationLab {
 
   /** The configuration that the members have committed since the formation, or null if Raft is not running. */
   configuration: Configuration | null = null;
-  /** The index of the entry that made the change. */
+  /** The log index of the entry that committed `configuration`. */
   changeIndex = 0;
 
   /** The join requests that the members have received. */
@@ -155,8 +155,9 @@ export class FormationLab {
   }
 
   /**
-   * Checks that a node keeps an accepted proposal while the proposer holds it, and for good once that cluster is
-   * formed. The exception is a proposal that can never complete, because one of its members belongs to another cluster.
+   * Checks that a node does not withdraw its acceptance of a proposed cluster while the proposer still pursues it, or
+   * after that cluster has formed. It may withdraw if the proposal can never complete, because one of the proposed
+   * members belongs to another cluster.
    */
   #checkLetGo({ id, disk }: LabNode, next: FormationStatus): void {
     if (disk.type !== "bound") return;
@@ -224,7 +225,7 @@ export class FormationLab {
   }
 }
 
-/** The broken invariant, or null. */
+/** Returns a description of the first broken invariant of cluster formation, or null if all hold. */
 export function brokenInvariant({ formed, broken }: FormationLab): string | null {
   if (broken[0] !== undefined) return broken[0];
   for (const one of formed) {

@@ -1,4 +1,7 @@
-/** Planned hand-overs drain the application's work before they reach the core. Time is virtual. */
+/**
+ * Before a planned leadership transfer, the leader asks the application's `lead()` callback to finish and waits for it.
+ * That wait is called the drain. These tests run in virtual time.
+ */
 import { describe, expect, test } from "vitest";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import type { LeaderWork } from "../../../../src/lib/raft/driver/driver-deps.ts";
@@ -21,7 +24,10 @@ class FakeWork implements LeaderWork {
   isAwaited = (): boolean => this.running;
 }
 
-/** n1 leads and its work runs. `pass` lets time go by while the followers in `priorities` answer every heartbeat. */
+/**
+ * Returns the leader n1, on which the application's `lead()` callback is running. `pass` advances time while the
+ * followers in `priorities` answer every heartbeat.
+ */
 async function workingLeader(priorities: Record<string, number> = { n2: 0, n3: 0 }) {
   const work = new FakeWork();
   const rig = await readyLeader({ work, leaseMs: 60 });
@@ -61,19 +67,24 @@ function depose(rig: Rig): void {
 test.each([
   ["is sent when no work runs", false, true],
   ["is withheld while work runs", true, undefined],
-])("the lease waiver %s", async (_, running, waivesLease) => {
-  const { rig, work, pass } = await workingLeader();
-  rig.state.preferences = { featureLevel: 1, leaseMs: 60 };
-  await pass(100);
-  work.running = running;
-  rig.receive("n2", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });
-  rig.sync();
-  expect(rig.sentOf("voteResponse").map(({ body }) => [body.granted, body.waivesLease])).toEqual([[true, waivesLease]]);
-  expect(rig.leases.at(-1)).toBeNull();
-});
+])(
+  "in an outgoing leader's vote, the lease waiver (which lets the successor take a lease at once) %s in the application's lead() callback",
+  async (_, running, waivesLease) => {
+    const { rig, work, pass } = await workingLeader();
+    rig.state.preferences = { featureLevel: 1, leaseMs: 60 };
+    await pass(100);
+    work.running = running;
+    rig.receive("n2", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });
+    rig.sync();
+    expect(rig.sentOf("voteResponse").map(({ body }) => [body.granted, body.waivesLease])).toEqual([
+      [true, waivesLease],
+    ]);
+    expect(rig.leases.at(-1)).toBeNull();
+  },
+);
 
-describe("a transfer", () => {
-  test("waits for the work while the leader renews its lease and accepts writes", async () => {
+describe("a leadership transfer", () => {
+  test("waits for the application's lead() callback to return, while the leader keeps renewing its lease and accepting writes", async () => {
     const { rig, work, pass } = await workingLeader();
     const outcome = outcomeOf(rig.driver.transferLeadership("n2"));
     await pass(DRAIN_MS / 2);
@@ -92,7 +103,7 @@ describe("a transfer", () => {
     expect([await outcome, work.isDraining]).toEqual(["done", false]);
   });
 
-  test("begins without any delay when no work runs", async () => {
+  test("begins at once when no lead() callback of the application is running", async () => {
     const { rig, work } = await workingLeader();
     work.running = false;
     void outcomeOf(rig.driver.transferLeadership("n2"));
@@ -100,7 +111,7 @@ describe("a transfer", () => {
     expect([work.isDraining, transfers(rig)]).toEqual([true, ["n2"]]);
   });
 
-  test("goes ahead after drainMs with a warning, and a repeated request does not move that deadline", async () => {
+  test("goes ahead with a warning when the lead() callback has not returned after drainMs, and a repeated request does not move that deadline", async () => {
     const { rig, work, pass } = await workingLeader();
     const outcomes = [outcomeOf(rig.driver.transferLeadership("n2"))];
     await pass(DRAIN_MS - 20);
@@ -117,7 +128,7 @@ describe("a transfer", () => {
     ["an unknown node", "n9", "UNKNOWN_NODE"],
     ["the leader itself", "n1", "done"],
     ["a voter that is down", "n3", "TIMED_OUT"],
-  ])("to %s does not interrupt the work", async (_, to, expected) => {
+  ])("to %s does not interrupt the application's lead() callback", async (_, to, expected) => {
     const { rig, work, pass } = await workingLeader({ n2: 0 });
     await pass(TIMING.electionTimeoutMaxMs);
     const outcome = outcomeOf(rig.driver.transferLeadership(to));
@@ -125,7 +136,7 @@ describe("a transfer", () => {
     expect([await outcome, work.drains]).toEqual([expected, 0]);
   });
 
-  test("that fails lets work start again", async () => {
+  test("that times out lets the application's lead() callback start again", async () => {
     const { rig, work, pass } = await workingLeader();
     const outcome = outcomeOf(rig.driver.transferLeadership("n2"));
     await pass(10);
@@ -137,16 +148,19 @@ describe("a transfer", () => {
   test.each([
     [null, "done"],
     ["n3", "NOT_LEADER"],
-  ])("to %s ends as %s when leadership is lost during the drain", async (to, expected) => {
-    const { rig, work, pass } = await workingLeader();
-    const outcome = outcomeOf(rig.driver.transferLeadership(to));
-    await pass(10);
-    depose(rig);
-    await pass(20);
-    expect([await outcome, work.isDraining, transfers(rig)]).toEqual([expected, false, []]);
-  });
+  ])(
+    "with the target %s has the outcome %s when leadership is lost while it waits for the application's lead() callback",
+    async (to, expected) => {
+      const { rig, work, pass } = await workingLeader();
+      const outcome = outcomeOf(rig.driver.transferLeadership(to));
+      await pass(10);
+      depose(rig);
+      await pass(20);
+      expect([await outcome, work.isDraining, transfers(rig)]).toEqual([expected, false, []]);
+    },
+  );
 
-  test("is refused when the node stops during the drain", async () => {
+  test("fails with NOT_LEADER when the node stops while the transfer waits for the application's lead() callback", async () => {
     const { rig, pass } = await workingLeader();
     const outcome = outcomeOf(rig.driver.transferLeadership("n2"));
     await pass(10);
@@ -156,8 +170,8 @@ describe("a transfer", () => {
   });
 });
 
-describe("a hand-over by priority", () => {
-  test("waits for the work", async () => {
+describe("a leadership transfer to a node of higher priority", () => {
+  test("waits for the application's lead() callback to return", async () => {
     const { rig, work, pass } = await workingLeader({ n2: 1, n3: 0 });
     await pass(DRAIN_MS / 2);
     expect([work.isDraining, transfers(rig)]).toEqual([true, []]);
@@ -166,25 +180,25 @@ describe("a hand-over by priority", () => {
     expect(transfers(rig)).toEqual(["n2"]);
   });
 
-  test("that keeps failing interrupts the work less and less often", async () => {
+  test("that keeps failing interrupts the application's lead() callback less and less often", async () => {
     const { work, pass } = await workingLeader({ n2: 1, n3: 0 });
     await pass(80 * TIMING.electionTimeoutMaxMs);
-    // Each attempt takes 5.5 election timeouts, and the pauses are 10, 20 and 40.
+    // Three transfer attempts fit into 80 election timeouts: each takes 5.5 timeouts, and the pauses are 10, 20 and 40.
     expect(work.drains).toBe(3);
   });
 });
 
-describe("a removal", () => {
+describe("removing a member", () => {
   const isJoint = (rig: Rig): boolean => rig.driver.formation().configuration.outgoing.length > 0;
 
-  /** The leader and these followers store the whole log. */
+  /** Makes the leader and the followers `ids` store the whole log. */
   function store(rig: Rig, ...ids: string[]): void {
     rig.clock.settle();
     rig.sync();
     for (const id of ids) rig.acknowledge(id, 1, rig.driver.report().lastIndex);
   }
 
-  test("of the leader beside a hung disk does not interrupt the work", async () => {
+  test("does not interrupt the application's lead() callback if the member is the leader and a follower's hung disk prevents the removal", async () => {
     const { rig, work, pass } = await workingLeader();
     const outcome = outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }, 100));
     store(rig, "n2");
@@ -192,7 +206,7 @@ describe("a removal", () => {
     expect([await outcome, work.drains]).toEqual(["TOO_FEW_VOTERS", 0]);
   });
 
-  test("of the leader is refused if a disk begins to hang during the drain", async () => {
+  test("is refused if the member is the leader and a follower's disk begins to hang during the drain (the wait for the lead() callback)", async () => {
     const { rig, work, pass } = await workingLeader();
     const outcome = outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }, 100));
     store(rig, "n2", "n3");
@@ -204,7 +218,7 @@ describe("a removal", () => {
     expect([await outcome, work.isDraining, isJoint(rig)]).toEqual(["TOO_FEW_VOTERS", false, false]);
   });
 
-  test("of the leader waits for the work, and the drain does not count towards its timeout", async () => {
+  test("waits for the application's lead() callback if the member is the leader, and that wait does not count towards the timeout", async () => {
     const { rig, work, pass } = await workingLeader();
     void outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }, 100));
     store(rig, "n2", "n3");
@@ -217,14 +231,14 @@ describe("a removal", () => {
     expect([work.isDraining, isJoint(rig)]).toEqual([true, true]);
   });
 
-  test("of the leader that is refused does not interrupt the work", async () => {
+  test("does not interrupt the application's lead() callback if the member is the leader and a silent follower prevents the removal", async () => {
     const { rig, work, pass } = await workingLeader({ n2: 0 });
     await pass(1_100);
     const outcome = await outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }));
     expect([outcome, work.drains]).toEqual(["TOO_FEW_VOTERS", 0]);
   });
 
-  test("of a follower does not interrupt the work", async () => {
+  test("does not interrupt the application's lead() callback if the member is a follower", async () => {
     const { rig, work, pass } = await workingLeader();
     void outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n3" }));
     store(rig, "n2");
@@ -233,7 +247,7 @@ describe("a removal", () => {
   });
 });
 
-describe("a transfer while the other voters are replaying their logs", () => {
+describe("a leadership transfer while the other voters are still replaying their logs", () => {
   async function amongReplaying() {
     const leader = await workingLeader();
     leader.replaying.add("n2").add("n3");
@@ -241,7 +255,7 @@ describe("a transfer while the other voters are replaying their logs", () => {
     return leader;
   }
 
-  test("waits for the first one that can serve", async () => {
+  test("waits, and goes to the first voter that finishes its replay", async () => {
     const { rig, work, pass, replaying } = await amongReplaying();
     work.running = false;
     void outcomeOf(rig.driver.transferLeadership(null, "shutdown"));
@@ -252,14 +266,14 @@ describe("a transfer while the other voters are replaying their logs", () => {
     expect(transfers(rig)).toEqual(["n3"]);
   });
 
-  test("fails in the end without interrupting the work", async () => {
+  test("times out without interrupting the application's lead() callback", async () => {
     const { rig, work, pass } = await amongReplaying();
     const outcome = outcomeOf(rig.driver.transferLeadership("n2"));
     await pass(4_100);
     expect([await outcome, work.drains, transfers(rig)]).toEqual(["TIMED_OUT", 0, []]);
   });
 
-  test("goes ahead in the end if the leader is shutting down", async () => {
+  test("goes ahead after a wait if the leader is shutting down, although no voter has finished its replay", async () => {
     const { rig, work, pass } = await amongReplaying();
     work.running = false;
     void outcomeOf(rig.driver.transferLeadership(null, "shutdown"));

@@ -1,6 +1,6 @@
 import type { Coordinator } from "../../../../src/lib/raft/ports/store.ts";
 
-/** For drivers whose tests never use the built-in store. */
+/** Returns a stub of the store's coordinator, for driver tests that never use the built-in store. */
 export const idleCoordinator = (): Coordinator => ({
   open: () => {
     throw new Error("this test has no coordinator");

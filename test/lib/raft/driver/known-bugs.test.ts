@@ -66,14 +66,14 @@ async function readByAll({ rig, instances }: Cluster): Promise<string[]> {
 }
 
 describe("reads and applied state after a restart", () => {
-  test("a single node, restarted, serves no read from a state that lacks what was acknowledged", async () => {
+  test("a restarted single node serves no read until its state includes every acknowledged write", async () => {
     const cluster = await started(["n1"]);
     await acknowledged(cluster, await leaderOf(cluster), ["a", "b", "c"]);
     await restartAll(cluster);
     expect(await readByAll(cluster)).toEqual(["3"]);
   });
 
-  test("no node of three serves a stale read after a restart, even one that was down and has a slow disk", async () => {
+  test("none of three restarted nodes serves a stale read, not even a node that missed the writes and has a slow disk", async () => {
     const cluster = await started(THREE);
     const leader = await leaderOf(cluster);
     const [away] = [...cluster.instances.values()].filter(({ id }) => id !== leader.id);
@@ -89,7 +89,7 @@ describe("reads and applied state after a restart", () => {
     expect(await readByAll(cluster)).toEqual(["3"]);
   });
 
-  test("restarts between or during snapshots apply every entry exactly once", async () => {
+  test("every entry is applied exactly once when the nodes restart between or during snapshots", async () => {
     const cluster = await started(THREE, 3);
     const texts: string[] = [];
     for (let instance = 0; instance < 8; instance += 1) {
@@ -104,7 +104,7 @@ describe("reads and applied state after a restart", () => {
   });
 });
 
-describe("a full disk", () => {
+describe("a full disk that makes a write fail with an error", () => {
   test("stops the leader, whose client learns that the outcome is uncertain, and the other nodes continue", async () => {
     const cluster = await started(THREE);
     const full = await leaderOf(cluster);
@@ -124,7 +124,7 @@ describe("a full disk", () => {
     expect(second).toEqual(first);
   });
 
-  test("stops a follower, and changes neither the leader nor the term", async () => {
+  test("stops a follower, while the leader and the term stay the same", async () => {
     const cluster = await started(THREE);
     const leader = await leaderOf(cluster);
     const { term } = leader.state;

@@ -4,7 +4,10 @@ import { follower, heartbeatAck, member, type Rig, readyLeader, statusOf } from 
 
 const leaseOf = ({ state }: Rig) => [configurationIn(state).leaseMs, configurationIn(state).nextLeaseMs];
 
-/** Followers answer the latest heartbeat, and have stored the log up to `storedIndex`. */
+/**
+ * Makes the followers `ids` answer the latest heartbeat, reporting that they prefer `leaseMs` and have stored the log
+ * up to `storedIndex`.
+ */
 function answer(rig: Rig, ids: string[], leaseMs: number, storedIndex = rig.state.log.entries.length) {
   const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 0;
   for (const id of ids) rig.receive(id, 1, { ...heartbeatAck(round, storedIndex), status: statusOf({ leaseMs }) });
@@ -18,7 +21,10 @@ function pass(rig: Rig, ms: number, ids: string[], leaseMs: number) {
   }
 }
 
-/** A leader that has appended the first step of a change, as entry 2. No follower has stored it. */
+/**
+ * Returns a leader that has begun to change the lease duration. It has appended the first of the change's two entries,
+ * which no follower has stored yet.
+ */
 async function changing(from: number, to: number) {
   const rig = await readyLeader({ featureLevel: 2, leaseMs: from, preferences: { featureLevel: 2, leaseMs: to } });
   answer(rig, ["n2", "n3"], to, 1);
@@ -26,7 +32,10 @@ async function changing(from: number, to: number) {
   return rig;
 }
 
-/** How long the latest lease runs beyond the sending of the latest heartbeat, with its margin. */
+/**
+ * Returns the duration of the leader's latest lease, from the sending of the latest heartbeat and including the safety
+ * margin.
+ */
 function heldMs(rig: Rig) {
   const { role } = rig.state;
   const lease = rig.leases.at(-1);
@@ -35,7 +44,7 @@ function heldMs(rig: Rig) {
 }
 
 describe("heartbeats", () => {
-  test("are sent three times per lease when heartbeatMs is longer than a third of the lease", async () => {
+  test("are sent three times per lease duration when heartbeatMs is longer than a third of leaseMs", async () => {
     const rig = await readyLeader({ leaseMs: 15 });
     const before = rig.sentOf("heartbeat").length;
     rig.clock.pass(20);
@@ -43,15 +52,15 @@ describe("heartbeats", () => {
   });
 });
 
-describe("the lease duration", () => {
-  test("does not change while a voter prefers another one", async () => {
+describe("the duration of the leader's lease", () => {
+  test("does not change while the voters are configured with different values of leaseMs", async () => {
     const rig = await readyLeader({ featureLevel: 2, leaseMs: 60, preferences: { featureLevel: 2, leaseMs: 90 } });
     answer(rig, ["n2"], 90);
     answer(rig, ["n3"], 60);
     expect(leaseOf(rig)).toEqual([60, undefined]);
   });
 
-  test("does not change at feature level 1", async () => {
+  test("does not change while the cluster is at feature level 1, which does not support such a change", async () => {
     const rig = await readyLeader({ leaseMs: 60, preferences: { featureLevel: 1, leaseMs: 90 } });
     answer(rig, ["n2", "n3"], 90);
     expect(leaseOf(rig)).toEqual([60, undefined]);
@@ -61,7 +70,7 @@ describe("the lease duration", () => {
     [60, 90],
     [90, 30],
   ])(
-    "changes from %i to %i ms once the old duration has passed; until then the holder uses the smaller",
+    "changes from %i to %i ms once the old duration has passed, and until then the holder uses the smaller duration",
     async (from, to) => {
       const rig = await changing(from, to);
       answer(rig, ["n2", "n3"], to);
@@ -72,7 +81,7 @@ describe("the lease duration", () => {
     },
   );
 
-  test("does not finish changing until every voter has stored the first step", async () => {
+  test("does not finish changing until every voter has stored the entry that announces the change", async () => {
     const rig = await changing(60, 90);
     pass(rig, 150, ["n2"], 90);
     expect(leaseOf(rig)).toEqual([60, 90]);
@@ -93,7 +102,7 @@ describe("the lease duration", () => {
       return rig;
     }
 
-    test("a voter marks its vote as early for the longer duration", async () => {
+    test("a voter marks its vote as early (cast while the old lease may still run) for the longer of the two durations", async () => {
       const rig = await followerInChange();
       rig.clock.pass(60);
       rig.receive("n3", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });

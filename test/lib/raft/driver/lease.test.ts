@@ -1,4 +1,7 @@
-/** The driver reports the lease at once, reports its end before anything else, and drops it after a suspension. */
+/**
+ * The driver reports the leader's lease as soon as it is taken, reports its end before doing anything else, and gives
+ * the lease up after the host was suspended.
+ */
 import { describe, expect, test } from "vitest";
 import { heartbeatAck, type Rig, settledLeader, TIMING } from "./rig.ts";
 
@@ -11,8 +14,8 @@ async function leaseholder(): Promise<Rig> {
   return rig;
 }
 
-describe("the lease", () => {
-  test("is reported at once in the driver's time, and again on each renewal", async () => {
+describe("the leader's lease", () => {
+  test("is reported by the driver as soon as it is taken, with an end time on the driver's clock, and again on each renewal", async () => {
     const rig = await leaseholder();
     expect(rig.leases[0]?.untilMs).toBeGreaterThan(rig.clock.now);
     expect(rig.leases[0]?.untilMs).toBeLessThanOrEqual(rig.clock.now + LEASE_MS);
@@ -30,7 +33,7 @@ describe("the lease", () => {
     expect(rig.journal).toContain("send voteResponse");
   });
 
-  test("ends before close() releases anything", async () => {
+  test("ends before close() releases any of the driver's resources", async () => {
     const rig = await leaseholder();
     rig.journal.length = 0;
     await rig.driver.close();
@@ -49,7 +52,7 @@ describe("the lease", () => {
     expect(rig.role).toBe("leader");
   });
 
-  test("is shortened at once by each small step of the wall clock, and ends when the steps add up", async () => {
+  test("is shortened by each small forward jump of the wall clock, and ends when the jumps add up to a suspected suspension", async () => {
     const rig = await leaseholder();
     const untilMs = rig.leases[0]?.untilMs ?? 0;
     for (const stepMs of [15, 60, 15]) {
@@ -59,7 +62,7 @@ describe("the lease", () => {
     expect(rig.leases.map((lease) => lease && Math.round(untilMs - lease.untilMs))).toEqual([0, 15, 75, null]);
   });
 
-  test("is shorter if a round from before a step renews it, and has its full length one lease later", async () => {
+  test("is shortened if a heartbeat sent before a jump of the wall clock renews it, and regains its full length one lease duration later", async () => {
     const rig = await leaseholder();
     const renewedForMs = (round: number, stepMs: number): number => {
       rig.clock.pass(TIMING.heartbeatMs);
@@ -74,7 +77,7 @@ describe("the lease", () => {
     expect(rig.leases).not.toContain(null);
   });
 
-  test("survives a short stall of the thread at any point of a drain", async () => {
+  test("survives a 20 ms stall of the thread at any point while the driver handles a message", async () => {
     const rig = await leaseholder();
     for (let place = 0; place < 8; place += 1) {
       let readings = 0;

@@ -1,6 +1,6 @@
 /**
- * An in-memory snapshot store that guarantees only what the port requires. Only `commit` replaces the latest snapshot.
- * A sink is valid until the next `begin`, and throws if it is used after that.
+ * An in-memory snapshot store that guarantees no more than its interface requires. Only `commit` replaces the latest
+ * snapshot. The writer that `begin` returns throws if it is used after the next `begin`.
  */
 
 import { crc32 } from "node:zlib";

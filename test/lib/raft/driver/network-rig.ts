@@ -40,19 +40,19 @@ export interface NetworkOptions {
   readonly size: number;
   /** The delay after which a frame arrives, or Infinity to lose it. Without this option, frames wait for `flush`. */
   readonly delayMs?: number | ((frame: InFlight) => number);
-  /** Default: never. */
+  /** The number of entries between snapshots. By default no snapshots are taken. */
   readonly snapshotEvery?: number;
   /** The size of the snapshot chunks that the state machine produces. */
   readonly chunkBytes?: number;
-  /** Default: the short timing of `rig.ts`. */
+  /** The election and heartbeat timing. The default is the short timing of `rig.ts`. */
   readonly timing?: Timing;
-  /** Default: nothing is logged. */
+  /** The logger for the nodes. By default nothing is logged. */
   readonly log?: Partial<Logger>;
 }
 
 export class NetworkRig {
   readonly clock = new VirtualClock();
-  /** These nodes neither send nor receive. */
+  /** The nodes that are cut off from the network, and can neither send nor receive. */
   readonly isolated = new Set<NodeId>();
   /** Every leader so far, with its term. */
   readonly led: { readonly id: NodeId; readonly term: Term }[] = [];

@@ -1,6 +1,6 @@
 /**
- * How log writes are merged. A write replaces all entries from its first index on, and a log reset drops all earlier
- * ones.
+ * Tests how log writes are merged into one batch. A write replaces all entries from its first index on, and a log reset
+ * (after a received snapshot) drops all earlier entries.
  */
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -42,7 +42,7 @@ function bench() {
   return { storage, persister, confirmed };
 }
 
-/** Returns the batch into which the writes of one drain are merged. */
+/** Passes the writes to a `Persister` together, and returns the one batch that it hands to the storage. */
 function batchOf(...effects: PersistEffect[]) {
   const { storage, persister } = bench();
   for (const effect of effects) persister.add(effect);
@@ -53,33 +53,33 @@ function batchOf(...effects: PersistEffect[]) {
   return { log: entries.map(({ index, term }) => `${index}@${term}`), restartFrom };
 }
 
-describe("the writes of one drain", () => {
-  test("are merged into one run of entries when they are consecutive", () =>
+describe("when the Persister merges log writes into one batch", () => {
+  test("consecutive writes become one sequence of entries", () =>
     expect(batchOf(write(1, entriesOf(1, 1, 2)), write(2, entriesOf(1, 3, 1)))?.log).toEqual(["1@1", "2@1", "3@1"]));
 
-  test("keep only the start of an earlier write when a later one begins inside it", () =>
+  test("a later write that begins inside an earlier write replaces the rest of the earlier write", () =>
     expect(batchOf(write(1, entriesOf(1, 4, 3)), write(2, entriesOf(2, 5, 1)))?.log).toEqual(["4@1", "5@2"]));
 
-  test("drop an earlier write when a later one begins before it", () =>
+  test("a later write that begins before an earlier write replaces the earlier write entirely", () =>
     expect(batchOf(write(1, entriesOf(1, 4, 3)), write(2, entriesOf(2, 3, 2)))?.log).toEqual(["3@2", "4@2"]));
 
-  test("drop the entries before a log reset and keep those after it", () => {
+  test("a reset of the log drops the entries written before it, and keeps the entries written after it", () => {
     const restart = { index: 9, term: 3 };
     const batch = batchOf(write(1, entriesOf(1, 4, 3)), write(2, [], restart), write(3, entriesOf(3, 10, 2)));
     expect(batch).toEqual({ log: ["10@3", "11@3"], restartFrom: restart });
   });
 
-  test("keep only the later of two log resets", () =>
+  test("only the later of two resets of the log is kept", () =>
     expect(batchOf(write(1, [], { index: 5, term: 1 }), write(2, [], { index: 8, term: 2 }))).toEqual({
       log: [],
       restartFrom: { index: 8, term: 2 },
     }));
 
-  test("include a log reset that comes without entries or hard state", () =>
+  test("a reset of the log is written even if it comes without entries or hard state", () =>
     expect(batchOf(write(1, [], { index: 5, term: 1 }))?.restartFrom).toEqual({ index: 5, term: 1 }));
 });
 
-test("entries are confirmed after their sync, not before", () => {
+test("the Persister confirms entries only after they are synced to disk", () => {
   const { storage, persister, confirmed } = bench();
   persister.add(write(1, entriesOf(1, 1, 2)));
   persister.flush();

@@ -15,7 +15,9 @@ const answerOf = (term: number): Message => ({
   body: { type: "voteResponse", granted: true, early: false },
 });
 
-/** Returns a write whose term is `writeId`, and which holds back one message. */
+/**
+ * Returns a request to persist the term `writeId`, with one message that may be sent only once the write is durable.
+ */
 const write = (writeId: number, hardState: HardState | null = { term: writeId, votedFor: null }): PersistEffect => ({
   type: "persist",
   writeId,
@@ -39,15 +41,15 @@ class Fixture {
     broken: (error) => this.bugs.push(error),
   });
 
-  /** Runs one drain that requests these writes. */
+  /** Passes these writes to the persister as one batch, as the driver does in one event-loop turn. */
   drain(...effects: PersistEffect[]): void {
     for (const effect of effects) this.persister.add(effect);
     this.persister.flush();
   }
 }
 
-describe("the persister", () => {
-  test("releases messages and confirms a write only after the sync", () => {
+describe("the Persister, which writes the Raft core's state to disk", () => {
+  test("confirms a write, and sends the messages that wait for it, only after the sync", () => {
     const fixture = new Fixture();
     fixture.drain(write(1));
     expect(fixture.storage.writing).toBe(true);
@@ -56,7 +58,7 @@ describe("the persister", () => {
     expect([fixture.released, fixture.confirmed]).toEqual([[1], [1]]);
   });
 
-  test("notifies an observer only once the state is durable, in order with the released messages", () => {
+  test("runs a notifyWhenDurable callback only once the term and vote are durable, in order with the messages that waited", () => {
     const fixture = new Fixture();
     fixture.persister.add(write(1));
     fixture.persister.notifyWhenDurable(() => fixture.released.push(-1));
@@ -68,7 +70,7 @@ describe("the persister", () => {
     expect(fixture.released).toEqual([1, -1, 2, -2]);
   });
 
-  test("notifies an observer at once if only entries are being written, unless an earlier observer is waiting", () => {
+  test("runs a notifyWhenDurable callback at once if only entries are being written, unless an earlier callback is still waiting", () => {
     const fixture = new Fixture();
     const entries = [{ type: "noOp", index: 1, term: 1 }] as const;
     fixture.drain({ ...write(1, null), entries });
@@ -84,7 +86,7 @@ describe("the persister", () => {
     expect(fixture.released).toEqual([-1, 1, 2, -2, 3, -3]);
   });
 
-  test("merges the writes of one drain into one, with the last hard state", () => {
+  test("merges the writes of one event-loop turn into one write, with the latest term and vote", () => {
     const fixture = new Fixture();
     fixture.drain(write(1), write(2), write(3));
     expect(fixture.storage.appended).toEqual([
@@ -129,7 +131,7 @@ describe("the persister", () => {
     expect(fixture.persister.syncs).toBe(2);
   });
 
-  test("holds an answer without a state change until earlier writes complete, and adds no sync for it", () => {
+  test("holds back an answer that needs no write until earlier writes complete, and adds no sync for it", () => {
     const fixture = new Fixture();
     fixture.drain(write(1));
     fixture.drain(write(2, null));
@@ -140,7 +142,7 @@ describe("the persister", () => {
     expect(fixture.storage.appended).toHaveLength(1);
   });
 
-  test("writes the hard state of a batch whose last write has none", () => {
+  test("writes the term and vote of an earlier write in a batch when the batch's last write has none", () => {
     const fixture = new Fixture();
     fixture.drain(write(1), write(2, null));
     expect(fixture.storage.appended).toEqual([
@@ -149,7 +151,7 @@ describe("the persister", () => {
     expect(fixture.released).toEqual([]);
   });
 
-  test("releases, confirms and writes nothing after a failed write", () => {
+  test("sends, confirms and writes nothing more after a write has failed", () => {
     const fixture = new Fixture();
     fixture.drain(write(1));
     fixture.drain(write(2), write(3, null));
@@ -161,7 +163,7 @@ describe("the persister", () => {
     expect(fixture.storage.appended).toHaveLength(1);
   });
 
-  test("writes and releases nothing once stopped, even when the pending write completes", () => {
+  test("writes and sends nothing once stopped, even when the pending write completes", () => {
     const fixture = new Fixture();
     fixture.drain(write(1));
     fixture.drain(write(2));
@@ -173,7 +175,7 @@ describe("the persister", () => {
     expect(fixture.failures).toEqual([]);
   });
 
-  test("releases each message once, in order and only when durable, for any order of drains and syncs", () => {
+  test("sends each waiting message once, in order, and only after its write is durable, however writes and syncs interleave", () => {
     const drain = fc.array(fc.boolean(), { minLength: 1, maxLength: 4 });
     fc.assert(
       fc.property(fc.array(fc.option(drain), { maxLength: 40 }), (acts) => {

@@ -69,7 +69,7 @@ class PromiseChecker {
     return rig;
   }
 
-  /** Used instead of `expect`, which is too slow for so many calls. */
+  /** Fails the test with the text `invariant` unless `holds` is true. `expect` is too slow for so many calls. */
   #must(holds: boolean, invariant: string): void {
     if (!holds) expect.fail(invariant);
   }
@@ -115,7 +115,10 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   { weight: 6, arbitrary: fc.record({ do: fc.constantFrom("sync", "crash", "settle") }) },
 ) as fc.Arbitrary<Act>;
 
-/** Performs one action. `leaders` holds the only possible winner of each term, so that the peers obey Raft too. */
+/**
+ * Performs one random action on the node. `leaders` records the winner of each term, so that the simulated peers never
+ * produce two leaders in one term.
+ */
 function perform(rig: Rig, act: Act, leaders: Map<Term, NodeId>): void {
   const { term } = rig.state;
   if (act.do === "ask")
@@ -165,8 +168,8 @@ describe("the candidate's own vote", () => {
   const { earlyStartStepMs } = TIMING;
 
   /**
-   * n3 campaigns in term 1 and gets the durable vote of n2, while its own vote is still being written. n2 then goes
-   * down, and n1 has received nothing.
+   * Returns a cluster in which n3 campaigns in term 1 and has the vote of n2, while its own vote is still being
+   * written. n2 has gone down since, and n1 has received nothing.
    */
   async function campaign() {
     const rig = new NetworkRig({ size: 3 });
@@ -182,7 +185,7 @@ describe("the candidate's own vote", () => {
     return { rig, n3 };
   }
 
-  test("does not count before it is durable, so after a crash another candidate wins that term alone", async () => {
+  test("does not count before it is durable, so if the candidate crashes, only another candidate wins that term", async () => {
     const { rig, n3 } = await campaign();
     expect(n3.driver.report()).toMatchObject({ role: "preCandidate", term: 0, votedFor: null });
     const again = await rig.start("n3", rig.crash(n3));
@@ -230,7 +233,7 @@ describe("duplicate node ids", () => {
     }
   });
 
-  test("two duplicate nodes count as one voter, so they and a third node of five elect no leader", async () => {
+  test("two nodes with the same id count as one voter, so together with a third node they are no majority of five", async () => {
     const rig = new NetworkRig({ size: 5, delayMs: 1 });
     const original = await rig.start("n1", undefined, true);
     const copy = await rig.start("n1", undefined, true);

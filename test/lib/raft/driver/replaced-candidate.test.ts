@@ -1,8 +1,11 @@
-/** A replaced node that still runs receives the messages for its replacement, because both have one id. */
+/**
+ * A node that was replaced but still runs has the same id as its replacement, and so receives the replacement's votes.
+ * Only the incarnation, a random id of the data folder, tells the two apart.
+ */
 import { expect, test } from "vitest";
 import { candidate, member, startedNode } from "./rig.ts";
 
-test("a granted vote names the candidate's incarnation", async () => {
+test("a granted vote names the candidate's incarnation (the id of its data folder)", async () => {
   const rig = await startedNode();
   rig.requestVote("n2", 1);
   rig.sync();
@@ -13,9 +16,12 @@ test.each([
   ["another incarnation of its id", "candidate", { candidate: "replacement" }],
   ["its own incarnation", "leader", { candidate: member("n1").incarnation }],
   ["no incarnation, as that of an older voter", "leader", {}],
-])("after a vote that names %s, a candidate is the %s", async (_, role, named) => {
-  const rig = await candidate();
-  rig.sync();
-  rig.receive("n2", 1, { type: "voteResponse", granted: true, early: false, ...named });
-  expect(rig.role).toBe(role);
-});
+])(
+  "a candidate counts only votes meant for its own data folder: after a vote that names %s, its role is %s",
+  async (_, role, named) => {
+    const rig = await candidate();
+    rig.sync();
+    rig.receive("n2", 1, { type: "voteResponse", granted: true, early: false, ...named });
+    expect(rig.role).toBe(role);
+  },
+);

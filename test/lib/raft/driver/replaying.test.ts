@@ -4,7 +4,7 @@ import { configurationIn } from "../../../../src/lib/raft/core/state.ts";
 import { beginTurn } from "../../../../src/lib/raft/core/turn.ts";
 import { follower, heartbeatAck, member, type Rig, readyLeader, statusOf, TIMING } from "./rig.ts";
 
-/** Answers a heartbeat for a member that has stored the whole log. */
+/** Makes member `id` answer the latest heartbeat, reporting that it has stored the whole log. */
 function answer(rig: Rig, id: string, isReplaying: boolean, priority = 0) {
   const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 0;
   const storedIndex = rig.state.log.entries.length;
@@ -12,8 +12,8 @@ function answer(rig: Rig, id: string, isReplaying: boolean, priority = 0) {
   rig.receive(id, 1, { ...heartbeatAck(round, storedIndex), priority, status });
 }
 
-describe("a member that has stored the log and is still replaying it", () => {
-  test("is not named as the successor, though it was heard last", async () => {
+describe("a member that has stored the whole log but is still applying (replaying) it", () => {
+  test("is not named by the leader as its successor, even though it answered most recently", async () => {
     const rig = await readyLeader();
     answer(rig, "n3", false);
     rig.clock.pass(TIMING.heartbeatMs);
@@ -22,7 +22,7 @@ describe("a member that has stored the log and is still replaying it", () => {
     expect(rig.sentOf("heartbeat").at(-1)?.body.successor).toBe("n3");
   });
 
-  test("is not given leadership for its priority until it has finished", async () => {
+  test("is not given leadership for its higher priority until it has finished the replay", async () => {
     const rig = await readyLeader();
     for (let round = 0; round < 20; round++) {
       rig.clock.pass(TIMING.heartbeatMs);
@@ -33,7 +33,7 @@ describe("a member that has stored the log and is still replaying it", () => {
     expect(rig.sentOf("timeoutNow")).toMatchObject([{ to: "n2" }]);
   });
 
-  test("stays a learner until it has finished", async () => {
+  test("is not promoted from learner to voter until it has finished the replay", async () => {
     const rig = await readyLeader({ featureLevel: 2, preferences: statusOf() });
     rig.driver.admit(member("n4"), 2);
     rig.clock.settle();
@@ -46,7 +46,7 @@ describe("a member that has stored the log and is still replaying it", () => {
     expect(configurationIn(rig.state).learners).toEqual([]);
   });
 
-  test("is listed as behind", async () => {
+  test("is listed as behind in the leader's report of the members", async () => {
     const rig = await readyLeader();
     answer(rig, "n2", true);
     answer(rig, "n3", false);
@@ -56,7 +56,7 @@ describe("a member that has stored the log and is still replaying it", () => {
     ]);
   });
 
-  test("times out after all the others", async () => {
+  test("gets a longer election timeout than any other member", async () => {
     const { state } = await follower();
     Object.assign(state, { commitIndex: 9, applyLag: { targetIndex: 9, targetSetAtMs: 0, isReplaying: true } });
     expect(drawElectionDeadlineMs(beginTurn(state, 0))).toBeGreaterThanOrEqual(TIMING.electionTimeoutMaxMs);

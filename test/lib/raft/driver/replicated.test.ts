@@ -1,6 +1,6 @@
 /**
- * Three nodes from end to end: client, log, disk, network with the real codec, state machine and
- * snapshots, on a virtual clock.
+ * End-to-end tests of three nodes on a virtual clock. They cover the client, log, disk, network with the real codec,
+ * state machine and snapshots.
  */
 import { describe, expect, test } from "vitest";
 import type { NodeId } from "../../../../src/lib/raft/core/types.ts";
@@ -9,7 +9,7 @@ import { type Instance, NetworkRig } from "./network-rig.ts";
 import { utf8 } from "./rig.ts";
 
 const IDS: readonly NodeId[] = ["n1", "n2", "n3"];
-/** More than the number of entries that a leader keeps after a snapshot for lagging followers. */
+/** A number of entries that exceeds what a leader keeps after a snapshot for lagging followers. */
 const TRAILING = 4_096;
 
 /** Returns a deterministic function that drops `perMille` of every thousand frames. */
@@ -143,7 +143,7 @@ const chunksWritten = ({ storage }: Instance): number[] =>
   storage.snapshots.journal.filter((line) => line.startsWith("write")).map((line) => Number(line.match(/\d+/)?.[0]));
 
 describe("a follower that needs entries that were compacted", () => {
-  test("gets a snapshot in chunks, then the log, and converges", async () => {
+  test("gets a snapshot in chunks and then the later entries, and reaches the leader's state", async () => {
     const cluster = new Cluster({ snapshotEvery: 4_500, chunkBytes: 64 * 1024 });
     const { id, restart } = await laggard(cluster);
     await restart();

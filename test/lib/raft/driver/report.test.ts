@@ -49,7 +49,7 @@ test("a new node reports its identity and configuration, and no leader", async (
   });
 });
 
-test("a follower reports its leader, the heartbeats heard and how long ago the last was", async () => {
+test("a follower reports its leader, the number of heartbeats received, and the time since the last heartbeat", async () => {
   const rig = await follower();
   rig.receiveHeartbeat("n2", 1, 2);
   rig.clock.freeze(15);
@@ -64,7 +64,7 @@ test("a follower reports its leader, the heartbeats heard and how long ago the l
   });
 });
 
-test("a leader reports its election, its own vote, the rounds sent and when a majority last answered", async () => {
+test("a leader reports the election that it won, its own vote, the number of heartbeats sent, and when a majority last answered", async () => {
   const rig = await settledLeader();
   rig.clock.pass(TIMING.heartbeatMs);
   rig.receive("n2", 1, heartbeatAck(2));
@@ -83,14 +83,14 @@ test("a leader reports its election, its own vote, the rounds sent and when a ma
   });
 });
 
-test("an election that was lost is not counted as won", async () => {
+test("a candidate that loses an election does not count it in the report's electionsWon", async () => {
   const rig = await candidate();
   rig.sync();
   rig.receiveHeartbeat("n2", 1);
   expect(rig.driver.report()).toMatchObject({ role: "follower", leader: "n2", electionsWon: 0 });
 });
 
-test("messages from non-members and from other incarnations are counted separately", async () => {
+test("the report counts ignored messages separately for non-members and for members' ids with a different data folder", async () => {
   const rig = await follower();
   rig.receive("n9", 1, heartbeatAck(1));
   const former = { id: "n3", incarnation: "n3-former-disk" };
@@ -100,13 +100,13 @@ test("messages from non-members and from other incarnations are counted separate
   expect(rig.driver.report()).toMatchObject({ term: 1, ignored: { notMember: 1, otherIncarnation: 1 } });
 });
 
-test("a stopped node still reports, and why it stopped", async () => {
+test("a stopped node can still be asked for its report, which gives the reason for the stop", async () => {
   const rig = await leader();
   await rig.driver.close();
   expect(rig.driver.report()).toMatchObject({ role: "stopped", leader: null, lastCause: "closed" });
 });
 
-test("a report can be cloned, and does not change when the node does", async () => {
+test("a node's report can be cloned, and does not change when the node's state changes later", async () => {
   const rig = await follower();
   const report = rig.driver.report();
   const copy = structuredClone(report);

@@ -55,25 +55,25 @@ export interface RigOptions {
   readonly size?: number;
   readonly hardState?: HardState;
   readonly seed?: number;
-  /** Default: never. */
+  /** The number of entries between snapshots. By default no snapshots are taken. */
   readonly snapshotEvery?: number;
-  /** Default: no leases. */
+  /** The duration of the leader's lease. By default leases are off. */
   readonly leaseMs?: number;
   readonly clusterId?: string;
-  /** The level that the cluster was formed at. Default 1. */
+  /** The feature level at which the cluster was formed. The default is 1. */
   readonly featureLevel?: number;
-  /** Default: none, like a node of version 0.1. */
+  /** The feature level and lease duration that the node asks for. By default it asks for none, like release 0.1. */
   readonly preferences?: Preferences;
-  /** Default: the journal machine. */
+  /** A typed state machine for the node. By default the node runs a `JournalMachine`, which records its commands. */
   readonly typedMachine?: NamedStateMachine;
   readonly announcedByAll?: () => string;
-  /** Default: no application is attached. */
+  /** Stands in for the application's `lead()` callback. By default there is none. */
   readonly work?: LeaderWork;
-  /** Default: no memory guard. */
+  /** Supplies the node's memory readings. By default the node does not monitor its memory. */
   readonly openMemoryMeter?: OpenMemoryMeter;
 }
 
-/** Makes `randomHex` deterministic, without repeating a value in one process. */
+/** Counts the calls of `randomHex`, which hashes this number so that its values are deterministic and never repeat. */
 let draws = 0;
 const randomHex = (): string => createHash("md5").update(String(draws++)).digest("hex");
 
@@ -89,7 +89,7 @@ export const heartbeatAck = (round: number, matchIndex = 0): HeartbeatAck => ({
   priority: 0,
 });
 
-/** The id of the client that entry `index` registers at feature level 1. */
+/** Returns the client id that a registration at log index `index` gets at feature level 1, where ids are not random. */
 export const levelOneClientId = (index: number): number =>
   createHash("sha256").update("c-id").digest().readUIntBE(0, 6) + index;
 
@@ -110,7 +110,7 @@ export interface Requested {
 
 export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferences" | "announcedByAll"> {
   readonly id: NodeId;
-  /** n1 to n`size` are the voters. */
+  /** The number of voters, which are named n1, n2 and so on. */
   readonly size: number;
   readonly hardState: HardState;
   readonly seed: number;
@@ -119,9 +119,9 @@ export interface DriverSpec extends Pick<RigOptions, "featureLevel" | "preferenc
   readonly stateMachine: Sessions;
   readonly commandNames?: CommandNames | undefined;
   readonly memory?: DriverDeps["memory"];
-  /** Default: never. */
+  /** The number of entries between snapshots. By default no snapshots are taken. */
   readonly snapshotEvery?: number;
-  /** Default: no leases. */
+  /** The duration of the leader's lease. By default leases are off. */
   readonly leaseMs?: number;
   readonly clusterId?: string;
   readonly transport: Transport;
@@ -185,7 +185,7 @@ export class Rig {
   readonly leases: (Lease | null)[] = [];
   readonly stopped: (GraftError | null)[] = [];
   readonly logged: { readonly level: string; readonly message: string }[] = [];
-  /** Called with each announcement, from within the driver. */
+  /** Called synchronously by the driver on each change of role, term or leader. */
   onAnnounce: (announcement: Announcement) => void = () => undefined;
 
   constructor(options: RigOptions = {}) {

@@ -1,4 +1,7 @@
-/** A leader publishes an append once for all followers: real drivers, codec and transports, in virtual time. */
+/**
+ * A leader publishes one AppendEntries for all followers that need the same entries. These tests run real drivers,
+ * codec and transports in virtual time.
+ */
 import { expect, test } from "vitest";
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
@@ -14,7 +17,9 @@ const SETTLED_MS = DEFAULT_TIMING.electionTimeoutMaxMs + 100;
 const codec = createCodec();
 
 async function settledCluster() {
-  /** The appends that NATS has carried, each as its receiver and its address. */
+  /**
+   * The AppendEntries that NATS has delivered: "n2 as all" for a shared message, "n2 as n2" for one sent to n2 alone.
+   */
   const appends: string[] = [];
   const deaf = new Set<string>();
   function delayMs({ to, bytes }: InFlight): number {
@@ -29,7 +34,7 @@ async function settledCluster() {
   await start("n2");
   const n3 = await start("n3");
   await rig.pass(SETTLED_MS);
-  /** Commits commands one at a time, and returns their appends. */
+  /** Commits `count` commands one at a time, and returns the AppendEntries that were delivered for them. */
   async function write(count = 1): Promise<string[]> {
     appends.length = 0;
     for (let done = 0; done < count; done += 1) {
@@ -43,13 +48,13 @@ async function settledCluster() {
   return { rig, leader, n3, deaf, start, write };
 }
 
-test("followers at the same log position share one publication", async () => {
+test("the leader publishes one AppendEntries for all followers when they are at the same log position", async () => {
   const { leader, n3, write } = await settledCluster();
   expect(await write()).toEqual(["n2 as all", "n3 as all"]);
   expect(n3.state.log.durableIndex).toBe(leader.state.commitIndex);
 });
 
-test("a follower whose window is full gets nothing more, and shares again once it has caught up", async () => {
+test("a follower with too many unacknowledged messages gets no more entries, and gets the shared AppendEntries again once it has caught up", async () => {
   const { rig, leader, n3, deaf, write } = await settledCluster();
   deaf.add("n3");
   await write(IN_FLIGHT_MESSAGES_MAX);
@@ -60,7 +65,7 @@ test("a follower whose window is full gets nothing more, and shares again once i
   expect(lastPosition(n3.state.log)).toEqual(lastPosition(leader.state.log));
 });
 
-test("a node that is not a member gets no entries, and sharing resumes when it has gone", async () => {
+test("the leader addresses each follower separately while a non-member is listening, and publishes one shared AppendEntries again when it has gone", async () => {
   const { rig, start, write } = await settledCluster();
   const stranger = await start("n4");
   await rig.pass(SETTLED_MS);
@@ -70,14 +75,14 @@ test("a node that is not a member gets no entries, and sharing resumes when it h
   expect(await write()).toEqual(["n2 as all", "n3 as all"]);
 });
 
-test("a removed member that has not answered since gets no entries", async () => {
+test("the leader sends no entries to a removed member, even if that member has been silent since its removal", async () => {
   const { rig, leader, deaf, write } = await settledCluster();
   deaf.add("n3");
   await Promise.all([leader.driver.changeMembers({ type: "remove", id: "n3" }), rig.pass(20)]);
   expect(await write()).toEqual(["n2 as n2"]);
 });
 
-test("a learner that lags gets no appends of the voters", async () => {
+test("the leader addresses each voter separately while a learner lags, and publishes one shared AppendEntries once the learner has caught up", async () => {
   const { rig, leader, deaf, start, write } = await settledCluster();
   deaf.add("n4");
   const learner = await start("n4");
@@ -89,7 +94,7 @@ test("a learner that lags gets no appends of the voters", async () => {
   expect(await write()).toEqual(["n2 as all", "n3 as all", "n4 as all"]);
 });
 
-test("only equal appends are merged, and each follower keeps its order", async () => {
+test("SharedAppends merges only identical AppendEntries into one message, and keeps the order of each follower's messages", async () => {
   const { state } = (await settledCluster()).leader;
   const { self: from, term } = state;
   function append(to: string | null, index: number, length: number): Effect {

@@ -1,4 +1,4 @@
-/** Whole clusters with the default timeouts on slow disks, in virtual time. */
+/** Runs whole clusters on slow disks, with the default timeouts and in virtual time. */
 import { describe, expect, test } from "vitest";
 import { whyNotReady } from "../../../../src/lib/node/inspector.ts";
 import { DiskLagMonitor } from "../../../../src/lib/operations/diagnostics/disk-lag.ts";
@@ -9,7 +9,10 @@ import { utf8 } from "./rig.ts";
 
 const HUNG = 1e9;
 
-/** Each node's sync takes the time in `syncMs`, which a test may change. */
+/**
+ * Starts a cluster with one node for each element of `syncMs`, the duration of that node's disk syncs. A test may
+ * change the array later.
+ */
 async function cluster(syncMs: (number | (() => number))[], { delayMs = 2, priorities = [0] } = {}) {
   const rig = new NetworkRig({ size: syncMs.length, delayMs, timing: DEFAULT_TIMING });
   const { clock } = rig;
@@ -24,7 +27,7 @@ async function cluster(syncMs: (number | (() => number))[], { delayMs = 2, prior
     nodes.push(node);
   }
   const leader = () => nodes.find(({ id, state }) => state.role.name === "leader" && !rig.isolated.has(id));
-  /** Makes ten writes and ten reads a second, and returns the times of those that succeeded. */
+  /** Sends ten writes and ten reads a second for `forMs`, and returns the latencies of those that succeeded. */
   const load = (forMs: number, each = () => {}) => {
     const took = { writes: [], reads: [] };
     for (let ms = 0; ms < forMs; ms += 100) {
@@ -40,7 +43,7 @@ async function cluster(syncMs: (number | (() => number))[], { delayMs = 2, prior
   return { rig, clock, nodes, syncMs, leader, load, leaders: () => rig.led.map(({ id }) => id) };
 }
 
-/** n1 leads, and all disks are fast. */
+/** Returns a running cluster in which n1 leads and all disks are fast. */
 async function running(size = 3, options = {}) {
   const started = await cluster(Array(size).fill(1), options);
   started.load(2_000);
@@ -48,7 +51,10 @@ async function running(size = 3, options = {}) {
   return started;
 }
 
-/** `unready` keeps the load up for a time, and lists each sample of 100 ms in which a node was not ready. */
+/**
+ * Returns a running cluster with a function `unready(forMs)`, which puts the cluster under load, checks each node's
+ * readiness every 100 ms, and lists the failed checks.
+ */
 async function probed() {
   const started = await running();
   const { nodes, clock, load } = started;
@@ -67,7 +73,7 @@ async function probed() {
   return { ...started, unready };
 }
 
-test("a follower is not ready while it has lacked a committed entry on disk for over 5 s", async () => {
+test("a follower reports that it is not ready once it has lacked a committed entry on its disk for over 5 s", async () => {
   const { syncMs, unready, leaders } = await probed();
   syncMs[2] = 20_000;
   expect(unready(5_000)).toEqual([]);
@@ -80,7 +86,7 @@ test("a follower is not ready while it has lacked a committed entry on disk for 
 });
 
 describe("when all disks are slow", () => {
-  test.each([1_200, 5_000])("the leader stays and reads are quick, with syncs of %d ms", async (ms) => {
+  test.each([1_200, 5_000])("the leader does not change and reads stay fast, with syncs of %d ms", async (ms) => {
     const { syncMs, load, leaders } = await running();
     syncMs.splice(0, 3, ms, 0.8 * ms, 0.7 * ms);
     const { writes, reads } = load(30_000);
@@ -90,7 +96,7 @@ describe("when all disks are slow", () => {
     expect(Math.max(...reads)).toBeLessThan(20);
   });
 
-  test("the leader stays although the others are sometimes much faster by chance", async () => {
+  test("the leader does not change, although the followers' syncs are sometimes much faster by chance", async () => {
     const { syncMs, load, leaders } = await running();
     const random = { seed: 1 };
     syncMs.fill(3_000);
@@ -110,7 +116,7 @@ describe("when all disks are slow", () => {
     expect(unready(200_000)).toEqual([]);
   });
 
-  test("a requested transfer succeeds under load", async () => {
+  test("a requested leadership transfer succeeds under load", async () => {
     const { syncMs, load, leaders, nodes } = await running();
     syncMs.fill(2_000);
     load(5_000);
@@ -120,7 +126,7 @@ describe("when all disks are slow", () => {
     expect(leaders()).toEqual(["n1", "n3"]);
   });
 
-  test("a priority causes no election", async () => {
+  test("the leader does not transfer leadership to a node of higher priority", async () => {
     const { syncMs, load, leaders, nodes } = await running();
     syncMs.fill(2_000);
     load(5_000);
@@ -130,7 +136,7 @@ describe("when all disks are slow", () => {
   });
 });
 
-describe.each([2, 100])("a cluster without a leader, whose nodes are %d ms apart,", (delayMs) => {
+describe.each([2, 100])("a new cluster with a network delay of %d ms", (delayMs) => {
   test.each([
     [[1_200, 1_200, 1_200]],
     [[5_000, 5_000, 5_000]],
@@ -139,7 +145,7 @@ describe.each([2, 100])("a cluster without a leader, whose nodes are %d ms apart
     [[1, 5_000, 5_000]],
     [[1, 1, 5_000, 5_000, 5_000]],
     [[5_000, 4_000, 3_000, 1, 1]],
-  ])("elects one that stays, with syncs of %j ms", async (syncMs) => {
+  ])("elects a leader and keeps it when the nodes' disk syncs take %j ms", async (syncMs) => {
     const { load, leaders, leader } = await cluster(syncMs, { delayMs });
     load(12_000);
     const elected = leader();
@@ -150,7 +156,7 @@ describe.each([2, 100])("a cluster without a leader, whose nodes are %d ms apart
 });
 
 describe("a leader whose disk is much slower than the others", () => {
-  test("answers at the speed of the followers, and hands over after some seconds", async () => {
+  test("answers writes at the speed of the followers' disks, and transfers leadership after a few seconds", async () => {
     const { syncMs, load, leaders } = await running();
     syncMs[0] = 800;
     const { writes } = load(2_000);
@@ -160,7 +166,7 @@ describe("a leader whose disk is much slower than the others", () => {
     expect(leaders()).toEqual(["n1", "n2"]);
   });
 
-  test("stays through repeated spikes", async () => {
+  test("stays leader as long as some fast syncs come between its slow syncs", async () => {
     const { syncMs, load, leaders } = await running();
     let syncs = 0;
     syncMs[0] = () => (++syncs % 3 === 0 ? 1 : 900);
@@ -168,7 +174,7 @@ describe("a leader whose disk is much slower than the others", () => {
     expect(leaders()).toEqual(["n1"]);
   });
 
-  test("stays if the majority needs it", async () => {
+  test("stays leader if a follower is cut off, so that every majority needs the slow disk anyway", async () => {
     const { syncMs, load, leaders, rig } = await running();
     rig.isolated.add("n3");
     load(2_000);
@@ -177,7 +183,7 @@ describe("a leader whose disk is much slower than the others", () => {
     expect(leaders()).toEqual(["n1"]);
   });
 
-  test("is replaced just after an election timeout if the disk hangs, by a node with a fast disk", async () => {
+  test("is replaced by a node with a fast disk just after an election timeout, if its own disk hangs", async () => {
     const { syncMs, load, leaders, clock } = await running(5);
     syncMs[1] = 400;
     load(1_000);
@@ -188,7 +194,7 @@ describe("a leader whose disk is much slower than the others", () => {
     expect(leaders()).toEqual(["n1", "n3"]);
   });
 
-  test("reports a transfer as done although its own disk is slow to store the new term", async () => {
+  test("reports a leadership transfer as done although its own disk is slow to store the new term", async () => {
     const { syncMs, clock, nodes } = await running();
     syncMs[0] = 900;
     const done = nodes[0].driver.transferLeadership("n2");
@@ -198,7 +204,7 @@ describe("a leader whose disk is much slower than the others", () => {
 });
 
 describe("the node with the highest priority", () => {
-  test("leads again only when its disk has recovered", async () => {
+  test("gives up leadership while its disk is slow, and leads again only when the disk has recovered", async () => {
     const { syncMs, load, leaders } = await running(3, { priorities: [5] });
     syncMs[0] = 200;
     load(60_000);

@@ -1,11 +1,13 @@
-/** A follower catches up over links of different speeds and lengths: real drivers and codec, in virtual time. */
+/**
+ * A follower catches up over links of different bandwidths and latencies, with real drivers and codec in virtual time.
+ */
 import { describe, expect, test } from "vitest";
 import { WINDOW_BYTES_MAX } from "../../../../src/lib/raft/core/extensions/send-window.ts";
 import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 import type { InFlight } from "../../../support/memory-nats.ts";
 import { type Instance, NetworkRig } from "./network-rig.ts";
 
-/** The link towards the follower. It carries one frame after another. */
+/** The simulated network link to the follower, which carries one message at a time. */
 interface Link {
   readonly bytesPerMs: number;
   readonly delayMs: number;
@@ -25,7 +27,10 @@ interface CatchUp {
   readonly syncMs?: number;
 }
 
-/** The follower keeps up over a fast link, is down while the entries are written, and returns over `link`. */
+/**
+ * Measures how a follower catches up. The follower first keeps up over a fast link, is down while the entries are
+ * written, and then returns over `link`.
+ */
 async function catchUp({ link, entries, entryBytes, bySnapshot = false, syncMs = 0 }: CatchUp) {
   let current = FAST;
   let freeAtMs = 0;
@@ -83,30 +88,36 @@ async function catchUp({ link, entries, entryBytes, bySnapshot = false, syncMs =
   return result;
 }
 
-describe("over a thin link a follower catches up at the link's speed, hears heartbeats and does not campaign", () => {
+describe("over a link of low bandwidth", () => {
   test.each<[string, CatchUp]>([
     ["small entries", { link: kbit(500), entries: 250, entryBytes: 1000 }],
     ["entries of a window's size", { link: kbit(500), entries: 25, entryBytes: 10_000 }],
     ["a long link", { link: kbit(2000, 200), entries: 2000, entryBytes: 1000 }],
     ["a snapshot", { link: kbit(500), entries: 4200, entryBytes: 100, bySnapshot: true }],
-  ])("%s", async (_, options) => {
-    const { tookMs, lineMs, overhead, longestWaitMs, hasCampaigned } = await catchUp(options);
-    expect(hasCampaigned).toBe(false);
-    expect(longestWaitMs).toBeLessThan(500);
-    expect(overhead).toBeLessThan(1.2);
-    expect(tookMs).toBeLessThan(1.4 * lineMs);
-  });
+  ])(
+    "a follower catches up at nearly the link's speed, keeps receiving heartbeats and does not campaign (case: %s)",
+    async (_, options) => {
+      const { tookMs, lineMs, overhead, longestWaitMs, hasCampaigned } = await catchUp(options);
+      expect(hasCampaigned).toBe(false);
+      expect(longestWaitMs).toBeLessThan(500);
+      expect(overhead).toBeLessThan(1.2);
+      expect(tookMs).toBeLessThan(1.4 * lineMs);
+    },
+  );
 });
 
-describe("over a fast link the window opens within a few round trips", () => {
+describe("over a fast link", () => {
   test.each<[string, CatchUp, number]>([
     ["nearby", { link: FAST, entries: 800, entryBytes: 10_000 }, 10],
     ["far away", { link: { ...FAST, delayMs: 150 }, entries: 800, entryBytes: 10_000 }, 150],
     ["with a slow disk", { link: FAST, entries: 800, entryBytes: 10_000, syncMs: 150 }, 300],
     ["for a snapshot", { link: FAST, entries: 4200, entryBytes: 2000, bySnapshot: true }, 10],
-  ])("%s", async (_, options, roundTripMs) => {
-    const { tookMs } = await catchUp(options);
-    const fullWindows = (options.entries * options.entryBytes) / WINDOW_BYTES_MAX;
-    expect(tookMs).toBeLessThan(100 + (fullWindows + 12) * roundTripMs);
-  });
+  ])(
+    "the leader reaches its full sending rate to a lagging follower within a few round trips (case: %s)",
+    async (_, options, roundTripMs) => {
+      const { tookMs } = await catchUp(options);
+      const fullWindows = (options.entries * options.entryBytes) / WINDOW_BYTES_MAX;
+      expect(tookMs).toBeLessThan(100 + (fullWindows + 12) * roundTripMs);
+    },
+  );
 });

@@ -8,7 +8,7 @@ const untilStopped = (rig: Rig): Promise<void> => rig.driver.close();
 const codes = (rig: Rig): (string | null)[] => rig.stopped.map((error) => error?.code ?? null);
 
 describe("a disk that fails", () => {
-  test("stops the node with STORAGE_FAILED: nothing that waited is sent, and nothing is written again", async () => {
+  test("stops the node with STORAGE_FAILED, and the node neither sends the messages that waited for the write nor writes again", async () => {
     const rig = await startedNode();
     rig.requestVote("n2", 1);
     rig.requestVote("n3", 2);
@@ -34,7 +34,7 @@ describe("a disk that fails", () => {
     expect(rig.clock.alarms).toBe(0);
   });
 
-  test("with a plain error gives STORAGE_FAILED with that error as the cause", async () => {
+  test("with an ordinary Error stops the node with STORAGE_FAILED, which has that error as its cause", async () => {
     const rig = await candidate();
     const error = new Error("EIO: i/o error, fdatasync");
     rig.storage.fail(error);
@@ -55,7 +55,7 @@ describe("a broken invariant", () => {
     expect(rig.announced.at(-1)?.to.role).toBe("stopped");
   });
 
-  test("prevents all writes and sends of the same drain", async () => {
+  test("prevents all disk writes and messages of the same batch of events", async () => {
     const rig = await follower();
     const before = [...rig.journal];
     rig.arrive("n2", 2, heartbeat(1));
@@ -67,7 +67,7 @@ describe("a broken invariant", () => {
     expect(rig.journal).toEqual([...before, "transport closed", "storage closed"]);
   });
 
-  test("is reported for an exception from the storage's append, which stops the node and not the process", async () => {
+  test("is reported when the storage's append() throws, which stops the node but not the process", async () => {
     const rig = await startedNode();
     rig.storage.onAppend = () => {
       throw new RangeError("the entry 7 does not follow the entry 3");
@@ -79,7 +79,7 @@ describe("a broken invariant", () => {
     expect(rig.sent).toEqual([]);
   });
 
-  test("is reported for an exception from an observer that is notified after a write", async () => {
+  test("is reported when a callback that runs after a completed write throws", async () => {
     const rig = await startedNode();
     rig.receiveHeartbeat("n2", 1);
     rig.onAnnounce = () => {
@@ -93,7 +93,7 @@ describe("a broken invariant", () => {
     expect(rig.storage.appended).toHaveLength(1);
   });
 
-  test("drops the messages that an earlier drain left waiting for a write", async () => {
+  test("drops the messages that were still waiting for an earlier disk write", async () => {
     const rig = await startedNode();
     rig.receiveHeartbeat("n2", 1);
     rig.receiveHeartbeat("n2", 1, 2);
@@ -106,7 +106,7 @@ describe("a broken invariant", () => {
   });
 });
 
-describe("a node that receives its own id from another node", () => {
+describe("a node that finds another node using its id", () => {
   test("stops with DUPLICATE_ID and reports it once", async () => {
     const rig = await follower();
     rig.transport.handlers.onDuplicateId();
@@ -117,7 +117,7 @@ describe("a node that receives its own id from another node", () => {
     expect([rig.transport.closed, rig.storage.closed]).toEqual([1, 1]);
   });
 
-  test("during its start fails with DUPLICATE_ID, not with the resulting connection error", async () => {
+  test("while it is starting fails with DUPLICATE_ID, and not with the connection error that follows", async () => {
     const rig = new Rig();
     rig.transport.start = async (_, handlers) => {
       handlers.onDuplicateId();
@@ -188,7 +188,7 @@ describe("closing the driver", () => {
     expect(rig.state.term).toBe(1);
   });
 
-  test("makes it ignore new messages", async () => {
+  test("makes the driver ignore new messages", async () => {
     const rig = await follower();
     await rig.driver.close();
     rig.arrive("n2", 1, heartbeat(2));

@@ -1,4 +1,7 @@
-/** Tests the log envelope of kind 7, which carries a leader's own commands, such as the memory alarm. */
+/**
+ * Tests log entries of kind 7 ("envelope 7"). They carry the commands that a leader issues itself, such as the memory
+ * alarm, which makes the store refuse writes.
+ */
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
@@ -17,7 +20,7 @@ const alarmCommand = (node: string | null) => new Store().memoryAlarmCommand(nod
 const alarmEntry = (node: string | null) => encodeLoggedCommand(alarmCommand(node));
 const apply = (replica: Replica, entry: Uint8Array) => replica.sessions.apply(entry, ++replica.index);
 
-/** The entries that a leader of any version makes of a client's bytes. */
+/** Returns every form of log entry in which a leader of any release could wrap a client's `command`. */
 const clientEntries = (command: Uint8Array): Uint8Array[] =>
   [
     { clientId: 0, sequence: 0 },
@@ -32,26 +35,29 @@ const clientEntries = (command: Uint8Array): Uint8Array[] =>
 test.each([
   [null, "n2"],
   ["n2", null],
-])("no envelope from 1 to 6 and no extended command changes the alarm from %s to %s", (before, wanted) => {
-  for (const bytes of [alarmCommand(wanted), alarmEntry(wanted)]) {
-    const replica = new Replica();
-    apply(replica, encodeRegistration(CLIENT));
-    apply(replica, alarmEntry(before));
-    for (const entry of [...clientEntries(bytes), encodeLeaderCommand(bytes)]) {
-      expect(apply(replica, entry).type).toBe("ok");
-      expect(replica.store.memoryAlarm).toBe(before);
+])(
+  "no client command, in any log entry format, can change the node that the memory alarm names from %s to %s",
+  (before, wanted) => {
+    for (const bytes of [alarmCommand(wanted), alarmEntry(wanted)]) {
+      const replica = new Replica();
+      apply(replica, encodeRegistration(CLIENT));
+      apply(replica, alarmEntry(before));
+      for (const entry of [...clientEntries(bytes), encodeLeaderCommand(bytes)]) {
+        expect(apply(replica, entry).type).toBe("ok");
+        expect(replica.store.memoryAlarm).toBe(before);
+      }
     }
-  }
-});
+  },
+);
 
-test("a leader's command in an envelope 7 that has a session or a namespace, or is truncated, gives INVALID_REQUEST", () => {
+test("a log entry with a leader's own command gives INVALID_REQUEST if it names a session or a namespace, or is truncated", () => {
   const replica = new Replica();
   for (const entry of [alarmEntry("n2").with(8, 1), alarmEntry("n2").with(25, 1), Uint8Array.of(7, 0)])
     expect(apply(replica, entry)).toMatchObject({ code: "INVALID_REQUEST" });
   expect(replica.store.memoryAlarm).toBeNull();
 });
 
-test("a write that the alarm refused gets the same result when it is retried after the alarm", () => {
+test("a write that was refused during a memory alarm gets the same refusal when it is retried after the alarm has ended", () => {
   const replica = new Replica();
   const command = encodeCommand({ type: "put", key: "k", value: Uint8Array.of(1) });
   const pipelining = { floor: 1, target: "store" } as const;
@@ -63,7 +69,7 @@ test("a write that the alarm refused gets the same result when it is retried aft
   expect([retry, replica.entries]).toEqual([first, []]);
 });
 
-test("a client of version 0.1 is refused too, with a result that it knows", () => {
+test("during a memory alarm, a write from a client of release 0.1 is refused with a result type that the old client can decode", () => {
   const replica = new Replica();
   apply(replica, alarmEntry("n2"));
   const command = encodeCommand({ type: "put", key: "k", value: Uint8Array.of(1) });
@@ -71,7 +77,7 @@ test("a client of version 0.1 is refused too, with a result that it knows", () =
   expect([response.type === "ok" && decodeResult(response.result), replica.entries]).toEqual([{ type: "invalid" }, []]);
 });
 
-test("the entries and the snapshot of the fixture of level 3 still give the same state", async () => {
+test("the log entries and the snapshot in a fixture of feature level 3 still load to the expected state, so the format has not changed", async () => {
   const fixture = JSON.parse(readFileSync(new URL("fixtures/level-3.json", import.meta.url), "utf8"));
   const replayed = new Replica();
   const restored = new Replica();

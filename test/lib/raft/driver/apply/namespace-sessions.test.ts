@@ -1,4 +1,4 @@
-/** Each namespace has sessions of its own, in the log and in snapshots. */
+/** Each namespace has its own client sessions, in the log and in snapshots. */
 import { readFileSync } from "node:fs";
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
@@ -23,7 +23,7 @@ function put(clientId: number, sequence: number, namespace?: string): Uint8Array
   return encodeEnvelope(namespace === undefined ? request : { ...request, namespace });
 }
 
-/** Returns the index in each response, or its error code. */
+/** Applies the entries to `replica`, and returns for each the index in its response, or its error code. */
 const applyAll = (replica: Replica, ...entries: Uint8Array[]) =>
   entries.map((entry) => {
     const response = replica.sessions.apply(entry, ++replica.index);
@@ -43,12 +43,12 @@ async function restored(data: Buffer): Promise<Replica> {
   return replica;
 }
 
-test("a registration in a namespace is logged as the field register_client of a LoggedStoreCommand", () => {
+test("a client's registration in a namespace is encoded in the log as the field register_client of a LoggedStoreCommand", () => {
   const body = encodeRegistration(7, "shop").subarray(26 + "shop".length);
   expect(Buffer.compare(body, loggedCommands.encode({ registerClient: {} }))).toBe(0);
 });
 
-test("a request of a namespace never gets an envelope that would apply it to default", () => {
+test("encodeEnvelope throws rather than encode a namespace's command in an older entry format, which would apply it to the default namespace", () => {
   const command = { type: "propose", clientId: 0, sequence: 0, command: PUT, namespace: "shop" } as const;
   expect(() => encodeEnvelope(command)).toThrow("only envelope 7");
   expect(() => encodeEnvelope({ ...command, pipelining: { floor: 0, target: "store" } })).toThrow("only envelope 7");
@@ -59,7 +59,7 @@ test("a command changes the keys of its own namespace only", () => {
   expect([replica.entries, replica.store.namespaces.get("shop")?.state.keys.size]).toEqual([[], 1]);
 });
 
-test("a client id is unknown in every other namespace, and its result is not shown there", () => {
+test("a client id of one namespace is unknown in every other namespace, where its cached results cannot be read either", () => {
   const replica = replicaOf(create("shop"), create("bank"), encodeRegistration(7, "shop"), encodeRegistration(8));
   expect(applyAll(replica, put(7, 1, "shop"), put(8, 1), put(7, 1, "shop"))).toEqual([5, 6, 5]);
   expect(applyAll(replica, put(7, 1, "bank"), put(7, 1), put(8, 1, "shop"))).toEqual(Array(3).fill("SESSION_EXPIRED"));
@@ -69,7 +69,7 @@ test("a client id is unknown in every other namespace, and its result is not sho
   expect(sessions.outcomeOf(7, 1, "shop")).toMatchObject({ index: 5 });
 });
 
-test("a namespace that exceeds its limit of sessions loses its own least recently used ones, and no others", () => {
+test("a namespace that exceeds its session limit loses its own least recently used sessions, and other namespaces lose none", () => {
   const replica = replicaOf(create("shop", 2), create("bank"), encodeRegistration(1), encodeRegistration(2, "bank"));
   const register = (id: number) => encodeRegistration(id, "shop");
   applyAll(replica, register(3), register(4), register(5), put(4, 1, "shop"), register(6));
@@ -78,7 +78,7 @@ test("a namespace that exceeds its limit of sessions loses its own least recentl
   expect(hasExpired).toEqual([false, false, true, false, true, false]);
 });
 
-test("entries for a namespace that does not exist are refused by its name, and create no session", () => {
+test("entries for a namespace that does not exist get UNKNOWN_NAMESPACE with the namespace's name, and create no session", () => {
   const replica = new Replica();
   expect(replica.sessions.apply(encodeRegistration(7, "shop"), 1)).toMatchObject({
     code: "UNKNOWN_NAMESPACE",
@@ -87,13 +87,13 @@ test("entries for a namespace that does not exist are refused by its name, and c
   expect([...applyAll(replica, put(0, 0, "shop")), replica.sessions.count]).toEqual(["UNKNOWN_NAMESPACE", 0]);
 });
 
-test("deleting a namespace ends its sessions, and no others", () => {
+test("deleting a namespace ends the sessions of that namespace, and no other sessions", () => {
   const replica = replicaOf(create("shop"), encodeRegistration(7, "shop"), put(7, 1, "shop"), encodeRegistration(8));
   applyAll(replica, operator({ deleteNamespace: { namespace: "shop" } }));
   expect([replica.sessions.count, replica.sessions.outcomeOf(7, 1, "shop")]).toEqual([1, null]);
 });
 
-test("a snapshot has version 3 only while a namespace has sessions, and does not depend on their order", async () => {
+test("a snapshot uses format version 3 only when a namespace has sessions, and restoring it brings those sessions back", async () => {
   const replica = replicaOf(create("shop"), create("bank"), encodeRegistration(1));
   expect((await replica.data())[0]).toBe(2);
   applyAll(replica, encodeRegistration(2, "shop"), encodeRegistration(3, "bank"), put(2, 1, "shop"));
@@ -105,13 +105,13 @@ test("a snapshot has version 3 only while a namespace has sessions, and does not
   expect(applyAll(copy, put(2, 1, "shop"), put(2, 1, "bank"), put(3, 1, "bank"))).toEqual([6, "SESSION_EXPIRED", 103]);
 });
 
-test("a snapshot that ends within the sessions of a namespace is unreadable", async () => {
+test("a snapshot that is truncated in the middle of a namespace's sessions fails with SNAPSHOT_UNREADABLE", async () => {
   const data = await replicaOf(create("shop"), encodeRegistration(2, "shop")).data();
   for (const length of [9, 12, 20])
     await expect(restored(data.subarray(0, length))).rejects.toMatchObject({ code: "SNAPSHOT_UNREADABLE" });
 });
 
-test("the entries and the snapshot of the fixture of namespaces' sessions still give the same sessions", async () => {
+test("the log entries and the snapshot in a fixture with namespaces still load to the expected sessions, so the format has not changed", async () => {
   const fixture = JSON.parse(readFileSync(new URL("fixtures/namespace-sessions.json", import.meta.url), "utf8"));
   const replayed = replicaOf(...fixture.entries.map((entry: string) => Buffer.from(entry, "hex")));
   const loaded = await restored(Buffer.from(fixture.snapshot, "hex"));

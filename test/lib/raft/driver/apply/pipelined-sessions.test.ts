@@ -1,4 +1,7 @@
-/** Sessions with many commands in flight, the store beside a state machine, and the formats of both. */
+/**
+ * Tests client sessions that have many commands in flight, the built-in store running beside an application's state
+ * machine, and the log and snapshot formats of both.
+ */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { encodeEnvelope, encodeRegistration } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
@@ -7,7 +10,7 @@ import type { Target } from "../../../../../src/lib/raft/ports/client-listener.t
 import { encodeCommand } from "../../../../../src/lib/store/keys/format.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 
-/** Keeps its commands as text, and answers each with `resultBytes` zeros. */
+/** Returns a state machine that keeps its commands as text, and answers each with `resultBytes` zero bytes. */
 function journal(resultBytes = 1) {
   const machine = {
     text: "",
@@ -40,7 +43,7 @@ function rig(resultBytes = 1) {
   const sessions = new Sessions(machine, store);
   let index = 1;
   sessions.apply(encodeRegistration(7), index);
-  /** Returns the index of the result, or the error code. */
+  /** Applies one command of the session, and returns the log index in its response, or the error code. */
   const submit = (
     sequence: number,
     floor: number,
@@ -58,7 +61,7 @@ function rig(resultBytes = 1) {
 
 const PUT = encodeCommand({ type: "put", key: "a", value: Uint8Array.of(1) });
 
-test("commands are executed in order: one that comes early is refused, and not buffered", () => {
+test("a session executes commands in the order of their sequence numbers, and refuses a command that arrives early with OUT_OF_ORDER", () => {
   const { machine, submit } = rig();
   expect([submit(2, 1), submit(1, 1), submit(3, 1), submit(2, 1), submit(3, 1)]).toEqual([
     "OUT_OF_ORDER",
@@ -70,7 +73,7 @@ test("commands are executed in order: one that comes early is refused, and not b
   expect(machine.text).toBe("123");
 });
 
-test("every result from the floor on is kept, and a repeated command is not executed again", () => {
+test("a session keeps each result until the client confirms it, and answers a repeated command without executing it again", () => {
   const { machine, submit } = rig();
   const first = [submit(1, 1), submit(2, 1), submit(3, 1)];
   expect([submit(1, 1), submit(2, 1), submit(3, 1)]).toEqual(first);
@@ -78,7 +81,7 @@ test("every result from the floor on is kept, and a repeated command is not exec
   expect([submit(2, 1), submit(3, 1), machine.text]).toEqual(["INVALID_REQUEST", first[2], "1234"]);
 });
 
-test("the floor skips abandoned commands, which are never executed afterwards", () => {
+test("a session skips the sequence numbers that its client has given up on, and never executes those commands afterwards", () => {
   const { machine, submit } = rig();
   submit(1, 1);
   expect([submit(4, 4), submit(2, 1), submit(3, 3), machine.text]).toEqual([
@@ -89,7 +92,7 @@ test("the floor skips abandoned commands, which are never executed afterwards", 
   ]);
 });
 
-test("a session with large results waits until its client has confirmed some", () => {
+test("a session that holds too many bytes of results refuses further commands until its client confirms some results", () => {
   const { submit } = rig(1_000_000);
   const outcomes = Array.from({ length: 10 }, (_, at) => submit(at + 1, 1));
   expect([outcomes.indexOf("OUT_OF_ORDER"), submit(10, 2)]).toEqual([9, 12]);
@@ -121,7 +124,7 @@ test("one snapshot holds the sessions, the store and the state machine", async (
   });
 });
 
-test("a snapshot keeps the format of version 0.1 until an entry needs more", async () => {
+test("a snapshot keeps the format of release 0.1 until a pipelined command, which needs the newer format, is applied", async () => {
   const { sessions, submit } = rig();
   const version = async () => (await joined(sessions.snapshot()))[0];
   expect(await version()).toBe(1);
@@ -129,7 +132,7 @@ test("a snapshot keeps the format of version 0.1 until an entry needs more", asy
   expect(await version()).toBe(2);
 });
 
-test("the entries and the snapshot of the fixture still give the same state", async () => {
+test("the log entries and the snapshot in a fixture with pipelined sessions still load to the expected state, so the format has not changed", async () => {
   const fixture = JSON.parse(readFileSync(new URL("fixtures/sessions-2.json", import.meta.url), "utf8"));
   const replayed = new Sessions(journal(), new Store());
   const restored = new Sessions(journal(), new Store());

@@ -6,11 +6,11 @@ import type { ClientRequest } from "../../../../../src/lib/raft/ports/client-lis
 import type { StateMachine } from "../../../../../src/lib/raft/ports/state-machine.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 
-/** The limits that released versions use. Changing these defaults would change how stored logs are applied. */
+/** The session limits that released versions use. Changing these defaults would change how stored logs are applied. */
 const SESSIONS_MAX = 10_000;
 const RESULTS_BYTES_MAX = 64 * 1024 * 1024;
 
-/** Records every call, so that any difference between two replicas shows. */
+/** A state machine that records every command, so that any difference between two replicas shows. */
 class Recorder implements StateMachine {
   lines: string[] = [];
 
@@ -63,7 +63,7 @@ function rig() {
   return { machine, sessions, apply };
 }
 
-describe("a session", () => {
+describe("a client session", () => {
   test("is created by a registration entry, whose index is the client's id", () => {
     const { apply } = rig();
     expect(apply({ type: "register" }, 7)).toEqual({ index: 7, result: "" });
@@ -77,7 +77,7 @@ describe("a session", () => {
     expect([machine.lines, sessions.count]).toEqual([[], 0]);
   });
 
-  test("answers a retry with the first result and the first index", () => {
+  test("answers a retry with the first result and the log index of the first attempt", () => {
     const { apply, machine } = rig();
     apply({ type: "register" }, 1);
     expect(apply(propose(1, 1, "a"), 2)).toEqual({ index: 2, result: "#1" });
@@ -85,7 +85,7 @@ describe("a session", () => {
     expect(machine.lines).toEqual(["2:a"]);
   });
 
-  test("reports the outcome of an executed command without a new entry, and null for one not yet executed", () => {
+  test("lets outcomeOf look up the result of an executed command, and returns null for a command that is not executed yet", () => {
     const { apply, sessions } = rig();
     apply({ type: "register" }, 1);
     const done = apply(propose(1, 2, "b"), 3);
@@ -95,7 +95,7 @@ describe("a session", () => {
     expect([sessions.outcomeOf(1, 3), sessions.outcomeOf(2, 1), sessions.outcomeOf(0, 0)]).toEqual([null, null, null]);
   });
 
-  test("refuses a sequence number below the latest one, even if it was never executed", () => {
+  test("refuses a command whose sequence number is below the latest executed one, even if that command was never executed", () => {
     const { apply, machine } = rig();
     apply({ type: "register" }, 1);
     apply(propose(1, 3, "c"), 2);
@@ -129,7 +129,7 @@ describe("a session", () => {
     expect(apply(propose(2, 2, "x"), 3 * last + 3)).toMatchObject({ code: "SESSION_EXPIRED" });
   });
 
-  test("expires at the same entry on a node restored from a snapshot as on the others", async () => {
+  test("expires at the same log entry on a node that was restored from a snapshot as on a node that applied the whole log", async () => {
     const one = rig();
     const restored = rig();
     for (let index = 1; index <= SESSIONS_MAX; index += 1) one.apply({ type: "register" }, index);
@@ -187,7 +187,7 @@ describe("a session", () => {
     expect(machine.lines).toEqual([]);
   });
 
-  test("is optional: a command without one is executed each time it is sent", () => {
+  test("is optional: a command without a session is executed each time it is sent", () => {
     const { apply, machine } = rig();
     apply(propose(0, 0, "a"), 1);
     apply(propose(0, 0, "a"), 2);
@@ -234,7 +234,7 @@ function registered() {
   return made;
 }
 
-describe("exactly once", () => {
+describe("exactly-once execution of client commands", () => {
   test("the state machine sees each command once and in order, despite duplicated and delayed copies", () => {
     fc.assert(
       fc.property(history, (steps) => {
@@ -301,7 +301,7 @@ describe("a snapshot of the sessions", () => {
     expect(copied).toBeLessThan(3 * bytes.length);
   });
 
-  test("is refused with SNAPSHOT_UNREADABLE if it is truncated or of another version", async () => {
+  test("is refused with SNAPSHOT_UNREADABLE if it is truncated or has the wrong format version", async () => {
     const { sessions } = registered();
     const bytes = await joined(sessions.snapshot());
     const refused = { code: "SNAPSHOT_UNREADABLE" };
@@ -324,8 +324,8 @@ test("an entry of an unknown kind gives an error and does not reach the state ma
   );
 });
 
-describe("envelopes", () => {
-  test("keep their bytes when many more of any size are encoded after them", () => {
+describe("commands that encodeEnvelope has encoded as log entries", () => {
+  test("keep their bytes when many more commands of various sizes are encoded afterwards", () => {
     const commands = Array.from({ length: 2000 }, (_, at) => new Uint8Array((at * 37) % 9000).fill(at));
     const envelopes = commands.map((command) => {
       const given = command.slice();
@@ -342,7 +342,7 @@ test.each([
   ["outside of a session", 0, 0],
   ["in a session", 7, 1],
 ])(
-  "a command %s is copied into its envelope, so later changes to its bytes do not change the entry",
+  "encodeEnvelope copies a command %s, so later changes to the caller's buffer do not change the log entry",
   (_, clientId, sequence) => {
     const command = new Uint8Array([1, 2, 3]);
     const envelope = encodeEnvelope({ type: "propose", clientId, sequence, command });

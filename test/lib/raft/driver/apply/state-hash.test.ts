@@ -27,7 +27,7 @@ async function hashOf(rig: Rig, meanwhile = (): void => undefined): Promise<Stat
   return computed[0] as StateHash;
 }
 
-test("the state hash is equal for equal states, differs for others, and comes with its applied index", async () => {
+test("stateHash() gives equal hashes for equal states and different hashes for different states, and reports the applied index", async () => {
   const [one, same, other] = await Promise.all([after("a", "b"), after("a", "b"), after("a", "c")]);
   const hash = await hashOf(one);
   expect(hash).toEqual({ appliedIndex: one.state.appliedIndex, hash: expect.stringMatching(/^[0-9a-f]{64}$/) });
@@ -44,7 +44,7 @@ test("the state hash covers the sessions as well as the state machine", async ()
   expect((await hashOf(other)).hash).not.toBe((await hashOf(one)).hash);
 });
 
-test("the state hash is of the state at the time of the call, while the node keeps applying entries", async () => {
+test("stateHash() hashes the state as it was at the time of the call, even though the node keeps applying entries", async () => {
   const large = "a".repeat(200_000);
   const rig = await after(large, "a");
   const { appliedIndex } = rig.state;

@@ -52,7 +52,7 @@ describe("committed entries", () => {
     expect(host.appliedIndex).toBe(5);
   });
 
-  test("answer their proposers and release the reads that wait for their index", () => {
+  test("resolve the proposals and the reads that wait for their index, once they are applied", () => {
     const answers: ClientResponse[] = [];
     let served = 0;
     proposals.answer(
@@ -87,7 +87,7 @@ describe("a slow state machine", () => {
     ["0.1 ms", 0.1, 100],
     ["a second", 1000, 1],
   ])(
-    "runs for about 10 ms per turn at %s per command, and applies the rest in order in later turns",
+    "that takes %s per command yields to the event loop after about 10 ms, and applies the remaining commands later, in order",
     (_, ms, first) => {
       machine.onApply = () => clock.freeze(ms);
       host.apply(all.slice(0, 50));
@@ -98,7 +98,7 @@ describe("a slow state machine", () => {
     },
   );
 
-  test("pauses for a pending snapshot restore, and then skips the entries that the snapshot covers", async () => {
+  test("stops applying entries while a snapshot restore is pending, and afterwards skips the entries that the snapshot covers", async () => {
     machine.onApply = () => clock.freeze(1000);
     host.apply([command(1, "a"), command(2, "b"), command(3)]);
     host.awaitRestore();
@@ -111,7 +111,7 @@ describe("a slow state machine", () => {
 });
 
 describe("while a snapshot is being restored", () => {
-  test("entries wait, and those that the snapshot covers are not applied again", async () => {
+  test("committed entries wait, and the entries that the snapshot covers are not applied afterwards", async () => {
     host.awaitRestore();
     host.apply([command(2, "again"), command(3)]);
     expect([machine.journal, host.appliedIndex]).toEqual([[], 0]);
@@ -120,7 +120,7 @@ describe("while a snapshot is being restored", () => {
     expect(host.appliedIndex).toBe(3);
   });
 
-  test("entries also wait for a second pending restore", async () => {
+  test("committed entries keep waiting if a second restore is pending when the first completes", async () => {
     host.awaitRestore();
     host.awaitRestore();
     host.apply([command(4)]);
@@ -138,23 +138,26 @@ test("entries that a snapshot covers are not applied again when they arrive afte
   expect([machine.journal, host.appliedIndex]).toEqual([["a", "b", "c", "c4"], 4]);
 });
 
-describe("an exception in the state machine", () => {
+describe("a failure in the state machine", () => {
   test.each([
     ["a plain one", new Error("division by zero")],
     ["an operating error of the machine's own", new GraftError("INVALID_OPTION", "division by zero")],
-  ])("(%s) gives APPLY_FAILED with the entry's index, and no later entry is applied", (_kind, error) => {
-    machine.onApply = (_command, index) => {
-      if (index === 2) throw error;
-    };
-    expect(() => host.apply([command(1), command(2), command(3)])).toThrow(
-      expect.objectContaining({
-        code: "APPLY_FAILED",
-        values: { index: 2, reason: "division by zero" },
-        message: "entry 2: division by zero",
-      }),
-    );
-    expect(machine.journal).toEqual(["c1"]);
-  });
+  ])(
+    "gives APPLY_FAILED with the entry's index and stops applying when apply() throws an exception (%s)",
+    (_kind, error) => {
+      machine.onApply = (_command, index) => {
+        if (index === 2) throw error;
+      };
+      expect(() => host.apply([command(1), command(2), command(3)])).toThrow(
+        expect.objectContaining({
+          code: "APPLY_FAILED",
+          values: { index: 2, reason: "division by zero" },
+          message: "entry 2: division by zero",
+        }),
+      );
+      expect(machine.journal).toEqual(["c1"]);
+    },
+  );
 
   test.each([
     ["", 0],

@@ -1,4 +1,7 @@
-/** The memory guard of one driver, whose meter and followers the test controls. */
+/**
+ * Tests when a leader raises the memory alarm, which makes the store refuse writes while a voter is short of memory.
+ * The test controls the leader's memory readings and plays the followers.
+ */
 import { expect, test } from "vitest";
 import type { FollowerStatus } from "../../../../../src/lib/raft/core/message.ts";
 import { UNCOMMITTED_ENTRIES_MAX } from "../../../../../src/lib/raft/core/propose.ts";
@@ -25,7 +28,7 @@ async function guarded(options: RigOptions = {}) {
   return { rig, meter };
 }
 
-/** Lets time pass, in which the followers store all entries and answer each heartbeat with their status. */
+/** Advances time by `forMs`, while the followers store all entries and answer each heartbeat with their `statuses`. */
 function pass(rig: Rig, forMs: number, statuses: Record<string, Partial<FollowerStatus>> = { n2: {}, n3: {} }): void {
   for (let ms = 0; ms < forMs; ms += TIMING.heartbeatMs) {
     rig.clock.pass(TIMING.heartbeatMs);
@@ -45,7 +48,7 @@ const loggedEntries = ({ state }: Rig) =>
 const propose = (rig: Rig, bytes: number) =>
   rig.request({ type: "propose", clientId: 0, sequence: 0, command: new Uint8Array(bytes) });
 
-test("below feature level 3 a node that is out of budget warns once, and logs no alarm", async () => {
+test("below feature level 3, which introduces the memory alarm, a node that exceeds its memory budget only warns once", async () => {
   const { rig, meter } = await guarded({ featureLevel: 2 });
   meter.percent = 110;
   pass(rig, 200);
@@ -55,7 +58,7 @@ test("below feature level 3 a node that is out of budget warns once, and logs no
   ]);
 });
 
-test("a leader that is out of budget logs the alarm once, and logs an error when it is applied", async () => {
+test("a leader that has used up its memory budget appends one memory alarm to the Raft log, and logs an error when the alarm is applied", async () => {
   const { rig, meter } = await guarded();
   meter.percent = 99;
   pass(rig, 200);
@@ -67,7 +70,7 @@ test("a leader that is out of budget logs the alarm once, and logs an error when
   expect(rig.logged).toContainEqual({ level: "error", message: expect.stringContaining("memory alarm is raised") });
 });
 
-test("a learner that is out of budget causes no alarm", async () => {
+test("a learner that exceeds its memory budget does not raise the memory alarm", async () => {
   const { rig } = await guarded();
   rig.driver.admit(member("n4"), 3);
   pass(rig, 20);
@@ -78,7 +81,7 @@ test("a learner that is out of budget causes no alarm", async () => {
   expect(rig.store.memoryAlarm).toBeNull();
 });
 
-test("the alarm stays while a voter replays its log, although that voter uses little memory so far", async () => {
+test("the memory alarm stays raised while a voter replays its log, although that voter uses little memory so far", async () => {
   const { rig } = await guarded();
   pass(rig, 100, { n2: { memoryPercent: 100 }, n3: {} });
   pass(rig, CALM_MS + 200, { n2: { memoryPercent: 5, isReplaying: true }, n3: {} });
@@ -87,7 +90,7 @@ test("the alarm stays while a voter replays its log, although that voter uses li
   expect(rig.store.memoryAlarm).toBeNull();
 });
 
-test("the alarm names another voter when the first has recovered and the other is out of budget", async () => {
+test("the memory alarm moves to a second voter that exceeds its budget once the first voter has recovered", async () => {
   const { rig } = await guarded();
   pass(rig, 100, { n2: {}, n3: { memoryPercent: 100 } });
   pass(rig, 100, { n2: { memoryPercent: 105 }, n3: { memoryPercent: 95 } });
@@ -96,7 +99,7 @@ test("the alarm names another voter when the first has recovered and the other i
   expect(rig.store.memoryAlarm).toBe("n2");
 });
 
-test("the alarm is logged although clients offer more commands than the log accepts", async () => {
+test("the leader appends the memory alarm even when client commands have reached the limit of uncommitted entries", async () => {
   const { rig, meter } = await guarded();
   meter.percent = 99;
   pass(rig, 1000);
@@ -112,15 +115,18 @@ test("the alarm is logged although clients offer more commands than the log acce
 test.each([
   [69, false],
   [75, true],
-])("at %i percent of its budget, whether a node snapshots a log of 5 MB early is %s", async (percent, isTaken) => {
-  const { rig, meter } = await guarded();
-  meter.percent = percent;
-  for (let count = 0; count < 20; count++) propose(rig, 250_000);
-  pass(rig, 100);
-  expect(await hasSnapshot(rig)).toBe(isTaken);
-});
+])(
+  "a node takes an early snapshot of a 5 MB log only when memory is short (at %i percent of its budget: %s)",
+  async (percent, isTaken) => {
+    const { rig, meter } = await guarded();
+    meter.percent = percent;
+    for (let count = 0; count < 20; count++) propose(rig, 250_000);
+    pass(rig, 100);
+    expect(await hasSnapshot(rig)).toBe(isTaken);
+  },
+);
 
-test("during an alarm, large commands wait for the snapshot of a long log, and small ones do not", async () => {
+test("during a memory alarm, the leader refuses large commands until it has snapshotted its long log, but accepts small commands", async () => {
   const { rig } = await guarded();
   const short = { n2: { memoryPercent: 100 }, n3: {} };
   for (let count = 0; count < 20; count++) propose(rig, 250_000);
@@ -138,7 +144,7 @@ test("during an alarm, large commands wait for the snapshot of a long log, and s
   expect(again.answers).toMatchObject([{ type: "ok" }]);
 });
 
-/** Lets a snapshot that has begun finish. */
+/** Lets any snapshot in progress finish, and returns whether the node has a snapshot. */
 async function hasSnapshot(rig: Rig): Promise<boolean> {
   for (let turn = 0; turn < 100; turn++) {
     await settled();
@@ -147,7 +153,7 @@ async function hasSnapshot(rig: Rig): Promise<boolean> {
   return rig.state.snapshot !== null;
 }
 
-test("an idle node with enough memory measures it once a second, and at once after it has applied an entry", async () => {
+test("an idle node measures its memory use once a second, and again right after it has applied an entry", async () => {
   const { rig, meter } = await guarded();
   pass(rig, 100);
   meter.reads = 0;
@@ -164,7 +170,7 @@ test.each([
   { bytes: 300_000, percent: 10, reads: 50 },
   { bytes: 100, percent: 70, reads: 50 },
 ])(
-  "at $percent% of its budget, a node that applies $bytes bytes every 20 ms measures $reads times a second",
+  "a node at $percent% of its memory budget that applies $bytes bytes every 20 ms measures its memory use $reads times a second",
   async ({ bytes, percent, reads }) => {
     const { rig, meter } = await guarded();
     meter.percent = percent;

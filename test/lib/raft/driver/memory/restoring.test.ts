@@ -1,4 +1,7 @@
-/** A follower that loads the leader's snapshot holds one store at a time, and shows no incomplete state. */
+/**
+ * A follower that loads the leader's snapshot never holds the old and the new store in memory together, and never
+ * serves a partly loaded state.
+ */
 import { expect, test } from "vitest";
 import { configurationIn } from "../../../../../src/lib/raft/core/state.ts";
 import { busyReplica } from "../../../node/restore/old-cluster.ts";
@@ -28,7 +31,7 @@ async function restoring() {
   return { rig, finish: () => gate.finish() };
 }
 
-test("the old store is dropped before the first byte of a snapshot is read", async () => {
+test("restoring a snapshot frees the old store's keys before it reads the first byte of the snapshot", async () => {
   const replica = busyReplica();
   const data = await replica.data();
   const keysSeen: number[] = [];
@@ -40,7 +43,7 @@ test("the old store is dropped before the first byte of a snapshot is read", asy
   expect([keysSeen, replica.store.state.keys.size]).toEqual([[0], 2]);
 });
 
-test("a stale read is refused while a snapshot is loaded, and the state's hash waits for it", async () => {
+test("while a follower is loading a snapshot, a stale read is refused, and stateHash() waits until the load is complete", async () => {
   const { rig, finish } = await restoring();
   const read = () => rig.request({ type: "read", consistency: "stale", query: Buffer.from("count") }).answers;
   expect(read()).toMatchObject([{ code: "OVERLOADED" }]);

@@ -25,7 +25,7 @@ const put = (clientId: number, sequence: number, text: string) =>
   ({ type: "propose", clientId, sequence, command: utf8(text) }) as const;
 
 describe("a client that outlives its cluster", () => {
-  test("gets SESSION_EXPIRED from the next cluster, and does not affect that cluster's clients", async () => {
+  test("gets SESSION_EXPIRED from a newly formed cluster, and does not affect that cluster's clients", async () => {
     const old = registered(await clusterOf("first"));
     const next = await clusterOf("second");
     const young = registered(next);
@@ -35,17 +35,20 @@ describe("a client that outlives its cluster", () => {
   });
 });
 
-describe("a client that outlives a restore from a backup", () => {
+describe("client ids across a restore from a backup", () => {
   const NEW = statusOf();
 
-  /** Each call gives the same cluster with the same log, as a restore does. Its level is raised by entry 2. */
+  /**
+   * Returns a single-node cluster with the same cluster id and log on every call, like two restores of one backup.
+   * Entry 2 raises its feature level, which enables random client ids.
+   */
   async function restored(): Promise<Rig> {
     const rig = await settledLeader({ size: 1, preferences: NEW });
     rig.sync();
     return rig;
   }
 
-  test("does not share a session with the client that registers at the same index", async () => {
+  test("a client from before the restore does not share a session with the client that registers at the same log index afterwards", async () => {
     const before = await restored();
     const after = await restored();
     const web = registered(before);
@@ -56,7 +59,7 @@ describe("a client that outlives a restore from a backup", () => {
     expect(after.machine.journal).toEqual(["of job"]);
   });
 
-  test("is not given a repeatable id while the leader is about to raise the feature level", async () => {
+  test("a client is not given a repeatable id (derived from the log index) while the leader is about to enable random ids by raising the feature level", async () => {
     const rig = await readyLeader({ preferences: NEW });
     const refusal = { code: "NOT_LEADER", mayHaveExecuted: false };
     expect(answerTo(rig, { type: "register" })).toMatchObject(refusal);
@@ -70,14 +73,14 @@ describe("a client that outlives a restore from a backup", () => {
     expect(answers[0]?.type === "ok" && answers[0].index).toBeGreaterThanOrEqual(2 ** 52);
   });
 
-  test("registers in the way of version 0.1 while a member runs that version", async () => {
+  test("the leader logs a registration in the format of release 0.1, without a random id, while a member runs that release", async () => {
     const rig = await readyLeader({ preferences: NEW });
     rig.receive("n2", 1, heartbeatAck(1));
     answerTo(rig, { type: "register" });
     expect(rig.state.log.entries.at(-1)).toMatchObject({ command: Uint8Array.of(1) });
   });
 
-  test("can register after an election timeout while a member stays silent", async () => {
+  test("the leader registers a client without a random id once a member of unknown release has been silent for an election timeout", async () => {
     const rig = await readyLeader({ preferences: NEW });
     for (let round = 1; round <= 11; round++) {
       rig.receive("n2", 1, { ...heartbeatAck(round), status: NEW });
@@ -89,18 +92,21 @@ describe("a client that outlives a restore from a backup", () => {
 });
 
 describe("a client's id", () => {
-  test.each(["0", "f"])("is a safe integer that maps to its own session, for any random seed (%s...)", (digit) => {
-    const ids = new ClientIds("c", () => digit.repeat(32));
-    expect(Number.isSafeInteger(ids.draw())).toBe(true);
-    expect(ids.sessionIdOf(ids.draw())).toBe(ids.draw());
-  });
+  test.each(["0", "f"])(
+    "is a safe integer and identifies its own session, even if every random hex digit is %s",
+    (digit) => {
+      const ids = new ClientIds("c", () => digit.repeat(32));
+      expect(Number.isSafeInteger(ids.draw())).toBe(true);
+      expect(ids.sessionIdOf(ids.draw())).toBe(ids.draw());
+    },
+  );
 
-  test("that is below this cluster's range maps to no session", () => {
+  test("identifies no session if it is below the range of ids that this cluster gives out", () => {
     const ids = new ClientIds("c", () => "");
     expect([1, 7].map((id) => ids.sessionIdOf(id))).toEqual([null, null]);
   });
 
-  test("that is in use is not given out again", () => {
+  test("is not given to a second client while it is in use", () => {
     const sessions = new Sessions(new JournalMachine(), new Store());
     expect(sessions.apply(encodeRegistration(2 ** 52), 1)).toMatchObject({ type: "ok", index: 2 ** 52 });
     expect(sessions.apply(encodeRegistration(2 ** 52), 2)).toMatchObject({ code: "OVERLOADED" });

@@ -1,6 +1,6 @@
 /**
- * A real driver with a typed state machine. The test plays the other members, which announce the
- * commands that it chooses.
+ * A leader accepts a command of a typed state machine only when all members have announced that they know it. These
+ * tests run a real driver and play the other members.
  */
 import { describe, expect, test } from "vitest";
 import { announcementOf } from "../../../../../src/lib/store/machine/announcement.ts";
@@ -24,14 +24,17 @@ import {
 const OLD = ["add"];
 const NEW = ["add", "take"];
 
-/** This node knows the new commands. */
+/** Returns the options for a node whose state machine knows both the old command `add` and the new command `take`. */
 function options(inUse: readonly string[] = []): RigOptions & { readonly typedMachine: TypedMachine } {
   const typedMachine = new TypedMachine(defineMachine({ initial: () => ({}), commands: { add() {}, take() {} } }));
   typedMachine.apply(typedMachine.encodeInUse(inUse));
   return { typedMachine, preferences: { featureLevel: 1, leaseMs: 0, commands: typedMachine.announcement } };
 }
 
-/** Acknowledges the latest heartbeat. Without `names`, the member runs version 0.1. */
+/**
+ * Makes member `id` answer the latest heartbeat and announce the commands `names`. Without `names`, it answers like
+ * release 0.1, which announces nothing.
+ */
 function announce(rig: Rig, id: string, names?: readonly string[]): void {
   const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 1;
   rig.receive(id, 1, {
@@ -52,7 +55,7 @@ function silenceOfN3(rig: Rig): void {
 const logged = (rig: Rig, text: string): number =>
   rig.state.log.entries.filter((entry) => entry.type === "command" && Buffer.from(entry.command).includes(text)).length;
 
-/** Returns "logged", or the refusal. */
+/** Proposes the command `name`. Returns "logged" if the leader appended it, and otherwise the leader's refusal. */
 function call(rig: Rig, name: string): unknown {
   const command = JSON.stringify({ command: name });
   const before = logged(rig, command);
@@ -76,12 +79,12 @@ const notEnabled = (name: string, nodes: string) => ({
 
 const TRY_AGAIN = { code: "NOT_LEADER", mayHaveExecuted: false };
 
-test("a follower announces its commands with each heartbeat acknowledgement", async () => {
+test("a follower lists the commands that its state machine knows in each heartbeat acknowledgement", async () => {
   const rig = await follower(options());
   expect(rig.sentOf("heartbeatAck").at(-1)?.body.status?.commands).toBe(announcementOf(NEW));
 });
 
-test("bytes that are no command are refused before they are logged", async () => {
+test("the leader refuses a proposal that is not a valid state machine command with INVALID_REQUEST, and does not append it", async () => {
   const rig = await readyLeader(options(NEW));
   const { answers } = rig.propose('{"inUse":["refund"]}');
   rig.clock.settle();
@@ -89,8 +92,8 @@ test("bytes that are no command are refused before they are logged", async () =>
   expect(logged(rig, "refund")).toBe(0);
 });
 
-describe("a new command", () => {
-  test("is refused by name until the last member has announced it", async () => {
+describe("a command that was newly added to the state machine", () => {
+  test("is refused, with an error that names the members that lack it, until every member has announced that it knows the command", async () => {
     const rig = await readyLeader(options());
     announce(rig, "n2", OLD);
     announce(rig, "n3", OLD);
@@ -101,14 +104,14 @@ describe("a new command", () => {
     expect(call(rig, "take")).toBe("logged");
   });
 
-  test("is refused while a member runs version 0.1", async () => {
+  test("is refused while a member runs release 0.1, which announces no commands", async () => {
     const rig = await readyLeader(options());
     announce(rig, "n2", NEW);
     announce(rig, "n3");
     expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
   });
 
-  test("waits for learners too", async () => {
+  test("is refused while a learner has not announced that it knows the command", async () => {
     const rig = await readyLeader(options());
     rig.driver.admit(member("n4"), 1);
     rig.clock.pass(TIMING.heartbeatMs);
@@ -118,7 +121,7 @@ describe("a new command", () => {
     expect(call(rig, "take")).toMatchObject(notEnabled("take", "n4"));
   });
 
-  test("gets a retryable error while a new leader waits for a member, and is refused once that member counts as down", async () => {
+  test("gets a retryable error while a new leader waits to hear which commands a member knows, and is refused once that member counts as down", async () => {
     const rig = await readyLeader(options());
     announce(rig, "n2", NEW);
     expect(call(rig, "take")).toMatchObject(TRY_AGAIN);
@@ -132,27 +135,27 @@ describe("a new command", () => {
     expect(call(rig, "take")).toMatchObject(TRY_AGAIN);
   });
 
-  test("gets a retryable error from a candidate, which has received no announcements", async () => {
+  test("gets a retryable error from a candidate, which has not yet heard which commands the members know", async () => {
     expect(call(await candidate(options()), "take")).toMatchObject(TRY_AGAIN);
   });
 });
 
-describe("a command that the leader does not know", () => {
-  test("is refused, even if it is in use and the others know it", async () => {
+describe("a state machine command that a node does not know", () => {
+  test("is refused by that node as leader, even if the cluster has used the command and all other members know it", async () => {
     const rig = await readyLeader(options(["refund"]));
     announce(rig, "n2", ["refund"]);
     announce(rig, "n3", ["refund"]);
     expect(call(rig, "refund")).toMatchObject(notEnabled("refund", "n1"));
   });
 
-  test("is refused with a response that a client can decode, whatever its name", async () => {
+  test("is refused with a response that a client can decode, even if the command's name is long and not ASCII", async () => {
     const rig = await readyLeader(options());
     const codec = createClientCodec();
     const decoded = codec.decodeResponse(codec.encodeResponse(call(rig, "库".repeat(128)) as never));
     expect(decoded).toMatchObject({ ok: true, response: notEnabled("库".repeat(128), "n1") });
   });
 
-  test("stops a follower once it is committed", async () => {
+  test("stops that node with APPLY_FAILED if it is a follower and the command is committed", async () => {
     const rig = await follower(options());
     const command = Uint8Array.of(3, ...utf8('{"command":"refund"}'));
     const entries = [{ type: "command", index: 1, term: 1, command } as const];
@@ -166,7 +169,7 @@ describe("a command that the leader does not know", () => {
   });
 });
 
-test("a command that all members announced to their supervisor is logged while one is down, unless a member responds without it", async () => {
+test("in a cluster run by a supervisor, a command that all members declared to the supervisor is accepted while a member is down, but refused if that member returns without the command", async () => {
   const rig = await readyLeader({ ...options(), announcedByAll: () => announcementOf(OLD) });
   silenceOfN3(rig);
   expect(logged(rig, '{"inUse":["add"]}')).toBeGreaterThan(0);
@@ -176,8 +179,8 @@ test("a command that all members announced to their supervisor is logged while o
   expect(call(rig, "add")).toMatchObject(notEnabled("add", "n3"));
 });
 
-describe("a command that is in use", () => {
-  test("is one that all members have announced, and the leader logs that once without a client request", async () => {
+describe('a state machine command that the cluster has recorded as "in use"', () => {
+  test("is one that all members have announced that they know, which the leader records in one log entry without a client request", async () => {
     const given = options();
     const rig = await readyLeader(given);
     announce(rig, "n2", NEW);
@@ -188,14 +191,14 @@ describe("a command that is in use", () => {
     expect([given.typedMachine.unused, logged(rig, "inUse")]).toEqual([["take"], 1]);
   });
 
-  test("is logged by a new leader that has no announcements yet, and while a member is down", async () => {
+  test("is accepted by a new leader before the members have announced their commands, and also while a member is down", async () => {
     const rig = await readyLeader(options(NEW));
     expect(call(rig, "take")).toBe("logged");
     silenceOfN3(rig);
     expect(call(rig, "take")).toBe("logged");
   });
 
-  test("is refused while a member responds without it, but not once that member is down", async () => {
+  test("is refused while a running member does not know it, and accepted once that member is down", async () => {
     const rig = await readyLeader(options(NEW));
     announce(rig, "n3", OLD);
     expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));

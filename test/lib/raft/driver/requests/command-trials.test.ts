@@ -1,4 +1,7 @@
-/** The leader tries a typed command on the state at the end of its log before it logs the command. */
+/**
+ * Before the leader appends a command of a typed state machine, it runs the command on a copy of the state as it will
+ * be at the end of the log. This trial run keeps a command that would crash every node out of the log.
+ */
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../../../src/lib/raft/core/log.ts";
 import { UNCOMMITTED_ENTRIES_MAX } from "../../../../../src/lib/raft/core/propose.ts";
@@ -25,7 +28,10 @@ const pages = (items: number, size: number): number => (items <= 0 ? 0 : 1 + pag
 
 type InSession = [clientId?: number, sequence?: number, floor?: number];
 
-/** `split` overflows the stack while the size is 0, as it is at first. */
+/**
+ * Returns a leader with a typed state machine, and helpers that drive it. The command `split` overflows the stack until
+ * `setSize` has changed the size from its initial 0.
+ */
 async function leaderWith({ commandMs = 0, size = 3 } = {}) {
   const runs: string[] = [];
   const note = (run: string): void => {
@@ -75,7 +81,7 @@ async function leaderWith({ commandMs = 0, size = 3 } = {}) {
   const call = (name: string, input: number, ...session: InSession) =>
     send("machine", encodeCall("command", name, input), ...session);
   const write = (...session: InSession) => send("store", new Uint8Array(), ...session);
-  /** Lets the leader append what it can, and returns its last index. */
+  /** Lets the leader append and sync every command that is ready, and returns its last log index. */
   const append = (): number => {
     do rig.clock.settle();
     while (rig.storage.sync());
@@ -108,8 +114,8 @@ async function leaderWith({ commandMs = 0, size = 3 } = {}) {
   return { rig, typedMachine, runs, call, write, append, commitTo, commit, register, limit, depose, elect };
 }
 
-describe("a trial", () => {
-  test("runs on the state that the uncommitted commands leave, and does not change the applied state", async () => {
+describe("the leader's trial run of a command before appending it", () => {
+  test("uses the state that the uncommitted commands leave behind, and does not change the applied state", async () => {
     const { typedMachine, runs, call, append, commit } = await leaderWith();
     call("setSize", 10);
     append();
@@ -121,7 +127,7 @@ describe("a trial", () => {
   });
 
   test.each(["spread", "validated"])(
-    "that overflows is refused by name (%s), and its neighbours go on",
+    "detects a stack overflow, so the command (%s) is refused by name, while the commands before and after it succeed",
     async (name) => {
       const { rig, call, commit } = await leaderWith();
       const answers = [call("setSize", 1), call(name, TOO_MANY), call("split", 2)];
@@ -131,7 +137,7 @@ describe("a trial", () => {
     },
   );
 
-  test("has less stack than applying has", async () => {
+  test("has less stack space than the real execution, so a command that barely passes does not overflow when it is applied", async () => {
     const { typedMachine } = await leaderWith();
     let passes = 0;
     let fails = TOO_MANY;
@@ -143,7 +149,7 @@ describe("a trial", () => {
     expect(() => typedMachine.apply(encodeCall("command", "spread", fails + 10_000))).not.toThrow();
   });
 
-  test("is not repeated for the retry of a pending or refused command", async () => {
+  test("is not repeated when the client retries a pending or refused command", async () => {
     const { runs, call, append, commit, register } = await leaderWith();
     const client = register();
     const answers = [append, commit, commit].map((step) => {
@@ -154,7 +160,7 @@ describe("a trial", () => {
     expect([answers.flat(), runs]).toMatchObject([[INVALID, INVALID, INVALID], ["split by 0"]]);
   });
 
-  test("that fails on a leader that is then deposed does not refuse the command for good", async () => {
+  test("does not reject a command permanently if the run fails and the leader is then deposed, so a later retry can succeed", async () => {
     const { call, append, commit, register, depose, elect } = await leaderWith();
     const client = register();
     const first = call("split", 1, client, 1);
@@ -167,14 +173,14 @@ describe("a trial", () => {
     expect([...first, ...second]).toMatchObject([NOT_LEADER, OK]);
   });
 
-  test("that fails slowly refuses the command without waiting for a majority", async () => {
+  test("refuses the command without waiting for a majority if the run fails and takes longer than a heartbeat interval", async () => {
     const { call, append } = await leaderWith({ commandMs: TIMING.heartbeatMs + 1 });
     const answers = call("split", 1);
     append();
     expect(answers).toMatchObject([INVALID]);
   });
 
-  test("that is slow ends the turn, and the commands keep their order", async () => {
+  test("yields to the event loop after slow commands, and keeps the commands in order", async () => {
     const { rig, runs, call, append } = await leaderWith({ commandMs: 6 });
     for (const size of [1, 2, 3, 4]) call("setSize", size);
     let inFirstTurn = 0;
@@ -185,7 +191,7 @@ describe("a trial", () => {
     expect([inFirstTurn, runs]).toEqual([2, ["0 to 1", "1 to 2", "2 to 3", "3 to 4"]]);
   });
 
-  test("that is slow takes turns with applying, so each turn runs one handler", async () => {
+  test("alternates with applying committed commands when both are slow, so each event-loop turn runs one handler", async () => {
     const { rig, runs, call, append, commitTo } = await leaderWith({ commandMs: 11 });
     for (const size of [1, 2, 3]) call("setSize", size);
     const index = append();
@@ -199,14 +205,14 @@ describe("a trial", () => {
     expect(turns.filter(Boolean)).toEqual(["0 to 1", "3 to 4", "1 to 2", "4 to 5", "2 to 3", "5 to 6"]);
   });
 
-  test("whose validator returns a promise rejects the command without logging it", async () => {
+  test("with a validator that returns a promise rejects the command and does not append it", async () => {
     const { rig, runs, call, commit } = await leaderWith();
     const answers = call("promised", 1);
     commit();
     expect([resultsIn(answers), runs, rig.stopped]).toMatchObject([[PROMISED], ["validate"], []]);
   });
 
-  test("whose validator returns a promise does not turn back the client's later commands", async () => {
+  test("does not turn back the client's later commands when it rejects one command because its validator returned a promise", async () => {
     const { call, commit, register } = await leaderWith();
     const client = register();
     const answers = [call("promised", 1, client, 1), call("setSize", 5, client, 2), call("split", 10, client, 3)];
@@ -214,7 +220,7 @@ describe("a trial", () => {
     expect(resultsIn(answers.flat())).toMatchObject([PROMISED, { ok: true }, { ok: true, value: 2 }]);
   });
 
-  test("whose validator returned a promise gives a retry in a later term the same rejection", async () => {
+  test("rejects a retry in a later term in the same way if the command's validator returned a promise the first time", async () => {
     const { runs, call, append, commit, register, depose, elect } = await leaderWith();
     const client = register();
     call("promised", 1, client, 1);
@@ -226,7 +232,7 @@ describe("a trial", () => {
     expect([resultsIn(answers), runs]).toMatchObject([[PROMISED], ["validate"]]);
   });
 
-  test("whose validator returns a promise slowly rejects the command without waiting for a majority", async () => {
+  test("rejects the command without waiting for a majority if its validator is slow and returns a promise", async () => {
     const { call, append } = await leaderWith({ commandMs: TIMING.heartbeatMs + 1 });
     const answers = call("promised", 1);
     append();
@@ -236,28 +242,31 @@ describe("a trial", () => {
   test.each([
     ["slowly is not repeated", TIMING.heartbeatMs + 1, ["0 to 0"]],
     ["quickly is repeated", 0, ["0 to 0", "0 to 5", "split by 5"]],
-  ])("that passed %s after its entry was lost", async (_, commandMs, expected) => {
-    const { rig, runs, call, append, commit, register, depose, elect } = await leaderWith({ commandMs });
-    const client = register();
-    const prev = lastPosition(rig.state.log);
-    call("setSize", 5, client, 1);
-    append();
-    depose();
-    const entries = [{ type: "noOp", index: prev.index + 1, term: 2 } as const];
-    rig.receive("n2", 2, { type: "appendEntries", prev, entries, commitIndex: prev.index });
-    append();
-    elect();
-    commit();
-    call("setSize", 0);
-    append();
-    const answers = [call("setSize", 5, client, 1), call("split", 1)];
-    append();
-    expect(runs).toEqual(["0 to 5", ...expected]);
-    commit();
-    expect(answers.flat()).toMatchObject([OK, OK]);
-  });
+  ])(
+    "that passed %s when the client retries the command after its log entry was lost",
+    async (_, commandMs, expected) => {
+      const { rig, runs, call, append, commit, register, depose, elect } = await leaderWith({ commandMs });
+      const client = register();
+      const prev = lastPosition(rig.state.log);
+      call("setSize", 5, client, 1);
+      append();
+      depose();
+      const entries = [{ type: "noOp", index: prev.index + 1, term: 2 } as const];
+      rig.receive("n2", 2, { type: "appendEntries", prev, entries, commitIndex: prev.index });
+      append();
+      elect();
+      commit();
+      call("setSize", 0);
+      append();
+      const answers = [call("setSize", 5, client, 1), call("split", 1)];
+      append();
+      expect(runs).toEqual(["0 to 5", ...expected]);
+      commit();
+      expect(answers.flat()).toMatchObject([OK, OK]);
+    },
+  );
 
-  test("that ends the turn lets the other clients go first", async () => {
+  test("lets another client's command go next after one client's slow command has used up an event-loop turn", async () => {
     const { runs, call, append, register } = await leaderWith({ commandMs: 10 });
     const busy = register();
     const other = register();
@@ -267,7 +276,7 @@ describe("a trial", () => {
     expect(runs).toEqual(["0 to 1", "1 to 9", "9 to 2", "2 to 3"]);
   });
 
-  test("that is a second late makes the leader refuse new typed commands, but no writes", async () => {
+  test("makes the leader refuse new state machine commands, but not store writes, once the waiting commands are a second behind", async () => {
     const { rig, call, write, commit } = await leaderWith({ commandMs: 1001, size: 1 });
     const answers = [call("setSize", 1), call("setSize", 2)];
     rig.clock.afterInput(() => answers.push(call("setSize", 3), write()));
@@ -277,7 +286,7 @@ describe("a trial", () => {
     expect(answers.flat()).toMatchObject([OK, OK, OVERLOADED, OK, OK]);
   });
 
-  test("is left out for a command that expires while it waits", async () => {
+  test("is skipped for a command that expires while it waits in the queue", async () => {
     const { runs, call, commit } = await leaderWith({ commandMs: 11_000, size: 1 });
     const [, , late] = [1, 2, 3].map((size) => call("setSize", size));
     commit();
@@ -286,10 +295,10 @@ describe("a trial", () => {
   });
 });
 
-describe("clients that share the trials", () => {
+describe("when several clients' commands queue for the leader's trial run before being appended", () => {
   /**
-   * Each of `busyCount` clients sends `burst` commands of 180 ms. `whenPassed` runs an action between two
-   * turns, once the time has come.
+   * Returns a leader to which each of `busyCount` clients has sent `burst` commands that take 180 ms each.
+   * `whenPassed(ms, action)` runs `action` between two event-loop turns once `ms` have passed.
    */
   async function withBursts(busyCount: number, burst: number) {
     const leader = await leaderWith({ commandMs: 180, size: 1 });
@@ -303,7 +312,7 @@ describe("clients that share the trials", () => {
     return { ...leader, modest, busy, whenPassed };
   }
 
-  test.each([1, 4])("a new client's command passes the long bursts of %i other clients", async (count) => {
+  test.each([1, 4])("a new client's command passes the long bursts of %i other clients in the queue", async (count) => {
     const { runs, call, commit, modest, whenPassed } = await withBursts(count, 24 / count);
     let answers = [];
     whenPassed(1700, () => {
@@ -312,11 +321,12 @@ describe("clients that share the trials", () => {
     });
     commit();
     expect(answers).toMatchObject([OK]);
-    // Each other client that has used as little time as the new one may take one turn first.
+    // Bound the number of commands that ran first: a busy client that has used as little time as the new client may get
+    // one turn before it.
     expect(runs.indexOf("1 to 9")).toBeLessThanOrEqual(2 * count - 1);
   });
 
-  test("a client whose own commands have waited for a second is refused", async () => {
+  test("a client whose earlier commands have waited for a second gets OVERLOADED for its next command", async () => {
     const { call, commit, busy, whenPassed } = await withBursts(1, 24);
     let answers = [];
     whenPassed(1100, () => {
@@ -326,7 +336,7 @@ describe("clients that share the trials", () => {
     expect(answers).toMatchObject([OVERLOADED]);
   });
 
-  test("a new client is refused while other clients have waited a second for their first turn", async () => {
+  test("a new client gets OVERLOADED while other clients have waited a second for their first command to run", async () => {
     const { call, commit, modest, whenPassed } = await withBursts(20, 1);
     let answers = [];
     whenPassed(1100, () => {
@@ -336,7 +346,7 @@ describe("clients that share the trials", () => {
     expect(answers).toMatchObject([OVERLOADED]);
   });
 
-  test("a command that has waited long for its trial does not make the state machine count as behind", async () => {
+  test("a command's long wait in the queue does not make the state machine count as behind, so store writes are still accepted", async () => {
     const { rig, call, write, append, register } = await leaderWith({ commandMs: 180 });
     const busy = register();
     const modest = register();
@@ -354,8 +364,8 @@ describe("clients that share the trials", () => {
   });
 });
 
-describe("the state at the end of the log", () => {
-  test("leaves out a command that follows a refused one, until its client sends it again", async () => {
+describe("the predicted state on which the leader tries commands before appending them", () => {
+  test("leaves out a command that follows a refused one in the same session, until the client sends it again", async () => {
     const { call, commit, register } = await leaderWith();
     const client = register();
     const answers = [call("split", 1, client, 1), call("setSize", 5, client, 2), call("split", 1)];
@@ -365,7 +375,7 @@ describe("the state at the end of the log", () => {
     expect(answers.flat()).toMatchObject([INVALID, OUT_OF_ORDER, INVALID, OK, OK]);
   });
 
-  test("takes one entry for a refusal, and none for the typed commands behind it", async () => {
+  test("needs only one log entry to record a refused command, and none for the same session's commands that are queued behind it", async () => {
     const { call, append, register } = await leaderWith();
     const client = register();
     const before = append();
@@ -373,7 +383,7 @@ describe("the state at the end of the log", () => {
     expect(append()).toBe(before + 1);
   });
 
-  test("leaves out a command that was overtaken, and one of an unknown session", async () => {
+  test("leaves out a command whose session has already moved past its sequence number, and a command of an unknown session", async () => {
     const { call, write, commit, register } = await leaderWith();
     const client = register();
     write(client, 2, 2);
@@ -382,7 +392,7 @@ describe("the state at the end of the log", () => {
     expect(answers.flat()).toMatchObject([{ ...INVALID, mayHaveExecuted: true }, EXPIRED, INVALID]);
   });
 
-  test("leaves out a command whose session keeps too many results", async () => {
+  test("leaves out a command that will be refused because its session holds too many unconfirmed results", async () => {
     const { call, commit, register } = await leaderWith();
     const client = register();
     for (let sequence = 1; sequence <= 34; sequence += 1) call("text", 250_000, client, sequence);
@@ -391,7 +401,7 @@ describe("the state at the end of the log", () => {
     expect(answers.flat()).toMatchObject([OUT_OF_ORDER, INVALID]);
   });
 
-  test("includes commands that follow their session's writes to the store", async () => {
+  test("includes a session's commands when they are interleaved with the same session's writes to the store", async () => {
     const { call, write, append, commitTo, register } = await leaderWith();
     const client = register();
     write(client, 1);
@@ -401,7 +411,7 @@ describe("the state at the end of the log", () => {
     expect(answers.flat()).toMatchObject([OK, OK, OK, OK]);
   });
 
-  test("ignores the same client id in another namespace", async () => {
+  test("is not affected by a command from the same client id in another namespace", async () => {
     const { rig, call, commit, register } = await leaderWith();
     const clientId = register();
     rig.store.sessionLimits = () => rig.store.state.operatorLimits;
@@ -412,7 +422,7 @@ describe("the state at the end of the log", () => {
     expect(answers.flat()).toMatchObject([OUT_OF_ORDER, INVALID]);
   });
 
-  test("is discarded when the core refuses a command", async () => {
+  test("is discarded when the core refuses to append a command that has passed its trial run", async () => {
     const { call, write, append, commitTo, commit } = await leaderWith();
     const firstIndex = append() + 1;
     for (let count = 1; count < UNCOMMITTED_ENTRIES_MAX; count += 1) write();
@@ -424,7 +434,7 @@ describe("the state at the end of the log", () => {
     expect(answers.flat()).toMatchObject([OK, { code: "OVERLOADED" }, INVALID]);
   });
 
-  test("is discarded when a registration may displace a command's session", async () => {
+  test("is discarded when a new client's registration may displace the session of a pending command", async () => {
     const { rig, call, commit, register, limit } = await leaderWith();
     limit({ sessions: 2 });
     const oldest = register();
@@ -435,7 +445,7 @@ describe("the state at the end of the log", () => {
     expect(answers.flat()).toMatchObject([EXPIRED, INVALID]);
   });
 
-  test("is discarded, with the refusals that rest on it, when a session expires unexpectedly", async () => {
+  test("is discarded when a session expires unexpectedly, and a command that failed on the wrong prediction gets a retryable error", async () => {
     const { call, commit, register, limit } = await leaderWith();
     call("setSize", 5);
     limit({ resultBytes: 1000 });
@@ -448,7 +458,7 @@ describe("the state at the end of the log", () => {
     expect(answers.flat()).toMatchObject([OK, EXPIRED, NOT_LEADER, OK]);
   });
 
-  test("is not kept while a memory alarm is on its way", async () => {
+  test("is not carried from one command to the next while a memory alarm is in the log but not yet applied", async () => {
     const { rig, runs, call, append, commit } = await leaderWith();
     rig.driver.operatorHost.logCommand(rig.store.memoryAlarmCommand("n2"), () => {});
     const answers = [call("setSize", 5), call("split", 1)];
@@ -458,7 +468,7 @@ describe("the state at the end of the log", () => {
     expect(answers.flat()).toMatchObject([OK, OK]);
   });
 
-  test("is renewed after 16 MiB of commands and results", async () => {
+  test("is rebuilt after 16 MiB of commands and results, so the next command waits until the earlier ones are applied", async () => {
     const { runs, call, append, commit } = await leaderWith();
     for (let count = 0; count < 68; count += 1) call("text", 250_000);
     const answers = call("setSize", 5);
@@ -469,7 +479,7 @@ describe("the state at the end of the log", () => {
   });
 });
 
-describe("a new leader with an unapplied typed entry", () => {
+describe("a new leader that has not yet applied a state machine command of the previous term", () => {
   async function newLeader() {
     const leader = await leaderWith();
     const client = leader.register();
@@ -489,7 +499,7 @@ describe("a new leader with an unapplied typed entry", () => {
     return { ...leader, client, other };
   }
 
-  test("applies it before any trial, and does not try its repetition", async () => {
+  test("applies that command before any trial run of a new command, and does not run it again when the client retries it", async () => {
     const { runs, call, commit, client } = await newLeader();
     const answers = [call("split", 1), call("setSize", 5, client, 1)];
     commit();
@@ -499,7 +509,7 @@ describe("a new leader with an unapplied typed entry", () => {
     ]);
   });
 
-  test("lets only the writes of other clients pass a waiting command", async () => {
+  test("holds back a new command and its client's later writes, but lets the store writes of other clients through", async () => {
     const { call, write, append, commitTo, commit, client, other } = await newLeader();
     const answers = [call("split", 1, client, 2), write(client, 3), write(other, 1)];
     commitTo(append());
@@ -508,7 +518,7 @@ describe("a new leader with an unapplied typed entry", () => {
     expect(answers).toMatchObject([[OK], [OK], [OK]]);
   });
 
-  test("refuses a waiting command as soon as it steps down", async () => {
+  test("refuses a new command that is still waiting as soon as it steps down", async () => {
     const { rig, call } = await newLeader();
     const answers = call("split", 1);
     while (rig.role === "leader") rig.clock.pass(1);

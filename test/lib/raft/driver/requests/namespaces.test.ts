@@ -1,4 +1,4 @@
-/** How a leader admits the requests of namespaces. The test plays the other members. */
+/** Tests which requests for a namespace a leader accepts. The test plays the other members. */
 import { expect, test } from "vitest";
 import { QUERY_BYTES_MAX } from "../../../../../src/lib/raft/driver/requests/admission.ts";
 import { PendingProposals } from "../../../../../src/lib/raft/driver/requests/pending-proposals.ts";
@@ -27,17 +27,20 @@ test.each([
   ["an extended command", EXTENDED],
   ["a registration in a namespace", { type: "register", namespace: "shop" }],
   ["a query of level 3", { type: "read", consistency: "stale", query: Uint8Array.of(0x52, 0), store: { waitMs: 0 } }],
-] as const)("at feature level 2, %s is refused and not logged", async (_, request) => {
-  const rig = await leaderAt(2);
-  for (const id of ["n2", "n3"]) rig.receive(id, 1, heartbeatAck(1));
-  create(rig, "shop");
-  const { answers } = rig.request(request);
-  rig.clock.settle();
-  expect(answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", message: expect.stringContaining("level 3") }]);
-  expect(rig.state.log.entries).toHaveLength(1);
-});
+] as const)(
+  "at feature level 2, a request that needs feature level 3 (%s) gets FEATURE_NOT_ENABLED and is not appended",
+  async (_, request) => {
+    const rig = await leaderAt(2);
+    for (const id of ["n2", "n3"]) rig.receive(id, 1, heartbeatAck(1));
+    create(rig, "shop");
+    const { answers } = rig.request(request);
+    rig.clock.settle();
+    expect(answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", message: expect.stringContaining("level 3") }]);
+    expect(rig.state.log.entries).toHaveLength(1);
+  },
+);
 
-test("an unknown namespace is refused by name once a majority has confirmed the leader, and nothing is logged", async () => {
+test("a request for an unknown namespace gets UNKNOWN_NAMESPACE only after a majority has confirmed the leader, and is not appended", async () => {
   const rig = await leaderAt(3);
   const { answers } = rig.request({ ...EXTENDED, namespace: "shop" });
   rig.clock.settle();
@@ -47,7 +50,7 @@ test("an unknown namespace is refused by name once a majority has confirmed the 
   expect(rig.state.log.entries).toHaveLength(1);
 });
 
-test("a namespace whose creation the leader applies meanwhile is not reported as unknown", async () => {
+test("a request for an unknown namespace gets a retryable error if the namespace is created while the leader confirms its leadership", async () => {
   const rig = await leaderAt(3);
   const { answers } = rig.request({ type: "register", namespace: "shop" });
   create(rig, "shop");
@@ -55,7 +58,7 @@ test("a namespace whose creation the leader applies meanwhile is not reported as
   expect(answers).toMatchObject([{ code: "OVERLOADED", mayHaveExecuted: false }]);
 });
 
-test("only a limited number of requests for unknown namespaces wait for a majority", async () => {
+test("the leader queues at most 1024 requests for unknown namespaces while it confirms its leadership, and refuses more with OVERLOADED", async () => {
   const rig = await leaderAt(3);
   const requests = Array.from({ length: 1025 }, () => rig.request({ type: "register", namespace: "shop" }));
   expect(requests.flatMap(({ answers }) => answers)).toMatchObject([{ code: "OVERLOADED" }]);
@@ -63,7 +66,7 @@ test("only a limited number of requests for unknown namespaces wait for a majori
   expect(rig.request({ type: "register", namespace: "shop" }).answers).toEqual([]);
 });
 
-test("the large queries of one namespace leave room for those of another", async () => {
+test("a namespace that has reached its byte limit for pending queries does not block the queries of another namespace", async () => {
   const rig = await leaderAt(3);
   create(rig, "shop");
   const read = { type: "read", consistency: "linearizable", query: new Uint8Array(QUERY_BYTES_MAX) } as const;
@@ -71,7 +74,7 @@ test("the large queries of one namespace leave room for those of another", async
   expect(requests.map(({ answers }) => answers.length)).toEqual([0, 1, 0]);
 });
 
-test("a command with the id and sequence of a pending one gets its answer only in the same namespace", () => {
+test("a command with the client id and sequence number of a pending command counts as its retry only in the same namespace", () => {
   let requestId = 0;
   const pending = new PendingProposals(0, () => ++requestId);
   const command = { ...EXTENDED, clientId: 7, sequence: 1 };

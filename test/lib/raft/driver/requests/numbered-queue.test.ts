@@ -4,7 +4,7 @@ import { NumberedQueue } from "../../../../../src/lib/raft/driver/requests/numbe
 
 const step = fc.record({ type: fc.constantFrom("set", "set", "take", "take", "takeAll"), place: fc.nat(12) });
 
-test("a numbered queue holds what a map would, in the order of the numbers", () => {
+test("a NumberedQueue behaves like a Map that is sorted by its numeric keys, for any sequence of set, take and takeAll", () => {
   fc.assert(
     fc.property(fc.constantFrom(0, 2 ** 52), fc.array(step, { maxLength: 80, size: "max" }), (from, steps) => {
       const queue = new NumberedQueue<number>();

@@ -19,7 +19,7 @@ const add = (id: string): MemberChange => ({ type: "add", member: member(id) });
 const remove = (id: string): MemberChange => ({ type: "remove", id });
 
 interface Outcome {
-  /** "done", the error's code, or null while the change is pending. */
+  /** The outcome of the membership change: "done", the error's code, or null while the change is pending. */
   result: string | null;
 }
 
@@ -43,7 +43,10 @@ async function results(...outcomes: Outcome[]): Promise<(string | null)[]> {
 
 const lastIndex = ({ state }: Rig): number => state.log.base.index + state.log.entries.length;
 
-/** Requests a removal and lets it pass its check, so that the joint configuration is in the log. */
+/**
+ * Requests the removal of member `id`, and lets the followers show that they can store entries. The leader then appends
+ * the joint configuration.
+ */
 async function checkedRemoval(rig: Rig, id: string, timeoutMs?: number): Promise<Outcome> {
   const outcome = request(rig, remove(id), timeoutMs);
   rig.sync();
@@ -133,7 +136,7 @@ describe("a membership change is refused and appends nothing", () => {
       { type: "add", member: { id: "n.4", incarnation: "x" } } as MemberChange,
       "INVALID_OPTION",
     ],
-  ])("%s", async (_, start, change, code) => {
+  ])("the caller gets the matching error code %s", async (_, start, change, code) => {
     const rig = await start();
     const before = lastIndex(rig);
     expect(await results(request(rig, change))).toEqual([code]);
@@ -141,14 +144,14 @@ describe("a membership change is refused and appends nothing", () => {
     expect(rig.clock.alarms).toBeLessThanOrEqual(1);
   });
 
-  test("with a timeout of NaN", async () => {
+  test("the caller gets INVALID_OPTION for a timeout of NaN", async () => {
     const rig = await readyLeader();
     const before = lastIndex(rig);
     expect(await results(request(rig, remove("n3"), Number.NaN))).toEqual(["INVALID_OPTION"]);
     expect(lastIndex(rig)).toBe(before);
   });
 
-  test("while another change is under way", async () => {
+  test("the caller gets CHANGE_UNDER_WAY while another change is in progress", async () => {
     const rig = await readyLeader();
     const first = request(rig, remove("n3"));
     const before = lastIndex(rig);
@@ -156,13 +159,13 @@ describe("a membership change is refused and appends nothing", () => {
     expect(lastIndex(rig)).toBe(before);
   });
 
-  test("while leadership is being handed over", async () => {
+  test("the caller gets CHANGE_UNDER_WAY during a leadership transfer", async () => {
     const rig = await readyLeader();
     rig.driver.transferLeadership("n2").catch(() => undefined);
     expect(await results(request(rig, remove("n3")))).toEqual(["CHANGE_UNDER_WAY"]);
   });
 
-  test("on a closed node", async () => {
+  test("the caller gets NOT_LEADER on a closed node", async () => {
     const rig = await startedNode();
     await rig.driver.close();
     expect(await results(request(rig, remove("n3")))).toEqual(["NOT_LEADER"]);
@@ -170,7 +173,7 @@ describe("a membership change is refused and appends nothing", () => {
 });
 
 describe("a new leader that has not yet committed in its term", () => {
-  test("holds a membership change until its first commit", async () => {
+  test("postpones a membership change until its first commit", async () => {
     const rig = await settledLeader();
     const outcome = request(rig, remove("n3"));
     expect(lastIndex(rig)).toBe(1);
@@ -179,7 +182,7 @@ describe("a new leader that has not yet committed in its term", () => {
     expect(await results(outcome)).toEqual([null]);
   });
 
-  test("fails a held change with NOT_LEADER when it loses leadership", async () => {
+  test("fails a postponed membership change with NOT_LEADER when it loses leadership", async () => {
     const rig = await settledLeader();
     const outcome = request(rig, remove("n3"));
     rig.receiveHeartbeat("n2", 2);
@@ -187,7 +190,7 @@ describe("a new leader that has not yet committed in its term", () => {
     expect(await results(outcome)).toEqual(["NOT_LEADER"]);
   });
 
-  test("fails a held change with TIMED_OUT when it does not commit in time", async () => {
+  test("fails a postponed membership change with TIMED_OUT when it commits nothing within the timeout", async () => {
     const rig = await leader({ size: 5 });
     const outcome = request(rig, remove("n3"), 50);
     for (let round = 1; round <= 6; round++) {
@@ -198,7 +201,7 @@ describe("a new leader that has not yet committed in its term", () => {
   });
 });
 
-test("a deferred removal is refused when another change overtakes it", async () => {
+test("a postponed removal of a member fails with CHANGE_UNDER_WAY when another membership change overtakes it", async () => {
   let lastId = 0;
   const changes = new PendingConfChanges(
     new VirtualClock(),
@@ -213,7 +216,7 @@ test("a deferred removal is refused when another change overtakes it", async () 
   expect(codes).toEqual(["n2 CHANGE_UNDER_WAY"]);
 });
 
-describe("a change that is in the log", () => {
+describe("a membership change that is appended but not yet committed", () => {
   test("fails with UNCERTAIN when leadership is lost", async () => {
     const rig = await readyLeader();
     const outcome = await checkedRemoval(rig, "n3");
@@ -238,7 +241,7 @@ describe("a change that is in the log", () => {
 describe("a linearizable read through a node that was removed", () => {
   const read = { type: "read", consistency: "linearizable", query: utf8("x") } as const;
 
-  test("is refused at once by a former leader that knows of its removal", async () => {
+  test("is refused at once if the node is a former leader that knows of its removal", async () => {
     const rig = await readyLeader();
     await checkedRemoval(rig, "n1");
     for (let stage = 0; stage < 2; stage++) {

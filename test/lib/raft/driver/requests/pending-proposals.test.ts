@@ -33,8 +33,8 @@ const openRead = (atMs = 0): number =>
 const reported = () =>
   answers.map((answer) => (answer.type === "ok" ? "ok" : { code: answer.code, may: answer.mayHaveExecuted }));
 
-describe("a command", () => {
-  test("is answered with its outcome once the entry of its index and term is executed", () => {
+describe("a pending command", () => {
+  test("is answered with its result once the log entry with its index and term is applied", () => {
     pending.answer(openCommand(), accepted(5), null);
     expect(answers).toEqual([]);
     pending.executed(4, 1, OK);
@@ -62,13 +62,16 @@ describe("a command", () => {
     ["notLeader", "NOT_LEADER"],
     ["overloaded", "OVERLOADED"],
     ["transferring", "OVERLOADED"],
-  ] as const)("that the core refuses (%s) is reported as not executed: %s", (refusal, code) => {
-    pending.answer(openCommand(), { type: "refused", refusal }, "n3");
-    expect(answers).toMatchObject([{ code, mayHaveExecuted: false, leader: "n3" }]);
-    expect(pending.waiting).toBe(0);
-  });
+  ] as const)(
+    "that the Raft core refuses with %s gets the error %s, and is reported as not executed",
+    (refusal, code) => {
+      pending.answer(openCommand(), { type: "refused", refusal }, "n3");
+      expect(answers).toMatchObject([{ code, mayHaveExecuted: false, leader: "n3" }]);
+      expect(pending.waiting).toBe(0);
+    },
+  );
 
-  test("that the core has not seen when leadership is lost waits for the core's refusal", () => {
+  test("that has not reached the Raft core when leadership is lost gets no answer until the core refuses it", () => {
     const requestId = openCommand();
     pending.leadershipLost("n2");
     expect(answers).toEqual([]);
@@ -77,7 +80,7 @@ describe("a command", () => {
   });
 });
 
-describe("a retry of a session's command", () => {
+describe("a client's retry of a command", () => {
   const again = (clientId: number, sequence: number) => {
     const received: ClientResponse[] = [];
     return { joined: pending.joins(commandOf(clientId, sequence), (response) => received.push(response)), received };
@@ -94,7 +97,7 @@ describe("a retry of a session's command", () => {
     expect([answers, early.received, late.received]).toMatchObject([[uncertain], [uncertain], [uncertain]]);
   });
 
-  test("gets UNCERTAIN once more than 16 retries wait, so that memory stays bounded", () => {
+  test("gets UNCERTAIN once more than 16 retries of that command are waiting, so that memory stays bounded", () => {
     pending.answer(openCommand(commandOf(7, 3)), accepted(5), null);
     const reported: ClientResponse[] = [];
     for (let nth = 0; nth < 100_000; nth += 1)
@@ -107,14 +110,14 @@ describe("a retry of a session's command", () => {
     expect(reported.slice(-16)).toEqual(Array.from({ length: 16 }, () => OK));
   });
 
-  test("gets NODE_STOPPED like the original if the node stops before the core has seen it", () => {
+  test("gets NODE_STOPPED, like the original, if the node stops before the command has reached the Raft core", () => {
     openCommand(commandOf(7, 3));
     const { received } = again(7, 3);
     pending.close();
     expect([answers, received]).toMatchObject([[{ code: "NODE_STOPPED" }], [{ code: "NODE_STOPPED" }]]);
   });
 
-  test("is a new request once the original has been answered in any way", () => {
+  test("is treated as a new request once the original has been answered, whether with a result or an error", () => {
     pending.answer(openCommand(commandOf(7, 3)), accepted(5), null);
     pending.executed(5, 1, OK);
     pending.answer(openCommand(commandOf(8, 1)), { type: "refused", refusal: "overloaded" }, null);
@@ -131,14 +134,14 @@ describe("a retry of a session's command", () => {
       expect(again(clientId, sequence).joined).toBe(false);
   });
 
-  test("matches only a command with the same session and sequence number", () => {
+  test("is recognised only if a pending command has the same session and sequence number", () => {
     pending.answer(openCommand(commandOf(7, 3)), accepted(5), null);
     pending.answer(openCommand(commandOf(0, 0)), accepted(6), null);
     expect([again(7, 4).joined, again(8, 3).joined, again(0, 0).joined]).toEqual([false, false, false]);
     expect(pending.joins({ type: "register" }, () => undefined)).toBe(false);
   });
 
-  test("still matches its original after an earlier command is answered", () => {
+  test("is still recognised as a retry after an earlier command has been answered", () => {
     pending.answer(openCommand(commandOf(7, 3)), accepted(5), null);
     pending.answer(openCommand(commandOf(7, 4)), accepted(6), null);
     pending.executed(5, 1, OK);
@@ -146,7 +149,7 @@ describe("a retry of a session's command", () => {
   });
 });
 
-describe("a read", () => {
+describe("a pending read", () => {
   test("is served once its read index is applied", () => {
     pending.answer(openRead(), readAt(5), null);
     pending.applied(4);
@@ -177,7 +180,7 @@ describe("a read", () => {
     expect([served, answers]).toEqual([1, []]);
   });
 
-  test("fails after exactly ten seconds without confirmation, while younger reads keep waiting", () => {
+  test("fails after exactly ten seconds without confirmation, while reads that began later keep waiting", () => {
     openRead(1_000);
     openRead(1_001);
     pending.expire(10_999);
@@ -188,7 +191,7 @@ describe("a read", () => {
     expect(answers).toHaveLength(2);
   });
 
-  test("that is retried from the callback of a leadership loss is not refused by the same loss", () => {
+  test("that is refused on a loss of leadership, and retried from within its callback, is not refused again by the same loss", () => {
     const again = (): void => void pending.openRead(0, keep, () => undefined);
     pending.openRead(0, again, () => undefined);
     pending.leadershipLost(null);
@@ -213,7 +216,7 @@ describe("when the node stops", () => {
     expect(pending.waiting).toBe(0);
   });
 
-  test("later answers and results are ignored", () => {
+  test("answers from the Raft core and results of commands that arrive afterwards are ignored", () => {
     const requestId = openCommand();
     pending.close();
     pending.answer(requestId, accepted(5), null);
@@ -222,7 +225,7 @@ describe("when the node stops", () => {
   });
 });
 
-test("an answer with an unknown request id is ignored", () => {
+test("PendingProposals ignores an answer from the Raft core that has an unknown request id", () => {
   pending.answer(99, accepted(5), null);
   pending.executed(5, 1, OK);
   expect([answers, pending.waiting]).toEqual([[], 0]);

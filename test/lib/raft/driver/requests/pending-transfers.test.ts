@@ -39,7 +39,7 @@ describe("a pending leadership transfer", () => {
     ["unknownMember", "UNKNOWN_NODE"],
     ["notAVoter", "NOT_A_VOTER"],
     ["nobodyToTakeOver", "TIMED_OUT"],
-  ] as const)("rejects when the core refuses: %s gives %s", async (refusal, code) => {
+  ] as const)("that the Raft core refuses with %s rejects with %s", async (refusal, code) => {
     const { transfers, requestId, done, clock } = open("n7");
     transfers.answer(requestId, refused(refusal));
     await expect(done).rejects.toMatchObject({ code });
@@ -83,14 +83,14 @@ describe("a pending leadership transfer", () => {
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
 
-  test("does not resolve on a role change before the core has answered", async () => {
+  test("does not resolve on a change of role that happens before the Raft core has answered the request", async () => {
     const { transfers, requestId, done } = open();
     transfers.leadershipLost();
     transfers.answer(requestId, refused("notLeader"));
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
 
-  test("resolves on close if it has started, and rejects with NOT_LEADER otherwise", async () => {
+  test("resolves when the node closes if the transfer has started, and rejects with NOT_LEADER otherwise", async () => {
     const { transfers, requestId, done } = open();
     const unanswered = transfers.open("n3", TIMEOUT_MS).done;
     transfers.answer(requestId, { type: "started" });
@@ -111,7 +111,7 @@ describe("transferLeadership", () => {
     await expect(done).resolves.toBeUndefined();
   });
 
-  test("rejects on a follower, even if it learns of a leader in the same drain", async () => {
+  test("rejects on a follower, even if the follower learns of a leader in the same event-loop turn", async () => {
     const rig = await startedNode();
     rig.arrive("n2", 1, heartbeat(1));
     const done = rig.driver.transferLeadership(null);

@@ -1,10 +1,16 @@
-/** n1 leads three voters, and checks whether it can do without n2. Time is virtual. */
+/**
+ * Before a leader removes a voter, it checks that the remaining voters can still commit entries. In these tests n1
+ * leads three voters and is asked to remove n2. Time is virtual.
+ */
 import { expect, test } from "vitest";
 import { heartbeatAck, member, readyLeader, statusOf, utf8 } from "../rig.ts";
 
 const TIMEOUT_MS = 10_000;
 
-/** `stores` holds, for each follower that answers, how much of the log it has stored. */
+/**
+ * Returns a leader of three voters. The returned `stores` maps each follower that answers to a function that gives the
+ * index up to which it has stored the log.
+ */
 async function cluster() {
   const rig = await readyLeader();
   const all = () => rig.driver.report().lastIndex;
@@ -19,7 +25,10 @@ async function cluster() {
       rig.clock.pass(20);
     }
   };
-  /** Returns the error's fields, the time of the answer, and the voters afterwards. */
+  /**
+   * Requests a membership change and waits for it. Returns the error's fields (or the code "done"), the seconds that it
+   * took, and the number of voters afterwards.
+   */
   const outcomeOf = async (change: object = { type: "remove", id: "n2" }) => {
     let outcome = null;
     let tookMs = 0;
@@ -36,14 +45,14 @@ async function cluster() {
 
 const REFUSED = { code: "TOO_FEW_VOTERS", node: "n2", nodes: "n3", voters: 3 };
 
-test("a removal is refused because of a dead voter after a second, and at once from then on", async () => {
+test("removing a voter while another voter is dead is refused after a second, and a second attempt is refused at once", async () => {
   const { stores, outcomeOf } = await cluster();
   delete stores.n3;
   expect(await outcomeOf()).toMatchObject({ ...REFUSED, reason: "silent", seconds: 1 });
   expect(await outcomeOf()).toMatchObject({ ...REFUSED, reason: "silent", seconds: 0 });
 });
 
-test("a removal is refused shortly before its timeout because of a voter that answers but stores nothing", async () => {
+test("removing a voter is refused shortly before the timeout if a remaining voter answers heartbeats but stores no entries", async () => {
   const { stores, outcomeOf } = await cluster();
   stores.n3 = () => 1;
   const outcome = await outcomeOf();
@@ -51,7 +60,7 @@ test("a removal is refused shortly before its timeout because of a voter that an
   expect(outcome.message).not.toMatch(/try again/i);
 });
 
-test("a removal fails with a retryable error if a voter is still catching up at the timeout", async () => {
+test("removing a voter fails with advice to try again if a remaining voter is still catching up at the timeout", async () => {
   const { rig, stores, outcomeOf } = await cluster();
   for (let count = 0; count < 50; count++)
     rig.request({ type: "propose", clientId: 0, sequence: 0, command: utf8("a") });
@@ -62,26 +71,26 @@ test("a removal fails with a retryable error if a voter is still catching up at 
   expect(await outcomeOf()).toMatchObject({ ...REFUSED, reason: "catchingUp", seconds: 9, message });
 });
 
-test("a voter that is replaying its log counts towards the remaining majority if it stores entries", async () => {
+test("removing a voter succeeds while the remaining follower is replaying its log, as long as that follower stores new entries", async () => {
   const { status, outcomeOf } = await cluster();
   status.isReplaying = true;
   expect(await outcomeOf()).toMatchObject({ code: "done", voters: 2, seconds: 0 });
 });
 
-test("a leader with a full disk does not count itself, although the entry fits its reserve", async () => {
+test("a leader with a full disk refuses to remove a voter when the remaining majority would need the leader's own disk", async () => {
   const { rig, outcomeOf } = await cluster();
   rig.storage.recheckSpace = () => undefined;
   rig.storage.full = true;
   expect(await outcomeOf()).toMatchObject({ ...REFUSED, nodes: "n1" });
 });
 
-test("the replacement of a voter is checked like its removal", async () => {
+test("replacing a voter is refused, like removing it, if a remaining voter stores no entries", async () => {
   const { stores, outcomeOf } = await cluster();
   stores.n3 = () => 1;
   expect(await outcomeOf({ type: "add", member: { ...member("n2"), incarnation: "new" } })).toMatchObject(REFUSED);
 });
 
-test("a waiting check lets another change pass, and ends with CHANGE_UNDER_WAY", async () => {
+test("a removal that is waiting for the remaining voters to store an entry lets another change go first, and then fails with CHANGE_UNDER_WAY", async () => {
   const { rig, stores, pass, outcomeOf } = await cluster();
   stores.n3 = () => 1;
   const codes: string[] = [];
@@ -91,7 +100,7 @@ test("a waiting check lets another change pass, and ends with CHANGE_UNDER_WAY",
   expect(codes).toEqual(["CHANGE_UNDER_WAY"]);
 });
 
-test("a check ends with NOT_LEADER when the node is deposed or closed, and leaves no timer", async () => {
+test("a removal that is still checking the remaining voters fails with NOT_LEADER when the leader is deposed or closed, and leaves no timer", async () => {
   for (const end of [(rig) => rig.receiveHeartbeat("n2", 2), (rig) => void rig.driver.close()]) {
     const { rig } = await cluster();
     const removed = rig.driver.changeMembers({ type: "remove", id: "n2" });
@@ -103,7 +112,7 @@ test("a check ends with NOT_LEADER when the node is deposed or closed, and leave
   }
 });
 
-test("a removal that is no longer wanted when its check passes changes nothing", async () => {
+test("a removal that is no longer wanted by the time the leader has checked the remaining voters removes nobody", async () => {
   const { rig, pass } = await cluster();
   const outcome = rig.driver.departureHost.removeMember(member("n2"), TIMEOUT_MS, () => false).catch((error) => error);
   await pass(1_000);

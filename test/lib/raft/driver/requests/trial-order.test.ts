@@ -1,8 +1,14 @@
-/** Clients get their typed commands tried in the order of the time that their trials have used. */
+/**
+ * The leader runs each typed command once as a trial before appending it. `TrialOrder` shares that time fairly: the
+ * client whose trials have used the least time goes first.
+ */
 import { expect, test } from "vitest";
 import { TrialOrder } from "../../../../../src/lib/raft/driver/requests/trial-order.ts";
 
-/** Each client always has a command waiting, which takes `costsMs[client]`. Returns the clients that got the turns. */
+/**
+ * Simulates `turns` turns in which every client has a command waiting that takes `costsMs[client]`. Returns the client
+ * that went first in each turn.
+ */
 function takeTurns(order: TrialOrder, costsMs: Record<number, number>, turns: number): number[] {
   return Array.from({ length: turns }, () => {
     const [client = 0] = order.beginTurn(Object.keys(costsMs).map(Number), (id) => id);
@@ -11,12 +17,12 @@ function takeTurns(order: TrialOrder, costsMs: Record<number, number>, turns: nu
   });
 }
 
-test("two busy clients get equal time, whatever their commands cost", () => {
+test("TrialOrder gives two busy clients equal running time, even if one client's commands take three times as long", () => {
   const turns = takeTurns(new TrialOrder(), { 1: 300, 2: 100 }, 12);
   expect(turns.slice(turns.indexOf(1, 1)).slice(0, 8)).toEqual([1, 2, 2, 2, 1, 2, 2, 2]);
 });
 
-test("a client that has sent only quick commands has saved no time for a later burst", () => {
+test("TrialOrder gives a client no credit for having sent only quick commands, so its later burst alternates with another client's", () => {
   const order = new TrialOrder();
   for (let turn = 0; turn < 50; turn += 1) {
     order.beginTurn([], () => 0);
@@ -26,18 +32,18 @@ test("a client that has sent only quick commands has saved no time for a later b
   expect(takeTurns(order, { 1: 150, 2: 150 }, 4)).toEqual([1, 2, 1, 2]);
 });
 
-test("a stream of new clients does not keep a client that has used some time waiting for ever", () => {
+test("TrialOrder does not let a stream of new clients starve a client whose commands have already used some time", () => {
   const order = new TrialOrder();
   takeTurns(order, { 1: 20 }, 1);
   const turns = [2, 3, 4].flatMap((newClient) => takeTurns(order, { 1: 20, [newClient]: 20 }, 1));
   expect(turns).toContain(1);
 });
 
-test("clients whose bursts begin together each get a turn before any gets a second", () => {
+test("TrialOrder runs one command of each client before any second command when several clients begin bursts together", () => {
   expect(takeTurns(new TrialOrder(), { 1: 100, 2: 100, 3: 100, 4: 100 }, 8)).toEqual([1, 2, 3, 4, 1, 2, 3, 4]);
 });
 
-test("a waiting client's last trial is remembered when new clients have raised the level above it", () => {
+test("TrialOrder remembers when a waiting client's last command ran, even after another client has used much more time", () => {
   const order = new TrialOrder();
   order.charge(1, 4000, 4010);
   order.charge(2, 4010, 4400);
@@ -45,7 +51,7 @@ test("a waiting client's last trial is remembered when new clients have raised t
   expect(order.heldUpSinceMs(3, { clientId: 1, sinceMs: 0 })).toBe(4010);
 });
 
-test("a client that is ahead in the order holds a new command up only since its last trial", () => {
+test("TrialOrder counts the wait of a client that is ahead in the queue from the end of its last command, and ignores a client that is behind", () => {
   const order = new TrialOrder();
   order.beginTurn([1, 2], (id) => id);
   order.charge(1, 4000, 4100);

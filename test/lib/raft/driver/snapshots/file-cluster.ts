@@ -9,7 +9,7 @@ import { type Instance, NetworkRig } from "../network-rig.ts";
 import { utf8 } from "../rig.ts";
 
 export const SNAPSHOT = "/data/snapshot.dat";
-/** The size of the state that the third node lacks. Its transfer takes many round trips. */
+/** The size of the state that the third node must receive as a snapshot, large enough to take many round trips. */
 export const STATE_BYTES = 1_500_000;
 
 export interface FileNode extends Instance {
@@ -75,11 +75,11 @@ export async function compactedCluster() {
   /** Waits until `node` has applied all that the leader has, and compares their states. */
   const catchUp = async (node: FileNode): Promise<void> => {
     await until(() => node.state.appliedIndex >= Math.max(index, leader.state.appliedIndex));
-    // A failure would otherwise print megabytes.
+    // Compare with === so that a failure does not print megabytes of state.
     expect(node.machine.journal.join() === leader.machine.journal.join(), "the states are equal").toBe(true);
   };
 
-  /** Resolves to the pinned snapshot of a backup. */
+  /** Starts a backup on a node, and resolves to the snapshot that the node keeps open for that backup. */
   async function backUp({ driver }: FileNode) {
     let isDone = false;
     const pinned = driver.snapshotSupplier.pinCurrent();

@@ -102,14 +102,16 @@ class Fixture {
     };
   }
 
-  /** The offset in the latest answer to a chunk. */
+  /**
+   * The byte offset that the manager reported after the latest received chunk, or null if its last event was another.
+   */
   get offset(): number | null {
     const last = this.events.at(-1);
     return last?.type === "snapshotChunkSaved" ? last.offset : null;
   }
 }
 
-/** A store whose latest snapshot ends at `index` and holds these bytes. */
+/** Returns a snapshot store whose latest snapshot ends at log index `index` and holds these bytes. */
 async function storeWith(index: number, ...chunks: Uint8Array[]): Promise<MemorySnapshots> {
   const store = new MemorySnapshots();
   const sink = await store.begin({ index, term: 1 }, configuration);
@@ -142,7 +144,7 @@ const chunkOf = (data: Uint8Array, from: number, to: number, index = 500): Insta
   data: data.slice(from, to),
 });
 
-describe("a local snapshot", () => {
+describe("a node's own snapshot", () => {
   test("is taken after the configured number of entries, and not before", async () => {
     const fixture = new Fixture({ every: 10 });
     fixture.applyTo(9);
@@ -166,7 +168,7 @@ describe("a local snapshot", () => {
     [5, ["n1", "n2", "n3"]],
     [11, ["n1", "n2", "n3"]],
   ])("at index %d records the configuration in force there, not a later one in the log", async (index, voters) => {
-    // The later change is not applied, and another leader may yet overwrite it.
+    // The configuration change at index 12 is in the log but not applied, so another leader may still overwrite it.
     const changes = new Map<number, Configuration>([
       [5, configurationOfVoters(["n1", "n2", "n3"].map((id) => member(id)))],
       [12, configurationOfVoters(["n1", "n3"].map((id) => member(id)))],
@@ -185,7 +187,7 @@ describe("a local snapshot", () => {
     expect(node.store.latest?.configuration.voters.map(({ id }) => id)).toEqual(voters);
   });
 
-  test("is taken sooner where the entries are large", async () => {
+  test("is taken after fewer entries when the entries are large", async () => {
     const fixture = new Fixture({ every: 100_000 });
     const large = { type: "command", term: 1, command: new Uint8Array(4 * 1024 * 1024) } as const;
     fixture.machine.apply = () => utf8("");
@@ -198,7 +200,7 @@ describe("a local snapshot", () => {
     expect(fixture.store.latest?.last.index).toBe(16);
   });
 
-  test("holds the state at its index while more entries are applied, and only one is written at a time", async () => {
+  test("holds the state at its index although more entries are applied during the write, and no second snapshot starts meanwhile", async () => {
     const fixture = new Fixture({ every: 10 });
     let open: () => void = () => undefined;
     fixture.store.writeGate = new Promise((resolve) => {
@@ -237,7 +239,7 @@ describe("a local snapshot", () => {
     expect([fixture.store.latest?.last.index, other.journal]).toEqual([10, machine.journal.slice(0, 10)]);
   });
 
-  test("that a received one has superseded closes the state machine's iterator and ignores its errors", async () => {
+  test("that is superseded by a snapshot from the leader is abandoned: the state machine's iterator is closed, and its errors are ignored", async () => {
     const fixture = new Fixture({ every: 10 });
     const requested: string[] = [];
     const whole = async function* () {
@@ -275,23 +277,26 @@ describe("a local snapshot", () => {
   test.each([
     ["in fewer turns", 0, 1, 8],
     ["for no more than 10 ms in a turn", 5, 9, 16],
-  ])("that the log outruns is written %s", async (_, chunkMs, turnsMin, turnsMax) => {
-    const fixture = new Fixture({ every: 10, entries: 200 });
-    function* snapshot(): Generator<Uint8Array> {
-      for (let count = 0; count < 20; count += 1) {
-        fixture.nowMs += chunkMs;
-        yield new Uint8Array(CHUNK_BYTES);
+  ])(
+    "is written faster when the log grows quickly meanwhile: %s of the event loop",
+    async (_, chunkMs, turnsMin, turnsMax) => {
+      const fixture = new Fixture({ every: 10, entries: 200 });
+      function* snapshot(): Generator<Uint8Array> {
+        for (let count = 0; count < 20; count += 1) {
+          fixture.nowMs += chunkMs;
+          yield new Uint8Array(CHUNK_BYTES);
+        }
       }
-    }
-    Object.assign(fixture.machine, { snapshot });
-    fixture.applyTo(200);
-    let turns = 0;
-    for (; fixture.store.latest === null; turns += 1) await settled();
-    expect(turns).toBeGreaterThanOrEqual(turnsMin);
-    expect(turns).toBeLessThanOrEqual(turnsMax);
-  });
+      Object.assign(fixture.machine, { snapshot });
+      fixture.applyTo(200);
+      let turns = 0;
+      for (; fixture.store.latest === null; turns += 1) await settled();
+      expect(turns).toBeGreaterThanOrEqual(turnsMin);
+      expect(turns).toBeLessThanOrEqual(turnsMax);
+    },
+  );
 
-  test("is postponed while the previous one is being sent, so that a slow receiver can finish", async () => {
+  test("is postponed while the previous snapshot is being sent to a follower, so that a slow follower can finish", async () => {
     const fixture = new Fixture({ every: 10, store: await storeWith(10, new Uint8Array(20)), chunkBytes: 1 });
     fixture.lead();
     fixture.applyTo(10);
@@ -307,7 +312,7 @@ describe("a local snapshot", () => {
     expect(fixture.store.latest?.last.index).toBe(90);
   });
 
-  test("is not postponed by a receiver that makes no progress", async () => {
+  test("is not postponed for a follower that makes no progress in receiving the previous snapshot", async () => {
     const fixture = new Fixture({ every: 10, store: await storeWith(10, new Uint8Array(9)) });
     fixture.lead();
     fixture.applyTo(12);
@@ -328,7 +333,7 @@ describe("a local snapshot", () => {
     expect(fixture.events).toEqual([]);
   });
 
-  test("that finds no space is aborted, and retried after a few more entries", async () => {
+  test("that finds no disk space is aborted, and retried after a few more entries", async () => {
     const fixture = new Fixture({ every: 16 });
     fixture.store.full = true;
     fixture.applyTo(16);
@@ -349,7 +354,7 @@ describe("a local snapshot", () => {
   });
 
   test.each<[string, () => unknown, string]>([
-    ["is no bytes", () => ["sum: 12"], "snapshot() gave String where a Uint8Array was due"],
+    ["does not consist of bytes", () => ["sum: 12"], "snapshot() gave String where a Uint8Array was due"],
     ["cannot be read to its end", brokenOff, "no way to say this"],
     [
       "throws at once",
@@ -358,22 +363,25 @@ describe("a local snapshot", () => {
       },
       "no such field",
     ],
-  ])("that %s is aborted, reported and retried later, and the previous one is kept", async (_, give, reason) => {
-    const fixture = new Fixture({ every: 16, store: await storeWith(1, utf8("good")) });
-    const { snapshot } = fixture.machine;
-    Object.assign(fixture.machine, { snapshot: give });
-    fixture.applyTo(17);
-    await settled();
-    expect(fixture.missed).toMatchObject([{ code: "SNAPSHOT_FAILED", values: { reason } }]);
-    expect([fixture.failures, fixture.events, fixture.store.latest?.last.index]).toEqual([[], [], 1]);
-    expect(fixture.store.journal.at(-1)).toBe("abort 17");
-    Object.assign(fixture.machine, { snapshot });
-    fixture.applyTo(19);
-    await settled();
-    expect(fixture.store.latest?.last.index).toBe(19);
-  });
+  ])(
+    "is aborted, reported and retried later if the state machine's snapshot %s, and the previous snapshot is kept",
+    async (_, give, reason) => {
+      const fixture = new Fixture({ every: 16, store: await storeWith(1, utf8("good")) });
+      const { snapshot } = fixture.machine;
+      Object.assign(fixture.machine, { snapshot: give });
+      fixture.applyTo(17);
+      await settled();
+      expect(fixture.missed).toMatchObject([{ code: "SNAPSHOT_FAILED", values: { reason } }]);
+      expect([fixture.failures, fixture.events, fixture.store.latest?.last.index]).toEqual([[], [], 1]);
+      expect(fixture.store.journal.at(-1)).toBe("abort 17");
+      Object.assign(fixture.machine, { snapshot });
+      fixture.applyTo(19);
+      await settled();
+      expect(fixture.store.latest?.last.index).toBe(19);
+    },
+  );
 
-  test("that found no space is taken as soon as there is some", async () => {
+  test("that found no disk space is taken again as soon as there is space", async () => {
     const fixture = new Fixture({ every: 16 });
     fixture.store.full = true;
     fixture.applyTo(16);
@@ -387,7 +395,7 @@ describe("a local snapshot", () => {
     expect(fixture.store.journal.filter((line) => line.startsWith("begin"))).toEqual(["begin 16", "begin 16"]);
   });
 
-  test("is not taken while one is being received, until the applied index reaches that one", async () => {
+  test("is not taken while a snapshot from the leader is being received, until the node has applied the log up to that snapshot's index", async () => {
     const fixture = new Fixture({ every: 10 });
     fixture.manager.saveChunk(chunkOf(new Uint8Array(10), 0, 4, 50));
     fixture.applyTo(40);
@@ -400,8 +408,8 @@ describe("a local snapshot", () => {
   });
 });
 
-describe("a received snapshot that finds no space", () => {
-  test("is aborted without an answer, reported once, and received from the start when there is space", async () => {
+describe("when a snapshot from the leader does not fit on the follower's disk", () => {
+  test("the follower aborts it, reports DISK_FULL once, and receives it again from the start when there is space", async () => {
     const fixture = new Fixture();
     const data = await snapshotBytes();
     fixture.manager.saveChunk(chunkOf(data, 0, 4));
@@ -440,25 +448,28 @@ describe("a received snapshot that finds no space", () => {
     [0, 1000],
     [500, 5000],
     [60_000, 30_000],
-  ])("is checked for space again after a check of %d ms and a pause of %d ms", async (checkMs, pauseMs) => {
-    const { fixture, resend } = await outOfSpace();
-    let checks = 0;
-    fixture.store.hasSpaceFor = async () => {
-      checks += 1;
-      fixture.nowMs += checkMs;
-      return false;
-    };
-    const counts: number[] = [];
-    for (const ms of [999, 1, pauseMs - 1, 1]) {
-      fixture.nowMs += ms;
-      await resend();
-      counts.push(checks);
-    }
-    expect(counts).toEqual([0, 1, 1, 2]);
-    expect([fixture.store.journal, fixture.events]).toEqual([[], []]);
-  });
+  ])(
+    "a check for free space that takes %d ms is followed by a pause of %d ms before the next check",
+    async (checkMs, pauseMs) => {
+      const { fixture, resend } = await outOfSpace();
+      let checks = 0;
+      fixture.store.hasSpaceFor = async () => {
+        checks += 1;
+        fixture.nowMs += checkMs;
+        return false;
+      };
+      const counts: number[] = [];
+      for (const ms of [999, 1, pauseMs - 1, 1]) {
+        fixture.nowMs += ms;
+        await resend();
+        counts.push(checks);
+      }
+      expect(counts).toEqual([0, 1, 1, 2]);
+      expect([fixture.store.journal, fixture.events]).toEqual([[], []]);
+    },
+  );
 
-  test("no longer counts as a lack of space once the node has caught up from the log", async () => {
+  test("the follower stops reporting a lack of space once it has caught up from the log instead", async () => {
     const { fixture } = await outOfSpace();
     fixture.applyTo(49);
     expect(fixture.manager.lacksSpaceToReceive).toBe(true);
@@ -467,7 +478,7 @@ describe("a received snapshot that finds no space", () => {
   });
 });
 
-describe("a requested snapshot chunk", () => {
+describe("a snapshot chunk that the Raft core asks the leader to send", () => {
   test("is sent from the requested offset with the snapshot's metadata, up to the chunk size", async () => {
     const data = new Uint8Array(CHUNK_BYTES + 10).map((_, i) => i);
     const fixture = new Fixture({ store: await storeWith(7, data) });
@@ -495,14 +506,14 @@ describe("a requested snapshot chunk", () => {
     expect(await sentOnceItHas(1)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
     expect(await sentOnceItHas(2)).toEqual([9]);
     expect(await sentOnceItHas(4)).toEqual([10, 11]);
-    // The same offset is requested again, so that chunk was lost and the receiver dropped the later ones.
+    // Requesting offset 4 a second time means that this chunk was lost, and that the follower dropped the later chunks.
     expect(await sentOnceItHas(4)).toEqual([4]);
     expect(await sentOnceItHas(5)).toEqual([5, 6, 7, 8, 9, 10, 11, 12]);
     expect(await sentOnceItHas(18)).toEqual([18, 19]);
     expect(await sentOnceItHas(19)).toEqual([]);
   });
 
-  test("of a snapshot that a newer one has replaced is not sent", async () => {
+  test("is not sent if a newer snapshot has replaced the requested snapshot", async () => {
     const fixture = new Fixture({ store: await storeWith(9, new Uint8Array(4)) });
     fixture.lead();
     fixture.manager.sendChunks("n2", { index: 7, term: 1 }, 0);
@@ -526,7 +537,7 @@ describe("a requested snapshot chunk", () => {
 describe("received snapshot chunks", () => {
   const data = new Uint8Array(10).map((_, i) => i);
 
-  test("are written in order, and the last one commits the snapshot before the core is notified", async () => {
+  test("are written in order, and the Raft core is notified only after the last chunk has completed the snapshot on disk", async () => {
     const fixture = new Fixture();
     fixture.manager.saveChunk(chunkOf(data, 0, 4));
     await settled();
@@ -566,7 +577,7 @@ describe("received snapshot chunks", () => {
     expect(fixture.store.journal).toEqual(["begin 500", "write 0+4"]);
   });
 
-  test("from the middle of an unknown snapshot are answered with offset zero", async () => {
+  test("from the middle of an unknown snapshot are answered with offset zero, so that the leader starts over", async () => {
     const fixture = new Fixture();
     fixture.manager.saveChunk(chunkOf(data, 4, 8));
     await settled();
@@ -652,7 +663,7 @@ describe("restoring a snapshot", () => {
     expect(fixture.events).toEqual([{ type: "applied", index: 3 }]);
   });
 
-  test("reads it to the end before a newer snapshot may replace it", async () => {
+  test("reads the snapshot to its end before a newer snapshot may replace the file", async () => {
     const fixture = new Fixture({ store: await storeWith(2, await snapshotBytes()) });
     fixture.manager.restore();
     fixture.manager.saveChunk(chunkOf(new Uint8Array(3), 0, 3));

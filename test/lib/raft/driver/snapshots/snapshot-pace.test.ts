@@ -4,7 +4,7 @@ import { SnapshotPace } from "../../../../../src/lib/raft/driver/snapshots/snaps
 const MIB = 1024 * 1024;
 const at = (index: number, mib = 0) => ({ index, bytes: mib * MIB });
 
-describe("a snapshot is due", () => {
+describe("the next snapshot is due", () => {
   test("after the configured number of entries, or after 64 MiB of entries", () => {
     const pace = new SnapshotPace(1_000, at(50));
     expect([at(1_049, 63), at(1_050), at(51, 64)].map((now) => pace.isDue(now))).toEqual([false, true, true]);
@@ -12,43 +12,43 @@ describe("a snapshot is due", () => {
     expect([at(1_050, 127), at(52, 128)].map((now) => pace.isDue(now))).toEqual([false, true]);
   });
 
-  test("only after the log has grown by a quarter of the latest snapshot, if that exceeds 64 MiB", () => {
+  test("only after the log has grown by a quarter of the previous snapshot's size, if that quarter exceeds 64 MiB", () => {
     const pace = new SnapshotPace(1_000, at(50, 1200));
     expect([at(51, 299), at(51, 300)].map((now) => pace.isDue(now))).toEqual([false, true]);
     pace.taken(at(51, 300), 400 * MIB);
     expect([at(52, 399), at(52, 400)].map((now) => pace.isDue(now))).toEqual([false, true]);
   });
 
-  test("after more bytes when the entry interval is larger, and never when the interval is infinite", () => {
+  test("after more bytes of log when the configured number of entries is larger, and never when that number is infinite", () => {
     expect(new SnapshotPace(1_000_000, at(0)).isDue(at(99_999, 600))).toBe(false);
     expect(new SnapshotPace(Number.POSITIVE_INFINITY, at(0)).isDue(at(10 ** 9, 10 ** 9))).toBe(false);
   });
 
-  test("after proportionally more entries if the latest is larger than 256 MiB", () => {
+  test("after proportionally more entries when the previous snapshot is larger than 256 MiB", () => {
     const pace = new SnapshotPace(100_000, at(0, 768));
     expect([at(299_999, 100), at(300_000, 100)].map((now) => pace.isDue(now))).toEqual([false, true]);
   });
 
-  test("after a tenth of the entries, but at least 10,000, once the log is twice as large as the latest", () => {
+  test("after only a tenth of the configured entries (but at least 10,000) once the log is twice as large as the previous snapshot", () => {
     const pace = new SnapshotPace(200_000, at(0, 2));
     expect([at(19_999, 4), at(20_000, 3), at(20_000, 4)].map((now) => pace.isDue(now))).toEqual([false, false, true]);
     expect(new SnapshotPace(20_000, at(0, 2)).isDue(at(9_999, 4))).toBe(false);
   });
 
-  test("only after four times as many bytes while the latest one is being sent", () => {
+  test("only after four times the usual bytes of log while the previous snapshot is being sent to a follower", () => {
     const pace = new SnapshotPace(1_000, at(0));
     pace.sent(at(9_500, 250));
     expect([at(10_000, 255), at(10_000, 256)].map((now) => pace.isDue(now))).toEqual([false, true]);
     expect(pace.isDue(at(10_500, 250))).toBe(true);
   });
 
-  test("only after four times the size of a large snapshot while that is being sent", () => {
+  test("only when the log is four times as large as the previous snapshot, if that snapshot is large and is being sent to a follower", () => {
     const pace = new SnapshotPace(1_000, at(0, 1000));
     pace.sent(at(10, 3500));
     expect([at(20, 3999), at(20, 4000)].map((now) => pace.isDue(now))).toEqual([false, true]);
   });
 
-  test("sooner after a failed attempt, but not at once", () => {
+  test("sooner than usual after a failed attempt, but not at once", () => {
     const pace = new SnapshotPace(1_000, at(0));
     pace.missed(at(1_000, 8));
     expect([at(1_124, 15), at(1_125, 8), at(1_001, 16)].map((now) => pace.isDue(now))).toEqual([false, true, true]);

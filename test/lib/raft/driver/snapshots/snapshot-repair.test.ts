@@ -1,27 +1,30 @@
-/** What running nodes do when their snapshot files are damaged. */
+/** Tests what running nodes do when their snapshot files are damaged. */
 import { describe, expect, test } from "vitest";
 import { openSnapshots } from "../../../../../src/lib/storage/snapshots.ts";
 import { compactedCluster, type FileNode, fillDisk, flipBit, SNAPSHOT } from "./file-cluster.ts";
 
 const LATE = 1_228_800;
 
-/** Checks the file as a start does, and returns its last index. */
+/** Verifies a node's snapshot file in the same way as a starting node does, and returns the snapshot's last index. */
 async function verifiedIndex({ files }: FileNode): Promise<number | undefined> {
   return (await openSnapshots(files, "/data", ["snapshot.dat"], [])).latest?.last.index;
 }
 
-describe("an idle leader that finds damage during a transfer", () => {
-  test.each([0, LATE])("at byte %d names the file, and sends a new snapshot with a later index", async (at) => {
-    const { rig, leader, index, errors, sent, start, catchUp } = await compactedCluster();
-    flipBit(leader, at);
-    await catchUp(await start("n3"));
-    expect(errors).toEqual([expect.stringContaining(`snapshot.dat is damaged at byte ${at}:`)]);
-    expect(sent.get(index) ?? 0).toBeLessThanOrEqual(at);
-    expect(await verifiedIndex(leader)).toBe(index + 1);
-    expect([leader.stopped, rig.led.length]).toEqual([[], 1]);
-  });
+describe("an idle leader that finds its snapshot file damaged while sending it to a follower", () => {
+  test.each([0, LATE])(
+    "logs the file's name and the damaged offset (%d), and sends a new snapshot with a later index",
+    async (at) => {
+      const { rig, leader, index, errors, sent, start, catchUp } = await compactedCluster();
+      flipBit(leader, at);
+      await catchUp(await start("n3"));
+      expect(errors).toEqual([expect.stringContaining(`snapshot.dat is damaged at byte ${at}:`)]);
+      expect(sent.get(index) ?? 0).toBeLessThanOrEqual(at);
+      expect(await verifiedIndex(leader)).toBe(index + 1);
+      expect([leader.stopped, rig.led.length]).toEqual([[], 1]);
+    },
+  );
 
-  test("sends nothing while a new snapshot does not fit, tries once a second, and recovers when it fits", async () => {
+  test("sends no chunks while its disk has no space for a new snapshot, retries once a second, and recovers when there is space", async () => {
     const { rig, leader, errors, sent, start, until, write, catchUp } = await compactedCluster();
     flipBit(leader, LATE);
     fillDisk(leader, 1000);
@@ -39,7 +42,7 @@ describe("an idle leader that finds damage during a transfer", () => {
     await catchUp(joiner);
   });
 
-  test("does not send the sound part again when the follower has lost its chunks", async () => {
+  test("does not send the undamaged part of the file again when the follower restarts without its chunks", async () => {
     const { rig, leader, errors, sent, start, until } = await compactedCluster();
     flipBit(leader, LATE);
     fillDisk(leader, 1000);
@@ -52,7 +55,7 @@ describe("an idle leader that finds damage during a transfer", () => {
     expect(sent.size).toBe(0);
   });
 
-  test("and needs that follower for a majority sends a snapshot of the same index in a later term", async () => {
+  test("and that needs that follower for a majority sends a new snapshot of the same index, in a later term", async () => {
     const { rig, leader, follower, index, sent, start, until, catchUp, write } = await compactedCluster();
     const { term } = leader.state;
     // The new snapshot differs from the damaged one in its bytes, so a mix of the two cannot be restored.
@@ -68,11 +71,11 @@ describe("an idle leader that finds damage during a transfer", () => {
   });
 });
 
-describe("a backup that finds damage", () => {
+describe("a backup that finds the snapshot file damaged", () => {
   test.each([
     ["leader", 1],
     ["follower", 0],
-  ] as const)("on an idle %s fails, and the next backup gets a new snapshot", async (role, appended) => {
+  ] as const)("fails on an idle %s, and the node writes a new snapshot for the next backup", async (role, appended) => {
     const cluster = await compactedCluster();
     const node = cluster[role];
     const pinned = await cluster.backUp(node);
@@ -84,11 +87,12 @@ describe("a backup that finds damage", () => {
     expect([cluster.errors.length, node.stopped]).toEqual([1, []]);
   });
 
-  test("does not make the next backup write a snapshot of the same index on the leader", async () => {
+  test("does not lead to a snapshot of the same index on the leader: the next backup gets OVERLOADED while no new entry is committed", async () => {
     const { rig, leader, backUp } = await compactedCluster();
     const pinned = await backUp(leader);
     flipBit(leader, LATE);
-    // The leader's entry is lost, so only the confirmation of the backup gets through.
+    // Strip the entries from the leader's messages, so that it can confirm its leadership for the backup but commits
+    // nothing.
     rig.onSend = ({ body }) => {
       if (body.type === "appendEntries") Object.assign(body, { entries: [] });
     };
@@ -127,7 +131,7 @@ describe("a follower whose received snapshot is damaged before it is installed",
 
 test("a leader whose disk fails to read its latest snapshot stops with STORAGE_FAILED", async () => {
   const { leader, start, until } = await compactedCluster();
-  leader.files.kill(); // The open file can no longer be read.
+  leader.files.kill(); // From now on, reads of the open snapshot file fail.
   await start("n3");
   await until(() => leader.stopped.length > 0);
   expect(leader.stopped).toMatchObject([{ code: "STORAGE_FAILED" }]);

@@ -1,4 +1,7 @@
-/** A snapshot crosses the network once, also beside backups and when it does not fit. */
+/**
+ * A leader sends its snapshot to a follower only once, even if backups are taken meanwhile or the follower's disk is
+ * too small.
+ */
 import { describe, expect, test } from "vitest";
 import { compactedCluster, fillDisk, flipBit, STATE_BYTES } from "./file-cluster.ts";
 
@@ -12,26 +15,29 @@ describe("a follower whose disk is too small for the leader's snapshot", () => {
   test.each([
     ["its first megabyte", 1000],
     ["its last bytes", STATE_BYTES],
-  ])("lacks space for %s, reports a full disk, takes no more of it, and catches up later", async (_, freeBytes) => {
-    const { rig, sent, start, until, catchUp } = await compactedCluster();
-    const joiner = await start("n3");
-    fillDisk(joiner, freeBytes);
-    await until(() => joiner.driver.report().diskFull);
-    await rig.pass(10);
-    sent.clear();
-    for (let polls = 0; polls < 25; polls += 1) {
-      await rig.pass(100);
-      expect(joiner.driver.report().diskFull).toBe(true);
-      expect([...sent.values()][0]).toBeLessThan(STATE_BYTES / 5);
-    }
-    expect(joiner.files.names("/data")).toEqual([]);
-    joiner.files.failOperation = null;
-    await catchUp(joiner);
-    expect(joiner.driver.report().diskFull).toBe(false);
-  });
+  ])(
+    "reports a full disk when it has no space for %s, takes no more of it, and catches up once there is space",
+    async (_, freeBytes) => {
+      const { rig, sent, start, until, catchUp } = await compactedCluster();
+      const joiner = await start("n3");
+      fillDisk(joiner, freeBytes);
+      await until(() => joiner.driver.report().diskFull);
+      await rig.pass(10);
+      sent.clear();
+      for (let polls = 0; polls < 25; polls += 1) {
+        await rig.pass(100);
+        expect(joiner.driver.report().diskFull).toBe(true);
+        expect([...sent.values()][0]).toBeLessThan(STATE_BYTES / 5);
+      }
+      expect(joiner.files.names("/data")).toEqual([]);
+      joiner.files.failOperation = null;
+      await catchUp(joiner);
+      expect(joiner.driver.report().diskFull).toBe(false);
+    },
+  );
 });
 
-test("a follower that lacked space for a snapshot reports no full disk without a leader, who would make it check", async () => {
+test("a follower that had no space for the leader's snapshot stops reporting a full disk when it loses contact with the leader", async () => {
   const { rig, start, until } = await compactedCluster();
   const joiner = await start("n3");
   fillDisk(joiner, 1000);
@@ -41,7 +47,7 @@ test("a follower that lacked space for a snapshot reports no full disk without a
   expect(joiner.driver.report().diskFull).toBe(false);
 });
 
-test("a node whose own snapshot does not fit reports no full disk, and stores entries", async () => {
+test("a node that has no space for its own snapshot keeps storing entries, and does not report a full disk", async () => {
   const { follower, write, catchUp, backUp } = await compactedCluster();
   fillDisk(follower, 1000);
   await write("first");
@@ -51,8 +57,11 @@ test("a node whose own snapshot does not fit reports no full disk, and stores en
   expect(follower.driver.report().diskFull).toBe(false);
 });
 
-describe("backups of the leader during a transfer", () => {
-  /** The transfer has begun and is held up, and the leader has since written snapshots for two backups. */
+describe("when backups make the leader write newer snapshots while it is sending a snapshot to a follower", () => {
+  /**
+   * Returns a cluster in which a snapshot transfer to n3 has begun and is stalled. The leader has since written two
+   * newer snapshots for backups.
+   */
   async function interrupted() {
     const cluster = await compactedCluster();
     const { rig, leader, sent, start, until, write, backUp } = cluster;
@@ -73,7 +82,7 @@ describe("backups of the leader during a transfer", () => {
     return { ...cluster, joiner, written, original };
   }
 
-  test("hold every acknowledged write, and the follower gets only the first snapshot", async () => {
+  test("each backup holds every acknowledged write, and the follower gets only the first snapshot", async () => {
     const { rig, leader, joiner, index, written, original, sent, until, catchUp } = await interrupted();
     rig.isolated.clear();
     await catchUp(joiner);
@@ -84,7 +93,7 @@ describe("backups of the leader during a transfer", () => {
   });
 
   test.each(["is gone", "answers but has no space"])(
-    "keep the previous snapshot for 30 s if the follower %s",
+    "the leader keeps the older snapshot for 30 s if the follower %s",
     async (how) => {
       const { rig, leader, joiner, index, written } = await interrupted();
       fillDisk(joiner, 0);
@@ -99,7 +108,7 @@ describe("backups of the leader during a transfer", () => {
     },
   );
 
-  test("keep the previous snapshot for 30 s if the follower has installed it, and then only answers heartbeats", async () => {
+  test("the leader keeps the log after the older snapshot for 30 s if the follower installs that snapshot but then stores no entries", async () => {
     const { rig, leader, joiner, index, written, until } = await interrupted();
     rig.isolated.clear();
     await until(() => leader.state.role.progress.get("n3").matchIndex === index);
@@ -110,7 +119,7 @@ describe("backups of the leader during a transfer", () => {
     expect([leader.state.role.name, leader.state.log.base.index]).toEqual(["leader", written]);
   });
 
-  test("give up the previous snapshot if the next backup needs its space", async () => {
+  test("the leader gives up the older snapshot if the next backup needs its disk space", async () => {
     const { leader, original, write, backUp } = await interrupted();
     const isKept = () =>
       original.read(0, 1).then(
@@ -126,7 +135,7 @@ describe("backups of the leader during a transfer", () => {
     expect((await backUp(leader)).meta.last.index).toBe(written);
   });
 
-  test("do not delay a compaction that cannot wait", async () => {
+  test("an explicit takeSnapshot() compacts the log at once, without waiting for the follower", async () => {
     const { rig, leader, joiner, written, catchUp } = await interrupted();
     leader.driver.takeSnapshot();
     await rig.pass(1);
@@ -135,7 +144,7 @@ describe("backups of the leader during a transfer", () => {
     await catchUp(joiner);
   });
 
-  test("make the transfer start over if the file system does not keep the replaced file readable", async () => {
+  test("the transfer starts over with the newer snapshot if the file system cannot read the replaced file any more", async () => {
     const { rig, leader, start, sent, index, until, write, backUp, catchUp } = await compactedCluster();
     const open = leader.files.open.bind(leader.files);
     let opened = 0;
@@ -156,7 +165,7 @@ describe("backups of the leader during a transfer", () => {
     expect([[...sent.keys()], leader.stopped]).toEqual([[index + 1, index + 2], []]);
   });
 
-  test("let the leader send the backup's snapshot if the previous one is damaged", async () => {
+  test("the leader switches to the backup's snapshot if the older snapshot turns out to be damaged", async () => {
     const { rig, leader, start, sent, index, errors, until, write, backUp, catchUp } = await compactedCluster();
     flipBit(leader, STATE_BYTES - 10);
     const joiner = await start("n3");
