@@ -247,6 +247,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       const page = await open(LESSONS_FILE, "#snapshots/5", { ...PHONE, ...STILL, locale: "en-US" });
       await shows(page, "#logs [data-node=n2] td[colspan='3']").toBe("snapshot to index 3, term 1");
       expect(await page.locator("#logs [data-node=n3] .snapshot-end").count()).toBe(0);
+      expect(await page.getByLabel("More keys").isVisible()).toBe(false);
       await expectAccessible(page);
     });
 
@@ -406,22 +407,38 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       };
     }
 
-    test("a node's large applied state is shown below its log, with HTML escaped, and fits the width of a phone", async () => {
+    test("the checkbox More keys shows a large state below each log, with HTML escaped, and within the width of a phone", async () => {
       const writes = `write "<img src=x>" = "<b>${"W".repeat(500)}"\nwrite b = 2\nwrite c = 3\nwrite d = 4`;
       const { file } = simulate(
         "many.scenario",
         `cluster of 3\nwrite 30 keys\n${writes}\nwait all applied\nsnapshot n2`,
       );
       const page = await open(file, "", { ...PHONE, ...STILL, locale: "en-US" });
-      const state = `<img src=x> = <b>${"W".repeat(11)}…, b = 2, c = 3, d = 4, and 30 more`;
+      await expect.poll(() => page.evaluate(describeStates)).toBe(Array(3).fill("d = 4, +33 more").join(" | "));
+      await page.getByLabel("More keys").check();
+      const state = `<img src=x> = <b>${"W".repeat(11)}…, b = 2, c = 3, d = 4, +30 more`;
       await expect.poll(() => page.evaluate(describeStates)).toBe([state, state, state].join(" | "));
       expect(await page.locator("#logs .state-line .state").count()).toBe(3);
       const isCut = (all: Element[]) => all.some((one) => one.scrollWidth > one.clientWidth);
       expect(await page.locator("html, #logs-card, #logs .state").evaluateAll(isCut)).toBe(false);
       // The log of n2 has kept the entries that its snapshot covers.
-      await shows(page, "#logs [data-node=n2] th .snapshot-end").toMatch(/^snapshot to index \d+, term 1$/);
+      await shows(page, "#logs [data-node=n2] th .snapshot-end").toMatch(/^snap \d+, t1$/);
       await shows(page, "#client").toContain("to leader: d = 4 done");
       await expectAccessible(page);
+    });
+
+    test.each([
+      ["a laptop", { viewport: { width: 1366, height: 730 } }],
+      ["a phone", { viewport: { width: 390, height: 664 } }],
+    ])("%s shows the logs of five nodes with a large state without scrolling", async (_, screen) => {
+      const { file } = simulate("five.scenario", "cluster of 5\nwrite 100 keys\nwrite color = blue\nwait all applied");
+      const page = await open(file, "", { ...screen, ...STILL, locale: "en-US" });
+      await shows(page, "#logs [data-node=n5] .state").toContain("color = blue");
+      const isUncovered = (row: Element) => {
+        const { x, width, bottom } = row.getBoundingClientRect();
+        return row.contains(document.elementFromPoint(x + width / 2, bottom - 2));
+      };
+      expect(await page.locator("#logs [data-node=n5]").evaluate(isUncovered)).toBe(true);
     });
 
     test("the page of a failing scenario ends at the failure, and shows HTML in comments, keys and the file name as plain text", async () => {

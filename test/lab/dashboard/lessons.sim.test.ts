@@ -339,8 +339,8 @@ describe("the key-value state that a replay shows for a node", () => {
     const statements = `# a\nwrite 60 keys\n${writes}\n# b\nwrite e = 2 on n1\n# c\ndelete a`;
     expect(await statesOf("n1", statements)).toEqual([
       "a=1 b=1 c=1 d=1 (65)",
-      "a=1 b=1 c=1 e=2 (65)",
-      "b=1 c=1 d=1 e=2 (64)",
+      "e=2 a=1 b=1 c=1 (65)",
+      "e=2 b=1 c=1 d=1 (64)",
     ]);
   });
 

@@ -4,13 +4,16 @@ import type { LogPosition } from "../../../lib/raft/core/types.ts";
 import type { NodeView } from "../../../lib/raft/ports/trace.ts";
 import { type NodeAt, shownTermAt } from "../history.ts";
 import type { AppliedState, ShownEntry } from "../replay/format.ts";
-import { appliedStateElement } from "./applied-state.ts";
+import { appliedStateElement, cutToColumn } from "./applied-state.ts";
 import type { View } from "./context.ts";
 import { html, label, rebuild, set, termClass } from "./dom.ts";
 import { quorumText } from "./members-text.ts";
 import { shownLeaderOf } from "./model.ts";
 import { roleName, stateClass } from "./ring-nodes.ts";
 import { t } from "./text.ts";
+
+/** The states stand in a narrow or a wide column beside the logs, or on a line below each log. */
+export type StatePlace = "narrowColumn" | "wideColumn" | "below";
 
 export interface LogsSource {
   entry(index: number, term: number): ShownEntry | undefined;
@@ -23,8 +26,7 @@ export interface LogsSource {
   /** Only a replay knows the state machine and the snapshot of each node. */
   readonly states?: {
     at(node: string, atMs: number): AppliedState | undefined;
-    /** Small states stand in a column beside the logs. Others get a line below each log. */
-    areSmall(): boolean;
+    place(): StatePlace;
   };
   /** The legend's note on how a cell shows its term. */
   readonly termNote: PlainPageKey;
@@ -33,7 +35,7 @@ export interface LogsSource {
 const CELL_PX = 48;
 const WIDE_CELL_PX = 64;
 const HEADING_PX = 110;
-const STATE_PX = 70;
+const STATE_PX: Readonly<Record<StatePlace, number>> = { narrowColumn: 70, wideColumn: 140, below: 0 };
 const COLUMNS_MIN = 4;
 
 /**
@@ -121,7 +123,7 @@ interface Row {
   readonly snapshotSpan: number;
 }
 
-type StatePlace = "nowhere" | "beside" | "below";
+const isColumn = (place: StatePlace | undefined): boolean => place === "narrowColumn" || place === "wideColumn";
 
 /** The snapshot's name needs two columns, and would mislead if the log has kept entries that the snapshot covers. */
 function snapshotSpanOf(view: NodeView | null, snapshot: LogPosition | null, columns: readonly (number | null)[]) {
@@ -130,20 +132,24 @@ function snapshotSpanOf(view: NodeView | null, snapshot: LogPosition | null, col
   return span < 2 ? 0 : span;
 }
 
-function headElement(columns: readonly (number | null)[], statePlace: StatePlace): HTMLElement {
+function headElement(columns: readonly (number | null)[], statePlace: StatePlace | undefined): HTMLElement {
   return html(
     "tr",
     {},
     ...[t("logs.index"), ...columns].map((text) => html("th", { scope: "col" }, String(text ?? "…"))),
-    statePlace === "beside" && html("th", { scope: "col", class: "state-column" }, t("logs.state")),
+    isColumn(statePlace) &&
+      html("th", { scope: "col", class: `state-column${statePlace === "wideColumn" ? " wide" : ""}` }, t("logs.state")),
   );
 }
 
-function rowElements(row: Row, statePlace: StatePlace): HTMLElement[] {
+function rowElements(row: Row, statePlace: StatePlace | undefined): HTMLElement[] {
   const { id, role, commit, classes, cells, keys, snapshot, snapshotSpan } = row;
   const snapshotName = snapshot === null ? "" : t("logs.snapshotEnd", { ...snapshot });
   const heading = html("th", { scope: "row", title: id }, html("b", {}, id), ` ${role}`, html("small", {}, commit));
-  if (snapshot !== null && snapshotSpan === 0) heading.append(html("small", { class: "snapshot-end" }, snapshotName));
+  if (snapshot !== null && snapshotSpan === 0)
+    heading.append(
+      html("small", { class: "snapshot-end", title: snapshotName }, t("logs.snapshotShort", { ...snapshot })),
+    );
   const log = html(
     "tr",
     { class: classes, "data-node": id },
@@ -155,7 +161,7 @@ function rowElements(row: Row, statePlace: StatePlace): HTMLElement[] {
         html("div", { class: "entry snapshot" }, html("span", { class: "snapshot-end" }, snapshotName)),
       ),
     ...cells.slice(snapshotSpan).map((cell) => html("td", {}, cellElement(cell))),
-    statePlace === "beside" && html("td", { "data-state-of": id }, appliedStateElement(keys)),
+    isColumn(statePlace) && html("td", { "data-state-of": id }, appliedStateElement(keys && cutToColumn(keys))),
   );
   if (statePlace !== "below") return [log];
   const state = html(
@@ -201,8 +207,8 @@ export function logsView(source: LogsSource): View {
       set(snapshotSample, { hidden: !source.hasSnapshots() });
       const leader = shownLeaderOf(nodes)?.view ?? null;
       const { states } = source;
-      const statePlace = states === undefined ? "nowhere" : states.areSmall() ? "beside" : "below";
-      const roomPx = cellsPx - (statePlace === "beside" ? STATE_PX : 0);
+      const statePlace = states?.place();
+      const roomPx = cellsPx - (statePlace === undefined ? 0 : STATE_PX[statePlace]);
       const count = Math.floor(roomPx / (source.hasWideCells?.() ? WIDE_CELL_PX : CELL_PX));
       const columns = columnsOf(
         nodes.flatMap(({ view }) => view ?? []),

@@ -32,7 +32,7 @@ export interface ScenarioReplay {
 /** The keys that a node's state machine holds. */
 export interface ShownKeys {
   readonly count: number;
-  /** The few keys that were written last, sorted by name. Long keys and values are shortened. */
+  /** The few keys that were written last, beginning with the latest. Long keys and values are shortened. */
   readonly newest: readonly { readonly key: string; readonly value: string }[];
 }
 

@@ -3,7 +3,6 @@ import { entryAt, type Log } from "../../../lib/raft/core/log.ts";
 import type { ServerState } from "../../../lib/raft/core/state.ts";
 import { type ByteString, textOf } from "../../../lib/store/keys/bytes.ts";
 import type { KvMachine } from "../../../lib/store/keys/state-machine.ts";
-import { byName } from "../history.ts";
 import type { AppliedState } from "./format.ts";
 import { putIn, shortenedKey, shortenedValue } from "./values.ts";
 
@@ -62,7 +61,7 @@ export class AppliedStateLog {
   update(node: string, machine: KvMachine, state: ServerState, atMs: number): void {
     const found = newestKeysOf(machine, state, this.#newest.get(machine));
     this.#newest.set(machine, found);
-    const newest = found.keys.toSorted(byName).map((key) => ({
+    const newest = found.keys.map((key) => ({
       key: shortenedKey(textOf(key)),
       value: shortenedValue(machine.get(key)?.value ?? new Uint8Array()),
     }));

@@ -1,7 +1,6 @@
 /** The card with the current step's caption, and the controls that move between the steps. */
-import { button, html, icon, label, named, set, setText } from "../dom.ts";
+import { button, html, icon, label, set, setText } from "../dom.ts";
 import { language, t } from "../text.ts";
-import type { MessageChoice } from "./step-schedule.ts";
 import type { ReplayView, Stepper } from "./stepper.ts";
 
 export function captionView(stepper: Stepper, timeline: Element): ReplayView {
@@ -47,21 +46,4 @@ export function captionView(stepper: Stepper, timeline: Element): ReplayView {
       set(next, { "aria-disabled": String(isAtLastStep && !isLeavingReplay) });
     },
   };
-}
-
-/** The checkboxes for the messages that are hidden at first. */
-export function messageChoiceView(stepper: Stepper): Element {
-  const checkbox = (name: keyof MessageChoice, text: Text): HTMLElement => {
-    const input = html("input", { type: "checkbox", autocomplete: "off" });
-    input.addEventListener("change", () => stepper.choose({ [name]: input.checked }));
-    return html("label", {}, input, text);
-  };
-  const element = html(
-    "div",
-    { id: "choices", role: "group" },
-    html("span", {}, label("replay.alsoShow")),
-    checkbox("withPreVotes", label("replay.preVotes")),
-    checkbox("withHeartbeats", label("replay.heartbeats")),
-  );
-  return named(element, "replay.alsoShow");
 }

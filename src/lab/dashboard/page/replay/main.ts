@@ -5,10 +5,11 @@
 import { REPLAYS_ELEMENT } from "../../replay/format.ts";
 import { html, icon, set, setText } from "../dom.ts";
 import { chooseLanguage, switchesView } from "../header.ts";
-import { logsView } from "../logs.ts";
+import { logsView, type StatePlace } from "../logs.ts";
 import { quorumText } from "../members-text.ts";
 import { language } from "../text.ts";
-import { captionView, messageChoiceView } from "./caption.ts";
+import { captionView } from "./caption.ts";
+import { choicesView } from "./choices.ts";
 import { inspectorView } from "./inspector.ts";
 import { fragmentOf, lessonListView } from "./lesson-list.ts";
 import { replayRingView } from "./ring.ts";
@@ -22,6 +23,7 @@ const inspector = inspectorView(stepper);
 const ring = replayRingView(stepper, inspector);
 const timeline = stepTimelineView(stepper);
 const caption = captionView(stepper, timeline.element);
+const choices = choicesView(stepper);
 const quorum = html("p", { id: "quorum" });
 const logs = logsView({
   entry: (index, term) => stepper.run.entry(index, term),
@@ -31,10 +33,15 @@ const logs = logsView({
   hasWideCells: () => stepper.run.changesMembers,
   states: {
     at: (node, atMs) => stepper.run.stateAt(node, atMs),
-    areSmall: () => stepper.run.hasSmallStates,
+    place: statePlace,
   },
   termNote: "logs.termPrefix",
 });
+
+function statePlace(): StatePlace {
+  if (stepper.run.hasSmallStates) return "narrowColumn";
+  return choices.wantsMoreKeys() ? "below" : "wideColumn";
+}
 
 function followAddress(): void {
   const [fragment, step] = location.hash.split("/");
@@ -63,7 +70,7 @@ let frameRequest = 0;
 function draw(): void {
   cancelAnimationFrame(frameRequest);
   const frame = stepper.frame();
-  for (const view of [caption, timeline, inspector]) view.show(frame);
+  for (const view of [caption, timeline, inspector, choices]) view.show(frame);
   showQuorum(frame.moment.atMs);
   logs.show(frame.moment);
   ring.show(frame);
@@ -100,7 +107,7 @@ const logsCard = html(
   "section",
   { id: "logs-card", class: "card" },
   html("div", {}, quorum, logs.element),
-  messageChoiceView(stepper),
+  choices.element,
 );
 document.body.append(
   html("header", {}, html("h1", {}, icon("logo"), title), list.element, switchesView()),

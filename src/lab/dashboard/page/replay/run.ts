@@ -2,7 +2,7 @@
 import type { NodeView, TraceRecord } from "../../../../lib/raft/ports/trace.ts";
 import { DashboardHistory } from "../../history.ts";
 import type { AppliedState, Membership, ScenarioReplay, SentRequest, ShownEntry } from "../../replay/format.ts";
-import { fitsColumn } from "../applied-state.ts";
+import { fitsNarrowColumn } from "../applied-state.ts";
 import { isActiveAt, type Moment } from "../model.ts";
 
 /** Without its pre-votes, a pre-candidate is what the paper would call it: still a follower, or still a candidate. */
@@ -30,7 +30,7 @@ export class RecordedRun {
   readonly hasSnapshots: boolean;
   readonly hasLeases: boolean;
   readonly changesMembers: boolean;
-  /** Whether every state of the run fits into a column beside the logs. */
+  /** Whether every state of the run fits into a narrow column beside the logs. */
   readonly hasSmallStates: boolean;
   readonly #complete: DashboardHistory;
   readonly #plain: DashboardHistory;
@@ -42,7 +42,7 @@ export class RecordedRun {
     this.hasSnapshots = replay.records.some(({ view }) => view !== undefined && view.base > 0);
     this.hasLeases = replay.records.some(({ view }) => view !== undefined && view.fullLeaseMs > 0);
     this.changesMembers = replay.memberships.length > 1;
-    this.hasSmallStates = replay.states.every(({ keys }) => keys === null || fitsColumn(keys));
+    this.hasSmallStates = replay.states.every(({ keys }) => keys === null || fitsNarrowColumn(keys));
     this.#complete = historyOf(replay.records);
     this.#plain = historyOf(withoutPreCandidates(replay.records));
     this.#entries = new Map(replay.entries.map((entry) => [`${entry.term}.${entry.index}`, entry]));
