@@ -60,17 +60,20 @@ const lazyStringWidth = {
 
 /**
  * Comlink draws the ids of its calls from `Math.random`, and `nats` a part of its ids. A test that pins that function
- * would make the ids equal, so both get a source that tests leave alone. Each file loads that source at its start,
- * because Comlink also draws an id during garbage collection, when Jest may no longer allow a `require`.
+ * would make the ids equal, and tests mock `node:crypto` too. So both get the `Math.random` of a new context, which no
+ * test can reach. Each file loads it at its start, because Comlink also draws an id during garbage collection, when
+ * Jest may no longer allow a `require`.
  */
 const ownRandomness = {
   name: "own-randomness",
   setup(bundler) {
-    const load = 'const __randomInt = require("node:crypto").randomInt;';
+    const contents = 'module.exports = require("node:vm").runInNewContext("Math.random");';
+    bundler.onResolve({ filter: /^own-random$/ }, ({ path }) => ({ path, namespace: "random" }));
+    bundler.onLoad({ filter: /./, namespace: "random" }, () => ({ contents }));
     bundler.onLoad({ filter: /[\\/]node_modules[\\/](comlink|nats)[\\/].*\.js$/ }, ({ path }) => {
       const source = readFileSync(path, "utf8");
       if (!source.includes("Math.random()")) return undefined;
-      return { contents: load + source.replaceAll("Math.random()", "(__randomInt(2 ** 47) / 2 ** 47)") };
+      return { contents: `const __random = require("own-random");${source.replaceAll("Math.random()", "__random()")}` };
     });
   },
 };

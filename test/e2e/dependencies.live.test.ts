@@ -49,6 +49,7 @@ test("if the application stubs Math.random with a constant, concurrent calls to 
   const program = `(async () => {
     const callers = new Set();
     Math.random = () => (callers.add(new Error().stack.split("\\n")[2]), 0.5);
+    require("node:crypto").randomInt = () => 123456;
     const { startCluster } = await import("./dist/lab.js");
     const cluster = await startCluster({ size: 1, logLevel: "silent" });
     const { kv } = await cluster.connect({ callTimeoutMs: 30_000 });
