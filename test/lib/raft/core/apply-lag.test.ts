@@ -18,8 +18,8 @@ function reports(...heartbeats: [number, number, number][]) {
   });
 }
 
-describe("isReplaying, the flag by which a follower reports that it is far behind in applying its log", () => {
-  test("is set from the first heartbeat until the committed entries are applied", () => {
+describe("a follower's isReplaying flag (far behind in applying its log)", () => {
+  test("is set from the follower's first heartbeat until it has applied the committed entries", () => {
     expect(reports([0, 500, 0], [100, 500, 200], [200, 500, 500])).toEqual([true, true, false]);
   });
 
@@ -31,7 +31,7 @@ describe("isReplaying, the flag by which a follower reports that it is far behin
     expect(reports([0, 0, 0], [100, 9, 0], [1000, 9, 5], [1200, 9, 6])).toEqual([false, false, false, true]);
   });
 
-  test("stays set until the entries committed during a long replay are applied too", () => {
+  test("stays set until the follower has also applied the entries that were committed while it was catching up", () => {
     const found = reports([0, 5000, 0], [5000, 8000, 5000], [8000, 8500, 8000], [8500, 8600, 8500]);
     expect(found).toEqual([true, true, true, false]);
   });

@@ -54,7 +54,7 @@ describe("a leader whose disk stalls", () => {
     ]);
   });
 
-  test("steps down even when frequent reads keep sending heartbeats, so that the heartbeat timer never fires", () => {
+  test("steps down even while constant reads make it send extra heartbeats", () => {
     const { state, nowMs } = leader();
     persisted(state, nowMs);
     receiveFrom(state, b, 1, appendAck(1), nowMs);
@@ -79,7 +79,7 @@ describe("a leader whose disk stalls", () => {
     expect(state.role.name).toBe("leader");
   });
 
-  test("compacts only the entries that its disk has stored, although its snapshot covers more", () => {
+  test("compacts only the entries that its disk has stored, even if its snapshot covers more", () => {
     const { state, nowMs } = leader();
     Object.assign(state, { trailingEntries: 0 });
     persisted(state, nowMs);
@@ -99,7 +99,7 @@ describe("a leader whose disk stalls", () => {
     expect(state.role.name).toBe("leader");
   });
 
-  test("does not campaign as a follower, on a timeout or on TimeoutNow, until its pending write completes", () => {
+  test("does not campaign once it is a follower, not even on TimeoutNow, until its pending write completes", () => {
     const state = followerOf(b, 1, 1000);
     receiveFrom(state, b, 1, appendEntries(NO_LOG, [command(1, 1)]), 1000);
     on(state, { type: "wake" }, 1000 + 2 * LIMIT_MS);
@@ -130,7 +130,7 @@ describe("a leader whose disk stalls", () => {
 });
 
 describe("a candidate whose disk stalls", () => {
-  test("stops sending requests when the write of its own vote outlasts an election timeout, and wins when the write completes", () => {
+  test("stops requesting votes after an election timeout, but still wins once its own vote reaches the disk", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteGranted, nowMs);
     while (state.wakeAtMs <= nowMs + LIMIT_MS) expire(state);

@@ -86,8 +86,8 @@ const answersOf = (effects: readonly Effect[]) =>
     body.type === "preVoteResponse" ? [body.granted] : [],
   );
 
-describe("when NATS signals that the leader is gone, the follower that the leader named as its successor", () => {
-  test("campaigns at once, without PreVote, when the leader's connection has ended", () => {
+describe("the follower that the leader has named as its successor", () => {
+  test("campaigns at once, without PreVote, when NATS reports that the leader's connection has ended", () => {
     const state = follower({ successor: "n2" });
     const effects = ended(state, 1001);
     expect(sentMessages(effects)).toMatchObject([{ term: 4, body: { type: "voteRequest", transfer: false } }]);
@@ -95,7 +95,7 @@ describe("when NATS signals that the leader is gone, the follower that the leade
     expect(state).toMatchObject({ term: 4, votedFor: memberOf("n2"), role: { name: "candidate" } });
   });
 
-  test("starts with a PreVote if the only sign is that nobody subscribes to the leader's subject", () => {
+  test("starts a PreVote, not an election, when NATS reports only that the leader's subject has no subscriber", () => {
     const state = follower({ successor: "n2" });
     const effects = gone(state, 1001);
     expect(preVotes(effects)).toMatchObject([{ body: { nextTerm: 4, isHinted: true } }]);
@@ -103,7 +103,7 @@ describe("when NATS signals that the leader is gone, the follower that the leade
     expect(state.term).toBe(3);
   });
 
-  test("requests neither votes nor PreVotes while its own disk is stalled", () => {
+  test("does not campaign while its own disk is stalled, even when NATS reports the leader gone", () => {
     const state = follower({ successor: "n2" });
     state.diskBusySinceMs = 0;
     expect(sentMessages(ended(state, 1001))).toEqual([]);
@@ -111,7 +111,7 @@ describe("when NATS signals that the leader is gone, the follower that the leade
     expect(state.role.name).toBe("follower");
   });
 
-  test("campaigns first, and the other followers follow at intervals of earlyStartStepMs, in the order of their ids", () => {
+  test("campaigns first when NATS reports the leader gone, while the other followers wait their turn by id", () => {
     const waits = ["n2", "n3", "n4", "n5"].map((id) => {
       const state = follower({ id, ids: IDS, successor: "n4" });
       ended(state, 1001);
@@ -123,7 +123,7 @@ describe("when NATS signals that the leader is gone, the follower that the leade
   test.each([
     ["for votes", ended],
     ["for PreVotes", gone],
-  ])("repeats its request %s with a doubling delay, up to the heartbeat interval", (_, hint) => {
+  ])("repeats its request %s at doubling intervals after NATS reports the leader gone", (_, hint) => {
     const state = follower({ successor: "n2" });
     let atMs = 1001;
     hint(state, atMs);
@@ -142,7 +142,7 @@ describe("when NATS signals that the leader is gone, the follower that the leade
  * In these tests the old leader's last entry reached only n3, so only n3 can win. n2, which the leader named as its
  * successor, campaigns anyway.
  */
-describe("after the leader is gone, a follower that is not the leader's named successor", () => {
+describe("when the leader is gone, a follower other than its chosen successor", () => {
   const campaignOfN2 = (state: ServerState, atMs: number): Effect[] => {
     const body = { type: "voteRequest", last: { index: 1, term: 3 }, transfer: false } as const;
     return step(state, { type: "receive", message: from("n2", body, 4) }, atMs);
@@ -151,7 +151,7 @@ describe("after the leader is gone, a follower that is not the leader's named su
 
   const ELECTION_MS = DEFAULT_TIMING.heartbeatMs / 2;
 
-  test("refuses to vote for a successor with a shorter log, and starts its own PreVote half a heartbeat interval later", () => {
+  test("refuses its vote to a successor with a shorter log, and soon starts its own PreVote", () => {
     const state = n3();
     ended(state, 1001);
     expect(held(campaignOfN2(state, 1002))).toMatchObject([{ body: { type: "voteResponse", granted: false } }]);
@@ -159,7 +159,7 @@ describe("after the leader is gone, a follower that is not the leader's named su
     expect(preVotes(step(state, { type: "wake" }, state.wakeAtMs))).toMatchObject([{ body: { nextTerm: 5 } }]);
   });
 
-  test("retries its PreVote after half a heartbeat interval when a newer term interrupts the first attempt", () => {
+  test("retries its PreVote after half a heartbeat interval if a newer term interrupts it", () => {
     const refusal = { type: "preVoteResponse", nextTerm: 4, granted: false } as const;
     const term4Deliveries = [
       campaignOfN2,
@@ -174,7 +174,7 @@ describe("after the leader is gone, a follower that is not the leader's named su
     }
   });
 
-  test("waits a full election timeout once it has voted for the successor", () => {
+  test("waits a full election timeout before campaigning, once it has voted for the successor", () => {
     const state = follower({ id: "n3", successor: "n2", entries: logOf(3) });
     ended(state, 1001);
     expect(held(campaignOfN2(state, 1002))).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
@@ -182,7 +182,7 @@ describe("after the leader is gone, a follower that is not the leader's named su
   });
 });
 
-describe("a hint (a sign from NATS that a server is gone) that is outdated or not about the leader", () => {
+describe("a notice from NATS that a server is gone", () => {
   test.each([
     [
       "the end of another connection, such as an earlier one of the leader",
@@ -190,14 +190,14 @@ describe("a hint (a sign from NATS that a server is gone) that is outdated or no
     ],
     ["the end of a connection without a name", (state: ServerState) => ended(state, 1001, "")],
     ["a hint that another peer is gone", (state: ServerState) => gone(state, 1001, "n3")],
-  ])("is ignored by a follower when the hint is %s", (_, hint) => {
+  ])("is ignored by a follower if it is %s", (_, hint) => {
     const state = follower({ successor: "n2" });
     const before = structuredClone(state);
     expect(hint(state)).toEqual([]);
     expect(state).toEqual(before);
   });
 
-  test("starts no election: after the leader reconnects, only the end of its new connection does", () => {
+  test("starts an election only if it is about the leader's current connection, not one from before a reconnect", () => {
     const state = follower({ successor: "n2" });
     receiveHeartbeat(state, 1050, "n2", "S/2");
     expect(ended(state, 1051)).toEqual([]);
@@ -213,7 +213,7 @@ describe("a hint (a sign from NATS that a server is gone) that is outdated or no
     expect(preVotes(step(state, { type: "wake" }, 1001 + 5 * STEP_MS))).toEqual([]);
   });
 
-  test("starts no PreVote if it is about the server itself, or if the server is disconnected", () => {
+  test("starts no PreVote on a server that is itself the subject of the notice, or is disconnected", () => {
     const leader = follower({ ids: ["n2"], id: "n2" });
     expect(preVotes(gone(leader, 1001, "n2"))).toEqual([]);
     const cut = follower({ successor: "n2" });
@@ -223,7 +223,7 @@ describe("a hint (a sign from NATS that a server is gone) that is outdated or no
 });
 
 describe("a follower that has recently heard from its leader", () => {
-  test("grants a PreVote once NATS has told this follower too that the leader is gone", () => {
+  test("grants a PreVote only after NATS has told it that the leader is gone", () => {
     const state = follower({ id: "n2", ids: IDS, successor: "n3" });
     expect(answersOf(preVoteFromN3(state, 1001, false))).toEqual([false]);
     ended(state, 1001);
@@ -231,7 +231,7 @@ describe("a follower that has recently heard from its leader", () => {
     expect(state.role).toMatchObject({ name: "follower", leader: { id: "n1" } });
   });
 
-  test("probes the leader instead of answering a PreVote request that claims that the leader is gone", () => {
+  test("checks whether the leader is still connected before it answers a PreVote that claims the leader is gone", () => {
     const state = follower({ successor: "n3" });
     const effects = preVoteFromN3(state, 1001, true);
     expect([probes(effects), answersOf(effects)]).toEqual([["n1"], []]);
@@ -239,7 +239,7 @@ describe("a follower that has recently heard from its leader", () => {
     expect(answersOf(preVoteFromN3(state, 1003, true))).toEqual([true]);
   });
 
-  test("probes the leader instead of answering a vote request, and grants the vote once NATS reports the leader gone", () => {
+  test("leaves a vote request unanswered until NATS confirms that the leader is gone", () => {
     const state = follower({ successor: "n3" });
     const body = { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false } as const;
     const request = (atMs: number): Effect[] => step(state, { type: "receive", message: from("n3", body, 4) }, atMs);
@@ -249,7 +249,7 @@ describe("a follower that has recently heard from its leader", () => {
     expect(held(request(1003))).toMatchObject([{ body: { type: "voteResponse", granted: true } }]);
   });
 
-  test("refuses at once a PreVote request that claims that the leader is gone, if its term is stale or the follower cannot probe the leader", () => {
+  test("refuses at once a PreVote that claims the leader is gone, if the request is stale or the claim cannot be checked", () => {
     const behind = follower({ successor: "n3" });
     const old = {
       type: "preVoteRequest",
@@ -265,8 +265,8 @@ describe("a follower that has recently heard from its leader", () => {
   });
 });
 
-describe("probing through NATS whether a silent leader is still connected", () => {
-  test("a follower probes every half heartbeat interval once a heartbeat is half an interval late, and does not campaign early", () => {
+describe("probes, which ask NATS whether the leader is still connected", () => {
+  test("a follower whose leader's heartbeat is overdue probes every half heartbeat interval until its election timeout", () => {
     const state = follower({ successor: "n2" });
     const probedAtMs: number[] = [];
     while (state.role.name === "follower") {
@@ -277,7 +277,7 @@ describe("probing through NATS whether a silent leader is still connected", () =
     expect(probedAtMs.at(-1)).toBeGreaterThan(1400);
   });
 
-  test("a follower whose state was recorded by release 0.1 postpones its probe on a heartbeat, but not on AppendEntries", () => {
+  test("when replaying a recording from release 0.1, only a heartbeat postpones a follower's next probe, not AppendEntries", () => {
     const state = recordedByVersion01(follower({ successor: "n2" }));
     const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
     step(state, { type: "receive", message: from("n1", entries, 3) }, 1090);
@@ -290,7 +290,7 @@ describe("probing through NATS whether a silent leader is still connected", () =
     ["after earlyStartStepMs, if they came almost without a gap", 1001, 1001 + STEP_MS],
     ["after four times the gap between the last two messages", 1010, 1050],
     ["at the latest when a heartbeat is half an interval late", 1090, 1240],
-  ])("a follower that gets frequent messages from the leader probes as soon as they stop: %s", (_, atMs, probeAtMs) => {
+  ])("a follower probes when the leader's frequent messages stop: %s", (_, atMs, probeAtMs) => {
     const state = follower({ successor: "n2" });
     const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
     step(state, { type: "receive", message: from("n1", entries, 3) }, atMs);
@@ -309,14 +309,14 @@ describe("probing through NATS whether a silent leader is still connected", () =
     expect(silences).toEqual([10, 20, 30, 45, 67.5, 101.25, 151.25, 201.25]);
   });
 
-  test("a follower that does not know the id of its own NATS connection never probes", () => {
+  test("a follower never probes if it does not know the id of its own NATS connection", () => {
     const state = follower({ successor: "n2", connection: "" });
     expect(state.wakeAtMs).toBeGreaterThanOrEqual(1500);
     expect(probes(step(state, { type: "wake" }, 1200))).toEqual([]);
   });
 });
 
-test("a follower that votes right after NATS reported the leader gone flags its vote as early, because the old leader's lease may still run", () => {
+test("a vote cast right after NATS reported the leader gone warns the candidate that the old leader's lease may still run", () => {
   const state = follower({ leaseMs: 300, successor: "n3" });
   ended(state, 1001);
   const body = { type: "voteRequest", last: { index: 0, term: 0 }, transfer: false } as const;

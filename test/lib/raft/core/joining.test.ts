@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { mayJoin } from "../../../../src/lib/raft/core/membership.ts";
 import { ledByN1, THREE } from "./cluster-setups.ts";
 
-test("the leader admits a new incarnation under a member's id only after that member has gone silent", () => {
+test("the leader lets a node with a new data folder join under a member's id only after that member has gone silent", () => {
   const lab = ledByN1({ ids: THREE });
   const admits = (id: string): boolean => mayJoin(lab.state("n1"), { id, incarnation: "another" }, lab.nowMs);
   lab.run(5_000);

@@ -33,7 +33,7 @@ function twoCandidates(options: Partial<LabOptions> = {}): Lab {
   return lab;
 }
 
-test("a vote given in a term is not erased when its leader's heartbeat steps the voter down", () => {
+test("a pre-candidate that returns to follower on the leader's heartbeat keeps the vote that it cast in that term", () => {
   const lab = twoCandidates();
   lab.deliver(flightsOf("n1>n2", "voteRequest"));
   lab.deliver(flightsOf("n2>n1"));
@@ -153,7 +153,7 @@ describe("PreVote never locks a majority out", () => {
   const pairs = logs.flatMap((ofA) => logs.filter(({ term }) => term <= 1).map((ofC) => [ofA, ofC] as const));
 
   test.each(pairs)(
-    "with one of three servers down, a leader is elected when a server in term 5 (last entry %o) meets a server in term 1 (last entry %o)",
+    "the two surviving servers of three elect a leader, although one is in term 5 (last entry %o) and the other in term 1 (last entry %o)",
     (ofA, ofC) => {
       const lab = new Lab({
         ids: THREE,
@@ -170,7 +170,7 @@ describe("PreVote never locks a majority out", () => {
     },
   );
 
-  test("a pre-candidate forgets its crashed leader, so one of the two remaining servers passes the PreVote", () => {
+  test("after the leader of three servers crashes, one of the other two wins a PreVote", () => {
     const lab = ledByN1();
     lab.crash("n1");
     lab.expire("n2");
@@ -262,7 +262,7 @@ test("the leader does not change in ten minutes of 1% message loss and repeated 
   expect(lab.changes.slice(changes)).toEqual([]);
 });
 
-test("a candidate that crashes before its own vote is durable never led, and may vote for another in that term", () => {
+test("a candidate that crashes before its own vote is on disk may vote for another candidate in that term, never having led", () => {
   const lab = twoCandidates({ promptDisk: false });
   lab.deliver(flightsOf("n1>n2", "voteRequest"));
   lab.persist("n2");
@@ -280,7 +280,7 @@ test("a candidate that crashes before its own vote is durable never led, and may
 });
 
 describe("a delayed TimeoutNow", () => {
-  test("starts an election with a single winner if it arrives in the same term after the transfer was abandoned", () => {
+  test("that arrives after the transfer was abandoned, but in the same term, still makes its receiver the only leader", () => {
     const lab = ledByN1();
     lab.network.freeze("n1", "n3");
     lab.transfer("n1", "n3");

@@ -14,7 +14,7 @@ describe("a power cut with unsynced writes", () => {
   const seeds = Array.from({ length: 12 }, (_, place) => place + 1);
 
   test.each(seeds)(
-    "acknowledged entries survive a power cut on one server and a change of the partition (seed %i)",
+    "acknowledged entries survive when a server that stored them loses power and then rejoins on the other side of a partition (seed %i)",
     (seed) => {
       const lab = ledByN1({ ids: FIVE, seed });
       part(lab, ["n1", "n2"], ["n3", "n4", "n5"]);
@@ -177,7 +177,7 @@ test("a slow snapshot transfer never restarts from the beginning, and causes no 
   expect(lab.state("n3").term).toBe(term);
 });
 
-test("a follower does not commit on a new leader's heartbeat what it verified in an earlier term", () => {
+test("a new leader's heartbeat does not make a follower commit an entry that matched only the previous leader's log", () => {
   const lab = ledByN1({ ids: FIVE, promptDisk: true });
   lab.propose("n1", "b", "c", "d");
   lab.run(200);

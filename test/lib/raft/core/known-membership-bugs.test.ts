@@ -102,7 +102,7 @@ describe("a voter with an empty disk", () => {
     expect(lab.state("n3").ignored.otherIncarnation).toBeGreaterThan(0);
   });
 
-  test("confirms neither entries nor reads for a stale leader, which it had helped to replace before it lost its disk", () => {
+  test("cannot help a deposed leader to commit entries or serve reads, although it has forgotten the newer term", () => {
     const lab = ledByN1({ promptDisk: true });
     part(lab, ["n1"], ["n2", "n3"]);
     elect(lab, "n3", ["n2"]);

@@ -65,7 +65,7 @@ describe("a learner that is catching up", () => {
     expect(bytes).toBeGreaterThan(forMs * 11 * 1024);
   });
 
-  test("receives the whole log, because the leader sets a timer for each batch that the rate limit delays", () => {
+  test("receives the whole log, even though the leader's rate limit delays some batches", () => {
     const { state, nowMs, effects } = learning();
     // The first batch is small, so the second one follows at once. Only the third is delayed.
     const second = receiveFrom(state, d, state.term, appendAck(sentTo(d, effects).at(-1)?.index ?? 0), nowMs);

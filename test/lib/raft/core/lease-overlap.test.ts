@@ -43,7 +43,7 @@ function runUntilNextLease(lab: Lab): void {
   expect(lab.runUntil(holds, 3000)).toBe(true);
 }
 
-test("no leases overlap when a delayed TimeoutNow elects a second leader, which transfers to a third", () => {
+test("no leases overlap when a delayed TimeoutNow elects a second leader, which then hands leadership to a third server", () => {
   const lab = leaderCutOffWithLease();
   electByTransfer(lab, "n2", "n3");
   lab.crash("n2");
@@ -64,7 +64,7 @@ test("no leases overlap when the voters restart and forget which leader they ack
   expect(lab.leases.delayed).toBeGreaterThan(0);
 });
 
-test("a new leader that never hears that the old leader gave up its lease leads at once, but starts its own lease only after the old one has ended", () => {
+test("a new leader that cannot reach the old leader starts its own lease only after the old leader's lease has expired", () => {
   const lab = new Lab({ ids: ["n1", "n2", "n3"], seed: 1, leaseMs: LEASE_MS });
   lab.connectAll();
   lab.run(900);

@@ -42,8 +42,8 @@ function electInSecret(lab: Lab, from: string, to: string): void {
   expect(lab.runUntil(() => lab.leading().includes(to), 100)).toBe(true);
 }
 
-describe("the lease waiver, by which an outgoing leader tells its successor that it has given up its lease", () => {
-  test("lets the new leader take its lease at once, in each of three transfers in a row", () => {
+describe("a new leader", () => {
+  test("takes its lease at once when the old leader gives up its own, in three leadership transfers in a row", () => {
     const lab = cluster();
     for (const [from, to] of [
       ["n1", "n2"],
@@ -59,7 +59,7 @@ describe("the lease waiver, by which an outgoing leader tells its successor that
   test.each([
     ["before", 0],
     ["after", 50],
-  ])("lets the new leader take its lease if the waiver arrives %s the election is won", (_, delayMs) => {
+  ])("takes its lease without further delay when it learns, %s winning, that the old leader gave up its own", (_, delayMs) => {
     const lab = cluster();
     lab.transfer("n1", "n2");
     const others = ["n3", "n4", "n5"];
@@ -78,14 +78,14 @@ describe("the lease waiver, by which an outgoing leader tells its successor that
     expect(holders(lab)).toEqual(["n2"]);
   });
 
-  test("is not implied by TimeoutNow, whose sender may have gone on leading", () => {
+  test("elected through a delayed TimeoutNow takes no lease while the old leader still holds one", () => {
     const lab = cluster();
     electInSecret(lab, "n1", "n2");
     lab.run(20);
     expect(holders(lab)).toEqual(["n1"]);
   });
 
-  test("is not given by a leader whose own wait is not over, that is, while its predecessor's lease may still run", () => {
+  test("takes no lease while the leader before its predecessor still holds one, even after an orderly transfer", () => {
     const lab = cluster();
     electInSecret(lab, "n1", "n2");
     lab.run(10);
@@ -94,7 +94,7 @@ describe("the lease waiver, by which an outgoing leader tells its successor that
     expect(holders(lab)).toEqual(["n1"]);
   });
 
-  test("is valid for the next term only, and does not let the leader of a later term take a lease at once", () => {
+  test("waits for its predecessor's lease to expire, even if an earlier leader gave up its own lease", () => {
     const lab = cluster();
     transfer(lab, "n1", "n2");
     lab.run(20);

@@ -60,7 +60,7 @@ function electedEarly() {
 const voteOf = (effects: readonly Effect[]) => held(effects).map(({ body }) => body);
 
 describe("the leader's lease", () => {
-  test("lasts leaseMs minus the margin, counted from the sending of a heartbeat round that a majority answered", () => {
+  test("lasts leaseMs minus a safety margin, counted from when a heartbeat that a majority answered was sent", () => {
     const { state, nowMs } = settled();
     expect(state.lease).toBeNull();
     const effects = receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 40);
@@ -79,7 +79,7 @@ describe("the leader's lease", () => {
     ]);
   });
 
-  test("is not taken on winning the election, nor on the answers of a minority to a heartbeat", () => {
+  test("begins only when a majority has answered a heartbeat, not on winning the election", () => {
     const five = { configuration: configurationOfVoters([a, b, c, d, e], LEASE_MS) };
     const { state, nowMs, effects } = leader(five);
     expect(leasesIn(effects)).toEqual([]);
@@ -105,7 +105,7 @@ describe("the leader's lease", () => {
     expect(state.lease).not.toBeNull();
   });
 
-  test("ends on the slowest allowed clock before leaseMs have passed on the fastest, so clock drift is safe", () => {
+  test("ends on the slowest allowed clock before leaseMs have passed on the fastest allowed clock", () => {
     const longestMs = (LEASE_MS - MARGIN_MS) / (1 - DRIFT_MAX);
     expect(longestMs).toBeLessThanOrEqual(LEASE_MS / (1 + DRIFT_MAX));
   });
@@ -123,7 +123,7 @@ describe("the leader's lease", () => {
     expect(state.lease).toMatchObject({ untilMs: nowMs + LEASE_MS - MARGIN_MS });
   });
 
-  test("is revoked in the first effect of the step that loses leadership", () => {
+  test("is revoked before anything else happens when the leader steps down", () => {
     const { state, nowMs } = settled();
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 10);
     const effects = receiveFrom(state, c, 2, voteRequest({ index: 9, term: 1 }, true), nowMs + 20);
@@ -151,8 +151,8 @@ describe("the leader's lease", () => {
   });
 });
 
-describe("a vote's early flag, which warns that the previous leader's lease may still run", () => {
-  test("is set until leaseMs after the voter last acknowledged a leader", () => {
+describe("a vote's warning that the old leader's lease may still run", () => {
+  test("is given until leaseMs after the voter last acknowledged a leader", () => {
     for (const [afterMs, early] of [
       [LEASE_MS - 1, true],
       [LEASE_MS, false],
@@ -163,7 +163,7 @@ describe("a vote's early flag, which warns that the previous leader's lease may 
     }
   });
 
-  test("is set after the voter acknowledged AppendEntries, even as a learner", () => {
+  test("is given by a server that recently acknowledged AppendEntries, even as a learner", () => {
     const learning = { ...configurationOfVoters([b, c], LEASE_MS), learners: [a] };
     const state = followerOf(b, 1, 1000, { configuration: learning, isNew: true });
     receiveFrom(state, b, 1, appendEntries(NO_LOG), 1500);
@@ -172,7 +172,7 @@ describe("a vote's early flag, which warns that the previous leader's lease may 
     expect(voteOf(effects)).toMatchObject([{ granted: true, early: true }]);
   });
 
-  test("is set for leaseMs after a restart, but not after a server's very first start", () => {
+  test("is given for leaseMs after the voter restarts, but not after its very first start", () => {
     for (const [atMs, isNew, early] of [
       [LEASE_MS - 1, false, true],
       [LEASE_MS, false, false],
@@ -183,14 +183,14 @@ describe("a vote's early flag, which warns that the previous leader's lease may 
     }
   });
 
-  test("is set when the voter was leader until this request, however long ago a majority last answered it", () => {
+  test("is always given by a leader that steps down to cast that vote", () => {
     const { state, nowMs } = settled();
     const lateMs = nowMs + TIMING.electionTimeoutMaxMs - 1;
     const effects = receiveFrom(state, b, 2, voteRequest({ index: 9, term: 1 }, true), lateMs);
     expect(voteOf(effects)).toMatchObject([{ granted: true, early: true }]);
   });
 
-  test("is also set on the refusal of a delayed older request from the same candidate", () => {
+  test("is repeated when the voter refuses a delayed, older request from the same candidate", () => {
     const state = followerOf(b, 1, 1000, { ...spec, isNew: true });
     receiveFrom(state, c, 3, voteRequest(NO_LOG, true), 1001);
     persisted(state, 1001);
@@ -198,7 +198,7 @@ describe("a vote's early flag, which warns that the previous leader's lease may 
     expect(messages(effects)).toMatchObject([{ term: 3, body: { granted: false, early: true } }]);
   });
 
-  test("is taken from the voter's latest answer when the candidate has asked twice", () => {
+  test("no longer delays the winner's lease once the same voter has answered again without the warning", () => {
     const { state, nowMs } = candidate({ configuration: configurationOfVoters([a, b, c, d, e], LEASE_MS) });
     persisted(state, nowMs);
     receiveFrom(state, b, 1, voteGrantedEarly, nowMs);
@@ -208,14 +208,14 @@ describe("a vote's early flag, which warns that the previous leader's lease may 
   });
 });
 
-describe("a leader elected with an early vote (a vote cast while the previous leader's lease may still run)", () => {
-  test("takes no lease until every lease that was running at its election has ended", () => {
+describe("a newly elected leader", () => {
+  test("takes no lease until the old leader's lease has expired, if a voter warned that it may still run", () => {
     const { state, nowMs } = electedEarly();
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 1);
     expect(state.lease).toMatchObject({ fromMs: nowMs + LEASE_MS + MARGIN_MS });
   });
 
-  test("delays its lease when the early vote is its own, after TimeoutNow", () => {
+  test("delays its lease if it campaigned on TimeoutNow right after acknowledging the old leader", () => {
     const state = followerOf(b, 1, 1000, { ...spec, isNew: true });
     receiveFrom(state, b, 1, timeoutNow, 1010);
     persisted(state, 1011);
@@ -223,13 +223,13 @@ describe("a leader elected with an early vote (a vote cast while the previous le
     expect(state.role).toMatchObject({ name: "leader", leaseFromMs: 1012 + LEASE_MS + MARGIN_MS });
   });
 
-  test("has the leader role at once, while it waits for its lease", () => {
+  test("acts as leader at once, even while it waits for the old leader's lease to expire", () => {
     const { state, nowMs } = electedEarly();
     expect(state.role.name).toBe("leader");
     expect(leaderIsAlive(state, nowMs + 1)).toBe(true);
   });
 
-  test("is the only leader that waits: an early flag on a refusal or on a non-member's vote does not delay the lease", () => {
+  test("takes its lease at once if only a refusing voter or a non-member warned that the old lease may still run", () => {
     const { state, nowMs } = candidate({ configuration: configurationOfVoters([a, b, c, d, e], LEASE_MS) });
     persisted(state, nowMs);
     receiveFrom(state, e, 1, { type: "voteResponse", granted: false, early: true }, nowMs);
@@ -240,7 +240,7 @@ describe("a leader elected with an early vote (a vote cast while the previous le
   });
 });
 
-test("a heartbeat from a stale leader does not make the voter flag its next vote as early (cast during a leader's lease)", () => {
+test("a stale leader's heartbeat does not prolong the time for which a voter assumes that a leader's lease may still run", () => {
   const state = followerOf(b, 5, 1000, { ...spec, isNew: true });
   receiveFrom(state, c, 4, heartbeat(9), 1200);
   const effects = receiveFrom(state, c, 6, voteRequest(NO_LOG, true), 1000 + LEASE_MS);

@@ -87,7 +87,7 @@ describe("§5.2: a candidate", () => {
     expect(written(effects)).toEqual([{ term: 1, votedFor: a }]);
   });
 
-  test("counts its own vote only once it is durable, and waits for that even with a majority of other votes", () => {
+  test("with a majority of other votes still waits to lead, because it counts its own vote only once it is durable", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteGranted, nowMs);
     receiveFrom(state, c, 1, voteGranted, nowMs);
@@ -180,7 +180,7 @@ describe("§5.2: votes that arrive after the candidate's election timeout", () =
     return { state, lateMs };
   }
 
-  test("still elect it, even after several PreVotes for the next term", () => {
+  test("still make it leader, even after it has started PreVotes for the next term", () => {
     const { state, lateMs } = overdue(FIVE);
     receiveFrom(state, b, 1, voteGranted, lateMs);
     const laterMs = lateMs + TIMING.electionTimeoutMaxMs;
@@ -189,7 +189,7 @@ describe("§5.2: votes that arrive after the candidate's election timeout", () =
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("elect the candidate when the last missing vote is its own, which has only now reached its disk", () => {
+  test("make it leader as soon as its own vote, the last one needed, reaches its disk", () => {
     const { state, nowMs } = candidate();
     receiveFrom(state, b, 1, voteRefused, nowMs);
     const lateMs = nowMs + 2 * TIMING.heartbeatMs;
@@ -200,7 +200,7 @@ describe("§5.2: votes that arrive after the candidate's election timeout", () =
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("are not added to PreVotes to form a majority", () => {
+  test("are not counted together with PreVotes for the next term to form a majority", () => {
     const { state, lateMs } = overdue(FIVE);
     receiveFrom(state, b, 1, preVoteGranted(2), lateMs);
     receiveFrom(state, c, 1, voteGranted, lateMs);
@@ -217,7 +217,7 @@ describe("§5.2: votes that arrive after the candidate's election timeout", () =
     expect(state).toMatchObject({ term: 2, role: { name: "candidate" } });
   });
 
-  test("delay the winner's lease if they are flagged as early (cast while the old leader's lease may still run)", () => {
+  test("delay the winner's lease if they warn that the old leader's lease may still run", () => {
     const { state, lateMs } = overdue();
     receiveFrom(state, b, 1, voteGrantedEarly, lateMs);
     expect(state.role.name === "leader" && state.role.leaseFromMs).toBeGreaterThan(lateMs);
@@ -250,7 +250,7 @@ describe("§5.2 (c): an election without a winner", () => {
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("a candidate retries within two heartbeat intervals if it was refused, and waits a full election timeout if nobody answered", () => {
+  test("a candidate retries sooner after a refusal (within two heartbeat intervals) than after silence (a full election timeout)", () => {
     const { state, nowMs } = candidate({ voters: FIVE });
     persisted(state, nowMs);
     expect(state.role).toHaveProperty(

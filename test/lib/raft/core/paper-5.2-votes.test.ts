@@ -30,7 +30,7 @@ import {
 
 const FIVE = [a, b, c, d, e];
 
-describe("§5.2 (a): a candidate wins with votes from a majority of the whole cluster in the same term", () => {
+describe("§5.2 (a): winning needs a majority of the whole cluster", () => {
   test("a candidate needs three votes of five, and does not win with two", () => {
     const { state, nowMs } = candidate({ voters: FIVE });
     persisted(state, nowMs);
@@ -68,7 +68,7 @@ describe("§5.2 (a): a candidate wins with votes from a majority of the whole cl
     expect(state).toMatchObject({ role: { name: "candidate" }, ignored: { notMember: 1 } });
   });
 
-  test("a vote from another incarnation of a voter is not counted (the same id, but a new data folder)", () => {
+  test("a vote is not counted if its sender has a voter's id but a new data folder", () => {
     const { state, nowMs } = candidate();
     persisted(state, nowMs);
     receiveFrom(state, member("b", "b-disk-2"), 1, voteGranted, nowMs);
@@ -83,7 +83,7 @@ describe("§5.2 (a): a candidate wins with votes from a majority of the whole cl
     expect(deadlineMs(state)).toBe(Number.POSITIVE_INFINITY);
   });
 
-  test("a server follows and votes for a peer that has a voter's id but a new data folder, because that peer may have replaced the voter", () => {
+  test("a server votes for a candidate with a known id but a new data folder, which may be that voter's replacement", () => {
     const successor = member("c", "c-disk-2");
     const state = followerOf(b, 1, 0);
     expect(messages(receiveFrom(state, successor, 9, heartbeat(1), 900))).toMatchObject([
@@ -103,7 +103,7 @@ describe("§5.2 (a): a candidate wins with votes from a majority of the whole cl
   });
 });
 
-describe("§5.2: each server votes for at most one candidate in a term, first come, first served", () => {
+describe("§5.2: one vote per server and term", () => {
   test("the first candidate to ask gets the vote, and the second is refused", () => {
     const state = follower();
     expect(held(receiveFrom(state, b, 1, voteRequest(), 10))).toMatchObject([{ to: "b", body: voteGranted }]);

@@ -125,7 +125,7 @@ describe("Figure 2, AppendEntries, receiver", () => {
   });
 });
 
-describe("verifiedIndex, the index up to which a follower knows that its log matches the leader's", () => {
+describe("verifiedIndex (how far a follower's log is known to match the leader's)", () => {
   test("limits how far a heartbeat can advance the follower's commitIndex", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1, 1) });
     receiveFrom(state, b, 5, heartbeat(2, 2), 10);
@@ -144,7 +144,7 @@ describe("verifiedIndex, the index up to which a follower knows that its log mat
     expect(messages(effects)).toMatchObject([{ body: { type: "heartbeatAck", verifiedIndex: 0, matchIndex: 0 } }]);
   });
 
-  test("includes entries that are not yet on disk, while the matchIndex in a heartbeat's answer does not", () => {
+  test("advances as soon as entries are received, while the reported matchIndex waits for the disk", () => {
     const state = followerOf(b, 5, 0);
     receiveFrom(state, b, 5, appendEntries(NO_LOG, [command(1, 5)]), 10);
     expect(messages(receiveFrom(state, b, 5, heartbeat(2), 11))).toMatchObject([{ body: heartbeatAck(2, 1, 0) }]);
@@ -170,7 +170,7 @@ describe("disk writes and log truncation", () => {
     expect(log.durableIndex).toBe(1);
   });
 
-  test("an entry that is written, overwritten and written again is not durable when the first write completes", () => {
+  test("an entry that is written, overwritten and written again does not count as durable when only the first write has completed", () => {
     const log = recoveredLog(NO_LOG, configurationOfVoters([a]), []);
     [1, 2, 1].forEach((term, place) => {
       if (place > 0) truncateFrom(log, 1);
@@ -271,7 +271,7 @@ describe("§5.3: the leader", () => {
     expect(sentMessages(receiveFrom(state, b, 1, appendAck(2), nowMs)).filter(({ to }) => to === "b")).toHaveLength(1);
   });
 
-  test("pipelines entries at once to a follower that voted for it, but sends one request at a time to a follower whose log it does not know yet", () => {
+  test("once elected, pipelines entries at once to a follower that voted for it, but not to one that has not answered", () => {
     const { state, nowMs } = leader();
     expect(sentMessages(propose(state, nowMs, "x"))).toMatchObject([{ to: "b", body: { entries: [{ index: 2 }] } }]);
     expect(sentMessages(propose(state, nowMs, "y"))).toMatchObject([{ to: "b", body: { entries: [{ index: 3 }] } }]);
@@ -320,14 +320,14 @@ describe("§5.3: the leader", () => {
     expect(sentMessages(receiveFrom(state, b, 1, heartbeatAck(2, 1, 0), nowMs + 101))).toEqual([]);
   });
 
-  test("sends no further entries to a follower that has received the first AppendEntries but has not stored it yet", () => {
+  test("sends a follower no further entries until that follower has stored the term's first AppendEntries", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
     receiveFrom(state, c, 1, heartbeatAck(2, 1, 0), nowMs + 101);
     expect(sentMessages(propose(state, nowMs + 102, "x")).map(({ to }) => to)).toEqual(["b"]);
   });
 
-  test("answers each proposal with its index and term, while a follower answers notLeader", () => {
+  test("accepts each proposal with the new entry's index and term, whereas a follower refuses with notLeader", () => {
     const { state, nowMs } = leader();
     expect(answers(propose(state, nowMs, "x", "y"))).toEqual(["accepted at 2:t1", "accepted at 3:t1"]);
     expect(answers(propose(follower(), 1, "x"))).toEqual(["notLeader"]);

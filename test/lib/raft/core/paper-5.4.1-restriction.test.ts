@@ -26,7 +26,7 @@ describe("§5.4.1: the voter denies its vote if its own log is more up-to-date",
     ["ends in the same term and is shorter", { index: 4, term: 3 }, false],
     ["ends in an earlier term, though it is longer", { index: 99, term: 2 }, false],
     ["is empty", { index: 0, term: 0 }, false],
-  ])("the voter grants or denies its vote accordingly when the candidate's log %s", (_, last, granted) => {
+  ])("a vote request is decided by this rule when the candidate's log %s", (_, last, granted) => {
     const effects = receiveFrom(follower({ last: OWN }), b, 7, voteRequest(last), 10);
     expect(held(effects)).toMatchObject([{ to: "b", body: { type: "voteResponse", granted } }]);
   });

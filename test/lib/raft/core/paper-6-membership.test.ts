@@ -148,7 +148,7 @@ describe("§6: the configuration in effect", () => {
   });
 });
 
-describe("§6: a removed server no longer campaigns once it knows that its removal is committed", () => {
+describe("§6: a removed server", () => {
   const joint: Entry = {
     type: "configuration",
     index: 1,
@@ -180,7 +180,7 @@ describe("§6: a removed server no longer campaigns once it knows that its remov
         receiveFrom(state, b, 1, { type: "installSnapshot", last, configuration, ...chunk }, 20);
       },
     ],
-  ])("it stays a follower after it has learned of the commit %s", (_, learns) => {
+  ])("no longer campaigns once it has learned %s that its removal is committed", (_, learns) => {
     const state = followerOf(b, 1, 0, { self: a, voters: [a, b, c] });
     learns(state);
     persisted(state, 30);

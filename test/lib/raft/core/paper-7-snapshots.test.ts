@@ -90,7 +90,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(state).toMatchObject({ commitIndex: 3, verifiedIndex: 3 });
   });
 
-  test("rule 6: the follower keeps its log if the entry that matches the snapshot's last entry arrived while the last chunk was being written", () => {
+  test("rule 6: the follower keeps its log if the snapshot's last entry reaches that log while the snapshot is being saved", () => {
     const state = followerOf(b, 5, 0, { entries: logOf(1) });
     receiveFrom(state, b, 5, appendEntries(at(1, 1), [command(2, 4), command(3, 4), command(4, 5)]), 10);
     persisted(state, 10);
@@ -123,7 +123,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect([...next, ...persisted(state, 12)]).toContainEqual({ type: "apply", entries: [command(5, 5)] });
   });
 
-  test("rule 8: when a second snapshot is restored in place of the first, applying resumes after the second one's last index", () => {
+  test("rule 8: after receiving two snapshots in quick succession, the follower resumes applying entries after the second one", () => {
     const state = followerOf(b, 5, 0);
     received(state, at(4, 4));
     persisted(state, 11);
@@ -153,7 +153,7 @@ describe("Figure 13, InstallSnapshot, receiver", () => {
     expect(held(effects)).toMatchObject([{ to: "b", body: installedUpTo(4) }]);
   });
 
-  test("a write to the discarded log that completes late makes no entry of the new log durable", () => {
+  test("after a snapshot replaces the log, the late completion of an older disk write marks no new entry as durable", () => {
     const state = followerOf(b, 5, 0);
     receiveFrom(state, b, 5, appendEntries(at(0, 0), [command(1, 5), command(2, 5)]), 10);
     const { writeId } = state;
@@ -226,7 +226,7 @@ describe("§7: the leader", () => {
     expect(sentMessages(next)).toMatchObject([{ to: "c", body: { prev: last, entries: [{ index: last.index + 1 }] } }]);
   });
 
-  test("sends the next snapshot chunk on each new acknowledgement, ignores a repeated acknowledgement, and sends that follower no entries meanwhile", () => {
+  test("sends a follower that is receiving a snapshot one chunk per new acknowledgement, and no log entries", () => {
     const { state, nowMs, last } = laggard();
     const ack = { type: "snapshotAck", lastIndex: last.index, offset: 5, installed: false } as const;
     expect(receiveFrom(state, c, 1, ack, nowMs)).toContainEqual({ type: "sendSnapshot", to: "c", last, offset: 5 });

@@ -35,7 +35,7 @@ describe("§8: a leader", () => {
     expect(lab.node(lab.leading()[0] ?? "").applied).toHaveLength(3);
   });
 
-  test("overwrites an entry with its no-op if its predecessor did not replicate that entry to a majority", () => {
+  test("overwrites, with its no-op, an entry that only the crashed previous leader had stored", () => {
     const lab = new Lab({ ids: THREE, seed: 1, promptDisk: true });
     lab.connectAll();
     lab.run(400);

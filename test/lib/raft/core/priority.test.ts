@@ -72,7 +72,7 @@ describe("leadership by priority", () => {
     ["one heartbeat behind gets leadership", 1, [{ to: "c" }]],
     ["less than an election timeout behind gets leadership", 4, [{ to: "c" }]],
     ["further behind does not get leadership", 7, []],
-  ])("while clients write, a server of higher priority that is always %s", (_, beatsBehind, expected) => {
+  ])("under constant writes, a follower of higher priority that stays %s", (_, beatsBehind, expected) => {
     const state = settled();
     const command = new Uint8Array(1);
     const successors = [];

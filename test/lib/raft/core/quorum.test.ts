@@ -81,7 +81,7 @@ describe("a majority", () => {
 });
 
 describe("quorumReached", () => {
-  test("returns the highest value that a majority has reached, as a brute-force search does", () => {
+  test("returns the highest value, such as a matchIndex, that a majority of the voters has reached", () => {
     const values = fc.array(fc.oneof(fc.nat(5), fc.constant(Number.NEGATIVE_INFINITY)), { minLength: 9, maxLength: 9 });
     fc.assert(
       fc.property(configuration, values, (voters, reached) => {

@@ -61,7 +61,7 @@ function busyLeader() {
   return { state, heartbeatAtMs, matchIndex, lastSent: inFlight?.at(-1)?.lastIndex ?? 0 };
 }
 
-test("the leader shrinks a follower's send window in proportion to how long a heartbeat was queued behind entries", () => {
+test("the longer a heartbeat is delayed behind entries, the less unacknowledged data the leader sends to that follower", () => {
   const { state, heartbeatAtMs, matchIndex, lastSent } = busyLeader();
   receiveFrom(state, b, 1, heartbeatAck(2, lastSent, matchIndex), heartbeatAtMs + 8 * TIMING.heartbeatMs);
   expect(windowOfB(state)?.limitBytes).toBeLessThan(WINDOW_BYTES_MAX / 6);
@@ -75,7 +75,7 @@ test("the leader does not shrink the send window when entries are acknowledged l
   expect(windowOfB(state)?.limitBytes).toBe(WINDOW_BYTES_MAX);
 });
 
-test("entries that a follower has received but not yet stored do not count against the send window, up to a limit that protects its memory", () => {
+test("the leader keeps sending to a follower that has received entries but not yet stored them, up to a byte limit", () => {
   const { state, heartbeatAtMs, matchIndex, lastSent } = busyLeader();
   propose(state, 12_000, heartbeatAtMs);
   let received = lastSent;
@@ -101,7 +101,7 @@ test("after entries are lost on the way to a follower, the leader resends only a
   expect(again.map(({ index }) => index - matchIndex)).toEqual([1, 2, 3]);
 });
 
-test("a leader whose state was recorded by release 0.1, which had a fixed send window, does not switch to an adaptive window", () => {
+test("when replaying a recording from release 0.1, the leader keeps that release's fixed send window instead of an adaptive one", () => {
   const recorded = recordedByVersion01(leader().state);
   if (recorded.role.name === "leader") for (const progress of recorded.role.progress.values()) delete progress.window;
   expect(entriesToB(propose(recorded, 400, 1000))).toHaveLength(400);

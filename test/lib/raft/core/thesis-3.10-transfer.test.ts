@@ -138,7 +138,7 @@ describe("thesis 3.10, leadership transfer: the leader", () => {
     ["follower", () => followerOf(b, 1, 0)],
     ["pre-candidate", () => preCandidate().state],
     ["candidate", () => candidate().state],
-  ])("is the only server that accepts a transfer request, and a %s answers notLeader", (_, make) => {
+  ])("alone accepts a transfer request: a %s answers notLeader", (_, make) => {
     const effects = handOver(make(), "c", 2000);
     expect(answers(effects)).toEqual(["notLeader"]);
     expect(sentMessages(effects)).toEqual([]);

@@ -80,7 +80,7 @@ describe("§6: a change of voters", () => {
     expect(lab.state("n1").commitIndex).toBe(commitIndex);
   });
 
-  test("does not count a new incarnation's acknowledgement for the old voter with the same id (a new incarnation has a new data folder)", () => {
+  test("that replaces a voter with a new server of the same id does not count the newcomer's acknowledgements as the old voter's", () => {
     const { state, nowMs } = leader({ voters: [a, b, c, d] });
     persisted(state, nowMs);
     for (const voter of [b, c]) receiveFrom(state, voter, state.term, appendAck(1), nowMs);
@@ -181,7 +181,7 @@ describe("thesis 4.1", () => {
   });
 });
 
-test("a server that was isolated, removed and reconnected changes no leader, even with a newer term", () => {
+test("a server that was removed while cut off does not depose the leader when it returns with a newer term", () => {
   const lab = led();
   const others = FOUR.filter((id) => id !== "n3");
   lab.transfer("n1", "n3");

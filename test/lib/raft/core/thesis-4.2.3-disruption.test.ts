@@ -26,8 +26,8 @@ import {
   voteRequest,
 } from "./unit.ts";
 
-describe("thesis 4.2.3: a live leader is protected from disruptive vote requests", () => {
-  test("a server ignores a vote request and its term soon after hearing from a leader", () => {
+describe("thesis 4.2.3: disruptive servers", () => {
+  test("a follower that has just heard from its leader ignores a vote request, and does not adopt its term", () => {
     const state = followerOf(b, 1, 0);
     expect(receiveFrom(state, c, 2, voteRequest(), 499)).toEqual([]);
     expect(state).toMatchObject({ term: 1, role: { name: "follower", leader: b } });
@@ -51,7 +51,7 @@ describe("thesis 4.2.3: a live leader is protected from disruptive vote requests
     expect(state).toMatchObject({ term: 1, role: { name: "leader" } });
   });
 
-  test("only vote requests are ignored: a follower accepts the heartbeat of a leader with a newer term", () => {
+  test("a follower with a live leader still accepts the heartbeat of another leader with a newer term", () => {
     const state = followerOf(b, 1, 0);
     receiveFrom(state, c, 2, heartbeat(1), 10);
     expect(state).toMatchObject({ term: 2, role: { name: "follower", leader: c } });

@@ -91,7 +91,7 @@ describe("thesis 6.2: CheckQuorum", () => {
     expect(quorumContactMs(state, state.role, nowMs + 901)).toBe(nowMs + 100);
   });
 
-  test("a late answer to an earlier heartbeat does not move back the time at which the leader last reached a majority", () => {
+  test("when heartbeat answers arrive out of order, the leader dates its last contact with a majority from the newer heartbeat", () => {
     const { state, nowMs } = leader();
     on(state, { type: "wake" }, nowMs + 100);
     receiveFrom(state, b, 1, heartbeatAck(2), nowMs + 150);

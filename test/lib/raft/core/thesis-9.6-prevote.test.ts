@@ -92,7 +92,7 @@ describe("thesis 9.6: PreVote, the pre-candidate", () => {
     expect(state).toMatchObject({ term: 5, role: { name: "candidate" } });
   });
 
-  test("is the only role that counts granted PreVotes, and a follower ignores them", () => {
+  test("alone counts granted PreVotes: a follower ignores them", () => {
     const state = follower();
     for (const voter of [b, c]) receiveFrom(state, voter, 0, preVoteGranted(1), 10);
     expect(state).toMatchObject({ term: 0, role: { name: "follower" } });
@@ -186,10 +186,10 @@ describe("thesis 9.6: PreVote, the receiver", () => {
   });
 });
 
-describe("simultaneous PreVotes (an extension): one pre-candidate yields, to avoid a split vote", () => {
+describe("simultaneous PreVotes", () => {
   const LONGER = { index: 2, term: 1 };
 
-  test("a pre-candidate yields to a request with a larger random tiebreaker: it grants the request, becomes a follower, and ignores later grants", () => {
+  test("a pre-candidate grants a rival's request and gives up its own if the rival drew the larger random tiebreaker", () => {
     const { state, nowMs } = preCandidate({ voters: FIVE });
     expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs))).toMatchObject([
       { body: ANSWER_GRANTED },
@@ -199,7 +199,7 @@ describe("simultaneous PreVotes (an extension): one pre-candidate yields, to avo
     expect(state.role.name).toBe("follower");
   });
 
-  test("a pre-candidate refuses a request with a smaller random tiebreaker, and continues its own PreVote", () => {
+  test("a pre-candidate refuses a rival that drew a smaller random tiebreaker, and continues its own PreVote", () => {
     const { state, nowMs } = preCandidate();
     expect(sentMessages(receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, 0), nowMs))).toMatchObject([
       { body: ANSWER_REFUSED },
@@ -208,7 +208,7 @@ describe("simultaneous PreVotes (an extension): one pre-candidate yields, to avo
     expect(state.role.name).toBe("candidate");
   });
 
-  test("a pre-candidate that yielded retries within two heartbeat intervals, in case its rival has crashed", () => {
+  test("a pre-candidate that gave way to a rival retries within two heartbeat intervals, in case the rival has crashed", () => {
     const { state, nowMs } = preCandidate();
     receiveFrom(state, b, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs);
     expect(deadlineMs(state)).toBeGreaterThanOrEqual(nowMs + TIMING.heartbeatMs);
@@ -217,13 +217,13 @@ describe("simultaneous PreVotes (an extension): one pre-candidate yields, to avo
     expect(state.role.name).toBe("preCandidate");
   });
 
-  test("a pre-candidate does not yield to a non-voter", () => {
+  test("a pre-candidate does not give way to a rival that is not a voter", () => {
     const { state, nowMs } = preCandidate();
     receiveFrom(state, d, 0, preVoteRequest(1, NO_LOG, LOT_MAX), nowMs);
     expect(state.role.name).toBe("preCandidate");
   });
 
-  test("a longer log or a newer term takes precedence over the random tiebreaker", () => {
+  test("the pre-candidate with the longer log or the newer term wins, whichever drew the larger random tiebreaker", () => {
     for (const request of [preVoteRequest(1, LONGER, 0), preVoteRequest(2, NO_LOG, 0)]) {
       const { state, nowMs } = preCandidate({ last: NO_LOG });
       expect(sentMessages(receiveFrom(state, b, 0, request, nowMs))).toMatchObject([{ body: ANSWER_GRANTED }]);
@@ -237,12 +237,12 @@ describe("simultaneous PreVotes (an extension): one pre-candidate yields, to avo
   });
 });
 
-describe("a server that has just connected starts a PreVote without waiting for an election timeout", () => {
+describe("servers that have just connected start their PreVotes in the order of their ids", () => {
   test.each([
     [a, 0],
     [b, 10],
     [c, 20],
-  ])("server %o waits only earlyStartStepMs for each voter whose id sorts before its own", (self, waitMs) => {
+  ])("server %o waits one short step for each voter before it, not an election timeout", (self, waitMs) => {
     const state = follower({ self });
     expect(deadlineMs(state)).toBe(waitMs);
     on(state, { type: "wake" }, waitMs);

@@ -263,7 +263,7 @@ describe("a client's read", () => {
 });
 
 test.each(["linearizable", "stale"] as const)(
-  "a %s read queries the state machine only when the caller's scheduling callback lets it run",
+  "a %s read does not query the state machine until the scheduler passed with the request runs it",
   async (consistency) => {
     const rig = await readyLeader();
     const turns: (() => void)[] = [];
@@ -282,7 +282,7 @@ test.each(["linearizable", "stale"] as const)(
   },
 );
 
-describe("the client listener, a node's subscription to client requests", () => {
+describe("a node's subscription to client requests", () => {
   test("opens when the node becomes leader, and closes when it loses leadership", async () => {
     const rig = await leader();
     expect(rig.clientListener.journal).toEqual(["open"]);
@@ -298,7 +298,7 @@ describe("the client listener, a node's subscription to client requests", () => 
     expect(rig.clientListener.journal).toEqual([]);
   });
 
-  test("opens already on a candidate, which serves the waiting requests once it is elected", async () => {
+  test("opens while the node is still a candidate, so that early requests are served once it is elected", async () => {
     const rig = await candidate();
     rig.sync();
     const answers = rig.clientListener.request({ type: "register" });
@@ -316,7 +316,7 @@ describe("the client listener, a node's subscription to client requests", () => 
     expect(rig.clientListener.journal).toEqual(["open"]);
   });
 
-  test("of a defeated candidate refuses a waiting command with NOT_LEADER and forwards a waiting read to the leader", async () => {
+  test("is closed when a candidate loses: a waiting command gets NOT_LEADER, and a waiting read is served through the new leader", async () => {
     const rig = await candidate();
     rig.sync();
     const command = rig.clientListener.request({ type: "register" });
@@ -330,7 +330,7 @@ describe("the client listener, a node's subscription to client requests", () => 
     expect(read).toMatchObject([{ type: "ok", result: utf8("0") }]);
   });
 
-  test("of a candidate refuses a command that has waited too long, and does not append it after winning", async () => {
+  test("holds a command during an election only for a limited time, then refuses it with NOT_LEADER", async () => {
     const rig = await candidate();
     rig.sync();
     if (rig.state.role.name === "candidate") rig.state.role.electionDeadlineMs = 60_000;
@@ -341,7 +341,7 @@ describe("the client listener, a node's subscription to client requests", () => 
     expect(rig.state.log.entries).toMatchObject([{ type: "noOp" }]);
   });
 
-  test("closes before TimeoutNow is sent, and reopens if the transfer fails", async () => {
+  test("closes before the leader sends TimeoutNow, and reopens if the leadership transfer fails", async () => {
     const rig = await readyLeader();
     let atHandOver: boolean | null = null;
     rig.transport.onSend = ({ body }) => {
@@ -356,7 +356,7 @@ describe("the client listener, a node's subscription to client requests", () => 
     expect([rig.role, rig.clientListener.journal]).toEqual(["leader", ["open", "shut", "open"]]);
   });
 
-  test("stays closed once the leader has seen the successor's term, even before that term is durable", async () => {
+  test("stays closed after a leadership transfer, even while the old leader is still writing the new term to disk", async () => {
     const rig = await readyLeader();
     rig.driver.transferLeadership("n2").catch(() => undefined);
     rig.clock.settle();
@@ -372,7 +372,7 @@ describe("the client listener, a node's subscription to client requests", () => 
     expect(rig.clientListener.journal).toEqual(["open", "shut"]);
   });
 
-  test("passes a request to the log and returns its answer", async () => {
+  test("on the leader delivers a client's request, which is committed and answered", async () => {
     const rig = await settledLeader({ size: 1 });
     const answers = rig.clientListener.request({ type: "register" });
     rig.clock.settle();

@@ -85,7 +85,7 @@ describe("a leader whose disk is full", () => {
     expect(rig.logged.map(({ message }) => message).filter((message) => message.includes("disk"))).toHaveLength(2);
   });
 
-  test("answers an accepted command only after its own disk has stored it, if there is no majority without the leader", async () => {
+  test("answers an already accepted command only once there is space to store it, if the majority depends on the leader's copy", async () => {
     const rig = await readyLeader();
     const requested = rig.propose("a");
     rig.clock.settle();
@@ -101,7 +101,7 @@ describe("a leader whose disk is full", () => {
     expect(rig.machine.journal).toEqual(["a"]);
   });
 
-  test("compacts only the entries that it has stored, although its snapshot also covers an entry that found no space", async () => {
+  test("keeps in its log an entry that it could not store, even though its snapshot covers that entry", async () => {
     const rig = await readyLeader();
     rig.propose("a");
     rig.clock.settle();
@@ -133,7 +133,7 @@ describe("a leader whose disk is full", () => {
     expect([requested.answers, again.answers]).toMatchObject([[{ code: "UNCERTAIN" }], [{ code: "UNCERTAIN" }]]);
   });
 
-  test("and that is then deposed answers both an accepted command and its retry with UNCERTAIN, instead of refusing the retry", async () => {
+  test("answers both a pending command and its retry with UNCERTAIN when it is deposed", async () => {
     const rig = await readyLeader();
     const request: ClientRequest = { type: "propose", clientId: levelOneClientId(9), sequence: 1, command: utf8("a") };
     const requested = rig.request(request);
@@ -167,7 +167,7 @@ describe("a leader whose disk is full", () => {
     expect(rig.request({ ...request, sequence: 2 }).answers).toMatchObject([OVERLOADED]);
   });
 
-  test("issues one empty write after a snapshot, which makes the storage delete the compacted log", async () => {
+  test("makes the storage delete the compacted log after a snapshot, by issuing one empty write", async () => {
     const { state, clock, storage } = await readyLeader();
     const handlers = { release: () => {}, persisted: () => {}, withheld: () => {}, failed: () => {}, broken: () => {} };
     const persister = new Persister(storage, { term: 1, votedFor: null }, handlers);
@@ -287,7 +287,7 @@ describe("a leader whose log has filled the disk", () => {
     expect(rig.storage.spaceChecks).toBeGreaterThan(0);
   });
 
-  test("tries only one snapshot for the same applied index, even if that snapshot finds no space", async () => {
+  test("does not keep retrying a snapshot that found no space while no new entry is applied", async () => {
     const { rig, goOn } = await fullLeader();
     rig.storage.snapshots.full = true;
     goOn();
@@ -375,7 +375,7 @@ describe("a follower whose disk is full", () => {
   });
 });
 
-describe("while log entries wait for free disk space", () => {
+describe("when the disk is full", () => {
   const message = (body: Message["body"]): Message => ({ from: member("n1"), to: "n2", term: 1, body });
   const write = (writeId: number, overrides: Partial<PersistEffect>): PersistEffect => ({
     type: "persist",
@@ -408,7 +408,7 @@ describe("while log entries wait for free disk space", () => {
     return { storage, persister, released };
   }
 
-  test("their acknowledgements wait, but votes and heartbeat answers are still sent", () => {
+  test("acknowledgements of unwritten entries wait, but votes and heartbeat answers are still sent", () => {
     const { storage, persister, released } = bench();
     const ack = message({ type: "appendAck", matchIndex: 1 });
     const installed = message({ type: "snapshotAck", lastIndex: 1, offset: 0, installed: true });
@@ -441,7 +441,7 @@ describe("while log entries wait for free disk space", () => {
     expect([storage.log, storage.durable]).toEqual([["1@1"], { term: 2, votedFor: null }]);
   });
 
-  test("no write stays queued if only a write of the term and vote found no space, and a later write has stored them", () => {
+  test("a failed write of the term and vote is not retried once a later write has stored newer ones", () => {
     const { storage, persister, released } = bench();
     persister.add(write(1, { hardState: { term: 1, votedFor: null } }));
     persister.flush();
@@ -453,7 +453,7 @@ describe("while log entries wait for free disk space", () => {
     expect([persister.withholds, released]).toEqual([false, ["withheld", "persisted 2"]]);
   });
 
-  test("the empty writes that each heartbeat answer requests do not pile up in the queue", () => {
+  test("queued writes that contain no data are merged into one instead of piling up", () => {
     const { storage, persister, released } = bench();
     persister.add(write(1, { entries: [commandAt(1, 1)] }));
     persister.flush();
@@ -470,7 +470,7 @@ describe("while log entries wait for free disk space", () => {
     expect([storage.log, released.at(-1), [...lookedAt]]).toEqual([["1@1"], "persisted 100", [100]]);
   });
 
-  test("a newer entry replaces a waiting entry of the same index", () => {
+  test("a newer log entry replaces one of the same index that is waiting to be written", () => {
     const { storage, persister } = bench();
     persister.add(write(1, { entries: [commandAt(1, 1), commandAt(2, 1)] }));
     persister.flush();

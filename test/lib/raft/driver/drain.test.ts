@@ -44,7 +44,7 @@ describe("when the driver handles a batch of queued events", () => {
   });
 });
 
-describe("when a node's timer fires late because the process was paused", () => {
+describe("after a long pause of its process", () => {
   test("a follower first handles the heartbeats that arrived meanwhile, and does not campaign", async () => {
     const rig = await follower();
     rig.clock.freeze(2 * electionTimeoutMaxMs);
@@ -55,7 +55,7 @@ describe("when a node's timer fires late because the process was paused", () => 
     expect(rig.sentOf("preVoteRequest")).toEqual([]);
   });
 
-  test("a follower handles the waiting heartbeats first, even if another message had already scheduled the processing of its inbox", async () => {
+  test("a follower handles a waiting heartbeat before it would campaign, even if another message arrived first", async () => {
     const rig = await follower();
     rig.clock.freeze(2 * electionTimeoutMaxMs);
     rig.arrive("n3", 1, heartbeatAck(1));
@@ -66,7 +66,7 @@ describe("when a node's timer fires late because the process was paused", () => 
     expect(rig.sentOf("preVoteRequest")).toEqual([]);
   });
 
-  test("a follower does not campaign because of an outdated timer that fired just before the pause", async () => {
+  test("a follower with a heartbeat waiting does not campaign, even if its timer fired just before the pause", async () => {
     const rig = await follower();
     rig.clock.fireDue();
     expect([rig.clock.waiting, rig.clock.nextAlarmMs]).toEqual([0, rig.state.wakeAtMs]);
@@ -80,7 +80,7 @@ describe("when a node's timer fires late because the process was paused", () => 
     expect(rig.sentOf("preVoteRequest")).toEqual([]);
   });
 
-  test("a follower campaigns if no heartbeat arrived, even if an outdated timer fired just before the pause", async () => {
+  test("a follower campaigns if no heartbeat arrived, even if its timer last fired just before the pause", async () => {
     const rig = await follower();
     rig.clock.fireDue();
     rig.clock.freeze(2 * electionTimeoutMaxMs);
@@ -90,7 +90,7 @@ describe("when a node's timer fires late because the process was paused", () => 
     expect(rig.role).toBe("preCandidate");
   });
 
-  test("a follower that was about to probe its leader just before the pause checks for new messages before it campaigns", async () => {
+  test("a follower looks for new messages before it campaigns, even if a check on its leader was already due", async () => {
     const rig = await follower();
     rig.transport.handlers.onConnected("connection");
     rig.receiveHeartbeat("n2", 1, 2);

@@ -3,7 +3,7 @@ import { allocateEntry, fitEntryPages } from "../../../../src/lib/raft/driver/ap
 
 const KIB = 1024;
 
-test("allocateEntry packs large entries into one shared buffer until it is full, and uses buffers of 1 MiB under a memory limit of 64 MiB", () => {
+test("under a memory limit of 64 MiB, allocateEntry packs large log entries into shared buffers of 1 MiB", () => {
   fitEntryPages(64 * KIB * KIB);
   onTestFinished(() => fitEntryPages(Number.POSITIVE_INFINITY));
   // Allocate an entry so large that it fills a buffer of its own, so that the next entry starts a new buffer.

@@ -24,7 +24,7 @@ async function raisingLeader() {
 }
 
 describe("the cluster's feature level", () => {
-  test("is reported by a follower with each heartbeat acknowledgement", async () => {
+  test("that a follower supports is reported in each of its heartbeat acknowledgements", async () => {
     const rig = await follower({ preferences: NEW });
     expect(rig.sentOf("heartbeatAck").at(-1)?.body.status).toMatchObject({ featureLevel: 2 });
   });
@@ -77,7 +77,7 @@ describe("the cluster's feature level", () => {
     ["two members postpone it", NEW, POSTPONED, POSTPONED, "n2, n3"],
     ["the leader postpones it", POSTPONED, NEW, NEW, "n1"],
   ])(
-    "is too low for a request if %s: the request gets NOT_LEADER until all members have reported, and then FEATURE_NOT_ENABLED",
+    "stays low if %s, so a request that needs the higher level ends in FEATURE_NOT_ENABLED",
     async (_, own, first, second, nodes) => {
       const rig = await readyLeader({ preferences: own });
       report(rig, "n3", first);
@@ -87,7 +87,7 @@ describe("the cluster's feature level", () => {
     },
   );
 
-  test("is held back by a member that stays silent for an election timeout, and FEATURE_NOT_ENABLED then names that member", async () => {
+  test("is not raised while a member stays silent, and the FEATURE_NOT_ENABLED error names that member", async () => {
     const rig = await readyLeader({ preferences: NEW });
     for (let ms = 0; ms <= TIMING.electionTimeoutMaxMs; ms += TIMING.heartbeatMs) {
       rig.clock.pass(TIMING.heartbeatMs);
@@ -96,7 +96,7 @@ describe("the cluster's feature level", () => {
     expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes: "n2" }]);
   });
 
-  test("marks the leader's entries and heartbeats as soon as it is raised, so that nodes of older releases drop them", async () => {
+  test("is stamped on the leader's messages as soon as it is raised, so that nodes of older releases ignore them", async () => {
     const rig = await raisingLeader();
     rig.clock.pass(TIMING.heartbeatMs);
     const raises = rig.sentOf("appendEntries").filter(({ body }) => body.entries.some(({ index }) => index === 2));
@@ -105,12 +105,12 @@ describe("the cluster's feature level", () => {
     expect(rig.sentOf("heartbeat").map(({ featureLevel }) => featureLevel)).toEqual([undefined, 2]);
   });
 
-  test("is not included in a follower's answers, so that a leader of an older release can still read them", async () => {
+  test("is not stamped on a follower's answers, so that a leader of an older release can still read them", async () => {
     const rig = await follower({ preferences: NEW, featureLevel: 2 });
     expect(rig.sentOf("heartbeatAck").map(({ featureLevel }) => featureLevel)).toEqual([undefined]);
   });
 
-  test("makes a membership change wait while the level is being raised, instead of refusing the change", async () => {
+  test("is being raised when a membership change is requested: the change waits instead of being refused", async () => {
     const rig = await raisingLeader();
     const added = rig.driver.changeMembers({ type: "add", member: member("n4") });
     added.catch(() => undefined);

@@ -57,7 +57,7 @@ test("a member that starts with an empty data folder fails with an error that sa
   expect(failureMessage("zh", error)).toMatch(/^pod-2 是集群 shop 的成员.*数据已经丢失.*--join/);
 });
 
-test("a non-member that finds an existing cluster is advised to use --join, unless a supervisor process runs the whole cluster", async () => {
+test("the error for a non-member that finds an existing cluster suggests --join, except when a supervisor process runs the cluster", async () => {
   const open = await start("pod-9", "form", {}).refusal;
   expect(failureMessage("en", open)).toMatch(/pod-9 is not a member.*--join/);
   const supervised = await start("pod-2", "form", { isClosed: true }).refusal;

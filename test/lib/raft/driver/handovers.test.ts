@@ -68,7 +68,7 @@ test.each([
   ["is sent when no work runs", false, true],
   ["is withheld while work runs", true, undefined],
 ])(
-  "in an outgoing leader's vote, the lease waiver (which lets the successor take a lease at once) %s in the application's lead() callback",
+  "an outgoing leader's notice that it has given up its lease %s in the application's lead() callback",
   async (_, running, waivesLease) => {
     const { rig, work, pass } = await workingLeader();
     rig.state.preferences = { featureLevel: 1, leaseMs: 60 };
@@ -111,7 +111,7 @@ describe("a leadership transfer", () => {
     expect([work.isDraining, transfers(rig)]).toEqual([true, ["n2"]]);
   });
 
-  test("goes ahead with a warning when the lead() callback has not returned after drainMs, and a repeated request does not move that deadline", async () => {
+  test("goes ahead with a warning if the application's lead() callback is still running drainMs after the first request", async () => {
     const { rig, work, pass } = await workingLeader();
     const outcomes = [outcomeOf(rig.driver.transferLeadership("n2"))];
     await pass(DRAIN_MS - 20);
@@ -149,7 +149,7 @@ describe("a leadership transfer", () => {
     [null, "done"],
     ["n3", "NOT_LEADER"],
   ])(
-    "with the target %s has the outcome %s when leadership is lost while it waits for the application's lead() callback",
+    "with the target %s ends as %s if the leader is deposed while waiting for the application's lead() callback",
     async (to, expected) => {
       const { rig, work, pass } = await workingLeader();
       const outcome = outcomeOf(rig.driver.transferLeadership(to));
@@ -198,7 +198,7 @@ describe("removing a member", () => {
     for (const id of ids) rig.acknowledge(id, 1, rig.driver.report().lastIndex);
   }
 
-  test("does not interrupt the application's lead() callback if the member is the leader and a follower's hung disk prevents the removal", async () => {
+  test("leaves the leader's lead() callback running when a follower's hung disk prevents the leader's own removal", async () => {
     const { rig, work, pass } = await workingLeader();
     const outcome = outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }, 100));
     store(rig, "n2");
@@ -206,7 +206,7 @@ describe("removing a member", () => {
     expect([await outcome, work.drains]).toEqual(["TOO_FEW_VOTERS", 0]);
   });
 
-  test("is refused if the member is the leader and a follower's disk begins to hang during the drain (the wait for the lead() callback)", async () => {
+  test("refuses to remove the leader if a follower's disk hangs while the leader waits for its lead() callback to return", async () => {
     const { rig, work, pass } = await workingLeader();
     const outcome = outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }, 100));
     store(rig, "n2", "n3");
@@ -218,7 +218,7 @@ describe("removing a member", () => {
     expect([await outcome, work.isDraining, isJoint(rig)]).toEqual(["TOO_FEW_VOTERS", false, false]);
   });
 
-  test("waits for the application's lead() callback if the member is the leader, and that wait does not count towards the timeout", async () => {
+  test("that is the leader first waits for the application's lead() callback to return, without using up the removal's timeout", async () => {
     const { rig, work, pass } = await workingLeader();
     void outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }, 100));
     store(rig, "n2", "n3");
@@ -231,14 +231,14 @@ describe("removing a member", () => {
     expect([work.isDraining, isJoint(rig)]).toEqual([true, true]);
   });
 
-  test("does not interrupt the application's lead() callback if the member is the leader and a silent follower prevents the removal", async () => {
+  test("leaves the leader's lead() callback running when a silent follower prevents the leader's own removal", async () => {
     const { rig, work, pass } = await workingLeader({ n2: 0 });
     await pass(1_100);
     const outcome = await outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n1" }));
     expect([outcome, work.drains]).toEqual(["TOO_FEW_VOTERS", 0]);
   });
 
-  test("does not interrupt the application's lead() callback if the member is a follower", async () => {
+  test("that is a follower leaves the application's lead() callback running on the leader", async () => {
     const { rig, work, pass } = await workingLeader();
     void outcomeOf(rig.driver.changeMembers({ type: "remove", id: "n3" }));
     store(rig, "n2");

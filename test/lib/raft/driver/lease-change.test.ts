@@ -70,7 +70,7 @@ describe("the duration of the leader's lease", () => {
     [60, 90],
     [90, 30],
   ])(
-    "changes from %i to %i ms once the old duration has passed, and until then the holder uses the smaller duration",
+    "changes from %i to %i ms once the old duration has passed, with the shorter of the two used meanwhile",
     async (from, to) => {
       const rig = await changing(from, to);
       answer(rig, ["n2", "n3"], to);
@@ -102,7 +102,7 @@ describe("the duration of the leader's lease", () => {
       return rig;
     }
 
-    test("a voter marks its vote as early (cast while the old lease may still run) for the longer of the two durations", async () => {
+    test("a voter assumes that the leader's lease may run for the longer of the two durations", async () => {
       const rig = await followerInChange();
       rig.clock.pass(60);
       rig.receive("n3", 2, { type: "voteRequest", last: { index: 1, term: 1 }, transfer: true });

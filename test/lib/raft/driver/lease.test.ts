@@ -15,7 +15,7 @@ async function leaseholder(): Promise<Rig> {
 }
 
 describe("the leader's lease", () => {
-  test("is reported by the driver as soon as it is taken, with an end time on the driver's clock, and again on each renewal", async () => {
+  test("is reported with its end time when it is taken, and again on each renewal", async () => {
     const rig = await leaseholder();
     expect(rig.leases[0]?.untilMs).toBeGreaterThan(rig.clock.now);
     expect(rig.leases[0]?.untilMs).toBeLessThanOrEqual(rig.clock.now + LEASE_MS);
@@ -52,7 +52,7 @@ describe("the leader's lease", () => {
     expect(rig.role).toBe("leader");
   });
 
-  test("is shortened by each small forward jump of the wall clock, and ends when the jumps add up to a suspected suspension", async () => {
+  test("is shortened by each small forward jump of the wall clock, and ends once the jumps suggest that the host was suspended", async () => {
     const rig = await leaseholder();
     const untilMs = rig.leases[0]?.untilMs ?? 0;
     for (const stepMs of [15, 60, 15]) {
@@ -62,7 +62,7 @@ describe("the leader's lease", () => {
     expect(rig.leases.map((lease) => lease && Math.round(untilMs - lease.untilMs))).toEqual([0, 15, 75, null]);
   });
 
-  test("is shortened if a heartbeat sent before a jump of the wall clock renews it, and regains its full length one lease duration later", async () => {
+  test("is renewed for less time right after the wall clock jumps forward, and later for its full length again", async () => {
     const rig = await leaseholder();
     const renewedForMs = (round: number, stepMs: number): number => {
       rig.clock.pass(TIMING.heartbeatMs);

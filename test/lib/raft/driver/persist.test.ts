@@ -70,7 +70,7 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
     expect(fixture.released).toEqual([1, -1, 2, -2]);
   });
 
-  test("runs a notifyWhenDurable callback at once if only entries are being written, unless an earlier callback is still waiting", () => {
+  test("runs a notifyWhenDurable callback without waiting for log entries, but never ahead of an earlier callback", () => {
     const fixture = new Fixture();
     const entries = [{ type: "noOp", index: 1, term: 1 }] as const;
     fixture.drain({ ...write(1, null), entries });
@@ -98,7 +98,7 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
     expect(fixture.persister.syncs).toBe(1);
   });
 
-  test("lets a later write in a batch replace the entries from its first index on", () => {
+  test("stores the later entries when two writes in one batch cover the same log indexes", () => {
     const noOp = (index: number, term: number) => ({ type: "noOp", index, term }) as const;
     const fixture = new Fixture();
     fixture.drain(
@@ -142,7 +142,7 @@ describe("the Persister, which writes the Raft core's state to disk", () => {
     expect(fixture.storage.appended).toHaveLength(1);
   });
 
-  test("writes the term and vote of an earlier write in a batch when the batch's last write has none", () => {
+  test("still stores the term and vote when they are batched with a later write that has none", () => {
     const fixture = new Fixture();
     fixture.drain(write(1), write(2, null));
     expect(fixture.storage.appended).toEqual([

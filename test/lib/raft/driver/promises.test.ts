@@ -185,7 +185,7 @@ describe("the candidate's own vote", () => {
     return { rig, n3 };
   }
 
-  test("does not count before it is durable, so if the candidate crashes, only another candidate wins that term", async () => {
+  test("is lost in a crash before it reaches the disk, and another candidate then wins that term alone", async () => {
     const { rig, n3 } = await campaign();
     expect(n3.driver.report()).toMatchObject({ role: "preCandidate", term: 0, votedFor: null });
     const again = await rig.start("n3", rig.crash(n3));

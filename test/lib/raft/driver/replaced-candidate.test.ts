@@ -17,7 +17,7 @@ test.each([
   ["its own incarnation", "leader", { candidate: member("n1").incarnation }],
   ["no incarnation, as that of an older voter", "leader", {}],
 ])(
-  "a candidate counts only votes meant for its own data folder: after a vote that names %s, its role is %s",
+  "a candidate counts only votes addressed to its own incarnation (data folder): a vote that names %s leaves it as %s",
   async (_, role, named) => {
     const rig = await candidate();
     rig.sync();

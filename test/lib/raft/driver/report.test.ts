@@ -90,7 +90,7 @@ test("a candidate that loses an election does not count it in the report's elect
   expect(rig.driver.report()).toMatchObject({ role: "follower", leader: "n2", electionsWon: 0 });
 });
 
-test("the report counts ignored messages separately for non-members and for members' ids with a different data folder", async () => {
+test("a node's report counts ignored messages from non-members separately from those with a member's id but another data folder", async () => {
   const rig = await follower();
   rig.receive("n9", 1, heartbeatAck(1));
   const former = { id: "n3", incarnation: "n3-former-disk" };

@@ -54,7 +54,7 @@ test("the leader publishes one AppendEntries for all followers when they are at 
   expect(n3.state.log.durableIndex).toBe(leader.state.commitIndex);
 });
 
-test("a follower with too many unacknowledged messages gets no more entries, and gets the shared AppendEntries again once it has caught up", async () => {
+test("the leader stops sending entries to a follower that does not acknowledge them, and includes it in broadcasts again once it has caught up", async () => {
   const { rig, leader, n3, deaf, write } = await settledCluster();
   deaf.add("n3");
   await write(IN_FLIGHT_MESSAGES_MAX);
@@ -65,7 +65,7 @@ test("a follower with too many unacknowledged messages gets no more entries, and
   expect(lastPosition(n3.state.log)).toEqual(lastPosition(leader.state.log));
 });
 
-test("the leader addresses each follower separately while a non-member is listening, and publishes one shared AppendEntries again when it has gone", async () => {
+test("the leader sends AppendEntries to each follower separately, instead of broadcasting, for as long as a non-member is listening", async () => {
   const { rig, start, write } = await settledCluster();
   const stranger = await start("n4");
   await rig.pass(SETTLED_MS);
@@ -82,7 +82,7 @@ test("the leader sends no entries to a removed member, even if that member has b
   expect(await write()).toEqual(["n2 as n2"]);
 });
 
-test("the leader addresses each voter separately while a learner lags, and publishes one shared AppendEntries once the learner has caught up", async () => {
+test("the leader sends AppendEntries to each voter separately, instead of broadcasting, until a lagging learner has caught up", async () => {
   const { rig, leader, deaf, start, write } = await settledCluster();
   deaf.add("n4");
   const learner = await start("n4");

@@ -55,7 +55,7 @@ describe("a broken invariant", () => {
     expect(rig.announced.at(-1)?.to.role).toBe("stopped");
   });
 
-  test("prevents all disk writes and messages of the same batch of events", async () => {
+  test("stops the node before it writes or sends anything for the messages that arrived in the same batch", async () => {
     const rig = await follower();
     const before = [...rig.journal];
     rig.arrive("n2", 2, heartbeat(1));

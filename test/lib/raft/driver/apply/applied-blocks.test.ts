@@ -29,7 +29,7 @@ describe("the digests that a node computes for each block of 256 applied entries
     ]);
   });
 
-  test("are the same on a node that started later, from its first complete block on", () => {
+  test("match on two nodes, even if one began applying in the middle of an earlier block", () => {
     const [, second] = toldOf(run(1, 512));
     expect(toldOf(run(100, 512), 99)).toEqual([second]);
   });

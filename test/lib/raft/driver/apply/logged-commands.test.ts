@@ -36,7 +36,7 @@ test.each([
   [null, "n2"],
   ["n2", null],
 ])(
-  "no client command, in any log entry format, can change the node that the memory alarm names from %s to %s",
+  "no client command, in any log entry format, can raise or clear the memory alarm (alarmed node: %s, attempted: %s)",
   (before, wanted) => {
     for (const bytes of [alarmCommand(wanted), alarmEntry(wanted)]) {
       const replica = new Replica();
@@ -50,7 +50,7 @@ test.each([
   },
 );
 
-test("a log entry with a leader's own command gives INVALID_REQUEST if it names a session or a namespace, or is truncated", () => {
+test("an internal log entry, such as a memory alarm, gives INVALID_REQUEST if it is truncated or names a session or namespace", () => {
   const replica = new Replica();
   for (const entry of [alarmEntry("n2").with(8, 1), alarmEntry("n2").with(25, 1), Uint8Array.of(7, 0)])
     expect(apply(replica, entry)).toMatchObject({ code: "INVALID_REQUEST" });
@@ -77,7 +77,7 @@ test("during a memory alarm, a write from a client of release 0.1 is refused wit
   expect([response.type === "ok" && decodeResult(response.result), replica.entries]).toEqual([{ type: "invalid" }, []]);
 });
 
-test("the log entries and the snapshot in a fixture of feature level 3 still load to the expected state, so the format has not changed", async () => {
+test("saved log entries and a saved snapshot of feature level 3 still load to the expected state", async () => {
   const fixture = JSON.parse(readFileSync(new URL("fixtures/level-3.json", import.meta.url), "utf8"));
   const replayed = new Replica();
   const restored = new Replica();

@@ -48,7 +48,7 @@ test("a client's registration in a namespace is encoded in the log as the field 
   expect(Buffer.compare(body, loggedCommands.encode({ registerClient: {} }))).toBe(0);
 });
 
-test("encodeEnvelope throws rather than encode a namespace's command in an older entry format, which would apply it to the default namespace", () => {
+test("encodeEnvelope throws when asked to encode a namespace's command in an old log entry format that has no namespaces", () => {
   const command = { type: "propose", clientId: 0, sequence: 0, command: PUT, namespace: "shop" } as const;
   expect(() => encodeEnvelope(command)).toThrow("only envelope 7");
   expect(() => encodeEnvelope({ ...command, pipelining: { floor: 0, target: "store" } })).toThrow("only envelope 7");

@@ -98,7 +98,7 @@ test("a session that holds too many bytes of results refuses further commands un
   expect([outcomes.indexOf("OUT_OF_ORDER"), submit(10, 2)]).toEqual([9, 12]);
 });
 
-test("store commands reach only the store, and state machine commands only the state machine", () => {
+test("commands for the key-value store reach only the store, and commands for the application's state machine reach only that machine", () => {
   const { machine, store, submit } = rig();
   submit(1, 1, PUT, "store");
   expect([machine.text, store.state.keys.size]).toEqual(["", 1]);
@@ -124,7 +124,7 @@ test("one snapshot holds the sessions, the store and the state machine", async (
   });
 });
 
-test("a snapshot keeps the format of release 0.1 until a pipelined command, which needs the newer format, is applied", async () => {
+test("snapshots keep the format of release 0.1 until the first pipelined command is applied", async () => {
   const { sessions, submit } = rig();
   const version = async () => (await joined(sessions.snapshot()))[0];
   expect(await version()).toBe(1);

@@ -85,7 +85,7 @@ describe("a client session", () => {
     expect(machine.lines).toEqual(["2:a"]);
   });
 
-  test("lets outcomeOf look up the result of an executed command, and returns null for a command that is not executed yet", () => {
+  test("returns a command's stored result from outcomeOf(), or null if the command has not been executed yet", () => {
     const { apply, sessions } = rig();
     apply({ type: "register" }, 1);
     const done = apply(propose(1, 2, "b"), 3);

@@ -98,7 +98,7 @@ describe("a slow state machine", () => {
     },
   );
 
-  test("stops applying entries while a snapshot restore is pending, and afterwards skips the entries that the snapshot covers", async () => {
+  test("with a backlog of entries does not apply those that an incoming snapshot covers", async () => {
     machine.onApply = () => clock.freeze(1000);
     host.apply([command(1, "a"), command(2, "b"), command(3)]);
     host.awaitRestore();

@@ -13,7 +13,7 @@ const reading = (heapBytes: number, residentBytes = 0) => ({
 });
 const held = (bytes: number) => ({ bytes, heapBytes: bytes });
 
-test("the memory budget is 70% of the heap limit or 80% of the container's limit, and the one that is more used up counts", () => {
+test("memory use is measured against 70% of the heap limit and 80% of the container's limit, and the higher percentage counts", () => {
   const percents = [reading(350, 200), reading(700, 200), reading(350, 800)].map((one) =>
     new MemoryBudget().percent(one, held(0)),
   );
@@ -34,7 +34,7 @@ test("deleted keys stop counting against the memory budget before they are garba
   expect(budget.percent(reading(700, 800), held(200))).toBe(50);
 });
 
-test("the memory of deleted keys is not subtracted from the usage a second time when the process returns it to the operating system", () => {
+test("the memory budget credits the memory of deleted keys only once, even when the process later returns it to the operating system", () => {
   const budget = new MemoryBudget();
   budget.percent(reading(0, 800), held(600));
   expect(budget.percent(reading(0, 400), held(200))).toBe(50);

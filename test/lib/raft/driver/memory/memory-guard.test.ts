@@ -48,7 +48,7 @@ const loggedEntries = ({ state }: Rig) =>
 const propose = (rig: Rig, bytes: number) =>
   rig.request({ type: "propose", clientId: 0, sequence: 0, command: new Uint8Array(bytes) });
 
-test("below feature level 3, which introduces the memory alarm, a node that exceeds its memory budget only warns once", async () => {
+test("below feature level 3, a node that exceeds its memory budget logs one warning instead of raising the memory alarm", async () => {
   const { rig, meter } = await guarded({ featureLevel: 2 });
   meter.percent = 110;
   pass(rig, 200);
@@ -81,7 +81,7 @@ test("a learner that exceeds its memory budget does not raise the memory alarm",
   expect(rig.store.memoryAlarm).toBeNull();
 });
 
-test("the memory alarm stays raised while a voter replays its log, although that voter uses little memory so far", async () => {
+test("a memory alarm stays raised while the voter that caused it is replaying its log, however little memory it uses so far", async () => {
   const { rig } = await guarded();
   pass(rig, 100, { n2: { memoryPercent: 100 }, n3: {} });
   pass(rig, CALM_MS + 200, { n2: { memoryPercent: 5, isReplaying: true }, n3: {} });
@@ -90,7 +90,7 @@ test("the memory alarm stays raised while a voter replays its log, although that
   expect(rig.store.memoryAlarm).toBeNull();
 });
 
-test("the memory alarm moves to a second voter that exceeds its budget once the first voter has recovered", async () => {
+test("when two voters exceed their memory budgets, the memory alarm names the second once the first has recovered", async () => {
   const { rig } = await guarded();
   pass(rig, 100, { n2: {}, n3: { memoryPercent: 100 } });
   pass(rig, 100, { n2: { memoryPercent: 105 }, n3: { memoryPercent: 95 } });
@@ -116,7 +116,7 @@ test.each([
   [69, false],
   [75, true],
 ])(
-  "a node takes an early snapshot of a 5 MB log only when memory is short (at %i percent of its budget: %s)",
+  "a node that is short of memory takes a snapshot ahead of schedule (%i percent of its budget used, snapshot taken: %s)",
   async (percent, isTaken) => {
     const { rig, meter } = await guarded();
     meter.percent = percent;
@@ -126,7 +126,7 @@ test.each([
   },
 );
 
-test("during a memory alarm, the leader refuses large commands until it has snapshotted its long log, but accepts small commands", async () => {
+test("during a memory alarm, a leader with a long log accepts only small commands until it has taken a snapshot", async () => {
   const { rig } = await guarded();
   const short = { n2: { memoryPercent: 100 }, n3: {} };
   for (let count = 0; count < 20; count++) propose(rig, 250_000);

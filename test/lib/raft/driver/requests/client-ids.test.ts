@@ -59,7 +59,7 @@ describe("client ids across a restore from a backup", () => {
     expect(after.machine.journal).toEqual(["of job"]);
   });
 
-  test("a client is not given a repeatable id (derived from the log index) while the leader is about to enable random ids by raising the feature level", async () => {
+  test("a leader that is about to enable random client ids refuses registrations until it can give out a random id", async () => {
     const rig = await readyLeader({ preferences: NEW });
     const refusal = { code: "NOT_LEADER", mayHaveExecuted: false };
     expect(answerTo(rig, { type: "register" })).toMatchObject(refusal);
@@ -73,14 +73,14 @@ describe("client ids across a restore from a backup", () => {
     expect(answers[0]?.type === "ok" && answers[0].index).toBeGreaterThanOrEqual(2 ** 52);
   });
 
-  test("the leader logs a registration in the format of release 0.1, without a random id, while a member runs that release", async () => {
+  test("while a member runs release 0.1, the leader registers clients in that release's log format, without a random id", async () => {
     const rig = await readyLeader({ preferences: NEW });
     rig.receive("n2", 1, heartbeatAck(1));
     answerTo(rig, { type: "register" });
     expect(rig.state.log.entries.at(-1)).toMatchObject({ command: Uint8Array.of(1) });
   });
 
-  test("the leader registers a client without a random id once a member of unknown release has been silent for an election timeout", async () => {
+  test("the leader falls back to non-random client ids when a member has not reported its version for an election timeout", async () => {
     const rig = await readyLeader({ preferences: NEW });
     for (let round = 1; round <= 11; round++) {
       rig.receive("n2", 1, { ...heartbeatAck(round), status: NEW });
@@ -93,7 +93,7 @@ describe("client ids across a restore from a backup", () => {
 
 describe("a client's id", () => {
   test.each(["0", "f"])(
-    "is a safe integer and identifies its own session, even if every random hex digit is %s",
+    "is a safe integer that maps to the client's session, even if the random generator returns only the hex digit %s",
     (digit) => {
       const ids = new ClientIds("c", () => digit.repeat(32));
       expect(Number.isSafeInteger(ids.draw())).toBe(true);

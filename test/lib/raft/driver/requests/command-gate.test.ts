@@ -121,7 +121,7 @@ describe("a command that was newly added to the state machine", () => {
     expect(call(rig, "take")).toMatchObject(notEnabled("take", "n4"));
   });
 
-  test("gets a retryable error while a new leader waits to hear which commands a member knows, and is refused once that member counts as down", async () => {
+  test("gets a retryable error while a member has not said whether it knows the command, then a refusal once that member counts as down", async () => {
     const rig = await readyLeader(options());
     announce(rig, "n2", NEW);
     expect(call(rig, "take")).toMatchObject(TRY_AGAIN);
@@ -169,7 +169,7 @@ describe("a state machine command that a node does not know", () => {
   });
 });
 
-test("in a cluster run by a supervisor, a command that all members declared to the supervisor is accepted while a member is down, but refused if that member returns without the command", async () => {
+test("a command that every member declared to the cluster's supervisor is accepted while a member is down, but refused if it returns without that command", async () => {
   const rig = await readyLeader({ ...options(), announcedByAll: () => announcementOf(OLD) });
   silenceOfN3(rig);
   expect(logged(rig, '{"inUse":["add"]}')).toBeGreaterThan(0);
@@ -179,8 +179,8 @@ test("in a cluster run by a supervisor, a command that all members declared to t
   expect(call(rig, "add")).toMatchObject(notEnabled("add", "n3"));
 });
 
-describe('a state machine command that the cluster has recorded as "in use"', () => {
-  test("is one that all members have announced that they know, which the leader records in one log entry without a client request", async () => {
+describe("a state machine command", () => {
+  test('is recorded in the Raft log as "in use" once all members have announced that they know it', async () => {
     const given = options();
     const rig = await readyLeader(given);
     announce(rig, "n2", NEW);
@@ -191,14 +191,14 @@ describe('a state machine command that the cluster has recorded as "in use"', ()
     expect([given.typedMachine.unused, logged(rig, "inUse")]).toEqual([["take"], 1]);
   });
 
-  test("is accepted by a new leader before the members have announced their commands, and also while a member is down", async () => {
+  test("that all members were once recorded as knowing is accepted by a new leader at once, even while a member is down", async () => {
     const rig = await readyLeader(options(NEW));
     expect(call(rig, "take")).toBe("logged");
     silenceOfN3(rig);
     expect(call(rig, "take")).toBe("logged");
   });
 
-  test("is refused while a running member does not know it, and accepted once that member is down", async () => {
+  test("that all members once knew is refused while a downgraded member is running, and accepted once that member is down", async () => {
     const rig = await readyLeader(options(NEW));
     announce(rig, "n3", OLD);
     expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));

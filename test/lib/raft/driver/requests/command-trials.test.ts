@@ -114,8 +114,8 @@ async function leaderWith({ commandMs = 0, size = 3 } = {}) {
   return { rig, typedMachine, runs, call, write, append, commitTo, commit, register, limit, depose, elect };
 }
 
-describe("the leader's trial run of a command before appending it", () => {
-  test("uses the state that the uncommitted commands leave behind, and does not change the applied state", async () => {
+describe("a leader that test-runs each command before appending it", () => {
+  test("runs it on the state that the uncommitted commands leave behind, without changing the applied state", async () => {
     const { typedMachine, runs, call, append, commit } = await leaderWith();
     call("setSize", 10);
     append();
@@ -127,7 +127,7 @@ describe("the leader's trial run of a command before appending it", () => {
   });
 
   test.each(["spread", "validated"])(
-    "detects a stack overflow, so the command (%s) is refused by name, while the commands before and after it succeed",
+    "refuses a command that overflows the stack (%s), while the commands before and after it succeed",
     async (name) => {
       const { rig, call, commit } = await leaderWith();
       const answers = [call("setSize", 1), call(name, TOO_MANY), call("split", 2)];
@@ -137,7 +137,7 @@ describe("the leader's trial run of a command before appending it", () => {
     },
   );
 
-  test("has less stack space than the real execution, so a command that barely passes does not overflow when it is applied", async () => {
+  test("gives the test run less stack than the real run, so that a command that passes cannot overflow later", async () => {
     const { typedMachine } = await leaderWith();
     let passes = 0;
     let fails = TOO_MANY;
@@ -149,7 +149,7 @@ describe("the leader's trial run of a command before appending it", () => {
     expect(() => typedMachine.apply(encodeCall("command", "spread", fails + 10_000))).not.toThrow();
   });
 
-  test("is not repeated when the client retries a pending or refused command", async () => {
+  test("recognises the retry of a pending or refused command, so the test run is not repeated", async () => {
     const { runs, call, append, commit, register } = await leaderWith();
     const client = register();
     const answers = [append, commit, commit].map((step) => {
@@ -160,7 +160,7 @@ describe("the leader's trial run of a command before appending it", () => {
     expect([answers.flat(), runs]).toMatchObject([[INVALID, INVALID, INVALID], ["split by 0"]]);
   });
 
-  test("does not reject a command permanently if the run fails and the leader is then deposed, so a later retry can succeed", async () => {
+  test("lets a command that failed just before the leader was deposed succeed on a later retry", async () => {
     const { call, append, commit, register, depose, elect } = await leaderWith();
     const client = register();
     const first = call("split", 1, client, 1);
@@ -173,14 +173,14 @@ describe("the leader's trial run of a command before appending it", () => {
     expect([...first, ...second]).toMatchObject([NOT_LEADER, OK]);
   });
 
-  test("refuses the command without waiting for a majority if the run fails and takes longer than a heartbeat interval", async () => {
+  test("refuses a command whose test run is slow and fails, without waiting for a majority", async () => {
     const { call, append } = await leaderWith({ commandMs: TIMING.heartbeatMs + 1 });
     const answers = call("split", 1);
     append();
     expect(answers).toMatchObject([INVALID]);
   });
 
-  test("yields to the event loop after slow commands, and keeps the commands in order", async () => {
+  test("yields to the event loop between slow commands, and keeps them in order", async () => {
     const { rig, runs, call, append } = await leaderWith({ commandMs: 6 });
     for (const size of [1, 2, 3, 4]) call("setSize", size);
     let inFirstTurn = 0;
@@ -191,7 +191,7 @@ describe("the leader's trial run of a command before appending it", () => {
     expect([inFirstTurn, runs]).toEqual([2, ["0 to 1", "1 to 2", "2 to 3", "3 to 4"]]);
   });
 
-  test("alternates with applying committed commands when both are slow, so each event-loop turn runs one handler", async () => {
+  test("alternates between slow test runs and applying committed commands, one per event-loop turn", async () => {
     const { rig, runs, call, append, commitTo } = await leaderWith({ commandMs: 11 });
     for (const size of [1, 2, 3]) call("setSize", size);
     const index = append();
@@ -205,14 +205,14 @@ describe("the leader's trial run of a command before appending it", () => {
     expect(turns.filter(Boolean)).toEqual(["0 to 1", "3 to 4", "1 to 2", "4 to 5", "2 to 3", "5 to 6"]);
   });
 
-  test("with a validator that returns a promise rejects the command and does not append it", async () => {
+  test("rejects a command whose validator returns a promise, and never runs its handler", async () => {
     const { rig, runs, call, commit } = await leaderWith();
     const answers = call("promised", 1);
     commit();
     expect([resultsIn(answers), runs, rig.stopped]).toMatchObject([[PROMISED], ["validate"], []]);
   });
 
-  test("does not turn back the client's later commands when it rejects one command because its validator returned a promise", async () => {
+  test("still executes a client's later commands after rejecting one whose validator returned a promise", async () => {
     const { call, commit, register } = await leaderWith();
     const client = register();
     const answers = [call("promised", 1, client, 1), call("setSize", 5, client, 2), call("split", 10, client, 3)];
@@ -220,7 +220,7 @@ describe("the leader's trial run of a command before appending it", () => {
     expect(resultsIn(answers.flat())).toMatchObject([PROMISED, { ok: true }, { ok: true, value: 2 }]);
   });
 
-  test("rejects a retry in a later term in the same way if the command's validator returned a promise the first time", async () => {
+  test("repeats its rejection of a command whose validator returned a promise when the client retries in a later term", async () => {
     const { runs, call, append, commit, register, depose, elect } = await leaderWith();
     const client = register();
     call("promised", 1, client, 1);
@@ -232,7 +232,7 @@ describe("the leader's trial run of a command before appending it", () => {
     expect([resultsIn(answers), runs]).toMatchObject([[PROMISED], ["validate"]]);
   });
 
-  test("rejects the command without waiting for a majority if its validator is slow and returns a promise", async () => {
+  test("rejects a command whose slow validator returns a promise, without waiting for a majority", async () => {
     const { call, append } = await leaderWith({ commandMs: TIMING.heartbeatMs + 1 });
     const answers = call("promised", 1);
     append();
@@ -243,7 +243,7 @@ describe("the leader's trial run of a command before appending it", () => {
     ["slowly is not repeated", TIMING.heartbeatMs + 1, ["0 to 0"]],
     ["quickly is repeated", 0, ["0 to 0", "0 to 5", "split by 5"]],
   ])(
-    "that passed %s when the client retries the command after its log entry was lost",
+    "receives a retry after the command's log entry was lost: a test run that passed %s",
     async (_, commandMs, expected) => {
       const { rig, runs, call, append, commit, register, depose, elect } = await leaderWith({ commandMs });
       const client = register();
@@ -266,7 +266,7 @@ describe("the leader's trial run of a command before appending it", () => {
     },
   );
 
-  test("lets another client's command go next after one client's slow command has used up an event-loop turn", async () => {
+  test("lets another client go next after one client's slow command", async () => {
     const { runs, call, append, register } = await leaderWith({ commandMs: 10 });
     const busy = register();
     const other = register();
@@ -276,7 +276,7 @@ describe("the leader's trial run of a command before appending it", () => {
     expect(runs).toEqual(["0 to 1", "1 to 9", "9 to 2", "2 to 3"]);
   });
 
-  test("makes the leader refuse new state machine commands, but not store writes, once the waiting commands are a second behind", async () => {
+  test("refuses new state machine commands, but not key-value writes, once its queue is a second behind", async () => {
     const { rig, call, write, commit } = await leaderWith({ commandMs: 1001, size: 1 });
     const answers = [call("setSize", 1), call("setSize", 2)];
     rig.clock.afterInput(() => answers.push(call("setSize", 3), write()));
@@ -286,7 +286,7 @@ describe("the leader's trial run of a command before appending it", () => {
     expect(answers.flat()).toMatchObject([OK, OK, OVERLOADED, OK, OK]);
   });
 
-  test("is skipped for a command that expires while it waits in the queue", async () => {
+  test("does not run a command that expires while it waits in the queue", async () => {
     const { runs, call, commit } = await leaderWith({ commandMs: 11_000, size: 1 });
     const [, , late] = [1, 2, 3].map((size) => call("setSize", size));
     commit();
@@ -295,7 +295,7 @@ describe("the leader's trial run of a command before appending it", () => {
   });
 });
 
-describe("when several clients' commands queue for the leader's trial run before being appended", () => {
+describe("when slow commands from several clients queue up at the leader", () => {
   /**
    * Returns a leader to which each of `busyCount` clients has sent `burst` commands that take 180 ms each.
    * `whenPassed(ms, action)` runs `action` between two event-loop turns once `ms` have passed.
@@ -312,7 +312,7 @@ describe("when several clients' commands queue for the leader's trial run before
     return { ...leader, modest, busy, whenPassed };
   }
 
-  test.each([1, 4])("a new client's command passes the long bursts of %i other clients in the queue", async (count) => {
+  test.each([1, 4])("a new client's command overtakes the long bursts of %i other clients", async (count) => {
     const { runs, call, commit, modest, whenPassed } = await withBursts(count, 24 / count);
     let answers = [];
     whenPassed(1700, () => {
@@ -346,7 +346,7 @@ describe("when several clients' commands queue for the leader's trial run before
     expect(answers).toMatchObject([OVERLOADED]);
   });
 
-  test("a command's long wait in the queue does not make the state machine count as behind, so store writes are still accepted", async () => {
+  test("key-value writes are still accepted after one client's commands have waited long in the queue", async () => {
     const { rig, call, write, append, register } = await leaderWith({ commandMs: 180 });
     const busy = register();
     const modest = register();
@@ -364,8 +364,8 @@ describe("when several clients' commands queue for the leader's trial run before
   });
 });
 
-describe("the predicted state on which the leader tries commands before appending them", () => {
-  test("leaves out a command that follows a refused one in the same session, until the client sends it again", async () => {
+describe("a leader that test-runs commands on a predicted state", () => {
+  test("ignores the effect of a client's command that follows a refused one, until the client resends it", async () => {
     const { call, commit, register } = await leaderWith();
     const client = register();
     const answers = [call("split", 1, client, 1), call("setSize", 5, client, 2), call("split", 1)];
@@ -375,7 +375,7 @@ describe("the predicted state on which the leader tries commands before appendin
     expect(answers.flat()).toMatchObject([INVALID, OUT_OF_ORDER, INVALID, OK, OK]);
   });
 
-  test("needs only one log entry to record a refused command, and none for the same session's commands that are queued behind it", async () => {
+  test("appends only one log entry when a client sends several failing commands in a row", async () => {
     const { call, append, register } = await leaderWith();
     const client = register();
     const before = append();
@@ -383,7 +383,7 @@ describe("the predicted state on which the leader tries commands before appendin
     expect(append()).toBe(before + 1);
   });
 
-  test("leaves out a command whose session has already moved past its sequence number, and a command of an unknown session", async () => {
+  test("ignores the effect of a command with an outdated sequence number or an unknown session", async () => {
     const { call, write, commit, register } = await leaderWith();
     const client = register();
     write(client, 2, 2);
@@ -392,7 +392,7 @@ describe("the predicted state on which the leader tries commands before appendin
     expect(answers.flat()).toMatchObject([{ ...INVALID, mayHaveExecuted: true }, EXPIRED, INVALID]);
   });
 
-  test("leaves out a command that will be refused because its session holds too many unconfirmed results", async () => {
+  test("ignores the effect of a command that will be refused because its session caches too many results", async () => {
     const { call, commit, register } = await leaderWith();
     const client = register();
     for (let sequence = 1; sequence <= 34; sequence += 1) call("text", 250_000, client, sequence);
@@ -401,7 +401,7 @@ describe("the predicted state on which the leader tries commands before appendin
     expect(answers.flat()).toMatchObject([OUT_OF_ORDER, INVALID]);
   });
 
-  test("includes a session's commands when they are interleaved with the same session's writes to the store", async () => {
+  test("accepts a client's commands when they alternate with that client's key-value writes", async () => {
     const { call, write, append, commitTo, register } = await leaderWith();
     const client = register();
     write(client, 1);
@@ -411,7 +411,7 @@ describe("the predicted state on which the leader tries commands before appendin
     expect(answers.flat()).toMatchObject([OK, OK, OK, OK]);
   });
 
-  test("is not affected by a command from the same client id in another namespace", async () => {
+  test("does not confuse clients that have the same id in different namespaces", async () => {
     const { rig, call, commit, register } = await leaderWith();
     const clientId = register();
     rig.store.sessionLimits = () => rig.store.state.operatorLimits;
@@ -422,7 +422,7 @@ describe("the predicted state on which the leader tries commands before appendin
     expect(answers.flat()).toMatchObject([OUT_OF_ORDER, INVALID]);
   });
 
-  test("is discarded when the core refuses to append a command that has passed its trial run", async () => {
+  test("forgets the effect of a command that passed but could not be appended because of overload", async () => {
     const { call, write, append, commitTo, commit } = await leaderWith();
     const firstIndex = append() + 1;
     for (let count = 1; count < UNCOMMITTED_ENTRIES_MAX; count += 1) write();
@@ -434,7 +434,7 @@ describe("the predicted state on which the leader tries commands before appendin
     expect(answers.flat()).toMatchObject([OK, { code: "OVERLOADED" }, INVALID]);
   });
 
-  test("is discarded when a new client's registration may displace the session of a pending command", async () => {
+  test("ignores the effect of a command whose session a new client's registration is about to evict", async () => {
     const { rig, call, commit, register, limit } = await leaderWith();
     limit({ sessions: 2 });
     const oldest = register();
@@ -445,7 +445,7 @@ describe("the predicted state on which the leader tries commands before appendin
     expect(answers.flat()).toMatchObject([EXPIRED, INVALID]);
   });
 
-  test("is discarded when a session expires unexpectedly, and a command that failed on the wrong prediction gets a retryable error", async () => {
+  test("gives a retryable error to a command that failed only because the prediction was wrong", async () => {
     const { call, commit, register, limit } = await leaderWith();
     call("setSize", 5);
     limit({ resultBytes: 1000 });
@@ -458,7 +458,7 @@ describe("the predicted state on which the leader tries commands before appendin
     expect(answers.flat()).toMatchObject([OK, EXPIRED, NOT_LEADER, OK]);
   });
 
-  test("is not carried from one command to the next while a memory alarm is in the log but not yet applied", async () => {
+  test("test-runs only one command at a time while a memory alarm is waiting to be applied", async () => {
     const { rig, runs, call, append, commit } = await leaderWith();
     rig.driver.operatorHost.logCommand(rig.store.memoryAlarmCommand("n2"), () => {});
     const answers = [call("setSize", 5), call("split", 1)];
@@ -468,7 +468,7 @@ describe("the predicted state on which the leader tries commands before appendin
     expect(answers.flat()).toMatchObject([OK, OK]);
   });
 
-  test("is rebuilt after 16 MiB of commands and results, so the next command waits until the earlier ones are applied", async () => {
+  test("pauses after 16 MiB of pending commands and results, until those commands are applied", async () => {
     const { runs, call, append, commit } = await leaderWith();
     for (let count = 0; count < 68; count += 1) call("text", 250_000);
     const answers = call("setSize", 5);
@@ -479,7 +479,7 @@ describe("the predicted state on which the leader tries commands before appendin
   });
 });
 
-describe("a new leader that has not yet applied a state machine command of the previous term", () => {
+describe("a new leader that has yet to apply a command from the previous term", () => {
   async function newLeader() {
     const leader = await leaderWith();
     const client = leader.register();
@@ -499,7 +499,7 @@ describe("a new leader that has not yet applied a state machine command of the p
     return { ...leader, client, other };
   }
 
-  test("applies that command before any trial run of a new command, and does not run it again when the client retries it", async () => {
+  test("applies it before test-running any new command, and does not run it again on a retry", async () => {
     const { runs, call, commit, client } = await newLeader();
     const answers = [call("split", 1), call("setSize", 5, client, 1)];
     commit();
@@ -509,7 +509,7 @@ describe("a new leader that has not yet applied a state machine command of the p
     ]);
   });
 
-  test("holds back a new command and its client's later writes, but lets the store writes of other clients through", async () => {
+  test("holds back new state machine commands, but lets the key-value writes of other clients through", async () => {
     const { call, write, append, commitTo, commit, client, other } = await newLeader();
     const answers = [call("split", 1, client, 2), write(client, 3), write(other, 1)];
     commitTo(append());
@@ -518,7 +518,7 @@ describe("a new leader that has not yet applied a state machine command of the p
     expect(answers).toMatchObject([[OK], [OK], [OK]]);
   });
 
-  test("refuses a new command that is still waiting as soon as it steps down", async () => {
+  test("answers a waiting new command with NOT_LEADER as soon as it steps down", async () => {
     const { rig, call } = await newLeader();
     const answers = call("split", 1);
     while (rig.role === "leader") rig.clock.pass(1);

@@ -201,7 +201,7 @@ describe("a new leader that has not yet committed in its term", () => {
   });
 });
 
-test("a postponed removal of a member fails with CHANGE_UNDER_WAY when another membership change overtakes it", async () => {
+test("a member's removal that is waiting to start fails with CHANGE_UNDER_WAY when another membership change overtakes it", async () => {
   let lastId = 0;
   const changes = new PendingConfChanges(
     new VirtualClock(),

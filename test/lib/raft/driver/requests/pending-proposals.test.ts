@@ -71,7 +71,7 @@ describe("a pending command", () => {
     },
   );
 
-  test("that has not reached the Raft core when leadership is lost gets no answer until the core refuses it", () => {
+  test("that is still queued for the Raft core when leadership is lost gets NOT_LEADER, once the core has refused it", () => {
     const requestId = openCommand();
     pending.leadershipLost("n2");
     expect(answers).toEqual([]);
@@ -191,7 +191,7 @@ describe("a pending read", () => {
     expect(answers).toHaveLength(2);
   });
 
-  test("that is refused on a loss of leadership, and retried from within its callback, is not refused again by the same loss", () => {
+  test("that is retried from its own error callback when leadership is lost stays pending instead of failing again", () => {
     const again = (): void => void pending.openRead(0, keep, () => undefined);
     pending.openRead(0, again, () => undefined);
     pending.leadershipLost(null);

@@ -83,7 +83,7 @@ describe("a pending leadership transfer", () => {
     await expect(done).rejects.toMatchObject({ code: "NOT_LEADER" });
   });
 
-  test("does not resolve on a change of role that happens before the Raft core has answered the request", async () => {
+  test("rejects with NOT_LEADER if the node loses leadership before the transfer has started", async () => {
     const { transfers, requestId, done } = open();
     transfers.leadershipLost();
     transfers.answer(requestId, refused("notLeader"));

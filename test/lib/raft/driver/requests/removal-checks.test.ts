@@ -52,7 +52,7 @@ test("removing a voter while another voter is dead is refused after a second, an
   expect(await outcomeOf()).toMatchObject({ ...REFUSED, reason: "silent", seconds: 0 });
 });
 
-test("removing a voter is refused shortly before the timeout if a remaining voter answers heartbeats but stores no entries", async () => {
+test("removing a voter is refused if a remaining voter answers heartbeats but stores no entries for almost the whole timeout", async () => {
   const { stores, outcomeOf } = await cluster();
   stores.n3 = () => 1;
   const outcome = await outcomeOf();
@@ -90,7 +90,7 @@ test("replacing a voter is refused, like removing it, if a remaining voter store
   expect(await outcomeOf({ type: "add", member: { ...member("n2"), incarnation: "new" } })).toMatchObject(REFUSED);
 });
 
-test("a removal that is waiting for the remaining voters to store an entry lets another change go first, and then fails with CHANGE_UNDER_WAY", async () => {
+test("a removal that is held up by a stalled voter fails with CHANGE_UNDER_WAY when another change removes that voter first", async () => {
   const { rig, stores, pass, outcomeOf } = await cluster();
   stores.n3 = () => 1;
   const codes: string[] = [];
@@ -100,7 +100,7 @@ test("a removal that is waiting for the remaining voters to store an entry lets 
   expect(codes).toEqual(["CHANGE_UNDER_WAY"]);
 });
 
-test("a removal that is still checking the remaining voters fails with NOT_LEADER when the leader is deposed or closed, and leaves no timer", async () => {
+test("a removal fails with NOT_LEADER if the leader is deposed or closed while checking that the remaining voters are healthy", async () => {
   for (const end of [(rig) => rig.receiveHeartbeat("n2", 2), (rig) => void rig.driver.close()]) {
     const { rig } = await cluster();
     const removed = rig.driver.changeMembers({ type: "remove", id: "n2" });
@@ -112,7 +112,7 @@ test("a removal that is still checking the remaining voters fails with NOT_LEADE
   }
 });
 
-test("a removal that is no longer wanted by the time the leader has checked the remaining voters removes nobody", async () => {
+test("a voter stays in the cluster if its removal is no longer wanted once the leader has checked the other voters' health", async () => {
   const { rig, pass } = await cluster();
   const outcome = rig.driver.departureHost.removeMember(member("n2"), TIMEOUT_MS, () => false).catch((error) => error);
   await pass(1_000);

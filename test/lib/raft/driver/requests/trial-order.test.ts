@@ -22,7 +22,7 @@ test("TrialOrder gives two busy clients equal running time, even if one client's
   expect(turns.slice(turns.indexOf(1, 1)).slice(0, 8)).toEqual([1, 2, 2, 2, 1, 2, 2, 2]);
 });
 
-test("TrialOrder gives a client no credit for having sent only quick commands, so its later burst alternates with another client's", () => {
+test("TrialOrder alternates between two clients' slow commands, even if one client has used far less running time in the past", () => {
   const order = new TrialOrder();
   for (let turn = 0; turn < 50; turn += 1) {
     order.beginTurn([], () => 0);
@@ -32,7 +32,7 @@ test("TrialOrder gives a client no credit for having sent only quick commands, s
   expect(takeTurns(order, { 1: 150, 2: 150 }, 4)).toEqual([1, 2, 1, 2]);
 });
 
-test("TrialOrder does not let a stream of new clients starve a client whose commands have already used some time", () => {
+test("TrialOrder still gives an existing client its turn while a stream of new clients keeps arriving", () => {
   const order = new TrialOrder();
   takeTurns(order, { 1: 20 }, 1);
   const turns = [2, 3, 4].flatMap((newClient) => takeTurns(order, { 1: 20, [newClient]: 20 }, 1));
@@ -43,7 +43,7 @@ test("TrialOrder runs one command of each client before any second command when 
   expect(takeTurns(new TrialOrder(), { 1: 100, 2: 100, 3: 100, 4: 100 }, 8)).toEqual([1, 2, 3, 4, 1, 2, 3, 4]);
 });
 
-test("TrialOrder remembers when a waiting client's last command ran, even after another client has used much more time", () => {
+test("TrialOrder measures a client's wait from the end of its last command, even after another client has run for much longer", () => {
   const order = new TrialOrder();
   order.charge(1, 4000, 4010);
   order.charge(2, 4010, 4400);
@@ -51,7 +51,7 @@ test("TrialOrder remembers when a waiting client's last command ran, even after 
   expect(order.heldUpSinceMs(3, { clientId: 1, sinceMs: 0 })).toBe(4010);
 });
 
-test("TrialOrder counts the wait of a client that is ahead in the queue from the end of its last command, and ignores a client that is behind", () => {
+test("when TrialOrder estimates the queueing delay for a client's new command, it counts only clients that would run first", () => {
   const order = new TrialOrder();
   order.beginTurn([1, 2], (id) => id);
   order.charge(1, 4000, 4100);

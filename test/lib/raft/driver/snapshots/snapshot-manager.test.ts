@@ -239,7 +239,7 @@ describe("a node's own snapshot", () => {
     expect([fixture.store.latest?.last.index, other.journal]).toEqual([10, machine.journal.slice(0, 10)]);
   });
 
-  test("that is superseded by a snapshot from the leader is abandoned: the state machine's iterator is closed, and its errors are ignored", async () => {
+  test("is abandoned without an error when a newer snapshot arrives from the leader", async () => {
     const fixture = new Fixture({ every: 10 });
     const requested: string[] = [];
     const whole = async function* () {
@@ -278,7 +278,7 @@ describe("a node's own snapshot", () => {
     ["in fewer turns", 0, 1, 8],
     ["for no more than 10 ms in a turn", 5, 9, 16],
   ])(
-    "is written faster when the log grows quickly meanwhile: %s of the event loop",
+    "is written in larger steps when the log is growing quickly: %s of the event loop",
     async (_, chunkMs, turnsMin, turnsMax) => {
       const fixture = new Fixture({ every: 10, entries: 200 });
       function* snapshot(): Generator<Uint8Array> {
@@ -395,7 +395,7 @@ describe("a node's own snapshot", () => {
     expect(fixture.store.journal.filter((line) => line.startsWith("begin"))).toEqual(["begin 16", "begin 16"]);
   });
 
-  test("is not taken while a snapshot from the leader is being received, until the node has applied the log up to that snapshot's index", async () => {
+  test("is postponed while the node is receiving a snapshot with a later index from the leader", async () => {
     const fixture = new Fixture({ every: 10 });
     fixture.manager.saveChunk(chunkOf(new Uint8Array(10), 0, 4, 50));
     fixture.applyTo(40);

@@ -10,7 +10,7 @@ async function verifiedIndex({ files }: FileNode): Promise<number | undefined> {
   return (await openSnapshots(files, "/data", ["snapshot.dat"], [])).latest?.last.index;
 }
 
-describe("an idle leader that finds its snapshot file damaged while sending it to a follower", () => {
+describe("a leader that finds its snapshot damaged while sending it", () => {
   test.each([0, LATE])(
     "logs the file's name and the damaged offset (%d), and sends a new snapshot with a later index",
     async (at) => {
@@ -24,7 +24,7 @@ describe("an idle leader that finds its snapshot file damaged while sending it t
     },
   );
 
-  test("sends no chunks while its disk has no space for a new snapshot, retries once a second, and recovers when there is space", async () => {
+  test("sends nothing more until its full disk has space for a new snapshot, which the follower then receives", async () => {
     const { rig, leader, errors, sent, start, until, write, catchUp } = await compactedCluster();
     flipBit(leader, LATE);
     fillDisk(leader, 1000);
@@ -42,7 +42,7 @@ describe("an idle leader that finds its snapshot file damaged while sending it t
     await catchUp(joiner);
   });
 
-  test("does not send the undamaged part of the file again when the follower restarts without its chunks", async () => {
+  test("does not send the undamaged part of the file again when the follower restarts", async () => {
     const { rig, leader, errors, sent, start, until } = await compactedCluster();
     flipBit(leader, LATE);
     fillDisk(leader, 1000);
@@ -55,7 +55,7 @@ describe("an idle leader that finds its snapshot file damaged while sending it t
     expect(sent.size).toBe(0);
   });
 
-  test("and that needs that follower for a majority sends a new snapshot of the same index, in a later term", async () => {
+  test("rewrites the snapshot at the same index, in a later term, if it cannot commit without the receiving follower", async () => {
     const { rig, leader, follower, index, sent, start, until, catchUp, write } = await compactedCluster();
     const { term } = leader.state;
     // The new snapshot differs from the damaged one in its bytes, so a mix of the two cannot be restored.
@@ -87,7 +87,7 @@ describe("a backup that finds the snapshot file damaged", () => {
     expect([cluster.errors.length, node.stopped]).toEqual([1, []]);
   });
 
-  test("does not lead to a snapshot of the same index on the leader: the next backup gets OVERLOADED while no new entry is committed", async () => {
+  test("makes the leader refuse the next backup with OVERLOADED as long as no new entry is committed", async () => {
     const { rig, leader, backUp } = await compactedCluster();
     const pinned = await backUp(leader);
     flipBit(leader, LATE);

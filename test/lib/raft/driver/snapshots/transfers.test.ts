@@ -16,7 +16,7 @@ describe("a follower whose disk is too small for the leader's snapshot", () => {
     ["its first megabyte", 1000],
     ["its last bytes", STATE_BYTES],
   ])(
-    "reports a full disk when it has no space for %s, takes no more of it, and catches up once there is space",
+    "reports a full disk when the snapshot does not fit (no space for %s), and catches up once there is space",
     async (_, freeBytes) => {
       const { rig, sent, start, until, catchUp } = await compactedCluster();
       const joiner = await start("n3");
@@ -57,7 +57,7 @@ test("a node that has no space for its own snapshot keeps storing entries, and d
   expect(follower.driver.report().diskFull).toBe(false);
 });
 
-describe("when backups make the leader write newer snapshots while it is sending a snapshot to a follower", () => {
+describe("when a backup creates a newer snapshot while a follower is receiving an older one", () => {
   /**
    * Returns a cluster in which a snapshot transfer to n3 has begun and is stalled. The leader has since written two
    * newer snapshots for backups.
@@ -82,7 +82,7 @@ describe("when backups make the leader write newer snapshots while it is sending
     return { ...cluster, joiner, written, original };
   }
 
-  test("each backup holds every acknowledged write, and the follower gets only the first snapshot", async () => {
+  test("the follower finishes the older snapshot instead of starting over", async () => {
     const { rig, leader, joiner, index, written, original, sent, until, catchUp } = await interrupted();
     rig.isolated.clear();
     await catchUp(joiner);
@@ -108,7 +108,7 @@ describe("when backups make the leader write newer snapshots while it is sending
     },
   );
 
-  test("the leader keeps the log after the older snapshot for 30 s if the follower installs that snapshot but then stores no entries", async () => {
+  test("the leader delays log compaction for 30 s if the follower installs its snapshot but then stalls", async () => {
     const { rig, leader, joiner, index, written, until } = await interrupted();
     rig.isolated.clear();
     await until(() => leader.state.role.progress.get("n3").matchIndex === index);
@@ -144,7 +144,7 @@ describe("when backups make the leader write newer snapshots while it is sending
     await catchUp(joiner);
   });
 
-  test("the transfer starts over with the newer snapshot if the file system cannot read the replaced file any more", async () => {
+  test("the follower starts over with the newer snapshot if the leader can no longer read the older file", async () => {
     const { rig, leader, start, sent, index, until, write, backUp, catchUp } = await compactedCluster();
     const open = leader.files.open.bind(leader.files);
     let opened = 0;
