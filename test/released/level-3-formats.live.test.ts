@@ -114,7 +114,7 @@ describe.each(releasesSince("0.3.0").map(fixtureFolderOf))("with the fixtures of
     ["a backup is restored", restoredBackup],
     ["a restored folder opens", () => dataFolderOf("restored")],
   ])(
-    "%s with its namespaces and without its leases, and unfinished deletions of namespaces are completed",
+    "%s with its namespaces and keys, but without its leases",
     async (_, folder) => {
       const { servers } = await clusterOn([await folder()]);
       const operator = await connectOperator({ ...ACCESS, servers });

@@ -15,7 +15,7 @@ import { fixturesOf } from "./fixture-files.ts";
 describe.each(releasesSince("0.10.0").map(fixtureFolderOf))("with the fixtures of the release %s", (commit) => {
   const { manifest, unzipped, dataFolderOf } = fixturesOf(commit);
 
-  test("each granted vote is decoded with the candidate's incarnation, the id of its data folder", () => {
+  test("each recorded granted vote is decoded with the id of the candidate's data folder", () => {
     const messages = manifest.frames.map((hex) => createCodec().decode(fromHex(hex)).frame.message);
     const votes = messages.filter((message) => message?.body.type === "voteResponse" && message.body.granted);
     expect(votes).not.toEqual([]);
@@ -27,7 +27,7 @@ describe.each(releasesSince("0.10.0").map(fixtureFolderOf))("with the fixtures o
     expect(request).toEqual({ type: "remove", id: "joined", timeoutMs: expect.any(Number) });
   });
 
-  test("the recorded Raft steps of a member's removal, including the prior check of the remaining voters, replay bit for bit", () => {
+  test("the recorded Raft steps of a member's removal replay bit for bit", () => {
     const recording = decodeRecording(unzipped("removal.graft.gz"));
     const events = recording.chunks.flatMap(({ steps }) => steps.map(({ event }) => event.type));
     expect(events).toContain("repeatConfiguration");

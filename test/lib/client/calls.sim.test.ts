@@ -83,7 +83,7 @@ test(
 );
 
 test(
-  "when several lock requests queue for one lock, the calls in each callback are traced as children of their own request",
+  "with several requests queued for one lock, a call inside a lock's callback is traced as a child of that callback's request",
   inCluster(async (sim) => {
     const client = sim.client();
     const storage = new AsyncLocalStorage<TracedCall>();

@@ -25,7 +25,7 @@ async function delayedPut({ link, kv }: Client): Promise<() => void> {
 }
 
 test(
-  "after a rollback undoes a lock's release, a delayed put that was sent after that release is refused, and the lock is freed again",
+  "when a restored backup undoes a lock's release, a delayed put that the client sent after that release is refused",
   simulated(async (sim) => {
     const client = sim.client(OPTIONS);
     const other = sim.client();
@@ -48,7 +48,7 @@ test(
 );
 
 test(
-  "a client notices a rollback and drops the claims that it brought back, even if a delayed put is applied after the rollback",
+  "a client notices that an older backup was restored, even if one of its earlier puts arrives late and is applied",
   simulated(async (sim) => {
     const client = sim.client(OPTIONS);
     const other = sim.client(OPTIONS);

@@ -22,7 +22,7 @@ function rawClient(sim: Simulation) {
 const put = (key: string) => ({ transaction: { writes: [{ key, value: Uint8Array.of(1) }] } });
 
 test.each([0, 1, 127, 128, 16_384, 262_144])(
-  "a feature level 3 command of %d bytes is encoded in the log as the field client_command of a LoggedCommand",
+  "a command of %d bytes that needs feature level 3 is encoded as the protobuf field LoggedCommand.client_command",
   (bytes) => {
     const command = new Uint8Array(bytes).fill(7);
     const pipelining = { floor: 2, target: "extended" } as const;

@@ -58,7 +58,7 @@ test(
 );
 
 test(
-  "when the cluster stops answering, all queued calls fail within one call timeout, and name the cluster",
+  "when the cluster stops answering, all queued calls fail within one call timeout, with errors that name the cluster",
   simulated(async (sim) => {
     const { kv } = sim.client({ line: newLine(100_000), callTimeoutMs: 2000 });
     await kv.put("large", new Uint8Array(10_000));
@@ -156,7 +156,7 @@ test(
 );
 
 test(
-  "a watch delivers its initial state even while its keys are rewritten by more than one page of data in each round trip",
+  "a watch delivers its initial state even while large values under its prefix are rewritten constantly",
   simulated(async (sim) => {
     const { kv } = sim.client();
     const value = new Uint8Array(150_000);

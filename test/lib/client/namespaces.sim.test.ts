@@ -46,7 +46,7 @@ test(
 );
 
 test(
-  "in a namespace, a client that only reads and watches publishes only to .read, and a client that waits for a lock only to .propose",
+  "in a namespace, reads and watches use only the NATS subject ending in .read, and lock requests only the one ending in .propose",
   simulated(async (sim) => {
     await create(sim, "shop");
     const [reader, holder, waiter] = [1, 2, 3].map(() => sim.client({ namespace: "shop" })) as [Client, Client, Client];
@@ -100,7 +100,7 @@ test(
 );
 
 test(
-  "when no leader receives a call in a namespace, the error and its command-line message name the namespace and the likely causes",
+  "the NO_LEADER error of a call in a namespace names the namespace and the likely causes, also on the command line",
   simulated(async (sim) => {
     const client = sim.client({ namespace: "shop" });
     sim.stopAll();

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { deferred, hold, simulated, TTL_MS } from "./simulated.ts";
 
 test(
-  "a once() caller that is cut off for longer than keepMs while it waits learns that the job was completed, and does not run it",
+  "a waiting once() caller that is cut off while another completes the job does not run it again, even after keepMs",
   simulated(async (sim) => {
     const runner = sim.client();
     const waiter = sim.client({ ttlMs: 20_000 });
@@ -40,7 +40,7 @@ test.each(["its lease has ended", "a rollback has undone its claim"])(
 );
 
 test(
-  "a holder learns that a rollback has undone its lock, even while it is retrying another request that it made before it got the lock",
+  "a holder learns that a restored backup has undone its lock, even while it is still retrying a request for another lock",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000, callTimeoutMs: 30_000 });
     await client.kv.put("has a lease", "x", { ephemeral: true });
@@ -65,7 +65,7 @@ test(
 );
 
 test(
-  "a client restores an ephemeral key after an outage, even if the lease under which it was written again ends before that write is answered",
+  "a client recreates its ephemeral key after an outage, even if a second outage interrupts the first attempt",
   simulated(async (sim) => {
     const client = sim.client({ callTimeoutMs: 30_000 });
     const other = sim.client();

@@ -71,7 +71,7 @@ describe("changes that the leader pushes to a watch", () => {
   );
 
   test(
-    "when the leader ends a stream of pushes, the watch notices that its last push was lost, and fetches the change",
+    "when the latest push is lost and no other follows, the watch still gets the change a few seconds later",
     simulated(async (sim) => {
       const { kv, watcher, seen } = await watching(sim);
       await disturbed(sim, watcher, () => kv.put("a", "1"));
@@ -92,7 +92,7 @@ describe("changes that the leader pushes to a watch", () => {
   );
 
   test(
-    "a late push does not reset a kv.mirror's ageMs, so the age still covers a later change that the mirror lacks",
+    "a push that arrives late does not make a kv.mirror's ageMs claim that the mirror is fresher than it is",
     simulated(async (sim) => {
       const { kv } = sim.client();
       const reader = sim.client();
@@ -108,7 +108,7 @@ describe("changes that the leader pushes to a watch", () => {
   );
 
   test(
-    "the leader pushes at most CREDIT_BYTES for one request, and the client gets the remaining changes with its next request",
+    "the leader stops pushing after CREDIT_BYTES, until the client asks for more",
     simulated(async (sim) => {
       const { kv, watcher, seen } = await watching(sim);
       const heal = sim.cut(watcher.name, null);
@@ -184,7 +184,7 @@ describe("lock grants that the leader pushes to a waiting client", () => {
   );
 
   test(
-    "if the push of a grant is lost, the client gets the lock when that stream of pushes ends and it asks again",
+    "if the message with the grant is lost, the client still gets the lock a few seconds later",
     simulated(async (sim) => {
       const { waiter, a } = await contended(sim);
       const waiting = hold(waiter, "a");
@@ -196,7 +196,7 @@ describe("lock grants that the leader pushes to a waiting client", () => {
   );
 
   test.each(["before", "after"])(
-    "a lock request whose answer is delayed gets the lock when that answer arrives, if the client subscribed to pushes %s the grant",
+    "a grant that overtakes the answer to the lock request still takes effect, with pushes subscribed to %s the grant",
     (opened) =>
       simulated(async (sim) => {
         const { waiter, b } = await contended(sim);

@@ -82,7 +82,7 @@ function resolveToLoopback() {
   return lookup;
 }
 
-test("an abandoned connection attempt does not connect later, and its closing does not affect the next connection", async () => {
+test("when a server answers a connection attempt that has already timed out, the client's newer connection is not disturbed", async () => {
   const { url, accepted } = await greeter((connection) => connection !== 2);
   const link = await connectNats({ servers: [url], name: "n1", timeoutMs: 250 });
   onTestFinished(() => link.close());

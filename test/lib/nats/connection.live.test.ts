@@ -466,7 +466,7 @@ describe("duplicate node ids", () => {
     ]);
   });
 
-  test("a frame with the node's own id and boot id is an echo, not a duplicate", async () => {
+  test("a node that receives its own frame back does not mistake it for a second node with its id", async () => {
     const n1 = await join("n1");
     const connection = await nonMember();
     const message = heartbeat("n1", 1);
@@ -561,7 +561,7 @@ test("closing a transport that uses the application's own NATS connection remove
   expect(broker.stats().subscriptions).toBe(6);
 });
 
-test("when the application's own NATS connection echoes a node's digest of applied entries back, the node does not count it as malformed", async () => {
+test("a node that shares the application's NATS connection does not count the echo of its own published digest as malformed", async () => {
   const logged: string[] = [];
   const link = adoptNats(await nonMember());
   const transport = transportOver({ link, codec, boot: "b", log: (message) => logged.push(message) });

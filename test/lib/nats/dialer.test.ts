@@ -68,7 +68,7 @@ test("a login gets its whole timeout after a DNS lookup of 5 s, even if another 
   expect(await run(dialer.connect(30_000), 7100)).toMatchObject({ ip: "a" });
 });
 
-test("the extra time that connect() allows for DNS lookups is limited, and does not lengthen the wait for a silent server", async () => {
+test("connect() gives up within a few seconds when a DNS lookup hangs, or when all servers are silent", async () => {
   const slow = network({ a: 0 }, { slow: ["a"] }, ["slow"], 60_000);
   expect(await slow.run(slow.dialer.connect(1000), 3600)).toBeInstanceOf(Error);
   const silent = network({ a: "silent", b: "silent" });
@@ -136,7 +136,7 @@ test("servers that refuse logins or stay silent do not delay the reconnect to an
   expect(await run(reconnecting, 170)).toMatchObject({ ip: "c" });
 });
 
-test("the dialer reconnects to a server in lame duck mode if it must, but findOther() does not move to such a server", async () => {
+test("with only a lame-duck server available, reconnect() connects to it, but findOther() keeps searching", async () => {
   const { clock, dialer, open, run } = network({ a: "lame", b: "down" });
   const search = new AbortController();
   const moving = dialer.findOther(search.signal);
@@ -151,7 +151,7 @@ test("the dialer reconnects to a server in lame duck mode if it must, but findOt
   ).toMatchObject({ ip: "a" });
 });
 
-test("the dialer uses only the latest list of discovered servers, with the TLS name of the server that announced them", async () => {
+test("the dialer reconnects only to the most recently announced servers, and uses the announcing server's name for TLS", async () => {
   const hosts: Record<string, Behaviour> = { a: 0, "127.0.0.2": 0, "127.0.0.3": 0 };
   const { dialer, attempts, run } = network(hosts, {}, ["a"]);
   await run(dialer.connect(), 10);

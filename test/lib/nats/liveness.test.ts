@@ -90,7 +90,7 @@ test.each([
   ["greets no new connection", noGreeting, 2000],
   ["still greets new connections", async () => {}, 64_000],
 ])(
-  "a connection that goes silent during a large message is declared dead, at a time that depends on a probe: the server %s",
+  "a connection that goes silent during a large message is declared dead after a time that depends on the server: here it %s",
   async (_, probe, afterMs) => {
     const { state, send, run } = connection(0, probe);
     send(1024 * KIB);

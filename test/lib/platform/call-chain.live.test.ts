@@ -42,7 +42,7 @@ test.each<[string, Shape]>([
   ["in a chain of then and finally", (probe) => nextTurn().then(probe).finally(nextTurn)],
   ["under Promise.all", (probe) => Promise.all([nested(1, probe), nextTurn()])],
   ["under Promise.race", (probe) => Promise.race([nested(1, probe), new Promise(() => {})])],
-])("when a callback runs code %s, awaitersAmong in that code finds that callback and no other", async (_, shape) => {
+])("awaitersAmong finds exactly the callback that awaits the current code, when that callback runs the code %s", async (_, shape) => {
   expect(await found(shape)).toEqual(["own"]);
 });
 
@@ -50,7 +50,7 @@ test.each<[string, Shape]>([
   ["a timer", (probe) => new Promise((resolve) => setImmediate(() => probe().then(() => resolve(null))))],
   ["a listener on its own stack", (probe) => nextTurn(new EventEmitter().on("stop", probe).emit("stop"))],
   ["a task that it does not await", (probe) => nextTurn(void nested(1, probe))],
-])("when a callback hands code over to %s, awaitersAmong in that code does not find the callback", async (_, shape) => {
+])("awaitersAmong does not count a callback as awaiting code that the callback has only handed to %s", async (_, shape) => {
   expect(await found(shape)).toEqual([]);
 });
 

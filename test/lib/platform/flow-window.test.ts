@@ -59,7 +59,7 @@ test.each([
   [12_500, 1],
   [12_500, 80],
 ])(
-  "a link of %i bytes per ms with a round trip of %i ms stays full, and its queue stays short",
+  "the flow window keeps a link of %i bytes per ms with a round trip of %i ms full, and its queue short",
   (bytesPerMs, roundTripMs) => {
     const pass = newPath();
     pass(4000, { bytesPerMs, roundTripMs });
@@ -89,7 +89,7 @@ test("the window stays at its minimum while the sender never has much data in fl
   expect(window.limitBytes).toBe(OPTIONS.bytesMin);
 });
 
-test("the window adapts to a longer round trip from a message that is sent alone", () => {
+test("when a message that is sent alone has a longer round trip than before, the window adopts that as the link's delay", () => {
   const window = new FlowWindow(OPTIONS);
   window.acknowledge(window.send(100, 0), 1);
   window.acknowledge(window.send(100, 10), 90);
@@ -126,7 +126,7 @@ test.each([60, 300, 1200])(
 );
 
 test.each([60, 1200, 5000])(
-  "when the receiver's disk syncs slow down to %i ms, the delay of a steady load settles at two syncs after the first eight",
+  "when the receiver's disk syncs slow down to %i ms, a steady load is soon delayed by only about two syncs",
   (ms) => {
     const pass = newPath(BATCHED_PATH.gain);
     const load = { everyMs: 16, bytes: 4000 };
@@ -147,7 +147,7 @@ test("a steady load is delayed by less than 500 ms when the receiver's disk sync
   expect(pass(60_000, { ...load, syncMs: () => rng.scaled(10, 100) }).longestMs).toBeLessThan(500);
 });
 
-test("on a slow path, the window takes its base delay from the latencyMs option instead of draining the path to measure it", () => {
+test("when answers slow down, the window takes the link's delay from the latencyMs option instead of pausing to measure it", () => {
   const window = new FlowWindow({ ...OPTIONS, latencyMs: () => 900 });
   window.acknowledge(window.send(100, 0), 1);
   const flights = [window.send(5000, 2), window.send(5000, 2)];
@@ -156,7 +156,7 @@ test("on a slow path, the window takes its base delay from the latencyMs option 
   expect([window.delayMs, window.isProbing]).toEqual([900, false]);
 });
 
-test("when the single message that measures the round trip is lost, the window admits another message", () => {
+test("when the window has paused to measure the round trip with one message, losing that message lets the next one be sent", () => {
   const window = new FlowWindow(OPTIONS);
   window.acknowledge(window.send(100, 0), 1);
   const flights = [window.send(5000, 2), window.send(5000, 2)];
@@ -168,7 +168,7 @@ test("when the single message that measures the round trip is lost, the window a
   expect(window.admits()).toBe(true);
 });
 
-test("when the latencyMs estimate rises, the window raises its base delay too, but no higher than the delay that it has measured", () => {
+test("when the latencyMs option reports a higher latency, the window raises its assumed delay, but not above the measured one", () => {
   let estimateMs = 1;
   const window = new FlowWindow({ ...OPTIONS, latencyMs: () => estimateMs });
   window.acknowledge(window.send(10_000, 0), 200);

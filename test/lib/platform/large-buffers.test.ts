@@ -9,7 +9,7 @@ test("freeIfLarge detaches a large buffer, but not a small one or a view of part
   expect(all.map(({ length }) => length)).toEqual([0, 100, 64 * KIB]);
 });
 
-test("freeIfLarge detaches the buffer behind a view only if the bytes outside the view are within the given limit", () => {
+test("given a view of a large buffer, freeIfLarge detaches the buffer only if few enough bytes lie outside the view", () => {
   const all = [64, 65].map((unused) => new Uint8Array(64 * KIB + unused).subarray(0, 64 * KIB));
   for (const bytes of all) freeIfLarge(bytes, 64);
   expect(all.map(({ length }) => length)).toEqual([0, 64 * KIB]);

@@ -47,17 +47,17 @@ const USE_A_TIMER = printOutcome(
   `graft.checkDeterminism(graft.defineMachine({ initial: () => ({}), commands: { touch() {} } }), [["touch"]])`,
 );
 
-test("on a Node.js with different private timer fields, a program without fake timers keeps working", async () => {
+test("if a future Node.js changes its private timer fields, the package still works in a program without fake timers", async () => {
   expect(await printedBy(OTHER_FIELDS, USE_A_TIMER)).toBe("done");
 });
 
-test("on a Node.js with different private timer fields, using node:test's fake timers gives an error that names the Node.js version", async () => {
+test("if a future Node.js changes its private timer fields, using the package under fake timers gives an error that names the Node.js version", async () => {
   expect(await printedBy(OTHER_FIELDS, FAKE_TIMERS, USE_A_TIMER)).toContain(
     `cannot stay on real time under these fake timers on Node.js ${process.version}`,
   );
 });
 
-test("on a Node.js with different timer internals, simulate fails before it runs the application, and names the Node.js version", async () => {
+test("if a future Node.js changes its timer internals, simulate() fails at once with an error that names the Node.js version", async () => {
   const otherIntervals = `
     import { AsyncResource } from "node:async_hooks";
     import timers from "node:timers";
@@ -74,6 +74,6 @@ test("on a Node.js with different timer internals, simulate fails before it runs
   expect(printed).not.toMatch(/^ran$/m);
 });
 
-test("this version of Node.js has the private method stdout._handle.setBlocking, with which the CLI makes its pipes blocking again before it dies of a signal", async () => {
+test("this version of Node.js still has the private method stdout._handle.setBlocking, which the CLI relies on", async () => {
   expect(await printedBy("console.log(typeof process.stdout._handle.setBlocking);")).toBe("function");
 });

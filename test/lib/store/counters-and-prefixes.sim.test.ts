@@ -136,7 +136,7 @@ test.each([
   [8, [1000, 1000, 100]],
   [1024, [...Array(16).fill(128), 52]],
 ])(
-  "with keys of %d bytes, each deletePrefix command deletes few enough keys for the changes to fit into one answer to a watch",
+  "with keys of %d bytes, deletePrefix works in steps whose changes each fit into one message to a watcher",
   (bytes, counts) => {
     const { store, apply, lead, put, count } = rig();
     for (let at = 0; at < 2100; at++) put(`p/${at}`.padEnd(bytes, "."));
@@ -156,7 +156,7 @@ test.each([
   },
 );
 
-test("a deletePrefix that takes several steps keeps the keys that were written after its first step, and deletes the older keys beyond them", () => {
+test("a deletePrefix that takes several steps deletes all older keys, but keeps those written after its first step", () => {
   const { apply, put, count } = rig();
   const name = (at: number) => `p/${String(at).padStart(4, "0")}`;
   for (let at = 0; at < 2500; at++) put(name(at));
@@ -171,7 +171,7 @@ test("a deletePrefix that takes several steps keeps the keys that were written a
   expect(count("p/")).toBe(1300);
 });
 
-test("countKeys counts exactly the keys with the prefix, including a key that continues with the highest Unicode character", () => {
+test("countKeys counts exactly the keys with the prefix, even if the highest Unicode character follows the prefix", () => {
   const { put, count } = rig();
   for (const key of ["a", "a/", "a/b", "a/\u{10ffff}", "a0", "配置/一", "配置/二", "配"]) put(key);
   expect(["", "a", "a/", "a/b", "b", "配", "配置/"].map(count)).toEqual([8, 5, 3, 1, 0, 3, 2]);

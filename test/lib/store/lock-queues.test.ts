@@ -80,7 +80,7 @@ test("a request for several locks holds none until it can hold all, and keeps it
   expect(holders()).toEqual([4]);
 });
 
-test("when a shared request for several locks is granted, the shared requests behind it on its other locks are granted too", () => {
+test("when a shared request for locks A and B is granted, a shared request that waited behind it for B is granted too", () => {
   const { acquire, release, holders } = rig();
   acquire(["a"]);
   acquire(["a", "b"], SHARED);
@@ -89,7 +89,7 @@ test("when a shared request for several locks is granted, the shared requests be
   expect(holders()).toEqual([2, 3]);
 });
 
-test("when requests for a semaphore come with different limits, the first waiter is granted once the smallest limit leaves space for it", () => {
+test("when requests for one semaphore give different limits, the smallest limit among the holders and the next waiter applies", () => {
   const { acquire, release, holders } = rig();
   for (const limit of [2, 4, 4, 4, 3]) acquire(["a"], limit);
   const seen = [holders()];
@@ -101,7 +101,7 @@ test("when requests for a semaphore come with different limits, the first waiter
   ]);
 });
 
-test("the limit in an older Acquire command must match that of other Acquire commands on the lock, but not that of AcquireLocks commands", async () => {
+test("the old Acquire command is refused if its semaphore limit differs from another Acquire's, but may differ from an AcquireLocks command's", async () => {
   const { acquire, acquireStrict, release, reload } = rig();
   acquire(["a"], 8);
   expect(acquireStrict("a", 4)?.claim?.state).toBe(ClaimState.HELD);
@@ -112,7 +112,7 @@ test("the limit in an older Acquire command must match that of other Acquire com
   expect(acquireStrict("a", 5)?.claim?.state).toBe(ClaimState.HELD);
 });
 
-test("AcquireLocks needs feature level 3, and is refused as an unknown command if it is sent in the format of feature level 2", () => {
+test("an AcquireLocks command is refused as unknown if it is sent in the older format of feature level 2", () => {
   const { store } = rig();
   const command = extendedCommands.encode({ acquireLocks: { lease, claim: 1, names: ["a"] } });
   expect(storeResults.decode(store.apply(command, 9))?.refusal).toMatchObject({ name: "command" });
@@ -140,7 +140,7 @@ test("a request for several locks counts towards the limits on holders and waite
   expect(acquire(["b", "d"])?.refusal).toMatchObject({ name: "waiters", value: "4" });
 });
 
-test("when one release admits more readers than the limit on holders allows, the excess counts towards the limit on waiters", () => {
+test("when one release grants a lock to more readers than the store's limit on holders, the extra readers count as waiters", () => {
   const { apply, acquire, acquireStrict, release } = rig();
   apply({ setLimits: { limits: ["holders", "waiters"].map((name) => ({ name, value: 3 })) } });
   for (const name of "abc") acquire([name]);
@@ -152,7 +152,7 @@ test("when one release admits more readers than the limit on holders allows, the
   );
 });
 
-test("while the store has paused granting locks, shared requests and requests for several names wait, and are granted when the pause ends", async () => {
+test("while the store temporarily grants no locks, shared requests wait, and are granted when that pause ends", async () => {
   const { store, acquire, holders, reload } = rig();
   store.state.queues.pause(100);
   acquire(["a", "b"], SHARED);

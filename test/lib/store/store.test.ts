@@ -171,7 +171,7 @@ test("a put in the format of release 0.1 into a full store changes nothing, and 
   expect([[...result], store.state.keys.size]).toEqual([[1, 3], 0]);
 });
 
-test("a lagging watcher gets a delete while it is in the change history, and the full state without the key afterwards", () => {
+test("a lagging watcher is sent a delete as a change, or the full state once that delete has left the change history", () => {
   const { store, apply, lead } = rig();
   apply({ transaction: { writes: [{ key: "doomed" }] } });
   lead({ history: 1 });

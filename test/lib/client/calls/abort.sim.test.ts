@@ -63,7 +63,7 @@ test(
 );
 
 test(
-  "when the cluster's answers are lost, an abort at once rejects sent writes with UNCERTAIN and reads with the abort reason",
+  "aborting calls that were sent but not answered rejects writes with UNCERTAIN and reads with the abort reason",
   simulated(async (sim) => {
     const client = sim.client();
     await client.kv.put("x", "1");
@@ -91,7 +91,7 @@ test(
 );
 
 test(
-  "a write under one lock that is aborted by the lost signal of another lock does not make the client lose the first lock",
+  "a write under lock A that is aborted with the LOCK_LOST error of lock B does not make the client lose lock A",
   simulated(async (sim) => {
     const client = sim.client();
     const kept = hold(client, "kept");

@@ -11,9 +11,9 @@ const OPTIONS = { ttlMs: 20_000 };
 const backlog = ({ locks }: Client) => Array.from({ length: 60 }, (_, at) => locks.acquire(`${at}`.padEnd(1000, "-")));
 const lastToken = async (locks: ReturnType<typeof backlog>) => (await Promise.all(locks)).at(-1)?.fencingToken ?? 0;
 
-describe("a release of a lock", () => {
+describe("when a client has a backlog of lock requests to send", () => {
   test.each([2, 3])(
-    "overtakes the client's unsent requests for other locks, in a cluster at feature level %i",
+    "the release of another lock is sent ahead of them, at feature level %i",
     (level) =>
       simulated(
         async (sim) => {
@@ -35,7 +35,7 @@ describe("a release of a lock", () => {
   );
 
   test(
-    "follows a write that was called before the release, and does not overtake that write",
+    "a write under a held lock is still executed before that lock's release",
     onOneNode(async (sim) => {
       const client = sim.client(OPTIONS);
       const lock = await client.locks.acquire("a");
@@ -45,7 +45,7 @@ describe("a release of a lock", () => {
   );
 
   test(
-    "follows its own lock request if that is not sent yet, without delaying the release of another lock",
+    "aborting one of those requests does not delay the release of another lock",
     onOneNode(async (sim) => {
       const client = sim.client(OPTIONS);
       const other = sim.client();
@@ -63,7 +63,7 @@ describe("a release of a lock", () => {
   );
 
   test(
-    "follows an earlier request with ifAvailable for the same lock",
+    "an ifAvailable request that is made just before the lock's release finds the lock busy",
     onOneNode(async (sim) => {
       const client = sim.client(OPTIONS);
       const lock = await client.locks.acquire("a");
@@ -78,7 +78,7 @@ describe("a release of a lock", () => {
   );
 
   test(
-    "does not overtake lock requests that were lost and must be resent, so each request is executed once",
+    "each request is executed once, even if the network loses the first requests and a release",
     onOneNode(async (sim) => {
       const client = sim.client(OPTIONS);
       const lock = await client.locks.acquire("a");
@@ -92,7 +92,7 @@ describe("a release of a lock", () => {
   );
 
   test(
-    "does not extend the time limit of the requests that it has overtaken",
+    "in an outage, those requests time out on time, even if the client releases another lock meanwhile",
     onOneNode(async (sim) => {
       const client = sim.client({ ...OPTIONS, callTimeoutMs: 2000 });
       const lock = await client.locks.acquire("a");

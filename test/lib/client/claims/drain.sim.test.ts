@@ -22,7 +22,7 @@ describe.each(CALLS)("close() during 15 s of work under %s", (_, call) => {
     { own: {}, ofClose: { drainMs: 30_000 }, waitsS: 15 },
     { own: { drainMs: 30_000 }, ofClose: { drainMs: 2000 }, waitsS: 2 },
   ])(
-    "waits $waitsS s if the call that started the work has the options $own and close() has the options $ofClose",
+    "waits $waitsS s, given the options $own for the work and $ofClose for close()",
     ({ own, ofClose, waitsS }) =>
       simulated(async (sim) => {
         const client = sim.client({ ttlMs: 60_000 });
@@ -69,7 +69,7 @@ test(
 );
 
 test(
-  "close() waits for a lock's work to finish, even when it is called in a listener that the work has created",
+  "close() waits for a lock's callback to finish, even if it is called from an event listener created inside that callback",
   simulated(async (sim) => {
     const client = sim.client();
     let onSignal: (() => Promise<void>) | undefined;
@@ -90,7 +90,7 @@ test(
 );
 
 test.each(CALLS)(
-  "when the work of %s takes an inner lock and calls close() there, close() waits only for unrelated work",
+  "close() that is called in a lock nested in the work of %s waits for other work, but not for its own callers",
   (_, call) =>
     simulated(async (sim) => {
       const client = sim.client();
@@ -108,7 +108,7 @@ test.each(CALLS)(
     }, "cluster of 1")(),
 );
 
-describe.each(CALLS)("when the client is closed, the work of %s keeps its claim until it returns", (_, call) => {
+describe.each(CALLS)("the work of %s can keep writing until it returns", (_, call) => {
   test.each([
     { how: "awaits close()", order: ["close resolved", "last write"] },
     { how: "triggers a listener that calls close()", order: ["last write", "close resolved"] },

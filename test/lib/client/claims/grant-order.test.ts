@@ -35,7 +35,7 @@ test("two requests that are granted the same lock together start in the order in
   expect(await grant(first, 9)).toEqual([1, 2]);
 });
 
-test("a granted request starts without waiting for a request that is queued on another lock, or that was sent after the grant", async () => {
+test("a granted lock request starts at once, although other requests still wait for a different lock or were sent after the grant", async () => {
   const { order, send, queue, grant } = rig();
   queue("a");
   const waiter = queue("b");
@@ -47,7 +47,7 @@ test("a granted request starts without waiting for a request that is queued on a
 });
 
 test.each(["leave", "noteWaiting"] as const)(
-  "a granted request waits for an earlier, unanswered request until GrantOrder.%s is called for the earlier one",
+  "a granted lock request does not start until an earlier, unanswered request is resolved with GrantOrder.%s",
   async (step) => {
     const { order, send, grant } = rig();
     const first = send("a");

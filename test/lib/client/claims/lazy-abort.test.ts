@@ -24,7 +24,7 @@ test("when one LazyAbort forwards its abort to another, both signals are aborted
   expect(follower.signal.reason).toBe(source.signal.reason);
 });
 
-test("forwardTo passes on both earlier and later aborts although no signal was read, unless the forwarding is cancelled", () => {
+test("forwardTo passes an abort on to another LazyAbort, whether the abort comes before or after the call, unless the forwarding is cancelled", () => {
   const source = new LazyAbort();
   const before = new LazyAbort();
   const after = new LazyAbort();
@@ -39,7 +39,7 @@ test("forwardTo passes on both earlier and later aborts although no signal was r
   expect(spared.aborted).toBe(false);
 });
 
-test("the lazily created signal on a lock's grant object acts like a plain property when it is spread, proxied, inherited or assigned", async () => {
+test("the signal that a lock's callback receives is created lazily, but can be spread, proxied, inherited and assigned like a plain property", async () => {
   const lost = new LazyAbort();
   const grant = await new WorkRunner(null, () => null).start({ name: "job", lost }, (given) => given, {}).result;
   expect(Reflect.ownKeys({ ...grant })).toEqual(["name", "fencingToken", "kv", "signal", "lost"]);

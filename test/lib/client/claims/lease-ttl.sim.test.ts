@@ -26,7 +26,7 @@ test.for([
 );
 
 test(
-  "a client with default options keeps its locks and calls through a failover of over 5 s, but one with explicit 5 s limits does not",
+  "during a failover of over 5 s, a default client keeps its lock, but a client with a 5 s TTL loses its own",
   simulated(async (simulation) => {
     const holder = simulation.client(DEFAULTS);
     const idle = simulation.client(DEFAULTS);
@@ -40,7 +40,7 @@ test(
 );
 
 test(
-  "a client that has missed the leader's announcement learns the cluster's election timeout when it registers its session",
+  "a client that was cut off at startup still learns the cluster's election timeout, and chooses its lease TTL from it",
   simulated(async (simulation) => {
     const heal = simulation.isolate("c1");
     const client = simulation.client(DEFAULTS);
@@ -85,7 +85,7 @@ async function restartWithLongerTimeouts(simulation: Simulation) {
 }
 
 test(
-  "after the election timeout is raised, an idle client takes a longer lease, while a client whose lease is in use keeps it and warns",
+  "after the election timeout is raised, an idle client switches to a longer lease TTL, but a client that holds something only warns",
   simulated(async (simulation) => {
     const logger = spyingLogger();
     const connect = () => simulation.client({ ...DEFAULTS, logger });
@@ -103,7 +103,7 @@ test(
   }),
 );
 
-test("a lease counts on the TTL of its first request even if the election timeout grows before that request is retried", async () => {
+test("a retried request for a lease keeps its original TTL, even if the election timeout has grown meanwhile", async () => {
   const timing = new ClusterTiming();
   const requested: unknown[] = [];
   const execute = async (...[, , , hooks]: Parameters<StoreAccess["execute"]>) => {

@@ -54,21 +54,21 @@ test("a client whose event loop was blocked gives up its expired lease in the sa
   expect(seen).toEqual([true, false]);
 });
 
-test("a client gives up its lease before it reads any input if it was paused for so long that no answer can cover the pause", async () => {
+test("a client whose event loop was blocked for a whole TTL gives up its lease at once, without waiting for the renewal's answer", async () => {
   const { clock, seen } = await renewing();
   clock.freeze(1000);
   clock.fireDue();
   expect(seen).toEqual([true, false]);
 });
 
-test("listeners are told that the lease has expired, even if an outdated renewal is acknowledged before the expiry timer fires", async () => {
+test("a renewal answer that comes too late to extend the lease does not keep listeners from learning that the lease has expired", async () => {
   const { clock, seen, answer } = await renewing();
   clock.freeze(1000);
   await answer(0);
   expect(seen).toEqual([true, false]);
 });
 
-test("a late renewal that makes an expired lease valid again wakes the caller of nextRenewal, and listeners see no expiry", async () => {
+test("when a renewal answer revives a lease that has only just run out, nextRenewal resolves and listeners see no expiry", async () => {
   const { lease, clock, seen, answer } = await renewing();
   clock.freeze(750);
   expect(lease.isValid).toBe(false);

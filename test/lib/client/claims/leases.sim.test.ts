@@ -42,7 +42,7 @@ test(
 );
 
 test(
-  "a holder counts from the sending of a renewal, not from its late answer, and so gives up its lock before the next client gets it",
+  "a holder that is cut off gives up its lock before the next client gets it, even if its last renewal was answered late",
   simulated(async (sim) => {
     const holder = sim.client();
     const first = hold(holder, "job");
@@ -139,7 +139,7 @@ test(
 );
 
 test(
-  "after the cluster has had no majority for three TTLs, a client wins its election again and has its ephemeral key again",
+  "after the cluster has had no majority for three TTLs, a client regains its ephemeral key and wins its election again",
   simulated(async (sim) => {
     const client = sim.client();
     const terms: boolean[] = [];
@@ -163,7 +163,7 @@ test(
 );
 
 test(
-  "a client that outlives its lease takes a new one, and writes its ephemeral keys again unless they were replaced",
+  "a client whose lease has expired writes its ephemeral keys again, except those that were overwritten or deleted",
   simulated(async (sim) => {
     const client = sim.client();
     const other = sim.client();
@@ -274,7 +274,7 @@ test(
 );
 
 test(
-  "a holder learns that a restore from a backup has undone its lock, and a released lock that the restore brings back is freed again",
+  "when an older backup is restored, a lock taken since the backup is reported lost, and a lock released since becomes free again",
   simulated(async (sim) => {
     const early = sim.client({ ttlMs: 8000 });
     const late = sim.client({ ttlMs: 8000 });
@@ -385,7 +385,7 @@ test(
 );
 
 test(
-  "a client restores its ephemeral keys although later writes to them failed, and does not flood the log while its new lease is refused",
+  "a client whose lease has expired retries slowly while a new lease is refused, and then writes its ephemeral keys again",
   simulated(async (sim) => {
     const client = sim.client();
     const other = sim.client({ ttlMs: 500 });
@@ -408,7 +408,7 @@ test(
 );
 
 test(
-  "when a restore brings back a waiter of a completed once() job, that waiter does not block another client from running the job",
+  "when a backup from the middle of a once() job is restored, a client that was waiting then does not block a new caller",
   simulated(async (sim) => {
     const worker = sim.client({ ttlMs: 8000 });
     const waiter = sim.client({ ttlMs: 8000 });

@@ -9,7 +9,7 @@ import { type Client, simulated } from "../simulated.ts";
 describe.each([
   ["a watch", (client: Client, signal?: AbortSignal) => client.kv.watch({ prefix: "config/", signal })],
   ["an observer", (client: Client, signal?: AbortSignal) => client.election("mailer").observe({ signal })],
-])("%s that waits for a change", (_, iterate) => {
+])("the iterator of %s, while it waits for a change,", (_, iterate) => {
   test(
     "ends at once on return(), and no longer counts towards the limit on watchers",
     simulated(async (sim) => {

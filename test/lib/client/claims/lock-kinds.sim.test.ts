@@ -54,7 +54,7 @@ describe("locks.acquire", () => {
     ["is released after 300 ms", 300],
     ["is never released", 1000],
   ])(
-    "when a client with a drainMs of 1000 closes, a lock that %s has its signal aborted at once and passes on after %i ms",
+    "when the client closes, a lock with a drainMs of 1000 that %s goes to the next waiter after %i ms",
     (_, heldMs) =>
       onOneNode(async (sim) => {
         const client = sim.client();
@@ -109,7 +109,7 @@ describe("a lock on several names", () => {
   );
 
   test(
-    "with releaseOnDisconnect, a client that dies while it waits for two names stops blocking the free one long before its TTL is over",
+    "with releaseOnDisconnect, a waiter that dies stops blocking the requests behind it long before its TTL is over",
     onOneNode(async (sim) => {
       const dying = sim.client({ ttlMs: 30 * TTL_MS, releaseOnDisconnect: true });
       await sim.client().locks.acquire("a");
@@ -168,7 +168,7 @@ test(
 );
 
 test(
-  "locks.query reports pausedMs while the store has paused the granting of locks",
+  "while the cluster is temporarily granting no locks, locks.query reports the length of that pause as pausedMs",
   onOneNode(async (sim) => {
     const { locks } = sim.client();
     await locks.acquire("a");
@@ -200,7 +200,7 @@ test.each([
 );
 
 test(
-  "during an outage, a locks.query behind an unanswered lock request can be aborted, and otherwise fails within one call timeout",
+  "during an outage, locks.query can be aborted and times out on time, even if it is queued behind a lock request",
   onOneNode(async (sim) => {
     const client = sim.client({ callTimeoutMs: 1000 });
     sim.stopAll();
@@ -216,11 +216,11 @@ test(
   }),
 );
 
-describe("in a cluster at feature level 2, which lacks the newer lock command", () => {
+describe("in an older cluster, at feature level 2", () => {
   const atLevel2 = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 3", 1, 2);
 
   test(
-    "shared locks and locks on several names are refused with FEATURE_NOT_ENABLED, and leave nothing in the lock's queue",
+    "shared locks and locks on several names are refused with FEATURE_NOT_ENABLED",
     atLevel2(async (sim) => {
       const { locks } = sim.client();
       const refusal = (call: string) => ({ code: "FEATURE_NOT_ENABLED", values: { call } });
@@ -260,7 +260,7 @@ describe("in a cluster at feature level 2, which lacks the newer lock command", 
   );
 
   test(
-    "a semaphore is granted through the older command, even if the first answer that refuses the newer command is lost",
+    "a semaphore request falls back to the old lock command, even if the refusal of the new command is lost",
     atLevel2(async (sim) => {
       const client = sim.client({ ttlMs: 60_000 });
       await client.locks.request("warm", () => {});
@@ -270,7 +270,7 @@ describe("in a cluster at feature level 2, which lacks the newer lock command", 
   );
 
   test(
-    "a semaphore request that is aborted before the cluster refuses the newer command leaves nothing in the queue",
+    "a semaphore request that is aborted right after the call leaves nothing in the lock's queue",
     atLevel2(async (sim) => {
       const client = sim.client();
       const controller = new AbortController();

@@ -36,7 +36,7 @@ test(
 );
 
 test(
-  "a semaphore admits as many holders as its limit, and a request gives null if busy, LOCK_LOST if lost, and NO_LEADER in an outage",
+  "a semaphore admits only as many holders as its limit, and its requests fail with LOCK_LOST or NO_LEADER in an outage",
   simulated(async (sim) => {
     const client = sim.client();
     const holders = [1, 2, 3].map(() => hold(client, "api", { limit: 2 }));
@@ -138,7 +138,7 @@ test.each([5000, 30_000, 180_000])(
 );
 
 test(
-  "when a client aborts a lock request and makes another between two reconnects, cancelling the first does not remove the second",
+  "a client that aborts a lock request and requests the lock again gets and keeps it, although its connection drops twice",
   simulated(async (sim) => {
     const client = sim.client();
     await client.locks.request("warm", () => {});
@@ -182,7 +182,7 @@ test(
 );
 
 test(
-  "if the answer that grants a lock is lost, the retry does not queue twice, and a request that times out does not keep the lock",
+  "when the answer that grants a lock is lost, the client holds the lock once after a retry, or frees it after a timeout",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000 });
     await client.locks.request("warm", () => {});
@@ -294,7 +294,7 @@ test(
 );
 
 test(
-  "an election winner that outlasts drainMs has its lost signal aborted before the next winner starts",
+  "a stopped election winner whose work is still running after drainMs is told that it has lost before the next winner starts",
   simulated(async (sim) => {
     const stop = new AbortController();
     let lost: AbortSignal | undefined;
@@ -418,7 +418,7 @@ test(
 );
 
 test(
-  "the log is flooded neither by election work that returns at once, nor by lock requests that failed in an outage",
+  "the Raft log is not flooded by election work that returns at once, or by lock requests that failed in an outage",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 60_000 });
     const stop = new AbortController();

@@ -19,7 +19,7 @@ async function blockedLastStep(sim: Simulation, client: Client, lost: "renewals"
 }
 
 test(
-  "locks.request rejects if another client took the lock while the end of the callback blocked the event loop",
+  "when a lock's callback blocks the event loop until another client has the lock, locks.request rejects with LOCK_LOST",
   inCluster(async (sim, client) => {
     const outcome = client.locks.request("job", async ({ lost }) => {
       const rival = hold(sim.client(), "job");
@@ -35,7 +35,7 @@ test.each([
   ["renewals", true],
   ["answers", false],
 ] as const)(
-  "if the network loses a lease's %s and the event loop is then blocked past the TTL, wasLost of the released lock is %s",
+  "after the network drops a lease's %s and the event loop is blocked past the TTL, lock.wasLost is %s",
   (lost, wasLost) =>
     inCluster(async (sim, client) => {
       const lock = await client.locks.acquire("job");
@@ -46,7 +46,7 @@ test.each([
 );
 
 test(
-  "once() rejects with LOCK_LOST if its lease runs out while the end of its work blocks the event loop",
+  "when the work of once() blocks the event loop until its lease has run out, once() rejects with LOCK_LOST",
   inCluster(async (sim, client) => {
     await expect(client.once("job", () => blockedLastStep(sim, client, "renewals"))).rejects.toMatchObject({
       code: "LOCK_LOST",
@@ -56,7 +56,7 @@ test(
 );
 
 test(
-  "an election winner whose work blocks the event loop past its TTL and then throws counts a lost claim, and campaigns again",
+  "an election winner whose work blocks the event loop past its TTL and then throws campaigns again",
   inCluster(async (sim, client) => {
     const stop = new AbortController();
     let terms = 0;
@@ -74,7 +74,7 @@ test.each([
   [false, "released"],
   [true, "LOCK_LOST"],
 ])(
-  "if releaseOnDisconnect is %s, a lock request whose release gets no answer has the outcome %s",
+  "with releaseOnDisconnect %s, a holder that is cut off just before it releases its lock gets the outcome %s",
   (releaseOnDisconnect, outcome) =>
     inCluster(async (sim) => {
       const client = sim.client({ releaseOnDisconnect });

@@ -22,7 +22,7 @@ test(
 );
 
 test(
-  "election work that lasts over 100 ms resets the count of short terms, and the warning about short terms is logged only once",
+  "the warning about election work that returns at once needs ten such wins in a row, and is logged only once",
   simulated(async (sim) => {
     const work = (term: number) => sim.sleep(term === 10 || term === 25 ? 101 : 90);
     expect(await warnedTerms(sim, 40, work)).toMatchObject([{ term: 20 }]);
@@ -30,7 +30,7 @@ test(
 );
 
 test(
-  "the tenth short term of an election causes no warning if the campaign's signal was aborted in that term",
+  "election work that returns at once nine times causes no warning when the campaign is stopped during the tenth win",
   simulated(async (sim) => {
     expect(await warnedTerms(sim, 9, () => {})).toEqual([]);
   }, "cluster of 1"),

@@ -87,7 +87,7 @@ for (const dies of [false, true])
 
 for (const readsSignal of [false, true])
   test(
-    `a tick whose work blocks the event loop past the TTL ${readsSignal ? "runs three times if the work has" : "succeeds if the work has not"} checked its abort signal`,
+    `when a tick's work blocks the event loop past the TTL, the tick ${readsSignal ? "runs three times if the work has" : "succeeds if the work has not"} checked its abort signal`,
     onOneNode(async (sim) => {
       const a = replica(sim, EVERY_2_S, async (tick): Promise<unknown> => {
         if (a.ticks.at(-1) === 2) await block(sim, a.client);
@@ -113,7 +113,7 @@ test(
 
 for (const hangs of [false, true])
   test(
-    `a run fails at timeoutMs, and ${hangs ? "keeps its claim for drainMs if its work hangs" : "ends at once if its work obeys the signal"}`,
+    `a run fails at timeoutMs, and ${hangs ? "its retry waits for drainMs if the work hangs" : "ends at once if its work obeys the abort signal"}`,
     onOneNode(async (sim) => {
       const errors: unknown[] = [];
       const [, b] = await pair(
@@ -156,7 +156,7 @@ test(
 );
 
 test(
-  "a replica that has failed once gets ticks again after 4 intervals, even beside a replica of release 0.4.0, which stores no run count",
+  "a replica whose run has failed once gets ticks again after 4 intervals, even if it shares the schedule with release 0.4.0",
   onOneNode(async (sim) => {
     let runs = 0;
     const [a] = await pair(sim, { everyMs: 1000 }, () => (++runs === 3 ? Promise.reject(new Error("once")) : null));
@@ -188,7 +188,7 @@ test(
 );
 
 test(
-  "a replica does not queue for a schedule's lock while another holds it, so its death does not delay the next run",
+  "replicas do not queue for a schedule's lock while it is held, so a dead replica in the queue cannot delay the next run",
   onOneNode(async (sim) => {
     const options = { everyMs: 1000 };
     const holder = replica(sim, options, hang);

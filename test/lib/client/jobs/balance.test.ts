@@ -46,7 +46,7 @@ test.each([
   ["a departure", false, "ab", [2, 2, 2]],
   ["an early death", true, "ab", [6, 0, 0]],
 ])(
-  "after %s, two newly started replicas get only unassigned shards, and none if a replica has recently died soon after its start",
+  "after %s, balance takes no shard from an established replica to give it to newly started ones",
   (_, afterEarlyDeath, had, sizes) => {
     const shares = [had, "", ""].map((own) => ({
       listed: new Set("abcdef"),

@@ -35,7 +35,7 @@ test(
 );
 
 test(
-  "a trigger that arrives while a replica is running the job still runs, although the runner was not notified of it",
+  "a trigger that arrives during a run is executed afterwards, even if the replica misses the notification of it",
   onOneNode(async (sim) => {
     const a = replica(sim, NIGHTLY, () => sim.sleep(300));
     const operator = sim.client().schedule("job", NIGHTLY);
@@ -61,7 +61,7 @@ test(
 );
 
 test(
-  "a paused schedule stays paused when its replicas are replaced, and skips its ticks even with catchUp all, but runs a trigger",
+  "a paused schedule skips its regular ticks but still runs a trigger, even after all its replicas are replaced",
   onOneNode(async (sim) => {
     const options = { ...EVERY_2_S, catchUp: "all" } as const;
     const [a, b] = await pair(sim, options);
@@ -167,7 +167,7 @@ test(
 );
 
 test(
-  "a failed run holds no lock while it waits for retryDelayMs, and cancelling it then adds no duplicate to the history",
+  "cancelling a failed run while it waits for its retry adds no duplicate to the history",
   onOneNode(async (sim) => {
     const a = replica(sim, { ...NIGHTLY, retries: 5, retryDelayMs: 5000 }, () => Promise.reject("bad"));
     const final = a.schedule.trigger({ wait: true });
@@ -200,7 +200,7 @@ for (const [how, remove, withinMs] of [
   );
 
 test(
-  "status() works on a schedule that is opened by name alone, right after the same client has started that schedule",
+  "right after a client has started a schedule, status() works on a second handle that was opened without options",
   onOneNode(async (sim) => {
     expect(await replica(sim, NIGHTLY).client.schedule("job").status()).toMatchObject(NIGHTLY);
   }),
@@ -281,7 +281,7 @@ test(
 );
 
 test(
-  "a trigger is due now by default, and its retries wait twice as long each time, up to 30 times retryDelayMs",
+  "the delay between the retries of a triggered run doubles each time, up to 30 times retryDelayMs",
   onOneNode(async (sim) => {
     const startsMs: number[] = [];
     const { schedule } = replica(sim, { ...NIGHTLY, retries: 6, retryDelayMs: 200 }, () => {

@@ -215,7 +215,7 @@ test.each([
   ["a tick that a later one can replace", "* * * * * *", "latest", 3],
   ["a late tick under catchUp all", "* * * * * *", "all", 10],
 ])(
-  "%s that is interrupted every time fails after the default maxStarts, and only its final start has the kind last",
+  "%s that is interrupted every time is given up after the default number of starts",
   (_, cron, catchUp, starts) => {
     const driver = new Driver({ cron }, { catchUp });
     const kinds = [];
@@ -227,7 +227,7 @@ test.each([
   },
 );
 
-test("the final allowed start of an interrupted tick has the kind overdue when the tick has delayed later ticks for too long", () => {
+test("when a tick keeps being interrupted and later ticks have waited too long, its final start is marked as overdue", () => {
   const driver = new Driver({ cron: "* * * * * *" });
   const kinds = [];
   for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 60_000) {
@@ -237,7 +237,7 @@ test("the final allowed start of an interrupted tick has the kind overdue when t
   expect(kinds).toEqual(["first", "repeated", "overdue"]);
 });
 
-test("with catchUp none, a replica that starts just after a tick waits 20 s for another replica to run that tick, and then skips it", () => {
+test("with catchUp none, a replica that starts just after a tick fell due leaves it to others for 20 s, and then skips it", () => {
   const driver = new Driver({ cron: "@daily" }, { catchUp: "none" }, at("1T12:00"));
   driver.nowMs = driver.startedMs = at("2T00:00:01");
   expect(driver.check({ decidesAtOnce: false })).toEqual({ type: "sleep", untilMs: at("2T00:00:20") });
@@ -259,7 +259,7 @@ test("after years without a replica, catchUp all begins with the latest 1000 tic
   expect(driver.check().run.dueMs).toBe(at("1T00:00") - 999 * MINUTE_MS);
 });
 
-test("a changed cron expression and a replica clock that is behind bring no completed tick back to run again", () => {
+test("a replica that restarts with a new cron expression and a clock that is behind repeats no completed tick", () => {
   const driver = new Driver({ cron: "0 */2 * * *" }, {}, at("1T00:30"));
   driver.runUntil(at("1T06:30"));
   driver.nowMs = at("1T02:30");

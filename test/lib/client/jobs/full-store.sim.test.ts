@@ -27,7 +27,7 @@ test(
 );
 
 test(
-  "when the store is over half of its quota, a schedule's history overwrites its oldest run, and grows again when there is space",
+  "a schedule's history stops growing while the store is more than half full: each new run replaces the oldest",
   simulated(async (sim) => {
     const { client, schedule } = replica(sim, { everyMs: 1000 });
     const seconds = async () => (await schedule.history()).map(({ dueAt }) => (dueAt.getTime() - BEGAN_MS) / 1000);

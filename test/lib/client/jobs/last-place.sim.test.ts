@@ -18,7 +18,7 @@ function fastReplica(sim, options, work) {
 const gapsOf = (ticks) => ticks.slice(1).map((tick, at) => tick - ticks[at]);
 
 test(
-  "a replica that keeps failing leaves the ticks to a healthy one for 4, 16 and then always 64 intervals, although its clock is 1 s ahead",
+  "a replica that keeps failing leaves the ticks to a healthy one for longer each time: 4, 16 and at most 64 intervals",
   onOneNode(async (sim) => {
     replica(sim, { everyMs: 1000 });
     await untilSecond(sim, 2.5);
@@ -39,7 +39,7 @@ test(
 );
 
 test(
-  "after a long failure of all replicas ends, the recovered replicas share the ticks with a new replica within 4 intervals",
+  "replicas that have all been failing for a long time get ticks again soon after they recover, even beside a new replica",
   onOneNode(async (sim) => {
     const work = () => sim.now < 20_000 && fail();
     const old = [1, 2].map(() => replica(sim, { everyMs: 1000 }, work));
@@ -58,7 +58,7 @@ const STORING_MS = 10;
 
 for (const count of [2, 4])
   test(
-    `while all ${count} replicas fail, no tick of a frequent job starts later than 40% of its interval, plus the time to record the start`,
+    `while all ${count} replicas of a frequent job keep failing, each tick still starts within about 40% of the interval`,
     onOneNode(async (sim) => {
       const lateMs = [];
       const work = () => lateMs.push(sim.now % 500) && fail();
@@ -83,7 +83,7 @@ async function startBusyPeer(sim, options) {
 }
 
 test(
-  "a failing replica that has waited in vain for a busy replica to take a tick omits its extra wait for a minute, and so skips few ticks",
+  "when the only other replica is too busy to take a tick, a failing replica stops leaving ticks to it for a minute",
   onOneNode(async (sim) => {
     const options = { everyMs: 500, catchUp: "none" };
     await startBusyPeer(sim, options);
@@ -113,7 +113,7 @@ for (const options of [
   { everyMs: 1000, retries: 1, retryDelayMs: 3000 },
 ])
   test(
-    `with a retryDelayMs of ${options.retryDelayMs}, a failing replica delays only its first retry to give a busy replica the chance to take it`,
+    `with a retryDelayMs of ${options.retryDelayMs}, a failing replica soon stops delaying its retries for another replica that is too busy to take them`,
     onOneNode(async (sim) => {
       await startBusyPeer(sim, options);
       const pausesMs = [];
@@ -135,7 +135,7 @@ for (const [brokenCount, aheadMs, options] of [
   [2, 0, { everyMs: 1000, retries: 2, retryDelayMs: 5000 }],
 ] as const)
   test(
-    `with ${brokenCount} broken replicas whose clocks are ${aheadMs} ms ahead and a retryDelayMs of ${options.retryDelayMs}, no replica retries its own failed tick`,
+    `with ${brokenCount} broken replicas (clocks ${aheadMs} ms ahead, retryDelayMs ${options.retryDelayMs}), a failed tick is always retried by a different replica`,
     onOneNode(async (sim) => {
       // Each schedule has its own order of replicas, so twelve schedules test many orders and retries in a short time.
       const names = Array.from({ length: 12 }, (_, at) => `job-${at}`);

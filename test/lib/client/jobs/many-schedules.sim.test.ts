@@ -5,7 +5,7 @@ import { recordingClient } from "./recording-client.ts";
 import { hang, messagesOf, onOneNode, untilSecond } from "./schedule-replicas.ts";
 
 test(
-  "500 runs that are due together share log entries and begin at one per millisecond, and a paused schedule does not run",
+  "500 runs that are due together start at about one per millisecond, and their records share Raft log entries",
   onOneNode(async (sim) => {
     const client = sim.client();
     const begun = new Map();
@@ -26,7 +26,7 @@ test(
 );
 
 test(
-  "when disk syncs take 1.2 s, two replicas run each tick of 1,000 schedules once, and another client's puts take under four syncs",
+  "when disk syncs take 1.2 s, 1,000 schedules still run each tick once, and do not starve another client's puts",
   simulated(async (sim) => {
     const replicas = [recordingClient(sim), recordingClient(sim)];
     const runs = [];
@@ -48,7 +48,7 @@ test(
 );
 
 test(
-  "a job that crashes its process does not make other jobs that are due at the same time fail by using up their maxStarts",
+  "when one of 30 jobs that are due together crashes its process every time, only that job fails",
   onOneNode(async (sim) => {
     const names = Array.from({ length: 30 }, (_, at) => `${at}`);
     const startReplica = () => {
@@ -71,7 +71,7 @@ test(
 );
 
 test(
-  "after a crash, a frequent job's last try under maxStarts waits for another interrupted job to finish, but for only 15 s",
+  "after a crash has interrupted a frequent job and a long one, the frequent job's final attempt waits only 15 s for the long one",
   onOneNode(async (sim) => {
     const polls = [];
     const start = (poll) => {
@@ -96,7 +96,7 @@ test(
 
 for (const maxStarts of [10, 2])
   test(
-    `after a crash, a frequent job with maxStarts ${maxStarts} waits only 15 s for three long jobs that are on their last allowed try`,
+    `after a crash, a frequent job with maxStarts ${maxStarts} restarts within about 15 s, although three long jobs were interrupted too`,
     onOneNode(async (sim) => {
       const polls = [];
       const exports = ["a", "b", "c"];
@@ -122,7 +122,7 @@ for (const [everyMs, waitMs] of [
   [3_600_000, 60_000],
 ])
   test(
-    `after a crash, a job with an interval of ${everyMs} ms waits ${waitMs} ms for a long job that is on its last allowed try`,
+    `after a crash, a job with an interval of ${everyMs} ms waits ${waitMs} ms for an interrupted long job before it restarts`,
     onOneNode(async (sim) => {
       const start = async (work) => {
         const client = recordingClient(sim);
@@ -168,14 +168,14 @@ async function secondOfLastStart(sim, { beforeKill, restartSecond, afterRestart 
 }
 
 test(
-  "the last start of a triggered run that maxStarts allows waits for another interrupted job until the next tick is one interval late",
+  "after a crash, a triggered run's final attempt waits for another job to finish, but only until the next tick is one interval late",
   onOneNode(async (sim) => {
     expect(await secondOfLastStart(sim, { beforeKill: (sync) => sync.trigger(), restartSecond: 10 })).toBe(100);
   }),
 );
 
 test(
-  "in a paused schedule, a run's last try under maxStarts waits for another job only until the tick that would have come next is one interval late",
+  "after a crash, a triggered run's final attempt waits only a limited time for another job, even if its schedule is paused",
   onOneNode(async (sim) => {
     const beforeKill = (sync) => sync.pause().then(() => sync.trigger());
     expect(await secondOfLastStart(sim, { beforeKill, restartSecond: 110 })).toBe(200);
@@ -183,7 +183,7 @@ test(
 );
 
 test(
-  "ticks that a pause has skipped do not shorten the time that a run's last try under maxStarts waits for another interrupted job",
+  "when a run's final attempt is waiting for another job after a crash, a long pause of its schedule does not use up that wait",
   onOneNode(async (sim) => {
     const afterRestart = async (sync) => {
       await sync.pause();
@@ -195,7 +195,7 @@ test(
 );
 
 test(
-  "a pause that skips no tick does not lengthen the time that a run's last try under maxStarts waits for another interrupted job",
+  "when a run's final attempt is waiting for another job after a crash, a brief pause of its schedule does not prolong that wait",
   onOneNode(async (sim) => {
     const afterRestart = async (sync) => {
       await untilSecond(sim, 110);
@@ -246,7 +246,7 @@ test(
 );
 
 test(
-  "a run that triggers its own schedule logs no warning, although the new trigger conflicts with storing the run's end",
+  "when a schedule's work triggers that same schedule, the job runs again and no warning is logged",
   onOneNode(async (sim) => {
     const client = recordingClient(sim);
     const schedule = client.schedule("job", { cron: "@yearly" });
@@ -259,7 +259,7 @@ test(
 );
 
 test(
-  "a newly deployed replica stores a schedule's changed cron expression, even if it starts that schedule 300 ms after another one",
+  "a newly deployed replica's changed cron expression takes effect, even if the replica starts its schedules 300 ms apart",
   onOneNode(async (sim) => {
     const start = async (cron) => {
       const client = sim.client();
@@ -327,7 +327,7 @@ test(
 );
 
 test(
-  "the only replica of a schedule does not wait for clients that run other schedules",
+  "a schedule with one replica starts its ticks on time, although other clients run a different schedule",
   onOneNode(async (sim) => {
     const lateMs = [];
     for (let at = 0; at < 4; at++)

@@ -57,14 +57,14 @@ test.each([
     [0, 1],
     [],
   ],
-])("which runs of a client start at once and which wait: %s", (_, maxRuns, kinds, expectedAtOnce, afterFirst) => {
+])("a client starts each run at once or makes it wait, by this rule: %s", (_, maxRuns, kinds, expectedAtOnce, afterFirst) => {
   const { places, owners, called, atOnce } = ask(kinds, maxRuns);
   expect(atOnce).toEqual(expectedAtOnce);
   places.leave(owners[0]);
   expect(called).toEqual(afterFirst);
 });
 
-test("the restart of an interrupted tick waits at most its patienceMs for another tick that is on its last try under maxStarts", () => {
+test("an interrupted tick waits at most patienceMs for another job's final attempt to end, and then restarts", () => {
   const { called, advanceTo } = ask(["last", "repeated", "repeated"]);
   advanceTo(14_999);
   expect(called).toEqual([]);
@@ -76,7 +76,7 @@ test("the restart of an interrupted tick waits at most its patienceMs for anothe
   expect(called).toEqual([1, 2]);
 });
 
-test("a run that starts out of turn because it is overdue does not prolong the time that an interrupted tick waits to restart", () => {
+test("an interrupted tick that is waiting for another job restarts after patienceMs, even if a third job starts meanwhile", () => {
   const { places, called, advanceTo } = ask(["last", "repeated"]);
   advanceTo(10_000);
   expect(places.take({ patienceMs: 15_000, checkSoon() {} }, "overdue")).toBe(true);
@@ -84,7 +84,7 @@ test("a run that starts out of turn because it is overdue does not prolong the t
   expect(called).toEqual([1]);
 });
 
-test("a tick on its last try under maxStarts waits for an overdue start no longer than patienceMs (overdue: begun after too long a wait)", () => {
+test("a tick's final attempt waits at most patienceMs for another job that has started out of turn", () => {
   const { called, advanceTo } = ask(["overdue", "last"]);
   advanceTo(14_999);
   expect(called).toEqual([]);
@@ -92,7 +92,7 @@ test("a tick on its last try under maxStarts waits for an overdue start no longe
   expect(called).toEqual([1]);
 });
 
-test("a tick on its last try under maxStarts waits its full patienceMs for a newly started overdue run, however long it has waited before", () => {
+test("when another job starts out of turn, a tick's final attempt waits a full patienceMs for it, however long it has waited already", () => {
   const { places, owners, called, advanceTo } = ask(["last", "last"]);
   advanceTo(100_000);
   places.take({ patienceMs: 15_000, checkSoon() {} }, "overdue");
@@ -103,14 +103,14 @@ test("a tick on its last try under maxStarts waits its full patienceMs for a new
   expect(called).toEqual([1]);
 });
 
-test("two ticks on their last try under maxStarts run one right after the other once both have waited their patienceMs for an overdue run", () => {
+test("two final attempts that have waited patienceMs for a job that started out of turn then run one right after the other", () => {
   const { places, owners, called, advanceTo } = ask(["overdue", "last", "last"]);
   advanceTo(30_000);
   places.leave(owners[1]);
   expect(called).toEqual([1, 2]);
 });
 
-test("the restart of an interrupted tick keeps waiting beyond its patienceMs while maxRuns runs are in progress", () => {
+test("an interrupted tick does not restart while maxRuns runs are in progress, however long it has waited", () => {
   const { places, owners, called, advanceTo } = ask(["last", "repeated", "first"], 2);
   advanceTo(15_000);
   expect(called).toEqual([]);
@@ -121,14 +121,14 @@ test("the restart of an interrupted tick keeps waiting beyond its patienceMs whi
 test.each([
   ["that try ends", 0],
   ["the restart gives up", 1],
-])("a restart that waits for another tick's last try under maxStarts leaves no timer behind if %s", (_, leaving) => {
+])("when an interrupted tick waits to restart during another job's last try, its timer is removed if %s", (_, leaving) => {
   const { places, owners, timers } = ask(["last", "repeated"]);
   expect(timers.size).toBe(1);
   places.leave(owners[leaving]);
   expect(timers.size).toBe(0);
 });
 
-test("a tick's last start under maxStarts waits until another last start has ended, because the other job may be the one that crashes", () => {
+test("a job's final attempt waits until another job's final attempt has ended, so that one crash cannot fail both", () => {
   const { places, owners, called, advanceTo } = ask(["last", "last"]);
   advanceTo(3_600_000);
   expect([places.take(owners[1], "last"), called]).toEqual([false, []]);

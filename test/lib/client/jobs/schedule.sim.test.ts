@@ -54,7 +54,7 @@ for (const [catchUp, ticks, skipped] of [
     );
 
 test(
-  "a schedule continues from a state that was stored in the oldest format, and catchUp all runs only the latest 1000 missed ticks",
+  "a schedule that was stored in the oldest format resumes, and with catchUp all runs only the latest 1000 missed ticks",
   simulated(async (sim) => {
     await sim.client().kv.put(
       KEY,
@@ -102,7 +102,7 @@ test(
 );
 
 test(
-  "work that returns because its replica has lost the schedule's lock has not completed its tick, so the tick runs again",
+  "a tick runs again if its work returned only because the replica lost the schedule's lock",
   simulated(async (sim) => {
     const a = replica(sim, EVERY_2_S, ({ signal }) => aborted(signal));
     await untilSecond(sim, 3);
@@ -113,7 +113,7 @@ test(
 );
 
 test(
-  "a tick that ends as a long outage begins does not run again",
+  "a tick whose work finishes just as a long cluster outage begins does not run again",
   simulated(async (sim) => {
     const [a, b] = await pair(sim, { everyMs: 2000, catchUp: "all" }, () => void sim.sleep(12_000).then(sim.stopAll()));
     await sim.until(() => a.ticks.length + b.ticks.length > 1);
@@ -198,7 +198,7 @@ test(
 );
 
 test(
-  "a run that a replica with a fast clock has dated in the future shows in status(), and blocks the schedule until its key is deleted",
+  "after a replica with a fast clock has recorded a run in the future, the schedule runs nothing until its key is deleted",
   simulated(async (sim) => {
     const a = replica(sim, EVERY_2_S);
     a.client.host.setWall(3_600_000);
@@ -255,7 +255,7 @@ test(
 );
 
 test(
-  "a changed cron expression is stored at once and its nearest tick runs, and a replica with the old expression does not revert it",
+  "a new replica's changed cron expression takes effect at once, although a replica with the old expression is still running",
   onOneNode(async (sim) => {
     const a = replica(sim, { cron: "@daily" });
     await untilSecond(sim, 7);
@@ -281,7 +281,7 @@ test(
 );
 
 test(
-  "a stored next tick that was computed with different time zone data runs once, and not again an hour later",
+  "when the next tick was stored by a replica with different time zone data, it runs once, and not again an hour later",
   onOneNode(async (sim) => {
     const times = { cron: "22 13 23 * * *", timeZone: "UTC" };
     await sim
@@ -331,7 +331,7 @@ test(
 );
 
 test(
-  "all 300 schedules of one client run their tick, although not all may start at once, and all can be stopped during an outage",
+  "one client runs 300 schedules that are due together, and can stop them all during an outage",
   onOneNode(async (sim) => {
     const client = recordingClient(sim);
     const stop = new AbortController();

@@ -52,7 +52,7 @@ for (const [cause, moving] of [
   ["the signal", 6],
 ] as const)
   test(
-    `when ${cause} makes a replica give up shards, a shard whose work is slow to stop stays for drainMs, and the others move at once`,
+    `when a replica gives up shards because of ${cause}, one shard that is slow to stop does not delay the others`,
     simulated(async (sim) => {
       let isFirst = true;
       const a = replica(sim, 6, async ({ signal, lost }) => {
@@ -335,7 +335,7 @@ test(
 );
 
 test(
-  "after a crash loop, newly started replicas get shards only when an older replica leaves, and share those shards evenly",
+  "after a replica has crashed repeatedly, newly started replicas get shards only when an older replica leaves",
   onOneNode(async (sim) => {
     const old = [replica(sim, 12), replica(sim, 12)];
     await sim.sleep(2000);
@@ -354,7 +354,7 @@ test(
 );
 
 test(
-  "a replica that keeps dying after 3 s takes shards in its first life, and none after it is restarted",
+  "a replica that always dies 3 s after starting is given shards the first time, but not after its restarts",
   onOneNode(async (sim) => {
     const healthy = replica(sim, 12);
     await sim.sleep(2000);
@@ -408,7 +408,7 @@ test(
 );
 
 test(
-  "a replica that is no longer new deletes its leftover key under newcomers/, and keeps its share of the shards",
+  "an established replica deletes a leftover key that marks it as a newcomer, and keeps its shards",
   simulated(async (sim) => {
     const first = replica(sim, 4);
     await sim.sleep(3000);

@@ -52,7 +52,7 @@ test(
 );
 
 test(
-  "the remaining TTL of a key falls with real time, although the leader writes the elapsed time to the log only now and then",
+  "getWithTtl reports a remaining TTL that falls with real time, even while the cluster is idle",
   simulated(async (sim) => {
     const { kv } = sim.client();
     await sim.sleep(60_000);
@@ -66,7 +66,7 @@ test(
 );
 
 test(
-  "fifty concurrent updates lose nothing, and need under a third of the 1,275 attempts that immediate retries would take",
+  "fifty concurrent updates of one key all take effect, with under a third of the attempts that retrying immediately would need",
   simulated(async (sim) => {
     const clients = Array.from({ length: 5 }, () => sim.client());
     let attempts = 0;
@@ -155,7 +155,7 @@ test(
 );
 
 test(
-  "after its lease has expired, a client does not bring back an ephemeral key that it has incremented, updated or deleted by prefix",
+  "when a client recreates its ephemeral keys after its lease has expired, it omits those changed by increment, update or deletePrefix",
   simulated(async (sim) => {
     const client = sim.client();
     const { kv } = client;

@@ -65,7 +65,7 @@ test.each([
 );
 
 test(
-  "conflicting updates of one client retry one at a time, even if each uses the kv of a different lock",
+  "a client's conflicting updates of one key retry one at a time, even if each is made under a different lock",
   simulated(async (sim) => {
     const client = sim.client();
     const holders = Array.from({ length: 50 }, (_, at) => hold(client, `job ${at}`));
@@ -81,7 +81,7 @@ test(
 );
 
 test(
-  "an update whose retry hangs delays the next retry on that key by a second, and delays neither first attempts nor other keys",
+  "when an update's function hangs during a retry, other retries on that key wait for only a second",
   simulated(async (sim) => {
     const client = sim.client();
     const holder = await holdTurn(client);

@@ -30,7 +30,7 @@ function rig(answer = (_keys: string[]) => true) {
 
 const claim = (leaseId: string, token: number) => ({ token, fence: () => ({ leaseId }) });
 
-test("writes under the same lease are sent as one transaction, with the fencing token of the lock that was granted last", async () => {
+test("writes under different locks of one lease are batched into one transaction, which carries the highest of their fencing tokens", async () => {
   const { sent, write } = rig();
   const claims = [claim("x", 2), claim("x", 7), claim("y", 9), null, claim("x", 3), null];
   await Promise.all(claims.map((each, at) => write("abcdef"[at], each)));

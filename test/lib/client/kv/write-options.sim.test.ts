@@ -125,7 +125,7 @@ describe.each<[string, (client: Client, use: (kv: Kv) => Promise<void>) => Promi
 });
 
 test(
-  "list applies the options in its second argument when the first is not a prefix string",
+  "kv.list honours a limit in its second argument when the first argument is undefined or an object",
   simulated(async (sim) => {
     const { kv } = sim.client();
     for (const key of ["a", "b1", "b2"]) await kv.put(key, "x");

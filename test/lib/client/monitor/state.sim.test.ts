@@ -57,7 +57,7 @@ describe.each(Object.entries(OUTAGES))("when %s", (_, begin) => {
   );
 
   test(
-    "clients with a watch go to the state noLeader within 10 s, whenever their watch began, and back to ready after the outage",
+    "every client with a watch goes to the state noLeader within 10 s, and back to ready after the outage",
     simulated(async (sim) => {
       const clients: Client[] = [];
       for (const callTimeoutMs of [1000, 2400, 5000, 5000, 5000, Number.POSITIVE_INFINITY]) {
@@ -132,7 +132,7 @@ test(
 );
 
 test(
-  "a client whose lease has expired stays in the state noLeader although a leader without a majority answers its stale read",
+  "a client in the state noLeader stays in it when a leader without a majority answers its stale read",
   simulated(async (sim) => {
     const client = sim.client({ ttlMs: 200 });
     await client.kv.put("alive", "x", { ephemeral: true });
@@ -265,7 +265,7 @@ test(
 );
 
 test(
-  "a watch with a misspelt cluster name causes one report: to the logger or a state listener, or to onUnnoticed if there is neither",
+  "a watch with a misspelt cluster name is reported once: to the logger, to a state listener, or else to the onUnnoticed callback",
   simulated(async (sim) => {
     const { lines, logger } = recordingLogger();
     const onUnnoticed = vi.fn();

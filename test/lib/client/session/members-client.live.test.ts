@@ -71,7 +71,7 @@ const codeOf = (promise: Promise<unknown>): Promise<unknown> =>
     (error: unknown) => (error instanceof GraftError ? error.code : error),
   );
 
-test("requests about members are answered while the leader's listener is open, and fail with NO_LEADER after it closes", async () => {
+test("requests to list or remove members are answered by the leader, and fail with NO_LEADER once it stops listening", async () => {
   const { clientListener, clients, link, asked } = await node("n1");
   const admin = await client();
   expect(await admin.list()).toEqual(REPORT);

@@ -72,7 +72,7 @@ function rig(answer: (line: string, request: ClientRequest) => Reply | null, opt
   return { clock, client, store: storeClientOf(client), sent, pass, outcomes, execute };
 }
 
-test("a new client has at most about 8 KiB or two commands in flight, and unsent commands fail with TIMED_OUT, not UNCERTAIN", async () => {
+test("a new client sends only about 8 KiB, or two large commands, before it waits for an answer", async () => {
   for (const [bytes, inFlight] of [
     [1000, 8],
     [250_000, 2],
@@ -86,7 +86,7 @@ test("a new client has at most about 8 KiB or two commands in flight, and unsent
   }
 });
 
-test("a client sends at most 1024 commands, counted from its oldest unanswered one, however fast the others are answered", async () => {
+test("while one command stays unanswered, a client stops sending after 1024 commands, even if all the others are answered", async () => {
   const { sent, pass, outcomes, execute } = rig((line) => (line.startsWith("1/1 ") ? null : ok()));
   const all = outcomes(execute(1100, 1), 0);
   await pass(100);
@@ -95,7 +95,7 @@ test("a client sends at most 1024 commands, counted from its oldest unanswered o
   await all;
 });
 
-test("a lost command is sent again in order with the later ones that were refused as out of order", async () => {
+test("when a command is lost and the next is refused as out of order, the client resends both in order", async () => {
   const { sent, outcomes, execute } = rig((line) =>
     sent.length > 3 || line.startsWith("1/1") ? ok() : sent.length === 2 ? null : refusal("OUT_OF_ORDER"),
   );
@@ -141,7 +141,7 @@ test("a leader of release 0.1 serves puts and gets, and a lease command fails wi
   await expect(revoke).rejects.toMatchObject({ values: { nodes: "n2" } });
 });
 
-test("a leader of release 0.2 refuses extended commands at once (they need feature level 3), and the commands around them keep their order", async () => {
+test("a leader of release 0.2 refuses commands that need feature level 3, and executes the client's other commands in order", async () => {
   const executed: number[] = [];
   const { client, store, outcomes } = rig((_, request) => {
     if (request.type !== "propose" || request.pipelining?.target === "extended") return UNKNOWN;
@@ -166,7 +166,7 @@ test("a put succeeds right after the cluster is upgraded, although the old leade
 });
 
 test.each([ok(1, Buffer.from("{}")), refusal("INVALID_REQUEST")])(
-  "a client does not resend a put in the old format to an old cluster that runs a custom state machine, and fails with FEATURE_NOT_ENABLED",
+  "a put to an old cluster that runs a custom state machine fails with FEATURE_NOT_ENABLED, and is not resent in the old format",
   async (toQuery) => {
     const { store, sent, outcomes } = rig((line) => (line === "read" ? toQuery : UNKNOWN));
     expect(await outcomes([store.execute(PUT)], 0)).toEqual(["FEATURE_NOT_ENABLED"]);
@@ -174,7 +174,7 @@ test.each([ok(1, Buffer.from("{}")), refusal("INVALID_REQUEST")])(
   },
 );
 
-test("FEATURE_NOT_ENABLED for one custom command does not turn pipelining off", async () => {
+test("after one custom command is refused with FEATURE_NOT_ENABLED, the client still sends several commands at a time", async () => {
   const lacking = { code: "FEATURE_NOT_ENABLED", nodes: "n3", command: "double" } as const;
   const bytes = codec.encodeResponse({ type: "error", ...lacking, message: "", mayHaveExecuted: false, leader: null });
   const { sent, outcomes, execute } = rig((line) => (line.startsWith("1/1") ? { kind: "reply", bytes } : ok()));
@@ -183,7 +183,7 @@ test("FEATURE_NOT_ENABLED for one custom command does not turn pipelining off", 
   expect(sent).toEqual(["1/1 from 1", "1/2 from 2", "1/3 from 2"]);
 });
 
-test("the first of thousands of calls does not time out while a long synchronous loop is still making the others", async () => {
+test("when a synchronous loop takes 8 s to make thousands of calls, none of the calls times out", async () => {
   const { clock, client, outcomes } = rig(() => ok());
   const calls = Array.from({ length: 8192 }, () => {
     clock.freeze(1);
@@ -276,7 +276,7 @@ test("a command does not time out while the invalid commands before it are refus
   expect(await outcomes(execute(21))).toEqual([...Array(20).fill("INVALID_REQUEST"), "ok"]);
 });
 
-test("commands that must be resent because an earlier one was refused are counted as retries under that refusal's code, not as timeouts", async () => {
+test("when one command's refusal forces later commands to be resent, the retry statistics count them under that refusal's error code", async () => {
   const activity = new SessionActivity("graft", new VirtualClock());
   const answer = (line: string): Reply => {
     if (line === "1/1 from 1") return refusal("INVALID_REQUEST");
@@ -287,7 +287,7 @@ test("commands that must be resent because an earlier one was refused are counte
   expect(activity.retries).toEqual({ INVALID_REQUEST: 2 });
 });
 
-test("the retry of a new command is not counted under the code of a refusal that had settled before the command was called", async () => {
+test("the retry statistics do not blame a command's retry on an earlier refusal that came before the command was made", async () => {
   const activity = new SessionActivity("graft", new VirtualClock());
   const answers = [refusal("INVALID_REQUEST"), ok(), refusal("OUT_OF_ORDER"), ok()];
   const { outcomes, execute } = rig(() => answers.shift() ?? null, { activity });
@@ -296,7 +296,7 @@ test("the retry of a new command is not counted under the code of a refusal that
   expect(activity.retries).toEqual({ TIMED_OUT: 1 });
 });
 
-test("the refusal of a later command does not extend the time limit of an unanswered one", async () => {
+test("an unanswered command times out on time, although the leader keeps refusing the client's later commands", async () => {
   const { pass, outcomes, execute } = rig((line) => (line.startsWith("1/1 ") ? null : refusal("INVALID_REQUEST")));
   const first = outcomes(execute(1), 0);
   for (let count = 0; count < 12; count += 1) {

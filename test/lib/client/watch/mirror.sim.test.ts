@@ -42,7 +42,7 @@ describe("a watch of one key", () => {
   );
 
   test(
-    "stays separate from the same client's watch of that key as a prefix: it gets no other key, and resets on that watch's cursor",
+    "gets no other key, even while the same client watches that key as a prefix",
     simulated(async (sim) => {
       const { kv } = sim.client();
       const [one, all] = await Promise.all([kv.mirror({ key: "mode" }), kv.mirror({ prefix: "mode" })]);
@@ -104,7 +104,7 @@ describe("kv.mirror, a local copy of a prefix", () => {
   );
 
   test(
-    "never claims an ageMs so low that it should contain a change that it lacks, while it catches up over a slow link",
+    "never reports an ageMs that makes it look fresher than it is, while it catches up over a slow link",
     simulated(async (sim) => {
       const { kv } = sim.client();
       const mirror = await sim.client({ line: newLine(500_000) }).kv.mirror();
@@ -134,7 +134,7 @@ describe("kv.mirror, a local copy of a prefix", () => {
   );
 
   test(
-    "rejects if its signal aborts or the client closes before the initial state arrives, and ignores the signal afterwards",
+    "fails to open if its signal aborts or the client closes first, and ignores the signal once it is open",
     simulated(async (sim) => {
       const client = sim.client();
       const cutOff = sim.client();
@@ -179,7 +179,7 @@ const async: typeof sync = { "~standard": { validate: async (value) => sync["~st
 
 describe.each(Object.entries({ sync, async }))("kv.json with a schema that is %s", (_, schema) => {
   test(
-    "stores the schema's input under the prefix, and reads return the schema's output with the prefix removed from the keys",
+    "a write stores the value as given, and a read returns it as transformed by the schema",
     simulated(async (sim) => {
       const { kv } = sim.client();
       const typed = kv.json("配置/", schema);
@@ -262,7 +262,7 @@ test(
 );
 
 test(
-  "a kv.json mirror ages while its schema is still checking a change, so ageMs shows that the change is missing",
+  "while a slow schema is still validating a change, the ageMs of a kv.json mirror keeps growing",
   simulated(async (sim) => {
     const { kv } = sim.client();
     const checked = deferred();

@@ -77,7 +77,7 @@ test(
 );
 
 test(
-  "a watch of a quiet prefix resumes from its recent cursors without a reset or a missed change, after heavy writes to other keys",
+  "after heavy writes to other keys, a watch of a quiet prefix resumes from a recent cursor with exactly the later changes",
   simulated(async (sim) => {
     const writer = sim.client();
     const first = follow(sim.client(), "a/");

@@ -50,7 +50,7 @@ test("a record map behaves like a sorted map while values change their sizes", (
   );
 });
 
-test("listing only the records up to an old generation does not visit the many newer records between them", () => {
+test("listing only the old records of a map skips 10,000 newer records without visiting each one", () => {
   const map = new RecordMap();
   for (const key of ["", "z"]) map.set(itemOf(key, 0), 0);
   for (let at = 0; at < 10_000; at += 1) map.set(itemOf(keyAt(at), 0), 1);
@@ -82,7 +82,7 @@ test("deleting all but a few scattered keys frees almost all of the map's memory
   expect(map.allocatedBytes).toBeLessThan(32 * KIB);
 });
 
-test("keys that are inserted in descending order after a full block of records do not each allocate a new block", () => {
+test("inserting 2,000 keys in descending order does not waste memory on nearly empty blocks", () => {
   const map = new RecordMap();
   for (let at = 0; at < 255; at += 1) map.set(itemOf(keyAt(at), 0), 0);
   for (let at = 2255; at >= 255; at -= 1) map.set(itemOf(keyAt(at), 0), 0);

@@ -170,7 +170,7 @@ describe("a stored value", () => {
     expect(found(machine, "a")).toMatchObject({ value: bytes("a") });
   });
 
-  test("can be overwritten after a restore without changing the open snapshots of the original or the restored state machine", async () => {
+  test("stays unchanged in an open snapshot when its key is overwritten, also in a restored state machine", async () => {
     const machine = machineAfter([{ type: "put", key: "a", value: bytes("one") }]);
     const before = machine.snapshot();
     const other = new KvMachine();

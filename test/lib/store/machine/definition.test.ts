@@ -31,7 +31,7 @@ test("isMachineDefinition is true only for an object that defineMachine has retu
   expect([defineMachine(valid), valid, null].map(isMachineDefinition)).toEqual([true, false, false]);
 });
 
-test("the list by which a node tells the leader which commands it knows fits into a heartbeat response, even with the most commands allowed", () => {
+test("even with the maximum number of commands defined, a node's list of its commands fits into a heartbeat response", () => {
   const { commands } = defineMachine({ ...valid, commands: many(COMMANDS_MAX) });
   expect(announcementOf(Object.keys(commands)).length).toBeLessThanOrEqual(COMMANDS_BYTES_MAX);
 });

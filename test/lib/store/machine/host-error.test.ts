@@ -46,13 +46,13 @@ test.each<[string, () => unknown]>([
   ["wraps a stack overflow in its own error", () => wrapped(() => wrapped(recurse))],
   ["cannot allocate a buffer", () => new ArrayBuffer(2 ** 52)],
   ["fails in a system call", () => readFileSync(new URL("no-such-file", import.meta.url))],
-])("a command that %s fails with an error that depends on the host, and changes nothing", async (_, work) => {
+])("a command that %s changes nothing, and its error says that the failure depends on the host", async (_, work) => {
   const { commands, machine } = running(work);
   await expect(commands.run()).rejects.toThrow(DEPENDS_ON_HOST);
   expect(machine.state).toEqual({ count: 0 });
 });
 
-test("a command whose validator overflows the stack fails with an error that depends on the host", async () => {
+test("when a command's validator overflows the stack, the error says that the failure depends on the host", async () => {
   const schema = { "~standard": { version: 1, vendor: "test", validate: () => ({ value: recurse() }) } } as const;
   const { commands } = local(
     defineMachine({ initial: () => ({}), schemas: { run: schema }, commands: { run: () => undefined } }),

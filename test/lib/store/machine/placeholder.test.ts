@@ -7,7 +7,7 @@ import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
 import { PLACEHOLDER } from "../../../../src/lib/store/machine/placeholder.ts";
 import { TypedMachine } from "../../../../src/lib/store/machine/typed-machine.ts";
 
-test("the entry that a leader logs in place of a command that it cannot validate changes nothing, and has the same result as in releases 0.2 to 0.6", () => {
+test("the placeholder that a leader logs instead of a command it cannot validate changes nothing, and gives the same result as in earlier releases", () => {
   const machine = new TypedMachine(
     defineMachine({ initial: () => ({ n: 0 }), commands: { add: (state) => ++state.n } }),
   );

@@ -123,7 +123,7 @@ describe("a value that JSON would change", () => {
     expect(() => running(() => 1, { since: new Date(0) })).toThrow("state.since is a Date");
   });
 
-  test("does not include a plain object from another vm context, so such an object is accepted", async () => {
+  test("a plain object from another vm context is not such a value, and is accepted", async () => {
     expect(await running(() => runInNewContext("({ list: [1] })")).commands.run()).toEqual({ list: [1] });
   });
 
@@ -222,7 +222,7 @@ describe("a schema", () => {
   });
 });
 
-test("a command counts as in use once it has been applied or the leader has logged its name, and a snapshot preserves that", async () => {
+test("the state machine remembers which command names the cluster has used, also after a restore from a snapshot", async () => {
   const definition = defineMachine({ initial: () => ({}), commands: { a() {}, b() {}, c() {} } });
   const { commands, machine } = local(definition);
   await commands.a();
