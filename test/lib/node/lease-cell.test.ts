@@ -38,8 +38,8 @@ function fresh() {
   return { clocks, buffer, reader, lease, write };
 }
 
-describe("the cell that shares the leader's lease between threads", () => {
-  test("holds nothing before it is written, and nothing when it is cleared", () => {
+describe("the shared memory through which other threads read the leader's lease", () => {
+  test("shows no lease before the first write, or after it is cleared", () => {
     const { reader, lease, write } = fresh();
     expect(reader.read()).toBeNull();
     write(lease(0, 300));
@@ -65,7 +65,7 @@ describe("the cell that shares the leader's lease between threads", () => {
     expect(reader.read()).toMatchObject({ beginsInMs: 0, endsInMs: 250 });
   });
 
-  test("reports a future lease even if it expires before it begins, and holds no lease if no renewal follows", () => {
+  test("shows a lease that would expire before its start time as pending at first, and later as not held", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(306, 294));
     expect(reader.read()).toMatchObject({ beginsInMs: 306 });
@@ -73,7 +73,7 @@ describe("the cell that shares the leader's lease between threads", () => {
     expect(reader.read()).toBeNull();
   });
 
-  test("counts a step of the wall clock forward as elapsed time, because the host may have been suspended", () => {
+  test("treats a forward jump of the wall clock as elapsed time, because the host may have been suspended", () => {
     const { clocks, reader, lease, write } = fresh();
     write(lease(50, 300));
     clocks.wallAheadMs += 15;
@@ -88,7 +88,7 @@ describe("the cell that shares the leader's lease between threads", () => {
     expect(write(lease(0, 285))).toBe(true);
   });
 
-  test("holds the lease even if its writer was briefly preempted at any point", () => {
+  test("shows a new lease even if the writing thread was briefly paused during the write", () => {
     for (let checks = 0; checks < 12; checks += 1) {
       const { clocks, reader, lease, write } = fresh();
       clocks.readsBeforeStop = checks;
@@ -114,7 +114,7 @@ describe("the cell that shares the leader's lease between threads", () => {
     expect(reader.read()).not.toBeNull();
   });
 
-  test("holds no lease in the middle of a write, so a writer that dies there leaves none", () => {
+  test("shows no lease while a write is unfinished, as when the writing thread has died", () => {
     const { buffer, reader, lease, write } = fresh();
     write(lease(0, 300));
     Atomics.add(new BigInt64Array(buffer), 0, 1n);
@@ -148,7 +148,7 @@ describe("the cell that shares the leader's lease between threads", () => {
     expect(write(lease(0, 300))).toBe(true);
   });
 
-  test("shortens the lease at both ends by the time that the writer takes to read its clock", () => {
+  test("shows a later start and an earlier end if the writer was slow to read its clock", () => {
     const { clocks, buffer, reader, lease } = fresh();
     new LeaseCell(buffer, clocks.shared).write(lease(50, 300), () => {
       clocks.nowMs += 10;
@@ -160,7 +160,7 @@ describe("the cell that shares the leader's lease between threads", () => {
     expect(reader.read()).toEqual({ term: 7, beginsInMs: 40, endsInMs: 270 });
   });
 
-  test("never extends the lease at either end, wherever the writer is preempted", () => {
+  test("never shows a longer lease than the real one, however the writing thread is delayed", () => {
     fc.assert(
       fc.property(fc.double({ min: 0, max: 40, noNaN: true }), fc.nat(100), (lagMs, fromMs) => {
         const { clocks, reader, lease, write } = fresh();

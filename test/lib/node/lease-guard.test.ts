@@ -93,7 +93,7 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("runs its callback when a renewal arrives for a lease that had expired before it began", async () => {
+  test("keeps waiting if the lease expires before its start time, and runs its callback once the lease is renewed", async () => {
     const node = new Node();
     node.renewAndNotify(294, { inMs: 306 });
     const { seen, run } = work();
@@ -144,7 +144,7 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("runs its callback when a future lease begins, even if that lease was renewed without a notification", async () => {
+  test("runs its callback at the lease's start time, even if the lease was silently renewed during the wait", async () => {
     const node = new Node();
     node.renew(294, { inMs: 306 });
     const { seen, run } = work();
@@ -179,7 +179,7 @@ describe("lead()", () => {
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
-  test("aborts its callback if the node has lost its lease and gained another before this thread looks at the shared lease", async () => {
+  test("aborts its callback if the node loses its lease, even if it regains the lease before the loss is noticed", async () => {
     const node = new Node();
     node.renew(300);
     const earlier = work();
@@ -235,7 +235,7 @@ describe("lead()", () => {
     await expect(node.guard.lead(() => undefined, { signal: caller.signal })).rejects.toThrow("no more");
   });
 
-  test("does not run a callback whose signal was aborted by another callback that started just before", async () => {
+  test("does not run a waiting callback if the callback of an earlier call has just aborted its AbortSignal", async () => {
     const node = new Node();
     const caller = new AbortController();
     const { seen, run } = work();
@@ -269,7 +269,7 @@ describe("lead()", () => {
   });
 });
 
-describe.each([0, 1, 2, 3, 4, 5])("when the thread is preempted after %i clock readings of a lease check", (checks) => {
+describe.each([0, 1, 2, 3, 4, 5])("when the OS pauses the thread in the middle of checking the lease (after %i clock readings)", (checks) => {
   /**
    * Calls `lead()` under a lease that begins in `inMs`, and makes the `LeaseGuard` check the lease. To imitate a
    * preemption, `meanwhile` runs at one of the clock readings of that check, or just after it.
@@ -293,19 +293,19 @@ describe.each([0, 1, 2, 3, 4, 5])("when the thread is preempted after %i clock r
 
   const pass = (ms: number): void => void vi.setSystemTime(Date.now() + ms);
 
-  test("lead() runs its callback if the lease begins during the preemption", async () => {
+  test("lead() runs its callback if the lease begins during the pause", async () => {
     const seen = await interrupted(5, () => pass(5));
     await vi.advanceTimersByTimeAsync(5);
     expect(seen).toEqual(["began under 3"]);
   });
 
-  test("lead() aborts its callback if the lease ends during the preemption, even without a notification", async () => {
+  test("lead() aborts its callback if the lease ends during the pause", async () => {
     const seen = await interrupted(0, () => pass(300));
     await vi.advanceTimersByTimeAsync(300);
     expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
   });
 
-  test("lead() keeps its callback running if the lease is renewed in time during the preemption", async () => {
+  test("lead() keeps its callback running if the lease is renewed in time during the pause", async () => {
     const seen = await interrupted(0, (node) => {
       pass(200);
       node.renew(300);

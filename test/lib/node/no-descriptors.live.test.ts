@@ -40,7 +40,7 @@ function measured() {
 describe.skipIf(missing !== null)(`when the process has run out of file descriptors${skipNoteFor(missing)}`, () => {
   beforeAll(() => void execFileSync("prlimit", ["--pid", String(process.pid), "--nofile=256:"]));
 
-  test("memory cannot be measured, so the last resident size and the last limit are kept, and nothing is logged", () => {
+  test("the memory monitor returns its previous measurement, and logs no warning", () => {
     const { container, warn, memory } = measured();
     const before = memory.read(0);
     expect(before.residentBytes).toBeGreaterThan(0);

@@ -130,7 +130,7 @@ describe("the storage", () => {
     ["its first bytes survive", (seed) => keepPrefix(seed * 7 + 25)],
   ];
   test.each(fates)(
-    "recovers a state that was really appended if the power is cut at any operation and %s",
+    "recovers its last acknowledged state or a later one if the power is cut at any operation and %s",
     async (_, fate) => {
       const operations = await countOperations();
       expect(operations).toBeGreaterThan(70);
@@ -171,7 +171,7 @@ describe("the storage", () => {
     }
   });
 
-  test("recovers a state that was really appended if any one disk operation fails with an I/O error", async () => {
+  test("recovers its last acknowledged state or a later one if any one disk operation fails with an I/O error", async () => {
     const operations = await countOperations();
     for (let failing = 1; failing <= operations; failing++) {
       const where = `operation ${failing} failed`;

@@ -270,7 +270,7 @@ describe.runIf(process.platform === "linux")("the lock socket inside a data fold
     expect(await readdir(far)).toEqual([]);
   });
 
-  test("is skipped in a folder where no socket can be created, and the lock outside the folder still excludes a second holder", async () => {
+  test("is not essential: a folder in which no socket can be created still cannot be locked twice", async () => {
     const lock = await realFileSystem.lock("/proc/self");
     expect(lock).not.toBeNull();
     expect(await realFileSystem.lock("/proc/self")).toBeNull();
@@ -305,7 +305,7 @@ describe("a lock that is a socket file", () => {
     await next?.release();
   });
 
-  test("is placed in the temporary folder if the path fits the 103-byte limit for sockets, and in /tmp otherwise", () => {
+  test("is placed in /tmp if its path in the system's temporary folder would exceed the 103-byte limit for sockets", () => {
     const longest = "/".padEnd(103 - "/lock.sock".length, "t");
     expect(socketFileOf("lock", longest)).toBe(`${longest}/lock.sock`);
     expect(socketFileOf("lock", longest.replace("t", "é"))).toBe("/tmp/lock.sock");

@@ -84,7 +84,7 @@ describe("DATA_FOLDER_LOST is reported once when", () => {
 });
 
 test.each([false, true])(
-  "deleting the formation file causes DATA_FOLDER_LOST only until the node belongs to a cluster (belongs: %s)",
+  "deleting the file that records progress in forming a cluster causes DATA_FOLDER_LOST only before the cluster is formed (formed: %s)",
   async (formed) => {
     const { storage, folder, check } = await watched();
     const file = await openFormationFile({ fileSystem: realFileSystem, folder, incarnation: INCARNATION });

@@ -25,7 +25,7 @@ test.runIf(hasFifos)(
 );
 
 test.runIf(hasFifos)(
-  "a write completes while another call hangs, and never reaches another file that has since taken over its file's path",
+  "writes to an open file still go to that file after it is renamed and another file takes its path",
   async () => {
     const { call } = new IoThreads();
     const folder = scratchFolder();
@@ -47,7 +47,7 @@ test.runIf(process.platform === "linux").each([
   ["an I/O thread", new IoThreads().call],
   ["the thread pool", poolIo],
 ])(
-  "when a sync is requested along with its write on %s and fails, the later sync() rejects with the error",
+  "when a write on %s starts its sync early and that sync fails, the next sync() call rejects with the error",
   async (_, io) => {
     const file = await new DiskFileSystem(io).open("/dev/null", "existing");
     await file.write(Buffer.from("a"), 0, true);

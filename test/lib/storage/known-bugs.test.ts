@@ -123,7 +123,7 @@ describe("a flipped bit on one node", () => {
   });
 });
 
-describe("the old contents of a reused segment", () => {
+describe("when a log segment file is reused", () => {
   /** Appends votes until the log has switched back to segment 0, whose stale contents still hold a vote for A. */
   async function reused(disk: MemoryFileSystem): Promise<{ storage: Storage; term: number }> {
     const storage = await open(disk, { segmentBytes: 1024 });
@@ -141,7 +141,7 @@ describe("the old contents of a reused segment", () => {
     return { storage, term };
   }
 
-  test("old batches that follow the last new one in a reused segment are not read after a power cut", async () => {
+  test("the batches left from its earlier use are not recovered after a power cut", async () => {
     for (let seed = 0; seed < 60; seed++) {
       const disk = new MemoryFileSystem();
       const { storage, term } = await reused(disk);
@@ -158,7 +158,7 @@ describe("the old contents of a reused segment", () => {
     }
   });
 
-  test("an old batch right after the last new one is not read, even if the end-of-log marker between them was lost", async () => {
+  test("a batch left from its earlier use is not recovered, even if the end-of-log marker before it was lost", async () => {
     let met = 0;
     for (let length = 1; length <= 60; length++) {
       const disk = new MemoryFileSystem();
@@ -177,14 +177,14 @@ describe("the old contents of a reused segment", () => {
     expect(met).toBeGreaterThan(0);
   });
 
-  test("the stale bytes are not mistaken for a torn write after a clean stop", async () => {
+  test("the bytes left from its earlier use are not mistaken for a torn write after a clean stop", async () => {
     const disk = new MemoryFileSystem();
     const { storage, term } = await reused(disk);
     await storage.close();
     expect(await reopen(disk)).toMatchObject({ tornBytes: 0, hardState: vote(term, "B").hardState });
   });
 
-  test("the stale state at the start of the segment is not recovered if a crash left only the segment's new header", async () => {
+  test("its old contents are not recovered if a crash comes just after its new header is written", async () => {
     for (let kept = 0; kept <= 40; kept++) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk, { segmentBytes: 1024 });
@@ -205,7 +205,7 @@ describe("the old contents of a reused segment", () => {
     }
   });
 
-  test("data from one interrupted switch to the segment is not mistaken for part of a later switch", async () => {
+  test("the partial writes of two interrupted attempts to reuse it are not combined at recovery", async () => {
     const disk = new MemoryFileSystem();
     const { storage, term: reusedAt } = await reused(disk);
     let term = reusedAt;
@@ -265,7 +265,7 @@ describe("a reused segment with entries", () => {
 });
 
 describe("duplicate node ids", () => {
-  test("a copied folder keeps its incarnation, so that the duplicate nodes can detect each other", async () => {
+  test("a copy of a data folder opens with the same identity as the original", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, vote(2, "n2"));

@@ -74,7 +74,7 @@ describe("entries", () => {
     expect(await reopen(disk)).toMatchObject({ base: { index: 0, term: 0 }, entries, tornBytes: 0 });
   });
 
-  test("of a later batch overwrite the stored entries from its first index on, even those in finished segments", async () => {
+  test("that are appended at an existing index replace the log from there on, even in older segments", async () => {
     const disk = await diskWith(40);
     const storage = await open(disk);
     await append(storage, write(...commands(2, 8, 9)));
@@ -82,7 +82,7 @@ describe("entries", () => {
     expect((await reopen(disk)).entries).toEqual([...commands(1, 1, 7), ...commands(2, 8, 9)]);
   });
 
-  test("that overwrite the whole log are recovered without a gap after the old segment is released", async () => {
+  test("that replace the whole log are the only ones recovered after a power cut", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     await append(storage, write(...commands(1, 1, 4, 0)));
@@ -116,7 +116,7 @@ describe("entries", () => {
     await append(storage, write(...commands(1, 4, 4)));
   });
 
-  test("and a vote that are written in one batch are recovered together or not at all, however the write is torn", async () => {
+  test("that are written in one batch with a vote are recovered together with it or not at all", async () => {
     for (let seed = 0; seed < 60; seed++) {
       const disk = new MemoryFileSystem();
       const storage = await open(disk, { segmentBytes: 8192 });
@@ -222,7 +222,7 @@ describe("a log reset to a snapshot", () => {
     expect((await chainOf(disk)).length).toBeLessThan(3);
   });
 
-  test("takes effect even if the power was cut before the log recorded it", async () => {
+  test("survives a power cut that comes right after the snapshot is saved", async () => {
     const disk = await diskWith(30);
     const storage = await open(disk);
     await takeSnapshot(storage, { index: 30, term: 4 });
@@ -339,7 +339,7 @@ describe("disk space", () => {
     }
   });
 
-  test("when recheckSpace meets an I/O error, `full` is cleared and the next write gives STORAGE_FAILED", async () => {
+  test("an I/O error during the check for free space makes the next write fail with STORAGE_FAILED", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk);
     disk.failOperation = ({ type }) => (type === "create" ? noSpace() : null);
@@ -397,7 +397,7 @@ describe("disk space", () => {
     expect((await reopen(disk)).entries).toEqual(commands(1, 1, 6));
   });
 
-  test("a batch that got DISK_FULL during the switch to a new segment never overrides later writes at recovery", async () => {
+  test("a vote that is saved after a write failed with DISK_FULL is recovered, even if the failed write reached a new segment", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096 });
     await append(storage, vote(1, "n1"));
@@ -419,7 +419,7 @@ describe("disk space", () => {
     expect((await reopen(disk)).hardState).toEqual(vote(2, "n2").hardState);
   });
 
-  test("while a batch refused during a roll cannot be erased from the new segment, the storage writes nothing else and loses nothing", async () => {
+  test("while a failed write cannot be erased from a new segment, further writes are refused with DISK_FULL", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096, segmentBytesMax: 4096 });
     await append(storage, { ...vote(1, "n1"), entries: commands(1, 1, 50) });
@@ -443,7 +443,7 @@ describe("disk space", () => {
     expect(await reopen(disk)).toMatchObject({ hardState: vote(3, "n3").hardState, entries: commands(1, 1, 50) });
   });
 
-  test("a batch that got DISK_FULL but reached the disk is not mistaken for damage after a crash during the switch to a new segment", async () => {
+  test("the log still opens after a crash, even if a write that failed with DISK_FULL did reach the disk", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 4096 });
     await append(storage, write(...commands(1, 1, 3)));

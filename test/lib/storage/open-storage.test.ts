@@ -172,7 +172,7 @@ describe("damage", () => {
     }
   });
 
-  test("to the header of a new segment gives LOG_DAMAGED once recovery has completed an interrupted switch to that segment", async () => {
+  test("to a segment's header gives LOG_DAMAGED, even if a power cut had interrupted the first write to that segment", async () => {
     const disk = new MemoryFileSystem();
     const storage = await open(disk, { segmentBytes: 1024 });
     disk.onOperation = ({ type, path }) => {

@@ -86,7 +86,7 @@ describe("the records of the write-ahead log", () => {
     expect(decodeRecords(bytes)).toEqual({ ok: false, problem: "malformed" });
   });
 
-  test("of an unknown kind are refused with that kind, unless they are marked as skippable", () => {
+  test("are refused if their kind is unknown, unless they are marked as skippable", () => {
     const known = encodeRecords({ ...nothing, hardState: { term: 3, votedFor: null } });
     const record = (kind: number): Buffer => Buffer.from([kind, 2, 0, 0, 0, 9, 9]);
     expect(decodeRecords(Buffer.concat([known, record(77)]))).toEqual({ ok: false, problem: "unknownKind", kind: 77 });
@@ -107,7 +107,7 @@ describe("the recovered state", () => {
     expect(applyBatch(formed, vote(4, "n3"))).toEqual({ identity, formation, hardState: vote(4, "n3").hardState });
   });
 
-  test("can start from a segment's first batch only if that batch has both the node's identity and its hard state", () => {
+  test("is built from a segment's first batch only if that batch holds the node's identity, term and vote", () => {
     expect(checkpointState({ ...nothing, identity })).toBeNull();
     expect(checkpointState({ ...nothing, hardState: state.hardState })).toBeNull();
     expect(checkpointState({ ...nothing, ...state })).toEqual(state);

@@ -76,7 +76,7 @@ describe("a batch", () => {
 });
 
 describe("a torn batch", () => {
-  test("counts in tornBytes with its full length if its header is readable, and otherwise with the bytes that reached the disk", () => {
+  test("is reported with its full length if its header is readable, and otherwise with at most the bytes that were written", () => {
     const whole = segmentWith(64);
     for (let kept = 0; kept < 32 + RECORDS.length; kept++) {
       const segment = Buffer.alloc(1024);
@@ -89,7 +89,7 @@ describe("a torn batch", () => {
     }
   });
 
-  test("at the very end of a segment counts in tornBytes only up to the end of the segment", () => {
+  test("at the very end of a segment is reported with a length that stops at the segment's end", () => {
     const segment = Buffer.alloc(100);
     segment.fill(7, 90);
     expect(tornBytesAt(segment, 90, 1)).toBe(10);

@@ -42,7 +42,7 @@ test.each([
   [100, 32],
   [60_000, 480],
 ])(
-  "while appends have %i bytes, the next segment is prepared in the background with writes of %i KiB",
+  "when each append has %i bytes, the next segment file is preallocated in the background in writes of %i KiB",
   async (bytes, chunkKib) => {
     const { storage, add, resume, chunksKib } = await creatingSpare();
     await add(bytes);
@@ -53,7 +53,7 @@ test.each([
 );
 
 test.each(["an append", "closing"])(
-  "the preparation of the next segment switches to the largest writes when %s waits for it",
+  "the background preallocation of the next segment file speeds up when %s has to wait for it",
   async (waiter) => {
     const { storage, add, resume, chunksKib } = await creatingSpare();
     const waiting = waiter === "closing" ? storage.close() : add(300 * KIB);

@@ -170,7 +170,7 @@ describe("a disk error", () => {
     expect(second).toEqual(first);
   });
 
-  test("in a sync leaves bytes that the next open rewrites and syncs before it trusts them", async () => {
+  test("in a sync cannot make the next open return data that a later power cut would lose", async () => {
     const { disk, storage } = await failing("sync", "EIO", vote(2, "n2"));
     await storage.close();
     const shown = (await reopen(disk)).hardState;

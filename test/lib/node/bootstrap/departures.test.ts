@@ -108,7 +108,7 @@ test("the leader tries to remove a follower for 20 s if the request to leave has
   expect(removeMember).toHaveBeenLastCalledWith(member("n3"), 20_000, expect.any(Function));
 });
 
-test("a follower that reads its refusal late is not removed, although it has repeated its request to leave in the meantime", async () => {
+test("a follower whose request to leave was refused stays a member, even if it repeats the request before the refusal reaches it", async () => {
   const removeMember = vi.fn().mockImplementationOnce(tooFewVoters).mockResolvedValue(undefined);
   const { clock, cluster, left } = leave(removeMember, { timeoutMs: 20_000 });
   const deliver = delayFollower(cluster);
@@ -138,7 +138,7 @@ test("a leaving follower ignores the refusal of a deposed leader while the new l
   await left;
 });
 
-test("the leader handles a follower's second attempt to leave afresh, and a late refusal of the first attempt does not end the second", async () => {
+test("when a follower tries to leave a second time, a late refusal of its first attempt does not make the second fail", async () => {
   const removeMember = vi
     .fn()
     .mockImplementationOnce(tooFewVoters)

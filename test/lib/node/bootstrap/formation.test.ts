@@ -126,7 +126,7 @@ describe("formation, step by step", () => {
     expect(outcomes(lab)).toEqual(["formed"]);
   });
 
-  test("a node does not form a one-node cluster beside another of its name", () => {
+  test("a node that is set to form a one-node cluster learns that the cluster is full if another node has already formed it", () => {
     const lab = runFormation(2, 1, []);
     lab.do({ type: "crash", node: 1, written: false });
     lab.calm(2 * ANNOUNCE_PERIOD_MS);
@@ -157,7 +157,7 @@ describe("formation, step by step", () => {
     expect(clusterIds(lab)).toHaveLength(1);
   });
 
-  test("a node that has accepted a late copy of an abandoned proposal is free again once the proposer says that it is abandoned", () => {
+  test("a node that has accepted a proposed cluster is free to join another once the proposer abandons the proposal", () => {
     const lab = runFormation(2, 3, []);
     lab.calm(1_000);
     const members = ["n1", "n2", "n3"].map((id) => ({ id, incarnation: `${id}-1` }));
@@ -238,7 +238,7 @@ describe("formation, step by step", () => {
     expect(lab.at(1).outcome?.type).toBe("full");
   });
 
-  test("the proposer does not count an acceptance from another incarnation of a proposed member", () => {
+  test("an acceptance does not count if it comes from a node with a proposed member's id but another data folder", () => {
     const lab = runFormation(2, 2, []);
     lab.do({ type: "crash", node: 1, written: false });
     for (let round = 0; round < 3; round += 1) {
@@ -306,7 +306,7 @@ describe("joining an existing cluster", () => {
     expect(clusterIds(lab)).toHaveLength(1);
   });
 
-  test("a replayed request is ignored after the membership has changed, and a new request is accepted", () => {
+  test("a stale copy of a join request is ignored after the membership has changed, but a fresh request is accepted", () => {
     const lab = formed();
     const configuration = lab.formed[0]?.formation.configuration;
     if (configuration === undefined) throw new Error("there is a cluster");
@@ -410,7 +410,7 @@ describe("removal from the cluster", () => {
     expect(outcomesOf(lab)).toEqual(["formed", "formed", "removed"]);
   });
 
-  test("a recently added node is not removed by a lagging member's older configuration", () => {
+  test("a recently added node keeps running when a lagging member announces an older configuration without it", () => {
     const lab = committed(7, {});
     lab.at(0).knows = { index: 5, configuration: { ...all, voters: rest } };
     lab.at(2).knows = { index: 7, configuration: { ...all, voters: rest, learners: N3 } };
@@ -439,7 +439,7 @@ describe("removal from the cluster", () => {
     ["n1", "removed"],
     ["n3", "formed"],
   ])(
-    "a node believes the news of its removal from another member's replacement, but not its own replacement (sender: %s)",
+    "a node that is told of its removal ignores the news only if the sender has the node's own id (sender: %s)",
     (id, outcome) => {
       const lab = committed(0, {});
       const [clusterId = ""] = clusterIds(lab);
@@ -451,7 +451,7 @@ describe("removal from the cluster", () => {
     },
   );
 
-  test("two nodes that each exclude the other do not exchange messages endlessly", () => {
+  test("two nodes that each consider the other removed do not exchange messages endlessly", () => {
     const lab = committed(7, { voters: rest });
     lab.at(2).knows = { index: 6, configuration: { ...all, voters: N3 } };
     lab.calm(2 * MEMBER_ANNOUNCE_PERIOD_MS);

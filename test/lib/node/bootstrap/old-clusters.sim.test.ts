@@ -118,14 +118,14 @@ const TABLE = [1, 2, 3].flatMap((count) => [
 ]);
 
 test.each(TABLE.filter((row) => row[3] === null))(
-  "after a restore with %i of the old nodes %s, and the new cluster %s, only the new cluster serves and no acknowledged write is lost",
+  "when %i old nodes (%s) return beside a cluster restored from their backup (%s), only the restored cluster serves, and loses no write",
   async (count, oldState, newState) => {
     expect(await meet(count, oldState, newState)).toEqual({ newServes: true, oldServes: false, lost: 0 });
   },
 );
 
 test.each(TABLE.filter((row) => row[3] !== null))(
-  "the manual warns of a restore with %i of the old nodes %s and the new cluster %s, where writes can be lost only if the old nodes are a majority",
+  "the manual warns of the unsafe case in which %i old nodes (%s) return beside a cluster restored from their backup (%s)",
   async (count, oldState, newState, gap) => {
     const harm = count > 1 ? { oldServes: true } : { oldServes: false, lost: 0 };
     expect(await meet(count, oldState, newState)).toMatchObject({ newServes: gap === PARTITION, ...harm });
@@ -134,7 +134,7 @@ test.each(TABLE.filter((row) => row[3] !== null))(
   },
 );
 
-describe("the data folder of a superseded node, in which a verdict file blocks further starts", () => {
+describe("a node that has stopped because a restored cluster replaced its own", () => {
   /** Restarts the old node while the new cluster is down, and returns whether it runs. */
   async function runsAlone({ fresh, pass }, service) {
     killAll([...fresh, service]);
@@ -143,7 +143,7 @@ describe("the data folder of a superseded node, in which a verdict file blocks f
     return service.report !== null;
   }
 
-  test("is refused with the error that stopped the node, and starts again once the file is deleted", async () => {
+  test("refuses to start again until the file that records this stop is deleted", async () => {
     const site = await afterVerdict();
     const { returned } = site;
     expect(await runsAlone(site, returned)).toBe(false);
@@ -155,14 +155,14 @@ describe("the data folder of a superseded node, in which a verdict file blocks f
     expect(await runsAlone(site, returned)).toBe(true);
   });
 
-  test("is refused even if the verdict is damaged", async () => {
+  test("refuses to start again even if the file that records this stop is damaged", async () => {
     const site = await afterVerdict();
     site.returned.disk.corrupt(VERDICT_PATH, 0, Buffer.alloc(8));
     expect(await runsAlone(site, site.returned)).toBe(false);
     expect(site.returned.errors.at(-1).code).toBe("CLUSTER_SUPERSEDED");
   });
 
-  test("can be rescued into a new cluster that starts, and the rescue's copy of the old files keeps the verdict", async () => {
+  test("has a data folder from which a rescue can still make a working new cluster", async () => {
     const site = await afterVerdict();
     await (await readFolder(site.returned.disk, FOLDER)).close();
     const rescued = await site.restored("rescued", site.returned);
@@ -172,7 +172,7 @@ describe("the data folder of a superseded node, in which a verdict file blocks f
     expect(rescued.disk.names(`${FOLDER}/before-rescue-${term}-${lastIndex}`)).toContain(VERDICT_FILE);
   });
 
-  test("starts after a rescue by an earlier release, which does not remove the file", async () => {
+  test("can start after a rescue of its data folder, even if the file that records the stop is left behind", async () => {
     const site = await afterVerdict();
     const rescued = await site.restored("rescued", site.returned);
     const file = await rescued.disk.open(VERDICT_PATH, "create");
@@ -197,7 +197,7 @@ test.each([
   ],
   ["hangs", (disk) => (disk.rename = () => new Promise(() => undefined))],
 ])(
-  "a node of a superseded cluster stops even if its disk %s, so that it cannot record why it must stay stopped",
+  "a node whose cluster was replaced by a restored one stops, even if its disk %s and cannot record the reason",
   async (_, breakDisk) => {
     const { returned } = await afterVerdict(({ disk }) => breakDisk(disk));
     expect(returned.codes).toEqual(["CLUSTER_SUPERSEDED"]);
@@ -205,7 +205,7 @@ test.each([
   },
 );
 
-test("a superseded node leaves Raft at once, but exits only when a slow disk has stored its verdict, the file that blocks a restart", async () => {
+test("a node whose cluster was replaced by a restored one leaves Raft at once, but exits only after the reason is on disk", async () => {
   const { environment, old, fresh, until, untilCluster, pass } = await afterRestore();
   const [survivor, ...lost] = old;
   killAll(lost);
@@ -240,7 +240,7 @@ describe("when one backup is restored twice, the second cluster", () => {
     expect((await settled(graft.kv.get("key"))).string()).toBe("written to the first");
   }
 
-  test("stays refused after its first refusal, and does not take over while the first cluster is down", async () => {
+  test("is refused, and stays refused even while the first cluster is down", async () => {
     const site = await restoredTwice();
     site.second.start();
     await site.until(() => site.second.errors.length > 0);
@@ -250,7 +250,7 @@ describe("when one backup is restored twice, the second cluster", () => {
     await expectFirstToServe(site);
   });
 
-  test("is refused if the first cluster restarts while it asks NATS for other clusters of its name", async () => {
+  test("is refused even if the first cluster is down at first and returns during the second's start-up", async () => {
     const site = await restoredTwice();
     // Start a third subscriber, so that neither restored node gets "no responders" and concludes that it is alone.
     site.first.kill();
@@ -262,7 +262,7 @@ describe("when one backup is restored twice, the second cluster", () => {
     await expectFirstToServe(site);
   });
 
-  test("that has run is not refused for good, but can start again once the first cluster has stopped", async () => {
+  test("can start again once the first cluster has stopped, provided that it has run before", async () => {
     const { first, second, until, untilCluster, pass } = await restoredTwice();
     first.kill();
     second.start();
@@ -289,7 +289,7 @@ test.each([
     },
   ],
 ])(
-  "the node of a restore starts by itself as soon as the backed-up cluster (which %s) has stopped",
+  "a node restored from a backup waits while the original cluster (which %s) runs, and starts once that cluster stops",
   async (_, clusterOf) => {
     const site = await afterRestore();
     const running = await clusterOf(site);

@@ -85,11 +85,11 @@ function network() {
 const RUNS = { error: null, startedAtMs: expect.toSatisfy((atMs) => atMs >= 0) };
 const refused = (code: string, values = {}) => ({ error: { code, values }, startedAtMs: -1 });
 
-describe("a restored cluster", () => {
+describe("a cluster restored from a backup", () => {
   test.each([
     ["its first start", FIRST_TERM],
     ["a later start", FIRST_TERM + 1],
-  ])("is refused at %s while old nodes answer, whichever release they run", async (_, term) => {
+  ])("is refused at %s while nodes of the original cluster still answer", async (_, term) => {
     const { start, pass } = network();
     const old = [start("n2", OLD), start("n3", OLD, { isReleased: true })];
     await pass(500);
@@ -99,7 +99,7 @@ describe("a restored cluster", () => {
     expect(old).toMatchObject([RUNS, RUNS]);
   });
 
-  test("that has never run is refused if a node of the old cluster starts at the same moment, and the old node runs", async () => {
+  test("is refused at its first start if a node of the original cluster starts at the same moment", async () => {
     const { start, pass } = network();
     // Start a third subscriber, so that neither node gets "no responders" and concludes that it is alone.
     start("x", UNRELATED);
@@ -119,7 +119,7 @@ describe("a restored cluster", () => {
     expect(successor).toMatchObject(refused("CLUSTER_EXISTS", { members: "x" }));
   });
 
-  test("that is running lets its members restart even if a node of the old cluster answers", async () => {
+  test("lets a member restart while the rest is running, even if a node of the original cluster answers", async () => {
     const { start, pass } = network();
     const running = start("n1", NEW);
     await pass(100);
@@ -138,7 +138,7 @@ describe("after a restore, a member of the old cluster", () => {
     [OLD, NEWER],
     [NEW, NEWER],
   ])(
-    "(id %s) does not start beside the restored cluster (id %s), even with a majority of old nodes",
+    "(cluster id %s) refuses to start while the restored cluster (id %s) runs, even with a majority of the old nodes back",
     async (old, successor) => {
       const { start, pass } = network();
       const running = start("n1", successor);
@@ -191,7 +191,7 @@ test.each<[string, string, Settings]>([
   ["a copy under another name", NEW, { clusterName: "test" }],
   ["a successor without the cluster's key", NEW, { keys: noKeys }],
   ["the successor of another cluster", successorId(UNRELATED, FIRST_TERM, "3".repeat(32)), {}],
-])("a member is not treated as superseded, and starts normally, beside %s", async (_, clusterId, settings) => {
+])("a member starts normally, and does not conclude that a restored cluster has replaced its own, when it runs beside %s", async (_, clusterId, settings) => {
   const { start, pass } = network();
   const keys = () => [Buffer.alloc(32, 1)];
   const other = start("n1", clusterId, { keys, ...settings });

@@ -63,7 +63,7 @@ describe("the NATS transport of protocol graft", () => {
     expect(transport.counters).toMatchObject({ received: 2, malformed: 1 });
   });
 
-  test("is connected after a reconnect only once the latest connection's subscriptions are flushed", async () => {
+  test("reports a reconnect only once the server has confirmed the subscriptions on the newest connection", async () => {
     const { link, transport, reported, starting } = joined();
     await link.answer();
     await starting;
@@ -110,7 +110,7 @@ describe("the NATS transport of protocol graft", () => {
     expect([reported.slice(2), clock.pending]).toEqual([["connected", beat], 0]);
   });
 
-  test("counts as disconnected when its own publication is refused, and ignores refusals on other subjects", async () => {
+  test("counts as disconnected when NATS refuses one of its messages, but not when NATS refuses an unrelated message", async () => {
     const { link, clock, reported, starting } = joined();
     await link.answer();
     await starting;

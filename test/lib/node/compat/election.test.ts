@@ -64,7 +64,7 @@ describe("a vote", () => {
     expect(rig.ballot("a")).toEqual({ term: 4, votedFor: "first" });
   });
 
-  test("or term that could not be saved is saved again as heartbeats arrive, and the node reports its leader only after that succeeds", async () => {
+  test("or term that failed to be saved is retried, and the node reports no leader until the save succeeds", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const reported: (string | null)[] = [];
@@ -99,7 +99,7 @@ describe("a vote", () => {
     expect(rig.network.of("voteResponse", "a").filter(({ granted }) => granted)).toHaveLength(1);
   });
 
-  test("that was given before a restart is not sent again", async () => {
+  test("that was sent before a restart is not sent again when the candidate repeats its request", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const fake = rig.peer();
@@ -150,7 +150,7 @@ describe("votes for a candidate", () => {
     expect(node.report()).toMatchObject({ role: "leader", promise: "onePerTerm", votes: { named: ["a", "b", "c"] } });
   });
 
-  test("that name no voter are all counted, and the node's report then does not promise one leader per term", async () => {
+  test("are counted even if they name no voter, but the node then reports that one leader per term is not guaranteed", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     const fake = rig.peer();
@@ -189,7 +189,7 @@ describe("votes for a candidate", () => {
     expect(effects[0]).toEqual({ type: "send", message: { type: "heartbeat", term: 1, leader: "a" } });
   });
 
-  test("are requested once per term, because anonymous votes could be counted twice", async () => {
+  test("are requested only once per term, because a repeated vote that names no voter would count twice", async () => {
     rig = new Rig(3);
     await rig.start("a");
     await rig.pass(20_000);
@@ -318,7 +318,7 @@ describe("a message that carries the receiver's own id", () => {
     expect(stepElection(state, requestFrom("a", 2), 3001)).toEqual([{ type: "duplicateId" }]);
   });
 
-  test("is ignored as an echo only if the NATS connection is set to echo the node's own messages", () => {
+  test("counts as a harmless echo on a NATS connection that echoes, and as a duplicate id on any other", () => {
     for (const [echoes, reported] of [
       [true, []],
       [false, [{ type: "duplicateId" }]],
@@ -349,7 +349,7 @@ describe("a failure of the application's hook", () => {
   test.each([
     ["when it throws", () => JSON.parse("no state")],
     ["when it returns something other than bytes", () => JSON.parse('"text"')],
-  ])("currentState prevents the vote request and is reported as HOOK_FAILED, %s", async (_, currentState) => {
+  ])("currentState is reported as HOOK_FAILED, and no vote request is sent, %s", async (_, currentState) => {
     rig = new Rig(3);
     await rig.start("a", { hooks: { currentState, grantVote: () => true } });
     await rig.pass(1001);

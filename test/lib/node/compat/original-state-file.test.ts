@@ -136,7 +136,7 @@ describe("TestCorruption", () => {
     });
   });
 
-  test("a data folder that has a name and no state file (only the node's identity is left) is refused with STATE_MISSING", async () => {
+  test("a node whose state file was deleted from its data folder refuses to start with STATE_MISSING", async () => {
     rig = new Rig(3);
     const node = await rig.start("a");
     await node.close();

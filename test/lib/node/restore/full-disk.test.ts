@@ -51,7 +51,7 @@ async function* failures(initial: MemoryFileSystem, code: string, run: Run) {
 }
 
 test.each(["ENOSPC", "EIO"])(
-  "a rescue first copies the node's old files, and after %s it removes a copy that failed but keeps a complete one",
+  "a rescue that fails with %s leaves either the data folder unchanged or a complete copy of its old files",
   async (code) => {
     const initial = await diskWith();
     const before = imageOf(initial);

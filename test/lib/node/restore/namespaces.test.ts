@@ -67,7 +67,7 @@ test.each<[number, string, (leader: StoreLeader) => void]>([
   expect((await restored(await backupAfter(change))).featureLevel).toBe(level);
 });
 
-test("after a restore, no namespace grants a claim on a lock until the old leases must have expired, not even a newly created namespace", async () => {
+test("after a restore, no lock is granted in any namespace, even a new one, until the old leases must have expired", async () => {
   const { leader } = await restored(await backupAfter(withNamespaces), 800);
   leader.pass(200);
   leader.create("gone");
@@ -84,7 +84,7 @@ test("after a restore, no namespace grants a claim on a lock until the old lease
     );
 });
 
-test("a rescue keeps a namespace that is only in the log, and the new cluster begins at feature level 3, which namespaces need", async () => {
+test("a rescue recovers a namespace whose creation is in the log but in no snapshot", async () => {
   const disk = await diskWith([]);
   const { storage } = await startOn(disk);
   const command = encodeLoggedCommand(loggedCommands.encode({ createNamespace: { namespace: "shop" } }));

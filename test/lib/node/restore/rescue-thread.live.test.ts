@@ -40,7 +40,7 @@ async function clusterAfter(count: number) {
   return { dataDir, start };
 }
 
-test("a rescue can replay a command that overflows the main thread's stack if the state machine is given as a module, which runs in a worker", async () => {
+test("a command that overflows the main thread's stack during a rescue is replayed successfully when the rescue runs in a worker thread", async () => {
   const { dataDir, start } = await clusterAfter(FITS_A_WORKER);
   const files = readdirSync(dataDir);
   await expect(rescue(dataDir, { stateMachine: definition, confirm: true })).rejects.toMatchObject(OVERFLOW);
@@ -78,7 +78,7 @@ test.each([
   },
 );
 
-test("a node that fails to replay a command names the command in its error, and starts with all its data once the handler is corrected", async () => {
+test("a node that fails to replay a command names it in the error, and starts again once the command's handler is corrected", async () => {
   const { start } = await cluster();
   const { node, commands } = await start("worker");
   await Promise.all([commands.spread(1), commands.pad(FITS_A_WORKER), commands.spread(1)]);

@@ -48,7 +48,7 @@ describe("the restored cluster", () => {
     expect(made).toMatchObject({ cluster: "fixture", node: "a", keys: 1, leases: 1, longestTtlMs: 20_000 });
   });
 
-  test("takes its term and index from the clock, so they grow when one backup is restored twice", async () => {
+  test("takes its term and log index from the clock, so a later restore of the same backup gets higher ones", async () => {
     const file = await backupOf(busyReplica());
     const { made: first } = await restored(file);
     const { made: second } = await restored(file, {}, NOW_MS + 1000);
@@ -57,7 +57,7 @@ describe("the restored cluster", () => {
     expect(supersedes(second.clusterId, first.clusterId)).toBe(true);
   });
 
-  test("stays above the stored term and index if the clock is behind them", async () => {
+  test("gets a higher term and log index than the backup has, even if the system clock is far behind", async () => {
     const last = { term: NOW_MS + 5, index: NOW_MS * 1000 + 9 };
     const { made } = await restored(await backupOf(busyReplica(), { last }));
     expect(made).toMatchObject({ term: last.term + 1, index: last.index + 1, isClockBehind: true });
@@ -101,7 +101,7 @@ describe("the restored cluster", () => {
     expect(all()).toMatchObject([held, { state: ClaimState.WAITING }, held, held]);
   });
 
-  test("delays lock grants for the TTL of the longest old lease, even under a lowered limit on TTLs, unless maxTtlMs is given", async () => {
+  test("grants no lock for the TTL of the longest lease in the backup, or for maxTtlMs if that option is given", async () => {
     const old = busyReplica();
     old.apply({ setLimits: { limits: [{ name: "leaseTtlMs", value: 1000 }] } });
     const file = await backupOf(old);
@@ -131,7 +131,7 @@ describe("the restored cluster", () => {
   );
 });
 
-test("a data folder that the first release of restore wrote still opens, with its keys, its delay of lock grants and its link to the old cluster", async () => {
+test("a data folder that was restored by an earlier release still opens with its data", async () => {
   const files = JSON.parse(readFileSync(join(import.meta.dirname, "fixtures/restored-1.json"), "utf8"));
   const disk = await diskWith(
     Object.entries<string>(files).map(([name, text]) => [name, gunzipSync(Buffer.from(text, "base64"))]),
@@ -177,7 +177,7 @@ describe("a restore is refused and changes nothing", () => {
     await expectRefusal(disk, await backupOf(busyReplica()), { code: "DATA_FOLDER_IN_USE" });
   });
 
-  test("in an already restored folder, if the backup is a different one or once a node has run on the folder", async () => {
+  test("in an already restored folder, if the backup differs or a node has since run there", async () => {
     const file = await backupOf(busyReplica());
     const { disk, made } = await restored(file);
     await expectRefusal(disk, await backupOf(new Replica()), { code: "DATA_FOLDER_NOT_EMPTY" });
@@ -202,7 +202,7 @@ test("a restore accepts a folder that holds only lost+found, as the root of a ne
   expect(disk.names(FOLDER)).toEqual(expect.arrayContaining(["lost+found", "snapshot.dat"]));
 });
 
-test("a restore can be run again in a folder whose node was refused as a second restore of one backup, and the node then starts", async () => {
+test("a restored node that was refused with OLD_CLUSTER_RUNNING can start after the restore is run again in its folder", async () => {
   const file = await backupOf(busyReplica());
   const { disk, made } = await restored(file);
   await writeVerdict(disk, FOLDER, { clusterId: made.clusterId, code: "OLD_CLUSTER_RUNNING", nodes: "b" });

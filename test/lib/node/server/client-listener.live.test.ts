@@ -73,7 +73,7 @@ describe("a command that NATS delivers twice", () => {
     ["alone", command],
     ["in a batch", encodeBatch([codec.encodeRequest({ type: "register" }), command])],
   ])(
-    "is not executed after its first copy was refused, but the client's own retry is executed (sent %s)",
+    "is not executed on its second delivery if the first was refused (sent %s)",
     async (_, bytes) => {
       const { link, clientListener, requests, serve } = await node("n1");
       const requesting = await linkTo("client");
@@ -92,7 +92,7 @@ describe("a command that NATS delivers twice", () => {
     },
   );
 
-  test("is not refused after its first copy was accepted, even if the listener closed in between", async () => {
+  test("gets no refusal for its second delivery if the first was accepted, even if the node has stopped serving clients", async () => {
     const { link, clientListener } = await node("n1");
     const requesting = await linkTo("client");
     clientListener.open(() => clientListener.close());

@@ -25,7 +25,7 @@ function needsQuorum(query: StoreQuery, leadingTerm: number | null = 1): boolean
     .needsQuorum;
 }
 
-test("reads need a quorum check, and only a leader's answer about a claim on a lock that is already in its store may skip the check", () => {
+test("a leader may answer a query about a known lock claim without confirming its quorum, but must confirm it for other reads", () => {
   expect(needsQuorum({ awaitClaim: { leaseId: LEASE, claim: 1 } })).toBe(false);
   expect(needsQuorum({ awaitClaim: { leaseId: LEASE, claim: 2 } })).toBe(true);
   expect(needsQuorum({ awaitClaim: { leaseId: LEASE, claim: 1 } }, null)).toBe(true);

@@ -143,7 +143,7 @@ describe("the leader's command scheduler", () => {
     expect(answers).toEqual(["1 ok", "2 ok", "first", "retry"]);
   });
 
-  test("the retry of a small command that has bypassed the queue does not wait in the queue either", () => {
+  test("a retry of a small command is answered together with the original, without waiting behind large commands", () => {
     const { scheduler, log, answers, submit, a, b } = rig();
     for (const name of [1, 2]) submit(a, name, 100_000);
     const command = new Uint8Array(1500);
@@ -153,7 +153,7 @@ describe("the leader's command scheduler", () => {
     expect(answers).toEqual(["first", "retry"]);
   });
 
-  test("the quick answer to a retried command does not lower the estimate of the log's latency", () => {
+  test("still allows queued commands extra time on a slow log after one retried command was answered quickly", () => {
     const { clock, scheduler, log, submit, a } = rig();
     const propose = (sequence: number) =>
       scheduler.submit(a, { type: "propose", clientId: 7, sequence, command: new Uint8Array(3000) }, () => {});
@@ -242,7 +242,7 @@ describe("the leader's read scheduler", () => {
     expect(answers.at(-1)).toBe("a get ok");
   });
 
-  test("while the connection to NATS is congested, only a few of many queries about lock claims are answered", () => {
+  test("while the connection to NATS is congested, only a limited number of lock queries are answered, and the rest wait", () => {
     const { clock, uplink, answers, read, makeRoom, a } = rig();
     uplink.hasRoom = false;
     for (let at = 0; at < 100; at++) read(a, "claim");
@@ -272,7 +272,7 @@ describe("the leader's read scheduler", () => {
     expect(answers.indexOf("b get ok")).toBe(1);
   });
 
-  test("a client is not charged for a pause of the thread during its small read, so it stays ahead of another client's large reads", () => {
+  test("a client's small reads stay ahead of another client's large reads, even if the thread paused during one of them", () => {
     const { clock, uplink, scheduler, makeRoom, a, b } = rig();
     const order: string[] = [];
     const queue = (client: ClientAccount, bytes: number, pauseMs = 0) => {
@@ -308,7 +308,7 @@ describe("the leader's read scheduler", () => {
     expect(answers).toEqual(answers.map((_, at) => (at < served ? "a get ok" : "a get OVERLOADED")));
   });
 
-  test("a client with too many queued reads gets OVERLOADED, which affects neither its lease renewals and lock queries nor other clients", () => {
+  test("a client with too many queued reads gets OVERLOADED for the next read, but can still renew its lease", () => {
     const { uplink, answers, read, makeRoom, a, b } = rig();
     uplink.hasRoom = false;
     for (let at = 0; at <= WAITING_READS_MAX.client; at++) read(a);

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { ClientAccounts } from "../../../../src/lib/node/server/flow/client-accounts.ts";
 
-test("useOfLease returns the load of the lease's client in the last measuring period, and ignores an equal lease id in another namespace", () => {
+test("useOfLease returns the recent request rate of the client that holds a given lease in a given namespace", () => {
   const accounts = new ClientAccounts(0);
   Object.assign(accounts.of("a.1", 0, "shop"), { leaseId: "x", requests: 50 });
   Object.assign(accounts.of("b.1", 0, "mail"), { leaseId: "x", requests: 10 });

@@ -95,7 +95,7 @@ test("the ephemeral keys of a revoked lease are removed in sorted order, as in e
 test.each<[string, (store: Store) => Uint8Array]>([
   ["snapshot", snapshotOf],
   ["command", byClient({ increment: { key: keyOf(9), by: 1 } })],
-])("a %s that cannot wait makes the store first finish a partly applied entry", (_, use) => {
+])("when a large log entry is only partly applied, the store finishes it before it handles a %s", (_, use) => {
   const { store } = crowded();
   const { store: reference } = crowded();
   store.deferLongWork();
@@ -153,7 +153,7 @@ test("reads that wait for a partly applied entry are limited in number, and get 
   expect([reads[0], leader.coordinator.readWaitMs]).toMatchObject([[{ code: "NOT_LEADER" }], 0]);
 });
 
-test("after a long entry, the leader briefly delays its own next command so that the waiting reads can run first", () => {
+test("after applying a large log entry, the leader lets waiting reads run before it proposes a command of its own", () => {
   const leader = busy();
   const turns = [];
   const answers = open(leader, { countKeys: {} }, (serve) => turns.push(serve));

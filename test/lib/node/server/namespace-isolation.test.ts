@@ -129,7 +129,7 @@ test.each([
   ["shop", "default"],
   ["shop", "billing"],
 ])(
-  "namespaces share no handles: a lease id, a lock claim, a fence and a cursor of %s are unknown in %s",
+  "a lease, a lock claim, a fencing token or a watch cursor from the namespace %s is not valid in the namespace %s",
   (own, other) => {
     const leader = new StoreLeader();
     for (const namespace of ["shop", "billing"]) leader.create(namespace);
@@ -190,7 +190,7 @@ test.each([
   },
 );
 
-test("to check that a client is alive, the leader probes only the presence subjects under the inbox prefix of the client's own namespace", () => {
+test("the leader sends a liveness probe to a lock holder only on a subject of that client's own namespace", () => {
   const subjects = ["_INBOX.p", "graft-ns.c.shop.p", "graft-ns.c.billing.p", "graft-ns.other.shop.p"];
   const probedFrom = (namespace: string) =>
     subjects.filter((subject) => {

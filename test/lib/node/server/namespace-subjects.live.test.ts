@@ -41,7 +41,7 @@ const REQUESTS: Record<string, ClientRequest> = {
   awaitClaim: storeRead({ awaitClaim: { leaseId: "l", claim: 1 } }),
 };
 
-test("a malformed query that holds both a get and a lease renewal is passed on as only one of the two", async () => {
+test("a malformed query that holds both a get and a lease renewal is treated as only one of them, never as both", async () => {
   const { send, queries } = await rig();
   const servedOn = async (kind: string, ...parts: StoreQuery[]) => {
     await send(`${SHOP}.${kind}`, codec.encodeRequest(storeRead(...parts)), SHOP_INBOX);
@@ -101,7 +101,7 @@ async function rig() {
   return { send, queries, acceptedOn };
 }
 
-test("a namespace's .read subject serves only plain reads of the store, and nothing reaches the state machine from a namespace", async () => {
+test("a namespace's .read subject accepts only reads of the store, and its .propose subject only the store's other requests", async () => {
   const { acceptedOn } = await rig();
   for (const node of ["", ".n1"]) {
     expect(await acceptedOn(`${SHOP}.read${node}`, SHOP_INBOX)).toEqual(["get"]);
@@ -115,7 +115,7 @@ test("a namespace's .read subject serves only plain reads of the store, and noth
   }
 });
 
-test("the default namespace serves all reads on the cluster's .read subject, and the subjects under ns.default refuse everything", async () => {
+test("the default namespace is served on the cluster's ordinary .read subject, and not on subjects under ns.default", async () => {
   const { acceptedOn } = await rig();
   expect(await acceptedOn("graft.zy.read", "_INBOX.c.1")).toEqual(Object.keys(REQUESTS).slice(5));
   for (const kind of ["propose", "read"])
@@ -143,7 +143,7 @@ test("a request whose reply subject lies outside its namespace is neither served
   expect((await send(`${SHOP}.who`, new Uint8Array(), SHOP_INBOX)).replies).toMatchObject([{ subject: SHOP_INBOX }]);
 });
 
-test("a client listener reports that NATS refuses its subscriptions for namespaces, until the refusals end", async () => {
+test("a node's load report shows that NATS refuses its subscriptions to namespace subjects, for as long as the refusals last", async () => {
   const [link] = await connected();
   const subscribe = link.subscribe.bind(link);
   const refusals: (() => void)[] = [];
@@ -168,7 +168,7 @@ test("a client listener reports that NATS refuses its subscriptions for namespac
   expect(listener.load()).not.toHaveProperty("namespacesRefused");
 });
 
-test("the last error in the NATS service statistics never reveals an error from a namespace", () => {
+test("an error in a namespace is counted in the NATS service statistics, but its text is not shown there", () => {
   let onRequest: OnRequest = () => {};
   const open = (handler: OnRequest) => {
     onRequest = handler;

@@ -88,7 +88,7 @@ describe("the operator's commands", () => {
     ]);
   });
 
-  test("a client can set limits only in default, the built-in namespace, and only the limits that existed in release 0.2", () => {
+  test("unlike the operator, an ordinary client can set limits only in the default namespace", () => {
     const leader = withShop();
     const setLimits = { limits: limitList({ leases: 1 }) };
     expect(leader.execute("shop", { setLimits })?.refusal).toMatchObject({ name: "namespace", value: "shop" });
@@ -152,7 +152,7 @@ describe.each(["default", "shop"])("an evicted client in the namespace %s", (nam
     expect(leader.renew(namespace, "holder2").result?.refusal).toBeNull();
   });
 
-  test("gets one full TTL and no renewal from a new leader that has loaded a snapshot", async () => {
+  test("loses its lock one lease TTL after a new leader takes over, although it keeps trying to renew", async () => {
     expect(msUntilGrant(await evicted(false).successor())).toBe(1000);
   });
 
@@ -255,7 +255,7 @@ describe("the leader's work for many namespaces", () => {
     ]);
   });
 
-  test("a key's TTL expires through log entries for its own namespace only", () => {
+  test("when a key expires, the leader writes log entries only for that key's namespace", () => {
     const leader = withShop();
     leader.create("billing");
     leader.put("shop", "k", "v", 500);
@@ -363,7 +363,7 @@ describe("the operator's listings", () => {
     ]);
   });
 
-  test("a lock that a node knows only from a snapshot is listed with the time since loading as its age, and with mayBeOlder", async () => {
+  test("a lock loaded from a snapshot is listed with the time since the load as its age, marked mayBeOlder", async () => {
     const leader = withShop();
     const node = new StoreLeader();
     for (const client of ["holder", "waiter"]) leader.claim("shop", client);

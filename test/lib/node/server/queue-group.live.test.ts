@@ -140,7 +140,7 @@ test.each([
   expect(announced.filter((node) => node !== null)).toEqual(expected);
 });
 
-test("a leader that takes a request and then stops listening is not mistaken for a dead queue group member", async () => {
+test("when an old leader answers a request and then stops listening, the client gets that answer and no request to retry", async () => {
   const link = await connect();
   const older = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock });
   older.open((_, respond) => {
@@ -161,7 +161,7 @@ test("a node never executes a request that NATS gave to another queue group memb
   expect(node.executed + executedElsewhere).toBe(110);
 });
 
-test("the extra subscriptions that a node makes against a dead queue group member end once that member is gone or the node stops listening", async () => {
+test("a node that has made extra subscriptions to draw requests away from a dead queue group member drops them once that member is gone", async () => {
   const subject = "graft.zy.propose.n1";
   const dead = await deadMember(subject);
   const node = await leader("n1");
@@ -177,7 +177,7 @@ test("the extra subscriptions that a node makes against a dead queue group membe
   expect(broker.stats().subscriptions).toBe(2);
 });
 
-test("a leader resumes its check for dead queue group members when another node announces that it serves clients", async () => {
+test("after another node has announced itself as leader, the leader again detects requests that go to a dead queue group member", async () => {
   await leader("n1");
   await send("graft.zy.propose", CLEAN_REQUESTS);
   (await leader("n2")).listener.close();
@@ -185,7 +185,7 @@ test("a leader resumes its check for dead queue group members when another node 
   expect(await send("graft.zy.propose", 20)).toEqual({ ok: 10, "UNCERTAIN:true": 10 });
 });
 
-test("the leader tells a client to retry a missed request in a namespace only if the reply subject belongs to that namespace", async () => {
+test("when a namespace's request goes to a dead queue group member, the client is told to retry only if its reply subject is in that namespace", async () => {
   const subject = "graft.zy.ns.shop.propose";
   await deadMember(subject);
   await leader("n1");
@@ -193,7 +193,7 @@ test("the leader tells a client to retry a missed request in a namespace only if
   expect(await send(subject, 20, "graft-ns.zy.shop.")).toMatchObject({ "UNCERTAIN:true": 10 });
 });
 
-test("a node that NATS allows to subscribe only in the queue group serves clients, and does not retry the refused subscriptions", async () => {
+test("a node still serves clients if NATS permits it to subscribe only as a member of the queue group", async () => {
   const link = await connect();
   const subscribe = link.subscribe.bind(link);
   let refused = 0;
@@ -209,7 +209,7 @@ test("a node that NATS allows to subscribe only in the queue group serves client
   expect([await send("graft.zy.propose", 2), refused]).toEqual([{ ok: 2 }, 8]);
 });
 
-test("a node that may not subscribe to its node-specific subjects still detects a dead queue group member on the shared subjects", async () => {
+test("a leader detects a dead queue group member even without permission to subscribe to the subjects that carry its own node id", async () => {
   const link = await connect();
   const subscribe = link.subscribe.bind(link);
   link.subscribe = (subject, onFrame, onRefused, queue) => {

@@ -46,7 +46,7 @@ test("watch streams that get the same changes share one encoded buffer, and a st
   expect(streams[0].bytes[0]).toBe(streams[1].bytes[0]);
 });
 
-test("on a watch stream, a push waits for its turn in the read queue, and then includes all changes made in the meantime", () => {
+test("changes that happen while a watch stream waits for its turn to send are delivered together in one message", () => {
   const leader = new StoreLeader();
   const turns: (() => void)[] = [];
   const stream = open(leader, watchOf(leader, ""), { enqueue: (serve) => turns.push(serve) });
@@ -58,7 +58,7 @@ test("on a watch stream, a push waits for its turn in the read queue, and then i
   expect([keysIn(stream), stream.ends]).toEqual([[["a", "b"], ["c"]], 0]);
 });
 
-test("a watch stream ends when its creditBytes or its waiting time is used up, and after one result if creditBytes is 0", () => {
+test("a watch stream ends once it has sent the number of bytes that the client allowed, or when its time is up", () => {
   const leader = new StoreLeader();
   const streams = [0, 1000, 100_000].map((creditBytes) => open(leader, watchOf(leader, ""), { creditBytes }));
   for (const key of "abcde") leader.put("default", key);
@@ -67,7 +67,7 @@ test("a watch stream ends when its creditBytes or its waiting time is used up, a
   expect([streams[2].ends, leader.coordinator.watcherCount]).toEqual([1, 0]);
 });
 
-test("a watch stream beyond the limit on watchers gets the changes so far, and then ends", () => {
+test("a watch stream that is opened when the limit on watchers is reached gets the changes so far, and then ends", () => {
   const leader = new StoreLeader();
   leader.execute("default", { setLimits: { limits: [{ name: "watchers", value: 1 }] } });
   const query = watchOf(leader, "");
@@ -88,7 +88,7 @@ test("a stream of lock grants ends if the grants do not fit into one result, and
   expect(rest?.decisions?.claims.map(({ token }) => token)).toEqual([leader.index, leader.index]);
 });
 
-test("acquiring and releasing a free lock pushes nothing to the client's stream of lock grants", () => {
+test("a client that acquires a free lock gets no extra message on the stream that tells it of granted locks", () => {
   const { leader, lease } = queued(1);
   const stream = open(leader, awaiting([0, 1]));
   leader.execute("default", { acquire: { lease, claim: 2, name: "free" } });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Uplink } from "../../../../src/lib/node/server/flow/uplink.ts";
 
-test("the leader holds back large answers to probe its connection's latency, and a probe ends within three round trips even if small answers keep flowing", async () => {
+test("the leader pauses large answers for at most three round trips while it measures its latency to NATS, even if small answers keep flowing", async () => {
   const ROUND_TRIP_MS = 60;
   const pings = [];
   let nowMs = 0;
@@ -21,7 +21,7 @@ test("the leader holds back large answers to probe its connection's latency, and
   expect(longestMs).toBeLessThanOrEqual(3 * ROUND_TRIP_MS);
 });
 
-test("log entries that delay a latency measurement do not make the leader queue more answers on its NATS connection", async () => {
+test("the leader keeps its backlog of answers to NATS short, even if replication traffic inflates the measured latency", async () => {
   const BYTES_PER_MS = 10_000;
   const ENTRIES_MS = 30;
   const pings = [];
@@ -54,7 +54,7 @@ test("log entries that delay a latency measurement do not make the leader queue 
   expect(longestMs).toBeLessThan(ENTRIES_MS);
 });
 
-test("the leader holds back large answers to probe its connection's latency, and a probe ends even if that latency has risen for good", async () => {
+test("the leader pauses large answers only briefly to measure its latency to NATS, even after that latency has risen permanently", async () => {
   const pings = [];
   let nowMs = 0;
   let roomAtMs = 0;

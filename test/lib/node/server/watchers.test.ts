@@ -45,14 +45,14 @@ function rig() {
   return { rewrite, settle, watchers, turns, results, cursor, put, ask, changes };
 }
 
-test("a read for several watches returns the changes after the earliest cursor, each once even if two prefixes match it", () => {
+test("a request that combines several watches returns each change only once, even if two of their prefixes match it", () => {
   const { put, ask, changes } = rig();
   const cursors = [put("a/old"), put("a/b/1"), put("other"), put("c/2")];
   ask(["a/", "a/b/", "c/"], cursors.slice(0, 3).reverse());
   expect(changes()).toEqual([["2 a/b/1", "4 c/2"]]);
 });
 
-test("a read for several watches is reset if any of its cursors is from before a rollback of the history", () => {
+test("a request that combines several watches is answered with a reset if one of its cursors does not match the store's history", () => {
   const { put, ask, results } = rig();
   const good = put("a/1");
   const later = put("a/2");
@@ -60,7 +60,7 @@ test("a read for several watches is reset if any of its cursors is from before a
   expect(results).toEqual([{ watch: { reset: true } }]);
 });
 
-test("the answer to a waiting watch read is built only when it leaves the read queue, and includes all changes up to then", () => {
+test("a waiting watch request gets one answer with all the changes that were made until its turn came", () => {
   const { watchers, turns, cursor, put, ask, changes } = rig();
   ask(["a/", "b/"], [cursor()]);
   expect(watchers.size).toBe(2);
@@ -94,7 +94,7 @@ test("the leader matches a large number of changed keys against the waiting watc
   expect([settle(), changes()]).toEqual([4, [[`${cursor().position} a/1`]]]);
 });
 
-test("the leader searches a long history of changes in several steps, and sends an empty result only after the last step", () => {
+test("a watch that is far behind is searched for changes in several steps, and gets its answer only when the search is done", () => {
   const { watchers, cursor, ask, rewrite, settle, changes, results } = rig();
   const start = cursor();
   rewrite("other", 3 * SEARCHED_CHANGES_MAX);

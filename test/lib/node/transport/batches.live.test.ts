@@ -112,7 +112,7 @@ describe("requests that a client makes in one event-loop turn", () => {
     for (const { bytes } of messages) expect(bytes.length).toBeLessThanOrEqual(64 * 1024);
   });
 
-  test("are sent in batches of 64 if they are reads, so that the leader can start early", async () => {
+  test("are sent in batches of at most 64 if they are reads", async () => {
     const link = await linkTo();
     const counts: number[] = [];
     link.subscribe(
@@ -193,7 +193,7 @@ describe("requests that a client makes in one event-loop turn", () => {
     expect(client.requester.waiting).toBe(0);
   });
 
-  test("leave no timer behind once all are answered, which would keep their process alive", async () => {
+  test("leave no timer running once all of them are answered", async () => {
     const clock = new VirtualClock();
     const client = await newRequester(clock);
     for (const command of [1, 2, 3]) client.sendRequest(proposal(command));
@@ -252,7 +252,7 @@ describe("a new leader", () => {
     expect(outcomes.map(responseOf)).toEqual([done(7)]);
   });
 
-  test("makes a client end its unanswered requests with leaderChanged, and wake each caller that waits for a leader once", async () => {
+  test("announces itself, and a client's unanswered requests then end with leaderChanged", async () => {
     const { link } = await leader();
     const client = await newRequester();
     await client.link.flush();

@@ -24,8 +24,8 @@ class Twin {
   }
 }
 
-describe("a frame with this node's id, sent by another process (another boot id)", () => {
-  test("is answered at once with a frame that names the sender's boot id, and is not yet reported as a duplicate node", () => {
+describe("when a node receives a frame with its own node id from another process", () => {
+  test("it replies at once, but does not yet report a duplicate node", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     twin.watch.handleForeignBoot("other", false);
@@ -33,7 +33,7 @@ describe("a frame with this node's id, sent by another process (another boot id)
     expect([twin.named, twin.found]).toEqual([["other"], 0]);
   });
 
-  test("proves a duplicate node only if it answers this process, because otherwise it may be a delayed frame from before a restart", () => {
+  test("it reports a duplicate node only if the frame is a reply to one of its own", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     for (let ms = 0; ms < 5_000; ms += 1) {
@@ -45,7 +45,7 @@ describe("a frame with this node's id, sent by another process (another boot id)
     expect(twin.found).toBe(1);
   });
 
-  test("is answered together with other such frames of the same interval, by one frame that names the latest boot id", () => {
+  test("it answers the first at once, and several that follow quickly with a single reply", () => {
     const clock = new VirtualClock();
     const twin = new Twin(clock);
     for (const boot of ["first", "second", "third"]) twin.watch.handleForeignBoot(boot, false);
@@ -76,7 +76,7 @@ test("a second process with the same node id is reported once, however many fram
   expect(twin.found).toBe(1);
 });
 
-test("silent() waits until a node has sent its last answers to a duplicate node, and resolves at once without a duplicate or after stop()", async () => {
+test("after a duplicate node is detected, silent() resolves only once the last reply to the duplicate has been sent", async () => {
   const clock = new VirtualClock();
   const twin = new Twin(clock);
   await twin.watch.silent();

@@ -56,7 +56,7 @@ describe("the failure detector", () => {
 });
 
 describe('a "no responders" answer to a liveness probe of the leader', () => {
-  test("reports the leader as gone if an earlier probe has reached the leader's subscription", async () => {
+  test("marks the leader as gone if an earlier probe did reach the leader", async () => {
     const link = new PromptLink();
     const { detector, gone } = detectorOver(link);
     detector.handleHeartbeat("n2");
@@ -69,7 +69,7 @@ describe('a "no responders" answer to a liveness probe of the leader', () => {
     expect([gone, detector.report.missed]).toEqual([["n2"], 1]);
   });
 
-  test("is ignored until a probe has reached the leader once, and nodes other than the leader are not probed", async () => {
+  test("is ignored if no probe has ever reached that leader", async () => {
     const link = new PromptLink();
     link.deserted.add("graft-alive.zy.n3");
     const { detector, gone } = detectorOver(link);
@@ -81,7 +81,7 @@ describe('a "no responders" answer to a liveness probe of the leader', () => {
     expect([gone, link.published]).toEqual([[], [ALIVE]]);
   });
 
-  test("is ignored while the leader keeps sending heartbeats, because the leader may only lack permission to subscribe", async () => {
+  test("is ignored while the leader keeps sending heartbeats", async () => {
     const link = new PromptLink();
     link.deserted.add(ALIVE);
     const { detector, clock, gone, logged } = detectorOver(link);
@@ -96,7 +96,7 @@ describe('a "no responders" answer to a liveness probe of the leader', () => {
     expect(link.published.length).toBeLessThan(10);
   });
 
-  test("is ignored until the leader's subscription has spread to this NATS server, and reports the leader as gone afterwards", async () => {
+  test("marks the leader as gone once probes have begun to reach it, even if the very first probes did not", async () => {
     const link = new PromptLink();
     link.deserted.add(ALIVE);
     const { detector, clock, gone } = detectorOver(link);
@@ -116,7 +116,7 @@ describe('a "no responders" answer to a liveness probe of the leader', () => {
     expect(gone).toEqual(["n2"]);
   });
 
-  test("is no longer trusted once the leader has sent a heartbeat after it", async () => {
+  test("is ignored if a heartbeat has already proved an earlier such answer wrong", async () => {
     const link = new PromptLink();
     const { detector, gone } = detectorOver(link);
     detector.handleHeartbeat("n2");

@@ -35,7 +35,7 @@ describe("the transport reports that it is connected", () => {
     expect(link.published).toEqual(["graft.zy.from.n1.all", "graft.zy.from.n1.all"]);
   });
 
-  test("after a reconnect only once the server has answered a flush, and first sends a frame to announce itself", async () => {
+  test("after a reconnect only once the server has answered a flush", async () => {
     const { link, transport, reported } = scripted();
     await link.answer(0);
     link.fall();
@@ -47,7 +47,7 @@ describe("the transport reports that it is connected", () => {
     expect(transport.counters).toMatchObject({ reconnects: 1, droppedDisconnected: 1, framesSent: 2 });
   });
 
-  test("only on the flush of the current connection, not on that of an earlier one", async () => {
+  test("only when the server answers a flush on the current connection, not on an earlier one", async () => {
     const { link, reported } = scripted();
     link.fall();
     link.rise();
@@ -57,7 +57,7 @@ describe("the transport reports that it is connected", () => {
     expect(reported.events).toEqual(["connected"]);
   });
 
-  test("only after the next connection if the first drops before its flush is answered", async () => {
+  test("on the second connection, if the first drops before the server has answered", async () => {
     const { link, reported, started } = scripted();
     link.fall();
     link.flushes[0]?.reject(new Error("disconnect"));
@@ -79,7 +79,7 @@ test("a subscription that NATS refuses after the start counts as a lost connecti
   expect([logged, transport.counters.droppedDisconnected]).toEqual([["NATS refused a subscription"], 1]);
 });
 
-describe("recovery after an operator corrects the server", () => {
+describe("recovery from a misconfigured NATS server", () => {
   const REFUSED = "graft.zy.from.*.to.n1";
 
   test("a refused subscription is retried until it is accepted, and the refusal is logged once", async () => {
@@ -129,7 +129,7 @@ describe("recovery after an operator corrects the server", () => {
     expect([reported.count("connected"), link.renewals, logged.length, clock.pending]).toEqual([2, 2, 1, 0]);
   });
 
-  test("a retry on a draining connection causes no unhandled rejection", async () => {
+  test("retrying a refused subscription on a draining connection causes no unhandled rejection", async () => {
     const { link, clock, reported } = scripted();
     await link.answer(0);
     link.refusals.get(REFUSED)?.("Permissions Violation");
@@ -145,7 +145,7 @@ describe("recovery after an operator corrects the server", () => {
     expect(reported.events.at(-1)).toBe("disconnected: Permissions Violation");
   });
 
-  test("no retry stays scheduled after close", async () => {
+  test("closing the transport cancels the pending retry of a refused subscription", async () => {
     const { link, clock, transport } = scripted();
     await link.answer(0);
     link.refusals.get(REFUSED)?.("Permissions Violation");

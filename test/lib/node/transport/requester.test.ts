@@ -141,7 +141,7 @@ describe("after a leader has announced itself, a client", () => {
     expect([await request(), await request(), received]).toEqual(["reply", "reply", ["n1", "n2", "n2"]]);
   });
 
-  test("resends a request on the subject that all leaders share if that leader has stopped listening", async () => {
+  test("resends a request on the subject shared by all leaders when the announced leader no longer listens", async () => {
     const { received, clientListener, request, announce } = scene();
     announce();
     clientListener.drain();

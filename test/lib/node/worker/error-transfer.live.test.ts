@@ -35,7 +35,7 @@ const inUse = (): GraftError =>
   new GraftError("DATA_FOLDER_IN_USE", "a/n1 is held", { folder: "a/n1", pid: 7 }, { cause: new RangeError("EAGAIN") });
 
 describe.each(["port1", "port2"] as const)(
-  "an error that is thrown at %s of a MessageChannel and received at the other port",
+  "an error that is sent across a MessageChannel from %s",
   (end) => {
     test("keeps its class, code, values, message and stack", async () => {
       const error = inUse();

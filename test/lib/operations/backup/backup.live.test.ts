@@ -117,7 +117,7 @@ test("a backup switches to another node if the first node's snapshot is damaged 
   await graft.kv.put("b", Buffer.alloc(100_000, "y"));
 });
 
-test("a backup to a stream fails with its node instead of switching to another, and verify refuses the partial output", async () => {
+test("a backup to a stream fails, and tries no other node, if the supplying node fails during the transfer", async () => {
   const channel = await openChannel();
   const stream = new PassThrough();
   const request = channel.request.bind(channel);

@@ -98,7 +98,7 @@ describe("a member that is asked for a backup", () => {
     expect(await pinned).toBe("NOT_LEADER");
   });
 
-  test("does not supply an older snapshot that it was just writing, and reuses a current one", async () => {
+  test("supplies an up-to-date snapshot, even if it was in the middle of writing an older one", async () => {
     const { rig, leader, commit, pin } = await started();
     const { snapshots } = leader.storage;
     let resume = (): void => undefined;

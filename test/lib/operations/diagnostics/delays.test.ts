@@ -30,7 +30,7 @@ test.for([
   expect(monitorAfter([...durationsMs]).read(60_000)).toMatchObject({ rttMs: ms, syncMs: ms, coveredMs: 60_000 });
 });
 
-test("the monitor adds its timer's period to a measured event-loop pause, and forgets all delays after an hour", () => {
+test("the delay monitor reports a measured round trip and event-loop pause for an hour, and then forgets them", () => {
   const monitor = monitorAfter(times(9, 5));
   monitor.noteEventLoopDelay(10_000, 600);
   expect(monitor.read(3_600_000)).toMatchObject({ rttMs: 5, pauseMs: 725 });

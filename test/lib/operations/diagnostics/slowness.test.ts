@@ -61,7 +61,7 @@ test("a full disk is not reported as slow", () => {
   expect(monitored().run(5_000, { syncMs: Infinity, isFull: true })).toEqual([]);
 });
 
-test("a round trip that is too long for the leader's lease raises an alarm, but not with the leaseMs that the alarm advises", () => {
+test("a round trip that is too slow for the leader's lease raises an alarm, which advises a leaseMs that is long enough", () => {
   expect(monitored().run(5_000, { roundTripMs: 180 })).toEqual([]);
   const values = {
     roundTripMs: 200,

@@ -35,7 +35,7 @@ function rig() {
   return { store, time, monitor, put, hold };
 }
 
-test("a schedule is reported as overdue if the process that runs it is gone or hangs, but not if it is paused or its long run delays no later run", () => {
+test("a schedule is reported as overdue when its process is gone or hangs, but not when it is paused or merely slow", () => {
   const { monitor, put, hold } = rig();
   const dueMs = NOW_MS - HOUR_MS;
   const running = (followingMs: number) =>

@@ -51,7 +51,7 @@ const MIXES = [
 ];
 
 test.each(MIXES)(
-  "an operator's change succeeds at the first attempt if the leader runs %s, although an old process with its id runs %s and would refuse it",
+  "an operator's change succeeds at the first attempt on a leader (running %s) whose replaced predecessor (running %s) still answers to the same id",
   async (_member, _stranger, startMember, startStranger) => {
     const nats = new MemoryNats(realClock);
     let changes = 0;
@@ -68,7 +68,7 @@ test.each(MIXES)(
 );
 
 test.each(MIXES)(
-  "the operator takes the answer of a member that runs %s, although an old process with its id runs %s and would answer sooner",
+  "the operator gets the answer of the current member (on %s), not that of a faster, replaced node with the same id (on %s)",
   async (_member, _stranger, startMember, startStranger) => {
     const nats = new MemoryNats(realClock);
     startStranger(nats, STRANGER, async () => "stranger");
@@ -79,7 +79,7 @@ test.each(MIXES)(
   },
 );
 
-test("a request from an operator of an earlier release names no incarnation, and its answer has no leading @", async () => {
+test("a node answers a request from an earlier release's operator tool in the format that this tool expects", async () => {
   const nats = new MemoryNats(realClock);
   current(nats, statusOf("n1"), async () => "{}");
   const link = nats.connect();
@@ -88,7 +88,7 @@ test("a request from an operator of an earlier release names no incarnation, and
   expect(Buffer.from((await answer).bytes).toString()).toBe("{}");
 });
 
-test("an idle operator's next change succeeds at its first attempt, after the leader was replaced under its id", async () => {
+test("after the leader is replaced by a new node with the same id, an operator's next change succeeds without a retry", async () => {
   useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "performance"] });
   const nats = new MemoryNats(realClock);
   const link = nats.connect();

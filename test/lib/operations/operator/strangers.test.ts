@@ -24,7 +24,7 @@ const rows = ({ nodes }) => nodes.map(({ id, problem }) => `${id} ${problem ?? "
 const textOf = (status, language = "en") => statusLines(status, language).join("\n");
 
 describe("in the cluster status, a replaced node that is still running", () => {
-  test("does not stand in for a dead member with the same id, even if it answers NATS service discovery", () => {
+  test("is listed as a non-member, and the dead member with the same id is listed as down", () => {
     const status = judged([n1, n2, replaced("n3")], { versions: new Map([["n3", "0.2.0"]]) });
     expect(rows(status)).toEqual(["n1 ready", "n2 ready", "n3 down", "n3 notMember"]);
     expect(textOf(status)).toMatch(/removed or replaced member: n3\. Stop each/);
@@ -36,7 +36,7 @@ describe("in the cluster status, a replaced node that is still running", () => {
     expect(status).toMatchObject({ state: "noQuorum", missingQuorum: { down: ["n2", "n3"], dataLost: [] } });
   });
 
-  test("does not end the wait for the answer of the current member with its id", () => {
+  test("may answer first, but the answer of the current member with the same id is still awaited", () => {
     expect([isComplete([n1, n2, replaced("n3")]), isComplete([n1, n2, replaced("n3"), n3])]).toEqual([false, true]);
   });
 
@@ -59,12 +59,12 @@ describe("in the cluster status, a replaced node that is still running", () => {
   });
 });
 
-describe("in the cluster status, a node of another cluster with the same name", () => {
+describe("when nodes of two clusters with the same name answer, the cluster status", () => {
   test.each([
     ["is healthy", [n1, n2, n3], "degraded"],
     ["holds an election", [electing("n2"), electing("n3")], "noLeader"],
   ])(
-    "is named as the one to stop, despite its higher term, if it has no quorum and the main cluster %s",
+    "advises stopping the cluster without a quorum if the other cluster %s",
     (_, members, state) => {
       const status = judged([ofEarlierCluster("n3"), ...members]);
       const otherClusters = [{ clusterId: "earlier", nodes: ["n3"], hasQuorum: false }];
@@ -86,7 +86,7 @@ describe("in the cluster status, a node of another cluster with the same name", 
     ["neither has a quorum", [electing("n2"), ofEarlierCluster("n3")], "earlier"],
     ["only one ready node of the cluster has answered so far", [n2, ofEarlierCluster("n9", alone)], "11"],
   ])(
-    "is not called the stranger that must be stopped if %s, and the status warns that two clusters answer",
+    "warns of the conflict, but does not say which cluster to stop, if %s",
     (_, statuses, clusterId) => {
       const status = judged(statuses);
       expect(status.clusterId).toBe(clusterId);
@@ -96,7 +96,7 @@ describe("in the cluster status, a node of another cluster with the same name", 
   );
 });
 
-test("in the cluster status, a restored cluster without a quorum is not called the stranger that must be stopped, even if the old cluster has a quorum", () => {
+test("when a restored cluster without a quorum runs beside the original cluster, the status does not say which cluster to stop", () => {
   const term = 1_800_000_000_000;
   const clusterId = successorId("11", term, "1".repeat(32));
   const status = judged([n1, n2, n3, ofEarlierCluster("n1", { clusterId, term })]);

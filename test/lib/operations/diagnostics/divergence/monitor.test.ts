@@ -153,7 +153,7 @@ describe("replica states that differ although all command results are equal", ()
 });
 
 describe("no divergence alarm is raised", () => {
-  test("for a state machine without hasCanonicalSnapshots, whose snapshots are never taken for comparison", async () => {
+  test("by differing snapshots if the state machine does not set hasCanonicalSnapshots", async () => {
     const machines = [" ", "  ", "   "].map((padding) => counter(1, { padding }));
     for (const [at, machine] of machines.entries()) cluster.start(`n${at + 1}`, machine);
     cluster.commit("same", 3000);
@@ -312,7 +312,7 @@ describe("a node's report of its digests", () => {
     expect(decodeDigestReport({ ...encodeDigestReport(largest, []), version: 2 }, [])).toBeNull();
   });
 
-  test("has fixed digests for a given log, because a change would raise false alarms during an upgrade", async () => {
+  test("has the same digests for the same log in every release, so that an upgrade raises no false alarm", async () => {
     const reports: unknown[] = [];
     cluster.nats.connect().subscribe(
       ">",

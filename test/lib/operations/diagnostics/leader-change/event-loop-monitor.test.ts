@@ -98,7 +98,7 @@ describe("a stall of the event loop", () => {
     expect(monitor.stallsSince(0)).toHaveLength(1);
   });
 
-  test("is detected from the regular activity of a busy thread, so the monitor's timer need not fire", () => {
+  test("is detected from a gap in a busy thread's reports of activity, without any timer firing", () => {
     const { bench, monitor, beats } = start();
     const firedBefore = bench.fired;
     beats(20, 100);
@@ -113,7 +113,7 @@ describe("a stall of the event loop", () => {
     expect(bench.read).toBe(readBefore);
   });
 
-  test("is checked for at a limited rate, however often the thread reports activity", () => {
+  test("is looked for at most 16 times a second, even if the thread reports activity every millisecond", () => {
     const { bench, beats } = start();
     const readBefore = bench.read;
     beats(1_000, 1);
@@ -127,7 +127,7 @@ describe("a stall of the event loop", () => {
     expect(monitor.stallsSince(0)).toMatchObject([{ kind: "stood" }]);
   });
 
-  test("is forgotten after a while, and the longest is kept when there are too many", () => {
+  test("stays on record despite a hundred shorter ones, but is forgotten after 70 seconds", () => {
     const { bench, monitor } = start();
     bench.stalls(3_125, 0, 0);
     for (let nth = 0; nth < 100; nth += 1) bench.stalls(150, 0, 0);

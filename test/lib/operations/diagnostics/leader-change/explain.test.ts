@@ -586,7 +586,7 @@ describe("the cause of a leader change", () => {
     },
   );
 
-  test("has a test case for every possible value, and is firstElection for the first leader", () => {
+  test("is firstElection for the first leader, and every other possible cause has a case in this file's table", () => {
     const known = new Set<WhyCause>(TABLE.map(({ cause }) => cause));
     expect(WHY_CAUSES.filter((cause) => !known.has(cause))).toEqual(["firstElection"]);
     expect(explain(led, null, [led])).toMatchObject({ cause: "firstElection", previous: null, blamed: [] });
@@ -607,23 +607,23 @@ describe("the cause of a leader change", () => {
     expect(why).toMatchObject({ cause: "unknown", previous: null, blamed: [] });
   });
 
-  describe("when the leader n1 loses its only follower n3, and is re-elected after the absent n2 returns", () => {
+  describe("when leader n1 loses its quorum because n3 falls silent while n2 is already away", () => {
     const won = leads({ node: "n1", boot: "b1", silenceMs: null });
     const alone = { ...unanswered, answering: ["n3"] };
     const whyWith = (...output: Observation[]) =>
       explain(won, { node: "n1", term: 1 }, [led, alone, started("n2", T - 500), ...output, won]);
 
-    test("is unknown while n3 has not reported, and n2 is not blamed", () => {
+    test("is unknown until n3 reports what happened", () => {
       expect(whyWith()).toMatchObject({ cause: "unknown", blamed: [], final: false });
     });
 
-    test("is unknown if n3 has not reported and n2 was paused during its absence", () => {
+    test("is still unknown if only n2 reports, saying that it was paused", () => {
       const resumed = { ...missed("n2"), health: hurt({ stops: [stop("paused", 13_000)] }) };
       const why = explain(won, { node: "n1", term: 1 }, [led, alone, resumed, won]);
       expect(why).toMatchObject({ cause: "unknown", blamed: [] });
     });
 
-    test("is a crash, blamed only on n3, if n3 reports a restart", () => {
+    test("is a crash of n3 if n3 reports a restart", () => {
       expect(whyWith(started("n3", T - 400))).toMatchObject({ cause: "crash", blamed: ["n3"] });
     });
 
@@ -632,7 +632,7 @@ describe("the cause of a leader change", () => {
     });
   });
 
-  test("is a crash if the old leader exited before it reported its election, but not if that exit preceded its latest start", () => {
+  test("is a crash if the old leader's process has exited since its latest start, even if it never reported being elected", () => {
     const started = (atMs: number): Observation => ({ type: "started", node: "n1", boot: "b1", atMs });
     const causeOf = (...output: Observation[]): WhyCause => explain(leads(), { node: "n1", term: 1 }, output).cause;
     expect(causeOf(started(T - 900), ended(), leads())).toBe("crash");
@@ -657,7 +657,7 @@ describe("the cause of a leader change", () => {
     );
   });
 
-  test("never blames the old leader in a final record without an observation from that node or its supervisor", () => {
+  test("is never finally blamed on the old leader without a report from that node or its supervisor", () => {
     const others = TABLE.flatMap(({ output }) => output).filter(({ node }) => node !== "n1");
     fc.assert(
       fc.property(fc.subarray(others), (output) => {
@@ -741,7 +741,7 @@ describe("a history that has seen many leader changes", () => {
     expect(checks).toBe(0);
   });
 
-  test("remembers a node's latest start, and so recognizes a crash if that node wins an election and dies before reporting it", () => {
+  test("still recognizes a crash when a node that started long ago dies just after winning an election", () => {
     const instances = [started("n3", 3_000), { ...started("n3", 1_000), boot: "before" }];
     const history = historyOf([...instances, ended({ node: "n3", atMs: 2_000, how: "closed" })], 20);
     history.handle(ended({ node: "n3", atMs: 21 * T }));

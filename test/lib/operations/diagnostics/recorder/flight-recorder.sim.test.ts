@@ -127,7 +127,7 @@ function busyLeader(count: number): { lab: Lab; instance: Instance } {
 }
 
 describe("the replay of a recording", () => {
-  test("on a core that lacks the up-to-date check for votes reports the first step at which that check mattered", async () => {
+  test("on Raft code with a deliberate voting bug reports the first step whose outcome differs", async () => {
     const disk = { term: 1, votedFor: null };
     const lasts = { n2: { index: 2, term: 1 } };
     const ids = ["n1", "n2", "n3"];

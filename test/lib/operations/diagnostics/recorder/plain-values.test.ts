@@ -61,7 +61,7 @@ describe("a value that the flight recorder encodes", () => {
     expect([...(read[2] as Set<string>)]).toEqual(["z", "a"]);
   });
 
-  test("keeps the index, term and length of command entries, and takes only a few bytes for thousands of similar entries", () => {
+  test("takes under 100 bytes if it is a list of thousands of similar log entries", () => {
     const noOp = { type: "noOp", index: 1, term: 1 } as const;
     const entries = [
       noOp,
@@ -81,7 +81,7 @@ describe("a value that the flight recorder encodes", () => {
     expect(throughBytes([entry])).toEqual([commands(1, 1, 1, 3)]);
   });
 
-  test("with writeGraph keeps its shared object references", () => {
+  test("keeps two references to one object as one shared object, if it is written with writeGraph", () => {
     const lease = { untilMs: 1 };
     const writer = new ValueWriter();
     writer.writeGraph({ lease, role: { lease }, other: { untilMs: 1 }, list: [[], lease] });
@@ -105,7 +105,7 @@ describe("a value that the flight recorder encodes", () => {
   });
 });
 
-describe("invalid bytes", () => {
+describe("invalid bytes that are given to the flight recorder's decoder", () => {
   test("are decoded to some value or throw MalformedBytes, never another error", () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {

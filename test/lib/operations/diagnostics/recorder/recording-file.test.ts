@@ -38,8 +38,8 @@ describe("saving a recording in a folder", () => {
   });
 });
 
-describe("a recording that cannot be written", () => {
-  test("because the file exists leaves that file unchanged", async () => {
+describe("saving a recording fails", () => {
+  test("if the file already exists, and leaves that file unchanged", async () => {
     const files = new MemoryFileSystem();
     await files.makeFolder("/d");
     expect(await saveAs(files, "/d/mine", BYTES)).toBe("/d/mine");
@@ -48,7 +48,7 @@ describe("a recording that cannot be written", () => {
     expect(await contents(files, "/d/mine")).toEqual([1, 2, 3]);
   });
 
-  test("completely, because the disk is full, leaves no file behind", async () => {
+  test("if the disk is full, and leaves no file behind", async () => {
     const files = new MemoryFileSystem();
     const full: FileSystem = {
       makeFolder: (path) => files.makeFolder(path),

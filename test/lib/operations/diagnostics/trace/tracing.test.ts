@@ -86,7 +86,7 @@ test("each observer of a trace gets all records, and the number of observers is 
   expect(tracing.collect(observer("another"), REQUEST)).toBeNull();
 });
 
-test("a traced node's view lists the first log index of each term, and only a limited number of keys with shortened values", () => {
+test("a trace's summary of a node shows where each term begins in the log, and at most 50 of the store's keys", () => {
   const { state, store, viewer } = traced();
   append(
     state.log,
