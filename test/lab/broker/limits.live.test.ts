@@ -52,7 +52,7 @@ describe("a slow consumer", () => {
     deaf.socket.destroy();
   });
 
-  test("is disconnected first if it has the most pending bytes when the total limit is exceeded", async () => {
+  test("with the largest backlog is the one that is disconnected when all backlogs together exceed the broker's limit", async () => {
     const broker = await start({ pendingBytesTotalMax: 8 * MIB });
     const most = await deafClient(broker, "most.>", "most");
     const less = await deafClient(broker, "*.both", "less");
@@ -73,7 +73,7 @@ describe("a slow consumer", () => {
 });
 
 describe("when the broker disconnects a client", () => {
-  test("the disconnect event reaches a subscriber after the message that is being sent to it, not in the middle", async () => {
+  test("its disconnect event is not inserted into the middle of another message to a subscriber", async () => {
     const slow = "MSG slow 1 2000\r\n";
     const received = "MSG x 1 5\r\n";
     const broker = await start({ pendingBytesTotalMax: slow.length + 2000 + 2 + received.length - 1 });
@@ -88,7 +88,7 @@ describe("when the broker disconnects a client", () => {
     await Promise.all([listener.end(), writer.end()]);
   });
 
-  test("for never reading its responses, the broker counts a slow consumer and publishes one disconnect event", async () => {
+  test("whose unread responses exceed the limit, it counts one slow consumer and publishes one disconnect event", async () => {
     const limits = { payloadBytesMax: 500, controlLineBytesMax: 128, pendingBytesMax: 1024 };
     const broker = await start(limits);
     const watcher = await RawClient.connect(broker.port);
@@ -148,7 +148,7 @@ describe("the broker's limits", () => {
     await client.end();
   });
 
-  test("a subject with many tokens counts as several subscriptions until it is unsubscribed", async () => {
+  test("a subscription to a subject of 30 tokens counts several times toward the subscription limit", async () => {
     const broker = await start({ subscriptionsMax: 4 });
     const client = await RawClient.connect(broker.port);
     const long = ["a", ...Array(29).fill("b")].join(".");

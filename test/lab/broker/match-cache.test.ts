@@ -13,7 +13,7 @@ test("the cache of subject matches stays within its size limit, and keeps an ent
   expect(cache.get("reply.0")).toBeUndefined();
 });
 
-test("the cache of subject matches deletes one key or all keys, whether they were added recently or earlier", () => {
+test("the cache of subject matches can delete single keys, old or new, and can be cleared", () => {
   const cache = new MatchCache<number>(4);
   for (const key of ["a", "b", "c"]) cache.set(key, 1);
   cache.delete("a");

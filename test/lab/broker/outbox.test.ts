@@ -45,7 +45,7 @@ describe("a connection's buffer of outgoing bytes", () => {
     expect(Buffer.concat(chunks).toString()).toBe("hello".repeat(100));
   });
 
-  test("does not copy a large payload that fills its buffer, but copies a slice of a larger buffer", () => {
+  test("copies a large payload only if the payload is a slice of a much larger Buffer", () => {
     const outbox = new Outbox();
     const own = Buffer.alloc(20_000);
     const packet = Buffer.alloc(64 * 1024);

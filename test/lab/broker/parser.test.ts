@@ -161,7 +161,7 @@ describe("invalid bytes", () => {
     expect(parser.heldBytes).toBe(0);
   });
 
-  test("after a PING are skipped without being buffered", () => {
+  test("that follow PING on the same line are skipped without being buffered", () => {
     const { parser, record } = recordedParser();
     parser.feed(Buffer.from("PING"));
     for (let i = 0; i < 1000; i++) parser.feed(Buffer.from("a".repeat(100)));

@@ -31,7 +31,7 @@ const subject = subjectText.map((tokens) => tokens.join("."));
 const pattern = subject.filter(isPattern);
 const loose = fc.oneof(subject, fc.constantFrom("", ".", "a.", ".a", "a..b"));
 
-test("the subscription table matches like a linear search while subscriptions are added and removed", () => {
+test("the subscription table finds the same subscribers as a linear search, while subscriptions are added and removed", () => {
   const change = fc.record({ subject: pattern, queue: fc.constantFrom(null, null, "q1", "q2") });
   const act = fc.oneof(
     fc.record({ do: fc.constant("add" as const), what: change }),
@@ -101,7 +101,7 @@ describe("the subscription table", () => {
     expect(table.cacheEntries).toBe(0);
   });
 
-  test("does not change a match that it has returned when a subscription is removed", () => {
+  test("leaves the result of an earlier lookup unchanged when a subscription is removed", () => {
     const table = new SubscriptionTable(10);
     const only = sub("a");
     table.insert(only);

@@ -68,7 +68,7 @@ test("a chaos run adds or removes no member until a lost disk has been replaced"
   expect(requested).toEqual(["wipe n1", "replace n1", "remove n2", "add"]);
 });
 
-test("a chaos run that ends with a lost disk first replaces the disk, and then adds a node for the member that it had removed", async () => {
+test("a chaos run that ends with a lost disk and a removed member replaces the disk before it adds a new member", async () => {
   const { members, state, requested, refused, pass, lose } = bench();
   const left = members.leave("n2", 100);
   await new Promise((resolve) => setImmediate(resolve));

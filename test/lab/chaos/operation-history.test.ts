@@ -62,7 +62,7 @@ describe("a history of operations", () => {
     expect(found).toEqual(["linearizability: no order of the operations on chaos-r1-0.0 explains their results:"]);
   });
 
-  test("moves on to a new key after many operations, and still checks the final value of the old key", () => {
+  test("switches the clients to a new key after many operations, and still checks the old key's final value", () => {
     const made = newHistory();
     const key = fill(made, "a");
     expect(made.history.key(0)).not.toBe(key);
@@ -100,7 +100,7 @@ describe("the allowed final values of a key", () => {
   const by = (call: Call, outcome: KvOutcome, startMs: number, endMs: number): KvOperation =>
     operation("c", startMs, endMs, call, outcome);
 
-  test("are only null if no write took effect", () => {
+  test("consist of null alone if no write took effect", () => {
     expect([...lastValues([by(get, read(null), 0, 1)])]).toEqual([null]);
     expect([...lastValues([by(put("a"), { type: "refused", code: "NO_LEADER" }, 0, 1)])]).toEqual([null]);
   });
@@ -113,7 +113,7 @@ describe("the allowed final values of a key", () => {
     expect([...lastValues([a, by({ type: "delete" }, done(2), 2, 3)])]).toEqual([null]);
   });
 
-  test("include a write of unknown outcome, however early it began", () => {
+  test("include the value of a write whose outcome is unknown, even if a later write has succeeded", () => {
     const unknown = by(put("u"), { type: "unknown" }, 0, 0);
     expect([...lastValues([unknown, by(put("b"), done(2), 2, 3)])]).toEqual(["u", "b"]);
     expect([...lastValues([unknown])]).toEqual(["u", null]);

@@ -71,7 +71,7 @@ describe("a chaos plan", () => {
     );
   });
 
-  test("overrides the protection of the quorum only at level brutal, which also includes broker faults", () => {
+  test("may break the quorum or disrupt the broker at level brutal, but forces no fault at gentler levels", () => {
     for (const level of ["gentle", "rough"] as const)
       expect(faultsOf(planned(level, 3, 5, 100)).filter(({ force }) => force)).toEqual([]);
     const brutal = faultsOf(planned("brutal", 3, 3, 300));
@@ -79,7 +79,7 @@ describe("a chaos plan", () => {
     expect(brutal.some(({ fault }) => fault.type === "broker")).toBe(true);
   });
 
-  test("never overrides the protection of the quorum to wipe a disk, because that could lose acknowledged writes", () => {
+  test("never forces a disk wipe past the quorum check, because that could lose acknowledged writes", () => {
     const wipes = faultsOf(planned("brutal", 3, 5, 400)).filter(({ fault }) => fault.type === "wipe");
     expect(wipes.length).toBeGreaterThan(3);
     expect(wipes.filter(({ force }) => force)).toEqual([]);

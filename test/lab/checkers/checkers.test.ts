@@ -38,7 +38,7 @@ describe("the election safety checker", () => {
   });
 
   test.each(["n2#1", "n1#2"])(
-    "reports a second leader (%s) in a term that the first process of n1 has already led",
+    "reports a violation if the process %s leads a term that another process has already led",
     (instance) => {
       const checker = new ElectionSafety(report);
       checker.check(view("n1#1", { term: 3, leads: true, entries: [] }));
@@ -281,7 +281,7 @@ describe("the checker of a restarted node's state", () => {
     expect(startsWith([vote(3), ack(3, 2)], 3, "n2", [entry(1, 1), entry(2, 3)])).toEqual([]);
   });
 
-  test("does not require the vote or the entries of an earlier term", () => {
+  test("accepts a node that has moved on to a later term without the vote or entries of the earlier term", () => {
     expect(startsWith([vote(3), ack(3, 2)], 4, null)).toEqual([]);
     expect(startsWith([ack(3, 2), vote(4)], 4, "n2")).toEqual([]);
   });
@@ -334,7 +334,7 @@ describe("the lease checker", () => {
     expect(found).toEqual([]);
   });
 
-  test("reports an overlap even if the earlier lease is recorded last", () => {
+  test("reports two overlapping leases even if they are recorded out of order", () => {
     const checker = new LeaderLeases(report);
     checker.held("n2#1", 5, 9);
     checker.held("n1#1", 1, 6);

@@ -52,7 +52,7 @@ const recovered = (entries: readonly Entry[], term = 3, votedFor: string | null 
 const NO_SNAPSHOT = { index: 0, term: 0 };
 
 describe("the checkers' model of each node's disk", () => {
-  test("overwrites the log from the first entry of a write onwards, and counts the entries in a snapshot as stored", () => {
+  test("drops the old entries from the index at which new ones are written, and treats entries in a snapshot as stored", () => {
     const durable = disks({ n1: [log(entry(1, 1), entry(2, 1), entry(3, 1)), log(entry(2, 2))] });
     expect([1, 2, 3].map((index) => durable.termAt(member("n1"), index))).toEqual([1, 2, null]);
     durable.snapshot(member("n1"), { index: 2, term: 2 });
@@ -70,7 +70,7 @@ describe("the checkers' model of each node's disk", () => {
 
   const before = { n1: [vote(3, "n1"), log(entry(1, 1), entry(2, 3))] };
 
-  test("accepts a recovery that includes a write which was still in progress", () => {
+  test("accepts a restarted node that finds a write on its disk which was never confirmed", () => {
     const durable = disks(before);
     durable.writing(member("n1"), log(entry(2, 4)));
     expect(durable.found(member("n1"), recovered([entry(1, 1), entry(2, 4)], 4, null), NO_SNAPSHOT)).toBeNull();
@@ -81,11 +81,11 @@ describe("the checkers' model of each node's disk", () => {
     ["the vote", recovered([entry(1, 1), entry(2, 3)], 3, null), "term 3 and the vote for n1 were confirmed"],
     ["an entry", recovered([entry(1, 1)]), "the entry 2:t3 was confirmed, and is not found"],
     ["which entry it was", recovered([entry(1, 1), entry(2, 2)]), "the entry 2:t3 was confirmed, and is not found"],
-  ])("reports a recovery that has lost %s", (_, now, what) => {
+  ])("reports a restarted node that has lost %s", (_, now, what) => {
     expect(disks(before).found(member("n1"), now, NO_SNAPSHOT)).toContain(what);
   });
 
-  test("reports a recovery that has lost a confirmed snapshot", () => {
+  test("reports a restarted node that has lost a snapshot whose write was confirmed", () => {
     const durable = disks({});
     durable.snapshot(member("n1"), { index: 9, term: 1 });
     expect(durable.found(member("n1"), recovered([]), { index: 4, term: 1 })).toContain(
@@ -93,7 +93,7 @@ describe("the checkers' model of each node's disk", () => {
     );
   });
 
-  test("lets a snapshot discard the entries after it only if it conflicts with the log", () => {
+  test("lets a restarted node lack the entries after its snapshot only if the snapshot conflicts with its log", () => {
     const found = (term: number): string | null =>
       disks(before).found(member("n1"), { ...recovered([]), base: { index: 1, term } }, { index: 1, term });
     expect(found(2)).toBeNull();
@@ -147,7 +147,7 @@ describe("the checker that elections and commits have a majority on disk", () =>
     body: { type: "voteResponse", granted, early: false, candidate: member(to).incarnation },
   });
 
-  test("counts a granted vote that a later term has overwritten on the voter's disk", () => {
+  test("still counts a vote after the voter has stored a later term in its place", () => {
     const durable = disks({ n1: [vote(3, "n1")], n2: [vote(4, "n3")] });
     durable.onSend(sent(3, "n1"));
     new MajorityBacking(report, durable).check(led(0));
@@ -173,7 +173,7 @@ describe("the checker that elections and commits have a majority on disk", () =>
   test.each<[string, StorageBatch]>([
     ["one copy", nothing],
     ["a copy of another entry", log(entry(1, 1), entry(2, 2))],
-  ])("reports a commit of an entry that only the leader has stored, while the disks hold %s", (_, other) => {
+  ])("reports a leader that commits an entry which only it has stored (on the disks: %s)", (_, other) => {
     const durable = disks(elected);
     const checker = new MajorityBacking(report, durable);
     checker.check(led(0));
@@ -214,7 +214,7 @@ describe("the persist-before-reply checker", () => {
     expect(found).toEqual([expect.stringContaining(what)]);
   });
 
-  test("accepts an acknowledgement from an older term whose entries have since been overwritten", () => {
+  test("accepts a delayed acknowledgement of an older term, although the acknowledged entries have since been overwritten", () => {
     const later = view("n1#1", { term: 4, entries: [] }).state;
     new PersistBeforeReply(report, disks({ n1: [vote(4, "n2")] })).onSend("n1#1", acked, later);
     expect(found).toEqual([]);
@@ -281,7 +281,7 @@ describe("the snapshot checker", () => {
 });
 
 describe("the read checker", () => {
-  test("requires a read to include the entries committed before it was requested, but no later ones", () => {
+  test("reports a read that misses an entry committed before the read began, but lets it miss later entries", () => {
     const ledger = new Ledger();
     ledger.add(entry(1, 1), 1, "n1#1");
     const served = new Reads(report, ledger).begin("n2#1");

@@ -79,7 +79,7 @@ test.each([
   ["an ended tick that is new since the pause was seen", [pause(1, 10), pause(1, 10), ended(9, 12)], ["pause"]],
   ["an ended tick that was claimed between two pauses", [pause(1, 5), pause(2, 10), ended(8, 12)], []],
 ])(
-  "the schedule checker decides whether a job ran while its schedule was paused, when a watch reset shows only %s",
+  "the schedule checker decides whether a paused schedule has run its job, from a snapshot that shows only %s",
   (_, steps, expected) => {
     const found: string[] = [];
     const checker = new ScheduleChecker((name) => found.push(name));

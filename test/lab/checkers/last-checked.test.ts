@@ -38,7 +38,7 @@ test.each<[string, (state: ServerState) => void]>([
       (state.snapshot = { last: { index: 1, term: 1 }, configuration: configurationOfVoters([self]), bytes: 1 }),
   ],
   ["the members", (state) => state.log.configurations.push({ index: 2, configuration: configurationOfVoters([self]) })],
-])("a change of %s in a node's state makes the log checkers check that node exactly once more", (_, change) => {
+])("the log checkers skip an unchanged node, and check it once more after a change of %s", (_, change) => {
   const lastChecked = new LastChecked();
   const state = fresh();
   const isNew = (): boolean => lastChecked.isNew({ instance: "n1#1", id: "n1", incarnation: "one", state });

@@ -35,6 +35,6 @@ test("LeaseWatch reports one violation if two nodes hold the leader lease at the
   ]);
 });
 
-test("LeaseWatch reports no overlap if one node's lease ends while the nodes are being asked in turn", () => {
+test("LeaseWatch, which polls the nodes one by one, reports no overlap if the leader lease changes hands during a poll", () => {
   expect(watched(holder("n1", true, false), holder("n2", true)).found).toEqual([]);
 });

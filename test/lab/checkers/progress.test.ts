@@ -11,7 +11,7 @@ test.each([
   [[10, 10, null], "the put of c at 20 ms has not succeeded within 100 ms"],
   [[10, 10, 30, 30], "the median put of c took 30 ms, and the limit is 20 ms"],
 ])(
-  "the progress checker ignores the first of puts that take %j ms, and gives this verdict on the others: %s",
+  "given one warm-up put and three measured puts that take %j ms, the progress checker reports: %s",
   (waits, problem) => {
     let nowMs = 0;
     const progress = new ProgressChecker(() => nowMs);
@@ -25,7 +25,7 @@ test.each([
   },
 );
 
-test("the progress checker counts a client as served only when a call of each kind has begun and succeeded since checking restarted", () => {
+test("after the progress checker is restarted, a client counts as served only once a new call of each kind has succeeded", () => {
   const progress = new ProgressChecker(() => 0);
   const earlier = progress.begin("c", "get");
   progress.restart(false);

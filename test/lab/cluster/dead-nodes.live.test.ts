@@ -69,7 +69,7 @@ test.each([
   ["endFault", (cluster) => cluster.endFault(cluster.faults[0])],
   ["restart", (_, node) => node.restart()],
 ])(
-  "waitForSync fails if %s brings a node back and its state machine then throws, and passes once the test stops that node",
+  "waitForSync fails if a crashed node is brought back by %s and then dies of an error in its state machine",
   async (_, bringBack) => {
     const { cluster, node, execute, takeSnapshot } = await started();
     await takeSnapshot(node.id);
@@ -146,7 +146,7 @@ test("waitForSync fails at once if so many nodes have died that there can be no 
   await expect(cluster.waitForSync({ timeoutMs: "1h" })).rejects.toMatchObject({ code: "APPLY_FAILED" });
 });
 
-test("waitForSync ignores a node that the test kills on purpose with a command, if that node was never down or cut off before", async () => {
+test("waitForSync passes although a test has deliberately killed a healthy node with a command that its state machine cannot apply", async () => {
   const { cluster, node, other, execute } = await started();
   await other.crash();
   await node.disk("slow", { ms: 1 });

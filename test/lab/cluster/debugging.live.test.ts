@@ -47,7 +47,7 @@ test("waitForSync passes while the nodes' states are equal, and names the nodes 
   });
 });
 
-test("the stack of STATE_DIVERGED points to the test, and not to a handler that had rejected an earlier command", async () => {
+test("the stack of a STATE_DIVERGED error points to the calling test, even if a state machine's handler has thrown earlier", async () => {
   const cluster = await started(TYPED, { timing: STEADY });
   const { commands } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
   await commands.broken().catch(() => undefined);
@@ -101,7 +101,7 @@ test("typed commands settle in the order of their calls, also if their handler t
   expect(settled).toEqual([...calls.keys()]);
 });
 
-test("waitForSync does not compare the snapshots of a byte-level state machine, and nodeStopped has the stack of an exception in apply", async () => {
+test("waitForSync accepts differing snapshots of a byte-level state machine, and an exception in its apply() is reported with the stack", async () => {
   const events: ClusterEvent[] = [];
   const cluster = await started(BYTES, { timing: STEADY, onEvent: (event) => events.push(event) });
   await cluster.waitForSync(PATIENT);

@@ -46,7 +46,7 @@ function watch(promise: Promise<unknown>): { outcome: unknown } {
   return watched;
 }
 
-test("the callback of lead() does not start if the lease has ended since it was granted", async () => {
+test("the callback of lead() does not start if the lease has ended again before the callback could run", async () => {
   const { guard, setTerm, calls, work } = leader();
   setTerm(null);
   void guard.lead(work);
@@ -57,8 +57,8 @@ test("the callback of lead() does not start if the lease has ended since it was 
   expect(calls).toEqual([]);
 });
 
-describe("the drain before a leadership transfer", () => {
-  test("aborts the callback's `signal` at once, but aborts its `lost` signal only when the lease ends", async () => {
+describe("a leader that prepares to transfer its leadership", () => {
+  test("aborts the `signal` of a lead() callback at once, but its `lost` signal only when the lease ends", async () => {
     const { guard, driver, setTerm, calls, work } = leader();
     void guard.lead(work);
     await settle();
@@ -73,7 +73,7 @@ describe("the drain before a leadership transfer", () => {
     expect(driver.isRunning()).toBe(false);
   });
 
-  test("keeps work from starting in lead() until the drain ends, even if the lease was just granted", async () => {
+  test("keeps work from starting in lead() until the transfer is called off, even if the lease was just granted", async () => {
     const { guard, driver, setTerm, calls, work } = leader();
     setTerm(null);
     void guard.lead(work);
@@ -87,7 +87,7 @@ describe("the drain before a leadership transfer", () => {
     expect(calls.map(({ signal }) => signal.aborted)).toEqual([false]);
   });
 
-  test("does not wait for a lead() callback while that callback itself awaits the transfer, but does after the transfer has failed", async () => {
+  test("does not wait for a lead() callback that is itself awaiting the transfer", async () => {
     const { guard, driver, work } = leader();
     let isAwaitedDuring = true;
     void guard.lead(async (lead) => {
@@ -103,7 +103,7 @@ describe("the drain before a leadership transfer", () => {
   });
 });
 
-test("a leadership transfer that an event listener requests waits for the lead() callback that emitted the event", async () => {
+test("if a lead() callback emits an event whose listener requests a leadership transfer, the transfer still waits for that callback", async () => {
   const { guard, driver, work } = leader();
   const shutdown = new AbortController();
   shutdown.signal.addEventListener("abort", () => guard.exemptingCaller(() => new Promise(() => {})));
@@ -115,8 +115,8 @@ test("a leadership transfer that an event listener requests waits for the lead()
   expect(driver.isAwaited()).toBe(true);
 });
 
-describe("the drain of lead() callbacks before a node stops", () => {
-  test("lets work that awaits it continue once all other callbacks have returned, and then waits for that callback as well", async () => {
+describe("a closing node", () => {
+  test("lets a lead() callback that awaits the close continue once all other callbacks have returned", async () => {
     const { guard, driver, calls, work } = leader();
     void guard.lead(work);
     await settle();
@@ -135,7 +135,7 @@ describe("the drain of lead() callbacks before a node stops", () => {
     expect(drained.outcome).toBe("resolved");
   });
 
-  test("waits for a callback even if a signal listener that this callback has registered starts the drain", async () => {
+  test("waits for a lead() callback even if that callback's own process signal listener has started the close", async () => {
     const { guard, calls, work } = leader();
     let onSignal = (): Promise<void> => Promise.reject(new Error("the work has not started"));
     void guard.lead((lead) => {
@@ -152,7 +152,7 @@ describe("the drain of lead() callbacks before a node stops", () => {
     expect(closing.outcome).toBe("resolved");
   });
 
-  test("gives up on a callback after drainMs, and a second drain does not wait for that callback again", async () => {
+  test("waits at most drainMs for a lead() callback, and does not wait for it again on a second close", async () => {
     const { guard, driver, work } = leader();
     void guard.lead(work);
     await settle();
@@ -168,7 +168,7 @@ describe("the drain of lead() callbacks before a node stops", () => {
 });
 
 describe("the run() loop", () => {
-  test("calls its callback again after it returns and after each loss of leadership, and ignores errors that follow an abort", async () => {
+  test("calls its callback again whenever the callback has returned or the node has regained leadership", async () => {
     const { guard, setTerm, calls, work } = leader();
     const running = watch(guard.run(work));
     await settle();

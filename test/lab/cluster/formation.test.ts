@@ -32,7 +32,7 @@ const node = (
 ];
 
 describe("finding the cluster in the data folders", () => {
-  test("finds none if all folders are empty, and a new cluster makes every node a voter", () => {
+  test("finds no cluster if all folders are empty, so a new one is formed with every node as a voter", () => {
     const nodes = new Map(ids(3).map((id) => node(id, null)));
     expect(rosterOf("data", nodes)).toBeNull();
     const { clusterId, configuration } = newFormation(nodes, { leaseMs: 300, featureLevel: 1 }, "new");
@@ -90,7 +90,7 @@ describe("the members of a stored cluster", () => {
     expect(rosterOf("data", nodes)?.members).toEqual(["n1", "n2", "n3", "n10"]);
   });
 
-  test("are taken from the latest configuration, not the first, when a member starts with an empty folder", () => {
+  test("are taken from the latest stored configuration when one member's data folder is missing", () => {
     const replaced = configurationOfVoters([disk("n1"), disk("n2"), { id: "n3", incarnation: "n3-second" }]);
     const nodes = new Map([node("n1", formed(3), { ...later, configuration: replaced }), node("n2", formed(3))]);
     expect(rosterOf("data", nodes)?.formation).toEqual({ clusterId: "first", configuration: replaced });

@@ -39,7 +39,7 @@ function watch() {
   return { node, hangs, reported, rests, answer: () => answer() };
 }
 
-test("a node whose event loop has been idle is not probed", () => {
+test("the hang detector sends no probe to a node whose event loop has been idle", () => {
   const { node, hangs, reported, rests } = watch();
   rests(100);
   expect(node.report).not.toHaveBeenCalled();
@@ -47,7 +47,7 @@ test("a node whose event loop has been idle is not probed", () => {
   hangs.close();
 });
 
-test("a node that is never idle is probed once, reported as hung if it is silent, and as recovered when it answers", async () => {
+test("a constantly busy node that does not answer a probe is reported as hung, and as recovered once it answers", async () => {
   const { node, hangs, reported, rests, answer } = watch();
   rests(3);
   vi.advanceTimersByTime(1_500);

@@ -31,17 +31,17 @@ describe("a membership change", () => {
     await remove(["NODE_STOPPED", "CHANGE_UNDER_WAY", null]);
   });
 
-  test("fails with CHANGE_UNDER_WAY if another change is pending and no earlier attempt can have begun", async () => {
+  test("fails with CHANGE_UNDER_WAY if the leader refuses it because another change is pending", async () => {
     await expect(remove(["CHANGE_UNDER_WAY"])).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });
     await expect(remove(["NOT_LEADER", "CHANGE_UNDER_WAY"])).rejects.toMatchObject({ code: "CHANGE_UNDER_WAY" });
   });
 
-  test("stays UNCERTAIN if its first attempt was uncertain and another change blocks it until the timeout", async () => {
+  test("fails with UNCERTAIN if its first attempt has an unknown outcome and all retries are blocked by a pending change", async () => {
     const answers: ErrorCode[] = ["UNCERTAIN", "CHANGE_UNDER_WAY", "CHANGE_UNDER_WAY", "CHANGE_UNDER_WAY"];
     await expect(remove(answers, 70)).rejects.toMatchObject({ code: "UNCERTAIN" });
   });
 
-  test("that adds a member stays UNCERTAIN if its entry is in the log, but no leader can confirm that the member has become a voter", async () => {
+  test("that adds a member fails with UNCERTAIN if the leader is lost before the new member is known to be a voter", async () => {
     const { node } = leaders(["UNCERTAIN", "ALREADY_MEMBER"]);
     const left = ["n1", "n1"];
     const waitForLeader = async (): Promise<string> => left.shift() ?? Promise.reject(new GraftError("TIMED_OUT", ""));
@@ -77,7 +77,7 @@ describe("a membership change", () => {
     await changeThroughLeader(replaced, { type: "remove", id: "n3" }, 60_000);
   });
 
-  test("stays UNCERTAIN if a hung leader has no successor", async () => {
+  test("fails with UNCERTAIN if the leader hangs and no other leader is elected", async () => {
     const { node } = leaders([]);
     const left = ["n1"];
     const alone: Leaders = {
@@ -94,7 +94,7 @@ describe("a membership change", () => {
   });
 });
 
-describe("the request for the cluster id and configuration that a new member starts with", () => {
+describe("a request for the cluster's id and configuration", () => {
   const formation: Formation = { clusterId: "c", configuration: configurationOfVoters([]) };
   const responding = (...answers: readonly (() => Promise<Formation>)[]): Leaders => {
     const left = [...answers];

@@ -44,7 +44,7 @@ function changing(changeMembers: Changes) {
   return { nodes, membership, reported, copies };
 }
 
-test("removing a node that the leader no longer knows, as after an uncertain removal, succeeds and drops the node from the cluster", async () => {
+test("removing a node succeeds if the leader answers that the node is already no member", async () => {
   const { nodes, membership, reported } = refusing("UNKNOWN_NODE");
   await membership.remove("n1");
   expect(nodes.ids).toEqual(["n2", "n3"]);
@@ -57,7 +57,7 @@ test("a node whose removal is refused stays in the cluster", async () => {
   expect(nodes.ids).toEqual(["n1", "n2", "n3"]);
 });
 
-test("a node whose replacement is refused gets its data folder back at once", async () => {
+test("if the leader refuses to replace a node, the node's old data folder is put back at once", async () => {
   const folder = await testFolder();
   const own = join(folder, "n1");
   mkdirSync(own);
@@ -96,7 +96,7 @@ test("a node whose replacement is refused gets its data folder back at once", as
 
 const strayed = (id: string) => ({ id, incarnation: `new disk of ${id}` });
 
-test("a member that returns with an empty folder is readmitted after a pending membership change, and only then counts as a copy of the log", async () => {
+test("a member that has lost its data is readmitted once a pending membership change has ended", async () => {
   let isFirst = true;
   const { membership, reported, copies } = changing(async () => {
     expect(copies.isWhole("n3")).toBe(false);

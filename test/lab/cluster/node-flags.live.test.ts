@@ -30,7 +30,7 @@ async function outcomeWithPreload(code: string): Promise<unknown> {
   return JSON.parse((await promisify(execFile)(process.execPath, args)).stdout);
 }
 
-test("a cluster serves and closes although a preload posts its own messages from the worker threads, as node --watch does", async () => {
+test("a cluster works even if a preloaded module posts unrelated messages from its worker threads, as node --watch does", async () => {
   const post = `for (const message of [{ "watch:require": [] }, null, "ready", { type: "failed" }]) parentPort.postMessage(message);`;
   expect(await outcomeWithPreload(`${post} setInterval(() => { ${post} }, 20);`)).toEqual({ served: true });
 });
@@ -60,7 +60,7 @@ test("if a preloaded module fails in a thread of the simulator, the error mentio
   });
 });
 
-test("the error of a simulator thread mentions the preloaded module exactly once, even in a thread that replaces a failed one", async () => {
+test("the error of a simulator thread gets the hint about preloaded modules exactly once, also after the thread was replaced", async () => {
   vi.stubEnv("NODE_OPTIONS", "--require node:os");
   onTestFinished(() => void vi.unstubAllEnvs());
   const pool = simulationPool(1);

@@ -17,7 +17,7 @@ test("the timeline keeps the last 1000 entries, and says how many it has left ou
   expect(linesOf(timeline, 1)).toEqual(["(1004 earlier entries are left out)", "n1 leads term 1005"]);
 });
 
-test("the timeline shows a leader that steps down, but no campaign", () => {
+test("the timeline shows that a leader steps down, but leaves out that a follower becomes a candidate", () => {
   const timeline = new RunTimeline();
   const change = { type: "stateChange", node: "n1", term: 1 } as const;
   timeline.observe({ ...change, from: "leader", to: "follower", cause: "lostQuorum" });
@@ -60,7 +60,7 @@ test("the timeline shows the locks that a client loses together in one line, eve
   ]);
 });
 
-test("the timeline shows only the first error that each source line of a state machine's handler throws", () => {
+test("if a state machine throws repeatedly from the same source line, the timeline shows only the first error", () => {
   const timeline = new RunTimeline();
   for (const [message, line] of [
     ["one", 3],

@@ -51,7 +51,7 @@ test("only the leader takes a put, and a follower answers a get", async () => {
   expect(await leader.get("absent")).toBeNull();
 });
 
-test("a call to a paused node waits for it, and a put is uncertain only if the node may have received it", async () => {
+test("a call to a paused node waits until it resumes, and a waiting put fails with UNCERTAIN if the node crashes", async () => {
   const { leader, followers } = await started();
   const [paused, crashed] = followers;
   await leader.put("a", "1");

@@ -49,7 +49,7 @@ test("waitForSync waits for an isolated follower until it is healed, and writes 
   expect(await appliedBy(cluster, one)).toBe(index);
 });
 
-test("waitForSync waits for an entry that only the crashed leader knew to be committed, and for a node that is restarting", async () => {
+test("waitForSync waits until followers have applied the last write of a crashed leader, and until a restarting node has caught up", async () => {
   const { cluster, leader, one, other } = await started({ timing: STEADY });
   const { kv } = await cluster.connect();
   await cluster.link(leader, null).delay(200);

@@ -23,7 +23,7 @@ test("the timeline shows waitForSync as pending while the nodes hash their state
   expect(timeline.text("en")).toBe("");
 });
 
-describe("after a state machine's handler has rejected a command", () => {
+describe("if a state machine has thrown, and a wait for the cluster then fails", () => {
   const FRAME = "withdraw (file:///bank.mjs:4:9)";
   const FATAL_STACK = "Error: a bug\n    at apply (file:///bank.mjs:9:1)";
 
@@ -46,7 +46,7 @@ describe("after a state machine's handler has rejected a command", () => {
     ["TIMED_OUT", "forLeader"],
     ["APPLY_FAILED", "forSync"],
   ])(
-    "the error %s of a wait quotes the handler's stack in its message, but keeps those frames out of its own stack",
+    "the wait's error %s has the state machine's stack in its message, but not in its own stack",
     async (code, wait) => {
       const error = await failingWaits()
         [wait]({ timeoutMs: 1 })
@@ -56,7 +56,7 @@ describe("after a state machine's handler has rejected a command", () => {
     },
   );
 
-  test("the cause of APPLY_FAILED has the stack of the exception that stopped the node", async () => {
+  test("the `cause` of APPLY_FAILED has the stack of the exception that stopped the node", async () => {
     await expect(failingWaits().forSync({ timeoutMs: 1 })).rejects.toMatchObject({ cause: { stack: FATAL_STACK } });
   });
 });

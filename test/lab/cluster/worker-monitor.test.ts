@@ -67,7 +67,7 @@ async function dismissed(at: number): Promise<{ readonly tries: number; readonly
 }
 
 describe("a node that dies unexpectedly", () => {
-  test("stays down without a report if it is stopped on purpose before it is back", async () => {
+  test("is not restarted, and no error is reported, if it is deliberately stopped while it waits for its restart", async () => {
     expect(await dismissed(0)).toEqual({ tries: 0, reported: [] });
     expect(await dismissed(1)).toEqual({ tries: 1, reported: [] });
     expect(await dismissed(2)).toEqual({ tries: 2, reported: [] });

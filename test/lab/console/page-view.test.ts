@@ -120,7 +120,7 @@ test("the page cannot start chaos while chaos that was started elsewhere is runn
   expect([begun, lines().at(-1)]).toEqual([1, expect.stringContaining("gentle")]);
 });
 
-test("chaos started from the page is ended and checked before the cluster closes, and is reported on stdout too", async () => {
+test("a chaos run that was started from the dashboard ends and prints its verdict before the cluster closes", async () => {
   const { fake, page, lines, end } = await run("--json");
   fake.cluster.chaos = ({ signal }) =>
     new Promise((resolve) => {

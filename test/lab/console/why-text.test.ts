@@ -54,7 +54,7 @@ test("the command `why` prints each fact about a leader's crash on its own line"
   ]);
 });
 
-test("`why` shows what the old leader has reported, and says if the cause may still change", () => {
+test("the command `why` shows the old leader's reason for stepping down, and marks an explanation that is not yet final", () => {
   const evidence: WhyEvidence = { ...NO_EVIDENCE, steppedDown: "diskFailed", errorCode: "STORAGE_FAILED" };
   expect(whyLines(english, { ...CRASH, cause: "diskFailed", evidence }).slice(1, 4)).toEqual([
     "cause       the disk of n1 failed",

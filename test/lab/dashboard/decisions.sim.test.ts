@@ -38,7 +38,7 @@ test.each([
   ["partition", "heartbeatAck", "unverifiedCommit", { sender: "n4", receiver: "n1", commit: 1 }],
   ["write", "appendAck", "matches", { receiver: "n2", offered: { index: 1 } }],
 ])(
-  "the replay of the lesson %s explains a %s with the reason %s, and attaches that reason to the request as well",
+  "the replay of the lesson %s labels a %s, and the request that it answers, with the reason %s",
   async (name, kind, reason, facts) => {
     const transits = await transitsOf(lesson(name));
     const responses = transits.filter(({ message, decision }) => message.kind === kind && decision?.reason === reason);
@@ -85,7 +85,7 @@ test("a replay shows an AppendEntries with the fields of the Raft paper's Figure
   );
 });
 
-test("a replay does not say that a duplicate AppendEntries overwrites entries, and gives no reason for a routine heartbeat", async () => {
+test("a replay explains a duplicate AppendEntries as matching the log, not as overwriting it, and leaves routine heartbeats unexplained", async () => {
   const transits = await transitsOf(`${START}link n1 > n2 duplicate 100%\nwrite b = 2\nwait all applied\nwait 500ms`);
   const reasonsOf = (kind: string) =>
     transits.filter(({ message }) => message.kind === kind).map(({ decision }) => decision?.reason);

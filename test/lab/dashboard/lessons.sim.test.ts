@@ -79,7 +79,7 @@ test.each([
   expect(timedOut).toEqual(nodes);
 });
 
-test("in the lesson split-vote, the second campaign starts sooner than an election timeout, and the lesson names the function responsible", async () => {
+test("the lesson split-vote shows a candidate retrying sooner than an election timeout, and names the function that sets this delay", async () => {
   const text = read("examples/lessons/split-vote.scenario");
   const { replay, scenario } = await record(text);
   const [second, third] = [2, 3].map((term) => replay.records.find(({ view }) => view?.term === term).atMs);
@@ -139,7 +139,7 @@ describe("the captions of a scenario", () => {
 describe("the replay of a scenario", () => {
   const START = "cluster of 3, lease none\nwait n1 commit 1\nwait all applied\nwait 10ms\n";
 
-  test("counts the delay of an `after` statement toward that statement's step, and leaves out what precedes the first caption", async () => {
+  test("shows the wait of an `after` statement in the same step as the statement, and starts at the first caption", async () => {
     const { replay } = await record(`${START}# a\nwait 100ms\n# b\nafter 2100ms crash n2\n# c`);
     expect(replay.steps.map(({ fromMs, untilMs }) => Math.round(untilMs - fromMs))).toEqual([100, 2000, 0]);
     expect(replay.steps[0].fromMs).toBeGreaterThan(10);
@@ -154,7 +154,7 @@ describe("the replay of a scenario", () => {
     expect((await record(START)).replay.steps).toMatchObject([{ caption: null, fromMs: 0 }]);
   });
 
-  test("whose only comment is at its end shows the run before that comment", async () => {
+  test("whose only comment is on its last line shows the whole run as a first step without a caption", async () => {
     const { steps } = (await record(`${START}# The end.`)).replay;
     expect(steps).toMatchObject([{ caption: null, fromMs: 0 }, { caption: { en: "The end." } }]);
   });
@@ -166,7 +166,7 @@ describe("the replay of a scenario", () => {
     expect(momentsAtRest.map(({ nodes }) => nodes[1].isDown)).toEqual([false, true]);
   });
 
-  test("shows a message that `hold` has stopped on its link in every step, until it is delivered or dropped", async () => {
+  test("keeps showing a held-back message on its link until the message is delivered or dropped", async () => {
     const { schedules } = await record(
       `${START}# held\nhold AppendEntries\nbegin write x = 1 on n1\nwait 10ms\n# still held\nwait 1ms
       # one dropped\ndrop held any to n3\n# one on its way\ndeliver held any to n2\n# arrived\nwait 10ms`,
@@ -267,7 +267,7 @@ describe("the replay of a scenario", () => {
     expect([verdict.failure, momentsAtRest[0].faults]).toEqual([null, []]);
   });
 
-  test("shows a slow-disk fault as active again when a later one that had overridden it ends", async () => {
+  test("shows a slow-disk fault as active again once a shorter slow-disk fault on the same node has ended", async () => {
     const { momentsAtRest } = await record(
       `${START}# a\ndisk n2 slow 200ms\nwait 1ms\ndisk n2 slow 10ms for 5ms\nwait 1ms\n# b\nwait 10ms`,
     );
@@ -322,7 +322,7 @@ describe("the key-value state that a replay shows for a node", () => {
     expect(await statesOf("n2", statements)).toEqual(["(0)", "x=1 (1)", "x=1 (1)", "x=2 (1)", "(0)"]);
   });
 
-  test("is lost in a crash and restored from the snapshot, which only a wipe removes", async () => {
+  test("disappears when the node crashes, and comes back from the node's snapshot when it restarts", async () => {
     const statements = `# a\nwrite x = 1 on n1\nwait all applied\nsnapshot n2\nwrite x = 2 on n1\nwait all applied
       # b\ncrash n2\n# c\nhold any to n2\nrestart n2\nwait n2 follower\nwait 10ms\n# d\nrelease\nwait all applied\n# e\nwipe n2`;
     expect(await statesOf("n2", statements)).toEqual([
@@ -334,7 +334,7 @@ describe("the key-value state that a replay shows for a node", () => {
     ]);
   });
 
-  test("lists the four keys that were written last, and an older key again when one of the four is deleted", async () => {
+  test("lists the four most recently written keys that still exist", async () => {
     const writes = [..."edcba"].map((key) => `write ${key} = 1 on n1`).join("\n");
     const statements = `# a\nwrite 60 keys\n${writes}\n# b\nwrite e = 2 on n1\n# c\ndelete a`;
     expect(await statesOf("n1", statements)).toEqual([

@@ -118,7 +118,7 @@ describe("the dashboard's summary of an election", () => {
   test.each([
     ["before", 1000],
     ["after", 1001.5],
-  ])("shows the votes for a rival that began to campaign %s the winner", (_, atMs) => {
+  ])("shows the votes for a losing candidate whose campaign began %s the winner's", (_, atMs) => {
     const records = [
       { atMs, node: "n4", view: rival() },
       { atMs: atMs + 0.2, node: "n5", view: votedFor("n4") },
@@ -182,7 +182,7 @@ describe("the dashboard's history", () => {
     expect(nodes.map((node) => roleName(node, false))).toEqual(["Starting", "Follower", "Starting"]);
   });
 
-  test("keeps the records of a protected time range, and the last state of a dead node, when it drops old records", () => {
+  test("keeps a pinned time range and a dead node's last state when it drops old records", () => {
     const history = new DashboardHistory();
     history.add(ELECTION);
     for (let atMs = 2000; atMs < 12_000; atMs += 1) history.add([{ atMs, node: "n2", view: view() }]);
@@ -241,7 +241,7 @@ describe("the dashboard's view of remote nodes", () => {
       measurements: noMeasurements(),
     }) as unknown as TraceReply;
 
-  test("converts a node's times to its own clock, using the fastest reply since that node started", () => {
+  test("converts a node's timestamps to the dashboard's clock, with the offset measured by the fastest reply", () => {
     const feed = new Feed(() => {});
     const nodes = new RemoteNodes(feed);
     nodes.addTrace(reply("n1", 100, 50_101), 102);
@@ -250,7 +250,7 @@ describe("the dashboard's view of remote nodes", () => {
     expect(feed.history.between(1, 1000).map(({ atMs }) => atMs)).toEqual([101, 201, 305]);
   });
 
-  test("shows a silent leader as down since its last record, and as the leader again when it answers", () => {
+  test("shows a leader that stops answering as down, and as the leader again when it answers", () => {
     const sent: PageMessage[] = [];
     const feed = new Feed((message) => sent.push(message));
     const nodes = new RemoteNodes(feed);
@@ -266,7 +266,7 @@ describe("the dashboard's view of remote nodes", () => {
   });
 });
 
-test("the table of logs leaves out ranges of indexes, so that it also shows the last entry of a log that is far behind", () => {
+test("the dashboard's table of logs skips ranges of indexes, so that the end of a far-behind log stays visible", () => {
   const views = [view({ last: 5 }), view({ last: 5000, base: 900 })];
   expect(columnsOf(views, 8)).toEqual([5, null, 900, 901, null, 4998, 4999, 5000]);
 });

@@ -185,7 +185,7 @@ test("a malformed action is refused", async () => {
   expect(actions).toEqual([{ type: "story", name: "crash" }]);
 });
 
-test("the server sends traces only to a client that asks for them, and traces only while such a client is connected", async () => {
+test("the server collects traces only while a client asks for them, and sends them only to that client", async () => {
   const all = await served();
   const plain = linesOf(all, 1);
   await expect.poll(() => all.watched).toEqual([true]);

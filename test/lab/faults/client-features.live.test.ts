@@ -76,7 +76,7 @@ async function start(fault: (typeof FAULTS)[number]["fault"]) {
 
 describe.for(FAULTS)("the client fault $fault", ({ fault, watches, ...expected }) => {
   test.for(Object.keys(CLAIMS))(
-    "has the expected effect on the holder of a %s and on its fenced write, while the client also runs another schedule",
+    "has the expected effect on whether the client keeps its %s and can still make a fenced write",
     async (feature) => {
       const { cluster, worker, other, inject, claim, twoTicks } = await start(fault);
       void worker.schedule("beside", { everyMs: TICK_MS }).run(() => {}, QUIET);
@@ -101,7 +101,7 @@ describe.for(FAULTS)("the client fault $fault", ({ fault, watches, ...expected }
     },
   );
 
-  test("at most delays the client's watch, which misses no change", async () => {
+  test("may delay the client's watch, but the watch misses no change", async () => {
     const { cluster, worker, other, inject, twoTicks } = await start(fault);
     const seen: string[] = [];
     const watch = async () => {

@@ -30,7 +30,7 @@ const hold = (graft: Graft, name = "job"): Promise<Grant> =>
     graft.locks.request(name, work).catch(reject);
   });
 
-test("expiring an isolated client's lease aborts its `lost` signal before the next holder starts, and the client can lock again after heal", async () => {
+test("when an isolated lock holder's lease is expired by force, its `lost` signal aborts before the next holder starts", async () => {
   const { cluster, worker, other, faults } = await start(LONG_TTL_MS);
   const { lost } = await hold(worker);
   const wasLostFirst = other.locks.request("job", () => lost.aborted);
@@ -63,7 +63,7 @@ test("each pause of a client makes it lose the locks that it holds at that momen
   }
 });
 
-test("a client's pause does not affect a client that connects later under the same name, even when other faults begin or end", async () => {
+test("pausing a client does not pause a second client that connects later under the same name", async () => {
   const { cluster, faults } = await start(LONG_TTL_MS);
   await faults.pause();
   const { kv } = await hold(await cluster.connect({ name: "worker", ttlMs: LONG_TTL_MS }));
@@ -72,7 +72,7 @@ test("a client's pause does not affect a client that connects later under the sa
   await kv.put("fenced", "1");
 });
 
-test("a paused client learns that it has lost its lock when its own pauses end, even if a pause of an earlier client goes on", async () => {
+test("a paused client notices its lost lock when it resumes, even if an older client of the same name stays paused", async () => {
   const { cluster, faults } = await start(LONG_TTL_MS);
   await faults.pause();
   const { lost } = await hold(await cluster.connect({ name: "worker", ttlMs: LONG_TTL_MS }));
@@ -130,7 +130,7 @@ test.for(["embedded", "nats-server"] as const)(
   },
 );
 
-test("an isolated client that was created with connect(), not cluster.connect(), stays isolated across a restart of the broker", async () => {
+test("isolating a client that connected on its own with connect() keeps it cut off across a broker restart", async () => {
   const { cluster, other } = await start(LONG_TTL_MS);
   const own = await connect({ ...(await cluster.access()).nats, cluster: "graft", name: "own", callTimeoutMs: 1000 });
   onTestFinished(() => own.close());

@@ -19,7 +19,7 @@ test.each(UNTIMED)("faults combine and end correctly on a live cluster: %s", asy
   expect(failure).toBeNull();
 });
 
-test("a fault that a later one overrides leaves cluster.faults with an event, while faults of other kinds or nodes stay listed", async () => {
+test("a second slow-disk fault on a node replaces the first in cluster.faults, while unrelated faults stay listed", async () => {
   const { cluster, events } = await faultBench();
   await cluster.inject({ type: "disk", nodes: ["n1", "n2"], how: { type: "slow", ms: 1 } });
   await cluster.node("n1").disk("full");
@@ -29,7 +29,7 @@ test("a fault that a later one overrides leaves cluster.faults with an event, wh
   expect(events.filter(ended("disk"))).toMatchObject([{ statement: "disk n1 slow 1ms", isHidden: true }]);
 });
 
-test("a lasting slow-disk fault is listed and takes effect again when a shorter one has ended", async () => {
+test("a permanent slow-disk fault takes effect again after a temporary one on the same node has ended", async () => {
   const { cluster, event, putMs } = await faultBench({ size: 1 });
   await cluster.node("n1").disk("slow", { ms: 200, forMs: null });
   const [lasting] = cluster.faults;
@@ -59,7 +59,7 @@ test.each([
   await putMs();
 });
 
-test("a crash without a duration stays in cluster.faults when a shorter crash ends, and is removed when the node restarts", async () => {
+test("a node that is crashed both indefinitely and briefly stays down, with its crash listed, until it is restarted", async () => {
   const { cluster, followers, event } = await faultBench();
   const node = cluster.node(followers[0] ?? nobody());
   await node.crash();
@@ -71,7 +71,7 @@ test("a crash without a duration stays in cluster.faults when a shorter crash en
   expect(cluster.faults).toEqual([]);
 });
 
-test("a long broker restart stays in cluster.faults until heal ends it, and broker.restart() then resolves", async () => {
+test("heal cuts a one-hour broker restart short, and the pending broker.restart() resolves", async () => {
   const { cluster, putMs } = await faultBench({ timing: SHORT_TIMEOUTS });
   const restarted = cluster.broker.restart("1h");
   expect(cluster.faults).toMatchObject([{ fault: { type: "broker" } }]);

@@ -44,7 +44,7 @@ test("a fault that would break the quorum is refused with the reason, unless it 
   expect(cluster.faults).toHaveLength(2);
 });
 
-test("a fault is refused if it would break the quorum after another active fault ends", async () => {
+test("a fault that is harmless during a broker outage is refused if it would break the quorum once the broker is back", async () => {
   const { cluster, leader, followers } = await faultBench();
   const [one = nobody(), other = nobody()] = followers;
   await cluster.broker.pause("60s", { force: true });
@@ -330,7 +330,7 @@ describe("the check that a fault leaves a quorum", () => {
     expect(leftBy(fault)).toBe(left);
   });
 
-  test("objects to blocking a kind of message only if a quorum needs that kind", () => {
+  test("allows blocking a type of message only if a quorum can work without that type", () => {
     const isHarmless = (kind: string) => leftBy({ type: "block", filter: { kind, from: null, to: null } }) === "kept";
     expect(Object.keys(MESSAGE_KINDS).filter(isHarmless)).toEqual([
       "InstallSnapshot",
@@ -406,7 +406,7 @@ describe("a lab worker", () => {
     return worker.call((api) => api.open(["nats://me:s3cret@127.0.0.1:1"])).catch((error: unknown) => error);
   };
 
-  test("applies the faults that were set before it opens its node", async () => {
+  test("applies a fault that was injected before its node started", async () => {
     expect(await opened()).toMatchObject({ message: expect.stringContaining("EIO") });
   });
 

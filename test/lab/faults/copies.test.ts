@@ -4,7 +4,7 @@ import { LogCopies } from "../../../src/lab/cluster/faults/log-copies.ts";
 
 const NODES = ["n1", "n2", "n3", "n4", "n5"];
 
-test("a majority of intact log copies must remain, and damaged copies, lost copies and those of learners do not count", () => {
+test("the check before a disk wipe requires a majority of intact logs, not counting damaged logs, lost logs or learners", () => {
   const copies = new LogCopies();
   copies.damaged("n1");
   expect(copies.shortageWithout(["n2"], NODES)).toBeNull();
@@ -17,14 +17,14 @@ test("a majority of intact log copies must remain, and damaged copies, lost copi
   expect(copies.shortageWithout(["n3"], NODES)).toBeNull();
 });
 
-test("a copy that is already lost is not counted as lost twice", () => {
+test("the check before a disk wipe does not count an already lost log as a second loss", () => {
   const copies = new LogCopies();
   copies.lost("n1");
   copies.lost("n2");
   expect(copies.shortageWithout(["n2"], NODES)).toBeNull();
 });
 
-test("undoing a disk replacement restores the copy's previous status", () => {
+test("when a disk replacement is undone, the node's log counts as lost or intact just as it did before", () => {
   const copies = new LogCopies();
   copies.lost("n1");
   const lostAgain = copies.learning("n1");

@@ -32,7 +32,7 @@ test("a leader whose disk is stuck steps down, and catches up after the disk is 
   await until(leader, (report) => report.leader === cluster.leader && report.commitIndex >= commitIndex);
 });
 
-test("a leader whose disk stays slow hands over, and the leader change names its disk", async () => {
+test("a leader whose disk stays slow gives up its leadership, and the disk is reported as the cause", async () => {
   const { cluster, leader, event, events, putMs } = await faultBench();
   const from = events.length;
   await cluster.node(leader).disk("slow", { ms: 400 });
@@ -132,7 +132,7 @@ test("in a scenario, a node that is stopped by a torn write can be restarted", a
   expect(failure).toBeNull();
 });
 
-test("a torn write that is injected into a stopped node affects only its next run", async () => {
+test("a torn write that is injected while a node is down fails its next start, but not the start after that", async () => {
   const { cluster, followers, until } = await faultBench();
   const [one = nobody()] = followers;
   const node = cluster.node(one);

@@ -17,7 +17,7 @@ async function besideBrokenNodes() {
   return { ...bench, paused, crashed, one, other, broken: listed(bench.cluster) };
 }
 
-test("endFault ends one isolation, while a paused, a crashed and another isolated node stay as they are", async () => {
+test("endFault ends only the given isolation, and leaves the faults of other nodes in place", async () => {
   const { cluster, leader, paused, crashed, one, other, until } = await besideBrokenNodes();
   const [pause, crash] = cluster.faults;
   await one.isolate(FORCE);
@@ -51,7 +51,7 @@ test("an isolated node stays isolated when endFault ends its crash or its pause"
   for (const node of [paused, crashed]) expect((await node.report()).lastIndex).toBeLessThan(revision);
 });
 
-test("endFault accepts a copy of an entry of cluster.faults, ignores a fault that has already ended, and refuses other values", async () => {
+test("endFault recognizes a cloned entry of cluster.faults, ignores an ended fault, and refuses anything else", async () => {
   const { cluster, events } = await faultBench({ size: 1 });
   await cluster.node("n1").disk("slow", { ms: 1 });
   const [entry] = cluster.faults;
@@ -110,7 +110,7 @@ test.each([
   expect((await node.report()).id).toBe(node.id);
 });
 
-test("a node whose restart has failed without a broker runs once the broker is back, unless it was stopped", async () => {
+test("a node that could not restart during a broker outage starts when the outage ends, unless it was stopped meanwhile", async () => {
   const { cluster, followers } = await faultBench();
   const [wanted, stopped] = followers.map((id) => cluster.node(id));
   await Promise.all([wanted.stop(), stopped.stop()]);
@@ -123,7 +123,7 @@ test("a node whose restart has failed without a broker runs once the broker is b
   expect([wanted.running, stopped.running]).toEqual([true, false]);
 });
 
-test("repairing a full disk after a failed restart does not repair the node's damaged log", async () => {
+test("a node with a full disk and a damaged log still fails with LOG_DAMAGED after the disk has space again", async () => {
   const { cluster, followers } = await faultBench();
   await cluster.node(cluster.leader).put("a", "1");
   await cluster.waitForSync({ timeoutMs: "1m" });

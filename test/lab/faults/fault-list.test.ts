@@ -32,7 +32,7 @@ test.each([slowDisk, slowLoop, drift].map((make) => [faultText(make(1)), make]))
   },
 );
 
-test("when a fault that overrides several others ends, the newest of those that remain becomes active again", () => {
+test("when the newest of several slow-disk faults on a node ends, the newest remaining one takes effect", () => {
   const { list, add } = rig();
   const [, second, third, fourth] = [1, 2, 3, 4].map((ms) => add(slowDisk(ms)));
   const ofOtherNode = add(slowDisk(5, "n2"));
@@ -41,7 +41,7 @@ test("when a fault that overrides several others ends, the newest of those that 
   expect(list.listed).toEqual([second, ofOtherNode]);
 });
 
-test("an overridden fault does not briefly become active when it ends together with the fault that overrides it", () => {
+test("if two slow-disk faults on a node end together, the older one does not briefly take effect again", () => {
   const { list, events, add } = rig();
   const lasting = add(slowDisk(1));
   list.remove([add(slowDisk(2)), lasting]);

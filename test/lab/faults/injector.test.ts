@@ -36,7 +36,7 @@ test("two crashes that begin together keep the node down until both have ended",
   expect(node.running).toBe(false);
 });
 
-test("a crash of a node that is starting again replaces the earlier crash", async () => {
+test("if a node is crashed again while it restarts, only the new crash is listed as a fault", async () => {
   const { injector, node, inject } = rig();
   await inject(CRASH, null);
   await node.restart();

@@ -140,7 +140,7 @@ test("restarting a running node stops it and starts it again", async () => {
   ]);
 });
 
-test("a node that stops before it could subscribe to join requests logs nothing about them", async () => {
+test("a node that is stopped while its connection is clogged logs no error about its pending subscription to join requests", async () => {
   const { cluster, followers, event, events, logs } = await faultBench({ timing: SHORT_TIMEOUTS });
   const [one = nobody()] = followers;
   await cluster.node(one).crash();
@@ -204,7 +204,7 @@ test("a node whose disk was wiped comes back as another incarnation", async () =
   expect(voters).toContainEqual({ id: one, incarnation: after.incarnation });
 });
 
-test("restarting a wiped node ends its fault early, and the node runs again", async () => {
+test("restarting a node whose disk was wiped brings it back at once, and ends the wipe fault", async () => {
   const { cluster, followers } = await faultBench();
   const [one = nobody()] = followers;
   await cluster.node(one).wipe();

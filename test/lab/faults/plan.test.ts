@@ -38,7 +38,7 @@ const KINDS: Record<string, (plan: NodeFaults) => boolean> = {
 const LINES = Object.keys(KINDS);
 const actingIn = (plan: NodeFaults) => LINES.filter((line) => KINDS[line]?.(plan));
 
-test.each(LINES)("after %s and a fault of any other kind, exactly those two faults take effect", (first) => {
+test.each(LINES)('the fault "%s" and a fault of any other kind both take effect, and cause no third effect', (first) => {
   for (const second of LINES.filter((line) => line !== first)) {
     expect(hides(faultOf(second), faultOf(first)), second).toBe(false);
     expect(actingIn(planFor("n1", [first, second].map(faultOf))).sort()).toEqual([first, second].sort());
@@ -57,7 +57,7 @@ test.each(["crash n1", "stop n1", "wipe n1", "pause n1"])("%s changes no other f
     }
 });
 
-test("only a slow disk, a slow event loop and clock drift override an earlier fault of their kind, and only on the same node", () => {
+test("a new fault overrides an earlier one of the same kind and node only for slow disks, slow event loops and clock drift", () => {
   const hiding = LINES.filter((line) => hides(faultOf(line), faultOf(line)));
   expect(hiding).toEqual(["disk n1 slow 5ms", "slow n1 20ms every 100ms", "clock n1 drift +1%"]);
   for (const line of hiding) expect(hides(faultOf(line.replace("n1", "n2")), faultOf(line))).toBe(false);

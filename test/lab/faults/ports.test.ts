@@ -93,7 +93,7 @@ test("when one of two delay faults on a link ends, a delayed message waits only 
   expect(received).toEqual([1]);
 });
 
-test("a delayed message is lost if its link is then cut, and keeps waiting if its connection is then clogged", async () => {
+test("a delayed message is lost if the link is cut meanwhile, but only held back if the connection is clogged", async () => {
   const { received, publish, suffer, clog, heal } = pair();
   suffer({ type: "delay", ...LONG });
   publish(1);
@@ -166,7 +166,7 @@ test("a timer that was set on a slow clock fires at the normal rate once the dri
   expect(fired).toHaveBeenCalledOnce();
 });
 
-test("the fault that keeps the event loop busy still fires if it is set again before each interval ends, and stops when it is cleared", async () => {
+test("setting the busy-event-loop fault again and again does not postpone its effect, and clearing it stops it", async () => {
   vi.useRealTimers();
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
   const looked = vi.spyOn(performance, "now");

@@ -41,7 +41,7 @@ test("heal waits for the restart of a node whose fault has just expired", async 
   expect((await cluster.node(one).report()).id).toBe(one);
 });
 
-test("a node stays down if it is crashed after its worker has started, but before the cluster has learned of the start", async () => {
+test("a node that is crashed just before its restart is reported stays down", async () => {
   const { cluster, followers } = await faultBench();
   const [one = nobody()] = followers;
   const node = cluster.node(one);
@@ -139,7 +139,7 @@ test("a restart that fails with a permanent error is reported, and retried only 
   expect(node.running).toBe(true);
 });
 
-test("a node that is stopped during its restart starts at the next request, and no error is reported", async () => {
+test("a node whose restart is interrupted by a stop can be started again, and no error is reported", async () => {
   const { node, reported, returns } = downNode([]);
   const { restart } = node;
   node.restart = async () => {

@@ -20,7 +20,7 @@ function message(lines: string, language: "en" | "zh" = "en"): string {
   throw new Error(`this was understood: ${lines}`);
 }
 
-describe("a scenario's named client", () => {
+describe("the scenario parser, for statements about named clients,", () => {
   test.each<[string, object]>([
     ["client carol", { type: "client", client: "carol", ttlMs: null, releaseOnDisconnect: false }],
     ["client carol, ttl 2s, release on disconnect", { ttlMs: 2_000, releaseOnDisconnect: true }],
@@ -28,7 +28,7 @@ describe("a scenario's named client", () => {
     ["after 1s pause bob for 3s", { type: "clientFault", client: "bob", fault: "pause", forMs: 3_000 }],
     ["begin bob locks invoice", { type: "operate", how: "begin", operation: { type: "byClient", client: "bob" } }],
     ["bob locks invoice if available fails with BUSY within 1s", { how: "fail", code: "BUSY", withinMs: 1_000 }],
-  ])("is parsed in the statement %s", (line, expected) => {
+  ])("understands the statement `%s`", (line, expected) => {
     expect(action(line)).toMatchObject(expected);
   });
 
@@ -56,7 +56,7 @@ describe("a scenario's named client", () => {
         under: "invoice",
       },
     ],
-  ])("is parsed in the call alice %s", (words, call) => {
+  ])("understands the call `alice %s`", (words, call) => {
     expect(action(`alice ${words}`)).toMatchObject({ operation: { client: "alice", call } });
   });
 
@@ -70,7 +70,7 @@ describe("a scenario's named client", () => {
     ["bob saw k = v", { type: "saw", client: "bob", key: "k", change: { type: "put", value: "v" } }],
     ["bob saw k expired", { type: "saw", change: { type: "expired" } }],
     ["bob sees k = nothing", { type: "sees", key: "k", value: null }],
-  ])("is parsed in the condition expect %s", (words, condition) => {
+  ])("understands the condition `expect %s`", (words, condition) => {
     expect(action(`expect ${words}`)).toMatchObject({ condition: { type: "ofClients", condition } });
   });
 
@@ -89,11 +89,11 @@ describe("a scenario's named client", () => {
     ["carol locks invoice", "6:1: expected a statement"],
     ["restart alice", "6:9: expected a node"],
     ["write k = v\nbob transacts k = v", "7:19: expected a value that no earlier line writes to this key"],
-  ])("is refused with an explanation in the invalid statement %j", (lines, expected) => {
+  ])("refuses the invalid statement %j with an explanation", (lines, expected) => {
     expect(message(lines)).toContain(expected);
   });
 
-  test("gets its error message in Chinese, if that is the chosen language", () => {
+  test("gives its error message in Chinese, if that is the chosen language", () => {
     expect(message("bob writes k = v under invoice", "zh")).toContain("这个客户端在前面请求过的锁或参加过的选举");
   });
 });

@@ -103,7 +103,7 @@ describe("the scenario player", () => {
     ]);
   });
 
-  test("does not crash a node that is yet to be added, but includes it in a partition", async () => {
+  test("leaves a node that the scenario adds later out of `crash all`, but includes it in a partition", async () => {
     const backend = new FakeBackend();
     const reserve = viewed("n4", { isRunning: false, role: null, membership: "none", isReserve: true });
     backend.view = { ...backend.view, nodes: [...backend.view.nodes, reserve] };
@@ -157,7 +157,7 @@ describe("the scenario player", () => {
     expect(await outcomeOf("write 3 keys", backend)).toMatch(/success\. Actual: UNCERTAIN, may have been executed/);
   });
 
-  test("reports a checker's violation ahead of the line's own failure", async () => {
+  test("reports a violated invariant rather than a failed `expect` if both occur", async () => {
     const backend = new FakeBackend();
     backend.found.push({ checker: "leases", what: "two at once" });
     expect(await outcomeOf("expect no leader", backend)).toMatch(/The leases checker found: two at once/);

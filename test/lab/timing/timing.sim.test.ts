@@ -24,7 +24,7 @@ test("a failover takes a round trip and an fsync after a crash, but an election 
   expect(result.idleMessagesPerSecond).toBeCloseTo(40, 0);
 });
 
-test("a setting is rated unstable if the round trip is so long that the lease has gaps, although the leader never changes", async () => {
+test("a timeout setting is rated unstable if slow round trips leave gaps between the leader's leases", async () => {
   const result = await measure({ rttMs: 244 });
   expect(result).toMatchObject({ isStable: false, flaws: ["lease"], falseElectionsPerHour: 0 });
   // A lease lasts 294 ms from the sending of a heartbeat, whose answer takes 244 ms. So it covers 50 ms of every 100.
@@ -35,22 +35,22 @@ test("process pauses that are longer than the election timeout cause needless el
   expect((await measure({ pauseMs: 1200 })).falseElectionsPerHour).toBeGreaterThan(0);
 });
 
-test("a setting is rejected if slow fsyncs make an election outlast a client's TTL, so that the client loses its lock", async () => {
+test("a timeout setting is rejected if slow fsyncs make elections so long that a client loses its lock", async () => {
   const { locksLost, flaws } = await measure({ syncMs: 1500 });
   expect(locksLost).toBeGreaterThan(0);
   expect(flaws).toContain("lock");
 });
 
-test("a setting is rejected if a split vote would make a client lose its lock, even if that happened in no measured failover", async () => {
+test("a timeout setting is rejected if a split vote could cost a client its lock, even though no measured failover did", async () => {
   expect(await measure({ syncMs: 600 })).toMatchObject({ locksLost: 0, flaws: ["lock"] });
 });
 
-test("only 20 failovers of each kind are measured for a setting that is already rejected", async () => {
+test("a timeout setting that is already rated unstable is measured with only 20 failovers of each kind, not 100", async () => {
   const task = { nodes: 3, setting, conditions: { ...PERFECT, rttMs: 244 }, durationMs: 5000, trials: 100 };
   expect(await simulateTiming(task)).toMatchObject({ crash: { n: 20 }, pause: { n: 20 } });
 });
 
-test("with isInFull, even a rejected setting is observed for the whole duration and measured in all requested failovers", async () => {
+test("the option isInFull measures a timeout setting completely, even after it has proved unstable", async () => {
   const task = { nodes: 3, setting, conditions: { ...PERFECT, pauseMs: 1200 }, durationMs: 40_000, trials: 21 };
   expect((await simulateTiming(task)).watchedMs).toBeLessThan(40_000);
   const result = await simulateTiming({ ...task, isInFull: true });
@@ -59,7 +59,7 @@ test("with isInFull, even a rejected setting is observed for the whole duration 
   expect(result.falseElectionsPerHour).toBe(90 * result.falseElections);
 });
 
-test("the table of results shows the heartbeat interval that was really used, and the needless elections per observed time", async () => {
+test("the table of timing results shows the effective heartbeat interval beside the requested one, and the rate of needless elections", async () => {
   const task = {
     nodes: 3,
     setting: { ...setting, heartbeatMs: 150 },
@@ -91,7 +91,7 @@ test("the recommended setting has the shortest stable election timeout, and amon
   expect(recommendTiming(results)).toBe(results[2]);
 });
 
-test("a setting whose leader lease has gaps can be recommended for clients, but only after a full measurement with isForClients", async () => {
+test("with the option isForClients, a timeout setting can be recommended even though it leaves gaps between the leader's leases", async () => {
   const task = { nodes: 3, setting, conditions: { ...PERFECT, rttMs: 244 }, durationMs: 80_000, trials: 21 };
   const full = await simulateTiming({ ...task, isForClients: true });
   expect(full).toMatchObject({ isStable: false, isStableForClients: true, watchedMs: 80_000, pause: { n: 21 } });
@@ -105,7 +105,7 @@ test("a setting whose leader lease has gaps can be recommended for clients, but 
   expect(await measure({ pauseMs: 1200 })).toMatchObject({ isStableForClients: false });
 });
 
-test("the search for a setting skips timeouts above the best one, and still recommends the same as measuring every setting", async () => {
+test("the search for the best timeout setting skips needlessly long timeouts, yet gives the same result as measuring all", async () => {
   const base = await measure({});
   const settings = [300, 500, 750].flatMap((ms) =>
     [5, 10].map((beats) => ({ ...setting, electionTimeoutMinMs: ms, heartbeatMs: ms / beats })),

@@ -5,7 +5,7 @@ import type { ActivityDeps } from "../../../src/lab/workload/activity.ts";
 import { work } from "../../../src/lab/workload/claim-activities.ts";
 import type { Grant } from "../../../src/lib/client/claims/work.ts";
 
-test("a lock that is lost before its callback starts is recorded as ended, although the callback keeps running", () => {
+test("a workload records the end of a lock at once if the lock is already lost when its callback starts", () => {
   const events: string[] = [];
   const process = { rng: new Rng("work"), working: 0, busyUntilMs: 0, sleep: () => new Promise(() => {}) };
   const deps = {

@@ -60,7 +60,7 @@ describe("a batch of client requests", () => {
     expect(batchFrom(new Uint8Array(bytesField(4, [...bytesField(1, [1]), 0x13])))).toBeNull();
   });
 
-  test("whose protobuf field occurs several times is merged, and a later request of another type replaces it", () => {
+  test("that is split over repeated protobuf fields is merged, unless a request of another type comes between or after them", () => {
     const part = (request: number): number[] => bytesField(4, bytesField(1, [request]));
     const register = bytesField(1, []);
     expect(batchFrom(new Uint8Array([...part(1), ...part(2)]))?.map(plain)).toEqual([[1], [2]]);

@@ -25,7 +25,7 @@ test.each([
   expect(toHex(codec.encodeResponse(sent))).toBe(hex);
 });
 
-test("a proposal copies its command when it is created, and can be encoded with different client ids and sequence numbers", () => {
+test("a client's proposal keeps its own copy of the command, and can be encoded again with another client id and sequence number", () => {
   const command = Uint8Array.of(7);
   const proposal = proposalOf(command);
   command.fill(0xff);
@@ -34,7 +34,7 @@ test("a proposal copies its command when it is created, and can be encoded with 
   expect(toHex(new ClientProposal(new Uint8Array()).inSession(0, 0))).toBe("1200");
 });
 
-test("a decoded result is not a view of the input", () => {
+test("a decoded result does not share memory with the input bytes", () => {
   const bytes = codec.encodeResponse({ type: "ok", index: 1, result: Uint8Array.of(7) });
   const decoded = codec.decodeResponse(bytes);
   bytes.fill(0xff);
@@ -50,7 +50,7 @@ const withCommand = (decoded: DecodedRequest, command: Uint8Array | null): unkno
   command === null || !decoded.ok ? decoded : { ...decoded, request: { ...decoded.request, command } };
 
 describe("client requests", () => {
-  test("survive a round trip, also from within a Buffer, and a decoded query is a copy", () => {
+  test("survive a round trip, even when decoded from a slice of a larger Buffer", () => {
     fc.assert(
       fc.property(request, (sent) => {
         const bytes = codec.encodeRequest(sent);

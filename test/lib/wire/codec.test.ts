@@ -43,7 +43,7 @@ describe("encoding and then decoding", () => {
     );
   });
 
-  test("gives the same frame from a Buffer at an odd offset as from an array of its own", () => {
+  test("gives back the frame even if its bytes lie at an unaligned offset in a larger Buffer", () => {
     fc.assert(
       fc.property(frame, fc.integer({ min: 1, max: 7 }), (sent, offset) => {
         const bytes = codec.encode(sent);

@@ -131,7 +131,7 @@ test.each(golden)("%s is encoded to and decoded from its golden bytes", (_, fram
   expect(codec.decode(fromHex(hex))).toEqual({ ok: true, frame });
 });
 
-test("a message that needs feature level 2 is encoded with format version 2, and can alternate with frames of version 1", () => {
+test("a message that needs feature level 2 is encoded with format version 2, and one codec handles both versions in turn", () => {
   const raised = { ...configuration, featureLevel: 2, nextLeaseMs: 0 };
   const entry: Entry = { type: "configuration", index: 13, term: 300, configuration: raised };
   const plain = frameOf({ type: "appendEntries", prev: last, entries: [entry], commitIndex: 11 }, "n2");

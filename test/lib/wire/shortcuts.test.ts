@@ -22,7 +22,7 @@ function canonical(query: Uint8Array): Uint8Array {
   return request.type === "read" ? request.query : expect.unreachable();
 }
 
-test("the priority and the feature level read from a query's raw bytes match the decoded query, however oddly it is encoded", () => {
+test("reading a query's priority and feature level from its raw bytes agrees with fully decoding it, even for unusual encodings", () => {
   fc.assert(
     fc.property(oddEncodings(storeQuery), (sent) => {
       const bytes = canonical(sent);
@@ -35,7 +35,7 @@ test("the priority and the feature level read from a query's raw bytes match the
   );
 });
 
-test("normalizing a query that has two bodies keeps the bytes of the last body unchanged", () => {
+test("normalizing two concatenated protobuf queries of different types gives exactly the bytes of the second", () => {
   fc.assert(
     fc.property(storeQuery, storeQuery, (first, last) => {
       fc.pre(first[0] !== last[0]);
@@ -78,7 +78,7 @@ test.each([
   [BODIES_MAX, true],
   [BODIES_MAX + 1, false],
 ])(
-  "a request, batch, query or command may repeat its body only up to a limit (%i bodies, accepted: %s)",
+  "a protobuf message that repeats its body field is decoded only up to a limit (%i repeats, accepted: %s)",
   (count, isDecoded) => {
     const codec = createClientCodec();
     const repeat = (bytes: Uint8Array): Buffer => Buffer.concat(Array(count).fill(bytes));

@@ -76,18 +76,18 @@ describe("the checker that a lock has one holder at a time", () => {
     expect(broken([hold("a", 1, 1, 5, { otherLocks: ["gate"] }), other])).toEqual(["one holder"]);
   });
 
-  it("ignores a holder that was killed, or that uses releaseOnDisconnect and is therefore protected only by fencing", () => {
+  it("accepts an overlap of two holders if the first was killed or uses releaseOnDisconnect", () => {
     expect(broken([hold("a", 1, 1, 9), { type: "killed", atMs: 3, client: "a" }, hold("b", 2, 4, 9)])).toEqual([]);
     expect(broken([hold("a", 1, 1, 9, { isFencedOnly: true }), hold("b", 2, 4, 9)])).toEqual([]);
   });
 
-  it("reports an overlap with a holder that was paused or uses releaseOnDisconnect, if the holder's call has reported success", () => {
+  it("reports an overlap even with a paused or releaseOnDisconnect holder, if that holder's lock call finally succeeds", () => {
     const rest: Events = [hold("b", 2, 4, 6), { type: "confirmed", atMs: 9, claim: "a" }];
     expect(broken([hold("a", 1, 1, 9), { type: "paused", atMs: 3, client: "a" }, ...rest])).toEqual(["one holder"]);
     expect(broken([hold("a", 1, 1, 9, { isFencedOnly: true }), ...rest])).toEqual(["one holder"]);
   });
 
-  it("reports a resumed holder that overlaps its successor, once it has had time to notice the loss", () => {
+  it("reports a paused holder that resumes and goes on holding for too long after the lock has passed to another", () => {
     const events: Events = [
       hold("a", 1, 1, 8),
       { type: "paused", atMs: 2, client: "a" },
@@ -111,7 +111,7 @@ describe("the checker that locks are granted in order", () => {
     expect(broken([...grants, { type: "queue", atMs: 2, claims: ["b", "a"] }])).toEqual(["grant order"]);
   });
 
-  it("reports a waiting claim that is overtaken by a later request, but not by an earlier one", () => {
+  it("reports a violation if a waiting client is overtaken by one that asked for the lock later", () => {
     expect(broken([...grants, { type: "queue", atMs: 1, claims: ["b"] }])).toEqual(["grant order"]);
     expect(broken([...grants, { type: "queue", atMs: 2.5, claims: ["b"] }])).toEqual([]);
   });
@@ -123,7 +123,7 @@ describe("the checker that fencing tokens grow", () => {
     expect(broken([hold("a", 2, 1, 2), hold("b", 2, 3, 4, { isFencedOnly: true })])).toEqual(["tokens grow"]);
   });
 
-  it("accepts tokens of a semaphore in any order, unless one holder made its request after the other had started", () => {
+  it("requires a semaphore holder's token to be larger only if it asked after the other holder had started", () => {
     const first = hold("a", 2, 1, 2, { limit: 2 });
     expect(broken([first, hold("b", 1, 3, 4, { limit: 2 })])).toEqual([]);
     expect(broken([first, hold("b", 2, 3, 4, { limit: 2, atMs: 2 })])).toEqual(["tokens grow"]);
@@ -158,12 +158,12 @@ describe("the watch checker", () => {
   const a4 = put("a", 4);
   const history = written(a1, a2, ab2, put("other", 3), a4);
 
-  it("accepts a watcher that gets all changes in order, empty batches, or a reset in place of missed changes", () => {
+  it("accepts a watcher that gets every change in order, or a full snapshot in place of missed changes", () => {
     expect(broken([history, reset(0), batch(a1), batch(), batch(a2, ab2, a4)])).toEqual([]);
     expect(broken([history, reset(0), reset(3, a2, ab2), batch(a4)], { areAllWritesReported: true })).toEqual([]);
   });
 
-  it("accepts a watcher that misses a put and the delete of that key, if it got a reset of unknown revision instead", () => {
+  it("accepts a watcher that gets a fresh snapshot instead of the put and the delete of a short-lived key", () => {
     const hidden = written(a1, { key: "a", revision: 2, value: null });
     expect(broken([hidden, { ...watch, type: "reset", changes: [] }, batch(), batch(a4)])).toEqual([]);
   });
@@ -189,7 +189,7 @@ describe("the watch checker", () => {
     expect(broken([other, reset(0), batch(a4)])).toEqual(["watch"]);
   });
 
-  it("reports a change that nobody wrote, or a key that a reset lacks, only if the history has all writes", () => {
+  it("reports invented changes and incomplete snapshots only if all writes to the store were recorded", () => {
     for (const events of [
       [history, reset(4, a4, ab2), batch(put("a", 5))],
       [history, reset(2, a2)],
@@ -265,10 +265,10 @@ describe("the checker of the order of a client's writes", () => {
   });
 });
 
-describe("when all nodes are rolled back at 20 ms to their data of 10 ms", () => {
+describe("when all nodes are restored from older data", () => {
   const rollback: CoordinationEvent = { type: "rolled-back", fromMs: 10, atMs: 20 };
 
-  it("the checkers ignore the locks that were held in between, and still check the others", () => {
+  it("the lock checkers ignore the grants that the restore has undone, and still check the others", () => {
     const before = hold("a", 5, 1, 2);
     const after = hold("c", 7, 22, 25, { atMs: 21 });
     const lost = hold("b", 9, 12, 30, { atMs: 11 });
@@ -277,7 +277,7 @@ describe("when all nodes are rolled back at 20 ms to their data of 10 ms", () =>
     expect(broken([before, hold("c", 4, 22, 25, { atMs: 21 }), rollback])).toEqual(["tokens grow"]);
   });
 
-  it("the watch checker accepts a watcher that has seen undone changes only if a reset follows", () => {
+  it("the watch checker requires a fresh snapshot for a watcher that has seen changes which were undone", () => {
     const at = (atMs: number, event: CoordinationEvent): CoordinationEvent => ({ ...event, atMs });
     const kept = put("a", 3);
     const lost = put("ab", 2);
@@ -338,7 +338,7 @@ describe("the checker of increments", () => {
       type: at === 0 ? "reset" : "changes",
     }));
 
-  it("accepts correct increments that several watchers or none have seen, when the store's writes are not recorded", () => {
+  it("accepts correct increments, given only the results of the calls and the values that watchers saw", () => {
     const calls = [call(1, 1), call(10, 11), call(100, 111), call(1000, 1111)];
     expect(broken([...calls, watched("v", 11, 111), watched("w", 11, 111)])).toEqual([]);
   });
@@ -348,7 +348,7 @@ describe("the checker of increments", () => {
     ["was acknowledged and lost", [call(1, 1), call(10), watched("w", 0, 10)]],
     ["overwrote another that no watcher saw", [call(1, 1), call(10, 10)]],
     ["was refused and counted", [call(1, null), watched("w", 0, 1)]],
-  ])("needs no record of the store's writes to report an increment that %s", (_, events) => {
+  ])("uses only the results of calls and the watched values to report an increment that %s", (_, events) => {
     expect(broken(events)).toEqual(["increments"]);
   });
 });

@@ -29,7 +29,7 @@ function invariantsBrokenBy(...messages: readonly ElectionMessage[]): string[] {
   return invariants;
 }
 
-describe("the sentinel of protocol graft", () => {
+describe("the checker that listens to elections in the protocol `graft`", () => {
   test("reports nothing when each term has one leader", () => {
     expect(invariantsBrokenBy(vote("b", "a", 1), heartbeat("a", 1), heartbeat("b", 2), heartbeat("a", 3))).toEqual([]);
   });
@@ -43,7 +43,7 @@ describe("the sentinel of protocol graft", () => {
     expect(invariantsBrokenBy(heartbeat("a", 2), vote("a", "b", 2))).toEqual(["oneVote"]);
   });
 
-  test("does not report a double vote for two votes that do not name their voter", () => {
+  test("accepts two anonymous votes for different candidates in one term", () => {
     expect(invariantsBrokenBy(vote(null, "a", 2), vote(null, "b", 2))).toEqual([]);
   });
 

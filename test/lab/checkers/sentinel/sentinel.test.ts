@@ -51,12 +51,12 @@ describe("the sentinel's check of one vote per term", () => {
     expect(invariantsBrokenBy(grant("n3", 2, "n1"), grant("n3/2", 2, "n2"))).toEqual(["oneVote"]);
   });
 
-  test("reports a leader that votes for another node in its term, but not a restarted candidate that does the same", () => {
+  test("reports a leader that votes for another node in its own term, but lets a restarted candidate change its vote", () => {
     expect(invariantsBrokenBy(heartbeat("n1", 2), grant("n1", 2, "n2"))).toEqual(["oneVote"]);
     expect(invariantsBrokenBy(requestVotes("n1", 2), grant("n1/2", 2, "n2"))).toEqual([]);
   });
 
-  test("counts another incarnation as another voter, and a refusal as no vote", () => {
+  test("does not report a second vote if it is a refusal, or comes from a new incarnation of the node", () => {
     const refusal = frame("n3", 2, { type: "voteResponse", granted: false, early: false }, "n2");
     expect(invariantsBrokenBy(grant("n3", 2, "n1"), refusal)).toEqual([]);
     const { message, ...rest } = grant("n3", 2, "n2");
@@ -72,11 +72,11 @@ describe("the sentinel's check that terms never decrease", () => {
     expect(invariantsBrokenBy(heartbeat("n1", 5), heartbeat("n1", 4))).toEqual(["term"]);
   });
 
-  test("accepts a response of an older term that the disk has delayed until after the node's request of the next term", () => {
+  test("accepts a node whose delayed response of term 4 follows its vote request of term 5", () => {
     expect(invariantsBrokenBy(requestVotes("n2", 5), ack("n2", 4, "n1"), ack("n2", 5, "n1"))).toEqual([]);
   });
 
-  test("lets a restarted node forget a term in which it only campaigned, but not one in which it responded", () => {
+  test("lets a node fall back to a lower term after a restart only if it sent no response in the higher term", () => {
     expect(invariantsBrokenBy(requestVotes("n2", 5), ack("n2/2", 4, "n1"))).toEqual([]);
     expect(invariantsBrokenBy(ack("n2", 5, "n1"), ack("n2/2", 4, "n1"))).toEqual(["term"]);
   });
@@ -115,7 +115,7 @@ describe("the sentinel's check of committed entries", () => {
     expect(invariantsBrokenBy(...newer, ...older)).toEqual(["committedEntries"]);
   });
 
-  test("also checks an entry that is first seen after its commit", () => {
+  test("reports the replacement of a committed entry, even if it saw the commit before it saw the entry", () => {
     const late = [heartbeat("n1", 2, 3), append("n1", 2, [command(3, 2)], 3)];
     expect(invariantsBrokenBy(...late, append("n2", 3, [command(3, 3)]))).toEqual(["committedEntries"]);
   });
@@ -136,13 +136,13 @@ describe("the sentinel's check of committed entries", () => {
     expect(invariantsBrokenBy(...committed, append("n2", 3, [command(5, 3)]))).toEqual([]);
   });
 
-  test("does not store old entries again when they are resent to a lagging follower", () => {
+  test("does not start tracking a long-forgotten entry again when the leader resends it to a lagging follower", () => {
     const entries = Array.from({ length: 30_000 }, (_, at) => command(at + 1, 2));
     const again = append("n1", 2, [command(5, 2)], 30_000);
     expect(invariantsBrokenBy(append("n1", 2, entries, 30_000), again, append("n2", 3, [command(5, 3)]))).toEqual([]);
   });
 
-  test("jumps over a gap of a hundred million entries that it has not seen, and checks the latest entry", {
+  test("still checks the latest entry promptly after the commit index has jumped by a hundred million", {
     timeout: 5_000,
   }, () => {
     const long = 100_000_000;

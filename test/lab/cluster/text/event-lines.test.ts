@@ -45,7 +45,7 @@ test.each([
   { type: "leaderChange", node: "n3", term: 2 },
   { type: "faultEnded", statement: "isolate n1" },
   { type: "nodeStarted", node: "n3" },
-])("a node's repeated campaigns, which were being hidden, are printed again after a $type event", (event) => {
+])("the output stops hiding a node's repeated election attempts after a $type event", (event) => {
   expect(shown([...times(5, () => preVote("n1")), event, ...preVote("n1")]).slice(-2)).toEqual(shown(preVote("n1")));
 });
 

@@ -66,7 +66,7 @@ function viewWithPendingReport(role) {
   return { view, requests };
 }
 
-test("refreshing the view shows a write that was committed while an older status report of the leader was on its way", async () => {
+test("a scenario's refreshed view of the cluster has the latest commit index, even if an older status reply was still on its way", async () => {
   const { view, requests } = viewWithPendingReport("leader");
   const refreshed = view.refresh();
   for (const [at, answer] of requests.entries()) answer({ ...reportOf("n1"), commitIndex: 9 + at });
@@ -74,7 +74,7 @@ test("refreshing the view shows a write that was committed while an older status
   expect(view.view().committedIndex).toBe(10);
 });
 
-test("a hung leader delays only one refresh of the view, and is asked for its status again once it has responded", async () => {
+test("a scenario's view of the cluster waits only once for a hung leader, and polls it again after it has answered", async () => {
   const { view, requests } = viewWithPendingReport("leader");
   await view.refresh();
   await view.refresh();
@@ -86,7 +86,7 @@ test("a hung leader delays only one refresh of the view, and is asked for its st
   expect(requests).toHaveLength(3);
 });
 
-test("refreshing the view sends no second status request to a follower that has not answered the first", async () => {
+test("a scenario's view of the cluster sends no second status request to a follower that has not answered the first", async () => {
   const { view, requests } = viewWithPendingReport("follower");
   await view.refresh();
   expect(requests).toHaveLength(1);

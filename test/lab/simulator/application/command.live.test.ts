@@ -142,7 +142,7 @@ test("with --json, what the application prints goes to the standard error", () =
   expect([JSON.parse(stdout).seeds, stderr]).toEqual([3, expect.stringContaining("hello")]);
 });
 
-test("creating the process's first fetch Response inside a simulation does not count as real I/O", () => {
+test("a simulated application that creates a fetch Response object is not reported for real I/O", () => {
   const file = module('export default () => ({ replica: () => new Response("{}").json() });');
   expect(simulate(file, "--threads", "1").status).toBe(0);
 });

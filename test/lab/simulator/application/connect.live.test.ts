@@ -39,7 +39,7 @@ describe("connect() inside a simulated replica", () => {
     await expectNoRealWrite();
   });
 
-  test("returns a client that has its own options, and dies with its replica", () =>
+  test("returns a client that uses the given options, and dies when the replica is killed", () =>
     run(() => {
       const work = vi.fn(({ signal }) => once(signal, "abort"));
       return {
@@ -54,14 +54,14 @@ describe("connect() inside a simulated replica", () => {
     }));
 
   test.each([{ ttlMs: 1 }, { namespace: "other" }, { cluster: "other" }])(
-    "refuses to create a second client with the options %j",
+    "refuses a second call with the different options %j",
     (options) =>
       expect(
         run(() => ({ replica: () => connect(address).then(() => connect({ ...address, ...options })) })),
       ).rejects.toMatchObject({ cause: { code: "INVALID_OPTION", values: { option: Object.keys(options)[0] } } }),
   );
 
-  test("does not reach the real cluster, even after the replica's real I/O has ended the simulation", async () => {
+  test("never reaches a real cluster, even if it is called after the simulation has been aborted", async () => {
     let connecting: Promise<unknown> | undefined;
     let release = (_?: unknown) => {};
     const afterRun = new Promise((resolve) => (release = resolve));
@@ -80,13 +80,13 @@ describe("connect() inside a simulated replica", () => {
   });
 });
 
-describe("a simulated replica is stopped before it can write through", () => {
+describe("a simulation fails, and nothing is written, if a replica uses", () => {
   test("a client of a real cluster", async () => {
     await expect(run(() => ({ replica: () => real.kv.put("a", "1") }))).rejects.toMatchObject(foreignClient());
     await expectNoRealWrite();
   });
 
-  test("a real client from connectKv, whether that client is opened before or during the simulation", async () => {
+  test("a real client from connectKv, opened before or during the simulation", async () => {
     const options = { ...address, name: "test" };
     const { client, close } = await connectKv(options);
     for (const replica of [() => client.put("a", Buffer.from("1")), () => connectKv(options)])

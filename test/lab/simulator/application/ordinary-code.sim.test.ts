@@ -91,7 +91,7 @@ describe("in a simulated application", () => {
       };
     }));
 
-  test("a replica that is woken by another replica's promise keeps its timers when that other replica dies", () =>
+  test("a replica's timer survives the death of another replica, even one that resolved the promise which started the timer", () =>
     runScript(
       () => {
         let wake = (): void => {};
@@ -188,7 +188,7 @@ describe("when simulate() judges an application", () => {
       ({ graft, signal }) => graft.schedule("s", { everyMs: 1000 }).run(() => failLate({ signal }), { signal }),
     ],
   ])(
-    "a TypeError that the callback of %s throws during shutdown fails the run, although the client ignores it",
+    "a TypeError in the callback of %s fails the run even if it is thrown during shutdown",
     (_, main) => expect(run(main, { calmMs: 2000 })).rejects.toMatchObject({ ...failure("error"), cause: mistake }),
   );
 
@@ -203,11 +203,11 @@ describe("when simulate() judges an application", () => {
     );
 
   test.each([mistake, new AssertionError({ message: "a bug" })])(
-    "a frozen leader that wakes up deposed fails the run if it throws a programming error: %s",
+    "a leader that was replaced while frozen fails the run by throwing a programming error on waking: %s",
     (error) => expect(throwAfterFreeze(error)).rejects.toMatchObject({ cause: error }),
   );
 
-  test("a frozen leader that wakes up deposed may throw an ordinary Error without failing the run", () =>
+  test("a leader that was replaced while frozen may throw an ordinary Error on waking, and the run passes", () =>
     expect(throwAfterFreeze(new Error("the database has refused a stale token"))).resolves.toMatchObject({ seeds: 1 }));
 
   test("a check() that returns false fails the run", () =>
@@ -215,7 +215,7 @@ describe("when simulate() judges an application", () => {
       failure("error", "check"),
     ));
 
-  test("an error in a replica's listener on a shared emitter fails the run only if no fault can explain the error", async () => {
+  test("a replica's event listener may throw an error caused by NO_LEADER, but an unrelated error fails the run", async () => {
     const emitTo = (listener: () => unknown) =>
       runScript(() => {
         const bus = new EventEmitter();
@@ -299,7 +299,7 @@ describe("when simulate() judges an application", () => {
     expect(error).toMatchObject({ ...failure("error"), cause: { code: "LOCK_LOST" } });
   });
 
-  test("the default fault-free time before check() is long enough for a dead lock holder's 60 s lease to expire", () =>
+  test("by default, check() runs late enough for a dead lock holder's 60 s lease to expire first", () =>
     runScript(
       () => {
         const work = vi.fn().mockImplementationOnce(() => process.exit(1));
@@ -365,7 +365,7 @@ describe("when simulate() judges an application", () => {
     await expect(run(nested("ba"), { replicas: 2 })).rejects.toMatchObject(failure("deadlock"));
   });
 
-  test("two holders of one lock are reported as a bug of graft-ts", async () => {
+  test("two simultaneous holders of one lock are blamed on graft-ts, not on the application", async () => {
     const broken = vi.spyOn(ClientLease.prototype, "remainingMs", "get").mockReturnValue(1000);
     onTestFinished(() => broken.mockRestore());
     const result = runScript(

@@ -20,21 +20,21 @@ const job =
     graft.schedule("billing", { cron }).run(() => sleep(200), { signal });
 const plansOf = (surveyed) => Array.from({ length: 200 }, (_, seed) => drawApplicationFaults(seed, surveyed)).flat();
 
-describe("after a first run without faults, the simulator", () => {
+describe("when it plans the faults for an application, the simulator", () => {
   test.each([
     ["*/5 * * * * *", {}, 20],
     ["* * * * *", {}, 70],
     ["* * * * *", { forMs: 3000 }, 3],
     ["0 3 * * *", {}, 20],
   ])(
-    "fits the period of faults to a job's cron expression: %s with the options %j gives %i s",
+    "gives a job with the cron expression %s and the options %j a fault phase of %i s",
     async (cron, options, seconds) => {
       const { settings } = await survey(job(cron), options);
       expect(Math.floor(settings.forMs / 1000)).toBe(seconds);
     },
   );
 
-  test("makes some freezes outlast the application's longest key TTL, and ignores TTLs above two minutes", async () => {
+  test("freezes some replicas for longer than the application's key TTLs, ignoring TTLs above two minutes", async () => {
     const surveyed = await survey(
       ({ graft: { kv } }) => Promise.all([5000, 90_000, 3_600_000].map((ttlMs) => kv.put(`${ttlMs}`, "", { ttlMs }))),
       { forMs: 1000 },
@@ -43,7 +43,7 @@ describe("after a first run without faults, the simulator", () => {
     expect([longestMs, surveyed.settings.calmMs]).toEqual([120_000, 180_000]);
   });
 
-  test("makes some freezes outlast the lease TTL that the application passes to connect()", async () => {
+  test("freezes some replicas for longer than the lease TTL that the application passes to connect()", async () => {
     const surveyed = await survey(() => connect({ cluster: "shop", connection: {} as never, ttlMs: 30_000 }), {
       forMs: 1000,
     });
@@ -52,7 +52,7 @@ describe("after a first run without faults, the simulator", () => {
   });
 
   test.each([1, 3])(
-    "spares one of %i replicas from faults until it has stored a new schedule, so that the first run is not missed",
+    "spares one of %i replicas until it has created its schedule, so that the job's first run is not missed",
     async (replicas) => {
       const replica = (context) => {
         setInterval(() => {}, 10_000);
@@ -84,7 +84,7 @@ describe("after a first run without faults, the simulator", () => {
 });
 
 describe("the report of a simulation that passes", () => {
-  test("counts the runs and the faults of each schedule, election and group of shards, and of all locks together", async () => {
+  test("counts the runs and the faults for each schedule, election and shard group, with one total for locks", async () => {
     const serve = ({ signal }) => once(signal, "abort");
     const replica = ({ graft, signal }) =>
       Promise.all([
@@ -152,7 +152,7 @@ describe("the report of a simulation that passes", () => {
   });
 });
 
-test("a failure report includes a log line of every replica that has logged, however long before or after the fault", () => {
+test("a failure report shows a log line of every replica that has logged, even one logged long after the fault", () => {
   const event = (atMs, who, type, details = {}) => ({ atMs, who, type, text: "", ...details });
   const busy = Array.from({ length: 100 }, (_, at) => event(1000 + at, "replica-1", "log"));
   const events = [

@@ -43,7 +43,7 @@ const late = await faultThatCauses("requestLate", 6000);
 const outage = await faultThatCauses("serviceDown", 16_000);
 const eventsOf = ({ events }, type) => events.filter((event) => event.type === type);
 
-test("a delayed request reaches a fake service within 3 s after the caller's timeout, and a service's outage lasts 5 to 20 s", async () => {
+test("a late request reaches a fake service at most 3 s after the caller's timeout, and an outage lasts 5 to 20 s", async () => {
   const lateMs: number[] = [];
   const downMs: number[] = [];
   for (let seed = 0; seed < 60; seed++) {
@@ -55,13 +55,13 @@ test("a delayed request reaches a fake service within 3 s after the caller's tim
   expect([downMs.length > 0, downMs.filter((ms) => ms < 5000 || ms > 20_000)]).toEqual([true, []]);
 });
 
-describe("a request that a fault delays past its timeout", () => {
-  test("still reaches the service, and the simulation does not end before it has", async () => {
+describe("a request to a fake service that is delayed past its timeout", () => {
+  test("still arrives before the simulation ends", async () => {
     const { events } = await play(oneCall, [late]);
     expect(events.map(({ type }) => type).join(" ")).toContain("requestLate callFails arrivesLate allStop");
   });
 
-  test("delivers its arguments as they were when sent, and copies only those that the caller has changed since", async () => {
+  test("arrives with its original arguments, even if the caller has changed them since", async () => {
     const handle = { ids: new Set([1]), at: new Date(0) };
     const received: unknown[] = [];
     const create = ({ service }) => {
@@ -82,7 +82,7 @@ describe("a request that a fault delays past its timeout", () => {
     ["a getter", Object.defineProperty({}, "id", { enumerable: true, get: () => 1 })],
     ["a property that is not enumerable", Object.defineProperty({}, "id", { value: 1 })],
     ["a symbol as a key", { [Symbol("or")]: 1 }],
-  ])("is dropped instead if its argument cannot be copied, because it is or has %s", async (_, argument) => {
+  ])("is dropped if its argument cannot be copied (%s)", async (_, argument) => {
     const create = ({ service }) => {
       const db = service("db", { write() {} });
       return { replica: () => db.write(argument).catch(() => {}) };
@@ -97,7 +97,7 @@ describe("a request that a fault delays past its timeout", () => {
     ["the service has lateRequests: false", false, { lateRequests: false }, "requestLost"],
     ["the setup has created the service", false, undefined, "requestLate"],
   ])(
-    "is dropped on a pooled connection and delivered on others, unless lateRequests says otherwise: %s",
+    "is dropped or delivered, depending on connection pooling and the option lateRequests: %s",
     async (_, isPooled, options, type) => {
       const create = ({ service }) => {
         const connect = () => service("connection", { query() {} }, options);
@@ -110,7 +110,7 @@ describe("a request that a fault delays past its timeout", () => {
     },
   );
 
-  test("is dropped instead if its connection comes from a pool that is not wrapped in service()", async () => {
+  test("is dropped if it uses a pooled connection, even from a pool without service()", async () => {
     const create = ({ service }) => {
       const pool = { connect: async () => service("connection", { query() {} }) };
       return { replica: async () => (await pool.connect()).query().catch(() => {}) };
@@ -130,7 +130,7 @@ describe("a request that a fault delays past its timeout", () => {
     ["db", true],
     ["cache", false],
   ])(
-    "makes the failure report suggest lateRequests only if a call to the same service overtook it (call to %s: %s)",
+    "is pointed out in the failure report only if another call to that service overtook it (next call to %s: %s)",
     async (next, isNamed) => {
       const create = ({ service }) => {
         const services = { db: service("db", { get() {} }), cache: service("cache", { get() {} }) };
@@ -142,7 +142,7 @@ describe("a request that a fault delays past its timeout", () => {
     },
   );
 
-  test("is dropped instead if it has a callback, so that no transaction begins after its timeout", async () => {
+  test("is dropped if it has a callback, so that no transaction begins late", async () => {
     const create = ({ service }) => {
       const db = service("db", { transaction: (work) => work() });
       return { replica: () => db.transaction(() => assert.fail("it has begun")).catch(() => {}) };
@@ -162,7 +162,7 @@ describe("an outage of a fake service", () => {
     return { replica: ({ signal }) => Promise.all([poll(db, signal), poll(cache, signal)]) };
   };
 
-  test("fails the calls of all replicas to that service only, and the simulation does not end before the last call has failed", async () => {
+  test("fails every replica's calls to that service, but no calls to other services", async () => {
     const record = await play(polling, [outage], { replicas: 2 });
     const [{ atMs, forMs }] = eventsOf(record, "serviceDown");
     const failures = eventsOf(record, "callFails");
@@ -174,7 +174,7 @@ describe("an outage of a fake service", () => {
     expect(eventsOf(record, "allStop")[0].atMs).toBeGreaterThan(failures.at(-1).atMs);
   });
 
-  test("does not fail the run if a replica throws after its own shorter timeout, and the replica's call is recorded", async () => {
+  test("does not fail the run if it makes a replica throw its own timeout error", async () => {
     const create = ({ service }) => {
       const db = service("db", { get() {} });
       const giveUp = () => sleep(1000).then(() => Promise.reject(new Error("too slow")));
@@ -198,7 +198,7 @@ describe("an outage of a fake service", () => {
     expect(second.atMs - first.atMs - first.forMs).toBeGreaterThanOrEqual(20_000);
   });
 
-  test("does not keep a new schedule from running, although each replica calls the service before it creates the schedule", async () => {
+  test("does not prevent a job's first run, even if replicas need the service before they can create the schedule", async () => {
     const create = ({ service }) => {
       const db = service("db", { connect() {} });
       return {
@@ -223,7 +223,7 @@ describe("an outage of a fake service", () => {
       (db) => sleep(16_000).then(async () => Promise.reject(new Error(`a bug ${await db.get()}`))),
     ],
   ])(
-    "excuses only the errors that it can explain: if a replica times out and throws %s, the run's failure is %s",
+    "excuses only errors that it could have caused: after a timeout, throwing %s gives the failure %s",
     async (_, reason, onTimeout) => {
       const create = ({ service }) => {
         const db = service("db", { get() {} });

@@ -28,7 +28,7 @@ describe("a replica's call to a fake service", () => {
       { calmMs: 5000 },
     ));
 
-  test("reaches the methods and fields of a class, and returns its errors to the caller", () =>
+  test("works if the fake is a class instance with private fields, and passes the fake's errors to the caller", () =>
     run(({ service }) => {
       class Counter {
         #count = 0;
@@ -63,7 +63,7 @@ describe("a replica's call to a fake service", () => {
       };
     }));
 
-  test("is delayed if the replica freezes just as it makes the call", async () => {
+  test("arrives only after the replica wakes up, if the replica freezes while it makes the call", async () => {
     const create = ({ service }) => {
       const device = service("device", { send: (sentMs) => assert(Date.now() - sentMs < 1000, "a command was late") });
       return { replica: () => device.send(Date.now()).catch(() => {}) };
@@ -101,7 +101,7 @@ describe("a callback that a replica passes to a fake service", () => {
     return { bus, publish: (id) => Array.from(subscribers, (onMessage) => onMessage(id)) };
   };
 
-  test("is called in order, waits while the replica is frozen, and gives the fake a timeout once the replica has died", async () => {
+  test("is not called while the replica is frozen, and times out once the replica is dead", async () => {
     const { warnings } = await run(({ service }) => {
       const { bus, publish } = busOf(service);
       const seen: number[] = [];
@@ -135,7 +135,7 @@ describe("a callback that a replica passes to a fake service", () => {
       };
     }));
 
-  test("as a method of an object keeps that object as `this`, and the same object can be unsubscribed", () =>
+  test("keeps its `this` if it is a method of a subscriber object", () =>
     run(({ service }) => {
       const subscribers = new Set<{ onMessage(id: number): unknown }>();
       const bus = service("bus", {
@@ -159,7 +159,7 @@ describe("a callback that a replica passes to a fake service", () => {
       };
     }));
 
-  test("sees the AsyncLocalStorage of the call that passed it, also if concurrent calls pass the same function", () =>
+  test("runs in the AsyncLocalStorage context of the call that passed it, even if concurrent calls pass the same function", () =>
     run(({ service }) => {
       const tenants = new AsyncLocalStorage();
       const db = service("db", { transaction: (work) => sleep(600).then(work) });
@@ -173,7 +173,7 @@ describe("a callback that a replica passes to a fake service", () => {
       };
     }));
 
-  test("sees the AsyncLocalStorage of its subscription, and not that of the publisher", () =>
+  test("runs in the subscriber's AsyncLocalStorage context, not the publisher's", () =>
     run(({ service }) => {
       const tenants = new AsyncLocalStorage();
       const subscribers: (() => unknown)[] = [];
@@ -191,7 +191,7 @@ describe("a callback that a replica passes to a fake service", () => {
       };
     }));
 
-  test("is not confused with a method of another service, which reaches the fake unchanged", () =>
+  test("is wrapped by the simulator, but another service passed as an argument arrives unchanged", () =>
     run(({ service }) => {
       const connection = service("connection", { query() {} });
       const release = vi.fn();
@@ -202,7 +202,7 @@ describe("a callback that a replica passes to a fake service", () => {
       };
     }));
 
-  test("is not confused with a class, which reaches the fake unchanged", () =>
+  test("is wrapped by the simulator, but a class passed as an argument arrives unchanged", () =>
     run(({ service }) => {
       class User {}
       const find = vi.fn();
@@ -235,7 +235,7 @@ test.each([{ lateRequests: "no" }, { late: false }, "no"])("service() refuses th
   expect(run(({ service }) => service("db", {}, options))).rejects.toMatchObject({ cause: { code: "INVALID_OPTION" } }),
 );
 
-describe("an unwrapped fake that makes the code of a dead replica run", () => {
+describe("if a fake without service() runs the code of a replica that has died", () => {
   const readAfterDeath = (check) => () => {
     const bus = new EventEmitter();
     const seen: unknown[] = [];
@@ -253,7 +253,7 @@ describe("an unwrapped fake that makes the code of a dead replica run", () => {
     };
   };
 
-  test("is named in the failure report as the cause of an error that follows", async () => {
+  test("a resulting error is reported with the advice to wrap the fake in service()", async () => {
     const error = await run(readAfterDeath((seen) => assert.equal(seen.length, 0, "a dead replica read"))).catch(
       (error) => error,
     );
@@ -261,7 +261,7 @@ describe("an unwrapped fake that makes the code of a dead replica run", () => {
     expect(error.message).toMatch(/Wrap the fake with service.*a dead replica read/);
   });
 
-  test("causes only a warning if the run passes", async () => {
+  test("a run without errors passes with a warning", async () => {
     const { warnings } = await run(readAfterDeath(() => {}));
     expect(warnings).toEqual([expect.stringContaining("A fake woke 1 dead replica,")]);
   });

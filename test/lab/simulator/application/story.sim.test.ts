@@ -54,7 +54,7 @@ describe("the list of events in a failure report", () => {
     for (const done of [true, false]) expect(message).toContain(`kv.compareAndSet a, with the result { done: ${done}`);
   });
 
-  test("labels the result of a put or a delete as a revision, but not the result of another write", async () => {
+  test("shows the result of a put or a delete as a revision, and the result of an increment as a plain value", async () => {
     const message = await messageOf(null, async ({ graft: { kv } }) => {
       await kv.put("a", "");
       await kv.delete("a");
@@ -66,7 +66,7 @@ describe("the list of events in a failure report", () => {
     expect(message).toContain("kv.increment count, with the result 7\n");
   });
 
-  test("uses its spare lines for the latest calls, and skips a call that merely repeats between them", async () => {
+  test("prefers the latest distinct calls to a repeated poll when it cannot show all calls", async () => {
     const message = await messageOf({ next: () => null, save() {} }, async ({ db }) => {
       for (let count = 0; count < 5; count++) await db.next();
       for (let count = 0; count < 30; count++) {
@@ -109,7 +109,7 @@ describe("the list of events in a failure report", () => {
     },
   );
 
-  test("shows an argument or result that is a service by the service's name", async () => {
+  test("prints a fake service that is an argument or a result as [service NAME]", async () => {
     const message = await messageOf({ echo: (value) => value }, ({ db }) => db.echo(db));
     expect(message).toContain("db.echo([service db]) arrives from replica-1, with the result [service db]");
   });
@@ -143,7 +143,7 @@ describe("merging repeated calls in a failure report", () => {
     ["the result changes and changes back", "1a=x 1a=x 1a=y 1a=x", "1a*2 1a 1a"],
     ["something new lies between two calls", "1a 1b 1a 1c 1a", "1a 1b 1a 1c 1a"],
     ["a fault strikes another replica", "1a 1a 2! 1a 1a", "1a*2 2! 1a*2"],
-  ])("loses no change of state if %s", (_, given, expected) => {
+  ])("keeps every change of state visible when %s", (_, given, expected) => {
     const folded = foldPolls(given.split(" ").map(eventOf));
     const words = folded.map(({ who, text, repeats }) => `${who}${text}${repeats ? `*${repeats.times}` : ""}`);
     expect(words.join(" ")).toBe(expected);
@@ -170,7 +170,7 @@ describe("the message of a failed simulation", () => {
     expect([error.cause.name, error.message.includes(NOTE)]).toEqual(["TypeError", false]);
   });
 
-  test("says which defaults (forMs, calmMs) the simulator has raised to fit the application, and stays within 25 lines", async () => {
+  test("says which default durations the simulator has raised for a slow application, and stays within 25 lines", async () => {
     async function replica({ graft, log }) {
       for (let count = 0; count < 30; count++) log(count);
       await sleep(25_000);

@@ -129,14 +129,14 @@ describe("the simulator does not warn of a missing service() call when a replica
   });
 });
 
-describe("the limited search of a method's arguments and results for fakes that lack service()", () => {
+describe("the simulator's scan for fakes that lack service()", () => {
   const prices = Object.fromEntries(Array.from({ length: 2000 }, (_, n) => [`article-${n}`, n]));
   const repeat = (times: number, call: () => unknown) => Promise.all(Array.from({ length: times }, call));
 
   test.each<[string, (fakes: UnwrappedFakes, value: object) => void]>([
     ["result", (fakes, value) => fakes.onReceived(value, "shop.all", "result")],
     ["argument", (fakes, value) => fakes.onSent(value, "shop.save")],
-  ])("stops reading a large %s after about 10,000 properties in all", (_, pass) => {
+  ])("reads only about 10,000 properties in total when a method's %s is large in every call", (_, pass) => {
     const fakes = new UnwrappedFakes();
     const reads = vi.spyOn(Object, "getOwnPropertyDescriptor");
     onTestFinished(() => reads.mockRestore());
@@ -147,7 +147,7 @@ describe("the limited search of a method's arguments and results for fakes that 
   test.each([
     ["arguments", (sdk) => sdk.save(prices), "sdk.save"],
     ["results", (sdk) => sdk.all(), "sdk.all"],
-  ])("is reported as stopped, without a warning, when large %s have exhausted its limit", async (_, call, method) => {
+  ])("gives up on a method with very large %s, and the report says so without a warning", async (_, call, method) => {
     const create = () => ({ save() {}, all: () => prices });
     const report = await reportOf(create, (sdk) => repeat(7, () => call(sdk)));
     expect(report).toMatchObject({ searchStoppedAt: [method], warnings: [] });
@@ -155,20 +155,20 @@ describe("the limited search of a method's arguments and results for fakes that 
     expect(await reportOf(create, call)).not.toHaveProperty("searchStoppedAt");
   });
 
-  test("does not count the empty results of an idle queue toward its limit", () => {
+  test("still finds one in a queue's result after 11,000 empty results", () => {
     const fakes = new UnwrappedFakes();
     for (let poll = 0; poll < 11_000; poll++) fakes.onReceived({ messages: [] }, "queue.receive", "result");
     fakes.onReceived({ messages: [new Connection()] }, "queue.receive", "result");
     expect(fakes.all).toMatchObject([{ source: "queue.receive" }]);
   });
 
-  test("has a limit for each method, so large results of one method do not suppress the warnings of another", async () => {
+  test("still finds one in a method's result after giving up on another method's large results", async () => {
     const fake = { all: () => prices, get: () => new Connection() };
     const use = (sdk) => repeat(6, () => sdk.all()).then(() => sdk.get());
     expect(await warningsOf(() => fake, use)).toEqual([expect.stringContaining("sdk.get")]);
   });
 
-  test("keeps its earlier warnings, and gives no false one, after large arguments have exhausted its limit", async () => {
+  test("keeps its earlier warnings, and adds no false one, after giving up on large arguments", async () => {
     const saved: unknown[] = [];
     const fake = { get: () => new Connection(), save: ({ entity }) => saved.push(entity), load: () => saved.at(-1) };
     async function use(sdk) {
@@ -180,7 +180,7 @@ describe("the limited search of a method's arguments and results for fakes that 
     expect(await warningsOf(() => fake, use)).toEqual([expect.stringContaining("sdk.get")]);
   });
 
-  test("still warns of a fake's own property after reaching its limit, but not of an argument that the fake has stored", async () => {
+  test("still finds one in a service's property after giving up on large arguments", async () => {
     const create = () => ({
       charges: new Connection(),
       saved: [],
@@ -195,7 +195,7 @@ describe("the limited search of a method's arguments and results for fakes that 
     expect(await warningsOf(create, use)).toEqual([expect.stringContaining("sdk.charges")]);
   });
 
-  test("does not count the numbers in rows of numbers and a date toward its limit", () => {
+  test("still finds one after an earlier call has passed 2,000 rows of numbers and dates", () => {
     const fakes = new UnwrappedFakes();
     const rows = Array.from({ length: 2000 }, () => [1, 2, 3, 4, 5, 6, new Date(0)]);
     fakes.onSent(rows, "db.query");
@@ -206,7 +206,7 @@ describe("the limited search of a method's arguments and results for fakes that 
   test.each([
     ["an array of numbers", []],
     ["an array of a date and numbers", [new Date(0)]],
-  ])("reads only the first 100 numbers of %s, and so stays within its limit", (_, start) => {
+  ])("reads only the first 100 numbers of %s", (_, start) => {
     const fakes = new UnwrappedFakes();
     const vector = [...start, ...Array(20_000).fill(0.5)];
     const reads = vi.spyOn(Object, "getOwnPropertyDescriptor");
@@ -217,7 +217,7 @@ describe("the limited search of a method's arguments and results for fakes that 
     expect(fakes.all).toMatchObject([{ source: "pool.connect" }]);
   });
 
-  test("reads all of an array argument with fewer than 100 numbers in a row, so its objects cause no warning when the fake returns them", () => {
+  test("does not warn of an object that the replica itself had sent in a long array, between numbers", () => {
     const fakes = new UnwrappedFakes();
     const items = Array.from({ length: 5 }, () => [...Array(99).fill(0.5), new Connection()]).flat();
     fakes.onSent(items, "queue.send");

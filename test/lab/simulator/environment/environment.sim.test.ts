@@ -13,7 +13,7 @@ import { cutLink, LATENCIES, LinkConditions } from "../../../../src/lab/simulato
 import { matches } from "../../../../src/lib/wire/subject-pattern.ts";
 
 describe("the seeded random number generator", () => {
-  test("gives the same numbers for the same name on every platform", () => {
+  test("gives the same numbers for the same seed string on every platform", () => {
     const rng = new Rng("seed 1");
     const throws = Array.from({ length: 1_000 }, () => rng.bits());
     const digest = createHash("sha256").update(throws.join()).digest("hex").slice(0, 16);
@@ -78,7 +78,7 @@ describe("virtual time", () => {
     expect(seen).toHaveLength(2_000);
   });
 
-  test("runs the callbacks of hop() in order with other events, but calls afterEvent only for the other events", async () => {
+  test("runs an event scheduled with hop() in its turn, but does not call the afterEvent hook for it", async () => {
     const loop = new EventLoop();
     const seen: string[] = [];
     loop.afterEvent = () => seen.push("look");
@@ -225,7 +225,7 @@ describe("the simulated NATS", () => {
     expect(answers).toEqual([true]);
   });
 
-  test("a subscription that is still on its way when its process is killed does not outlive the connection", async () => {
+  test("a process that is killed right after it subscribes leaves no subscription behind", async () => {
     const { loop, connect } = network();
     const asking = connect("a");
     const killed = connect("b");

@@ -71,7 +71,7 @@ describe("a lease counts as held", () => {
     return { loop, host, held, hold, lease };
   };
 
-  test("from its grant or its start, whichever is later, until it expires or is revoked", async () => {
+  test("from when it is both granted and valid until it expires or is revoked", async () => {
     const { loop, held, hold, lease } = holding();
     loop.at(10, () => hold.set(lease(0, 100)));
     loop.at(50, () => hold.set(lease(70, 120)));
@@ -94,7 +94,7 @@ describe("a lease counts as held", () => {
     expect(held).toEqual([[0, 200]]);
   });
 
-  test("before and after a suspend, which does not postpone its end", async () => {
+  test("until its original expiry, except while its host is suspended", async () => {
     const { loop, host, held, hold, lease } = holding();
     loop.at(0, () => hold.set(lease(0, 100)));
     loop.at(20, () => {

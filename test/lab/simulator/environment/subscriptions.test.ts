@@ -12,7 +12,7 @@ const step = fc.record({
   requested: fc.constantFrom(...SUBJECTS),
 });
 
-test("the simulated subscriptions match like a linear search, in order, after any adds and removals", () => {
+test("the simulated NATS finds the same subscribers, in the same order, as a linear search", () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 20 }), (steps) => {
       let all: { id: number; subject: string[] }[] = [];

@@ -40,7 +40,7 @@ describe("the model of an election of three servers", () => {
     expect(termsLed).toEqual([1]);
   });
 
-  test("includes the states in which a message's receiver has had no recent contact with its leader", {
+  test("also explores what a server does with a message when it has not heard from its leader recently", {
     timeout: 1_200_000,
   }, async () => {
     vi.resetModules();
@@ -175,7 +175,7 @@ describe("the model checker's search", () => {
     expect([...received]).toContain("heartbeat");
   });
 
-  test("distinguishes states that differ in any one 32-bit word", () => {
+  test("treats two states as different even if only one 32-bit word of their encoding differs", () => {
     const table = new StateTable();
     let added = 0;
     for (let word = 0; word < 12; word++)
@@ -205,7 +205,7 @@ describe("a deliberate bug in the Raft core", () => {
     expect(lines.filter((line) => /^ +\d+\. /.test(line))).toHaveLength(9);
   });
 
-  test("that an election of three cannot trigger is not found, and the runner exits with 1", () => {
+  test("that cannot affect elections is missed by the model checker, so the mutation run exits with 1", () => {
     const args = [MUTANTS, "--mutants", "--model", "--only", "no-sessions", "--depth", "4", "--json"];
     expect(spawnSync(process.execPath, args, { encoding: "utf8" }).status).toBe(1);
   });

@@ -65,7 +65,7 @@ describe.each(FAULTS)("while a minority of the voters $name", ({ fault, repair, 
   test(`a pending removal of a healthy follower ${isSilent ? "is given up within two seconds" : "succeeds once the faulty node is repaired"}`, () =>
     play(3, `${broken}; try remove n2 within 2s; ${repaired}; expect n2 ${isSilent ? "voter" : "not member"}`));
 
-  test("a pending removal of a healthy follower is given up when the faulty node is removed instead", () =>
+  test("a request to remove the faulty node succeeds, and cancels a pending removal of a healthy follower", () =>
     play(3, `${broken}; try remove n2 within 300ms; remove n3 within 1s; expect n2 voter for 2s`));
 
   test.each([100, 300, 500])("the cluster recovers if the fault begins %d ms after the removal has begun", (ms) =>
@@ -89,10 +89,10 @@ describe.each([
 test("a removal succeeds if a follower's stuck disk recovers half a second before the timeout", () =>
   play(3, "disk n3 stuck for 4500ms; remove n2 within 5s"));
 
-test("a removal continues under the next leader if leadership is transferred while the remaining voters are being checked", () =>
+test("a member's removal completes even if leadership is transferred right after it was requested", () =>
   play(3, "begin remove n3; try transfer n2; wait n3 not member"));
 
-test("a removal in a cluster that has lost its majority fails with NOT_LEADER before the scenario's statement times out", () =>
+test("removing a member fails with NOT_LEADER, rather than hanging, when the cluster has lost its majority", () =>
   play(3, "crash n2 n3; remove n3 fails with NOT_LEADER; restart n2 n3; wait leader; expect n3 voter"));
 
 test("if a scenario expects an error code but gets no answer, the failure names the expected code and the time limit", async () => {

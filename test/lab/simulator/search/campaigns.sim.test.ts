@@ -30,7 +30,7 @@ test.each([
 );
 
 // Each seed draws only some kinds of locks, watches and writes, so this workload needs more seeds than the others.
-test("simulations with locks and watches find no violation, for those of 60 seeds that `npm test` does not run", () =>
+test("simulations with locks and watches find no violation in up to 60 further seeds", () =>
   expectNoViolation("coordination", 60 - QUICK_SEEDS.coordination, SEED + QUICK_SEEDS.coordination));
 
 test.each(PROFILE_NAMES.filter((name) => !(name in PROFILES) && name !== "jobs"))(

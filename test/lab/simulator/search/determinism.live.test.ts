@@ -89,7 +89,7 @@ describe("the scan of the source code for nondeterministic operations", () => {
     },
   );
 
-  test("accepts a power of two numeric literals", () => {
+  test("accepts the ** operator between two numeric literals", () => {
     expect(leftOpen({ path: "simulator/x.ts", text: "const a = 2 ** 32;" })).toEqual([]);
   });
 });

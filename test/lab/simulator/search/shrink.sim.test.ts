@@ -49,7 +49,7 @@ describe("a fault plan", () => {
     expect(again.plan).toEqual(drawn.plan);
   });
 
-  test("from which faults were removed injects at most the remaining faults, and keeps the first fault unchanged", async () => {
+  test("with half of its faults removed injects no more faults than it still lists, starting with the same first fault", async () => {
     const { plan, lines } = await planOf({ seed: 11, nodes: 3 });
     const half = plan.filter(({ number }) => number % 2 === 1);
     const thinned = await planOf({ seed: 11, nodes: 3, plan: half });

@@ -46,7 +46,7 @@ async function run(name: DrillName, slowMs: number, seed = SEED) {
 }
 
 test.each(DRILL_NAMES)(
-  "the timing check %s measures its event, and stays within its time limit in a healthy cluster",
+  "in a healthy simulated cluster, the timed operation %s finishes within its time limit",
   async (name) => {
     expect(await run(name, 0)).toEqual({ violations: [], timed: expect.stringContaining(PROMISES[name]) });
   },
@@ -56,7 +56,7 @@ test.each(DRILL_NAMES)(
 const TIMED_DRILLS = DRILL_NAMES.filter((name) => name !== "lastingCuts");
 
 test.each(TIMED_DRILLS)(
-  "the timing check %s fails when the disks are too slow, and names the event and the time limit",
+  "with very slow disks, the simulator reports that the timed operation %s has exceeded its time limit",
   async (name) => {
     const what = expect.stringMatching(`${PROMISES[name]}.* took longer than [\\d.]+ ms \\([\\d.]+ ms for `);
     // Try up to 20 seeds. In some, a client's lease was renewed long before the client died, which hides the delay.
@@ -67,7 +67,7 @@ test.each(TIMED_DRILLS)(
   },
 );
 
-test("each timing check (drill) is chosen by at least a third of the seeds", () => {
+test("each operation that the simulator can time, such as a failover, is timed in at least a third of the seeds", () => {
   const drawn = Array.from({ length: 1500 }, (_, seed) => drawSetup({ seed, nodes: null }, new Rng(`${seed}`)).drills);
   expect(DRILL_NAMES.filter((name) => drawn.filter((all) => all.includes(name)).length < 500)).toEqual([]);
 });

@@ -37,7 +37,7 @@ async function objectionsToBurst(nodeRate: number) {
   return violations.map(({ checker }) => checker);
 }
 
-test("the simulator sends a burst of requests only on links of at least 4 Mbit/s, and at that rate the leader keeps its lease", async () => {
+test("the leader keeps its lease under a burst of requests at 4 Mbit/s, the slowest link that the simulator picks for bursts", async () => {
   const seed = GREEDY_KINDS.indexOf("burst");
   const rates = Array.from({ length: 1_000 }, (_, at) => drawGreedyLoad(seed, new Rng(`load ${at}`)).nodeRate);
   expect(Math.min(...rates)).toBeGreaterThanOrEqual(500_000);

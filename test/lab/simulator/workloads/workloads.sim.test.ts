@@ -10,7 +10,7 @@ import { simulate } from "../../../../src/lab/simulator/search/run.ts";
 import { isPossible } from "../../../../src/lab/simulator/workloads/machine.ts";
 import { drawSetup } from "../../../../src/lab/simulator/workloads/setup.ts";
 
-test("in 2,000 seeds every two workloads run together at least once, and every seed includes the light client that checks progress", () => {
+test("2,000 seeds cover every pair of workloads, and each seed includes the client that checks progress", () => {
   const drawn = Array.from(
     { length: 2000 },
     (_, seed) => drawSetup({ seed, nodes: null }, new Rng(`${seed}`)).workloads,
@@ -62,7 +62,7 @@ test("when the leader stays down, the other nodes serve a client before the simu
 });
 
 test.each(["at once", "later", "under a new leader"] as const)(
-  "when a node's disk is stuck and a member's removal is requested %s, a client is served before the disk is repaired",
+  "with one node's disk stuck and a member's removal requested %s, the cluster still serves a client",
   async (removal) => {
     const lines: string[] = [];
     const options = { seed: 1, nodes: 3, profile: "degraded", onLine: (line: string) => lines.push(line) };

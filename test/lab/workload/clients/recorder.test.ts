@@ -38,7 +38,7 @@ test.each([
   [900, []],
   [1_100, ["one holder"]],
 ])(
-  "a lock holder's expiry timer that fires late is recorded at its due time (%d ms), which decides whether it overlaps the next holder",
+  "when a lock's expiry timer fires late, the check for overlapping holders uses the time it was due (%d ms)",
   (deadlineMs, found) => {
     const { clock, passTo, runTimers } = busyClock();
     const recorder = new Recorder(clock, 0);
@@ -57,7 +57,7 @@ test.each([
   [["a", "b"], ["grant order"]],
   [["b"], []],
 ])(
-  "granting a lock to b before a violates the grant order only if a has kept its place in the queue (places kept: %j)",
+  "a lock granted out of order is a violation only if the overtaken client was still in the queue (still queued: %j)",
   (kept, found) => {
     const { clock, runTimers } = busyClock();
     const recorder = new Recorder(clock, 0);

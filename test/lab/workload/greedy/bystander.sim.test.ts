@@ -47,11 +47,11 @@ async function observe(change: (loop: EventLoop) => Partial<LoadClient> = () => 
   return { harms, putsMs };
 }
 
-test("the bystander workload starts puts at a fixed rate even if they are slow, and measures each of them", async () => {
+test("the client that measures service during a flood starts puts at a fixed rate, even if they are slow", async () => {
   expect(await observe()).toEqual({ harms: [], putsMs: Array(10).fill(250) });
 });
 
-test("the bystander workload reports each put and each get that fails", async () => {
+test("the client that measures service during a flood reports each put and each get that fails", async () => {
   const fail = () => Promise.reject(new Error("no answer"));
   const { harms } = await observe(() => ({ put: fail, get: fail }));
   expect(harms).toHaveLength(12);
@@ -59,7 +59,7 @@ test("the bystander workload reports each put and each get that fails", async ()
   expect(harms).toContainEqual({ type: "failedCall", what: "a get failed: no answer" });
 });
 
-test("the bystander workload reports a lost lock only once, although the signal aborts and the lock request rejects", async () => {
+test("the client that measures service during a flood reports a lost lock once, although it is notified twice", async () => {
   const { harms } = await observe((loop) => ({
     async withLock(_, work) {
       const lost = new AbortController();
@@ -71,7 +71,7 @@ test("the bystander workload reports a lost lock only once, although the signal 
   expect(harms).toEqual([{ type: "lostClaim", what: "the lock was lost: expired" }]);
 });
 
-test("the bystander workload reports a failure if its watch never shows its last put", async () => {
+test("the client that measures service during a flood reports a failure if its watch never shows its last put", async () => {
   const { harms } = await observe(() => ({ put: async () => undefined }));
   expect(harms).toEqual([{ type: "failedCall", what: "the watch failed: it has shown put 0 of 10" }]);
 });

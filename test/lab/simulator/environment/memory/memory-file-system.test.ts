@@ -84,7 +84,7 @@ describe("a power loss", () => {
     expect(await afterCrash(1)).not.toBe(await afterCrash(2));
   });
 
-  test("releases the lock and invalidates open files", async () => {
+  test("releases a folder's lock, and makes open files unusable", async () => {
     const disk = new MemoryFileSystem();
     const file = await durableFile(disk, "/d/a", "old");
     expect(await disk.lock("/d")).not.toBeNull();
@@ -121,7 +121,7 @@ describe("an injected error", () => {
     expect(text(disk, "/d/a")).toBe("old");
   });
 
-  test("in a sync loses the writes at the next crash, although they can be read until then", async () => {
+  test("in an fsync leaves the written data readable, but the next crash loses it", async () => {
     const disk = new MemoryFileSystem();
     const file = await durableFile(disk, "/d/a", "old");
     await file.write(Buffer.from("new"), 0);
