@@ -37,13 +37,13 @@ test.each([
   await expect(client.get("key", untyped(given))).rejects.toBe(consistency);
 });
 
-test("a node's slow() fault accepts the option forMs inside its first argument", async () => {
+test("node.slow(), which injects a slowdown, accepts its duration forMs in the same object as its other settings", async () => {
   onTestFinished(() => cluster.heal());
   await cluster.node("n1").slow({ busyMs: 1, forMs: "2h" });
   expect(cluster.faults.map(({ fault }) => fault)).toMatchObject([{ busyMs: 1, forMs: 7_200_000 }]);
 });
 
-test("a node's clock() fault injects nothing if one of its options is invalid", async () => {
+test("node.clock(), which injects a clock fault, changes nothing if one of its options is invalid", async () => {
   const changing = cluster.node("n1").clock({ rate: 1.001, jumpMs: Number.NaN });
   await expect(changing).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option: "jumpMs" } });
   expect(cluster.faults).toEqual([]);
@@ -57,7 +57,7 @@ test("runChaos accepts numbers and a duration that are given as strings, and ref
   });
 });
 
-test("startNode with protocol graft accepts timeouts as strings, as they come from environment variables, and tls: false", async () => {
+test('startNode with protocol "graft" accepts its timeouts as strings, such as "90"', async () => {
   const { nats } = await cluster.access();
   const node = await startNode({
     protocol: "graft",
@@ -75,7 +75,7 @@ test.each([
   [5, "got 5,"],
   ["5s", "got 5s,"],
 ])(
-  "the error message for the invalid ttlMs %j quotes the value only if it is a string that looks like a number",
+  "the error for the invalid ttlMs %j puts quotation marks around the value only if it is a numeric string",
   async (ttlMs, text) => {
     await expect(cluster.connect({ ttlMs: untyped(ttlMs) })).rejects.toMatchObject({
       message: expect.stringContaining(text),
@@ -87,6 +87,6 @@ test.each([
 test.each([
   ["3", 'got "3",'],
   [0, "got 0,"],
-])("the error message for the invalid cluster size %j quotes the value only if it is a string", async (size, text) => {
+])("the error for the invalid cluster size %j puts quotation marks around the value only if it is a string", async (size, text) => {
   await expect(startCluster({ size: untyped(size) })).rejects.toThrow(text);
 });

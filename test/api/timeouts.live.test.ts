@@ -21,7 +21,7 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.close());
 
-test("connect that times out rejects with its signal's reason, and adds to the message that NATS could not be reached", async () => {
+test("when connect() times out because NATS is unreachable, it rejects with the signal's TimeoutError, extended by the server's address", async () => {
   const { signal, reason, expire } = timeout();
   let attempts = 0;
   const server = createServer((socket) => {
@@ -51,7 +51,7 @@ test("a startNode that times out says how many nodes it has seen", async () => {
   );
 });
 
-test("node.lead() names the node's role when it times out, but passes on a timeout from inside its callback unchanged", async () => {
+test("a timeout while node.lead() waits for leadership names the node's role, but a timeout inside its callback is rethrown unchanged", async () => {
   const options = { id: "n1", cluster: { name: "single", size: 1 }, nats: { servers }, dataDir: await testFolder() };
   const node = await startNode({ ...options, thread: "same" });
   onTestFinished(() => node.close());

@@ -99,7 +99,7 @@ test.each<[string, (options: object) => Promise<unknown>]>([
   expect(warnings).toEqual([`timeout of ${name}`, `timeoutMs of ${name}`, `callTimeoutMs of ${name}`]);
 });
 
-test("a kv call that ignores an unsupported timeout option still applies its other options, also through kv.json()", async () => {
+test("a kv call that is given the unsupported option timeoutMs still applies its other options", async () => {
   const json = client.kv.json("json/", ANY);
   await warningsOf(async () => {
     await call(json, "put", "a", 1, { ttlMs: 600_000, timeoutMs: 1 });
@@ -122,7 +122,7 @@ test.each<[string, () => Promise<unknown>]>([
   await warningsOf(() => expect(action()).rejects.toMatchObject({ code: "INVALID_OPTION" }));
 });
 
-test("an unsupported option causes one warning however often the call is repeated, and a known or undefined option causes none", async () => {
+test("repeated calls with the same unsupported option cause only one warning", async () => {
   const warnings = await warningsOf(async () => {
     for (let times = 0; times < 3; times++) await call(client.kv, "delete", "a", { timeoutMs: 5, other: undefined });
     await cluster.node("n1").disk("slow", { ms: 1, forMs: 1 });

@@ -151,7 +151,7 @@ async function problemWith(owner: Owner, name: string, { args, expected }: Call)
   }
 }
 
-test("the table PUBLIC_API covers every class that the package exports, as a value or as a type", () => {
+test("PUBLIC_API, the list of methods that are tested with wrong arguments, covers every class that the package exports", () => {
   const index = SOURCES.find(({ path }) => path === "src/index.ts")?.text ?? "";
   const exported = [...index.matchAll(/\{([^}]*)\} from "\.\/(.*?)"/g)].flatMap(([, names = "", file]) => {
     const text = SOURCES.find(({ path }) => path === `src/${file}`)?.text ?? "";

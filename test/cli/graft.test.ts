@@ -197,7 +197,7 @@ describe("flags from the environment", () => {
     expect([code, errors, errors.includes("s3cret")]).toEqual([2, expect.stringContaining(message), false]);
   });
 
-  test("a confirmation never comes from GRAFT_YES or GRAFT_FORCE, and a GRAFT_PORT that Kubernetes has set to a service URL is ignored", () => {
+  test("the environment cannot set --yes or --force, and a GRAFT_PORT that holds a Kubernetes service URL is ignored", () => {
     const flags = [switchFlag("yes"), switchFlag("force"), valueFlag("port", "PORT")];
     const given = (env: EnvVars) => flags.map(({ name }) => new GivenValues(new Map(), flags, env).get(name));
     expect(given({ GRAFT_YES: "1", GRAFT_FORCE: "1", GRAFT_PORT: "80" })).toEqual([undefined, undefined, "80"]);

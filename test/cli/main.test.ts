@@ -33,7 +33,7 @@ describe.each<[SubcommandName, string[], string]>([
   ["simulate", ["--mutants"], "Usage: npm run simulate -- --mutants [options]"],
   ["simulate", ["--scenario", "a"], "Usage: npm run simulate -- --scenario"],
 ])("the command %s with the arguments %j", (program, args, helpFragment) => {
-  test("prints its help in both languages", async () => {
+  test("prints its help in English and in Chinese", async () => {
     expect(await run(program, ...args, "--help")).toEqual({
       code: 0,
       out: expect.stringContaining(helpFragment),
@@ -70,7 +70,7 @@ test.each([
   [["--lang", "zh"], "源码仓库"],
   [["--lang=zh"], "源码仓库"],
 ])(
-  "--mutants with the arguments %j says that it needs a source checkout if the mutant runner is not installed",
+  "if the mutation test runner is not installed, --mutants says that it needs a source checkout (arguments: %j)",
   async (args, message) => {
     const stdout = new FakeStream();
     const stderr = new FakeStream();

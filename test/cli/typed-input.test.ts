@@ -86,7 +86,7 @@ describe("a command line", () => {
     expect(cluster(typed)).toEqual(cluster(plain));
   });
 
-  test("keeps keys, values, file names and passwords as they are", () => {
+  test("does not convert full-width characters to ASCII in keys, values, file names or passwords", () => {
     const text = "ａ，１＝％　--json";
     for (const value of [text, "－－help", "get　x"])
       expect(kv("put", text, value)).toMatchObject({

@@ -7,7 +7,7 @@ import { graftOver } from "../../src/lib/client/graft.ts";
 import { compare, tableOf } from "./compare.ts";
 import { Ledger } from "./ledger.ts";
 
-test("the comparison table flags fewer completed ticks and more crashes as WORSE, but not an improvement or a small difference", () => {
+test("the table that compares releases marks fewer completed jobs or more crashes as WORSE, and ignores small differences", () => {
   const table = tableOf([
     { version: "1.0.0", figures: { completed: 100, repeated: 9, deaths: 0, messages: 1000 } },
     { version: "2.0.0", figures: { completed: 100, repeated: 9, deaths: 3, messages: 1000 } },
@@ -19,7 +19,7 @@ test("the comparison table flags fewer completed ticks and more crashes as WORSE
   ]);
 });
 
-test("Ledger counts a schedule's tick as given up only if a run of it began and the schedule moved on without a success", () => {
+test("a scheduled job counts as given up only if it was started, never succeeded, and the schedule has moved on", () => {
   const ledger = new Ledger(0);
   ledger.beginRun("job", 1000, "a", 1000);
   ledger.beginRun("job", 1000, "b", 1500).isComplete = true;
@@ -37,7 +37,7 @@ test("Ledger counts a schedule's tick as given up only if a run of it began and 
   });
 });
 
-test("the comparison reports the current client as WORSE than a release that reassigns a crashed replica's shards sooner", async () => {
+test("the comparison marks the current code as WORSE than a release that recovers faster from a replica's crash", async () => {
   const releases = [
     { version: "faster", graftOver: (deps) => graftOver({ ...deps, ttlMs: 2000 }) },
     { version: "same", graftOver },

@@ -106,14 +106,14 @@ describe.each([
     await connection.flush();
   });
 
-  test("is refused by startNode if it has the option noEcho, or if its promise is passed without await", async () => {
+  test("is refused by startNode if it has noEcho set, or is still a promise", async () => {
     const { url } = await closedLater(startBroker());
     const opening = open(url, { noEcho: true });
     await expect(startOver(opening as never)).rejects.toMatchObject({ values: { option: "nats.connection" } });
     await expect(startOver(await opening)).rejects.toMatchObject({ values: { option: "noEcho" } });
   });
 
-  test("refuses to publish while it reconnects, and afterwards receives 'no responders' replies under its inbox prefix", async () => {
+  test("drops a publish while it reconnects, and receives replies again after the reconnect", async () => {
     const line = await closedLater(FaultyProxy.start((await closedLater(startBroker())).port));
     const { link, next } = await linkOver(line.url, { inboxPrefix: "_INBOX_app" });
     const inbox = link.newInbox();

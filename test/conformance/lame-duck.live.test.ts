@@ -8,7 +8,7 @@ import { connectNats } from "../../src/lib/nats/connection.ts";
 import { nobodysAddress } from "../support/live-cluster.ts";
 import { REAL_SERVERS } from "./servers.ts";
 
-describe.each(REAL_SERVERS)("$name", ({ missing, executable }) => {
+describe.each(REAL_SERVERS)("with the NATS server $name", ({ missing, executable }) => {
   async function serve(port = 0): Promise<NatsServer> {
     const configuration = 'lame_duck_grace_period: "90s"\nlame_duck_duration: "120s"\n';
     const server = await startNatsServer({ port, configuration, executable: executable ?? "" });

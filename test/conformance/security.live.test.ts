@@ -162,7 +162,7 @@ for (const kind of REAL_SERVERS) {
         expect(bad.values.reason).toMatch(/does not accept the TLS client certificate/);
       });
 
-      test("handshakeFirst connects to a TLS-first server, and a mismatch on either side is explained", async () => {
+      test("the option handshakeFirst connects to a server that expects TLS first, and the error explains it if only one side does", async () => {
         const old = await serve("");
         const [, major, minor] = /^(\d+)\.(\d+)/.exec(old.version) ?? [];
         if (Number(major) === 2 && Number(minor) < 11) return; // Older servers lack handshake_first.

@@ -17,7 +17,7 @@ const settingsOf = (unit: string): Record<string, string> =>
     [...readFileSync(example(unit), "utf8").matchAll(/^(\w+)=(.*)$/gm)].map((match) => match.slice(1)),
   );
 
-test.each(UNITS)("%s restarts after every failure, also after the exit code 2 of a busy port", (unit) => {
+test.each(UNITS)("the systemd unit %s restarts its service after every failure, whatever the exit code", (unit) => {
   const settings = settingsOf(unit);
   expect(settings).toMatchObject({
     Restart: expect.stringMatching(/^(always|on-failure)$/),

@@ -103,7 +103,7 @@ describe.skipIf(missing !== null)(`the Prometheus alerts for schedules and shard
   test.each([
     ["name the bad jobs, and never a retry, one burst of failures or a deployment", "[1h]) > 0"],
     ["last through an outage of a minute", `[${15 * (END - OUTAGE_FROM) + 1}s]) > ${END - OUTAGE_FROM}`],
-  ])("fire as expected on the metrics of a simulated node: they %s", async (_, condition) => {
+  ])("when evaluated on the metrics of a simulated node, %s", async (_, condition) => {
     const expr = `count by (alertname, schedule, shard_group) (count_over_time(ALERTS{alertstate="firing",alertname=~"GraftS[ch].*"}${condition})`;
     const check = { expr, eval_time: `${15 * END}s`, exp_samples: EXPECTED.map((labels) => ({ labels, value: 1 })) };
     const input = [...recording].map(([series, values]) => ({ series, values: values.join(" ") }));

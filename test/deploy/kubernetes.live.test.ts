@@ -68,7 +68,7 @@ describe.skipIf(process.platform === "win32")("kubernetes-rollout.sh", () => {
     expect(rollOut({})).toEqual({ status: 0, stderr: "", outdated: [] });
   });
 
-  test("replaces only the pod that is down if that pod stays down, and reports that the disruption budget blocks the others", () => {
+  test("if one pod stays down, replaces no other pod, and reports that the disruption budget blocks the rollout", () => {
     expect(rollOut({ DOWN: "graft-1" })).toEqual({
       status: 1,
       stderr: "No progress for 3 s: of 3 pods, 1 are up to date and 2 are ready. violates the budget\n",
@@ -80,7 +80,7 @@ describe.skipIf(process.platform === "win32")("kubernetes-rollout.sh", () => {
     expect(rollOut({ BUDGET: "" })).toMatchObject({ status: 1, outdated: PODS });
   });
 
-  test("evicts nothing before the controller has seen the new template", () => {
+  test("evicts no pod until the StatefulSet controller has seen the new pod template", () => {
     expect(rollOut({ OBSERVED: "1" })).toMatchObject({ status: 1, outdated: PODS });
   });
 });

@@ -45,7 +45,7 @@ test("the English and the Chinese security.md show the same nats-server settings
   expect(settingsOf("docs/zh/security.md")).toEqual([USER_LIST, OWN_ACCOUNT]);
 });
 
-describe.each(REAL_SERVERS)("$name", ({ executable }) => {
+describe.each(REAL_SERVERS)("the NATS server $name", ({ executable }) => {
   const serverTest = test.skipIf(executable === null);
 
   async function start(configuration: string): Promise<NatsServer> {
@@ -88,7 +88,7 @@ describe.each(REAL_SERVERS)("$name", ({ executable }) => {
   );
 
   serverTest(
-    "with the output of graft nats-config added, gives an existing user JetStream only in its own account, and without its old streams",
+    "after the output of graft nats-config is added, an existing user needs its own account for JetStream, and no longer sees its old streams",
     async () => {
       const { printed, client, jetstream } = await newSetup();
       const before = await start(jetstream + SINGLE_USER);
@@ -107,7 +107,7 @@ describe.each(REAL_SERVERS)("$name", ({ executable }) => {
     },
   );
 
-  serverTest("ignores the users of an accounts block that comes before the output of graft nats-config", async () => {
+  serverTest("refuses the users of an existing accounts block if the output of graft nats-config is appended after it", async () => {
     const { printed, jetstream } = await newSetup();
     const server = await start(`${jetstream}accounts {\n${OWN_ACCOUNT}}\n${printed}`);
     await expect(logIn(server, APP)).rejects.toThrow(/Authorization Violation/);

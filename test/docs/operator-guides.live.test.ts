@@ -233,7 +233,7 @@ const noTools = missingTools("bash", "cmp", "gzip", "openssl");
 
 for (const { name, executable } of SAMPLED_SERVERS) {
   test.skipIf(executable === null || noTools !== null)(
-    `the commands of the operator's guides work in order, from an empty folder to a restore and the later tasks, on ${name}${skipNoteFor(noTools)}`,
+    `all commands of the operator's guides work when they are run in order from an empty folder, on ${name}${skipNoteFor(noTools)}`,
     { timeout: 300_000 },
     async () => {
       const { terminals, follow } = await newReader(executable ?? "");

@@ -12,7 +12,7 @@ test("every section of the operator's guides that has commands is run by the liv
   );
 });
 
-test.each(GUIDES)("%s has the same code in both languages, apart from the words of its comments", (page) => {
+test.each(GUIDES)("%s has the same code in English and in Chinese, apart from the words of its comments", (page) => {
   const codeOf = (path: string): string[] =>
     codeBlocksOf(read(path)).map(({ code }) => code.replace(/ +# (?:terminal|终端) /g, " in ").replace(/ +# .*/g, ""));
   expect(codeOf(`docs/zh/${page}`)).toEqual(codeOf(`docs/${page}`));

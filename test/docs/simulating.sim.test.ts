@@ -14,7 +14,7 @@ const blocksOf = (page: string): string[] => codeBlocksOf(read(page)).map(({ cod
 const blockWith = (text: string): string =>
   [GUIDE, REFERENCE].flatMap(blocksOf).find((code) => code.includes(text)) ?? "";
 
-test.each([GUIDE, REFERENCE])("%s has the same programs in both languages", (page) => {
+test.each([GUIDE, REFERENCE])("%s has the same programs in English and in Chinese", (page) => {
   expect(blocksOf(chineseOf(page))).toEqual(blocksOf(page));
 });
 
@@ -31,7 +31,8 @@ describe("the example tests of the simulation guide", () => {
     const { status, stdout } = await run(blockWith("// pay.test.mjs"));
     const shapeOf = (text: string): string => text.replace(/ *\d+(\.\d+)?/g, "N");
     expect([status, stdout]).toEqual([1, expect.stringContaining("SIMULATION_FAILED")]);
-    // The line about a frozen replica is not compared, because the seeds decide which fault comes first.
+    // In the guide's sample output, an invoice is paid twice because a replica "freezes". The real output describes
+    // the first seed that fails, whose fault may be a different one, such as a crash. So it need not have that line.
     const lines = blockWith("arrives from").split("\n");
     for (const line of lines.filter((line) => !line.includes("freezes")))
       expect(shapeOf(stdout)).toContain(shapeOf(line));

@@ -141,7 +141,7 @@ describe("the commands in the tour of Raft", () => {
     expect(names.filter((name) => !mutantNamed(name).catchers.some(({ kind }) => kind === "seeds"))).toEqual([]);
   });
 
-  test("have the reader introduce the same bug as the mutant old-term-commit, and run the unit test that catches it", () => {
+  test("include a manual edit that makes the same bug as the mutant old-term-commit, and the test that catches it", () => {
     const section = sectionOf("Break the rule by hand");
     const mutant = mutantNamed("old-term-commit");
     const [, before = "", after = ""] = /^-(.+)\n\+(.+)\n$/.exec(blocksOf(section, "diff").join("")) ?? [];

@@ -63,7 +63,7 @@ test("two processes of rate-limiter.js together allow five of eight requests, an
   await expect.poll(() => graft.kv.get("rate/alice")).toBeNull();
 });
 
-test("a counter of rate-limiter.js expires even if it was created by a refund instead of a request", async () => {
+test("in rate-limiter.js, a counter that is first created by the command `refund` also expires", async () => {
   const refund = new Program("examples/rate-limiter.js", ["bob", "refund"], { NATS_URL: url, WINDOW_MS: "300" });
   expect([await refund.exited, refund.lines]).toEqual([0, ["the count is -1"]]);
   await expect.poll(() => graft.kv.get("rate/bob")).toBeNull();

@@ -130,7 +130,7 @@ describe("a cluster that cannot start prints one line and exits with 1", () => {
     rmSync(data, { recursive: true });
   });
 
-  test("if --size counts a member that was removed; without --size, the cluster starts and reports the removed node", async () => {
+  test("if --size still counts a member that has been removed", async () => {
     const data = mkdtempSync(join(tmpdir(), "graft-data-"));
     const cluster = await startCluster({
       size: 3,
@@ -185,7 +185,7 @@ describe("a cluster that cannot start prints one line and exits with 1", () => {
   });
 
   test.each(["--bogus", "--size 0", "--size x", "--size 100", "--snapshot-every 99", "--election-timeout 1000-500"])(
-    "except that the invalid arguments %s exit with 2",
+    "unless the cause is invalid arguments (%s), for which it exits with 2",
     async (line) => {
       const { code, stderr, lines } = await runCluster(...line.split(" "));
       expect(code).toBe(2);

@@ -7,7 +7,7 @@ import { startNode } from "../../src/lib/node/start-node.ts";
 import { GRAFT, GraftProcess } from "../support/graft-cluster.ts";
 import { STEADY, STEADY_FACTOR, testFolder } from "../support/live-cluster.ts";
 
-test("with long election timeouts, node.client and graft lock use a longer default TTL, and a short --ttl causes one warning", async () => {
+test("with long election timeouts, the default TTL of locks grows too, and a short --ttl causes a warning", async () => {
   const broker = await startBroker({ port: 0 });
   onTestFinished(() => broker.close());
   const place = { cluster: { name: "graft", size: 1 }, nats: { servers: broker.url }, dataDir: await testFolder() };

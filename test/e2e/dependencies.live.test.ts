@@ -9,7 +9,7 @@ import { BUNDLED_PACKAGES } from "../../scripts/bundles.mjs";
 
 const { dependencies, devDependencies } = JSON.parse(readFileSync("package.json", "utf8"));
 
-test("dist imports its dependencies instead of bundling them, except for the three that the build modifies", () => {
+test("the built package imports its dependencies instead of bundling them, except for comlink, immer and nats", () => {
   const code = readdirSync("dist", { recursive: true, encoding: "utf8" })
     .filter((file) => /\.c?js$/.test(file))
     .map((file) => readFileSync(`dist/${file}`, "utf8").replaceAll("\\\n", ""))

@@ -77,7 +77,7 @@ describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
 
 describe('with the option protocol: "graft"', () => {
   test.each(["", "graft-state.json"])(
-    "a node stops when its folder, or the file '%s' in it, is deleted",
+    "a node stops when its data folder or its state file is deleted (path in the folder: '%s')",
     async (name) => {
       const options = await alone();
       const node = await startNode({ ...options, protocol: "graft" });

@@ -72,7 +72,7 @@ describe.each(["same", "worker"] as const)("thread: %s", (thread) => {
   );
 });
 
-test("if a run() callback awaits close() while an earlier close() is waiting for that callback, both calls finish", async () => {
+test("node.close() does not deadlock if the run() callback that it waits for also awaits node.close()", async () => {
   const { leader } = await ownCluster(1, { thread: "same", drainMs: FOR_EVER_MS });
   let started = (): void => undefined;
   const running = leader.run(async ({ signal }) => {
@@ -84,7 +84,7 @@ test("if a run() callback awaits close() while an earlier close() is waiting for
   await Promise.all([leader.close(), running]);
 });
 
-test("a leadership transfer from a members client waits for the lead() callback, and that wait does not count towards the call's timeout", async () => {
+test("a leadership transfer succeeds even if waiting for the old leader's lead() callback takes longer than the client's call timeout", async () => {
   const { leader, url } = await ownCluster(2, { thread: "same", drainMs: 1_500 });
   const { client, close } = await connectMembers({ cluster: "zy", servers: url, name: "admin", callTimeoutMs: 1_200 });
   onTestFinished(close);

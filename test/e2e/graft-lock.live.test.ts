@@ -67,7 +67,7 @@ describe.concurrent("the program that graft runs under a lock", () => {
     },
   );
 
-  test("makes graft exit with 127 and release the lock if the program does not exist", async () => {
+  test("is never started if its file does not exist, and graft releases the lock and exits with 127", async () => {
     const { code, json } = await cluster.run("lock", "missing", "--json", "--timeout", "30s", "--", "/no/such/program");
     expect([code, json.at(-1)?.code]).toEqual([127, "PROGRAM_NOT_STARTED"]);
     expect(await client.locks.query({ prefix: "missing" })).toEqual([]);
@@ -86,7 +86,7 @@ describe.concurrent("the program that graft runs under a lock", () => {
     expect(await holder.kill("SIGTERM")).toMatchObject({ code: 143, stderr: "" });
   });
 
-  test("may itself run graft kv put, which does not take the lock's GRAFT_TTL as the TTL of the key", async () => {
+  test("can itself run graft kv put while GRAFT_TTL is set for the lock", async () => {
     const args = ["lock", "nested", "--", process.execPath, GRAFT, "kv", "put", "nested", "1"];
     const { code, stderr } = await cluster.spawn(args, { GRAFT_TTL: "1m", GRAFT_TIMEOUT: "30s" }).ended;
     expect([code, stderr, (await client.kv.get("nested"))?.string()]).toEqual([0, "", "1"]);
@@ -126,12 +126,12 @@ test("`graft lock --shared` runs its program while another client shares the loc
   await Promise.all([reader.release(), written]);
 });
 
-describe.concurrent("all processes of the program are dead before the next client gets the lock", () => {
+describe.concurrent("a program run under a lock is dead, with all its children, before the next client gets the lock", () => {
   test.for([
     ["lock", "SIGKILL"],
     ["lock", "SIGSTOP"],
     ["elect", "SIGSTOP"],
-  ] as const)("if graft %s gets %s", async ([command, signal], context) => {
+  ] as const)("if `graft %s`, which holds the lock, gets %s", async ([command, signal], context) => {
     const { holder, survivors } = await stubbornHolder(context, command, signal, "--ttl", "6s", "--grace", "1s");
     const next = atNextGrant(command, signal, survivors);
     holder.child.kill(signal);
@@ -142,7 +142,7 @@ describe.concurrent("all processes of the program are dead before the next clien
   });
 
   test.for(["leader", "watchdog"] as const)(
-    "if SIGKILL hits only the process group's leader or only graft's watchdog process (%s)",
+    "if only one of the processes that graft started gets SIGKILL (%s)",
     async (victim, context) => {
       const started = await stubbornHolder(context, "lock", victim, "--ttl", "1m", "--grace", "200ms");
       const next = atNextGrant("lock", victim, started.survivors);
@@ -153,7 +153,7 @@ describe.concurrent("all processes of the program are dead before the next clien
   );
 });
 
-test("the program of graft elect keeps running when the Raft leader is killed, and lock, elect and locks work with a node down", async (context) => {
+test("a program that runs under `graft elect` keeps running when the Raft leader is killed", async (context) => {
   const { survivors } = await stubbornHolder(context, "elect", "survivor", "--ttl", "1m");
   await cluster.node(cluster.leader()).kill();
   const runs = ["lock", "elect"].map((command) =>

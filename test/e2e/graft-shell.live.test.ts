@@ -27,7 +27,7 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     ["lock", "exits with 130", `sh -c 'trap "exit 130" INT; echo up; while :; do sleep 1; done'`, "SIGINT"],
     ["lock", "exits with 7", `sh -c 'trap "exit 7" INT; echo up; while :; do sleep 1; done'`, 7],
   ] as const)(
-    "on SIGINT, graft %s ends as its program does: the program %s (%s), and graft ends with %s",
+    "after SIGINT, `graft %s` reports how its program ended: the program %s (%s), so graft ends with %s",
     async ([command, , program, code], { task }) => {
       const holder = bash(`exec $graft ${command} interrupt${task.id} --ttl 1m -- ${program}`);
       await holder.prints(/up/);
@@ -79,7 +79,7 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     expect((await job.ended).code).toBe(code);
   });
 
-  test("a node under nohup keeps serving after its terminal has closed, even if the variable `_` does not reveal nohup", async ({
+  test("a node started with nohup keeps serving after its terminal has closed", async ({
     expect,
   }) => {
     const log = join(cluster.folder, "nohup.log");
@@ -124,7 +124,7 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     ["lock gbk -- echo", 5],
     ["kv put gbk", 4],
   ] as const)(
-    "graft %s refuses an argument that is not UTF-8 (GBK), and accepts one with a real U+FFFD character",
+    "`graft %s` refuses an argument that is not valid UTF-8, but accepts a correctly encoded U+FFFD",
     async ([args, position]) => {
       expect(await bash(String.raw`$graft ${args} $'\xd6\xd0'`).ended).toMatchObject({
         code: 2,
@@ -135,7 +135,7 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     },
   );
 
-  test("graft lock warns of an environment variable that is not UTF-8 (GBK), but not of one with a real U+FFFD character", async () => {
+  test("graft lock warns of an environment variable that is not valid UTF-8, but not of a correctly encoded U+FFFD", async () => {
     const script = String.raw`OLD=$'\xd6\xd0' NEW=$'\xef\xbf\xbd' $graft lock variable -- true`;
     expect(await bash(script).ended).toMatchObject({
       code: 0,

@@ -64,7 +64,7 @@ test("a failed scheduled job shows in the metrics and the commands, and a succes
   await allNodesShow("graft_schedules_failed", 1);
 });
 
-test("`graft job` can trigger a run, cancel it and remove the schedule, and a trigger that no process runs is reported as overdue", async () => {
+test("`graft job` can start a scheduled job by hand, cancel the run, and remove the schedule", async () => {
   const job = (verb: string, ...flags: string[]) => cluster.run("job", verb, "backup", "--json", ...flags);
   const overdue = () => metricOf("n1", 'graft_schedule_overdue_seconds{ns="default",schedule="backup"}');
   const script = 'echo "triggered $GRAFT_TRIGGERED"; exec sleep 600';
@@ -114,7 +114,7 @@ test("graft shards shows each shard's owner and failures, and lists the shards a
   await allNodesShow("graft_shards", 0);
 });
 
-test("job trigger --due-at warns of a time that is not on the schedule, and job trigger --failed reruns the failed run", async () => {
+test("`graft job trigger` reruns a failed run with --failed, and warns if --due-at is not a scheduled time", async () => {
   const graft = await replica("web-4");
   const times = { cron: FAR_AWAY, timeZone: "Asia/Shanghai" };
   const day = `2020-${FAR_AWAY.split(" ")[3]?.padStart(2, "0")}-01`;
@@ -135,7 +135,7 @@ test("job trigger --due-at warns of a time that is not on the schedule, and job 
   expect(await trigger("--due-at", tick)).toMatchObject({ stdout: expect.stringContaining(tick), stderr: "" });
 });
 
-test("the list of schedules shows an interrupted run as interrupted, as the history does", async () => {
+test("`graft schedules` shows a schedule's last run as interrupted if that run was cut short", async () => {
   const lastRun = storedRun(0, { outcome: "running", isInterrupted: true });
   await (await replica("web-5")).kv.put("_graft/schedules/cut", JSON.stringify(storedState(0, { lastRun })));
   expect((await cluster.run("schedules", "cut")).stdout).toContain("interrupted on web-1");

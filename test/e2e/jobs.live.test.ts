@@ -59,7 +59,7 @@ describe.concurrent("graft schedule", () => {
     ["SIGKILL", "SIGKILL"],
     ["SIGTERM", 130],
   ] as const)(
-    "repeats a run in another process if %s has ended the first process during that run",
+    "repeats a run in a second process if the first process gets %s during the run",
     async ([signal, code]) => {
       const first = schedule(`${signal} --every 500ms --ttl 5s`, "exec sleep 600");
       await first.prints(/"started"/);
@@ -81,7 +81,7 @@ describe.concurrent("graft schedule", () => {
     expect(startsOf(second)[0].dueAt).not.toBe(startsOf(first)[0].dueAt);
   });
 
-  test("delays a run by a fraction of --jitter that is derived from the schedule's name", async () => {
+  test("with --jitter, delays each run by an amount that is computed from the schedule's name", async () => {
     const replica = schedule("spread --every 1s --jitter 4s", "true");
     await replica.prints(/"started"/);
     const lateMs = Date.now() - Date.parse(startsOf(replica)[0].dueAt);

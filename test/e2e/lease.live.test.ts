@@ -55,7 +55,7 @@ describe("the leader's lease", () => {
     expect([...seen]).toEqual([id]);
   });
 
-  test("aborts the signal of a callback that has thrown, and not the signal of a callback that has returned", async () => {
+  test("comes with an AbortSignal, which is aborted if the callback that holds the lease throws, but not if it returns", async () => {
     const node = (await cluster({ size: 1 })).node("n1");
     const signals = [await node.lead(({ signal }) => signal)];
     await expect(node.run(({ signal }) => signals.push(signal) && Promise.reject("bad"))).rejects.toBe("bad");
@@ -86,7 +86,7 @@ describe("the leader's lease", () => {
     expect([order, holders(running)]).toEqual([["returned", "began"], [target]]);
   });
 
-  test("begins on the target of a leadership transfer only after the old lease has expired, if the old lead() callback keeps running", async () => {
+  test("must expire before the new leader gets one, if a lead() callback keeps running through a leadership transfer", async () => {
     const running = await cluster({ drainMs: 0 });
     const { id, lost } = await anyLead(running);
     await new Promise((began) => void running.node(id).lead(() => new Promise(() => began(null))));

@@ -20,7 +20,7 @@ async function votersOf(node: RaftNode): Promise<string[]> {
   return [...new Set([...voters, ...outgoing].map(({ id }) => id))];
 }
 
-test("seven of ten nodes can leave at once, including the leader, whose run() callback finishes its last write first", async () => {
+test("seven of ten nodes, including the leader, can leave the cluster at the same time without an error", async () => {
   // Ten nodes share one thread, so on a busy host a round of heartbeats takes longer than the usual lease.
   const timing = { ...STEADY, electionTimeoutMinMs: 8_000, electionTimeoutMaxMs: 16_000, heartbeatMs: 500 };
   const { nodes, leader } = await ownCluster(10, { thread: "same", timing });

@@ -90,7 +90,7 @@ test.each([
 });
 
 describe("the operator's commands", () => {
-  test("`clients evict` refuses a name that two clients share, and `namespaces delete` shows on a terminal that it waits for their leases", async () => {
+  test("`clients evict` refuses an ambiguous client name, and `namespaces delete` waits for the leases of the namespace's clients", async () => {
     const { run, access, args, leader } = await openCluster(3);
     const operator = await connectOperator({ ...access, callTimeoutMs: 30_000 });
     onTestFinished(() => operator.close());
@@ -112,7 +112,7 @@ describe("the operator's commands", () => {
     expect(await operator.namespaces()).toMatchObject([{ name: "default" }]);
   });
 
-  test("at feature level 2, which has only the default namespace, limits can be set, but creating a namespace fails and names the outdated node", async () => {
+  test("on a cluster whose feature level is too old for namespaces, `namespaces create` fails and names the outdated node", async () => {
     const { run } = await openCluster(1, { featureLevel: 2 });
     expect(await run("limits set storeBytes=2GiB")).toMatchObject({ exitCode: 0 });
     expect((await run("namespaces")).stdout).toMatch(/^default +0B +2GiB/m);
@@ -157,7 +157,7 @@ describe("the operator's commands", () => {
   );
 
   test.skipIf(executable === null)(
-    "with the NATS permissions of release 0.2, which lack the subjects of namespaces, `status` says why namespaces do not work",
+    "if outdated NATS permissions block the subjects that namespaces need, `status` says so",
     async () => {
       const { as, run } = await under(new URL("nats-server-d01bc547.conf", RELEASED));
       await eventually(async () => expect((await clusterStatus(as("admin"))).state).toBe("healthy"));

@@ -121,7 +121,7 @@ describe("a removed node", () => {
 });
 
 describe("a node whose disk is lost", () => {
-  test("comes back as a voter with a new incarnation, and its old folder is kept aside", async () => {
+  test("can be replaced under the same id, and catches up as a voter", async () => {
     const dataDir = await testFolder();
     const { cluster, client } = await live({ size: 3, dataDir });
     const leader = await cluster.waitForLeader();
@@ -138,7 +138,7 @@ describe("a node whose disk is lost", () => {
     await sameState(cluster);
   });
 
-  test("can lead after its replacement, and is followed by a node that was down meanwhile", async () => {
+  test("can be replaced and become leader, and a node that missed the replacement follows it", async () => {
     const { cluster, client } = await live({ size: 5 });
     const leader = await cluster.waitForLeader();
     const [lost = "", away = ""] = cluster.nodeIds.filter((id) => id !== leader);
@@ -247,7 +247,7 @@ describe("a cluster refuses, without any effect,", () => {
     expect(readdirSync(dataDir).sort()).toEqual(["n1", "n2", "n3"]);
   });
 
-  test("a second membership change while the first cannot commit; the first then fails with UNCERTAIN", async () => {
+  test("a second membership change while the first is not yet committed", async () => {
     // With these timeouts, the leader still leads after its followers have crashed.
     const timing = { ...STEADY, electionTimeoutMinMs: 20_000, electionTimeoutMaxMs: 30_000 };
     const { cluster, client } = await live({ size: 3, timing });

@@ -89,7 +89,7 @@ describe.each(["same", "worker"] as const)("three nodes, thread: %s", (thread) =
     expect(nodes.filter((node) => node.isLeader()).map(({ id }) => id)).toEqual([leading.id]);
   });
 
-  test("a closed leader stops serving, and restarts from its folder with its data and without the option cluster.size", async () => {
+  test("a leader that is closed stops serving, and still has its data when it restarts from its folder", async () => {
     const { start } = await bench();
     const nodes = await Promise.all(["n1", "n2", "n3"].map((id) => start(id, { thread, timing: STEADY })));
     const leading = await leaseHolder(nodes);
@@ -421,7 +421,7 @@ describe("a node from startNode", () => {
     await expect(joining).rejects.toMatchObject({ code: "APPLY_FAILED" });
   });
 
-  test("can restart while its own removal is in the joint configuration, because the others may need its vote to finish the change", async () => {
+  test("can restart while its own removal is still in joint consensus, since its vote may be needed", async () => {
     const { start, url } = await bench();
     const cluster = { name: "zy", size: 2 };
     const connection = await connect({ servers: url });
@@ -471,7 +471,7 @@ describe("a node from startNode", () => {
     expect((await back.report()).voters.map((voter) => voter.id)).toContain(id);
   });
 
-  test("changes nothing in its folder if another node with the same id is running, even if that node answers late", async () => {
+  test("fails with DUPLICATE_ID and leaves its folder unchanged if a node with the same id is running", async () => {
     const { start, url } = await bench();
     const dataDir = join(await testFolder(), "n1");
     const same = join(await testFolder(), "n1");

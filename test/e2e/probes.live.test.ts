@@ -35,7 +35,7 @@ const untilState = (state: string, ...args: string[]): Promise<GraftProcess> =>
     return status;
   });
 
-test("graft status exits with 0 for a healthy cluster, and does not report an unknown cluster name as a lost quorum", async () => {
+test("graft status exits with 0 for a healthy cluster, and says that no such cluster exists for an unknown name", async () => {
   for (const id of cluster.ids) await untilReady(cluster.node(id));
   const { code, json } = await untilState("healthy");
   expect(code).toBe(0);

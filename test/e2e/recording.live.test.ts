@@ -163,7 +163,7 @@ describe("a node that does not record", () => {
 });
 
 describe("the replay command", () => {
-  test("refuses a damaged or missing file with exit code 2 and a reason, in both languages", async () => {
+  test("refuses a damaged or missing file with exit code 2 and a reason, in English and in Chinese", async () => {
     const { cluster } = await started({ size: 1, record: true });
     await cluster.waitForLeader();
     const file = await cluster.node("n1").dumpRecording();

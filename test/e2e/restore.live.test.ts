@@ -67,7 +67,7 @@ test("a client keeps running across a restore: it can write again, its watch is 
   await client.graft.close();
 });
 
-test("once the pause in granting locks after a restore is over, a node that joins or restarts does not log that pause again", async () => {
+test("a restored cluster logs that it briefly grants no locks, and nodes that start after that period do not repeat the message", async () => {
   const folder = await testFolder();
   const servers = await ownBroker();
   const start = starterOf(folder, { nats: { servers }, logLevel: "warn" });
@@ -130,7 +130,7 @@ test("a state machine from defineMachine keeps its state through a rescue, and t
 });
 
 test.skipIf(natsServerMissing)(
-  `an old cluster and its rescued successor are kept apart, with a cluster key and an earlier release's NATS permissions${skipNote}`,
+  `a node that was rescued into a new cluster refuses to start while the old cluster runs, even under an earlier release's NATS permissions${skipNote}`,
   async () => {
     const folder = await testFolder();
     let configuration = await readFile(RELEASED_CONFIGURATION, "utf8");

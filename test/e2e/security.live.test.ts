@@ -168,7 +168,7 @@ for (const kind of SAMPLED_SERVERS) {
         return reported.join();
       }
 
-      test("with the per-node request subjects and the discovery subject removed, lets clients work, and the nodes log the missing permissions", async () => {
+      test("still lets clients read and write if optional subjects are removed from it, and the nodes log the missing permissions", async () => {
         const { url } = await serve(
           kind.executable,
           configured().replace(/"graft\.graft\.((propose|read)\.[^"]+|who)",?/g, ""),

@@ -126,7 +126,7 @@ test("neither the sentinel nor a cluster prints the password of a NATS URL", asy
   expect(events[0]).toMatchObject({ type: "clusterStarted", nats: shown });
 });
 
-test("the sentinel counts a frame as unreadable if the sender in the frame differs from the sender in its NATS subject", async () => {
+test("the sentinel, a passive safety checker, discards a message whose sender does not match its NATS subject", async () => {
   const { server } = await clusterWith({ size: 1, name: "other" });
   const { watch, breaches } = await watching(server);
   const nats = await connect({ servers: server });
@@ -138,7 +138,7 @@ test("the sentinel counts a frame as unreadable if the sender in the frame diffe
   expect(breaches).toEqual([]);
 });
 
-test("the sentinel detects a double vote in protocol graft, where votes go to the candidate's subject", async () => {
+test("with protocol graft, the sentinel reports a node that votes for two candidates in one term", async () => {
   const { server } = await clusterWith({ size: 1, name: "other" });
   const { watch, breaches } = await watching(server, { protocol: "graft" });
   const nats = await connect({ servers: server });

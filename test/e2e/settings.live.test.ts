@@ -45,7 +45,7 @@ test("the cluster's lease duration grows and shrinks with the election timeouts 
   expect(warnings()).toEqual([]);
 });
 
-test("a node starts with a warning if the running cluster overrides its option size, leaseMs or featureLevel", async () => {
+test("a node warns at its start if its option size, leaseMs or featureLevel has no effect in the existing cluster", async () => {
   const { start, warnings } = await setUp();
   const [first] = await Promise.all(IDS.map((id) => start(id)));
   await eventually(async () => expect((await first?.report())?.featureLevel).toBe(3));

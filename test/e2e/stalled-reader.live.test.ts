@@ -55,7 +55,7 @@ test("after SIGTERM, a reader that needs several seconds still gets all that the
   expect([watch.code, valuesIn(watch)]).toEqual([0, KEYS]);
 });
 
-test("after SIGTERM, kv watch waits for a parent process that reads its output from a socket and takes seconds for each block", async () => {
+test("after SIGTERM, kv watch still delivers all buffered output to a slow parent process", async () => {
   const watch = await stalled("kv", "watch", "large/");
   setTimeout(() => watch.child.stdout.resume(), 2500);
   await watch.kill("SIGTERM");
@@ -73,7 +73,7 @@ test("without a signal, `kv list` and `backup` wait for a reader that pauses for
   expect(valuesIn(commands[0])).toBe(KEYS);
 });
 
-test("kv watch waits for a stalled reader, and then prints the whole state again because the cluster no longer has the missed changes", async () => {
+test("if its reader stalls for so long that changes are lost, kv watch prints `reset` and then all current keys", async () => {
   // Write enough keys that the watch's initial listing alone fills the output buffer, however fast the watch is.
   const keys = Math.ceil(OUTPUT_BACKLOG_MAX / VALUE.length) + 10;
   for (let key = 0; key < keys; key += 1) await graft.kv.put(`busy/${key}`, VALUE);

@@ -76,7 +76,7 @@ describe("a cluster with a typed state machine", () => {
     ]);
   });
 
-  test("executes two concurrent commands, although the second would loop forever on the state from before the first", async () => {
+  test("executes two concurrent commands in order, where the second would loop forever if it ran before the first", async () => {
     const pages = "pages: ({ sum }, items) => { let n = 0; while (n * sum < items) n += 1; return n; }";
     const cluster = await started({ size: 3, stateMachine: await counterFile(ADD, pages) });
     const { commands } = await counterAt(await serversOf(cluster));
@@ -100,7 +100,7 @@ describe("a cluster with a typed state machine", () => {
     expect(await commands.add(3)).toBe(5);
   });
 
-  test("refuses an unknown command without disturbing the order of concurrent commands, or a concurrent kv put", async () => {
+  test("refuses an unknown command, and still executes the commands that were sent with it in order", async () => {
     const cluster = await started({ size: 3, stateMachine: await counterFile(ADD) });
     const graft = await cluster.connect();
     const { commands } = graft.machine<typeof counter>();
@@ -112,7 +112,7 @@ describe("a cluster with a typed state machine", () => {
     expect((await graft.kv.get("a"))?.string()).toBe("hello");
   });
 
-  test("accepts the first use of a command while the former leader is down, and later catches that node up by snapshot", async () => {
+  test("executes a command for the first time while a node is down, and that node catches up after its restart", async () => {
     const cluster = await started({ size: 3, stateMachine: await counterFile(ADD, DOUBLE), snapshotEvery: 100 });
     const { commands, queries } = await counterAt(await serversOf(cluster));
     await commands.add(0);

@@ -25,7 +25,7 @@ test.each(readdirSync(new URL("en", FOLDER)))(
   },
 );
 
-test("fill chooses the singular for a count of 1, and does not expand plural syntax inside an inserted value", () => {
+test("a message template with a count uses the singular for 1, and the plural otherwise", () => {
   const filled = [0, 1, "1", 2].map((count) =>
     fill("{count} {count|key|keys} in {file}", { count, file: "{count|a|b}" }),
   );

@@ -190,7 +190,7 @@ describe("the English and Chinese message catalogs", () => {
 
 describe("the translated message of an error", () => {
   test.each(Object.entries(ERRORS) as [ErrorCode, ErrorValues][])(
-    "with the code %s is one line that contains the error's values, in both languages",
+    "with the code %s is one line that contains the error's values, in English and in Chinese",
     (code, values) => {
       const english = operatingErrorMessage("en", { code, values, message: "fallback" });
       const chinese = operatingErrorMessage("zh", { code, values, message: "fallback" });
@@ -259,7 +259,7 @@ test.each([
   ],
   ["an inbox", "maximum subscriptions exceeded", /accepted the connection, but/, /接受了连接/],
 ])(
-  "when NATS refuses %s with %s, the error message says what was refused, in both languages",
+  "when NATS refuses %s with %s, the error message says what was refused, in English and in Chinese",
   (what, reason, english, chinese) => {
     const error = natsRefused(["nats://h:1"], what, reason);
     expect(operatingErrorMessage("en", error)).toMatch(english);

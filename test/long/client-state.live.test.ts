@@ -22,7 +22,7 @@ function statesOf(graft: Graft) {
 }
 
 test.skipIf(natsServerMissing)(
-  `when the majority is killed, a client with a lease reports noLeader within its TTL and a client with a mirror within 10 s, and both recover later${skipNote}`,
+  `when a majority of the nodes is killed, clients soon report the state noLeader, and recover once the nodes are back${skipNote}`,
   { timeout: 120_000 },
   async () => {
     const cluster = await MixedCluster.open();

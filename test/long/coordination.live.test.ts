@@ -71,7 +71,7 @@ class Calls {
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, at) => at + 1);
 
 describe.skipIf(natsServerMissing)(`coordination${skipNote}`, { timeout: repeats(180_000, 900_000) }, () => {
-  test("ten replicas elect one writer of a counter, and no increment is lost or repeated when replicas die or freeze, or the Raft leader dies", async () => {
+  test("ten replicas elect one of them to increment a counter, and crashes or freezes neither lose nor repeat an increment", async () => {
     const cluster = await MixedCluster.open(EXAMPLE);
     const startNodeProcess = (id: string) => cluster.start(id, "current", { snapshotEvery: 100_000 });
     await Promise.all(IDS.map(startNodeProcess));

@@ -285,7 +285,7 @@ describe.skipIf(missing || noPrlimit !== null).each(["graft node", "startNode"] 
       ["space", "ENOSPC", refuseWrites(ENOSPC)],
       ["quota", "EDQUOT", refuseWrites(EDQUOT)],
     ] as const)(
-      "survives running out of %s, both while idle and while writing, but stops if a sync to disk fails with %s",
+      "survives running out of %s, but stops if an fsync fails with %s",
       async (_, syncError, refuse) => {
         const cluster = await GraftCluster.start({ size: 0 });
         onTestFinished(() => cluster.close());

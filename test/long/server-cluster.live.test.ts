@@ -112,7 +112,7 @@ for (const kind of SAMPLED_SERVERS) {
       return { nats, five, client };
     }
 
-    test("when each server is killed in turn, the leader changes only if it or a majority was connected to that server", async () => {
+    test("killing a NATS server changes the Raft leader only if the leader or a majority of the nodes was connected to it", async () => {
       const { nats, five, client } = await setup();
       const first = await Promise.all(NODES.map((id) => nats.serverOf(`graft-routes-${id}`)));
       expect(first).toEqual(NODES.map((_, i) => nats.servers[i % 3]));

@@ -19,7 +19,7 @@ function replaceFolder(folder: string, source: string) {
 describe.skipIf(releasedMissing)(`raising the feature level${releasedSkipNote}`, { timeout: 120_000 }, () => {
   beforeAll(() => distOf("0.1.0"), 180_000);
 
-  test("can be postponed with the option featureLevel, but once it is raised, nodes of the old release 0.1.0 cannot take part", async () => {
+  test("shuts out nodes of the old release 0.1.0, which can take part until then", async () => {
     const cluster = await MixedCluster.openSteady();
     await Promise.all(IDS.map((id) => cluster.start(id, "current", id === "c" ? { featureLevel: 1 } : {})));
     const client = await cluster.releasedClient();
@@ -51,7 +51,7 @@ describe.skipIf(releasedMissing)(`raising the feature level${releasedSkipNote}`,
     expect((await leader.call("report")).learners).toEqual([]);
   });
 
-  test("prevents two clients of the old release 0.1.0 from sharing a session after the data folders are restored from older copies", async () => {
+  test("keeps the session ids of 0.1.0 clients unique, even after the data folders are rolled back to older copies", async () => {
     const cluster = await MixedCluster.open();
     const startAll = () => Promise.all(IDS.map((id) => cluster.start(id, "current")));
     const killAll = () => Promise.all(IDS.map((id) => cluster.node(id).kill()));

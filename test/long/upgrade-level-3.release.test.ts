@@ -13,7 +13,7 @@ const SHORT_OF_MEMORY = { memoryLimitBytes: 16 * 2 ** 20 };
 describe.skipIf(releasedMissing)(`the last node of version 0.2.0${releasedSkipNote}`, { timeout: 180_000 }, () => {
   beforeAll(() => distOf("0.2.0"), 180_000);
 
-  test("keeps namespaces and the memory alarm disabled until it is upgraded, after which the alarm also refuses the writes of 0.2.0 clients", async () => {
+  test("keeps the cluster from using namespaces and the memory alarm until that node is upgraded", async () => {
     const cluster = await MixedCluster.open();
     await Promise.all([
       cluster.start("a", "current", SHORT_OF_MEMORY),

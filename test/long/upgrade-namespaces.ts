@@ -96,7 +96,7 @@ export function testUpgradeFrom(release: Release): void {
 function defineTests(release: Release): void {
   beforeAll(() => distOf(release));
 
-  test("preserves the shared locks, queued lock requests, increments and mirrors of the clients in a namespace", async () => {
+  test("the clients in a namespace keep their locks, counters and mirrored keys while the nodes are upgraded", async () => {
     const cluster = await MixedCluster.open(CONFIGURATION);
     await Promise.all(IDS.map((id) => cluster.start(id, release)));
     const old = await startUser(cluster, release);

@@ -23,7 +23,7 @@ describe.skipIf(releasedMissing)(`with nodes of release ${OLD}${releasedSkipNote
     ["current", OLD],
     [OLD, "current"],
   ])(
-    "the operator's tools reach the leader (version %s), although a leftover node (version %s) of an earlier cluster has the same id",
+    "the operator's tools reach the leader (version %s), even if a node (version %s) left over from another cluster has the same id",
     async (members, old) => {
       const cluster = await MixedCluster.openSteady();
       await Promise.all(IDS.map((id) => cluster.start(id, old, { dataDir: cluster.dataDir(`old-${id}`) })));
@@ -60,7 +60,7 @@ describe.skipIf(releasedMissing)(`with nodes of release ${OLD}${releasedSkipNote
     },
   );
 
-  test(`after a rescued node on release ${OLD} has replaced the cluster, a former member refuses to start even when that node is down, unless it is downgraded to ${OLD}`, async () => {
+  test(`after a node is rescued into a new cluster on ${OLD}, a member of the old cluster refuses to start, unless it runs ${OLD} too`, async () => {
     const cluster = await MixedCluster.openSteady();
     await Promise.all(IDS.map((id) => cluster.start(id, "current")));
     await Promise.all(IDS.map((id) => cluster.node(id).kill()));

@@ -67,14 +67,14 @@ test.each([
   [null, [1, 2, 3, 4]],
   [Number.NaN, [1, 2, 3, 4]],
 ])(
-  "searchOrder tries the seed that last caught a mutant (%s) first if it is in range, and still tries the same seeds",
+  "the search for a seed that catches a mutant starts with the last successful seed (%s), if that seed is in range",
   (lastHit, seeds) => {
     const ranges: number[][] = searchOrder(1, 4, lastHit);
     expect(ranges.flatMap(([first = 0, length = 0]) => Array.from({ length }, (_, at) => first + at))).toEqual(seeds);
   },
 );
 
-test("every scenario is listed as catching some mutant, and test/scenarios/README.md lists the same pairs as the catalogue", () => {
+test("every scenario file catches at least one mutant, and test/scenarios/README.md agrees with the mutant catalogue", () => {
   const pairs = catalogue.flatMap(({ name, catchers }) =>
     catchers.filter(({ kind }) => kind === "scenario").map(({ target }) => `${target} ${name}`),
   );

@@ -14,7 +14,7 @@ async function projectWithCaughtRun(): Promise<string> {
   return root;
 }
 
-test("a mutant that was caught is remembered for --resume, but only with the same edits and the same settings", async () => {
+test("--resume skips a mutant that was already caught, unless the mutant or the run's settings have changed", async () => {
   const root = await projectWithCaughtRun();
   expect(caughtRuns({}, root).has(RUN)).toBe(true);
   expect(caughtRuns({}, root).has({ ...RUN, mutant: { edits: [] } })).toBe(false);
@@ -26,7 +26,7 @@ test.each([
   ["catcher.ts", false],
   ["another-test.ts", true],
 ])(
-  "the record of a caught mutant is dropped only if the source or the catching test changes (changed: %s, kept: %s)",
+  "--resume tests a caught mutant again only if the source or the test that caught it has changed (file: %s, skipped: %s)",
   async (file, isCaught) => {
     const root = await projectWithCaughtRun();
     writeFileSync(join(root, file), "changed");

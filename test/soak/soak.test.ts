@@ -40,7 +40,7 @@ test("a long soak run covers every test file, every mutant and every fault profi
   expect(names.filter((name) => !words.includes(name))).toEqual([]);
 });
 
-test("two short soak runs with different seeds have no job in common except the model check", async () => {
+test("two short soak runs with different seeds run different jobs, apart from the model checker", async () => {
   const jobsOf = async (seed: number) => soak(await soakParts(seed), 1).flatMap(({ passed }) => passed);
   const one = await jobsOf(1);
   const other = await jobsOf(102);

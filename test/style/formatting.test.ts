@@ -65,7 +65,7 @@ function wideComments({ path, text }: Source): string[] {
 describe("the project's code", () => {
   const sources = writtenCode();
 
-  test("never spreads a literal, and never destructures an array literal to fit several assignments on one line", () => {
+  test("never spreads a literal, as in `...[1, 2]`, and never packs assignments, as in `[a, b] = [1, 2]`", () => {
     expect(sources.flatMap(evasions)).toEqual([]);
   });
 

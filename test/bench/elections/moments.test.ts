@@ -64,7 +64,7 @@ describe("a failover trial", () => {
     await expect(runTrial(trialCluster, writer, fault, new AbortController().signal)).rejects.toThrow("refused");
   });
 
-  test("records the first follower's campaign as the time when the fault was noticed, and ignores the old leader's campaign", async () => {
+  test("counts the leader's failure as noticed when the first follower starts an election", async () => {
     const atMs = performance.now() + 1e6;
     const led = Promise.resolve({ node: "n3", term: 2, atMs });
     const campaignsAtMs = new Map(Object.entries({ n1: atMs - 90, n2: atMs - 30, n3: atMs - 10 }));
@@ -98,7 +98,7 @@ describe("a benchmark cluster", () => {
     await trialCluster.close();
   });
 
-  test("reports that the leader has lost its leadership if it crashed, even if the same node is elected again", async () => {
+  test("counts a leader that crashed and was elected again as having lost its leadership", async () => {
     const trialCluster = await WorkerCluster.open({ nodes: 1, broker: "embedded" });
     onTestFinished(() => trialCluster.close());
     const leader = await trialCluster.healthy();
@@ -127,7 +127,7 @@ describe("a measured leadership transfer", () => {
     await untilTaken(failing("TIMED_OUT", "NOT_LEADER"), signal);
   });
 
-  test("fails on any other error, and is not attempted after the run is stopped", async () => {
+  test("is not retried after an error other than a timeout, or once the benchmark is stopped", async () => {
     await expect(untilTaken(failing("TIMED_OUT", "NODE_STOPPED"), signal)).rejects.toThrow("NODE_STOPPED");
     const handOver = vi.fn(failing());
     await untilTaken(handOver, AbortSignal.abort());

@@ -57,7 +57,7 @@ describe("the command line of the benchmarks", () => {
     ["heartbeat --election-timeout 150,1000 --heartbeat 30,100", { heartbeatMs: 100 }, "100 is too slow"],
     ["failover --election-timeout 150,1000 --rtt 0,100", { rttMs: 100 }, "a lease of 90 ms ends before"],
     ["election --nodes 1,3 --loss 0,100%", { nodes: 3, loss: 1 }, "every message is lost"],
-  ])("for `%s`, skips the one combination of values that cannot work", (line, setting, reason) => {
+  ])("skips the one combination of the listed values in `%s` that cannot work", (line, setting, reason) => {
     const { combinations, skipped } = requestOf(...line.split(" ")).options.sweep;
     expect(combinations).toHaveLength(3);
     expect(skipped).toMatchObject([{ setting }]);

@@ -42,7 +42,7 @@ describe("the benchmark command", () => {
     expect(out).toMatch(/load [\d.]+ before, [\d.]+ after; \d+ cores, .*; node v\d+.*; sync: none\n$/);
   });
 
-  test("prints a table if the benchmark asks for one, and compares a percentile only if both runs have enough samples", async () => {
+  test("prints a table of results, and leaves the p99 out of a comparison with a run that has few samples", async () => {
     const bench = { ...counting(), hasTable: true };
     const { out } = await command(["transfer", "--out", folder], bench);
     expect(out).toMatch(/measurement +n +p50 +max +mean +unit\nwait\n +4 +2.00 +4.00 +2.50 +ms\n$/);
@@ -142,7 +142,7 @@ describe("the benchmark command", () => {
     expect(err).toContain("--out /dev/null/nowhere: ");
   });
 
-  test("prints its help in both languages", async () => {
+  test("prints its help in English and in Chinese", async () => {
     expect((await command(["--help"])).out).toContain("Usage: npm run bench --");
     expect((await command(["transfer", "--help", "--lang=zh"])).out).toContain("领导权移交");
   });

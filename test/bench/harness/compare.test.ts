@@ -27,7 +27,7 @@ describe("a comparison of two benchmark runs", () => {
     expect(medianVerdict(around(10, 100), around(10, 3))).toBe("tooFew");
   });
 
-  test("reports too few samples, and not noise, when one outlier makes a tenfold change statistically insignificant", () => {
+  test('gives the verdict "too few samples" if three of four samples are ten times faster but the fourth is slower', () => {
     expect(medianVerdict([100, 101, 102, 103], [10, 11, 12, 500])).toBe("tooFew");
   });
 
@@ -36,7 +36,7 @@ describe("a comparison of two benchmark runs", () => {
       expect(medianVerdict(failovers(5, 1000), failovers(5, 500))).toBe("worse");
   });
 
-  test("takes the number of trials into account when it compares two percentages of trials", () => {
+  test("calls a difference between two percentages real only if enough trials support it", () => {
     const shareOf = (hits: number, trials: number) => {
       const record = new BenchRecorder();
       for (let trial = 0; trial < trials; trial += 1) record.share("split", trial < hits, {});
@@ -65,7 +65,7 @@ describe("a comparison of two benchmark runs", () => {
     ]);
   });
 
-  test("gives a verdict on a p99 with 600 samples, as the manual says", () => {
+  test("can compare the p99 once each run has 600 samples, as the manual says", () => {
     expect(compare(spreadOf(around(10, 600)), spreadOf(around(10, 600)))).toMatchObject([
       { p99: { verdict: "noise" } },
     ]);
@@ -92,7 +92,7 @@ describe("a comparison of two benchmark runs", () => {
     expect(compare(rate(-1, "less"), rate(-1, "less"))).toMatchObject([{ rate: { verdict: "noise" } }]);
   });
 
-  test("reports a measurement as missing if the earlier run lacks it, or has a single rate instead of samples", () => {
+  test("reports a measurement as missing if the earlier run has no samples for it", () => {
     const record = new BenchRecorder();
     record.rate("x", "MiB", 1, { better: "less" });
     expect(compare(spreadOf([1]), [])).toEqual([{ type: "missing" }]);

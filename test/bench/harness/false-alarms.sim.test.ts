@@ -24,6 +24,6 @@ test.each([4, 5, 10, 100])(
   },
 );
 
-test("the limit on false alarms is tight enough to catch a comparison that uses a significance level of 7.6% instead of 5%", () => {
+test("a significance level of 7.6% instead of 5% would exceed the number of false alarms that these tests allow", () => {
   expect(falseAlarms(10, (one, other) => rankTest(one, other) <= 0.076)).toBeGreaterThan(FALSE_ALARMS_MAX);
 });

@@ -64,7 +64,7 @@ describe("a benchmark sweep over several settings", () => {
     );
   });
 
-  test("alternates between the settings in rounds, and computes a percentage over the trials of all rounds", async () => {
+  test("runs the trials of its settings in turns, and combines all trials of a setting into one result", async () => {
     const { out, err } = await bench("--nodes 3,5 --trials 7 --json", undefined, { isTTY: true });
     expect(turns).toEqual(["3x3", "5x3", "5x2", "3x2", "3x2", "5x2"]);
     expect(err).toContain("\r14/14");
@@ -156,7 +156,7 @@ describe("a sweep over election timeouts", () => {
     ]);
   });
 
-  test("suggests one `graft timing` command for each network, with the nearest cluster size that the command accepts", async () => {
+  test("suggests one `graft timing` command for each round-trip time, with the cluster size capped at 9", async () => {
     const { out } = await bench(`${TIMEOUTS} --nodes 9,11 --rtt 0,20`);
     expect(commandsIn(out)).toEqual([`${TIMEOUTS} --nodes 9 --rtt 0`, `${TIMEOUTS} --nodes 9 --rtt 20`]);
     expect(out).toContain("clusters of size 3 to 9");
@@ -169,12 +169,12 @@ describe("a sweep over election timeouts", () => {
     expect(settings.map((setting) => setting.electionTimeoutMinMs)).toEqual(timeouts);
   });
 
-  test("is the only kind of sweep that suggests a `graft timing` command", async () => {
+  test("suggests no `graft timing` command if it has only one election timeout", async () => {
     expect((await bench("--election-timeout 150 --nodes 3,5")).out).not.toContain("graft timing");
   });
 });
 
-test("if the lease forces a shorter heartbeat interval than --heartbeat asks for, the output shows the interval that was used", async () => {
+test("if --heartbeat is too long for the leader's lease, the output shows the shorter interval that was really used", async () => {
   const { out } = await bench("--heartbeat 150ms --out DIR");
   expect(out).toMatch(/used --election-timeout 500-1000 --heartbeat 100 \(150\) --lease 300 .*capped/s);
   expect(out).not.toContain("150ms");
@@ -187,7 +187,7 @@ describe("the chart of a benchmark sweep", () => {
   const TIMEOUTS = "--election-timeout 500-1000,1000-2000";
   const texts = (): string[] => [...written("svg").matchAll(/>([^<]+)<\/text>/g)].map(([, text]) => text);
 
-  test("plots a heartbeat interval that the lease has shortened at the value used, not at the value requested", async () => {
+  test("plots the heartbeat interval that was really used if the requested one was too long for the leader's lease", async () => {
     await bench(`${TIMEOUTS} --heartbeat 50,100,150 --out DIR`);
     const xs = [...written("svg").matchAll(/<circle cx="([\d.]+)"/g)].map(([, x]) => Number(x));
     expect(xs[2]).toBe(xs[1]);
@@ -201,13 +201,13 @@ describe("the chart of a benchmark sweep", () => {
     [`${TIMEOUTS},600-1200 --heartbeat 150 --nodes 3,5`, "--nodes 3 --heartbeat 100 (150), 120 (150), 150"],
     [`${TIMEOUTS} --heartbeat 150 --nodes 3,5,7`, "--election-timeout 500-1000 --heartbeat 100 (150)"],
     [`${TIMEOUTS} --heartbeat 150 --trials 4`, "--election-timeout 500-1000 --heartbeat 100 (150), n = 4"],
-  ])("with %s shows both the used and the requested heartbeat interval in its legend", async (flags, entry) => {
+  ])("shows in its legend both the requested heartbeat interval and the one really used (flags: %s)", async (flags, entry) => {
     await bench(`${flags} --out DIR`);
     expect(texts()).toContain(entry);
   });
 
   test.each([SIX, "--nodes 3,5", "--nodes 3,4,5,6,7"])(
-    "with %s shows the name of the measured fault only once",
+    "names the injected fault only once (flags: %s)",
     async (flags) => {
       await bench(`${flags} --out DIR`);
       expect(texts().filter((text) => text.includes(benchText("failover.pause")("en")))).toHaveLength(1);
@@ -215,13 +215,13 @@ describe("the chart of a benchmark sweep", () => {
   );
 });
 
-test("if the lease shortens the default heartbeat interval, the output says so, and does not claim that the user asked for it", async () => {
+test("if the default heartbeat interval is too long for the leader's lease, the output says that it was shortened", async () => {
   const { out } = await bench("--election-timeout 300-600");
   expect(out).toMatch(/--heartbeat 60 \(100\).*capped/s);
   expect(out).not.toContain("asked");
 });
 
-describe("the note that a flag hardly affects the measurement", () => {
+describe("the warning that a timing flag hardly affects the chosen benchmark", () => {
   const run = async ({ record }: BenchRun): Promise<void> => record.spread("wait", "ms").add(1);
   const benches = {
     failover: { ...failover, run },
@@ -236,7 +236,7 @@ describe("the note that a flag hardly affects the measurement", () => {
     ["failover --case crash,pause --election-timeout 150,500", /In --case crash, NATS reports/],
     ["failover --case crash-503 --election-timeout 150,500", /In --case crash-503, a follower probes/],
     ["election --election-timeout 2000-4000", /campaign at once/],
-  ])("is printed for %s, and goes to stderr with --json", async (line, caveat) => {
+  ])("is printed for `%s`, on stderr if --json is given", async (line, caveat) => {
     expect((await command(line)).out.replace(/\s+/g, " ")).toMatch(caveat);
     const { out, err } = await command(`${line} --json`);
     expect(JSON.parse(out)).toHaveProperty("cases");
@@ -270,7 +270,7 @@ describe("a comparison with an earlier run (--against)", () => {
     expect(text).toContain(" 150-300 30 1.00 times (within noise) -\n 1000-2000 100 not in the earlier run\n");
   });
 
-  test("compares two `election` runs that both have --rtt, but not one with --rtt (a restart) and one without (a cold start)", async () => {
+  test("does not compare an `election` run with --rtt to one without, because they measure different things", async () => {
     const run = async ({ options, record }: BenchRun): Promise<void> =>
       record.spread(`workers ready to leader, 3 nodes, embedded${settingSuffix(options.setting)}`, "ms").add(100);
     const election = async (...args: string[]): Promise<string> =>
@@ -282,7 +282,7 @@ describe("a comparison with an earlier run (--against)", () => {
     expect(await election(...against)).toContain("not in the earlier run");
   });
 
-  test("leaves out a result that is infinite after a division by zero, and the result files are written anyway", async () => {
+  test("leaves out a result that is infinite, and still writes the result files", async () => {
     await bench("--out DIR");
     const run = async ({ record }: BenchRun): Promise<void> => record.rate("ratio", "times", 1 / 0, { better: "more" });
     const args = ["failover", "--against", join(folder, "failover.json"), "--out", folder];

@@ -5,7 +5,7 @@ import { requestOf } from "../request.ts";
 const optionsOf = (...words: readonly string[]) => requestOf("commit", ...words).options;
 
 describe("the load settings of a benchmark client", () => {
-  test("default to between 1 and 1024 outstanding requests on one connection, and also use 8 connections for 128 or more", () => {
+  test("by default range from 1 to 1024 outstanding requests, over 1 or 8 connections", () => {
     expect(pressures(optionsOf()).map(({ outstanding, connections }) => `${outstanding}x${connections}`)).toEqual([
       "1x1",
       "16x1",
@@ -28,7 +28,7 @@ describe("the load settings of a benchmark client", () => {
     ]);
   });
 
-  test("raise the number of operations at high concurrency, and never lower the requested number", () => {
+  test("run more operations than requested if that number is too small for the concurrency, and never fewer", () => {
     expect(operationCountOf({ outstanding: 1, connections: 1 }, 500)).toBe(500);
     expect(operationCountOf({ outstanding: 1024, connections: 1 }, 500)).toBe(20_480);
     expect(operationCountOf({ outstanding: 1024, connections: 1 }, 50_000)).toBe(50_000);

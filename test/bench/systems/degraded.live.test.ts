@@ -15,7 +15,7 @@ import {
 import { recordDegraded } from "../../../bench/systems/degraded.ts";
 import { SYSTEMS } from "../../../bench/systems/deployed/turn.ts";
 
-test("a failed put lowers the sustained rate, and counts as the longest wait", () => {
+test("the benchmark `degraded` leaves a failed put out of the throughput, and counts its latency as 10 s", () => {
   const record = new BenchRecorder();
   const own = { title: "", isClaimLost: false, putsMs: [100, 100, 100, 100] };
   const etcd = { title: "", isClaimLost: true, putsMs: [50, 50, null, null] };
@@ -45,7 +45,7 @@ describe.each(["graft-ts", "etcd"] as const)("the benchmark `degraded` on %s", {
     { type: "distance", roundTripMs: 40 },
     { type: "syncs", of: "all", ms: 40 },
   ])(
-    "measures puts of about 40 ms or more when a fault of the type $type adds a delay of 40 ms",
+    "measures a put latency of at least about 40 ms when 40 ms of delay is injected (fault: $type)",
     async (fault, { skip, signal }) => {
       const reason = (await SYSTEMS[system].absent()) ?? SlowSyncs.absent();
       skip(reason !== null, `${system}: ${reason}`);

@@ -10,7 +10,7 @@ import { DEPLOYED_TURN, SYSTEMS, type SystemName, type TurnJob } from "../../../
 import { recordMedians } from "../../../bench/systems/deployed.ts";
 
 describe("the deployed benchmark", () => {
-  test("reports the median of the ratios, and not the ratio of the medians", () => {
+  test("computes the ratio to etcd for each run, and reports the median of these ratios", () => {
     const runsOf = (system: SystemName, values: readonly number[]) =>
       values.map((value, run) => ({ figure: "gets", title: system, system, run, value }) as const);
     const record = new BenchRecorder();
@@ -42,7 +42,7 @@ describe("the deployed benchmark", () => {
     },
   );
 
-  test("counts five NATS messages for a put and six for a watched put in `floor`, the minimal replicated store used as a baseline", {
+  test("counts five NATS messages per put in its minimal baseline store, and six if the key is watched", {
     timeout: 120_000,
   }, async ({ skip, signal }) => {
     const reason = await SYSTEMS.floor.absent();

@@ -114,7 +114,7 @@ test.each([
   ["lasts for seconds", 20, undefined, 3_000],
   ["has no fewer than were asked for", 5_000, undefined, 5_000],
   ["has no more than are allowed", 5_000, 100, 100],
-])("on a system that answers once a ms, a steady stream of operations %s", async (_, count, countMax, expected) => {
+])("on a system that answers once per ms, a run of the load generator %s", async (_, count, countMax, expected) => {
   const peer = new FakePeer(2);
   const clock = vi.spyOn(performance, "now").mockImplementation(() => peer.requested.length);
   const answering = setInterval(() => peer.answerAll());

@@ -31,7 +31,7 @@ test("two connections that share a throttled link get all their bytes, and toget
   expect(line.carriedBytes).toEqual([0, 200_000]);
 });
 
-test("the benchmark combines several runs, and reports the greedy client's share of the bandwidth and the p99 relative to etcd", () => {
+test("the benchmark reports how much bandwidth a greedy client takes, and another client's p99 latency relative to etcd", () => {
   const runOf = (putsMs: number[], more: Partial<NeighboursResult> = {}): NeighboursResult => ({
     title: "",
     newTerms: 0,
@@ -65,7 +65,7 @@ describe("the option --released", () => {
     expect(parsed("--released", ".")).toMatchObject({ options: { systems: expect.arrayContaining(["released"]) } });
   });
 
-  test("is refused for a folder without a built package, and must be given exactly when --systems includes `released`", () => {
+  test("is refused unless it names a built package and --systems includes `released`", () => {
     expect(() => parsed("--released", "docs")).toThrow("needs the folder of a built graft-ts package");
     expect(() => parsed("--systems", "released")).toThrow("go together");
     expect(() => parsed("--systems", "etcd", "--released", ".")).toThrow("go together");

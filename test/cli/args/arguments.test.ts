@@ -135,7 +135,7 @@ const badValues: [string, string[]][] = [
 
 describe("invalid arguments of graft cluster", () => {
   test.each(badValues.flatMap(([option, values]) => values.map((value) => [option, value] as const)))(
-    "the error for --%s %j names the option, the value and what is allowed, in both languages",
+    "the error for --%s %j names the option, the value and what is allowed, in English and in Chinese",
     (option, value) => {
       const { problem } = misuseOf([`--${option}=${value}`]);
       expect(problem).toEqual({ type: "badValue", option, value });
@@ -222,7 +222,7 @@ describe("invalid arguments of graft cluster", () => {
     expect(misuseOf(["--election-timeout", "150-300"]).problem).toMatchObject({ heartbeatMs: 100, limitMs: 50 });
   });
 
-  test("--nats is refused together with --broker, even with the default broker", () =>
+  test("--nats cannot be combined with --broker, even if --broker names the default", () =>
     expect(misuseOf(["--nats", "localhost", "--broker", "embedded"]).problem).toEqual({ type: "natsAndBroker" }));
 
   test("--nats is refused together with --port", () =>

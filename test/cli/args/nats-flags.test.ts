@@ -84,7 +84,7 @@ describe("NATS credentials and TLS settings", () => {
     expect(usageMessage(translatorFor("en"), misuse.problem)).toMatch(/^--no-tls cannot/);
   });
 
-  test("without --nats, graft cluster ignores credentials in the environment and refuses those in options", () => {
+  test("without --nats, graft cluster refuses --creds, and ignores NATS credentials in the environment", () => {
     expect(securityOf([], { NATS_TOKEN: "t" })).toBeNull();
     for (const language of ["en", "zh"] as const) {
       const misuse = CLUSTER_COMMAND.parse(["--creds", "c"], {});

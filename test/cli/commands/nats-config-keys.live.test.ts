@@ -50,7 +50,7 @@ test("nats-config --keys creates an nkey pair for each user in a new folder, and
   expect(filesIn(folder)).toEqual(files);
 });
 
-test("the output stays the same after the seed files are removed from the folder, even for a user that had only a seed file", async () => {
+test("nats-config --keys prints the same configuration after the private keys (seed files) are removed from its folder", async () => {
   const folder = await folderWith({ "n1.nk": SEED });
   const { stdout } = await run("--keys", folder);
   for (const name of readdirSync(folder)) if (name.endsWith(".nk")) rmSync(join(folder, name));
@@ -102,7 +102,7 @@ test("a file in place of the folder is refused with INVALID_OPTION", async () =>
   expect(jsonLines(stdout)).toMatchObject([{ code: "INVALID_OPTION", values: { option: "keys", value: file } }]);
 });
 
-test.skipIf(noBash !== null)(`failed writes leave no partial key behind${skipNoteFor(noBash)}`, async () => {
+test.skipIf(noBash !== null)(`if nats-config --keys cannot write a new key, it leaves no partial key file behind${skipNoteFor(noBash)}`, async () => {
   const folder = await folderWith({ "n1.nk": SEED });
   const command = [process.execPath, join(ROOT, "dist/graft.js"), "nats-config", "--lang=en", "--keys", folder];
   const script = 'ulimit -f 0 && exec "$@"';

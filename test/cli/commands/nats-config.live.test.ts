@@ -25,7 +25,7 @@ test("examples/nats-server.conf equals the output of nats-config for two namespa
   expect(stdout).toBe(readFileSync(EXAMPLE, "utf8"));
 });
 
-test("repeated --nodes and --read-only options add up, and a reader may not publish proposals", async () => {
+test("--nodes and --read-only may be repeated, and a read-only user gets no permission to write", async () => {
   const users = await usersOf("--nodes=a", "--nodes=b", "--read-only=shop", "--read-only=x=default", "--name=c");
   expect(users.map(({ name }) => name)).toEqual(["a", "b", "shop-reader", "x", "admin"]);
   expect(users[2]).toMatchObject({
@@ -35,7 +35,7 @@ test("repeated --nodes and --read-only options add up, and a reader may not publ
   expect(String(users[3]?.publish)).not.toContain("propose");
 });
 
-test("a user that is named twice gets both sets of permissions", async () => {
+test("a user that is named both as a node and as a client gets the permissions of both", async () => {
   const users = await usersOf("--nodes=n1", "--read-write=n1=default");
   expect(users.map(({ name }) => name)).toEqual(["n1", "admin"]);
   expect(users[0]?.publish).toEqual(expect.arrayContaining(["graft.graft.from.n1.>", "graft.graft.propose"]));
@@ -62,7 +62,7 @@ test("a misspelt readOnly is refused instead of giving write access", () => {
 });
 
 test.skipIf(process.platform === "win32")(
-  "the shell command that --login password suggests starts no server with an empty password",
+  "with --login password, the suggested shell command does not start the server if a password is empty",
   async () => {
     const [check] = /! env .* && /.exec((await run("--login=password")).stdout) ?? [""];
     const outputWith = (password: string) => {

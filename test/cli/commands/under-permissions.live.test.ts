@@ -50,7 +50,7 @@ describe.skipIf(executable === null)("on a server with permissions", { timeout: 
     expect((await new GraftProcess([...args, "--lang", "zh"]).ended).stderr).toMatch(/拒绝了登录.*--signal reload/);
   });
 
-  test("a command without credentials lists the login options, and `kv get` with the operator's key says that the kind of user is wrong", async () => {
+  test("a command without credentials lists the login options, and `kv get` with the operator's credentials says that they are the wrong kind", async () => {
     const { as } = await clusterUnder(EXAMPLE, executable);
     expect(await new GraftProcess(["status", "--nats", as("admin").servers]).ended).toMatchObject({
       code: 1,

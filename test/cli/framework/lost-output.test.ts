@@ -48,7 +48,7 @@ test.each<[string, Situation, number, string]>([
   ["a log whose write fails", { output: "log", error: "ENOSPC" }, 1, failed("ENOSPC")],
   ["a program beside a write that fails", { output: "program", error: "ENOSPC" }, 0, failed("ENOSPC")],
 ])(
-  "lost output is reported once on stderr, with the right exit code, for %s",
+  "a command that cannot write all its output says so once on stderr, and exits with the right code (case: %s)",
   async (_, situation, exitCode, message) => {
     expect(await run(situation)).toEqual([exitCode, message]);
   },

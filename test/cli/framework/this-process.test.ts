@@ -34,7 +34,7 @@ test("when nobody reads the output, an interrupted command exits anyway, while a
   expect(exit.mock.calls).toEqual([[130]]);
 });
 
-test("a signal during a simulation requests a stop, and is not reported as nondeterminism of the simulated run", () => {
+test("Ctrl-C during a simulation stops it, without triggering the simulator's check for nondeterministic calls", () => {
   const onSignal = vi.spyOn(thisProcess, "onSignal").mockReturnValue(() => {});
   const stop = stopSignal();
   const guard = forbidNondeterminism();

@@ -36,7 +36,7 @@ test("after Ctrl-Z and bg, graft cluster stops reading the keyboard and drawing 
   expect(fake.stdout.text).toMatch(/NODE +ROLE.*or type help/s);
 });
 
-test("a cluster that comes to the foreground while it stops opens no prompt, and leaves no timer", async () => {
+test("if graft cluster is brought to the foreground during its shutdown, it exits without opening its prompt", async () => {
   const { fake, ended } = await start(true);
   fake.cluster.close = async () => {
     fake.isInBackground = false;

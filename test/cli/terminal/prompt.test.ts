@@ -228,7 +228,7 @@ describe("at the prompt of graft cluster", () => {
     expect(above()).toMatch(/\nmore: isolate n1 5s · .{60,94}\n/);
   });
 
-  test("a fault is announced even if it was not injected by a typed command", async () => {
+  test("a fault that the user did not type is printed too", async () => {
     fake.emit({ type: "faultBegan", statement: "crash n2", active: ACTIVE });
     expect(above()).toMatch(/fault: crash n2$/);
   });

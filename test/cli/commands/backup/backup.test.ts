@@ -27,7 +27,7 @@ async function run(command: CliCommand, args: string[], { isTerminal = false, is
   return { code: await runCommand(command, environment), stdout: stdout.text, stderr: stderr.text };
 }
 
-test("verify describes a backup in both languages", async () => {
+test("verify describes a backup in English and in Chinese", async () => {
   expect(await run(VERIFY_COMMAND, [FIXTURE])).toEqual({
     code: 0,
     stderr: "",

@@ -51,7 +51,7 @@ async function serviceFolder(): Promise<string> {
 }
 
 describe.skipIf(noRoot !== null)(`when root runs restore or rescue${skipNoteFor(noRoot)}`, () => {
-  test("a rescue of another user's folder suggests a chown command, and does not change the owner itself", async () => {
+  test("rescuing another user's folder prints a chown command that gives the new files to that user", async () => {
     const folder = await serviceFolder();
     for (const [name, bytes] of releasedFiles("a")) fs.writeFileSync(join(folder, name), bytes);
     expect((await run(RESCUE_COMMAND, ["--data", folder])).stderr).not.toContain("chown");
@@ -86,7 +86,7 @@ describe.skipIf(noRoot !== null)(`when root runs restore or rescue${skipNoteFor(
     expect(await restore(join(parent, "n1"))).toMatchObject({ code: 0, stderr: expect.not.stringContaining("chown") });
   });
 
-  test("another user's folder no longer calls for a chown command after the process drops its root privileges", async () => {
+  test("no chown command is suggested once the process has dropped its root privileges", async () => {
     const folder = await serviceFolder();
     expect(foreignFolderOf(folder)).not.toBeNull();
     dropRootForTest();

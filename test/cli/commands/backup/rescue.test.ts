@@ -21,7 +21,7 @@ async function rescue(args: readonly string[], { typed = "", isTerminal = true, 
   return { exitCode, out: stdout.text, err: stderr.text, isChanged: !readdirSync(folder).includes("formation.json") };
 }
 
-test("a rescue shows its plan, asks on a terminal, and says what comes next", async () => {
+test("on a terminal, graft rescue shows its plan, asks for confirmation, and then prints the command that starts the node", async () => {
   const { exitCode, out, isChanged } = await rescue([], { typed: "Yes\r\n" });
   expect([exitCode, isChanged]).toEqual([0, true]);
   expect(out).toMatch(/a, b, c\n.*term 1, index 130\n.*after index 130 are lost.*Type yes.*For 10 m 00 s after/s);

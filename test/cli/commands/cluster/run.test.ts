@@ -241,7 +241,7 @@ describe("the error of a node whose files were deleted", () => {
   }
 
   test.each([[[]], [["--json"]], [["--lang", "zh"]]])(
-    "points to the temporary folder and suggests --data, when the cluster runs without --data and with %j",
+    "suggests --data if the cluster ran in a temporary folder (arguments: %j)",
     async (args) => {
       const output = await outputWith(...args);
       expect(output).toMatch(/(temporary folder|临时目录) \/tmp\/graft-abcdef\W.*--data DIR/);
@@ -423,7 +423,7 @@ test("without --json a run prints its events as sentences, without colours", asy
   );
 });
 
-test("log lines for a stalled reader are dropped, and their count is logged when it has caught up", async () => {
+test("while nobody reads stderr, log lines are dropped, and their number is logged once reading resumes", async () => {
   const { fake } = await started();
   Object.assign(fake.stderr, { writableLength: LOG_BACKLOG_MAX });
   fake.startOptions?.onLog?.("{}");

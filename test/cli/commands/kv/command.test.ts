@@ -135,7 +135,7 @@ describe("graft kv", () => {
     expect(stderr.text).toContain("keys deleted so far: 1000");
   });
 
-  test("delete --prefix refuses an empty prefix or --expect, and the variable GRAFT_PREFIX does not turn --prefix on", async () => {
+  test("delete --prefix refuses an empty prefix, and cannot be combined with --expect", async () => {
     expect(await run(["delete", "--prefix", ""])).toMatchObject({
       exitCode: 2,
       targets: [],
@@ -319,7 +319,7 @@ test.each(["en", "zh"])(
   },
 );
 
-test("while the output buffer is full, kv watch waits for its reader after each batch of changes and each key of a full listing", async () => {
+test("kv watch stops printing while its output buffer is full, and continues when the buffer drains", async () => {
   const stdout = Object.assign(new BinaryStream(), { writableLength: OUTPUT_BACKLOG_MAX });
   const put = (key: string) => ({ type: "put", key, revision: 1, value: bytes("v") });
   async function* watch() {

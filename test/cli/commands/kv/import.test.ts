@@ -134,7 +134,7 @@ describe("importing an export", () => {
     });
   });
 
-  test("an etcd key that has a lease is refused, unless --leased or a ttlMs field says what to do with it", async () => {
+  test("an etcd key with a lease is refused, unless the user chooses with --leased to keep or skip such keys", async () => {
     const file = `${ETCD}{${ETCD_KEY},"value":"eA==","lease":4390625578254089998}`;
     const errors = expect.stringContaining("line 2: the key a has a lease in etcd");
     expect(await runImport(file)).toMatchObject({ code: 2, stored: new Map(), errors });
@@ -144,7 +144,7 @@ describe("importing an export", () => {
     expect((await runImport(file.replace('"lease"', '"ttlMs":60000,"lease"'))).ttls).toEqual({ a: 60_000 });
   });
 
-  test("an ephemeral key is imported only with --leased keep, even if it has a TTL", async () => {
+  test("an ephemeral key is left out unless --leased keep is given", async () => {
     const key = { key: "a", value: "x", ephemeral: true };
     expect(await runImport(lines([key]))).toMatchObject({
       code: 0,
@@ -158,7 +158,7 @@ describe("importing an export", () => {
     expect((await runImport(lines([{ ...key, ephemeral: "no" }]))).code).toBe(2);
   });
 
-  test("an export from release 0.5.0 is imported without the internal keys of running job processes, with a warning that it lacks TTLs", async () => {
+  test("an export from release 0.5.0 is imported without the internal keys that tracked the processes running at the time", async () => {
     const lasting = ["a", "_graft/schedules/replicas/x", "_graft/shards/replicas/list"];
     const gone = ["shards/m/replicas/x", "shards/m/failures/0", "starts/schedules/alive/x", "starts/shards/m/young/x"];
     const items = [...lasting, ...gone.map((key) => `_graft/${key}`)].map((key) => ({
@@ -174,7 +174,7 @@ describe("importing an export", () => {
     expect(errors).toMatch(/had a TTL: 3.*running replicas: 4/s);
   });
 
-  test("base64 keys and values without etcd's other fields are stored as they are, with a warning", async () => {
+  test("keys and values that only look like base64 are stored undecoded, with a warning", async () => {
     const { stored, errors } = await runImport('{"key":"Y29uZmlnL21vZGU=","value":"ZmFzdA=="}');
     expect([[...stored.keys()], errors]).toEqual([["Y29uZmlnL21vZGU="], expect.stringContaining("look like base64")]);
     expect((await runImport('{"key":"mode","value":"fast"}')).errors).not.toContain("warning");
@@ -187,14 +187,14 @@ test.each([
   ['[{"key":"a/b","value":"YTogMTIK"},{"key":"a/c","value":"plain text"}]', false],
   ['{"type":"get","key":"a/b","value":"YTogMTIK"}', false],
 ])(
-  "a base64 value without Consul's field `flags` is stored undecoded (file: %s, warning about Consul: %s)",
+  "kv import does not decode a base64 value unless its entry has Consul's field `flags` (file: %s, warns: %s)",
   async (file, isWarned) => {
     const { stored, errors } = await runImport(file);
     expect([String(stored.get("a/b")), errors.includes("Consul")]).toEqual(["YTogMTIK", isWarned]);
   },
 );
 
-test("an imported key with ttlMs gets that TTL, and the import writes nothing if the cluster does not support TTLs", async () => {
+test("kv import keeps a key's TTL, or writes nothing if the cluster does not support TTLs", async () => {
   const file = '{"key":"a","value":"1","ttlMs":null}\n{"key":"otp","value":"1","ttlMs":100}';
   expect((await runImport(file)).ttls).toEqual({ otp: 100 });
   const space = new GraftError("FEATURE_NOT_ENABLED", "level 1");
@@ -297,19 +297,19 @@ describe("kv import reads its file as a stream", () => {
   });
 });
 
-test("--partial accepts a list from which lines were removed", async () => {
+test("kv import --partial accepts an export from which some lines were removed", async () => {
   for (const file of [lines(ITEMS.slice(1)), lines(OBJECTS.slice(1))])
     expect([...(await runImport(file, { args: ["--partial"] })).stored.keys()]).toEqual(["binary", "empty"]);
 });
 
-test("an import that would exceed storeBytes writes nothing, and keys that it only replaces do not count twice", async () => {
+test("an import that would exceed the store's size limit writes nothing, but one that only overwrites existing keys succeeds", async () => {
   const space = { usedBytes: 900, storeBytes: 1500 };
   const errors = expect.stringContaining("storeBytes allows 1500");
   expect(await runImport(LIST, { space })).toMatchObject({ code: 1, stored: new Map(), errors });
   expect((await runImport(LIST, { space, stored: new Map(ENTRIES) })).code).toBe(0);
 });
 
-describe("an import that is cut short shows its progress and says how far it came", () => {
+describe("an interrupted import says how many keys it has written", () => {
   const file = lines(Array.from({ length: 600 }, (_, at) => ({ key: `k${at}`, value: "" })));
 
   test("when the cluster fails", async () => {

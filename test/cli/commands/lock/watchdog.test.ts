@@ -53,7 +53,7 @@ function setUp(deadlineMs = 1000) {
 
 const STARTED = { type: "started", pid: 42 };
 
-test("without a new deadline from a lock renewal, the watchdog sends the program SIGTERM, and then SIGKILL at the deadline", () => {
+test("if the lock is not renewed, the watchdog sends the program SIGTERM, and then SIGKILL before the lock can expire", () => {
   const { host, signals, reports, advanceTo } = setUp();
   advanceTo(5000);
   expect([signals, reports]).toEqual([["SIGTERM at 800", "SIGKILL at 1000"], [STARTED]]);
@@ -69,7 +69,7 @@ test("the watchdog postpones SIGTERM and SIGKILL when it is given a later deadli
   expect(signals).toEqual(["SIGTERM at 1500", "SIGKILL at 1700"]);
 });
 
-test("after a late SIGTERM, the watchdog sends SIGKILL at the deadline anyway, and not a full grace period later", () => {
+test("if the watchdog is late in sending SIGTERM, it still sends SIGKILL on time", () => {
   const { watchdog, host, signals, advanceTo } = setUp();
   host.now = at(950);
   watchdog.check();
@@ -84,7 +84,7 @@ test("the watchdog kills the program when the host wakes up from sleep after the
   expect(signals).toEqual(["SIGTERM at 250", "SIGKILL at 250"]);
 });
 
-test("the watchdog does not start the program while too little of the claim's TTL is left for a grace period", () => {
+test("if the lock is about to expire, the watchdog starts the program only after the lock is renewed", () => {
   const { watchdog, reports } = setUp(150);
   expect(reports).toEqual([]);
   watchdog.handle({ type: "deadline", deadline: at(1000) });
@@ -127,7 +127,7 @@ test.each([
   expect(reports.at(-1)).toMatchObject({ type: "ended", leftProcesses: false });
 });
 
-test("the watchdog keeps the deadline while it waits for child processes that outlive the program", () => {
+test("if the program exits but its child processes remain, the watchdog kills them before the lock can expire", () => {
   const { host, signals, advanceTo } = setUp(225);
   host.end({ type: "exited", code: 0 });
   advanceTo(5000);
@@ -148,7 +148,7 @@ test("if `graft lock` dies, the watchdog sends the program SIGTERM at once, and 
   expect(signals).toEqual(["SIGTERM at 0", "SIGKILL at 200"]);
 });
 
-test("if `graft lock` is killed after it has passed on SIGTERM, the program gets no second grace period", () => {
+test("if `graft lock` dies after it has forwarded SIGTERM to the program, the watchdog sends SIGKILL at once", () => {
   const { watchdog, signals, advanceTo } = setUp();
   watchdog.handle({ type: "signal", signal: "SIGTERM" });
   advanceTo(100);
@@ -156,7 +156,7 @@ test("if `graft lock` is killed after it has passed on SIGTERM, the program gets
   expect(signals.at(-1)).toBe("SIGKILL at 100");
 });
 
-test("the deadline lies before the lock's expiry, even if `graft lock` is paused while it computes the deadline", () => {
+test("the deadline for killing the program is before the lock's expiry, even if `graft lock` is paused while computing it", () => {
   let nowMs = 0;
   const remainingMs = (): number => {
     const left = 1000 - nowMs;

@@ -63,7 +63,7 @@ test.each([
   [3, "At 100% the store refuses to grow."],
   [2, "Below feature level 3 nothing keeps the node from running out of memory."],
 ])(
-  "status warns of a node at 80 percent of its memory budget but exits with 0, at feature level %i",
+  "status warns when a node uses 80 percent of its memory budget, but exits with 0 (feature level %i)",
   async (featureLevel, outlook) => {
     const statuses = [79, 80, 10].map((percent, at) => statusOf(`n${at + 1}`, { featureLevel }, memoryAt(percent)));
     const { fake, exitCode } = start({}, judged(statuses));
@@ -102,7 +102,7 @@ test.each([[[]], [["--watch"]]])(
   },
 );
 
-test("status --watch into a pipe prints only changes, survives the loss of NATS, and exits with the code of the last status", async () => {
+test("when its output is a pipe, status --watch prints the status only when it changes, even across a NATS outage", async () => {
   const answers = [healthyAt(9), healthyAt(10), natsUnreachable(["nats://a"]), DEGRADED];
   const { fake, exitCode } = start({ args: ["--watch"] }, ...answers);
   await fake.settle();
@@ -155,7 +155,7 @@ test.each([
   expect(fake.stdout.text).toContain(text);
 });
 
-test("status --watch prints plain lines as a background job, and redraws its table after fg", async () => {
+test("as a background job, status --watch prints plain lines, and returns to its live table after fg", async () => {
   const options = { args: ["--watch"], terminal: { columns: 100, rows: 30 } };
   const { fake, exitCode } = start(options, healthyAt(10), healthyAt(11), healthyAt(12));
   fake.isInBackground = true;
@@ -170,7 +170,7 @@ test("status --watch prints plain lines as a background job, and redraws its tab
   expect([await exitCode, fake.timersArmed]).toEqual([0, 0]);
 });
 
-test("status --watch shows the cursor when it is sent to the background, and erases nothing that the shell has written", async () => {
+test("after Ctrl-Z and bg, status --watch makes the cursor visible again, and erases nothing on the terminal", async () => {
   const options = { args: ["--watch"], terminal: { columns: 100, rows: 30 } };
   const { fake, exitCode } = start(options, healthyAt(10), healthyAt(11));
   await fake.settle();

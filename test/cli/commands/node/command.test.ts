@@ -144,7 +144,7 @@ describe("graft-node", () => {
     expect(environment.stderr.lines).toEqual([expect.stringMatching(warning)]);
   });
 
-  test("prints the size of the cluster that it has joined first, and then the events that arrived while it was joining", async () => {
+  test("with --join, prints its start event with the cluster's size before any event that occurred during the join", async () => {
     const environment = new FakeEnvironment("--data", "d", "--join", "--json");
     const { node, stdout } = environment;
     node.report = async () => {

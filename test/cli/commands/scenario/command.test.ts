@@ -54,7 +54,7 @@ describe("npm run simulate -- --scenario", () => {
   test.each([
     [[], 9],
     [["--seed", "1"], 1],
-  ])("lets --seed override a scenario's own seed 9: the options %j give seed %i", async (options, seed) => {
+  ])("uses the seed in the scenario file unless --seed is given (options %j, seed %i)", async (options, seed) => {
     const { run, played } = setup(["--scenario", "seeded.scenario", ...options]);
     expect([await run(), played]).toMatchObject([0, [{ seed }]]);
   });
@@ -62,7 +62,7 @@ describe("npm run simulate -- --scenario", () => {
   test.each([
     [["seeded.scenario"], 9],
     [["seeded.scenario", "good.scenario"], null],
-  ])("puts a seed into the JSON summary only if all scenarios share it: the files %j give %s", async (files, seed) => {
+  ])("reports a seed in the JSON summary only if all scenarios used the same seed (files %j, seed %s)", async (files, seed) => {
     const { run, out } = setup([...files.map((file) => `--scenario=${file}`), "--json"]);
     await run();
     expect(JSON.parse(out.at(-1))).toMatchObject({ seed });

@@ -45,7 +45,7 @@ test(
 );
 
 test.each(["en", "zh"])(
-  "on a slow network, graft timing recommends one setting for clients and a slower one that keeps the leader's lease (%s)",
+  "on a slow network, graft timing recommends two settings: one that serves clients, and a slower one for a stable leader lease (%s)",
   SLOW,
   async (language) => {
     const { code, stdout } = await run(`dist/graft.js timing ${SMALL} --rtt 400ms --live-trials 0 --lang ${language}`);
@@ -67,7 +67,7 @@ test.each(["en", "zh"])(
 );
 
 test(
-  "if no leader can hold its lease, graft timing prints a command that checks on a real cluster whether clients are served",
+  "if no simulated setting keeps the leader's lease stable, graft timing suggests a command to test on a real cluster",
   SLOW,
   async () => {
     const sweep = "--rtt 100ms --sync 1ms --loss 0.1% --pause 0ms --election-timeout 1s --heartbeat 100 --lease 90";
@@ -105,7 +105,7 @@ async function measurable(size: number) {
 }
 
 test(
-  "--measure finds injected network and disk delays to within 25%, simulates the cluster's current setting, and writes no entry",
+  "graft timing --measure estimates a running cluster's network and disk delays to within 25%, without writing to its Raft log",
   SLOW,
   async () => {
     const { cluster, measure } = await measurable(3);
@@ -131,7 +131,7 @@ test(
 );
 
 test(
-  "--measure assumes defaults for the delays that a new single-node cluster has not measured, unless flags give them",
+  "on a new single-node cluster, graft timing --measure falls back to default network and disk delays",
   SLOW,
   async () => {
     const { cluster, measure } = await measurable(1);
@@ -166,7 +166,7 @@ test(
   },
 );
 
-test("the timing benchmark says so if no setting works", SLOW, async () => {
+test("the timing benchmark exits with 3 and says so if none of the given timeout settings works", SLOW, async () => {
   const result = await run(
     `dist/bench.js --lang zh timing ${SMALL} --rtt 400ms --election-timeout 500 --heartbeat 100`,
   );
@@ -177,7 +177,7 @@ test.each([
   ["failover --case nats-lost --trials 1 --rtt 100ms", 100],
   ["election --trials 1 --nodes 2 --rtt 200ms", 200],
   ["heartbeat --case idle --trials 2 --nodes 2 --election-timeout 2s-3s --heartbeat 300ms", 200],
-])("the benchmark `%s` applies its flags, and so measures at least %d ms", SLOW, async (line, leastMs) => {
+])("the benchmark `%s` measures at least %d ms, which shows that its flags take effect", SLOW, async (line, leastMs) => {
   const { cases } = JSON.parse((await run(`dist/bench.js ${line} --json`)).stdout);
   expect(cases[0].max).toBeGreaterThanOrEqual(leastMs);
 });

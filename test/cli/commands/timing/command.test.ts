@@ -6,7 +6,7 @@ import { requestOf } from "../../../bench/request.ts";
 const timing = (line: string) => TIMING_COMMAND.parse(line.split(" "), { GRAFT_HEARTBEAT: "1ms" });
 const bench = (line: string) => requestOf(...line.split(" "));
 
-test("graft timing combines lists of election timeouts and heartbeats into every setting that a node accepts", () => {
+test("given lists of election timeouts and heartbeat intervals, graft timing tries every valid combination", () => {
   const settings = [
     { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 300, heartbeatMs: 50, leaseMs: 90 },
     { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 1500, heartbeatMs: 50, leaseMs: 600 },
@@ -15,7 +15,7 @@ test("graft timing combines lists of election timeouts and heartbeats into every
   expect(timing("--election-timeout 150ms,1s-1.5s --heartbeat 50，100ms")).toMatchObject({ settings: { settings } });
 });
 
-test("graft timing finds twelve settings to try even for the slowest allowed network, and ignores the variable GRAFT_HEARTBEAT", () => {
+test("graft timing chooses twelve timeout settings to try, even for the slowest network that it accepts", () => {
   expect(timing("--rtt 10s --jitter 10s --pause 10s")).toHaveProperty("settings.settings.length", 12);
 });
 
@@ -41,7 +41,7 @@ test("graft timing accepts --name only with --measure, and no environment variab
   });
 });
 
-test("the failover benchmark accepts network and timing flags, which are refused where they would have no effect", () => {
+test("--rtt is accepted by the failover benchmark, but refused for benchmarks and cases in which it would have no effect", () => {
   const cluster = { timing: { heartbeatMs: 50 }, leaseMs: 300, conditions: { rttMs: 80, loss: 0.01, pauseMs: 0 } };
   expect(bench("failover --rtt 80ms --loss 1% --heartbeat 50")).toMatchObject({ options: { setting: { cluster } } });
   expect(() => bench("failover --rtt 80ms --case kill")).toThrow("kill");
