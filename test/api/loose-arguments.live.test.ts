@@ -87,6 +87,9 @@ test.each([
 test.each([
   ["3", 'got "3",'],
   [0, "got 0,"],
-])("the error for the invalid cluster size %j puts quotation marks around the value only if it is a string", async (size, text) => {
-  await expect(startCluster({ size: untyped(size) })).rejects.toThrow(text);
-});
+])(
+  "the error for the invalid cluster size %j puts quotation marks around the value only if it is a string",
+  async (size, text) => {
+    await expect(startCluster({ size: untyped(size) })).rejects.toThrow(text);
+  },
+);

@@ -107,9 +107,12 @@ describe.each(REAL_SERVERS)("the NATS server $name", ({ executable }) => {
     },
   );
 
-  serverTest("refuses the users of an existing accounts block if the output of graft nats-config is appended after it", async () => {
-    const { printed, jetstream } = await newSetup();
-    const server = await start(`${jetstream}accounts {\n${OWN_ACCOUNT}}\n${printed}`);
-    await expect(logIn(server, APP)).rejects.toThrow(/Authorization Violation/);
-  });
+  serverTest(
+    "refuses the users of an existing accounts block if the output of graft nats-config is appended after it",
+    async () => {
+      const { printed, jetstream } = await newSetup();
+      const server = await start(`${jetstream}accounts {\n${OWN_ACCOUNT}}\n${printed}`);
+      await expect(logIn(server, APP)).rejects.toThrow(/Authorization Violation/);
+    },
+  );
 });

@@ -63,7 +63,9 @@ async function restoredHash(servers: string, { file, index }: BackupInfo): Promi
   );
 }
 
-test("a backup taken during heavy writing contains exactly the writes up to the log index that it reports", { timeout: 180_000 }, async () => {
+test("a backup taken during heavy writing contains exactly the writes up to the log index that it reports", {
+  timeout: 180_000,
+}, async () => {
   const { url: servers } = await ownCluster(3, { stateMachine, snapshotEvery: 1000 });
   const { kv, counter } = await clientsOf(servers, "zy");
   const writes: Write[] = [];

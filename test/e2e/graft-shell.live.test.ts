@@ -79,9 +79,7 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
     expect((await job.ended).code).toBe(code);
   });
 
-  test("a node started with nohup keeps serving after its terminal has closed", async ({
-    expect,
-  }) => {
+  test("a node started with nohup keeps serving after its terminal has closed", async ({ expect }) => {
     const log = join(cluster.folder, "nohup.log");
     const node = `env -u _ nohup $graft node --name nohup --size 1 --duration 2m --id n1 --data ${log}.data >${log} 2>&1`;
     const terminal = bash(`SHELL=/bin/sh exec script -qc '${node} & echo "pids $$ $!."; wait' /dev/null`);

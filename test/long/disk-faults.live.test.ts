@@ -284,45 +284,42 @@ describe.skipIf(missing || noPrlimit !== null).each(["graft node", "startNode"] 
       ["descriptors", "EIO", refuseDescriptors],
       ["space", "ENOSPC", refuseWrites(ENOSPC)],
       ["quota", "EDQUOT", refuseWrites(EDQUOT)],
-    ] as const)(
-      "survives running out of %s, but stops if an fsync fails with %s",
-      async (_, syncError, refuse) => {
-        const cluster = await GraftCluster.start({ size: 0 });
-        onTestFinished(() => cluster.close());
-        const node = await startWholeNode(cluster, form);
-        const access = { servers: cluster.url, cluster: "graft" };
-        const graft = await connect({ ...access, callTimeoutMs: 60_000 });
-        onTestFinished(() => graft.close());
-        const writer = new Writer(graft);
-        const snapshotIndex = async () => (await clusterStatus(access)).nodes[0]?.detail?.report?.snapshotIndex;
-        const whileRunning = (work: Promise<unknown>) =>
-          Promise.race([work, node.ended.then(({ stdout }) => expect.fail(`the node has stopped:\n${stdout}`))]);
+    ] as const)("survives running out of %s, but stops if an fsync fails with %s", async (_, syncError, refuse) => {
+      const cluster = await GraftCluster.start({ size: 0 });
+      onTestFinished(() => cluster.close());
+      const node = await startWholeNode(cluster, form);
+      const access = { servers: cluster.url, cluster: "graft" };
+      const graft = await connect({ ...access, callTimeoutMs: 60_000 });
+      onTestFinished(() => graft.close());
+      const writer = new Writer(graft);
+      const snapshotIndex = async () => (await clusterStatus(access)).nodes[0]?.detail?.report?.snapshotIndex;
+      const whileRunning = (work: Promise<unknown>) =>
+        Promise.race([work, node.ended.then(({ stdout }) => expect.fail(`the node has stopped:\n${stdout}`))]);
 
-        await graft.kv.put("ready", "value");
-        let allow = refuse(node.child.pid);
-        await sleep(REFUSED_MS);
-        allow();
-        await whileRunning(writer.write());
+      await graft.kv.put("ready", "value");
+      let allow = refuse(node.child.pid);
+      await sleep(REFUSED_MS);
+      allow();
+      await whileRunning(writer.write());
 
-        allow = refuse(node.child.pid);
-        const writing = writer.write().then(() => writer.write());
-        await node.prints(/the disk is full|the disk has no space/);
-        await sleep(REFUSED_MS);
-        const whileRefused = await snapshotIndex();
-        allow();
-        await whileRunning(writing.then(() => writer.write()));
-        await expect.poll(snapshotIndex).toBeGreaterThan(whileRefused ?? Number.NaN);
+      allow = refuse(node.child.pid);
+      const writing = writer.write().then(() => writer.write());
+      await node.prints(/the disk is full|the disk has no space/);
+      await sleep(REFUSED_MS);
+      const whileRefused = await snapshotIndex();
+      allow();
+      await whileRunning(writing.then(() => writer.write()));
+      await expect.poll(snapshotIndex).toBeGreaterThan(whileRefused ?? Number.NaN);
 
-        setFault(node.child.pid, "enable", SYNC, constants.errno[syncError]);
-        const unsynced = graft.kv.put("unsynced", "value").catch(() => undefined);
-        await node.prints(/STORAGE_FAILED/);
-        await node.kill();
+      setFault(node.child.pid, "enable", SYNC, constants.errno[syncError]);
+      const unsynced = graft.kv.put("unsynced", "value").catch(() => undefined);
+      await node.prints(/STORAGE_FAILED/);
+      await node.kill();
 
-        await startWholeNode(cluster, form);
-        await unsynced;
-        const { items } = await graft.kv.listKeys("key/", { limit: 1000 });
-        expect(items.map(({ key }) => key).toSorted()).toEqual(writer.acknowledged.toSorted());
-      },
-    );
+      await startWholeNode(cluster, form);
+      await unsynced;
+      const { items } = await graft.kv.listKeys("key/", { limit: 1000 });
+      expect(items.map(({ key }) => key).toSorted()).toEqual(writer.acknowledged.toSorted());
+    });
   },
 );

@@ -113,21 +113,18 @@ describe.each(releasesSince("0.3.0").map(fixtureFolderOf))("with the fixtures of
   test.each([
     ["a backup is restored", restoredBackup],
     ["a restored folder opens", () => dataFolderOf("restored")],
-  ])(
-    "%s with its namespaces and keys, but without its leases",
-    async (_, folder) => {
-      const { servers } = await clusterOn([await folder()]);
-      const operator = await connectOperator({ ...ACCESS, servers });
-      onTestFinished(() => operator.close());
-      const shop = { name: "shop", leases: 0, limits: { storeBytes: 2 ** 27, sessions: 77 } };
-      await expect.poll(() => operator.namespaces()).toMatchObject([{ name: "default", leases: 0 }, shop]);
-      for (const [namespace, { entries }] of Object.entries(manifest.namespaces)) {
-        await using graft = await connect({ ...ACCESS, servers, namespace });
-        const kept = entries.filter((entry) => !entry.includes("/ephemeral "));
-        await expectState(graft, kept);
-      }
-    },
-  );
+  ])("%s with its namespaces and keys, but without its leases", async (_, folder) => {
+    const { servers } = await clusterOn([await folder()]);
+    const operator = await connectOperator({ ...ACCESS, servers });
+    onTestFinished(() => operator.close());
+    const shop = { name: "shop", leases: 0, limits: { storeBytes: 2 ** 27, sessions: 77 } };
+    await expect.poll(() => operator.namespaces()).toMatchObject([{ name: "default", leases: 0 }, shop]);
+    for (const [namespace, { entries }] of Object.entries(manifest.namespaces)) {
+      await using graft = await connect({ ...ACCESS, servers, namespace });
+      const kept = entries.filter((entry) => !entry.includes("/ephemeral "));
+      await expectState(graft, kept);
+    }
+  });
 
   test("the recorded Raft messages are decoded and encoded again to the same bytes", () => {
     const codec = createCodec();

@@ -201,10 +201,13 @@ describe("the chart of a benchmark sweep", () => {
     [`${TIMEOUTS},600-1200 --heartbeat 150 --nodes 3,5`, "--nodes 3 --heartbeat 100 (150), 120 (150), 150"],
     [`${TIMEOUTS} --heartbeat 150 --nodes 3,5,7`, "--election-timeout 500-1000 --heartbeat 100 (150)"],
     [`${TIMEOUTS} --heartbeat 150 --trials 4`, "--election-timeout 500-1000 --heartbeat 100 (150), n = 4"],
-  ])("shows in its legend both the requested heartbeat interval and the one really used (flags: %s)", async (flags, entry) => {
-    await bench(`${flags} --out DIR`);
-    expect(texts()).toContain(entry);
-  });
+  ])(
+    "shows in its legend both the requested heartbeat interval and the one really used (flags: %s)",
+    async (flags, entry) => {
+      await bench(`${flags} --out DIR`);
+      expect(texts()).toContain(entry);
+    },
+  );
 
   test.each([SIX, "--nodes 3,5", "--nodes 3,4,5,6,7"])(
     "names the injected fault only once (flags: %s)",

@@ -102,17 +102,20 @@ test("a file in place of the folder is refused with INVALID_OPTION", async () =>
   expect(jsonLines(stdout)).toMatchObject([{ code: "INVALID_OPTION", values: { option: "keys", value: file } }]);
 });
 
-test.skipIf(noBash !== null)(`if nats-config --keys cannot write a new key, it leaves no partial key file behind${skipNoteFor(noBash)}`, async () => {
-  const folder = await folderWith({ "n1.nk": SEED });
-  const command = [process.execPath, join(ROOT, "dist/graft.js"), "nats-config", "--lang=en", "--keys", folder];
-  const script = 'ulimit -f 0 && exec "$@"';
-  expect(spawnSync("bash", ["--norc", "-c", script, "bash", ...command], { encoding: "utf8" })).toMatchObject({
-    status: 2,
-    stdout: "",
-    stderr: expect.stringMatching(/so keep .*n1\.nk.*could not save a new key for n2 \(EFBIG/s),
-  });
-  expect(filesIn(folder)).toEqual({ "n1.nk": SEED });
-});
+test.skipIf(noBash !== null)(
+  `if nats-config --keys cannot write a new key, it leaves no partial key file behind${skipNoteFor(noBash)}`,
+  async () => {
+    const folder = await folderWith({ "n1.nk": SEED });
+    const command = [process.execPath, join(ROOT, "dist/graft.js"), "nats-config", "--lang=en", "--keys", folder];
+    const script = 'ulimit -f 0 && exec "$@"';
+    expect(spawnSync("bash", ["--norc", "-c", script, "bash", ...command], { encoding: "utf8" })).toMatchObject({
+      status: 2,
+      stdout: "",
+      stderr: expect.stringMatching(/so keep .*n1\.nk.*could not save a new key for n2 \(EFBIG/s),
+    });
+    expect(filesIn(folder)).toEqual({ "n1.nk": SEED });
+  },
+);
 
 test.skipIf(noBash !== null).each([
   ["--nodes=n1", "--read-write client=default"],

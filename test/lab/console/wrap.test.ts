@@ -50,7 +50,7 @@ test("the screen keeps the colours of a line that it wraps", () => {
   expect(written).toContain("\x1b[31mfirst word\x1b[0m\nsecond\n");
 });
 
-test("the console gives \"just connected\" as the cause of a node's first pre-vote, and \"election timeout\" for later ones", () => {
+test('the console gives "just connected" as the cause of a node\'s first pre-vote, and "election timeout" for later ones', () => {
   expect(isFirstPreVote("electionTimeout", null)).toBe(true);
   expect(isFirstPreVote("electionTimeout", "disconnected")).toBe(true);
   expect(isFirstPreVote("electionTimeout", "heardLeader")).toBe(false);

@@ -38,12 +38,15 @@ const KINDS: Record<string, (plan: NodeFaults) => boolean> = {
 const LINES = Object.keys(KINDS);
 const actingIn = (plan: NodeFaults) => LINES.filter((line) => KINDS[line]?.(plan));
 
-test.each(LINES)('the fault "%s" and a fault of any other kind both take effect, and cause no third effect', (first) => {
-  for (const second of LINES.filter((line) => line !== first)) {
-    expect(hides(faultOf(second), faultOf(first)), second).toBe(false);
-    expect(actingIn(planFor("n1", [first, second].map(faultOf))).sort()).toEqual([first, second].sort());
-  }
-});
+test.each(LINES)(
+  'the fault "%s" and a fault of any other kind both take effect, and cause no third effect',
+  (first) => {
+    for (const second of LINES.filter((line) => line !== first)) {
+      expect(hides(faultOf(second), faultOf(first)), second).toBe(false);
+      expect(actingIn(planFor("n1", [first, second].map(faultOf))).sort()).toEqual([first, second].sort());
+    }
+  },
+);
 
 test.each(["crash n1", "stop n1", "wipe n1", "pause n1"])("%s changes no other fault of the node", (line) => {
   expect(planFor("n1", [faultOf(line)])).toEqual(NO_FAULTS);

@@ -269,48 +269,51 @@ describe("lead()", () => {
   });
 });
 
-describe.each([0, 1, 2, 3, 4, 5])("when the OS pauses the thread in the middle of checking the lease (after %i clock readings)", (checks) => {
-  /**
-   * Calls `lead()` under a lease that begins in `inMs`, and makes the `LeaseGuard` check the lease. To imitate a
-   * preemption, `meanwhile` runs at one of the clock readings of that check, or just after it.
-   */
-  async function interrupted(inMs: number, meanwhile: (node: Node) => void) {
-    let left = Number.POSITIVE_INFINITY;
-    const monotonicNs = (): bigint => {
-      if (left-- === 0) meanwhile(node);
-      return CLOCKS.monotonicNs();
-    };
-    const node: Node = new Node({ ...CLOCKS, monotonicNs });
-    node.renew(300, { inMs });
-    const { seen, run } = work();
-    void node.guard.lead(run);
-    await vi.advanceTimersByTimeAsync(0);
-    left = checks;
-    node.guard.poll();
-    while (left >= 0) monotonicNs();
-    return seen;
-  }
+describe.each([0, 1, 2, 3, 4, 5])(
+  "when the OS pauses the thread in the middle of checking the lease (after %i clock readings)",
+  (checks) => {
+    /**
+     * Calls `lead()` under a lease that begins in `inMs`, and makes the `LeaseGuard` check the lease. To imitate a
+     * preemption, `meanwhile` runs at one of the clock readings of that check, or just after it.
+     */
+    async function interrupted(inMs: number, meanwhile: (node: Node) => void) {
+      let left = Number.POSITIVE_INFINITY;
+      const monotonicNs = (): bigint => {
+        if (left-- === 0) meanwhile(node);
+        return CLOCKS.monotonicNs();
+      };
+      const node: Node = new Node({ ...CLOCKS, monotonicNs });
+      node.renew(300, { inMs });
+      const { seen, run } = work();
+      void node.guard.lead(run);
+      await vi.advanceTimersByTimeAsync(0);
+      left = checks;
+      node.guard.poll();
+      while (left >= 0) monotonicNs();
+      return seen;
+    }
 
-  const pass = (ms: number): void => void vi.setSystemTime(Date.now() + ms);
+    const pass = (ms: number): void => void vi.setSystemTime(Date.now() + ms);
 
-  test("lead() runs its callback if the lease begins during the pause", async () => {
-    const seen = await interrupted(5, () => pass(5));
-    await vi.advanceTimersByTimeAsync(5);
-    expect(seen).toEqual(["began under 3"]);
-  });
-
-  test("lead() aborts its callback if the lease ends during the pause", async () => {
-    const seen = await interrupted(0, () => pass(300));
-    await vi.advanceTimersByTimeAsync(300);
-    expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
-  });
-
-  test("lead() keeps its callback running if the lease is renewed in time during the pause", async () => {
-    const seen = await interrupted(0, (node) => {
-      pass(200);
-      node.renew(300);
-      pass(200);
+    test("lead() runs its callback if the lease begins during the pause", async () => {
+      const seen = await interrupted(5, () => pass(5));
+      await vi.advanceTimersByTimeAsync(5);
+      expect(seen).toEqual(["began under 3"]);
     });
-    expect(seen).toEqual(["began under 3"]);
-  });
-});
+
+    test("lead() aborts its callback if the lease ends during the pause", async () => {
+      const seen = await interrupted(0, () => pass(300));
+      await vi.advanceTimersByTimeAsync(300);
+      expect(seen).toEqual(["began under 3", "LEAD_LOST"]);
+    });
+
+    test("lead() keeps its callback running if the lease is renewed in time during the pause", async () => {
+      const seen = await interrupted(0, (node) => {
+        pass(200);
+        node.renew(300);
+        pass(200);
+      });
+      expect(seen).toEqual(["began under 3"]);
+    });
+  },
+);

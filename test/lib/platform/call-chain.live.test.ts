@@ -42,17 +42,23 @@ test.each<[string, Shape]>([
   ["in a chain of then and finally", (probe) => nextTurn().then(probe).finally(nextTurn)],
   ["under Promise.all", (probe) => Promise.all([nested(1, probe), nextTurn()])],
   ["under Promise.race", (probe) => Promise.race([nested(1, probe), new Promise(() => {})])],
-])("awaitersAmong finds exactly the callback that awaits the current code, when that callback runs the code %s", async (_, shape) => {
-  expect(await found(shape)).toEqual(["own"]);
-});
+])(
+  "awaitersAmong finds exactly the callback that awaits the current code, when that callback runs the code %s",
+  async (_, shape) => {
+    expect(await found(shape)).toEqual(["own"]);
+  },
+);
 
 test.each<[string, Shape]>([
   ["a timer", (probe) => new Promise((resolve) => setImmediate(() => probe().then(() => resolve(null))))],
   ["a listener on its own stack", (probe) => nextTurn(new EventEmitter().on("stop", probe).emit("stop"))],
   ["a task that it does not await", (probe) => nextTurn(void nested(1, probe))],
-])("awaitersAmong does not count a callback as awaiting code that the callback has only handed to %s", async (_, shape) => {
-  expect(await found(shape)).toEqual([]);
-});
+])(
+  "awaitersAmong does not count a callback as awaiting code that the callback has only handed to %s",
+  async (_, shape) => {
+    expect(await found(shape)).toEqual([]);
+  },
+);
 
 test("awaitersAmong works whatever Error.stackTraceLimit and Error.prepareStackTrace are, and leaves both unchanged", async () => {
   const { stackTraceLimit, prepareStackTrace } = Error;

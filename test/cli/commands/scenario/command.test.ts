@@ -62,11 +62,14 @@ describe("npm run simulate -- --scenario", () => {
   test.each([
     [["seeded.scenario"], 9],
     [["seeded.scenario", "good.scenario"], null],
-  ])("reports a seed in the JSON summary only if all scenarios used the same seed (files %j, seed %s)", async (files, seed) => {
-    const { run, out } = setup([...files.map((file) => `--scenario=${file}`), "--json"]);
-    await run();
-    expect(JSON.parse(out.at(-1))).toMatchObject({ seed });
-  });
+  ])(
+    "reports a seed in the JSON summary only if all scenarios used the same seed (files %j, seed %s)",
+    async (files, seed) => {
+      const { run, out } = setup([...files.map((file) => `--scenario=${file}`), "--json"]);
+      await run();
+      expect(JSON.parse(out.at(-1))).toMatchObject({ seed });
+    },
+  );
 
   test("--html writes the replays of all scenarios to one file, each under a name of its own", async () => {
     const files = ["--scenario", "seeded.scenario", "--scenario", "other/seeded.scenario"];

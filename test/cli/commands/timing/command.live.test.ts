@@ -177,7 +177,11 @@ test.each([
   ["failover --case nats-lost --trials 1 --rtt 100ms", 100],
   ["election --trials 1 --nodes 2 --rtt 200ms", 200],
   ["heartbeat --case idle --trials 2 --nodes 2 --election-timeout 2s-3s --heartbeat 300ms", 200],
-])("the benchmark `%s` measures at least %d ms, which shows that its flags take effect", SLOW, async (line, leastMs) => {
-  const { cases } = JSON.parse((await run(`dist/bench.js ${line} --json`)).stdout);
-  expect(cases[0].max).toBeGreaterThanOrEqual(leastMs);
-});
+])(
+  "the benchmark `%s` measures at least %d ms, which shows that its flags take effect",
+  SLOW,
+  async (line, leastMs) => {
+    const { cases } = JSON.parse((await run(`dist/bench.js ${line} --json`)).stdout);
+    expect(cases[0].max).toBeGreaterThanOrEqual(leastMs);
+  },
+);

@@ -187,9 +187,8 @@ describe("when simulate() judges an application", () => {
       "a schedule",
       ({ graft, signal }) => graft.schedule("s", { everyMs: 1000 }).run(() => failLate({ signal }), { signal }),
     ],
-  ])(
-    "a TypeError in the callback of %s fails the run even if it is thrown during shutdown",
-    (_, main) => expect(run(main, { calmMs: 2000 })).rejects.toMatchObject({ ...failure("error"), cause: mistake }),
+  ])("a TypeError in the callback of %s fails the run even if it is thrown during shutdown", (_, main) =>
+    expect(run(main, { calmMs: 2000 })).rejects.toMatchObject({ ...failure("error"), cause: mistake }),
   );
 
   const throwAfterFreeze = (error: unknown) =>

@@ -21,18 +21,16 @@ describe.each(CALLS)("close() during 15 s of work under %s", (_, call) => {
     { own: { drainMs: 30_000 }, ofClose: {}, waitsS: 15 },
     { own: {}, ofClose: { drainMs: 30_000 }, waitsS: 15 },
     { own: { drainMs: 30_000 }, ofClose: { drainMs: 2000 }, waitsS: 2 },
-  ])(
-    "waits $waitsS s, given the options $own for the work and $ofClose for close()",
-    ({ own, ofClose, waitsS }) =>
-      simulated(async (sim) => {
-        const client = sim.client({ ttlMs: 60_000 });
-        const started = deferred();
-        call(client, () => Promise.all([started.resolve(), sim.sleep(15_000)]), own).catch(() => undefined);
-        await started.promise;
-        const closingMs = sim.now;
-        await client.close(ofClose);
-        expect(Math.round((sim.now - closingMs) / 1000)).toBe(waitsS);
-      }, "cluster of 1")(),
+  ])("waits $waitsS s, given the options $own for the work and $ofClose for close()", ({ own, ofClose, waitsS }) =>
+    simulated(async (sim) => {
+      const client = sim.client({ ttlMs: 60_000 });
+      const started = deferred();
+      call(client, () => Promise.all([started.resolve(), sim.sleep(15_000)]), own).catch(() => undefined);
+      await started.promise;
+      const closingMs = sim.now;
+      await client.close(ofClose);
+      expect(Math.round((sim.now - closingMs) / 1000)).toBe(waitsS);
+    }, "cluster of 1")(),
   );
 });
 

@@ -53,21 +53,19 @@ describe("locks.acquire", () => {
   test.each([
     ["is released after 300 ms", 300],
     ["is never released", 1000],
-  ])(
-    "when the client closes, a lock with a drainMs of 1000 that %s goes to the next waiter after %i ms",
-    (_, heldMs) =>
-      onOneNode(async (sim) => {
-        const client = sim.client();
-        const lock = await client.locks.acquire("a", { drainMs: 1000 });
-        const next = sim.client().locks.acquire("a");
-        const closedMs = sim.now;
-        void client.close();
-        expect([lock.signal.reason.code, lock.lost.aborted]).toEqual(["CLIENT_CLOSED", false]);
-        if (heldMs < 1000) void sim.sleep(heldMs).then(lock.release);
-        await next;
-        expect([Math.floor((sim.now - closedMs) / 100) * 100, lock.lost.aborted]).toEqual([heldMs, true]);
-        await lock.release();
-      })(),
+  ])("when the client closes, a lock with a drainMs of 1000 that %s goes to the next waiter after %i ms", (_, heldMs) =>
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const lock = await client.locks.acquire("a", { drainMs: 1000 });
+      const next = sim.client().locks.acquire("a");
+      const closedMs = sim.now;
+      void client.close();
+      expect([lock.signal.reason.code, lock.lost.aborted]).toEqual(["CLIENT_CLOSED", false]);
+      if (heldMs < 1000) void sim.sleep(heldMs).then(lock.release);
+      await next;
+      expect([Math.floor((sim.now - closedMs) / 100) * 100, lock.lost.aborted]).toEqual([heldMs, true]);
+      await lock.release();
+    })(),
   );
 });
 

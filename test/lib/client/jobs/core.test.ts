@@ -214,18 +214,15 @@ test.each([
   ["a daily tick", "@daily", "latest", 10],
   ["a tick that a later one can replace", "* * * * * *", "latest", 3],
   ["a late tick under catchUp all", "* * * * * *", "all", 10],
-])(
-  "%s that is interrupted every time is given up after the default number of starts",
-  (_, cron, catchUp, starts) => {
-    const driver = new Driver({ cron }, { catchUp });
-    const kinds = [];
-    for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 10_000) {
-      kinds.push(driver.check().kind);
-      driver.end("interrupted");
-    }
-    expect(kinds).toEqual(["first", ...Array(starts - 2).fill("repeated"), "last"]);
-  },
-);
+])("%s that is interrupted every time is given up after the default number of starts", (_, cron, catchUp, starts) => {
+  const driver = new Driver({ cron }, { catchUp });
+  const kinds = [];
+  for (driver.nowMs = driver.state.nextMs; !driver.state.lastRun?.isFinal; driver.nowMs += 10_000) {
+    kinds.push(driver.check().kind);
+    driver.end("interrupted");
+  }
+  expect(kinds).toEqual(["first", ...Array(starts - 2).fill("repeated"), "last"]);
+});
 
 test("when a tick keeps being interrupted and later ticks have waited too long, its final start is marked as overdue", () => {
   const driver = new Driver({ cron: "* * * * * *" });

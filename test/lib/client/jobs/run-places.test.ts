@@ -57,12 +57,15 @@ test.each([
     [0, 1],
     [],
   ],
-])("a client starts each run at once or makes it wait, by this rule: %s", (_, maxRuns, kinds, expectedAtOnce, afterFirst) => {
-  const { places, owners, called, atOnce } = ask(kinds, maxRuns);
-  expect(atOnce).toEqual(expectedAtOnce);
-  places.leave(owners[0]);
-  expect(called).toEqual(afterFirst);
-});
+])(
+  "a client starts each run at once or makes it wait, by this rule: %s",
+  (_, maxRuns, kinds, expectedAtOnce, afterFirst) => {
+    const { places, owners, called, atOnce } = ask(kinds, maxRuns);
+    expect(atOnce).toEqual(expectedAtOnce);
+    places.leave(owners[0]);
+    expect(called).toEqual(afterFirst);
+  },
+);
 
 test("an interrupted tick waits at most patienceMs for another job's final attempt to end, and then restarts", () => {
   const { called, advanceTo } = ask(["last", "repeated", "repeated"]);
@@ -121,12 +124,15 @@ test("an interrupted tick does not restart while maxRuns runs are in progress, h
 test.each([
   ["that try ends", 0],
   ["the restart gives up", 1],
-])("when an interrupted tick waits to restart during another job's last try, its timer is removed if %s", (_, leaving) => {
-  const { places, owners, timers } = ask(["last", "repeated"]);
-  expect(timers.size).toBe(1);
-  places.leave(owners[leaving]);
-  expect(timers.size).toBe(0);
-});
+])(
+  "when an interrupted tick waits to restart during another job's last try, its timer is removed if %s",
+  (_, leaving) => {
+    const { places, owners, timers } = ask(["last", "repeated"]);
+    expect(timers.size).toBe(1);
+    places.leave(owners[leaving]);
+    expect(timers.size).toBe(0);
+  },
+);
 
 test("a job's final attempt waits until another job's final attempt has ended, so that one crash cannot fail both", () => {
   const { places, owners, called, advanceTo } = ask(["last", "last"]);

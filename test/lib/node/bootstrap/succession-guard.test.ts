@@ -191,15 +191,18 @@ test.each<[string, string, Settings]>([
   ["a copy under another name", NEW, { clusterName: "test" }],
   ["a successor without the cluster's key", NEW, { keys: noKeys }],
   ["the successor of another cluster", successorId(UNRELATED, FIRST_TERM, "3".repeat(32)), {}],
-])("a member starts normally, and does not conclude that a restored cluster has replaced its own, when it runs beside %s", async (_, clusterId, settings) => {
-  const { start, pass } = network();
-  const keys = () => [Buffer.alloc(32, 1)];
-  const other = start("n1", clusterId, { keys, ...settings });
-  await pass(100);
-  const member = start("n2", OLD, { keys });
-  await pass(1500);
-  expect([other, member]).toMatchObject([RUNS, RUNS]);
-});
+])(
+  "a member starts normally, and does not conclude that a restored cluster has replaced its own, when it runs beside %s",
+  async (_, clusterId, settings) => {
+    const { start, pass } = network();
+    const keys = () => [Buffer.alloc(32, 1)];
+    const other = start("n1", clusterId, { keys, ...settings });
+    await pass(100);
+    const member = start("n2", OLD, { keys });
+    await pass(1500);
+    expect([other, member]).toMatchObject([RUNS, RUNS]);
+  },
+);
 
 test("a starting member ends its check for a rival cluster at once if it is alone, or if a member of its own cluster answers", async () => {
   const { clock, start, pass } = network();

@@ -72,25 +72,22 @@ describe("a command that NATS delivers twice", () => {
   test.each([
     ["alone", command],
     ["in a batch", encodeBatch([codec.encodeRequest({ type: "register" }), command])],
-  ])(
-    "is not executed on its second delivery if the first was refused (sent %s)",
-    async (_, bytes) => {
-      const { link, clientListener, requests, serve } = await node("n1");
-      const requesting = await linkTo("client");
-      const send = async (reply: string): Promise<void> => {
-        await link.flush();
-        requesting.publish(PROPOSE, bytes, reply);
-        await settled(requesting, link);
-      };
-      clientListener.open((_request, respond) => respond(refusal));
-      await send("_INBOX.first");
-      clientListener.open(serve);
-      await send("_INBOX.first");
-      expect(requests).toEqual([]);
-      await send("_INBOX.second");
-      expect(requests.at(-1)).toMatchObject({ clientId: 7 });
-    },
-  );
+  ])("is not executed on its second delivery if the first was refused (sent %s)", async (_, bytes) => {
+    const { link, clientListener, requests, serve } = await node("n1");
+    const requesting = await linkTo("client");
+    const send = async (reply: string): Promise<void> => {
+      await link.flush();
+      requesting.publish(PROPOSE, bytes, reply);
+      await settled(requesting, link);
+    };
+    clientListener.open((_request, respond) => respond(refusal));
+    await send("_INBOX.first");
+    clientListener.open(serve);
+    await send("_INBOX.first");
+    expect(requests).toEqual([]);
+    await send("_INBOX.second");
+    expect(requests.at(-1)).toMatchObject({ clientId: 7 });
+  });
 
   test("gets no refusal for its second delivery if the first was accepted, even if the node has stopped serving clients", async () => {
     const { link, clientListener } = await node("n1");

@@ -34,39 +34,36 @@ async function across(thrown: unknown, end: "port1" | "port2" = "port1"): Promis
 const inUse = (): GraftError =>
   new GraftError("DATA_FOLDER_IN_USE", "a/n1 is held", { folder: "a/n1", pid: 7 }, { cause: new RangeError("EAGAIN") });
 
-describe.each(["port1", "port2"] as const)(
-  "an error that is sent across a MessageChannel from %s",
-  (end) => {
-    test("keeps its class, code, values, message and stack", async () => {
-      const error = inUse();
-      const arrived = await across(error, end);
-      expect(arrived).not.toBe(error);
-      expect(Object.getPrototypeOf(arrived)).toBe(GraftError.prototype);
-      expect(isGraftError(arrived)).toBe(true);
-      expect(arrived).toMatchObject({
-        code: "DATA_FOLDER_IN_USE",
-        message: "a/n1 is held",
-        values: { folder: "a/n1", pid: 7 },
-        stack: error.stack,
-      });
+describe.each(["port1", "port2"] as const)("an error that is sent across a MessageChannel from %s", (end) => {
+  test("keeps its class, code, values, message and stack", async () => {
+    const error = inUse();
+    const arrived = await across(error, end);
+    expect(arrived).not.toBe(error);
+    expect(Object.getPrototypeOf(arrived)).toBe(GraftError.prototype);
+    expect(isGraftError(arrived)).toBe(true);
+    expect(arrived).toMatchObject({
+      code: "DATA_FOLDER_IN_USE",
+      message: "a/n1 is held",
+      values: { folder: "a/n1", pid: 7 },
+      stack: error.stack,
     });
+  });
 
-    test("keeps its cause, and the cause's cause", async () => {
-      const root = new GraftError("STORAGE_FAILED", "no space", { reason: "ENOSPC" });
-      const error = new Error("outer", { cause: new TypeError("middle", { cause: root }) });
-      const arrived = await across(error, end);
-      expect(arrived).toMatchObject({
-        message: "outer",
-        cause: {
-          name: "TypeError",
-          message: "middle",
-          cause: { code: "STORAGE_FAILED", values: { reason: "ENOSPC" } },
-        },
-      });
-      expect(arrived).toHaveProperty("cause.cause", expect.any(GraftError));
+  test("keeps its cause, and the cause's cause", async () => {
+    const root = new GraftError("STORAGE_FAILED", "no space", { reason: "ENOSPC" });
+    const error = new Error("outer", { cause: new TypeError("middle", { cause: root }) });
+    const arrived = await across(error, end);
+    expect(arrived).toMatchObject({
+      message: "outer",
+      cause: {
+        name: "TypeError",
+        message: "middle",
+        cause: { code: "STORAGE_FAILED", values: { reason: "ENOSPC" } },
+      },
     });
-  },
-);
+    expect(arrived).toHaveProperty("cause.cause", expect.any(GraftError));
+  });
+});
 
 test("an error that is its own cause is transferred without an endless loop", async () => {
   const error = new Error("round");

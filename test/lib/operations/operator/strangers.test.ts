@@ -63,16 +63,13 @@ describe("when nodes of two clusters with the same name answer, the cluster stat
   test.each([
     ["is healthy", [n1, n2, n3], "degraded"],
     ["holds an election", [electing("n2"), electing("n3")], "noLeader"],
-  ])(
-    "advises stopping the cluster without a quorum if the other cluster %s",
-    (_, members, state) => {
-      const status = judged([ofEarlierCluster("n3"), ...members]);
-      const otherClusters = [{ clusterId: "earlier", nodes: ["n3"], hasQuorum: false }];
-      expect(status).toMatchObject({ clusterId: "11", state, otherClusters });
-      expect(textOf(status)).toMatch(/\(earlier\), which has no quorum: n3\. Stop each/);
-      expect(textOf(status)).not.toContain("rescue");
-    },
-  );
+  ])("advises stopping the cluster without a quorum if the other cluster %s", (_, members, state) => {
+    const status = judged([ofEarlierCluster("n3"), ...members]);
+    const otherClusters = [{ clusterId: "earlier", nodes: ["n3"], hasQuorum: false }];
+    expect(status).toMatchObject({ clusterId: "11", state, otherClusters });
+    expect(textOf(status)).toMatch(/\(earlier\), which has no quorum: n3\. Stop each/);
+    expect(textOf(status)).not.toContain("rescue");
+  });
 
   const alone = { role: "leader", voters: votersOf("old", ["n9"]), term: 1 };
 
@@ -85,15 +82,12 @@ describe("when nodes of two clusters with the same name answer, the cluster stat
     ["both have a quorum", [n1, n2, ofEarlierCluster("n2"), ofEarlierCluster("n3")], "earlier"],
     ["neither has a quorum", [electing("n2"), ofEarlierCluster("n3")], "earlier"],
     ["only one ready node of the cluster has answered so far", [n2, ofEarlierCluster("n9", alone)], "11"],
-  ])(
-    "warns of the conflict, but does not say which cluster to stop, if %s",
-    (_, statuses, clusterId) => {
-      const status = judged(statuses);
-      expect(status.clusterId).toBe(clusterId);
-      expect(textOf(status)).toMatch(/Two clusters answer under this name. This status describes (11|earlier), and/);
-      expect(textOf(status)).not.toContain("Stop each");
-    },
-  );
+  ])("warns of the conflict, but does not say which cluster to stop, if %s", (_, statuses, clusterId) => {
+    const status = judged(statuses);
+    expect(status.clusterId).toBe(clusterId);
+    expect(textOf(status)).toMatch(/Two clusters answer under this name. This status describes (11|earlier), and/);
+    expect(textOf(status)).not.toContain("Stop each");
+  });
 });
 
 test("when a restored cluster without a quorum runs beside the original cluster, the status does not say which cluster to stop", () => {

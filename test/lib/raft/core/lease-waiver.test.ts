@@ -59,24 +59,27 @@ describe("a new leader", () => {
   test.each([
     ["before", 0],
     ["after", 50],
-  ])("takes its lease without further delay when it learns, %s winning, that the old leader gave up its own", (_, delayMs) => {
-    const lab = cluster();
-    lab.transfer("n1", "n2");
-    const others = ["n3", "n4", "n5"];
-    for (const id of others) lab.network.cut(id, "n2");
-    const votes = [];
-    lab.runUntil(() => votes.push(...lab.network.take(flightsOf("n1>n2", "voteResponse"))) > 0, 100);
-    expect(votes).toHaveLength(1);
-    if (delayMs === 0) lab.arrive(votes[0]);
-    lab.network.heal();
-    expect(lab.runUntil(() => lab.leading().includes("n2"), 200)).toBe(true);
-    if (delayMs > 0) {
-      lab.run(delayMs);
-      expect(holders(lab)).toEqual([]);
-      lab.arrive(votes[0]);
-    } else lab.run(20);
-    expect(holders(lab)).toEqual(["n2"]);
-  });
+  ])(
+    "takes its lease without further delay when it learns, %s winning, that the old leader gave up its own",
+    (_, delayMs) => {
+      const lab = cluster();
+      lab.transfer("n1", "n2");
+      const others = ["n3", "n4", "n5"];
+      for (const id of others) lab.network.cut(id, "n2");
+      const votes = [];
+      lab.runUntil(() => votes.push(...lab.network.take(flightsOf("n1>n2", "voteResponse"))) > 0, 100);
+      expect(votes).toHaveLength(1);
+      if (delayMs === 0) lab.arrive(votes[0]);
+      lab.network.heal();
+      expect(lab.runUntil(() => lab.leading().includes("n2"), 200)).toBe(true);
+      if (delayMs > 0) {
+        lab.run(delayMs);
+        expect(holders(lab)).toEqual([]);
+        lab.arrive(votes[0]);
+      } else lab.run(20);
+      expect(holders(lab)).toEqual(["n2"]);
+    },
+  );
 
   test("elected through a delayed TimeoutNow takes no lease while the old leader still holds one", () => {
     const lab = cluster();
