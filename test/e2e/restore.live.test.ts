@@ -130,7 +130,7 @@ test("a state machine from defineMachine keeps its state through a rescue, and t
 });
 
 test.skipIf(natsServerMissing)(
-  `a node that was rescued into a new cluster refuses to start while the old cluster runs, even under an earlier release's NATS permissions${skipNote}`,
+  `after graft rescue, a node refuses to start while its old cluster runs, even if NATS grants only the subjects of an earlier release${skipNote}`,
   async () => {
     const folder = await testFolder();
     let configuration = await readFile(RELEASED_CONFIGURATION, "utf8");

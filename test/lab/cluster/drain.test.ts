@@ -135,7 +135,7 @@ describe("a closing node", () => {
     expect(drained.outcome).toBe("resolved");
   });
 
-  test("waits for a lead() callback even if that callback's own process signal listener has started the close", async () => {
+  test("waits for a lead() callback even if the close was started by a signal handler that the callback had installed", async () => {
     const { guard, calls, work } = leader();
     let onSignal = (): Promise<void> => Promise.reject(new Error("the work has not started"));
     void guard.lead((lead) => {

@@ -1,5 +1,6 @@
 /**
- * Tests which queued commands of a client the release of a lock may overtake, and in which order lock callbacks start.
+ * A lock's release may overtake some of the commands that its client has queued. These tests check which ones, and in
+ * which order the callbacks of a lock start.
  */
 import { describe, expect, test } from "vitest";
 import { type Client, simulated } from "../simulated.ts";
