@@ -60,14 +60,14 @@ const lazyStringWidth = {
 
 /**
  * Comlink draws the ids of its calls from `Math.random`, and `nats` a part of its ids. A test that pins that function
- * would make the ids equal, and tests mock `node:crypto` too. So both get the `Math.random` of a new context, which no
- * test can reach. Each file loads it at its start, because Comlink also draws an id during garbage collection, when
- * Jest may no longer allow a `require`.
+ * would make the ids equal, and tests mock `node:crypto` too. So both get the `Math.random` of a new context, or the
+ * usual one if `node:vm` is mocked. Each file loads it at its start, because Comlink also draws an id during garbage
+ * collection, when Jest may no longer allow a `require`.
  */
 const ownRandomness = {
   name: "own-randomness",
   setup(bundler) {
-    const contents = 'module.exports = require("node:vm").runInNewContext("Math.random");';
+    const contents = 'module.exports = require("node:vm").runInNewContext("Math.random") ?? Math.random;';
     bundler.onResolve({ filter: /^own-random$/ }, ({ path }) => ({ path, namespace: "random" }));
     bundler.onLoad({ filter: /./, namespace: "random" }, () => ({ contents }));
     bundler.onLoad({ filter: /[\\/]node_modules[\\/](comlink|nats)[\\/].*\.js$/ }, ({ path }) => {
