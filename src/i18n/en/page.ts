@@ -295,7 +295,7 @@ export const PAGE_EN = {
   "replay.alsoShow": "Also show",
   "replay.preVotes": "Pre-votes",
   "replay.heartbeats": "All heartbeats",
-  "replay.moreKeys": "More keys",
+  "replay.stateDetails": "State details",
   "replay.client": "Client",
   "replay.toNode": "to {node}: {request}",
   "replay.toLeader": "to leader: {request}",

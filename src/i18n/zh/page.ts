@@ -292,7 +292,7 @@ export const PAGE_ZH = {
   "replay.alsoShow": "同时显示",
   "replay.preVotes": "预投票",
   "replay.heartbeats": "全部心跳",
-  "replay.moreKeys": "更多键",
+  "replay.stateDetails": "状态详情",
   "replay.client": "客户端",
   "replay.toNode": "发往 {node}：{request}",
   "replay.toLeader": "发往领导者：{request}",

@@ -247,7 +247,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       const page = await open(LESSONS_FILE, "#snapshots/5", { ...PHONE, ...STILL, locale: "en-US" });
       await shows(page, "#logs [data-node=n2] td[colspan='3']").toBe("snapshot to index 3, term 1");
       expect(await page.locator("#logs [data-node=n3] .snapshot-end").count()).toBe(0);
-      expect(await page.getByLabel("More keys").isVisible()).toBe(false);
+      expect(await page.getByLabel("State details").isVisible()).toBe(false);
       await expectAccessible(page);
     });
 
@@ -407,7 +407,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       };
     }
 
-    test("the checkbox More keys shows a large state below each log, with HTML escaped, and within the width of a phone", async () => {
+    test("the checkbox State details shows a large state below each log, with HTML escaped, and within the width of a phone", async () => {
       const writes = `write "<img src=x>" = "<b>${"W".repeat(500)}"\nwrite b = 2\nwrite c = 3\nwrite d = 4`;
       const { file } = simulate(
         "many.scenario",
@@ -415,7 +415,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       );
       const page = await open(file, "", { ...PHONE, ...STILL, locale: "en-US" });
       await expect.poll(() => page.evaluate(describeStates)).toBe(Array(3).fill("d = 4, +33 more").join(" | "));
-      await page.getByLabel("More keys").check();
+      await page.getByLabel("State details").check();
       const state = `<img src=x> = <b>${"W".repeat(11)}…, b = 2, c = 3, d = 4, +30 more`;
       await expect.poll(() => page.evaluate(describeStates)).toBe([state, state, state].join(" | "));
       expect(await page.locator("#logs .state-line .state").count()).toBe(3);
@@ -439,6 +439,17 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         return row.contains(document.elementFromPoint(x + width / 2, bottom - 2));
       };
       expect(await page.locator("#logs [data-node=n5]").evaluate(isUncovered)).toBe(true);
+    });
+
+    test.each([
+      ["user/alice/balance", "1050"],
+      ["灯", "红色"],
+    ])("on a phone, the column of the state shows the whole value of %s = %s", async (key, value) => {
+      const { file } = simulate("one.scenario", `cluster of 3\nwrite "${key}" = "${value}"\nwait all applied`);
+      const page = await open(file, "", { ...PHONE, ...STILL, locale: "en-US" });
+      const shown = "#logs [data-node=n1] .state bdi:last-child";
+      await shows(page, shown).toBe(value);
+      expect(await page.locator(shown).evaluate((one) => one.scrollWidth > one.clientWidth)).toBe(false);
     });
 
     test("the page of a failing scenario ends at the failure, and shows HTML in comments, keys and the file name as plain text", async () => {

@@ -6,11 +6,11 @@ import { t } from "./text.ts";
 
 /** More lines would make a log's row higher, so that fewer logs could be seen at once. */
 const COLUMN_LINES = 2;
-/** A narrow column has room for a key and a value such as `x = 10`. */
-const NARROW_CHARACTERS_MAX = 3;
+/** A narrow column has room for three ASCII characters of a key and its value, as in `x = 10`. */
+const NARROW_TEXT = /^[ -~]{0,3}$/;
 
 export const fitsNarrowColumn = ({ count, newest }: ShownKeys): boolean =>
-  count <= COLUMN_LINES && newest.every(({ key, value }) => key.length + value.length <= NARROW_CHARACTERS_MAX);
+  count <= COLUMN_LINES && newest.every(({ key, value }) => NARROW_TEXT.test(key + value));
 
 /** Keeps the keys that fit into the column. If some are left out, the last line is needed for their number. */
 export const cutToColumn = (keys: ShownKeys): ShownKeys =>
@@ -28,7 +28,9 @@ export function appliedStateElement(keys: ShownKeys | null): HTMLElement {
     // A key or a value in a right-to-left script must not change places with its neighbour.
     ...newest
       .toSorted((a, b) => byName(a.key, b.key))
-      .map(({ key, value }) => html("li", { class: "key" }, html("bdi", {}, key), " = ", html("bdi", {}, value))),
+      .map(({ key, value }) =>
+        html("li", { class: "key", title: `${key} = ${value}` }, html("bdi", {}, key), " = ", html("bdi", {}, value)),
+      ),
     more > 0 && html("li", {}, t("logs.state.more", { count: more })),
   );
 }

@@ -1,10 +1,10 @@
-/** The checkboxes for what a replay hides at first: some kinds of messages, and further keys of a large state. */
+/** The checkboxes for what a replay hides at first: some kinds of messages, and the details of a large state. */
 import { html, label, named, set } from "../dom.ts";
 import type { MessageChoice } from "./step-schedule.ts";
 import type { ReplayView, Stepper } from "./stepper.ts";
 
 export interface ChoicesView extends ReplayView {
-  wantsMoreKeys(): boolean;
+  wantsStateDetails(): boolean;
 }
 
 const checkbox = (): HTMLInputElement => html("input", { type: "checkbox", autocomplete: "off" });
@@ -15,19 +15,19 @@ export function choicesView(stepper: Stepper): ChoicesView {
     input.addEventListener("change", () => stepper.choose({ [name]: input.checked }));
     return html("label", {}, input, text);
   };
-  const moreKeys = checkbox();
-  const keysChoice = html("label", {}, moreKeys, label("replay.moreKeys"));
+  const details = checkbox();
+  const detailsChoice = html("label", {}, details, label("replay.stateDetails"));
   const element = html(
     "div",
     { id: "choices", role: "group" },
     html("span", {}, label("replay.alsoShow")),
     messageChoice("withPreVotes", label("replay.preVotes")),
     messageChoice("withHeartbeats", label("replay.heartbeats")),
-    keysChoice,
+    detailsChoice,
   );
   return {
     element: named(element, "replay.alsoShow"),
-    show: () => set(keysChoice, { hidden: stepper.run.hasSmallStates }),
-    wantsMoreKeys: () => moreKeys.checked,
+    show: () => set(detailsChoice, { hidden: stepper.run.hasSmallStates }),
+    wantsStateDetails: () => details.checked,
   };
 }

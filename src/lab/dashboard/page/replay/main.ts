@@ -40,7 +40,7 @@ const logs = logsView({
 
 function statePlace(): StatePlace {
   if (stepper.run.hasSmallStates) return "narrowColumn";
-  return choices.wantsMoreKeys() ? "below" : "wideColumn";
+  return choices.wantsStateDetails() ? "below" : "wideColumn";
 }
 
 function followAddress(): void {
