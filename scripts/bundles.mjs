@@ -67,7 +67,9 @@ const lazyStringWidth = {
 const ownRandomness = {
   name: "own-randomness",
   setup(bundler) {
-    const contents = 'module.exports = require("node:vm").runInNewContext("Math.random") ?? Math.random;';
+    const contents = `
+      const random = require("node:vm").runInNewContext?.("Math.random");
+      module.exports = typeof random === "function" ? random : Math.random;`;
     bundler.onResolve({ filter: /^own-random$/ }, ({ path }) => ({ path, namespace: "random" }));
     bundler.onLoad({ filter: /./, namespace: "random" }, () => ({ contents }));
     bundler.onLoad({ filter: /[\\/]node_modules[\\/](comlink|nats)[\\/].*\.js$/ }, ({ path }) => {

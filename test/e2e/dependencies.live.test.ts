@@ -65,6 +65,23 @@ test("if the application stubs Math.random with a constant, concurrent calls to 
   expect(JSON.parse(output)).toEqual({ values: ["1", "2"], dependencies: [] });
 }, 60_000);
 
+test.each(["undefined", "() => 42"])(
+  "a cluster works if a test has set vm.runInNewContext to %s",
+  (mock) => {
+    const program = `(async () => {
+    require("node:vm").runInNewContext = ${mock};
+    const { startCluster } = await import("./dist/lab.js");
+    const cluster = await startCluster({ size: 1, logLevel: "silent" });
+    const { kv } = await cluster.connect({ callTimeoutMs: 30_000 });
+    await kv.put("a", "1");
+    console.log((await kv.get("a")).string());
+    await cluster.close();
+  })()`;
+    expect(execFileSync(process.execPath, ["--eval", program], { encoding: "utf8", timeout: 50_000 })).toBe("1\n");
+  },
+  60_000,
+);
+
 // Jest fails a run in which `require` is called after a test file has ended, and Comlink releases its proxies that late.
 test("the garbage collection of a closed cluster loads no module", () => {
   const program = `(async () => {
