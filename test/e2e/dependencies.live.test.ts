@@ -82,7 +82,7 @@ test.each(["undefined", "() => 42"])(
   60_000,
 );
 
-// Jest fails a run in which `require` is called after a test file has ended, and Comlink releases its proxies that late.
+// Jest fails a run that calls `require` after a test file has ended, and Comlink can release its proxies that late.
 test("the garbage collection of a closed cluster loads no module", () => {
   const program = `(async () => {
     const { setImmediate } = require("node:timers/promises");
