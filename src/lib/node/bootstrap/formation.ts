@@ -22,6 +22,8 @@
  * - No node proposes before the others have had time to reply that a cluster already exists.
  * - A joining node belongs to the cluster only once the members have committed it as a learner. Until then the leader
  *   may refuse it because another process uses its id, so it writes nothing to disk and sends no Raft messages.
+ * - A joining node takes its admission only from a voter. A learner that has not caught up announces the members of
+ *   its own admission with index 0, and every later configuration from before that admission would look like a removal.
  * - A request to join names the latest membership change that the node knows of, and is ignored if there is a later
  *   change. Each change, including the node's own admission, thus invalidates all earlier requests, and a replayed
  *   request cannot replace a member.
@@ -322,11 +324,12 @@ function decide(state: FormationState, context: FormationContext, effects: Forma
 
 function decideFree(state: FormationState, context: FormationContext, effects: FormationEffect[]): void {
   const clusters = formedOf(state);
-  const own = clusters.find(({ learners }) => isAmong(learners, state.self));
+  const admissions = clusters.filter(({ learners }) => isAmong(learners, state.self));
+  const own = admissions.find(({ from, members }) => isAmong(members, from));
   if (own !== undefined) return form(state, joined(own), effects);
   const [cluster] = clusters;
-  if (state.aim === "join" && !clusters.some(({ isClosed }) => isClosed))
-    return wait(state, waitForAdmission(state), effects);
+  const isJoining = state.aim === "join" || admissions.length > 0;
+  if (isJoining && !clusters.some(({ isClosed }) => isClosed)) return wait(state, waitForAdmission(state), effects);
   if (cluster !== undefined) return end(state, { type: "full", members: cluster.members }, effects);
   const offers = recentProposals(state, context.nowMs);
   const offer = offers.find((proposal) => canTake(state, proposal));

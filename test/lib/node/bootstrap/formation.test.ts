@@ -306,6 +306,27 @@ describe("joining an existing cluster", () => {
     expect(clusterIds(lab)).toHaveLength(1);
   });
 
+  test.each(["join", "form"] as const)(
+    "a node (aim: %s) that hears of its admission from a learner waits for a voter, so a lagging voter cannot stop it as removed",
+    (aim) => {
+      const lab = new FormationLab(4, 3);
+      const joiner = lab.at(3);
+      const N1 = { id: "n1", incarnation: "n1-1" };
+      const N5 = { id: "n5", incarnation: "n5-1" };
+      const hear = (from: Member, changeIndex: number, learners: readonly Member[]): void => {
+        const body = { type: "formed", clusterId: "c", members: [N1], learners, isClosed: false, changeIndex } as const;
+        joiner.inbox = [{ from, size: 0, leaseMs: 300, body }];
+        lab.calm(ANNOUNCE_PERIOD_MS);
+      };
+      lab.start(joiner, aim);
+      hear(N5, 0, [N4, N5]);
+      expect([joiner.outcome, joiner.waits?.type]).toEqual([null, "admission"]);
+      hear(N1, 120, [N4, N5]);
+      hear(N1, 100, []);
+      expect(joiner.outcome).toMatchObject({ type: "formed", formation: { admittedIndex: 120 } });
+    },
+  );
+
   test("a stale copy of a join request is ignored after the membership has changed, but a fresh request is accepted", () => {
     const lab = formed();
     const configuration = lab.formed[0]?.formation.configuration;
