@@ -104,6 +104,14 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: availableParallelism(),
     setupFiles: ["test/support/seed-properties.ts"],
     provide: { isSoak: mode === "soak" },
+    // Only `npm run coverage` turns this on. It prints the summary by folder.
+    coverage: {
+      provider: "v8",
+      include: ["src/**/*.ts"],
+      exclude: ["**/*.d.ts"],
+      reporter: ["html", "json-summary"],
+      reportOnFailure: true,
+    },
     // Without this cache, each project transforms the sources again.
     experimental: { fsModuleCache: true },
     // The generated code is large plain JavaScript, which Node loads faster by itself.
