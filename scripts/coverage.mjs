@@ -30,8 +30,10 @@ function percentOf(files, measure) {
   return sum("total") === 0 ? "-" : `${((100 * sum("covered")) / sum("total")).toFixed(1)}%`;
 }
 
+const print = (line) => process.stdout.write(`${line}\n`);
+
 function printRow(name, cells) {
-  console.log(name.padEnd(48) + cells.map((cell) => cell.padStart(11)).join(""));
+  print(name.padEnd(48) + cells.map((cell) => cell.padStart(11)).join(""));
 }
 
 function printReport(summary) {
@@ -41,7 +43,7 @@ function printReport(summary) {
     const percents = MEASURES.map((measure) => percentOf(folders.get(name), measure));
     printRow(name, percents);
   }
-  console.log("\nCode in worker threads and child processes is not counted. The lines are in coverage/index.html.");
+  print("\nCode in worker threads and child processes is not counted. The lines are in coverage/index.html.");
 }
 
 const given = process.argv.slice(2);
