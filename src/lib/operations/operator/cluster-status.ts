@@ -4,7 +4,7 @@
  */
 
 import type { RoleName } from "../../raft/core/effect.ts";
-import { majority } from "../../raft/core/quorum.ts";
+import { isQuorum, majority } from "../../raft/core/quorum.ts";
 import { type Member, type NodeId, sameMember, type Term } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
 import type { MemberReport, MembersReport } from "../../raft/ports/members.ts";
@@ -184,19 +184,15 @@ function problemOf({ role, silentMs, behind, replaying }: MemberReport): NotRead
   return role === "learner" || replaying === true ? "catchingUp" : null;
 }
 
-/**
- * During joint consensus both sets of voters need a majority. If no node has named the voters, there
- * is no quorum to be seen.
- */
+/** Without a report, the leader's list names the voters. If there is no list either, no quorum is to be seen. */
 function hasQuorum(
   nodes: readonly MemberStatus[],
   newest: NodeReport | null,
   listed: readonly MemberReport[],
 ): boolean {
   const absent: readonly MemberStatus["problem"][] = ["down", "forming", "notMember", "otherCluster"];
-  const present = idsOf(nodes.filter(({ problem }) => !absent.includes(problem)));
-  const hasMajority = (voters: readonly NodeId[]): boolean =>
-    voters.filter((id) => present.includes(id)).length >= majority(voters.length);
-  if (newest === null) return hasMajority(idsOf(listed.filter(({ role }) => role !== "learner")));
-  return hasMajority(idsOf(newest.voters)) && (newest.outgoing.length === 0 || hasMajority(idsOf(newest.outgoing)));
+  const present = new Set(idsOf(nodes.filter(({ problem }) => !absent.includes(problem))));
+  if (newest !== null) return isQuorum(newest, present);
+  const voters = listed.filter(({ role }) => role !== "learner");
+  return voters.filter(({ id }) => present.has(id)).length >= majority(voters.length);
 }

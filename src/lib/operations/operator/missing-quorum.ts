@@ -1,6 +1,6 @@
 /** Finds the voters without which a cluster can commit nothing, from the answers of its nodes. */
 
-import { majority } from "../../raft/core/quorum.ts";
+import { sidesWithoutMajority } from "../../raft/core/quorum.ts";
 import { type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
 import type { Alarm, NodeStatus } from "./node-status.ts";
@@ -33,21 +33,19 @@ export function missingQuorum(
   statuses: readonly NodeStatus[],
   down: readonly NodeId[],
 ): MissingQuorum | null {
-  const sides = [newest.voters, newest.outgoing].filter((side) => side.length > 0);
   const lack = (voter: Member): Lack | null => (down.includes(voter.id) ? "down" : lackOf(voter, statuses));
-  const shortOf = (works: (voter: Member) => boolean): (readonly Member[])[] =>
-    sides.filter((side) => side.filter(works).length < majority(side.length));
-  const broken = shortOf((voter) => lack(voter) === null || lack(voter) === "stalled");
-  const waiting = shortOf((voter) => lack(voter) === null);
+  const broken = sidesWithoutMajority(newest, (voter) => lack(voter) === null || lack(voter) === "stalled");
+  const waiting = sidesWithoutMajority(newest, (voter) => lack(voter) === null);
+  const isChanging = newest.outgoing.length > 0;
   // If every set of voters waits for a stalled disk, the cluster is just slow, and no change is the cause.
-  const isStalledChange = broken.length === 0 && waiting.length === 1 && sides.length === 2;
+  const isStalledChange = broken.length === 0 && waiting.length === 1 && isChanging;
   const short = isStalledChange ? waiting : broken;
   if (short.length === 0) return null;
   const idsWith = (kind: Lack): NodeId[] => [
     ...new Set(short.flat().flatMap((voter) => (lack(voter) === kind ? voter.id : []))),
   ];
   return {
-    isChangeStuck: short.length < sides.length,
+    isChangeStuck: isChanging && short.length === 1,
     down: idsWith("down"),
     dataLost: idsWith("dataLost"),
     cannotStore: idsWith("cannotStore"),

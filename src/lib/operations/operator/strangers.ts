@@ -3,7 +3,7 @@
  * removed or replaced and still runs, or a node of another cluster of that name. It may have a member's id, and a
  * higher term than any member.
  */
-import { majority } from "../../raft/core/quorum.ts";
+import { sidesWithoutMajority } from "../../raft/core/quorum.ts";
 import { type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
 import { supersedes } from "../../wire/lineage.ts";
@@ -52,9 +52,8 @@ function clusterOf(statuses: readonly NodeStatus[]): AnsweringCluster | null {
   const reports = statuses.flatMap(({ report }) => report ?? []);
   const [newest] = reports.filter((report) => !isDisowned(report, reports)).sort(newestFirst);
   if (newest === undefined) return null;
-  const hasMajority = (voters: readonly Member[]): boolean =>
-    voters.filter((voter) => reports.some((report) => sameMember(report, voter))).length >= majority(voters.length);
-  const answersAsQuorum = hasMajority(newest.voters) && (newest.outgoing.length === 0 || hasMajority(newest.outgoing));
+  const hasAnswered = (voter: Member): boolean => reports.some((report) => sameMember(report, voter));
+  const answersAsQuorum = sidesWithoutMajority(newest, hasAnswered).length === 0;
   return {
     clusterId: newest.clusterId,
     nodes: reports.map(({ id }) => id).sort(),

@@ -31,16 +31,19 @@ export function memberOf({ voters, outgoing, learners }: Configuration, id: Node
 export const isVoter = (configuration: Configuration, member: Member): boolean =>
   sides(configuration).some((side) => side.some((voter) => sameMember(voter, member)));
 
+/** Returns the sets of voters in which those that `counts` accepts are no majority. A quorum leaves no such set. */
+export const sidesWithoutMajority = (
+  configuration: Configuration,
+  counts: (voter: Member) => boolean,
+): (readonly Member[])[] => sides(configuration).filter((side) => side.filter(counts).length < majority(side.length));
+
 /** Returns true if the ids in `granted` are a majority of the voters. Ids of non-voters do not count. */
 export const isQuorum = (configuration: Configuration, granted: ReadonlySet<NodeId>): boolean =>
-  sides(configuration).every((side) => count(side, granted) >= majority(side.length));
+  sidesWithoutMajority(configuration, ({ id }) => granted.has(id)).length === 0;
 
 /** Returns true if so many voters have refused that the rest cannot form a majority. */
 export const isLost = (configuration: Configuration, refused: ReadonlySet<NodeId>): boolean =>
-  sides(configuration).some((side) => side.length - count(side, refused) < majority(side.length));
-
-const count = (side: readonly Member[], ids: ReadonlySet<NodeId>): number =>
-  side.reduce((sum, voter) => sum + (ids.has(voter.id) ? 1 : 0), 0);
+  sidesWithoutMajority(configuration, ({ id }) => !refused.has(id)).length > 0;
 
 /** Returns the highest value that a majority of the voters has reached, or -Infinity if there are no voters. */
 export function quorumReached(configuration: Configuration, reached: (voter: Member) => number): number {
