@@ -98,6 +98,7 @@ const BY_REASON = new Map<string, MessageKey>([
   ["CLUSTER_FULL dataLost", "error.memberDataLost"],
   ["CLUSTER_FULL supervised", "error.fullAndSupervised"],
   ["NAMESPACE_EXISTS deleting", "error.namespaceDeleting"],
+  ["CLUSTER_SUPERSEDED successorStarting", "error.successorStarting"],
   ["OLD_CLUSTER_RUNNING secondRestore", "error.secondRestore"],
   ["DUPLICATE_ID newFolder", "error.idTaken"],
 ]);

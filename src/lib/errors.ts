@@ -55,7 +55,8 @@ export type ErrorCode =
   /**
    * A restore or a rescue has replaced this node's cluster, so the node has stopped, and refuses its folder from now
    * on. Move the folder away, and let the node `join` with an empty one. If the other cluster was a stray copy, stop
-   * it and delete `values.file`.
+   * it and delete `values.file`. If `values.reason` is `successorStarting`, the other cluster was only starting. Then
+   * only this start has failed, and there is no such file.
    */
   | "CLUSTER_SUPERSEDED"
   /**

@@ -159,6 +159,7 @@ describe("the English and Chinese message catalogs", () => {
       "error.natsPermission",
       "error.namespacePermission",
       "error.natsOperation",
+      "error.successorStarting",
       "error.secondRestore",
       "error.votersSilent",
       "error.votersNotStoring",

@@ -317,6 +317,8 @@ export const EN = {
     "{node} was removed from the cluster {cluster}, so it does not run any more. To add it again, start it with --join and an empty folder instead of {folder}.",
   "error.CLUSTER_SUPERSEDED":
     "a restore or a rescue has replaced the cluster {cluster} of {node}, and {successor} was seen running the new one, so {node} does not run any more. To add it to the new cluster, start it with --join and an empty folder instead of {folder}. If the other cluster was a stray copy, stop it and delete {file}.",
+  "error.successorStarting":
+    "{node} does not start, because {successor} is starting a cluster that a restore or a rescue has made to replace {cluster}. If that is a stray copy, stop it and start {node} again. Otherwise start {node} with --join and an empty folder instead of {folder}.",
   "error.secondRestore":
     "the cluster {cluster} has already been restored or rescued, and was seen running on {nodes}, so {node} does not start on {folder}. Only one node needs the data: start the others with --join and an empty folder. To replace that cluster instead, and lose its writes, stop it, and then restore again or delete {file}.",
   "error.OLD_CLUSTER_RUNNING":

@@ -299,6 +299,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
     "{node} 已被移出集群 {cluster}，不再运行。要重新加入，请不要沿用 {folder}，换一个空目录，加上 --join 启动。",
   "error.CLUSTER_SUPERSEDED":
     "{node} 所在的集群 {cluster} 已被恢复或抢救出的新集群取代，已发现 {successor} 在运行新集群，因此 {node} 不再运行。要加入新集群，请改用空目录（而不是 {folder}）并加上 --join 启动。如果那个集群只是误启动的副本，请先停止它，再删除 {file}。",
+  "error.successorStarting":
+    "{node} 没有启动，因为 {successor} 正在启动一个恢复或抢救出的新集群，用来取代 {cluster}。如果那只是误启动的副本，请先停止它，再重新启动 {node}；否则请改用空目录（而不是 {folder}）并加上 --join 启动 {node}。",
   "error.secondRestore":
     "集群 {cluster} 已经恢复或抢救过，并且已发现它在 {nodes} 上运行，因此 {node} 不会用 {folder} 启动。只需在一个节点上恢复数据，其余节点请用空目录加上 --join 启动。如果确实要取代那个集群并放弃它的写入，请先停止它，再重新恢复或删除 {file}。",
   "error.OLD_CLUSTER_RUNNING":

@@ -13,9 +13,11 @@
  * - An old member stops if it hears the successor while it starts, or while it has no leader.
  * - A member that is past its start and has a leader only logs the conflict, because the other
  *   cluster may be a stray copy.
- * - An old member that stops gets a verdict, which keeps its folder stopped (`storage/verdict-file.ts`). So does a
- *   second restore: a folder that has never run, and hears another successor of the cluster that it was restored from.
- *   Either would otherwise take over as soon as the running cluster restarts.
+ * - An old member that has heard the successor run gets a verdict, which keeps its folder stopped
+ *   (`storage/verdict-file.ts`). So does a second restore: a folder that has never run, and hears another successor of
+ *   the cluster that it was restored from. Either would otherwise take over as soon as the running cluster restarts.
+ * - A successor's question stops only the present start of an old member. The sender may be a stray copy, which the
+ *   other old members keep from ever serving.
  */
 
 import { GraftError } from "../../errors.ts";
@@ -149,7 +151,7 @@ export class SuccessionGuard {
     if (body.type === "bound" && body.proposer.incarnation === RESTARTING) {
       // Both nodes are starting. The old one gives way, whichever of them asked first.
       if (this.#stopAsking === null) return;
-      if (supersedes(body.clusterId, own)) this.#stopForGood("CLUSTER_SUPERSEDED", from.id);
+      if (supersedes(body.clusterId, own)) this.#stop(successorStarting(this.#deps, from.id), null);
       else if (this.#isSecondRestoreBeside(body.clusterId))
         this.#rivals.push({ node: from.id, clusterId: body.clusterId });
       else if (supersedes(own, body.clusterId) && !this.#isFirstStart) this.#transport.send(this.#question);
@@ -224,6 +226,13 @@ function oldClusterRunning(cluster: string, nodes: string): GraftError {
   const advice = "stop those nodes or lock them out. If this is a copy for a test, restore it under another name";
   const message = `the cluster ${cluster} that this one replaces is still running (${nodes}): ${advice}`;
   return new GraftError("OLD_CLUSTER_RUNNING", message, { cluster, nodes });
+}
+
+function successorStarting({ clusterName: cluster, self, folder }: SuccessionDeps, successor: NodeId): GraftError {
+  const advice = `If that is a stray copy, stop it and start ${self.id} again`;
+  const message = `${self.id} does not start, because ${successor} is starting a cluster that a restore or a rescue has made to replace ${cluster}. ${advice}`;
+  const values = { cluster, node: self.id, successor, folder, reason: "successorStarting" };
+  return new GraftError("CLUSTER_SUPERSEDED", message, values);
 }
 
 const ignore = (): void => undefined;

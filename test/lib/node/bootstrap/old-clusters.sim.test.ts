@@ -4,6 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { failureMessage } from "../../../../src/i18n/error-message.ts";
 import { diskError } from "../../../../src/lab/simulator/environment/disk.ts";
 import { STARTING_MS } from "../../../../src/lib/node/bootstrap/succession-guard.ts";
 import { readFolder } from "../../../../src/lib/storage/read-folder.ts";
@@ -181,6 +182,45 @@ describe("a node that has stopped because a restored cluster replaced its own", 
     await rescued.disk.syncFolder(FOLDER);
     site.returned.kill();
     expect(await runsAlone(site, rescued)).toBe(true);
+  });
+});
+
+describe("an old member that starts while a restored cluster is starting too", () => {
+  /** Only the restored node's question reaches the member, because the other old members are down. */
+  async function afterQuestion() {
+    const site = await afterRestore();
+    const { old, fresh, service, pass, until, untilCluster } = site;
+    const [copy] = fresh;
+    const [member] = old;
+    killAll(old);
+    copy.start();
+    await untilCluster([copy]);
+    copy.kill();
+    // Start a third subscriber, so that the restored node does not conclude that it is alone.
+    service("joining", "n9").start();
+    await pass(100);
+    copy.start();
+    await pass(100);
+    member.start();
+    await until(() => member.errors.length > 0);
+    return { ...site, copy, member };
+  }
+
+  test("fails only this start, and comes back by itself if the restored cluster never runs", async () => {
+    const { old, copy, member, until } = await afterQuestion();
+    copy.kill();
+    expect(member.errors).toMatchObject([{ code: "CLUSTER_SUPERSEDED", values: { reason: "successorStarting" } }]);
+    expect(failureMessage("en", member.errors[0])).toMatch(/stray copy, stop it and start n1 again/);
+    expect(member.disk.names(FOLDER)).not.toContain(VERDICT_FILE);
+    startAll(old.slice(1));
+    await until(() => old.every(({ report }) => report?.leader));
+  });
+
+  test("is stopped for good at its next start, once the restored cluster runs", async () => {
+    const { member, until } = await afterQuestion();
+    await until(() => member.errors.length > 1);
+    expect(member.errors[1]).toMatchObject({ code: "CLUSTER_SUPERSEDED", values: { file: VERDICT_PATH } });
+    expect(member.disk.names(FOLDER)).toContain(VERDICT_FILE);
   });
 });
 
