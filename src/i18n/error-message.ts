@@ -71,6 +71,7 @@ function owners(language: Language, values: ErrorValues): ErrorValues {
 
 /** The errors whose message and advice depend on their `reason`, keyed by code and reason. */
 const BY_REASON = new Map<string, MessageKey>([
+  ["NATS_UNREACHABLE slowLogin", "error.slowLogin"],
   ["TIMED_OUT noHeir", "error.noSuccessor"],
   ["TIMED_OUT notTakenOver", "error.notTakenOver"],
   ["TIMED_OUT heirIsSilent", "error.successorSilent"],

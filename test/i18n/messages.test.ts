@@ -153,6 +153,7 @@ describe("the English and Chinese message catalogs", () => {
     for (const key of named) expect(keys).toContain(key);
     const unknown = keys.filter((key) => /^(cause|role|error)\./.test(key) && !named.includes(key));
     expect(unknown).toEqual([
+      "error.slowLogin",
       "error.loginRefused",
       "error.credentialsRefused",
       "error.reconnectRefused",

@@ -292,6 +292,8 @@ export const EN = {
 
   "error.INVALID_OPTION": 'the setting {option} cannot be "{value}"; allowed: {allowed}.',
   "error.NATS_UNREACHABLE": "no NATS server answers at {servers}; start one there, or correct --nats.",
+  "error.slowLogin":
+    "the login did not reach the NATS server at {servers} in time ('Authentication Timeout'), so the credentials were not checked. Try again; if it happens often, look for a slow network or an overloaded host.",
   "error.NATS_REFUSED": "the NATS server at {servers} refused the connection: {reason}.",
   "error.loginRefused":
     "the NATS server at {servers} refused the login: {reason}. Give credentials that it knows, with --nkey, --creds, --user and --password, or --token.",

@@ -274,6 +274,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
 
   "error.INVALID_OPTION": "设置 {option} 不能是“{value}”，应为 {allowed}。",
   "error.NATS_UNREACHABLE": "{servers} 上没有 NATS 服务器应答；请先启动它，或改正 --nats。",
+  "error.slowLogin":
+    "登录请求没有及时到达 NATS 服务器 {servers}（'Authentication Timeout'），因此凭据并未经过检查。请重试；如果经常发生，请检查网络是否缓慢、主机是否过载。",
   "error.NATS_REFUSED": "NATS 服务器 {servers} 拒绝了连接：{reason}。",
   "error.loginRefused":
     "NATS 服务器 {servers} 拒绝了登录：{reason}。请用 --nkey、--creds、--user 加 --password，或 --token 提供服务器认可的凭据。",

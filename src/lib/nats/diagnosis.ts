@@ -5,6 +5,9 @@
  */
 export class LoginRefused extends Error {}
 
+/** The login did not reach the server in time. That says nothing about the credentials, and the next one may succeed. */
+export class LoginTimedOut extends Error {}
+
 /** Converts an OpenSSL error to a readable reason. `offered` is true if the client has a certificate to present. */
 export function tlsReason(code: string, message: string, offered: boolean): string {
   // Newer versions of OpenSSL have another prefix for the same alerts.
@@ -50,8 +53,12 @@ export const MAY_DECLINE_TLS = "it also accepts plain text, for which set tls to
 
 export const WANTS_TLS_FIRST = "it wants TLS before anything else: set tls.handshakeFirst (--tlsfirst)";
 
-/** Returns the text of the first `-ERR` line that a server has sent, with its quotes, or null. */
-export const serverErrorIn = (text: string): string | null => /(?:^|\r\n)-ERR ([^\r\n]*)\r\n/.exec(text)?.[1] ?? null;
+/** Returns the first `-ERR` line that a server has sent, or null. The message is the server's text with its quotes. */
+export function serverErrorIn(text: string): LoginRefused | LoginTimedOut | null {
+  const reason = /(?:^|\r\n)-ERR ([^\r\n]*)\r\n/.exec(text)?.[1];
+  if (reason === undefined) return null;
+  return reason === "'Authentication Timeout'" ? new LoginTimedOut(reason) : new LoginRefused(reason);
+}
 
 /** Splits nats://host:port. An http URL normalises the host, but does not distinguish port 80 from a missing port. */
 export function endpointOf(server: string): { readonly host: string; readonly port: number } {

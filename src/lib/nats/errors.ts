@@ -3,9 +3,15 @@
  * credentials.
  */
 import { GraftError } from "../errors.ts";
+import { LoginTimedOut } from "./diagnosis.ts";
 
+/** A server that gave up waiting for the login counts as one that did not answer. */
 export function natsUnreachable(servers: readonly string[], cause?: unknown): GraftError {
   const shown = servers.join(", ");
+  if (cause instanceof LoginTimedOut) {
+    const message = `the login did not reach NATS at ${shown} in time: ${cause.message}`;
+    return new GraftError("NATS_UNREACHABLE", message, { servers: shown, reason: "slowLogin" }, { cause });
+  }
   return new GraftError("NATS_UNREACHABLE", `no NATS server answered at ${shown}`, { servers: shown }, { cause });
 }
 

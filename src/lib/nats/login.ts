@@ -119,8 +119,7 @@ async function logIn(
     return await connectOver(greetedSocket, options);
   } catch (error) {
     socket.destroy();
-    const serverError = serverErrorIn(text);
-    throw serverError === null ? (failure ?? error) : new LoginRefused(serverError);
+    throw serverErrorIn(text) ?? failure ?? error;
   } finally {
     socket.off("data", onData).off("error", onError);
     signal.removeEventListener("abort", abort);

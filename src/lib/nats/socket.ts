@@ -53,7 +53,7 @@ export interface GreetedSocket {
   readonly greeting: Buffer;
 }
 
-/** Rejects with `LoginRefused`, with the error of the socket, or with the signal's reason. */
+/** Rejects with `LoginRefused` or `LoginTimedOut`, with the error of the socket, or with the signal's reason. */
 export async function openSocket(address: ServerAddress, tls: SocketTls, signal: AbortSignal): Promise<GreetedSocket> {
   signal.throwIfAborted();
   // Preparing a handshake can take longer than the 50 ms after which a server falls back from TLS first, so
@@ -96,8 +96,7 @@ export async function listenForRefusal(address: ServerAddress, tls: SocketTls, s
     ({ socket } = await openSocket(address, tls, signal));
     const timer = setTimeout(() => socket?.destroy(), REFUSAL_WAIT_MS);
     const line = await readLine(socket.resume(), signal).finally(() => clearTimeout(timer));
-    const serverError = serverErrorIn(line.toString());
-    return serverError === null ? null : new LoginRefused(serverError);
+    return serverErrorIn(line.toString());
   } catch (error) {
     return error instanceof LoginRefused || isTlsCode(codeOf(error)) ? error : null;
   } finally {
@@ -201,7 +200,7 @@ async function readLine(socket: Socket, signal: AbortSignal): Promise<Buffer> {
 function parseGreeting(greeting: Buffer): "required" | "optional" | "none" {
   const text = greeting.toString();
   const serverError = serverErrorIn(text);
-  if (serverError !== null) throw new LoginRefused(serverError);
+  if (serverError !== null) throw serverError;
   const json = /^INFO\s+(\{.*\})\s*\r\n/i.exec(text)?.[1];
   const info = objectIn(Buffer.from(json ?? ""));
   if (!isInfo(info)) throw new Error("unexpected response from server");
