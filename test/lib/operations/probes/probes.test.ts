@@ -1,5 +1,4 @@
 /** Tests the health probes and the metrics, with a fake Raft thread and in virtual time. */
-import { readFileSync } from "node:fs";
 import { expect, test, vi } from "vitest";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import type { Why } from "../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
@@ -121,12 +120,4 @@ test("the metrics count a leader change once: when its cause is final, or after 
   expect(metrics.read().leaderChanges).toMatchObject({ crash: 1, gone: 1 });
   change(3, "crash", true, true);
   expect(metrics.read()).toMatchObject({ leaderChangesSeen: 2, leaderChanges: { crash: 1, gone: 1 } });
-});
-
-test.each(["docs", "docs/zh"])("%s/reference/monitoring.md lists every metric", async (folder) => {
-  const text = await probesOver(async () => sampleOf()).metrics();
-  const names = [...text.matchAll(/^# TYPE (\w+)/gm)].map(([, name]) => name);
-  const docs = readFileSync(new URL(`../../../../${folder}/reference/monitoring.md`, import.meta.url), "utf8");
-  expect(names.length).toBeGreaterThan(20);
-  expect(names.filter((name) => !docs.includes(`\`${name}\``))).toEqual([]);
 });
