@@ -118,6 +118,7 @@ export class ClientContext {
   }
 
   beginClosing(): void {
+    this.monitor.isClosing = true;
     this.#closing.abort(clientClosed());
   }
 

@@ -183,8 +183,9 @@ export class Graft {
   }
 
   /**
-   * Adds a listener. Listeners are called in order after the event, and cannot delay or harm the client. What a
-   * listener throws is logged.
+   * Adds a listener. Listeners are called in order after the event, and cannot delay or harm the client. If a listener
+   * returns a promise, its next call waits for that promise, so put work that depends on leadership into
+   * `election().run`. What a listener throws is logged.
    * @example
    * graft.on("state", ({ state, cause }) => console.log(state, cause?.message));
    */

@@ -16,6 +16,7 @@ import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.
 import { nodeHealth, nodeMetrics, ProbedNode } from "../operations/probes/probes.ts";
 import type { Health, NodeSample } from "../operations/probes/sample.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../platform/listeners.ts";
+import { realClock } from "../platform/real-clock.ts";
 import { closedForCaller } from "../platform/running-jobs.ts";
 import { emitWarning } from "../platform/stderr.ts";
 import { explainTimeout, namingCluster } from "../platform/timeouts.ts";
@@ -32,6 +33,7 @@ import type { FormationRequest } from "../wire/formation-types.ts";
 import { signalOf } from "./arguments.ts";
 import type { GraftNodeEvents } from "./compat/graft-node.ts";
 import type { LeadOptions, LeaseGuard, RunOptions, Work } from "./lease-guard.ts";
+import { nodeListenerOwner } from "./listener-owner.ts";
 import type { NodeClient } from "./node-client.ts";
 
 /** Controls the node's runtime, in a worker (`NodeHandle`) or in the caller's thread (`SameThreadEngine`). */
@@ -110,18 +112,20 @@ export class RaftNode {
   /** The removal that the first `close` requested. */
   #leaving: Promise<void> | null = null;
   #clientClosed: Promise<void> | undefined;
-  readonly #listeners: ListenersOf<RaftNodeEvents> = {
-    stateChange: new Listeners(),
-    leaderChange: new Listeners(),
-    why: new Listeners(),
-    error: new Listeners(),
-    stopped: new Listeners(),
-  };
+  readonly #listeners: ListenersOf<RaftNodeEvents>;
 
   /** Use `startNode`. @internal */
   constructor(deps: RaftNodeDeps) {
     this.id = deps.id;
     this.#deps = deps;
+    const owner = nodeListenerOwner(deps.id, deps.clusterName, realClock, () => this.#closing !== null);
+    this.#listeners = {
+      stateChange: new Listeners(owner, { event: "stateChange" }),
+      leaderChange: new Listeners(owner, { event: "leaderChange" }),
+      why: new Listeners(owner, { event: "why" }),
+      error: new Listeners(owner, { event: "error" }),
+      stopped: new Listeners(owner, { event: "stopped" }),
+    };
   }
 
   get state(): RoleName {
@@ -303,8 +307,9 @@ export class RaftNode {
   }
 
   /**
-   * Adds a listener. Listeners are called in order after the event, and cannot delay the node. An `error` event without
-   * a listener becomes a process warning.
+   * Adds a listener. Listeners are called in order after the event, and cannot delay the node. If a listener returns a
+   * promise, its next call waits for that promise, so put work that depends on leadership into `lead` or `run`. An
+   * `error` event without a listener becomes a process warning.
    * @example node.on("leaderChange", ({ leader, term }) => console.log(`${leader} leads in term ${term}`));
    */
   on<Type extends keyof RaftNodeEvents>(type: Type, listener: Listener<RaftNodeEvents[Type]>): this {

@@ -1,7 +1,7 @@
 /** What an application can see of its client: the state, the events, the log and the counters. */
 
 import { type ErrorCode, type GraftError, isGraftError, reasonOf } from "../../errors.ts";
-import { Listeners, type ListenersOf } from "../../platform/listeners.ts";
+import { type ListenerOwner, Listeners, type ListenersOf } from "../../platform/listeners.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";
@@ -12,6 +12,7 @@ import type { ClusterTiming } from "../session/cluster-timing.ts";
 import type { Reachability } from "../session/reachability.ts";
 import type { ClaimRequest } from "../versions/claim-commands.ts";
 import { ClientLog } from "./client-log.ts";
+import { WARNINGS } from "./log-text.ts";
 
 /** Whether a client can reach its cluster, as far as it knows. */
 export type ClientState = "ready" | "noLeader" | "disconnected" | "closed";
@@ -96,6 +97,10 @@ export class ClientMonitor {
   readonly counts = { calls: 0, claims: 0, claimsLost: 0, watches: 0 };
   /** The application has called `run`, `watch` or `observe`, which wait for a leader without a timeout. */
   hasEndlessCall = false;
+  /** The application has called `close`. */
+  isClosing = false;
+  /** Reports the problems of all listeners of the client and of its mirrors. */
+  readonly listenerOwner: ListenerOwner;
   readonly listeners: ListenersOf<GraftEvents>;
   readonly simulator: Pick<MonitorDeps, "onClaim" | "onDroppedError" | "onHandledError" | "isHalted">;
   readonly #activity: SessionActivity;
@@ -114,7 +119,17 @@ export class ClientMonitor {
     this.#onShortTtl = onShortTtl;
     this.#log = logger === undefined ? null : new ClientLog(logger, cluster, clock);
     this.#onUnnoticed = logger === undefined ? onUnnoticed : undefined;
-    this.listeners = { state: new Listeners(this.onListenerError), claimLost: new Listeners(this.onListenerError) };
+    const warnings = this.#log ?? new ClientLog(WARNINGS, cluster, clock);
+    this.listenerOwner = {
+      clock,
+      isClosing: () => this.isClosing,
+      onError: this.onListenerError,
+      warn: (values, message) => warnings.write("warn", values, message),
+    };
+    this.listeners = {
+      state: new Listeners(this.listenerOwner, { event: "state" }),
+      claimLost: new Listeners(this.listenerOwner, { event: "claimLost" }),
+    };
     this.reachability = activity.reachability;
     this.#current = stateFor(this.reachability.problem);
     this.reachability.onChange = () => this.#followReachability();

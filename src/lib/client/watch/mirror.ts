@@ -56,7 +56,10 @@ export interface Mirror<Entry> extends ReadonlyMap<string, Entry> {
   readonly ageMs: number;
   /** The keys that are left out because their values fail the schema of `kv.json`, each with its error. */
   readonly invalid: ReadonlyMap<string, GraftError>;
-  /** Adds a listener, which is called asynchronously. */
+  /**
+   * Adds a listener, which is called asynchronously and in order. If a listener returns a promise, its next call waits
+   * for that promise. Beyond 10,000 waiting events it loses the oldest, and the client warns.
+   */
   on<Type extends keyof MirrorEvents<Entry>>(type: Type, listener: (event: MirrorEvents<Entry>[Type]) => unknown): this;
   /** Removes a listener. */
   off<Type extends keyof MirrorEvents<Entry>>(
@@ -97,7 +100,7 @@ export async function openMirror<Entry extends object>(
   const given = checkedKvOptions("mirror", options, ["prefix", "key", "signal"]);
   const signal = signalIn(given);
   signal?.throwIfAborted();
-  const mirror = new LiveMap<Entry>(context);
+  const mirror = new LiveMap<Entry>(context, given);
   try {
     await abortable(mirror.follow(source, given), signal);
     return mirror;
@@ -117,11 +120,15 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
   /** Null until the first state has arrived. */
   #currentAtMs: number | null = null;
 
-  constructor(context: ClientContext) {
+  constructor(context: ClientContext, { key, prefix = "" }: MirrorOptions) {
     super();
-    const { onListenerError } = context.monitor;
+    const { listenerOwner } = context.monitor;
+    const mirror = key ?? prefix;
     this.#context = context;
-    this.#listeners = { change: new Listeners(onListenerError), error: new Listeners(onListenerError) };
+    this.#listeners = {
+      change: new Listeners(listenerOwner, { mirror, event: "change" }),
+      error: new Listeners(listenerOwner, { mirror, event: "error" }),
+    };
   }
 
   get ageMs(): number {

@@ -31,6 +31,7 @@ import type { FileSystem } from "../../storage/file-system.ts";
 import { realFileSystem } from "../../storage/real-file-system.ts";
 import { isGoCluster, isName } from "../../wire/names.ts";
 import type { NatsConnection } from "../environment.ts";
+import { nodeListenerOwner } from "../listener-owner.ts";
 import { type ElectionFolder, openElectionFolder } from "./data-folder.ts";
 import { ElectionDriver, type PositionHooks } from "./election-driver.ts";
 import type { GraftReport } from "./election-report.ts";
@@ -136,12 +137,8 @@ export class GraftNode {
   readonly id: NodeId;
   readonly #driver: ElectionDriver;
   #starting: Promise<void> | null = null;
-  readonly #listeners: ListenersOf<GraftNodeEvents> = {
-    stateChange: new Listeners(),
-    leaderChange: new Listeners(),
-    error: new Listeners(),
-    stopped: new Listeners(),
-  };
+  #isClosing = false;
+  readonly #listeners: ListenersOf<GraftNodeEvents>;
 
   /** @internal */
   constructor(
@@ -153,6 +150,13 @@ export class GraftNode {
     const { cluster, hooks = NO_HOOKS } = options;
     const { id, ballot } = folder;
     this.id = id;
+    const owner = nodeListenerOwner(id, cluster.name, environment.clock, () => this.#isClosing);
+    this.#listeners = {
+      stateChange: new Listeners(owner, { event: "stateChange" }),
+      leaderChange: new Listeners(owner, { event: "leaderChange" }),
+      error: new Listeners(owner, { event: "error" }),
+      stopped: new Listeners(owner, { event: "stopped" }),
+    };
     const { echoes } = transport;
     const timing = timingOf(options);
     const state = initialElection({
@@ -273,6 +277,7 @@ export class GraftNode {
    * ```
    */
   close(): Promise<void> {
+    this.#isClosing = true;
     return this.#driver.close();
   }
 

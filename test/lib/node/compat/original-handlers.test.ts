@@ -2,11 +2,15 @@
 import { normalize } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import type { StateChange } from "../../../../src/lib/node/compat/graft-node.ts";
+import { throwUncaught } from "../../../../src/lib/platform/isolated-callback.ts";
 import { Listeners } from "../../../../src/lib/platform/listeners.ts";
 import { Rig, refuseWrites } from "./rig.ts";
 
 let rig = new Rig(1);
 afterEach(() => rig.closeAll());
+
+const newListeners = () =>
+  new Listeners<number>({ clock: { nowMs: () => 0 }, isClosing: () => false, onError: throwUncaught, warn() {} }, {});
 
 test("TestStateChangeHandler: the handler sees candidate, leader, and then follower on a newer term", async () => {
   rig = new Rig(1);
@@ -59,7 +63,7 @@ test("TestChandHandlerNotBlockingNode: a handler that never ends holds up neithe
 });
 
 test("TestChandHandlerNotBlockingNode: a slow handler gets every event in order, one at a time", async () => {
-  const listeners = new Listeners<number>();
+  const listeners = newListeners();
   const seen: number[] = [];
   const gates: (() => void)[] = [];
   listeners.add((event) => {
@@ -77,7 +81,7 @@ test("TestChandHandlerNotBlockingNode: a slow handler gets every event in order,
 });
 
 test("a removed event handler gets no more events, and a handler that is too far behind loses the oldest events", async () => {
-  const listeners = new Listeners<number>();
+  const listeners = newListeners();
   const seen: number[] = [];
   const off = (event: number): number => seen.push(-event);
   listeners.add(off);

@@ -1,0 +1,84 @@
+/** The warnings about a listener that holds up or loses its events. */
+import { setImmediate as turn } from "node:timers/promises";
+import { expect, test } from "vitest";
+import { throwUncaught } from "../../../src/lib/platform/isolated-callback.ts";
+import { Listeners } from "../../../src/lib/platform/listeners.ts";
+import { withResolvers } from "../../../src/lib/platform/with-resolvers.ts";
+
+function setUp() {
+  const time = { nowMs: 0 };
+  const warnings: object[] = [];
+  const owner = {
+    clock: { nowMs: () => time.nowMs },
+    isClosing: () => false,
+    onError: throwUncaught,
+    warn: (values: object, message: string) => void warnings.push({ ...values, message }),
+  };
+  return { time, warnings, listeners: new Listeners<number>(owner, { event: "tick" }) };
+}
+
+test("an event that arrives when a call has lasted 10 s causes one warning for each such listener", async () => {
+  const { time, warnings, listeners } = setUp();
+  const first = () => new Promise(() => {});
+  listeners.add(first);
+  listeners.add(() => new Promise(() => {}));
+  listeners.add(async () => {});
+  listeners.emit(1);
+  await turn();
+  time.nowMs = 9999;
+  listeners.emit(2);
+  expect(warnings).toEqual([]);
+  await turn();
+  time.nowMs = 10_000;
+  listeners.emit(3);
+  listeners.emit(4);
+  const message = expect.stringContaining("has not finished in 10 s");
+  expect(warnings).toEqual([
+    { event: "tick", listener: "first", message },
+    { event: "tick", message },
+  ]);
+});
+
+test("a backlog of short calls that lasts a minute causes no warning", async () => {
+  const { time, warnings, listeners } = setUp();
+  let calls = 0;
+  listeners.add(async () => {
+    await turn();
+    time.nowMs += 6000;
+    if (++calls < 10) listeners.emit(calls);
+  });
+  for (let event = 0; event < 5; event++) listeners.emit(event);
+  await expect.poll(() => calls).toBe(14);
+  expect(warnings).toEqual([]);
+});
+
+test("a listener that has returned causes no warning when another one blocks the thread for 10 s", async () => {
+  const { time, warnings, listeners } = setUp();
+  listeners.add(() => "done");
+  listeners.add((event) => {
+    time.nowMs += 10_000;
+    if (event === 1) listeners.emit(2);
+  });
+  listeners.emit(1);
+  await turn();
+  expect([time.nowMs, warnings]).toEqual([20_000, []]);
+});
+
+test("a listener that begins to lose events causes one warning, and another only after it has caught up", async () => {
+  const { warnings, listeners } = setUp();
+  const { promise, resolve } = withResolvers<void>();
+  const emit = (count: number) => {
+    for (let event = 0; event < count; event++) listeners.emit(event);
+  };
+  listeners.add(() => promise);
+  emit(1);
+  await turn();
+  emit(10_000);
+  expect(warnings).toEqual([]);
+  emit(500);
+  expect(warnings).toEqual([{ event: "tick", message: expect.stringContaining("more than 10000 events behind") }]);
+  resolve();
+  await turn();
+  emit(10_001);
+  expect(warnings).toHaveLength(2);
+});
