@@ -5,6 +5,7 @@
 import { invalidOption } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";
+import { errorText } from "./log-text.ts";
 
 const LEVELS = ["debug", "info", "warn", "error"] as const;
 
@@ -17,6 +18,8 @@ export function checkedLogger(logger: Logger | undefined): Logger | undefined {
   if (logger === undefined || LEVELS.every((level) => typeof logger?.[level] === "function")) return logger;
   throw invalidOption("logger", logger, `an object with the methods ${LEVELS.join(", ")}, such as a pino logger`);
 }
+
+type LineValues = Readonly<Record<string, unknown>>;
 
 interface Period {
   readonly endMs: number;
@@ -47,9 +50,22 @@ export class ClientLog {
     }
     if (++period.lines > LINES_MAX) return;
     try {
-      this.#logger[level]({ cluster: this.#cluster, ...values, ...(suppressed > 0 ? { suppressed } : {}) }, message);
+      this.#print(level, { cluster: this.#cluster, ...values, ...(suppressed > 0 ? { suppressed } : {}) }, message);
     } catch {
       // There is nowhere to report this, and the caller may be in the middle of giving up a lease.
+    }
+  }
+
+  /** `JSON.stringify` leaves out an error's message, so `reason` repeats it. */
+  #print(level: keyof Logger, values: LineValues, message: string): void {
+    const { err, ...others } = values;
+    if (err === undefined) return this.#logger[level](values, message);
+    const reason = errorText(err);
+    try {
+      this.#logger[level]({ ...values, reason }, message);
+    } catch {
+      // `JSON.stringify` throws if the error has a cycle or a bigint among its properties.
+      this.#logger[level]({ ...others, reason }, message);
     }
   }
 }

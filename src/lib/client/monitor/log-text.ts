@@ -24,9 +24,11 @@ export function errorText(error: unknown): string {
   return messages.map((message) => message.slice(0, share)).join(": ");
 }
 
-/** Makes one line of the arguments of a logger. */
-export const logText = ({ err, ...values }: { readonly err?: unknown }, message: string): string =>
-  `${message}${err === undefined ? "" : `: ${errorText(err)}`} ${JSON.stringify(values)}`;
+/** Makes one line of the arguments of a logger. The `reason` beside an error only repeats its text, and is left out. */
+export function logText({ err, ...values }: { readonly err?: unknown }, message: string): string {
+  if (err === undefined) return `${message} ${JSON.stringify(values)}`;
+  return `${message}: ${errorText(err)} ${JSON.stringify({ ...values, reason: undefined })}`;
+}
 
 const warn = (values: { readonly err?: unknown }, message: string): void =>
   emitWarning(logText(values, message), {

@@ -1,0 +1,44 @@
+/** What different loggers make of an error in the client's log. */
+import { pino } from "pino";
+import { expect, test } from "vitest";
+import { ClientLog } from "../../../../src/lib/client/monitor/client-log.ts";
+import { WARNINGS } from "../../../../src/lib/client/monitor/log-text.ts";
+import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
+import { VirtualClock } from "../../../support/virtual-clock.ts";
+import { recordWarnings } from "../../../support/warnings.ts";
+
+const logError = (logger: Logger, err: unknown) =>
+  new ClientLog(logger, "zy", new VirtualClock()).write("error", { err }, "failed");
+
+function circularError() {
+  const error = new Error("down");
+  return Object.assign(error, { request: { error } });
+}
+
+test.each([
+  ["a plain error", new Error("down"), "down"],
+  ["an error with a cause", new Error("fetch failed", { cause: new Error("down") }), "fetch failed: down"],
+  ["an error with a cycle", circularError(), "down"],
+  ["an error with a bigint", Object.assign(new Error("down"), { id: 1n }), "down"],
+])("a logger that only calls JSON.stringify prints the message of %s, once", (_, err, reason) => {
+  const lines: string[] = [];
+  const write = (values: object, message: string) => void lines.push(JSON.stringify({ ...values, message }));
+  logError({ debug: write, info: write, warn: write, error: write }, err);
+  expect(lines.map((line) => JSON.parse(line))).toMatchObject([{ cluster: "zy", reason, message: "failed" }]);
+});
+
+test("pino prints the same err as when the application logs the error itself", () => {
+  const lines: { err: unknown }[] = [];
+  const logger = pino({}, { write: (line) => void lines.push(JSON.parse(line)) });
+  const err = Object.assign(new TypeError("down", { cause: new Error("refused") }), { code: "E1" });
+  logError(logger, err);
+  logger.error({ err }, "failed");
+  expect(lines[0]?.err).toMatchObject({ type: "TypeError", code: "E1" });
+  expect(lines[0]?.err).toEqual(lines[1]?.err);
+});
+
+test("a process warning has the error's message only once", () => {
+  const warnings = recordWarnings();
+  logError(WARNINGS, new Error("down"));
+  expect(warnings()).toEqual(['failed: down {"cluster":"zy"}']);
+});
