@@ -15,6 +15,7 @@ import { GraftError, reasonOf } from "../../errors.ts";
 import { withoutStack } from "../../platform/call-chain.ts";
 import { Latch } from "../../platform/latch.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
+import { nextTurn } from "../../raft/ports/clock.ts";
 import { ClaimState, type Fence, LockKind } from "../../wire/store-messages.ts";
 import { onAbort } from "../calls/signals.ts";
 import { hasCode, isTemporary, type Result } from "../calls/store-access.ts";
@@ -68,6 +69,11 @@ export async function acquire(
       }
       if (isAborted()) throw abortReason(context, claim, signal.aborted ? signal : stop);
     }
+  } catch (error) {
+    // The release is written at the end of this turn. A process that exits on the error before that would leave its
+    // claim in the queue, where it would be granted and then held until the lease ends.
+    await nextTurn(context.clock);
+    throw error;
   } finally {
     answered();
   }
