@@ -65,11 +65,12 @@ export class EphemeralKeys {
   }
 
   /**
-   * Notes any other write that has just been sent. Its keys are no longer kept alive, unless it surely changes nothing.
+   * Notes any other write that has just been sent. Its keys are no longer kept alive, unless the write is refused or
+   * `replacesKeys` is false for its result.
    */
-  noteWrite<T>(keys: readonly string[], sent: Promise<T>, hasChanged: (result: T) => boolean): void {
+  noteWrite<T>(keys: readonly string[], sent: Promise<T>, replacesKeys: (result: T) => boolean): void {
     const kept = keys.filter((key) => this.#intents.has(key));
-    if (kept.length > 0) this.#noteIntent(kept, null, sent, hasChanged);
+    if (kept.length > 0) this.#noteIntent(kept, null, sent, replacesKeys);
   }
 
   /** Notes a deletion of a prefix whose first step has just been sent. */
@@ -85,7 +86,7 @@ export class EphemeralKeys {
     keys: readonly string[],
     write: CheckedWrite | null,
     sent: Promise<T>,
-    hasChanged: (result: T) => boolean,
+    replacesKeys: (result: T) => boolean,
   ): void {
     const intents = keys.map((key) => [key, { write, earlier: this.#intents.get(key), hasFailed: false }] as const);
     for (const [key, intent] of intents) this.#intents.set(key, intent);
@@ -93,7 +94,7 @@ export class EphemeralKeys {
       for (const [key, intent] of intents) this.#settle(key, intent, mayHaveChanged);
     };
     sent.then(
-      (result) => settle(hasChanged(result)),
+      (result) => settle(replacesKeys(result)),
       (error: unknown) => settle(hasCode(error, "UNCERTAIN")),
     );
   }

@@ -156,20 +156,23 @@ export class KeyWriter {
     const key = textOf(command.key);
     if (this.#claim !== null) return this.#sendAsTransaction(key, command, signal);
     const sent = this.#deps.client.submit(ownProposalOf(encodeCommand(command)), "store", signal).then(checkedResult);
-    this.#deps.ephemeralKeys.noteWrite([key], sent, ({ type }) => type === "written");
+    this.#deps.ephemeralKeys.noteWrite([key], sent, (result) => replacesKey(command, result));
     return sent;
   }
 
   async #sendAsTransaction(key: string, command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
     const expect = "expectation" in command ? [conditionOf(key, command.expectation)] : [];
     const write = ["value" in command ? { put: key, value: command.value } : { delete: key }];
-    const result = await this.#execute(checkedTransaction({ expect, write }), signal);
-    const { done, revision } = outcomeOf(result);
-    if (done && "value" in command) return { type: "written", revision };
-    return { type: done ? "written" : "conflict", revision: previousOf(result) ?? 0 };
+    const replacesKeys = (result: Result): boolean => replacesKey(command, kvResultOf(command, result));
+    return kvResultOf(command, await this.#execute(checkedTransaction({ expect, write }), signal, replacesKeys));
   }
 
-  async #execute({ conditions, writes }: CheckedTransaction, signal?: AbortSignal): Promise<Result> {
+  /** If `replacesKeys` holds for the result, the client stops keeping the written keys alive. */
+  async #execute(
+    { conditions, writes }: CheckedTransaction,
+    signal?: AbortSignal,
+    replacesKeys = (result: Result): boolean => outcomeOf(result).done,
+  ): Promise<Result> {
     const { context, ephemeralKeys } = this.#deps;
     const claim = this.#claim;
     const transaction = { conditions, writes, fence: claim?.fence() ?? null };
@@ -177,7 +180,7 @@ export class KeyWriter {
       ? ephemeralKeys.transact(transaction, claim?.name, signal)
       : context.store.execute({ transaction }, claim?.name, signal);
     const keys = writes.map(({ key }) => key);
-    ephemeralKeys.noteWrite(keys, sent, (result) => outcomeOf(result).done);
+    ephemeralKeys.noteWrite(keys, sent, replacesKeys);
     return await this.#noticingLoss(sent, signal);
   }
 
@@ -211,6 +214,22 @@ const outcomeOf = ({ transaction }: Result): TransactOutcome => ({
   done: transaction?.done === true,
   revision: transaction?.revision ?? 0,
 });
+
+/** Converts the result of the transaction that stood for `command`. */
+function kvResultOf(command: KvCommand, result: Result): KvResult {
+  const { done, revision } = outcomeOf(result);
+  if (done && "value" in command) return { type: "written", revision };
+  return { type: done ? "written" : "conflict", revision: previousOf(result) ?? 0 };
+}
+
+/**
+ * Whether a command ends the life of an ephemeral key of its name. A conditional delete that finds the key absent does
+ * so too: the key has ended with a lease, and the caller does not want it back.
+ */
+function replacesKey(command: KvCommand, result: KvResult): boolean {
+  if (result.type === "conflict") return command.type === "cad" && result.revision === 0;
+  return result.type === "written";
+}
 
 /** The revision that the key of a transaction's only write had before. */
 const previousOf = ({ transaction }: Result): number | null => transaction?.previous[0] || null;
