@@ -418,6 +418,12 @@ function withoutSecrets(option: string, text: string): string {
   return urlStart < 0 ? text : text.slice(0, urlStart) + withoutCredentials(text.slice(urlStart));
 }
 
+/** Names only the type of a rejected value, such as "a string", for an option whose value may be a secret. */
+export function typeName(given: unknown): string {
+  if (given === undefined || given === null) return String(given);
+  return typeof given === "object" ? objectType(given) : `a ${typeof given}`;
+}
+
 function objectType(given: object): string {
   try {
     if (Array.isArray(given)) return "an array";

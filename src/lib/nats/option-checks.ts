@@ -3,7 +3,7 @@
  * checked when they are read.
  */
 
-import { type GraftError, invalidOption, isRecord, numberIfNumeric } from "../errors.ts";
+import { type GraftError, invalidOption, isRecord, numberIfNumeric, typeName } from "../errors.ts";
 import { warnOfUnknown } from "../platform/unknown-options.ts";
 import { WAIT_MS_MAX } from "../raft/core/types.ts";
 import { checkConnection } from "./clients.ts";
@@ -67,7 +67,7 @@ export function checkNatsOptions(given: NatsOptions, path = ""): NatsOptions {
     // The client calls a credential that is a function at each login.
     const isUsable = typeof value === "string" || (typeof value === "function" && option !== "name");
     if (value === undefined || value === null) Reflect.deleteProperty(options, option);
-    else if (!isUsable) throw invalidOption(path + option, `of type ${typeof value}`, "a string");
+    else if (!isUsable) throw invalidOption(path + option, typeName(value), "a string");
   }
   const tls = checkTls(givenTls, path);
   const files = { "tls.caFile": tls?.caFile, "tls.certFile": tls?.certFile, "tls.keyFile": tls?.keyFile };
@@ -84,11 +84,7 @@ function checkTls(tls: NatsTls | boolean | null | undefined, path: string): Nats
   if (tls === null) return null;
   if (tls === true) return {};
   if (typeof tls !== "object" || Array.isArray(tls))
-    throw invalidOption(
-      `${path}tls`,
-      `of type ${Array.isArray(tls) ? "array" : typeof tls}`,
-      "{ caFile, certFile, keyFile, handshakeFirst }",
-    );
+    throw invalidOption(`${path}tls`, typeName(tls), "{ caFile, certFile, keyFile, handshakeFirst }");
   const { handshakeFirst = false } = tls;
   if (typeof handshakeFirst !== "boolean") throw invalidOption("tls.handshakeFirst", handshakeFirst, "true or false");
   return tls;

@@ -2,7 +2,7 @@
  * Deals with options that a call does not know. None is dropped silently: it is refused if the result would not be what
  * the caller asked for, and otherwise causes a warning, because a program may pass a larger configuration object.
  */
-import { invalidOption, isRecord, shownValue } from "../errors.ts";
+import { type ErrorValues, GraftError, invalidOption, isRecord, shownValue } from "../errors.ts";
 import { emitWarning } from "./stderr.ts";
 
 /**
@@ -82,10 +82,23 @@ const unknownIn = (given: object, known: readonly string[]): string[] =>
 const adviceOn = (known: readonly string[]): string =>
   known.length === 0 ? "the call has no options" : `the options are ${known.join(", ")}`;
 
+/** Returns the INVALID_OPTION error for a field that the object `option` must not have. */
+export function unknownField(
+  option: string,
+  name: string,
+  known: readonly string[],
+  details?: ErrorValues,
+): GraftError {
+  const value = shownValue(option, name);
+  const fields = known.join(", ");
+  const message = `Invalid ${option}: got the unknown field ${JSON.stringify(value)}, expected one of ${fields}.`;
+  return new GraftError("INVALID_OPTION", message, { option, value, allowed: `only the fields ${fields}`, ...details });
+}
+
 const refusal = (call: string, name: string, known: readonly string[]): Error =>
-  invalidOption("options", name, known.length === 0 ? `none for ${call}` : `only the fields ${known.join(", ")}`, {
-    call,
-  });
+  known.length === 0
+    ? invalidOption("options", name, `none for ${call}`, { call })
+    : unknownField("options", name, known, { call });
 
 /** Limits the warnings of a program that passes data where options belong. */
 const WARNINGS_MAX = 100;

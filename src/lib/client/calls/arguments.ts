@@ -1,6 +1,6 @@
 /** Checks the arguments of the coordination client at run time, for JavaScript callers. */
 import { invalidOption, optionalOptions } from "../../errors.ts";
-import { withoutTimeouts } from "../../platform/unknown-options.ts";
+import { unknownField, withoutTimeouts } from "../../platform/unknown-options.ts";
 import { checkedKey } from "../kv/kv-arguments.ts";
 
 export function checkedClaimName(name: string): string {
@@ -37,7 +37,7 @@ export function checkedOptions<Options extends object>(
   if (given === undefined) return {};
   const options = optionalOptions(option, given, `an object with ${known.join(", ")}`);
   const unknown = Object.keys(options).find((name) => !known.some((each) => each === name));
-  if (unknown !== undefined) throw invalidOption(option, unknown, `only the fields ${known.join(", ")}`);
+  if (unknown !== undefined) throw unknownField(option, unknown, known);
   return options;
 }
 

@@ -3,7 +3,7 @@
  * Clients use the real clock and `Math.random`, unless the simulator passes its own.
  */
 
-import { invalidOption } from "../../errors.ts";
+import { invalidOption, typeName } from "../../errors.ts";
 import { connectNats, type NatsOptions } from "../../nats/connection.ts";
 import type { NatsLink } from "../../nats/link.ts";
 import { NATS_ACCESS_OPTIONS } from "../../nats/option-checks.ts";
@@ -162,11 +162,7 @@ export function checkClientOptions(
   known: Readonly<Record<string, true>> = OPTIONS,
 ): void {
   if (typeof options !== "object" || options === null || Array.isArray(options))
-    throw invalidOption(
-      "options",
-      options === null ? "null" : `of type ${typeof options}`,
-      "an object with servers and cluster",
-    );
+    throw invalidOption("options", typeName(options), "an object with servers and cluster");
   const { cluster, callTimeoutMs = 1, concurrency = 1 } = options;
   if (!isName(cluster)) throw invalidOption("cluster", cluster, "1 to 64 letters, digits, _ or -");
   if (typeof callTimeoutMs !== "number" || !(callTimeoutMs > 0))
