@@ -1,12 +1,14 @@
 /** The tutorials work as they are written, in both languages. */
 import { once } from "node:events";
+import { symlinkSync } from "node:fs";
 import { createConnection } from "node:net";
+import { join } from "node:path";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { STEADY } from "../support/live-cluster.ts";
 import { skipOnWindows } from "../support/platform.ts";
 import { follow, freePort, newProject, saveProgram, Terminal } from "./follow-page.ts";
-import { codeBlocksOf, read } from "./pages.ts";
+import { codeBlocksOf, ROOT, read } from "./pages.ts";
 
 beforeEach((context) => skipOnWindows(context, "a POSIX shell and signals"));
 
@@ -68,5 +70,39 @@ test.each(["docs/client.md", "docs/zh/client.md"])(
     expect([response.status, response.headers.get("connection")]).toEqual([200, "close"]);
     expect(await response.text()).toBe("visit 1");
     await stopped;
+  },
+);
+
+const FAILING_JOB = `// job.mjs
+import { connect } from "graft-ts";
+import { logger } from "./logger.mjs";
+
+const graft = await connect({ cluster: "graft", logger });
+const report = graft.schedule("report", { cron: "@yearly" });
+void report.run(() => Promise.reject(new Error("the database is down")));
+await report.trigger({ wait: true });
+await graft.close();
+`;
+
+test.each(["docs/client.md", "docs/zh/client.md"])(
+  "with the adapter of %s, winston prints the message and the stack of a failed job's error",
+  async (page) => {
+    const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent" });
+    onTestFinished(() => cluster.close());
+    const folder = newProject();
+    symlinkSync(join(ROOT, "node_modules/winston"), join(folder, "node_modules/winston"));
+    for (const { code } of codeBlocksOf(read(page))) saveProgram(folder, code);
+    saveProgram(folder, FAILING_JOB);
+    const job = new Terminal("node job.mjs", folder, { NATS_URL: (await cluster.access()).nats.servers.join() });
+    await job.succeeds();
+    const errors = job.output.split("\n").filter((line) => line.includes('"level":"error"'));
+    expect(errors.map((line) => JSON.parse(line))).toMatchObject([
+      {
+        message: "the work of a job has failed",
+        schedule: "report",
+        reason: "the database is down",
+        stack: expect.stringContaining("job.mjs"),
+      },
+    ]);
   },
 );
