@@ -1,8 +1,8 @@
 /**
  * Writes the fixtures of a release with feature level 3: the data folders of a three-node cluster with namespaces,
  * shared locks and counters, a backup, a restored folder, a recording, the removal of a member, a sample of its NATS
- * messages, and the names that it exports. DIST_OF_THE_RELEASE must lie in a checkout of the release, because its API
- * reports are read too.
+ * messages, the failures of `failure-fixtures.mjs`, and the names that it exports. DIST_OF_THE_RELEASE must lie in a
+ * checkout of the release, because its API reports are read too.
  *
  *     node test/released/write-level-3-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
  *
@@ -14,6 +14,7 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { errorCodes, exportedTypes } from "./api-report.mjs";
 import { copyFolder, copyZipped, firstOf, hexOf, sampleOfFrames, startTap, until } from "./capture.mjs";
+import { recordUnusableSnapshot, refusedDeparture, saveVerdict } from "./failure-fixtures.mjs";
 
 const [dist, target] = process.argv.slice(2);
 const load = (entry) => import(pathToFileURL(resolve(dist, `${entry}.js`)));
@@ -128,6 +129,7 @@ const clients = (await operator.clients()).map(({ namespace, client, leaseId, is
 const leader = nodes.find((node) => node.state === "leader");
 const asOperator = { reply: "graft-operator.fixture.fixtures", noMux: true, timeout: 10_000 };
 const status = (await tap.request(`graft.fixture.operator.status.${leader.id}`, "", asOperator)).string();
+const addressed = { to: leader.id, ...(await exchange(/\.operator\.manage\./, () => operator.namespaces())) };
 const { clusterId, voters } = await leader.report();
 copyZipped(await leader.dumpRecording(join(data, "recording.graft")), join(target, "recording.graft"));
 // Stop the nodes without closing the clients, so that the clients' leases remain in the data folders.
@@ -138,7 +140,7 @@ for (const id of IDS) copyFolder(join(data, id), join(target, id));
 const restarted = await Promise.all(IDS.map((id) => start(id)));
 const file = join(data, "fixture.backup");
 await release.backup(file, access);
-await Promise.all(restarted.map((node) => node.close()));
+const departure = await refusedDeparture(restarted, { tap, traffic });
 copyZipped(file, join(target, "fixture.backup"));
 await release.restore(file, { dataDir: join(data, "restored"), maxTtlMs: 0 });
 copyFolder(join(data, "restored"), join(target, "restored"));
@@ -156,11 +158,22 @@ await tap.flush();
 const isRemoval = ({ subject, hex }) => subject.endsWith(".members") && hex.includes(hexOf('"remove"'));
 const removal = traffic.findLast(isRemoval).hex;
 copyZipped(await restored.dumpRecording(join(data, "removal.graft")), join(target, "removal.graft"));
+
+// While the restored cluster runs, an old member and a second restore of the backup each get a verdict.
+await release.restore(file, { dataDir: join(data, "second"), maxTtlMs: 0 });
+for (const [name, code] of Object.entries({ a: "CLUSTER_SUPERSEDED", second: "OLD_CLUSTER_RUNNING" }))
+  await saveVerdict({
+    start: (dataDir) => release.startNode({ cluster: { name: "fixture" }, nats: { servers }, dataDir }),
+    folder: join(data, name),
+    code,
+    target: join(target, "verdicts", name),
+  });
 await restored.close();
 copyFolder(join(data, "restored"), join(target, "after-removal/restored"));
 
 const frames = sampleOfFrames(traffic);
-const manifest = { clusterId, voters, namespaces, listed, clients, status, removal, frames };
+await recordUnusableSnapshot({ release, servers, data, target: join(target, "unusable-snapshot.graft") });
+const manifest = { clusterId, voters, namespaces, listed, clients, status, addressed, removal, departure, frames };
 const writeJson = (name, value) => writeFileSync(join(target, name), `${JSON.stringify(value, null, 2)}\n`);
 writeJson("manifest.json", manifest);
 
