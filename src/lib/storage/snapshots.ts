@@ -39,6 +39,7 @@ import type { PinnedSnapshot, SnapshotSink, SnapshotStore } from "../raft/ports/
 import { BLOCK_BYTES, BlockChecksums } from "./block-checksums.ts";
 import { readConfiguration, writeConfiguration } from "./entry-record.ts";
 import type { File, FileSystem } from "./file-system.ts";
+import { incompressibleChunks } from "./incompressible.ts";
 import { readPosition, writePosition } from "./record.ts";
 import { logDamaged, needingSpace, onDisk, otherVersion } from "./storage-errors.ts";
 
@@ -70,6 +71,7 @@ export class SnapshotFiles implements SnapshotStore {
   readonly #pins = new Map<PinnedSnapshot, CompleteSnapshot>();
   #unfinished: Sink | null = null;
   #beginning: Promise<unknown> = Promise.resolve();
+  #spaceChecks = 0;
   #isClosed = false;
 
   constructor(fileSystem: FileSystem, folder: string, complete: CompleteSnapshot | null) {
@@ -108,12 +110,16 @@ export class SnapshotFiles implements SnapshotStore {
     return sink;
   }
 
-  /** Writes a file of the snapshot's size and removes it. The free space of the volume would not show a quota. */
+  /**
+   * Writes a file of the snapshot's size and removes it. The free space of the volume would not show a quota. Each
+   * check writes other bytes, because a volume that deduplicates may still hold those of an earlier one.
+   */
   async hasSpaceFor({ last, configuration, bytes }: SnapshotMeta): Promise<boolean> {
-    const zeros = Buffer.alloc(Math.min(bytes, WRITE_BYTES));
+    this.#spaceChecks += 1;
+    const filler = incompressibleChunks(`${this.#folder} ${this.#spaceChecks}`, bytes);
     try {
       const sink = await this.begin(last, configuration);
-      while (sink.offset < bytes) await sink.write(zeros.subarray(0, bytes - sink.offset));
+      for (const chunk of filler) await sink.write(chunk);
       await sink.writeEnd();
       return true;
     } catch (error) {
