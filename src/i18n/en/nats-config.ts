@@ -23,6 +23,18 @@ export const NATS_CONFIG_EN = {
   "from.gained": "these users gain a login: {users}.",
   "from.replaced": "these users gain a login with a new key, and lose that of the old key: {users}.",
   "from.lost": "these users lose their login: {users}.",
+  "from.otherCluster":
+    "these users lose all their rights in the cluster {former}, because the output is for {cluster}: {users}.",
+  "from.gainsRight": "{user} gains the right to {right}.",
+  "from.losesRight": "{user} loses the right to {right}.",
+  "from.renamed": "{user} (whose key was that of {former})",
+  "right.read": "read the namespace {namespace}",
+  "right.write": "write to the namespace {namespace}",
+  "right.readWrite": "read and write the namespace {namespace}",
+  "right.node": "run the node {id}",
+  "right.operator": "act as the operator",
+  "right.publish": "publish to {subjects}",
+  "right.subscribe": "subscribe to {subjects}",
   "from.ownSettings":
     "{file} has settings that the output lacks, the first in line {line}. Move them into a file that includes this one before you replace it.",
   "from.empty":

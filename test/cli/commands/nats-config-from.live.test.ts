@@ -143,6 +143,115 @@ describe("the report of nats-config --from on stderr", () => {
   });
 });
 
+describe("the rights that nats-config --from reports", () => {
+  const rights = (stderr: string): string[] =>
+    [...stderr.matchAll(/: (.* (?:gains|loses)) the right to (.*)\.$/gm)].map(([, who, right]) => `${who}: ${right}`);
+
+  test.each([
+    [
+      "a user moves to another namespace",
+      "--read-write client,shop",
+      ["client loses: read and write the namespace default", "client gains: read and write the namespace client"],
+    ],
+    ["a user is added", "--read-write client=default,shop,batch", ["batch gains: read and write the namespace batch"]],
+    [
+      "a user gets a second namespace",
+      "--read-only reports=shop,reports=default",
+      ["reports gains: read the namespace default"],
+    ],
+    [
+      "a writer and a reader change places",
+      "--read-write client=default,reports=shop --read-only shop=shop",
+      ["reports gains: write to the namespace shop", "shop loses: write to the namespace shop"],
+    ],
+    [
+      "a client becomes the operator, and the operator a reader",
+      "--operator client --read-only reports=shop,ops=shop",
+      ["client gains: act as the operator", "ops loses: act as the operator", "ops gains: read the namespace shop"],
+    ],
+    [
+      "a node becomes a reader, and a reader a node",
+      "--nodes n1,n2,n3,n4,reports --read-only n5=shop",
+      [
+        "reports loses: read the namespace shop",
+        "reports gains: run the node reports",
+        "n5 loses: run the node n5",
+        "n5 gains: read the namespace shop",
+      ],
+    ],
+    ["the lists only change their order", "--read-write shop,client=default --nodes n5,n4,n3,n2,n1", []],
+  ])("are those that change when %s", async (_, flags, expected) => {
+    const { from } = await configured();
+    expect(rights((await from(...flags.split(" "))).stderr)).toEqual(expected);
+  });
+
+  test("are named in Chinese too", async () => {
+    const { from } = await configured();
+    const { stderr } = await from("--read-write", "client,shop", "--lang", "zh");
+    expect(stderr).toMatch(/client 将失去权限：读写命名空间 default。\n.*client 将获得权限：读写命名空间 client。/);
+  });
+
+  test("are all lost in the earlier cluster if the name changes, which takes one message", async () => {
+    const { from } = await configured("--name billing --read-write client=default,shop");
+    const { stderr } = await from("--name", "other", "--read-only", "client=shop");
+    expect(notices(stderr)).toEqual([
+      expect.stringMatching(/cluster billing, .* other: n1, n2, n3, client, shop, admin/),
+    ]);
+    expect(rights(stderr)).toEqual(["client gains: read the namespace shop"]);
+  });
+
+  test("are compared with those of the old key if a user's key is replaced", async () => {
+    const { keys, from } = await configured();
+    for (const name of ["n1.nk", "n1.pub", "client.nk", "client.pub"]) rmSync(join(keys, name));
+    const { stderr } = await from("--read-write", "shop", "--read-only", "reports=shop,client=default");
+    expect(rights(stderr)).toEqual(["client loses: write to the namespace default"]);
+  });
+
+  test("follow a key that has moved to another user's files", async () => {
+    const { keys, from } = await configured();
+    for (const ending of ["nk", "pub"]) renameSync(join(keys, `reports.${ending}`), join(keys, `shop.${ending}`));
+    expect(rights((await from("--read-only=")).stderr)).toEqual([
+      "shop (whose key was that of reports) gains: write to the namespace shop",
+    ]);
+  });
+
+  test.each<[string, (text: string) => string, string[]]>([
+    [
+      "the recorded command",
+      (text) => text.replace("reports=shop", "reports=default"),
+      ["reports loses: read the namespace shop", "reports gains: read the namespace default"],
+    ],
+    [
+      "a row of subjects",
+      (text) => text.replace(/# client\n[^\]]*\][^[]*\[\n/, '$&"orders.>", "_INBOX.mine.*"\n'),
+      ["client loses: subscribe to orders.>"],
+    ],
+    [
+      "a subject that was taken away",
+      (text) => text.replace('"graft.billing.members", ', ""),
+      ["n1 gains: subscribe to graft.billing.members"],
+    ],
+    [
+      "an entry without permissions",
+      (text) => text.replace(/(# shop\n.*\n)[^}]*\}/, "$1"),
+      ["shop loses: publish to >", "shop loses: subscribe to >"],
+    ],
+    [
+      "an entry in another layout, with a password beside it",
+      (text) =>
+        text.replace(
+          /# shop\n(.*)\n[^}]*\}/,
+          'permissions = { publish = { deny = ["a"], allow = ["graft.>"] }, "subscribe": ">" "password": "secret" }\n# shop\n$1',
+        ),
+      ["shop loses: publish to graft.>", "shop loses: subscribe to >"],
+    ],
+  ])("come from the file's permissions after an edit by hand: %s", async (_, edited, expected) => {
+    const { file, text, from } = await configured();
+    writeFileSync(file, edited(text));
+    expect(rights((await from()).stderr)).toEqual(expected);
+  });
+});
+
 describe("nats-config --from exits with 2 and creates no key when it is given", () => {
   const refused = (message: RegExp) => ({ exitCode: 2, stdout: "", stderr: expect.stringMatching(message) });
   const appended = (words: string) => (text: string) => text.replace(COMMAND_LINE, (line) => `${line} ${words}`);

@@ -52,7 +52,7 @@ export const NATS_CONFIG_COMMAND = defineCommand({
       const { options, keyFolder } = configSettingsOf(choices, earlier?.settings);
       const { text: configuration, users } =
         keyFolder === null ? natsConfig(options) : natsConfigWithKeys(options, keyFolder, notify);
-      if (earlier !== null) for (const change of changesFrom(earlier, configuration)) notify(change);
+      if (earlier !== null) for (const change of changesFrom(earlier, configuration, options.cluster)) notify(change);
       for (const user of users) run.emitJson("user", user);
       run.emitJson("natsConfig", { cluster: options.cluster, count: users.length, text: configuration });
       run.print(configuration.trimEnd());
