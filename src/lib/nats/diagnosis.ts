@@ -5,7 +5,7 @@
  */
 export class LoginRefused extends Error {}
 
-/** The login did not reach the server in time. That says nothing about the credentials, and the next one may succeed. */
+/** The login did not reach the server in time, which says nothing about the credentials. */
 export class LoginTimedOut extends Error {}
 
 /** Converts an OpenSSL error to a readable reason. `offered` is true if the client has a certificate to present. */

@@ -151,3 +151,41 @@ test("storeCapacity compares the sum of the namespaces' quotas with the capacity
     expect(await capacity()).toMatchObject({ isOvercommitted: true });
   }
 });
+
+/** An operator whose only node counts the status requests, and answers them while `leads` is true. */
+function countingStatus(timeoutMs?: number) {
+  const node = { statusRequests: 0, leads: true };
+  const emptyPage = Buffer.from('{"items":[],"next":null}');
+  const verbs: Record<string, OperatorHandler> = {
+    status(_, reply) {
+      node.statusRequests += 1;
+      if (node.leads) reply(encodeStatus(statusOf("n1")));
+    },
+    manage: (_, reply) => reply(emptyPage),
+  };
+  return { node, operator: operatorOf(verbs, timeoutMs) };
+}
+
+test.each([
+  ["reads", 1, (operator: Operator) => operator.namespaces()],
+  ["changes", 1, (operator: Operator) => operator.setLimits("default", { leases: 1 })],
+  ["calls of capacity()", 2, (operator: Operator) => operator.capacity()],
+])("concurrent %s share their requests for the status", async (_, searches, call) => {
+  const { node, operator } = countingStatus();
+  await Promise.all(Array.from({ length: 300 }, () => call(operator)));
+  // On a host that stalls, a search and an attempt can time out and be repeated.
+  expect(node.statusRequests).toBeGreaterThanOrEqual(searches);
+  expect(node.statusRequests).toBeLessThan(10);
+});
+
+test("a call that has joined a search for the leader goes on when the call that started the search has run out of time", async () => {
+  const { node, operator } = countingStatus(2000);
+  node.leads = false;
+  const first = operator.namespaces().catch((error: GraftError) => error.code);
+  // Each search sends two requests, so the second search has begun, and the first call has less than a second left.
+  await expect.poll(() => node.statusRequests).toBeGreaterThan(2);
+  const second = operator.namespaces();
+  expect(await first).toBe("NO_LEADER");
+  node.leads = true;
+  expect(await second).toEqual([]);
+});

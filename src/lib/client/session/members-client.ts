@@ -3,12 +3,14 @@
  * members.
  *
  * A request that was certainly not executed is retried until the deadline. A change that got no answer is never sent
- * again, and may still commit. An error says that nothing was changed only if that is certain.
+ * again, and may still commit. An error says that nothing was changed only if that is certain. So NATS gets the chance
+ * to refuse the subject and the inbox before a change is sent, and a later refusal leaves the outcome open.
  */
 
-import { clientClosed, GraftError, invalidOption } from "../../errors.ts";
+import { clientClosed, type ErrorCode, GraftError, invalidOption } from "../../errors.ts";
 import { natsRefused } from "../../nats/errors.ts";
 import type { LinkFrame, NatsLink } from "../../nats/link.ts";
+import { trySubject } from "../../nats/refusals.ts";
 import { members } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { namingCluster } from "../../platform/timeouts.ts";
@@ -35,6 +37,9 @@ const LIST_WAIT_MS = 1000;
 const RETRY_MS = 250;
 /** How often a call that gets no answer asks whether the leader is draining. */
 const DRAIN_POLL_MS = 500;
+
+/** The next leader refuses a second copy of a removal with these codes, if it has the first copy in its log. */
+const AFTER_REMOVAL: readonly ErrorCode[] = ["UNKNOWN_NODE", "TIMED_OUT"];
 
 type Done = Exclude<MembersAnswer, { type: "error" }>;
 
@@ -68,7 +73,7 @@ export class MembersClient {
     link.watch({
       onPublicationRefused: (subject, reason) => {
         if (subject === members(cluster))
-          for (const call of this.#calls) call.fail(natsRefused(link.servers, "a request", reason));
+          for (const call of this.#calls) call.abandon(natsRefused(link.servers, "a request", reason));
       },
     });
   }
@@ -113,7 +118,7 @@ export class MembersClient {
   close(): void {
     this.#isClosed = true;
     this.#inbox.close();
-    for (const call of this.#calls) call.fail(call.mayBeDone ? uncertain(clientClosed().message) : clientClosed());
+    for (const call of this.#calls) call.abandon(clientClosed());
   }
 
   #timeoutOf({ type }: MembersRequest): number {
@@ -125,19 +130,21 @@ export class MembersClient {
     if (this.#isClosed) throw clientClosed();
     const { link, cluster } = this.#options;
     const timeoutMs = this.#timeoutOf(request);
-    const call = new Call(hostNowMs() + timeoutMs);
+    const call = new Call(request.type, hostNowMs() + timeoutMs);
     const newInbox = await this.#inbox.choose(Math.min(LIST_WAIT_MS, timeoutMs / 4));
     if (this.#isClosed) throw clientClosed();
     const inbox = newInbox();
     const answers = link.subscribe(
       inbox,
       (frame) => call.handleFrame(frame),
-      (reason) => call.fail(natsRefused(link.servers, "an inbox", reason)),
+      (reason) => call.abandon(natsRefused(link.servers, "an inbox", reason)),
     );
     this.#calls.add(call);
     try {
       for (;;) {
-        const isSent = link.publish(members(cluster), encodeMembersMessage(withTimeLeft(request, call)), inbox);
+        const isSent =
+          (request.type === "list" || (await this.#mayChange(call))) &&
+          link.publish(members(cluster), encodeMembersMessage(withTimeLeft(request, call)), inbox);
         call.mayBeDone = request.type !== "list" && (isSent || call.isInDoubt);
         const answer = isSent ? await this.#answerTo(request, call, newInbox()) : "retry";
         if (typeof answer === "object") return answer;
@@ -156,6 +163,17 @@ export class MembersClient {
       this.#calls.delete(call);
       answers.drain();
     }
+  }
+
+  /**
+   * Waits until NATS has had the chance to refuse the subject and the call's inbox. Returns false if the change must
+   * not be sent now: NATS does not answer, or an earlier attempt has been answered meanwhile.
+   * @throws GraftError if the call has failed meanwhile
+   */
+  async #mayChange(call: Call): Promise<boolean> {
+    const { link, cluster } = this.#options;
+    const tried = trySubject(link, members(cluster));
+    return (await within(Promise.race([call.answered, tried]), call.leftMs)) === true && !this.#isClosed;
   }
 
   /**
@@ -190,7 +208,8 @@ export class MembersClient {
  *
  * An attempt may reach both a former leader, which answers NOT_LEADER at once, and the current leader, which may take
  * longer. The client then retries a change that is already running, and gets CHANGE_UNDER_WAY. So after such a retry
- * (`isInDoubt`), that answer causes another retry instead of a failure.
+ * (`isInDoubt`), that answer causes another retry instead of a failure. The answer to the earlier attempt may also be
+ * lost, so a refusal that a successful earlier attempt would cause leaves the outcome open.
  */
 class Call {
   /** True if the request was sent again although a leader may be executing an earlier attempt. */
@@ -199,14 +218,15 @@ class Call {
   mayBeDone = false;
   /** True once the deadline has been extended because the leader is draining. */
   isExtended = false;
+  readonly #type: MembersRequest["type"];
   #endsAtMs: number;
   #retry: () => void = () => undefined;
   readonly #answer = withResolvers<Done>();
   /** Resolves with the answer, or rejects with the leader's GraftError. */
   readonly answered = this.#answer.promise;
-  readonly fail: (error: GraftError) => void = this.#answer.reject;
 
-  constructor(endsAtMs: number) {
+  constructor(type: MembersRequest["type"], endsAtMs: number) {
+    this.#type = type;
     this.#endsAtMs = endsAtMs;
     this.answered.catch(() => undefined); // The promise may be rejected after the caller has stopped waiting.
   }
@@ -229,6 +249,11 @@ class Call {
     return Promise.race([this.answered, retry]);
   }
 
+  /** Ends the call for a reason that says nothing about the attempts that have been sent. */
+  abandon(cause: GraftError): void {
+    this.#answer.reject(this.mayBeDone ? uncertain(cause.message, { cause }) : cause);
+  }
+
   handleFrame(frame: LinkFrame): void {
     const answer = frame.isNoResponders ? null : answerFrom(frame.bytes);
     if (frame.isNoResponders) this.#retry();
@@ -236,7 +261,9 @@ class Call {
     else if (answer.type !== "error") this.#answer.resolve(answer);
     else if (answer.code === "NOT_LEADER") setTimeout(() => this.#retryInDoubt(), RETRY_MS);
     else if (answer.code === "CHANGE_UNDER_WAY" && this.isInDoubt) this.#retry();
-    else this.fail(membersErrorOf(answer));
+    else if (this.#type === "remove" && this.isInDoubt && AFTER_REMOVAL.includes(answer.code))
+      this.abandon(membersErrorOf(answer));
+    else this.#answer.reject(membersErrorOf(answer));
   }
 
   /**
@@ -256,7 +283,7 @@ function withTimeLeft(request: MembersRequest, { leftMs }: Call): MembersRequest
 }
 
 const LAST_ATTEMPT = {
-  unsent: "the connection to NATS is down",
+  unsent: "the connection to NATS is down, or does not answer",
   retry: "no node takes the request",
   late: "no answer in time",
 } as const;
@@ -271,5 +298,5 @@ const noLeader = (cluster: string, attempt: keyof typeof LAST_ATTEMPT): GraftErr
     },
   );
 
-const uncertain = (reason: string): GraftError =>
-  new GraftError("UNCERTAIN", `the change may still be committed: ${reason}`, { reason });
+const uncertain = (reason: string, options?: ErrorOptions): GraftError =>
+  new GraftError("UNCERTAIN", `the change may still be committed: ${reason}`, { reason }, options);

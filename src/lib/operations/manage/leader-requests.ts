@@ -3,13 +3,19 @@
  *
  * Invariant: a change is reported as not executed only if no copy of it can have been. The caller makes sure that a
  * second copy does no harm.
+ *
+ * A search for the leader makes every node report its status, so concurrent reads share one search, and so do
+ * concurrent changes.
  */
 
-import { abortablePause } from "../../client/calls/signals.ts";
+import { abortable, abortablePause, sharedController } from "../../client/calls/signals.ts";
 import { clientClosed, GraftError, isGraftError } from "../../errors.ts";
 import type { LinkFrame } from "../../nats/link.ts";
+import { subjectChecker } from "../../nats/refusals.ts";
+import { operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { realClock } from "../../platform/real-clock.ts";
+import { SharedCall } from "../../platform/shared-call.ts";
 import { hostNowMs } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import { type Addressee, addresseeOf } from "../operator/addressing.ts";
@@ -31,25 +37,32 @@ const LEADER_KNOWN_MS = 250;
 /** After these errors the request was certainly not executed, and may succeed later. */
 const NOT_EXECUTED: readonly string[] = ["NOT_LEADER", "NO_LEADER", "OVERLOADED", "NODE_STOPPED"];
 const IN_DOUBT: readonly string[] = ["TIMED_OUT", "UNCERTAIN", "NATS_UNREACHABLE"];
+/** These errors end a request, but say nothing about a copy that has been sent. */
+const ABANDONED: readonly string[] = ["CLIENT_CLOSED", "NATS_REFUSED"];
 /** These errors describe the state after all earlier copies of the request, and the caller knows what they mean. */
 const ABOUT_THE_STATE: readonly string[] = ["NAMESPACE_EXISTS", "UNKNOWN_NAMESPACE"];
+
+type RequestKind = "read" | "change";
 
 export class LeaderRequests {
   readonly #channel: OperatorChannel;
   readonly #timeoutMs: number;
-  readonly #closing = new AbortController();
+  readonly #checkSubject: (subject: string) => Promise<void>;
+  readonly #closing = sharedController();
+  readonly #searches = { read: new SharedCall<Addressee>(), change: new SharedCall<Addressee>() };
   #lastAnswer: { readonly from: Addressee; readonly atMs: number } | null = null;
 
   constructor(channel: OperatorChannel, timeoutMs: number) {
     this.#channel = channel;
     this.#timeoutMs = timeoutMs;
+    this.#checkSubject = subjectChecker(channel.link);
   }
 
   /**
    * @throws GraftError UNCERTAIN if a change may have been executed; otherwise NO_LEADER, FEATURE_NOT_ENABLED,
    * NATS_REFUSED, NATS_UNREACHABLE, CLIENT_CLOSED or the leader's error
    */
-  async send(bytes: Uint8Array, kind: "read" | "change"): Promise<Uint8Array> {
+  async send(bytes: Uint8Array, kind: RequestKind): Promise<Uint8Array> {
     const endsAtMs = hostNowMs() + this.#timeoutMs;
     const leftMs = (): number => Math.max(1, Math.ceil(endsAtMs - hostNowMs()));
     let isInDoubt = false;
@@ -57,7 +70,7 @@ export class LeaderRequests {
       let isSent = false;
       try {
         this.#closing.signal.throwIfAborted();
-        const leader = this.#knownLeader() ?? (await this.#findLeader(leftMs));
+        const leader = this.#knownLeader() ?? (await this.#joinSearch(kind, leftMs));
         this.#closing.signal.throwIfAborted();
         isSent = true;
         const answer = await this.#channel
@@ -70,7 +83,7 @@ export class LeaderRequests {
         const { code, values } = error;
         this.#lastAnswer = null;
         if (code === "TIMED_OUT") attemptMs *= 2;
-        isInDoubt ||= kind === "change" && isSent && (IN_DOUBT.includes(code) || code === "CLIENT_CLOSED");
+        isInDoubt ||= kind === "change" && isSent && (IN_DOUBT.includes(code) || ABANDONED.includes(code));
         const mayPass = (NOT_EXECUTED.includes(code) || IN_DOUBT.includes(code)) && values.reason !== NO_CLUSTER;
         if (!mayPass || leftMs() <= RETRY_MS) throw isInDoubt ? uncertain(error) : this.#final(error);
       }
@@ -91,6 +104,29 @@ export class LeaderRequests {
   #knownLeader(): Addressee | null {
     const last = this.#lastAnswer;
     return last !== null && hostNowMs() - last.atMs < LEADER_KNOWN_MS ? last.from : null;
+  }
+
+  /** A search ends by the deadline of the request that has started it, which may be later than that of this request. */
+  async #joinSearch(kind: RequestKind, leftMs: () => number): Promise<Addressee> {
+    const search = this.#searches[kind];
+    const isJoining = search.isRunning;
+    const found = search.join(() => (kind === "read" ? this.#findLeader(leftMs) : this.#findPermittedLeader(leftMs)));
+    return isJoining ? this.#inTime(found, leftMs()) : found;
+  }
+
+  /** Lets NATS refuse the leader's subject before a change is sent. The search itself has tested the inbox. */
+  async #findPermittedLeader(leftMs: () => number): Promise<Addressee> {
+    const leader = await this.#findLeader(leftMs);
+    this.#closing.signal.throwIfAborted();
+    const subject = operatorRequest(this.#channel.cluster, MANAGE_VERB, leader.id);
+    await this.#inTime(abortable(this.#checkSubject(subject), this.#closing.signal), leftMs());
+    return leader;
+  }
+
+  async #inTime<T>(step: Promise<T>, waitMs: number): Promise<T> {
+    const result = await within(step, waitMs);
+    if (result === "late") throw noLeader(this.#channel.cluster, "no answer in time");
+    return result;
   }
 
   /** The first node that says that it leads is taken at its word. A deposed leader then refuses the request. */
@@ -145,5 +181,12 @@ const notSupported = (nodes: NodeId, reason: string): GraftError =>
 const noLeader = (cluster: string, reason: string): GraftError =>
   new GraftError("NO_LEADER", `no leader of the cluster ${cluster} answers: ${reason}`, { cluster, reason });
 
-const uncertain = ({ message: reason }: GraftError): GraftError =>
-  new GraftError("UNCERTAIN", `the change may have been made, or may still be: ${reason}`, { reason });
+function uncertain(cause: GraftError): GraftError {
+  const reason = cause.message;
+  return new GraftError(
+    "UNCERTAIN",
+    `the change may have been made, or may still be: ${reason}`,
+    { reason },
+    { cause },
+  );
+}

@@ -15,6 +15,7 @@ import { type LockMode, modeOfLimit } from "../../client/claims/lock-arguments.t
 import type { LockState } from "../../client/claims/locks.ts";
 import { checkedNamespace } from "../../client/session/namespace.ts";
 import { type GraftError, invalidOption, isRecord, reasonError, reasonOf } from "../../errors.ts";
+import { SharedCall } from "../../platform/shared-call.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import {
   CLIENT_NAME_BYTES_MAX,
@@ -25,6 +26,7 @@ import {
 import type { EntryAge, ListedClaim, ListedLock, ListedNamespace } from "../../store/listings.ts";
 import type { Check } from "../../wire/json-checks.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
+import type { ClusterStatus } from "../operator/cluster-status.ts";
 import { requestStatus } from "../operator/status.ts";
 import { type StoreCapacity, storeCapacity } from "./capacity.ts";
 import { LeaderRequests } from "./leader-requests.ts";
@@ -88,6 +90,7 @@ export async function connectOperator(options: OperatorOptions): Promise<Operato
 export class Operator {
   readonly #channel: OperatorChannel;
   readonly #requests: LeaderRequests;
+  readonly #status = new SharedCall<ClusterStatus>();
 
   /** Use `connectOperator`. @internal */
   constructor(channel: OperatorChannel, timeoutMs: number) {
@@ -165,7 +168,8 @@ export class Operator {
   /** Compares the sum of all quotas with the memory of the nodes. */
   async capacity(): Promise<StoreCapacity> {
     const namespaces = await this.namespaces();
-    return storeCapacity(namespaces, (await requestStatus(this.#channel, STATUS_MS)).nodes);
+    const { nodes } = await this.#status.join(() => requestStatus(this.#channel, STATUS_MS));
+    return storeCapacity(namespaces, nodes);
   }
 
   /**

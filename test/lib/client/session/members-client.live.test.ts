@@ -9,6 +9,7 @@ import { connectMembers } from "../../../../src/lib/client/session/connect.ts";
 import { MembersClient } from "../../../../src/lib/client/session/members-client.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
+import type { LinkFrame } from "../../../../src/lib/nats/link.ts";
 import { MembersListener } from "../../../../src/lib/node/server/members-listener.ts";
 import type { MembersHost, MembersReport } from "../../../../src/lib/raft/ports/members.ts";
 import { FakeListener } from "../../raft/driver/fake-listener.ts";
@@ -192,3 +193,27 @@ test("a plain NATS request in JSON gets a JSON answer, and a malformed one gets 
   expect(await request("")).toMatchObject({ type: "members" });
   expect(asked).toEqual(["remove n3"]);
 });
+
+test("concurrent calls share one test of the inbox", async () => {
+  const { link } = await node("n1");
+  let statusRequests = 0;
+  const onStatus = ({ reply }: LinkFrame): void => {
+    statusRequests += 1;
+    link.publish(reply, Buffer.from("{}"));
+  };
+  link.subscribe("graft.zy.operator.status", onStatus, () => undefined);
+  await link.flush();
+  const admin = await client(30_000);
+  await Promise.all(Array.from({ length: 100 }, () => admin.list()));
+  expect(statusRequests).toBe(1);
+});
+
+test.each(["UNKNOWN_NODE", "TIMED_OUT"] as const)(
+  "a repeated removal that the next leader refuses with %s fails with UNCERTAIN, because the first copy may be in its log",
+  async (code) => {
+    await node("before", { remove: notLeader });
+    let copies = 0;
+    await node("n1", { remove: () => (++copies === 1 ? never() : Promise.reject(new GraftError(code, "no"))) });
+    expect(await codeOf((await client(20_000)).remove("n3"))).toBe("UNCERTAIN");
+  },
+);

@@ -30,13 +30,13 @@ function current(nats, status, answer, link = nats.connect()) {
   return named;
 }
 
-/** Answers as version 0.10 does: to every request for its id, and without the leading "@". */
+/** Answers as version 0.10 does: to every request for its id that has a reply subject, and without the leading "@". */
 function released(nats, status, answer) {
   const link = nats.connect();
   link.subscribe("graft.graft.operator.status", ({ reply }) => link.publish(reply, encodeStatus(status)));
-  link.subscribe("graft.graft.operator.manage.n1", async ({ reply }) =>
-    link.publish(reply, Buffer.from(await answer().catch(() => NOT_LEADER))),
-  );
+  link.subscribe("graft.graft.operator.manage.n1", async ({ reply }) => {
+    if (reply !== "") link.publish(reply, Buffer.from(await answer().catch(() => NOT_LEADER)));
+  });
   return status;
 }
 
