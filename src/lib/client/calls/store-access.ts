@@ -9,6 +9,7 @@ import {
   limitExceeded,
   numberIfNumeric,
   reasonError,
+  reasonOf,
 } from "../../errors.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { hasExtendedBody } from "../../raft/ports/store.ts";
@@ -51,21 +52,39 @@ const TEMPORARY: readonly ErrorCode[] = [
   "NATS_UNREACHABLE",
 ];
 
+/** With these errors the client can no longer ask the cluster, and waiting does not help. */
+const CUT_OFF: readonly ErrorCode[] = ["NATS_REFUSED", "NATS_CLOSED", "CLIENT_CLOSED"];
+
 /** Whether the error says that the cluster cannot be reached now. */
 export const isTemporary = (error: unknown): boolean => isGraftError(error) && TEMPORARY.includes(error.code);
 
 export const hasCode = (error: unknown, code: ErrorCode): boolean => isGraftError(error) && error.code === code;
 
 /**
- * Repeats `call` for as long as the cluster cannot be reached. Rejects with the reason of `signal` when that aborts.
+ * Returns the error for a step that has failed after an earlier step of the same call has changed something. An error
+ * that would say "not executed" becomes UNCERTAIN, and `situation` says what has been done.
  */
-export async function persist<T>(call: () => Promise<T>, clock: Clock, signal: AbortSignal): Promise<T> {
+export function errorAfterChange(situation: string, cause: unknown): unknown {
+  if (!isTemporary(cause) && !CUT_OFF.some((code) => hasCode(cause, code))) return cause;
+  return reasonError("UNCERTAIN", `${situation}: ${reasonOf(cause)}`, { cause });
+}
+
+/**
+ * Repeats `call` for as long as it fails with an error that `mayPass`: by default, while the cluster cannot be reached.
+ * Rejects with the reason of `signal` when that aborts.
+ */
+export async function persist<T>(
+  call: () => Promise<T>,
+  clock: Clock,
+  signal: AbortSignal,
+  mayPass = isTemporary,
+): Promise<T> {
   for (;;) {
     signal.throwIfAborted();
     try {
       return await abortable(call(), signal);
     } catch (error) {
-      if (!isTemporary(error)) throw error;
+      if (!mayPass(error)) throw error;
     }
     await abortablePause(clock, RETRY_MS, signal);
   }
@@ -187,8 +206,8 @@ export class StoreAccess {
     if (last.revision !== NO_NEWS.index) onResult(last);
   }
 
-  persist<T>(call: () => Promise<T>, signal: AbortSignal): Promise<T> {
-    return persist(call, this.#clock, signal);
+  persist<T>(call: () => Promise<T>, signal: AbortSignal, mayPass = isTemporary): Promise<T> {
+    return persist(call, this.#clock, signal, mayPass);
   }
 
   pauseBeforeRetry(signal: AbortSignal): Promise<void> {

@@ -3,8 +3,10 @@
  *
  * Only one of them is repeated while the cluster does not answer, and the others follow when it has. Every attempt can
  * be a log entry, so repeating them all would keep a cluster overloaded that was merely slow.
+ *
+ * A release that NATS has refused is repeated too. The lease may outlive the refusal, and would keep the claim.
  */
-import { isTemporary, type StoreAccess } from "../calls/store-access.ts";
+import { hasCode, isTemporary, type StoreAccess } from "../calls/store-access.ts";
 
 export class ReleaseRetries {
   readonly #store: StoreAccess;
@@ -18,9 +20,12 @@ export class ReleaseRetries {
 
   /** Takes a release whose last try has failed with `error`. */
   repeat(release: () => Promise<void>, error: unknown): void {
-    if (!isTemporary(error) || this.#closed.aborted) return;
+    if (!mayPass(error) || this.#closed.aborted) return;
     const endProbe = (): null => (this.#probe = null);
-    if (this.#probe === null) this.#probe = this.#store.persist(release, this.#closed).then(endProbe, endProbe);
+    if (this.#probe === null)
+      this.#probe = this.#store.persist(release, this.#closed, mayPass).then(endProbe, endProbe);
     else this.#probe.then(release).catch((next: unknown) => this.repeat(release, next));
   }
 }
+
+const mayPass = (error: unknown): boolean => isTemporary(error) || hasCode(error, "NATS_REFUSED");

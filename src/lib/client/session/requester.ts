@@ -551,6 +551,8 @@ export class Requester {
     if (!this.#refusals.check(this.#inboxPattern)) return;
     this.#answers.drain();
     this.#answers = this.#listen();
+    // The discovery holds requests back, so that none is sent if the server refuses the inbox again.
+    this.#discoverListener();
   }
 }
 

@@ -284,3 +284,21 @@ describe("a client that knows no leader", () => {
     expect(received).toEqual([QUESTION, QUESTION, QUESTION]);
   });
 });
+
+test("a client whose inbox is still forbidden sends no request when it tries the inbox again", async () => {
+  const clock = new VirtualClock();
+  const nats = new MemoryNats(clock);
+  const received: string[] = [];
+  nats.connect().subscribe(
+    PROPOSE,
+    ({ subject }) => received.push(subject),
+    () => {},
+  );
+  const link = new GuardedLink(nats);
+  link.refused = "_INBOX.";
+  const requester = new Requester({ link, clusterName: "zy", clock });
+  clock.pass(RETRY_WAIT_MS + 1000);
+  const outcome = requester.request(PROPOSE, Uint8Array.of(1), 1000);
+  clock.pass(2000);
+  expect([await outcome, received]).toEqual([{ kind: "disconnected", wasSent: false }, []]);
+});

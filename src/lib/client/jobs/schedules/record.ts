@@ -5,7 +5,7 @@
  * and another try.
  */
 import { isGraftError } from "../../../errors.ts";
-import { hasCode, type Result } from "../../calls/store-access.ts";
+import { errorAfterChange, hasCode, type Result } from "../../calls/store-access.ts";
 import type { Kv } from "../../kv/kv.ts";
 import { textsUnder } from "../../kv/texts.ts";
 import type { KvCondition, KvWrite } from "../../kv/transactions.ts";
@@ -190,12 +190,18 @@ export class ScheduleRecord {
       await this.read(signal);
       if (JSON.stringify(expect) !== JSON.stringify(this.unchanged(...PARTS))) return false;
     }
-    for (const one of write) {
-      const own = expect.filter(({ key }) => "put" in one && key === one.put);
-      if (!(await kv.transact({ expect: own, write: [one] }, { signal })).done) return false;
+    let hasWritten = false;
+    try {
+      for (const one of write) {
+        const own = expect.filter(({ key }) => "put" in one && key === one.put);
+        if (!(await kv.transact({ expect: own, write: [one] }, { signal })).done) return false;
+        hasWritten = true;
+      }
+      await this.read(signal);
+      return true;
+    } catch (error) {
+      throw hasWritten ? errorAfterChange("some or all keys of the schedule have been written", error) : error;
     }
-    await this.read(signal);
-    return true;
   }
 }
 

@@ -31,6 +31,7 @@ import { invalidOption } from "../../../errors.ts";
 import { KEY_TTL_MS_MAX } from "../../../store/limits.ts";
 import { checkedFlag, checkedOptions, checkedWhole } from "../../calls/arguments.ts";
 import { bindMethods } from "../../calls/bind-methods.ts";
+import { errorAfterChange } from "../../calls/store-access.ts";
 import { type CallOptions, signalIn } from "../../session/arguments.ts";
 import { checkedJobName, type JobDeps, type JobOptions } from "../job.ts";
 import { type ScheduleTimes, timetableOf } from "../timetable.ts";
@@ -177,7 +178,11 @@ export class Schedule {
       const waits = checkedFlag("wait", wait);
       const controls = this.#controls(rest);
       const id = await controls.trigger(dueAt);
-      return waits ? await controls.runOfTrigger(id) : undefined;
+      if (!waits) return undefined;
+      return await controls.runOfTrigger(id).catch((error: unknown) => {
+        const isAborted = controls.signal?.aborted === true && error === controls.signal.reason;
+        throw isAborted ? error : errorAfterChange("the trigger is stored, but its run was not seen to end", error);
+      });
     });
   }
 
