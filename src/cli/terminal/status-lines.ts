@@ -7,6 +7,7 @@ import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
 import { alarmText, statusTranslator } from "../../i18n/status-messages.ts";
 import { printable, tableLines } from "../../i18n/text-width.ts";
+import { waitSentence } from "../../i18n/wait-sentence.ts";
 import { whySentence } from "../../i18n/why-sentence.ts";
 import {
   type ClusterStatus,
@@ -35,8 +36,12 @@ export function statusLines(status: ClusterStatus, language: Language): string[]
 }
 
 /** If nothing can be committed, the verdict also names the missing voters and the way out. */
-function verdictOf({ cluster, state, leader, term, missingQuorum }: ClusterStatus, language: Language): string[] {
+function verdictOf(status: ClusterStatus, language: Language): string[] {
+  const { cluster, state, leader, term, missingQuorum } = status;
   const translate = statusTranslator(language);
+  const joiners = joinersAlone(status);
+  if (joiners.length > 0)
+    return [translate("joiners.alone", { cluster, nodes: joiners.join(", ") }), translate("joiners.advice")];
   const values = { cluster, leader: leader ?? "", term: term ?? "" };
   if (missingQuorum === undefined) return [translate(`state.${state}`, values)];
   const lacks = LACKS.filter((lack) => missingQuorum[lack].length > 0);
@@ -47,6 +52,13 @@ function verdictOf({ cluster, state, leader, term, missingQuorum }: ClusterStatu
     return [translate("missing.stuckChange", values), ...lines, translate("missing.stuckChangeAdvice")];
   const verdict = lacks.every((lack) => lack === "down") ? "state.noQuorum" : "missing.majority";
   return [translate(verdict, values), ...lines, translate("missing.majorityAdvice")];
+}
+
+/** Returns the ids of the waiting nodes if there is no member and they all only join, so that no cluster will form. */
+function joinersAlone({ state, nodes }: ClusterStatus): string[] {
+  const waiting = nodes.filter(({ detail }) => detail?.waitingFor);
+  const areAllJoining = waiting.every(({ detail }) => detail?.waitingFor?.type === "admission");
+  return state === "forming" && areAllJoining ? waiting.map(({ id }) => id) : [];
 }
 
 /** Without a quorum it is not known which nodes are the stray ones, so the operator is not told to stop any. */
@@ -80,7 +92,7 @@ function notesOf(status: ClusterStatus, language: Language): string[] {
   const { alarms, lastLeaderChange: why } = status;
   const nodes = status.nodes.filter((node) => node.detail === null || !isNonMember(node));
   const translate = statusTranslator(language);
-  const notes: string[] = [];
+  const notes = waitNotes(status, language);
   const latest = latestAnswer(status);
   if (latest) notes.push(...storeNotes(latest, language), ...jobNotes(status, language));
   for (const { id, detail } of nodes) {
@@ -95,6 +107,14 @@ function notesOf(status: ClusterStatus, language: Language): string[] {
   if (limited.length > 0) notes.push(translate("limited", { nodes: limited.map(({ id }) => id).join(", ") }));
   notes.push(...nodes.flatMap((node) => memoryWarning(node, language) ?? []));
   return [...notes, ...alarms.map((alarm) => translate("alarm", { text: alarmText(alarm, language) }))];
+}
+
+function waitNotes({ cluster, nodes }: ClusterStatus, language: Language): string[] {
+  return nodes.flatMap(({ id, detail }) => {
+    if (!detail?.waitingFor) return [];
+    const wait = waitSentence(translatorFor(language), detail.waitingFor, cluster);
+    return [statusTranslator(language)("waits", { node: id, wait })];
+  });
 }
 
 function storeNotes({ store, namespaces }: NodeStatus, language: Language): string[] {

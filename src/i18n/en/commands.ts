@@ -214,14 +214,21 @@ export const EN = {
   "output.cut": "the output is incomplete, because it was not read in time after the signal.",
   "line.dropped": "{count} {count|line was|lines were} dropped, because the output was read too slowly",
   "line.nodeKilled": "stopped at once",
-  "line.startCancelled": "stopped before a cluster was formed",
+  "line.startCancelled": "stopped before the node had started",
   "line.waitsMembers": "no cluster yet: {count} of {size} {size|node is|nodes are} present ({known})",
   "line.waitsUnlike":
-    "no cluster yet: {other} is configured for {size} {size|node|nodes} and a lease of {leaseMs} ms; give all nodes the same --size and --election-timeout",
+    "no cluster yet: {other} is configured for {size} {size|node|nodes} and a lease of {leaseMs} ms; give all nodes the same --size and --lease (without --lease, the same --election-timeout)",
   "line.waitsProposer": "no cluster yet: waiting for {proposer} to form it",
   "line.waitsBound": "no cluster yet: accepted the proposal of {proposer}, and waiting for the result",
   "line.waitsLostProposer":
-    "no cluster yet: {proposer} proposed one and no longer responds; only {proposer} knows whether it was formed, so restart that node with its data",
+    "no cluster yet: {proposer} proposed one, and its result has not arrived; if {proposer} is down, restart that node with its data. If that data is lost and no other node has the cluster, stop all waiting nodes and start them on empty folders",
+  "line.waitsProposerFolder":
+    "no cluster yet: {proposer} proposed one, but now runs on another data folder, which does not know the result; put its old folder back. If that is lost and no other node has the cluster, stop all waiting nodes and start them on empty folders",
+  "line.waitsRestartingMember":
+    "not forming a cluster: {proposer} was seen starting with the data of a cluster of this name; waiting for it to run. If it does not, its own output says why",
+  "line.waitsBesideJoiners": "{wait}; not counting {nodes}, because a node with --join forms no cluster",
+  "line.waitsKeyMismatch":
+    "{wait}. Messages from {nodes} are dropped, because the cluster key differs or only one side has a key: give all nodes the same --cluster-key-file",
   "line.waitsAnswers": "no cluster yet: proposed one, and waiting for {from} to accept",
   "line.waitsCluster": "no cluster to join yet: none named {cluster} was found",
   "line.waitsAdmission": "requested to join the cluster of {members}, and waiting for its leader",

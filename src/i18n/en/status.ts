@@ -20,6 +20,11 @@ export const STATUS_EN = {
   "state.noCluster":
     "There is no cluster named {cluster} on this NATS server, or all its nodes are down. Check --name and --nats.",
 
+  "joiners.alone":
+    "No member of the cluster {cluster} answers. These nodes have no data, and only wait to join it: {nodes}.",
+  "joiners.advice":
+    'Start the members on their old data folders, and check that their volumes are mounted. If the folders are lost, see "Restore from a backup" in docs/recovery.md.',
+
   "missing.majority": "The cluster {cluster} cannot accept writes: too few of its voters can store them.",
   "missing.stuckChange":
     "The cluster {cluster} cannot accept writes: a change of members is stuck. It needs a majority of both the old and the new voters.",
@@ -65,6 +70,7 @@ export const STATUS_EN = {
 
   limited:
     "No details or alarms from {nodes}: version 0.1 has none, and later versions need the operator's subjects in their NATS permissions.",
+  waits: "{node}: {wait}",
   store: "Store: {usage}",
   namespace: "Namespace {namespace}: {usage}",
   moreNamespaces: "graft namespaces shows {count} more.",

@@ -199,14 +199,21 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "output.cut": "收到信号后输出未被及时读取，因此输出不完整。",
   "line.dropped": "输出读取得太慢，已丢弃 {count} 行",
   "line.nodeKilled": "已立即终止",
-  "line.startCancelled": "集群组成之前已停止",
+  "line.startCancelled": "节点尚未完成启动就已停止",
   "line.waitsMembers": "集群尚未组成：{size} 个节点已到 {count} 个（{known}）",
   "line.waitsUnlike":
-    "集群尚未组成：{other} 要求 {size} 个节点、租约 {leaseMs} 毫秒；所有节点的 --size 和 --election-timeout 必须相同",
+    "集群尚未组成：{other} 要求 {size} 个节点、租约 {leaseMs} 毫秒；所有节点的 --size 和 --lease 必须相同（未指定 --lease 时，--election-timeout 必须相同）",
   "line.waitsProposer": "集群尚未组成：等待 {proposer} 来组建",
   "line.waitsBound": "集群尚未组成：已同意 {proposer} 的提议，等待结果",
   "line.waitsLostProposer":
-    "集群尚未组成：{proposer} 提议后不再应答，是否已组成只有它知道；请用原来的数据重新启动 {proposer}",
+    "集群尚未组成：{proposer} 提议后，尚未收到结果；如果 {proposer} 已停止，请用原来的数据重新启动它。如果这些数据已经丢失，其他节点上也没有该集群，请停止所有等待中的节点，再用空目录启动它们",
+  "line.waitsProposerFolder":
+    "集群尚未组成：{proposer} 曾发起提议，但它现在用的是另一个数据目录，无从得知结果；请放回它原来的目录。如果该目录已经丢失，其他节点上也没有该集群，请停止所有等待中的节点，再用空目录启动它们",
+  "line.waitsRestartingMember":
+    "暂不组建集群：发现 {proposer} 正在用同名集群的数据启动，等待它运行起来。如果它没能启动，原因见它自己的输出",
+  "line.waitsBesideJoiners": "{wait}；{nodes} 不计在内，因为带 --join 的节点不参与组建集群",
+  "line.waitsKeyMismatch":
+    "{wait}。来自 {nodes} 的消息已被丢弃，因为双方的集群密钥不同，或只有一方有密钥：请给所有节点指定相同的 --cluster-key-file",
   "line.waitsAnswers": "集群尚未组成：已提议，等待 {from} 同意",
   "line.waitsCluster": "尚无集群可加入：没有发现名为 {cluster} 的集群",
   "line.waitsAdmission": "已请求加入由 {members} 组成的集群，等待其领导者接纳",

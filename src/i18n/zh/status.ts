@@ -17,6 +17,10 @@ export const STATUS_ZH = {
   "state.noAnswer": "集群 {cluster} 没有节点按时应答。节点可能已冻结、过载，或没有回复的权限。",
   "state.noCluster": "此 NATS 服务器上没有名为 {cluster} 的集群，或者它的节点已全部停止。请检查 --name 和 --nats。",
 
+  "joiners.alone": "集群 {cluster} 没有任何成员应答。以下节点没有数据，只是在等待加入（--join）：{nodes}。",
+  "joiners.advice":
+    "请用原来的数据目录启动各成员，并检查存储卷是否已挂载。如果目录已经丢失，请看 docs/zh/recovery.md 的“从备份恢复”。",
+
   "missing.majority": "集群 {cluster} 无法接受写入：能保存数据的投票成员太少。",
   "missing.stuckChange": "集群 {cluster} 无法接受写入：成员变更卡住了。变更需要新旧两组投票成员各自的多数派。",
   "missing.stalled":
@@ -58,6 +62,7 @@ export const STATUS_ZH = {
   "node.unresponsive": "无响应",
 
   limited: "无法获取 {nodes} 的详情和告警：0.1 版不提供这些信息，更高的版本则需要在 NATS 权限中加入运维主题。",
+  waits: "{node}：{wait}",
   store: "存储：{usage}",
   namespace: "命名空间 {namespace}：{usage}",
   moreNamespaces: "其余 {count} 个可用 graft namespaces 查看。",

@@ -67,14 +67,22 @@ async function pause({ signal }: StartingNode, ms: number): Promise<void> {
 
 /** Says why a start has not ended. `on` is the last wait that was reported, if any. */
 export function describeWait(on: FormationWait | null): string {
+  const senders = on !== null && "keyMismatch" in on ? on.keyMismatch : undefined;
+  if (senders === undefined) return describeCause(on);
+  return `${describeCause(on)}, and the messages of ${senders.join(", ")} do not match its cluster key (clusterKeyFile)`;
+}
+
+function describeCause(on: FormationWait | null): string {
   switch (on?.type) {
     case undefined:
       return "it was opening its data folder or connecting to NATS";
     case "members":
-      return `it has seen only ${on.known.length} of ${on.size} nodes`;
+      return `it has seen only ${on.known.length} of ${on.size} nodes${on.joining ? " that were started without `join`" : ""}`;
     case "unlike":
       return `${on.node} was started with the size ${on.size} and leaseMs ${on.leaseMs}`;
     case "proposer":
+      if (on.reason === "restarting") return `${on.proposer} belongs to a cluster of that name, and has not started`;
+      if (on.reason === "otherFolder") return `${on.proposer} no longer has the data folder that holds its proposal`;
       return `${on.proposer} has not announced the outcome of its proposal`;
     case "answers":
       return `its proposal was not accepted by ${on.from.join(", ")}`;

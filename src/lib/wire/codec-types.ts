@@ -26,7 +26,9 @@ export type DecodeProblem =
   | "unknownBody"
   | "outOfRange"
   /** The cluster has a key, and the frame was not signed with a known key or was altered afterwards. */
-  | "unauthenticated";
+  | "unauthenticated"
+  /** This node has no key, and the frame has a signature. */
+  | "unexpectedSignature";
 
 export type DecodedFrame =
   | { readonly ok: true; readonly frame: Frame }

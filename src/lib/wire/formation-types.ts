@@ -117,10 +117,15 @@ export interface FormationStore {
 export interface FormationTransport {
   /**
    * Subscribes, and resolves once the server has registered the subscription. Calls `onRefused` with NATS_REFUSED if
-   * the server rejects this node's messages.
+   * the server rejects this node's messages, and `onKeyMismatch` for each message that fails the check of the cluster
+   * key. Only the subject names the sender of such a message.
    * @throws GraftError NATS_REFUSED, NATS_UNREACHABLE
    */
-  start(onMessage: (message: FormationMessage) => void, onRefused: (error: Error) => void): Promise<void>;
+  start(
+    onMessage: (message: FormationMessage) => void,
+    onRefused: (error: Error) => void,
+    onKeyMismatch?: (sender: NodeId) => void,
+  ): Promise<void>;
   /** Broadcasts a message. The message is dropped while NATS is disconnected. */
   send(message: FormationMessage): void;
   close(): void;
@@ -129,14 +134,34 @@ export interface FormationTransport {
 /** What a starting node is waiting for. */
 export type FormationWait =
   /** Fewer than `size` nodes have been seen. */
-  | { readonly type: "members"; readonly known: readonly NodeId[]; readonly size: number }
+  | {
+      readonly type: "members";
+      readonly known: readonly NodeId[];
+      readonly size: number;
+      /** Present if these nodes do not count, because they were started with `join`. */
+      readonly joining?: readonly NodeId[];
+      /** Present if the messages of these nodes are dropped, because they do not match this node's cluster key. */
+      readonly keyMismatch?: readonly NodeId[];
+    }
   /** `node` was started with another size or lease duration, so it cannot be in the same cluster. */
   | { readonly type: "unlike"; readonly node: NodeId; readonly size: number; readonly leaseMs: number }
   /**
    * Another node has made a proposal and must announce the outcome. `bound` means that this node has accepted the
    * proposal. `heard` means that a message from the proposer arrived recently.
    */
-  | { readonly type: "proposer"; readonly proposer: NodeId; readonly bound: boolean; readonly heard: boolean }
+  | {
+      readonly type: "proposer";
+      readonly proposer: NodeId;
+      readonly bound: boolean;
+      readonly heard: boolean;
+      /**
+       * `otherFolder`: the proposer now runs on another data folder, which does not know the outcome. `restarting`: it
+       * has made no proposal, but was starting as a member of an existing cluster.
+       */
+      readonly reason?: "otherFolder" | "restarting";
+      /** Present if the messages of these nodes are dropped, because they do not match this node's cluster key. */
+      readonly keyMismatch?: readonly NodeId[];
+    }
   /** This node has made a proposal, and the nodes in `from` have not accepted it yet. */
   | { readonly type: "answers"; readonly from: readonly NodeId[] }
   /** The node has asked the leader of `members` to add it. The list is empty until a cluster has been seen. */
@@ -145,6 +170,8 @@ export type FormationWait =
       readonly members: readonly NodeId[];
       /** The number of voters after the join. Present only if this join makes it more than seven. */
       readonly tooManyVoters?: number;
+      /** Present if the messages of these nodes are dropped, because they do not match this node's cluster key. */
+      readonly keyMismatch?: readonly NodeId[];
     }
   /** The node was added as a learner, and becomes a voter once it has caught up. */
   | { readonly type: "catchUp" }

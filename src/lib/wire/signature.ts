@@ -31,7 +31,17 @@ export function signed(content: Uint8Array, [key]: readonly Uint8Array[]): Uint8
 export function tagProblem(frame: Uint8Array, keys: readonly Uint8Array[]): DecodeProblem | null {
   if (frame.length <= TAG_BYTES) return "malformed";
   if (keys.length > 0) return isSigned(frame, keys) ? null : "unauthenticated";
-  return hasZeroTag(frame) ? null : "malformed";
+  return hasZeroTag(frame) ? null : "unexpectedSignature";
+}
+
+/** Returns the log message for a problem that differing cluster keys cause, or null for any other problem. */
+export function keyWarningOf(problem: DecodeProblem): string | null {
+  const advice = "give all nodes the same key with clusterKeyFile or --cluster-key-file";
+  if (problem === "unauthenticated")
+    return `dropped a message that is not signed with this node's cluster key: ${advice}`;
+  if (problem === "unexpectedSignature")
+    return `dropped a signed message, because this node has no cluster key: ${advice}`;
+  return null;
 }
 
 function isSigned(frame: Uint8Array, keys: readonly Uint8Array[]): boolean {

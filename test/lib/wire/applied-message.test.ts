@@ -29,7 +29,10 @@ describe("a message with the digest of applied entries", () => {
   });
 
   test("that is signed is refused as malformed by a node without a cluster key", () => {
-    expect(decodeAppliedMessage(encodeAppliedMessage(MESSAGE, [KEY]), [])).toEqual({ ok: false, problem: "malformed" });
+    expect(decodeAppliedMessage(encodeAppliedMessage(MESSAGE, [KEY]), [])).toEqual({
+      ok: false,
+      problem: "unexpectedSignature",
+    });
   });
 
   test.each(["", "{", "null", "[]", '{"clusterId":"c1"}', JSON.stringify({ ...MESSAGE, x: 1 })])(

@@ -158,7 +158,7 @@ describe("decoding a frame", () => {
     for (let index = 0; index < 32; index += 1) {
       const bytes = codec.encode(heartbeat());
       bytes[index] = 1;
-      expect(problemOf(bytes)).toBe("malformed");
+      expect(problemOf(bytes)).toBe("unexpectedSignature");
     }
   });
 

@@ -79,7 +79,7 @@ describe("a message of cluster formation", () => {
     const bytes = signed.encode(FREE);
     expect(signed.decode(bytes)).toEqual({ ok: true, message: FREE });
     expect(createFormationCodec("zy", key(2)).decode(bytes)).toEqual({ ok: false, problem: "unauthenticated" });
-    expect(codec.decode(bytes)).toEqual({ ok: false, problem: "malformed" });
+    expect(codec.decode(bytes)).toEqual({ ok: false, problem: "unexpectedSignature" });
     expect(signed.decode(codec.encode(FREE))).toEqual({ ok: false, problem: "unauthenticated" });
     expect(createFormationCodec("yz", key(1)).decode(bytes)).toEqual({ ok: false, problem: "malformed" });
   });

@@ -40,9 +40,9 @@ describe("a frame of a cluster with a key", () => {
     expect(codecOf(ONE).decode(frame)).toEqual({ ok: false, problem: "unauthenticated" });
   });
 
-  test("is refused as unauthenticated by a node with other keys, and as malformed by a node without a key", () => {
+  test("is refused as unauthenticated by a node with other keys, and for its signature by a node without a key", () => {
     expect(codecOf(TWO, THREE).decode(signed)).toEqual({ ok: false, problem: "unauthenticated" });
-    expect(createCodec().decode(signed)).toEqual({ ok: false, problem: "malformed" });
+    expect(createCodec().decode(signed)).toEqual({ ok: false, problem: "unexpectedSignature" });
   });
 
   test("is dropped if any bit of its signature or content is flipped", () => {

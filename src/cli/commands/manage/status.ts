@@ -146,6 +146,7 @@ async function nextRound({ language }: CommandRun, source: StatusSource): Promis
       term,
       roles,
       nodes.map(isShortOfMemory),
+      nodes.map(({ detail }) => detail?.waitingFor),
       nodes.map(({ detail }) => detail?.namespaces?.refusedSubject),
       alarms.map(({ type, node, values }) => [type, node, values.namespace]),
       lastLeaderChange?.cause,

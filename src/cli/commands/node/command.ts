@@ -14,6 +14,7 @@ import { failureExitCode, failureMessage } from "../../../i18n/error-message.ts"
 import { formatTime } from "../../../i18n/format.ts";
 import type { Language } from "../../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../../i18n/messages.ts";
+import { waitSentence } from "../../../i18n/wait-sentence.ts";
 import { WhyLineFilter, whyNodeSentence } from "../../../i18n/why-sentence.ts";
 import { tuneGarbageCollection } from "../../../lab/cluster/memory.ts";
 import { CampaignFilter } from "../../../lab/cluster/text/campaign-filter.ts";
@@ -350,28 +351,5 @@ async function clusterSizeOf(node: RunningNode): Promise<number | null> {
     return "voters" in report ? new Set([node.id, ...report.voters.map(({ id }) => id)]).size : null;
   } catch {
     return null; // The node has stopped, and its events say why.
-  }
-}
-
-const proposerLine = (on: Extract<FormationWait, { type: "proposer" }>) =>
-  on.heard ? (on.bound ? "line.waitsBound" : "line.waitsProposer") : "line.waitsLostProposer";
-
-function waitSentence(translate: Translate, on: FormationWait, cluster: string): string {
-  switch (on.type) {
-    case "members":
-      return translate("line.waitsMembers", { count: on.known.length, size: on.size, known: on.known.join(", ") });
-    case "unlike":
-      return translate("line.waitsUnlike", { other: on.node, size: on.size, leaseMs: on.leaseMs });
-    case "proposer":
-      return translate(proposerLine(on), { proposer: on.proposer });
-    case "answers":
-      return translate("line.waitsAnswers", { from: on.from.join(", ") });
-    case "admission":
-      if (on.members.length === 0) return translate("line.waitsCluster", { cluster });
-      return translate("line.waitsAdmission", { members: on.members.join(", ") });
-    case "catchUp":
-      return translate("line.waitsCatchUp");
-    case "replay":
-      return translate("line.waitsReplay", { applied: on.appliedIndex, committed: on.commitIndex });
   }
 }

@@ -8,7 +8,7 @@
 
 import { GraftError } from "../../errors.ts";
 import { type Resolvers, withResolvers } from "../../platform/with-resolvers.ts";
-import type { Member } from "../../raft/core/types.ts";
+import type { Member, NodeId } from "../../raft/core/types.ts";
 import { supervised } from "../../raft/driver/driver-errors.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { DepartureHost } from "../../raft/ports/departure-host.ts";
@@ -33,7 +33,8 @@ import {
   statusMessageOf,
   stepFormation,
 } from "./formation.ts";
-import { latestClusterOf, memberIdsOf, VOTERS_RECOMMENDED_MAX } from "./formation-peers.ts";
+import { latestClusterOf, memberIdsOf } from "./formation-peers.ts";
+import { VOTERS_RECOMMENDED_MAX } from "./formation-waits.ts";
 
 /** The running Raft node, as the formation protocol sees it. */
 export interface Participant {
@@ -106,6 +107,7 @@ export class FormationDriver {
     await this.#deps.transport.start(
       (message) => this.#receive(message),
       (error) => this.#onRefused(error),
+      (sender) => this.#onKeyMismatch(sender),
     );
     this.#step({ type: "wake" });
     this.#resolveIfFormed();
@@ -219,6 +221,10 @@ export class FormationDriver {
   /** A member only answers other nodes, so it can keep running when NATS refuses formation messages. */
   #onRefused(error: Error): void {
     if (this.#state.status.type !== "formed") this.#fail(error);
+  }
+
+  #onKeyMismatch(sender: NodeId): void {
+    if (this.#state.status.type !== "formed") this.#step({ type: "keyMismatch", sender });
   }
 
   #fail(error: unknown): void {

@@ -3,12 +3,17 @@
  * a message of any age shows that a cluster exists or may exist.
  */
 import { type Index, type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
-import type { FormationMessage, FormationProposal, FormationWait, FormedBody } from "../../wire/formation-types.ts";
+import type { FormationMessage, FormationProposal, FormedBody } from "../../wire/formation-types.ts";
 
 /** The interval between the status messages of a node that is not in a cluster yet. */
 export const ANNOUNCE_PERIOD_MS = 250;
 /** A peer that has been silent for longer than this is not counted as alive. */
 const RECENT_MS = 4 * ANNOUNCE_PERIOD_MS;
+/**
+ * The proposer's incarnation in the question of a member that starts (`succession-guard.ts`). No folder has it, so a
+ * forming node takes the question as a reason to wait.
+ */
+export const RESTARTING = "restarting";
 
 interface Peer {
   readonly message: FormationMessage;
@@ -84,16 +89,13 @@ export function hasAccepted({ self, peers }: PeerView, { clusterId }: FormationP
   return message?.body.type === "bound" && message.body.clusterId === clusterId && sameMember(message.from, member);
 }
 
-const hasSameSettings = ({ size, leaseMs }: PeerView, message: FormationMessage): boolean =>
+export const hasSameSettings = ({ size, leaseMs }: PeerView, message: FormationMessage): boolean =>
   message.size === size && message.leaseMs === leaseMs;
 
 export const freePeers = (view: PeerView, nowMs: number): Member[] =>
   recentMessages(view, nowMs).flatMap((message) =>
     message.body.type === "free" && hasSameSettings(view, message) ? [message.from] : [],
   );
-
-/** Every voter takes part in each commit and counts towards the majority, so more voters than this mostly add risk. */
-export const VOTERS_RECOMMENDED_MAX = 7;
 
 /** Returns the most recent membership that a member has announced, or undefined if no cluster is known. */
 export function latestClusterOf(view: PeerView): FormedPeer | undefined {
@@ -104,35 +106,3 @@ export function latestClusterOf(view: PeerView): FormedPeer | undefined {
 /** The ids of voters and learners. A learner becomes a voter as soon as it has caught up. */
 export const memberIdsOf = ({ members, learners }: FormedBody): Set<NodeId> =>
   new Set([...members, ...learners].map(({ id }) => id));
-
-/** Describes what a joining node waits for. A node that replaces a member with the same id adds no voter. */
-export function waitForAdmission(view: PeerView): FormationWait {
-  const cluster = latestClusterOf(view);
-  if (cluster === undefined) return { type: "admission", members: [] };
-  const ids = memberIdsOf(cluster);
-  const isTooMany = !ids.has(view.self.id) && ids.size >= VOTERS_RECOMMENDED_MAX;
-  const members = cluster.members.map(({ id }) => id);
-  return { type: "admission", members, ...(isTooMany ? { tooManyVoters: ids.size + 1 } : {}) };
-}
-
-/** Describes what the node waits for when there are too few `free` nodes. */
-export function waitForMembers(view: PeerView, free: readonly Member[], nowMs: number): FormationWait {
-  const other = recentMessages(view, nowMs).find((message) => !hasSameSettings(view, message));
-  return other === undefined
-    ? { type: "members", known: free.map(({ id }) => id), size: view.size }
-    : settingsMismatch(other);
-}
-
-/** Describes what the node waits for when another node has to propose. */
-export function waitForProposer(view: PeerView, proposer: Member, nowMs: number): FormationWait {
-  const message = recentMessages(view, nowMs).find(({ from }) => sameMember(from, proposer));
-  if (message !== undefined && !hasSameSettings(view, message)) return settingsMismatch(message);
-  return { type: "proposer", proposer: proposer.id, bound: false, heard: message !== undefined };
-}
-
-const settingsMismatch = ({ from, size, leaseMs }: FormationMessage): FormationWait => ({
-  type: "unlike",
-  node: from.id,
-  size,
-  leaseMs,
-});

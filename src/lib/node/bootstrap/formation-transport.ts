@@ -16,7 +16,8 @@ import type { NodeId } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { createFormationCodec, type FormationCodec } from "../../wire/formation-codec.ts";
 import type { FormationMessage, FormationTransport } from "../../wire/formation-types.ts";
-import type { KeySource } from "../../wire/signature.ts";
+import { isName } from "../../wire/names.ts";
+import { type KeySource, keyWarningOf } from "../../wire/signature.ts";
 
 export interface FormationTransportOptions {
   /** The transport does not close the link. */
@@ -46,7 +47,11 @@ export class LinkFormationTransport implements FormationTransport {
     this.#logOnce = onceLog(options.log);
   }
 
-  async start(onMessage: (message: FormationMessage) => void, onRefused: (error: Error) => void): Promise<void> {
+  async start(
+    onMessage: (message: FormationMessage) => void,
+    onRefused: (error: Error) => void,
+    onKeyMismatch?: (sender: NodeId) => void,
+  ): Promise<void> {
     if (this.#isClosed) return;
     const { link, clusterName, nodeId } = this.#options;
     link.watch({
@@ -60,7 +65,7 @@ export class LinkFormationTransport implements FormationTransport {
     });
     this.#subscription = link.subscribe(
       subscriptionToFormation(clusterName),
-      (frame) => this.#receive(frame, onMessage),
+      (frame) => this.#receive(frame, onMessage, onKeyMismatch),
       (reason) => {
         if (this.#refused !== null) return; // The link retries, so refusals repeat.
         this.#refused = natsRefused(link.servers, "a subscription", reason);
@@ -94,12 +99,21 @@ export class LinkFormationTransport implements FormationTransport {
     this.#subscription?.drain();
   }
 
-  #receive({ subject, bytes }: LinkFrame, onMessage: (message: FormationMessage) => void): void {
+  #receive(
+    { subject, bytes }: LinkFrame,
+    onMessage: (message: FormationMessage) => void,
+    onKeyMismatch?: (sender: NodeId) => void,
+  ): void {
     if (this.#isClosed) return;
     const decoded = this.#codec.decode(bytes);
-    if (!decoded.ok) return this.#logInvalid(subject, decoded.problem);
-    if (decoded.message.from.id !== formationSender(subject)) return this.#logInvalid(subject, "misaddressed");
-    onMessage(decoded.message);
+    const sender = formationSender(subject);
+    if (decoded.ok && decoded.message.from.id === sender) return onMessage(decoded.message);
+    if (decoded.ok) return this.#logInvalid(subject, "misaddressed");
+    const { problem } = decoded;
+    const keyWarning = keyWarningOf(problem);
+    if (keyWarning === null || !isName(sender)) return this.#logInvalid(subject, problem);
+    this.#logOnce(keyWarning, sender, { subject, problem, sender });
+    onKeyMismatch?.(sender);
   }
 
   #logInvalid(subject: string, problem: string): void {

@@ -37,6 +37,7 @@ import {
   FEATURE_LEVEL_MAX,
   type Index,
   type Member,
+  type NodeId,
   sameMember,
 } from "../../raft/core/types.ts";
 import type { Formation } from "../../raft/ports/storage.ts";
@@ -58,13 +59,16 @@ import {
   inDoubt,
   isAmong,
   latestChangeOf,
-  type PeerView,
   recentMessages,
   recentProposals,
+} from "./formation-peers.ts";
+import {
+  noteKeyMismatch,
+  type WaitView,
   waitForAdmission,
   waitForMembers,
   waitForProposer,
-} from "./formation-peers.ts";
+} from "./formation-waits.ts";
 
 /** The interval between a member's status messages. A peer that knows of the member's removal replies to them. */
 export const MEMBER_ANNOUNCE_PERIOD_MS = 4_000;
@@ -73,7 +77,7 @@ export const PROPOSAL_MS = 5_000;
 
 export type FormationStatus = FormationRecord | { readonly type: "formed"; readonly formation: Formation };
 
-export interface FormationState extends PeerView {
+export interface FormationState extends WaitView {
   readonly aim: FormationAim;
   /** The status that is on disk. */
   status: FormationStatus;
@@ -117,6 +121,8 @@ export interface FormationContext {
 export type FormationEvent =
   | { readonly type: "wake" }
   | { readonly type: "receive"; readonly message: FormationMessage }
+  /** A message has failed the check of the cluster key. This changes only what the node reports. */
+  | { readonly type: "keyMismatch"; readonly sender: NodeId }
   /** The write of a `save` or `form` effect is durable. */
   | { readonly type: "saved" };
 
@@ -149,6 +155,7 @@ export const initialFormation = (
   memberAtIndex: status.type === "formed" ? firstMemberAtIndex(status.formation, self) : null,
   saving: null,
   peers: new Map(),
+  keyMismatches: new Map(),
   announceAtMs: Number.NEGATIVE_INFINITY,
   firstAnnouncedAtMs: Number.POSITIVE_INFINITY,
   proposedAtMs: Number.POSITIVE_INFINITY,
@@ -179,6 +186,7 @@ export function stepFormation(
     updateMembership(state, status.formation, context.membership);
   if (event.type === "saved") settle(state, context, effects);
   if (event.type === "receive") handleMessage(state, event.message, context, effects);
+  if (event.type === "keyMismatch") noteKeyMismatch(state, event.sender, context.nowMs);
   if (state.saving === null && !state.isEnded && state.status.type !== "formed") decide(state, context, effects);
   if (event.type === "wake" && context.nowMs >= state.announceAtMs) announceStatus(state, context, effects);
   return effects;
@@ -329,7 +337,8 @@ function decideFree(state: FormationState, context: FormationContext, effects: F
   if (own !== undefined) return form(state, joined(own), effects);
   const [cluster] = clusters;
   const isJoining = state.aim === "join" || admissions.length > 0;
-  if (isJoining && !clusters.some(({ isClosed }) => isClosed)) return wait(state, waitForAdmission(state), effects);
+  if (isJoining && !clusters.some(({ isClosed }) => isClosed))
+    return wait(state, waitForAdmission(state, context.nowMs), effects);
   if (cluster !== undefined) return end(state, { type: "full", members: cluster.members }, effects);
   const offers = recentProposals(state, context.nowMs);
   const offer = offers.find((proposal) => canTake(state, proposal));

@@ -35,7 +35,7 @@ import type { FormationMessage, FormationTransport } from "../../wire/formation-
 import { hasNeverRun, isRestored, supersedes } from "../../wire/lineage.ts";
 import type { KeySource } from "../../wire/signature.ts";
 import { clusterExists } from "./formation-driver.ts";
-import { ANNOUNCE_PERIOD_MS } from "./formation-peers.ts";
+import { ANNOUNCE_PERIOD_MS, RESTARTING } from "./formation-peers.ts";
 import { LinkFormationTransport } from "./formation-transport.ts";
 
 /** A restored cluster asks this many times, and any other once, unless a member of its own answers sooner. */
@@ -46,10 +46,6 @@ const RESTORED_QUESTIONS = 4;
 export const STARTING_MS = 5_000;
 /** A running member that has heard a successor gets this many election timeouts to find a leader. */
 const LEADERLESS_TIMEOUTS = 4;
-/**
- * The proposer in a question. No folder has this incarnation, so a forming node takes the question as a reason to wait.
- */
-const RESTARTING = "restarting";
 /** The cluster id in the question of a successor that has never run. */
 const UNDISCLOSED = "undisclosed";
 

@@ -17,6 +17,7 @@ import type { Message } from "../../raft/core/message.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { TransportCounters, TransportHandlers, TransportIdentity } from "../../raft/ports/transport.ts";
 import type { Codec, DecodeProblem, Frame } from "../../wire/codec-types.ts";
+import { keyWarningOf } from "../../wire/signature.ts";
 import { DuplicateWatch } from "./duplicate-watch.ts";
 
 /** The counters are separate from the endpoint, because they can be read before a transport is started. */
@@ -158,7 +159,7 @@ export class Endpoint {
   #malformed(problem: DecodeProblem, subject: string): void {
     if (problem === "unauthenticated") this.#counters.unauthenticated += 1;
     else this.#counters.malformed += 1;
-    this.#logOnce("a frame was not understood", problem, { problem, subject });
+    this.#logOnce(keyWarningOf(problem) ?? "a frame was not understood", problem, { problem, subject });
   }
 
   #misaddressed(subject: string): void {

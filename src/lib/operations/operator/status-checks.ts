@@ -76,11 +76,17 @@ export const isReport = shaped<NodeReport>({
 });
 
 export const isFormationWait = tagged<FormationWait>({
-  members: { known: isNames, size: isCount },
+  members: { known: isNames, size: isCount, joining: optional(isNames), keyMismatch: optional(isNames) },
   unlike: { node: isName, size: isCount, leaseMs: isNumber },
-  proposer: { proposer: isName, bound: isFlag, heard: isFlag },
+  proposer: {
+    proposer: isName,
+    bound: isFlag,
+    heard: isFlag,
+    reason: optional(isKnownOrLater<"otherFolder" | "restarting">),
+    keyMismatch: optional(isNames),
+  },
   answers: { from: isNames },
-  admission: { members: isNames, tooManyVoters: optional(isCount) },
+  admission: { members: isNames, tooManyVoters: optional(isCount), keyMismatch: optional(isNames) },
   catchUp: {},
   replay: { appliedIndex: isCount, commitIndex: isCount },
 });

@@ -23,6 +23,21 @@ function scripted() {
   return { link, clock, transport, reported, logged, started: transport.start(identityOf("n1"), reported) };
 }
 
+test("a member without a cluster key that receives signed frames logs once that it lacks the key", async () => {
+  const { link, transport, reported, logged } = scripted();
+  await link.answer(0);
+  const message = heartbeat("n2", 1);
+  const frame = createCodec({ keys: () => [Buffer.alloc(32, 1)] }).encode({
+    clusterId: "c1",
+    boot: "b2",
+    from: message.from,
+    message,
+  });
+  for (let sent = 0; sent < 2; sent += 1) link.deliver("graft.zy.from.*.all", frame, "graft.zy.from.n2.all");
+  expect([reported.messages, transport.counters.malformed]).toEqual([[], 2]);
+  expect(logged).toEqual([expect.stringMatching(/has no cluster key.*clusterKeyFile or --cluster-key-file/)]);
+});
+
 describe("the transport reports that it is connected", () => {
   test("only after the server has read its subscriptions, and sends nothing before", async () => {
     const { link, transport, reported, started } = scripted();
