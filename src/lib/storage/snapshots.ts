@@ -169,9 +169,12 @@ export class SnapshotFiles implements SnapshotStore {
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.allSettled([this.#beginning]);
-    await this.#unfinished?.abort();
-    await Promise.allSettled([...this.#pins.keys()].map((pinned) => pinned.release()));
-    await this.#complete?.file.close();
+    try {
+      await this.#unfinished?.abort();
+    } finally {
+      await Promise.allSettled([...this.#pins.keys()].map((pinned) => pinned.release()));
+      await this.#complete?.file.close();
+    }
   }
 
   async #drop(file: File): Promise<void> {
