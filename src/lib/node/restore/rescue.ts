@@ -13,6 +13,7 @@ import { causedError, GraftError, isGraftError, optionalOptions } from "../../er
 import {
   checkPath,
   checkProgressOptions,
+  keepingCallersError,
   type ProgressOptions,
   withProgress,
 } from "../../operations/backup/arguments.ts";
@@ -116,7 +117,9 @@ export async function rescueFolder(
   });
   const lock = await takeLock(environment.fileSystem, folder);
   try {
-    return await rescueLocked(environment, folder, machine, options);
+    return await keepingCallersError(progressOf(options), (onProgress) =>
+      rescueLocked(environment, folder, machine, { ...options, onProgress }),
+    );
   } finally {
     await lock.release();
   }

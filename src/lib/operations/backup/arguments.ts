@@ -28,6 +28,31 @@ export function checkProgressOptions({ onProgress, signal }: ProgressOptions): v
   signal?.throwIfAborted();
 }
 
+/**
+ * Gives `work` the callback through which it reports its progress. If the caller's callback throws or its signal aborts,
+ * the result rejects with that error, which the storage would otherwise report as a fault of the disk.
+ */
+export async function keepingCallersError<T>(
+  { onProgress, signal }: ProgressOptions,
+  work: (onProgress: (progress: BackupProgress) => void) => Promise<T>,
+): Promise<T> {
+  const thrown: unknown[] = [];
+  const report = (progress: BackupProgress): void => {
+    try {
+      onProgress?.(progress);
+    } catch (error) {
+      thrown.push(error);
+      throw error;
+    }
+  };
+  try {
+    return await work(report);
+  } catch (error) {
+    signal?.throwIfAborted();
+    throw thrown.length > 0 ? thrown[0] : error;
+  }
+}
+
 export async function* withProgress(
   chunks: AsyncIterable<Uint8Array>,
   totalBytes: number,

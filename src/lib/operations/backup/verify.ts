@@ -14,7 +14,13 @@ import { isSegmentName } from "../../storage/segment-file.ts";
 import { SNAPSHOT_NAME } from "../../storage/snapshots.ts";
 import { folderUnreadable } from "../../storage/storage-errors.ts";
 import type { MachineKind } from "../../store/machine/folder-marker.ts";
-import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "./arguments.ts";
+import {
+  checkPath,
+  checkProgressOptions,
+  keepingCallersError,
+  type ProgressOptions,
+  withProgress,
+} from "./arguments.ts";
 import { type BackupInfo, backupInfo, membersOf } from "./backup-info.ts";
 import { openBackup } from "./backup-reader.ts";
 import { countingStore } from "./store-counts.ts";
@@ -55,7 +61,7 @@ export async function verify(path: InputSource, options?: ProgressOptions): Prom
   checkOptionNames("verify", progress, ["onProgress", "signal"]);
   checkProgressOptions(progress);
   if (typeof path === "string" && (await stat(path).catch(() => null))?.isDirectory())
-    return verifyFolder(path, progress);
+    return keepingCallersError(progress, (onProgress) => verifyFolder(path, { ...progress, onProgress }));
   const reader = await openBackup(path, { signal: progress.signal });
   try {
     const { chunks, counts } = countingStore(reader.chunks(), reader.header.hasStateMachine);
@@ -79,7 +85,6 @@ async function verifyFolder(folder: string, { onProgress, signal }: ProgressOpti
     await contents.close();
     return folderInfo(folder, contents);
   } catch (error) {
-    signal?.throwIfAborted();
     // The writes of a node that has started in the meantime would look like damage.
     await refuseIfLocked(folder);
     throw error;
