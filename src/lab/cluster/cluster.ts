@@ -31,6 +31,7 @@ import { faultText } from "../faults/write-fault.ts";
 import { type BrokerHandle, openBroker } from "./broker-handle.ts";
 import { ClusterClient } from "./clients/cluster-client.ts";
 import { ClusterClients } from "./clients/cluster-clients.ts";
+import { OwnedClients } from "./clients/owned-clients.ts";
 import { ClusterNode } from "./cluster-node.ts";
 import { ClusterNodes, firstIds } from "./cluster-nodes.ts";
 import { type DataFolder, openDataFolder } from "./data-folder.ts";
@@ -91,7 +92,7 @@ export class Cluster {
   readonly #nodes: ClusterNodes;
   readonly #leaders = new LeaderWatch();
   readonly #monitor: WorkerMonitor;
-  readonly #clients = new Set<Graft>();
+  readonly #clients = new OwnedClients();
   readonly #namedClients: ClusterClients;
   readonly #listeners = new Set<(event: ClusterEvent) => void>();
   /** The cause of each node's latest announcement since it started. */
@@ -116,7 +117,7 @@ export class Cluster {
     this.#nodes = nodes;
     this.#monitor = new WorkerMonitor(options, (id) => nodes.find(id), emit);
     const onBrokerDied = (reason: string): void => emit({ type: "brokerDied", reason });
-    const clients = new ClusterClients(options);
+    const clients = new ClusterClients(options, this.#ending.signal);
     this.#namedClients = clients;
     this.#broker = openBroker(options.nats, options.broker, onBrokerDied, options.port, clients.brokerLines);
     this.#broker.catch(() => undefined);
@@ -427,11 +428,12 @@ export class Cluster {
     const all = { ...(await this.access()).nats, ...given, cluster: this.name };
     const { name } = all;
     const onRejection = this.#handlerStacks.addCause;
-    const graft = await (name === undefined
-      ? connectWith(all, (deps) => new Graft({ ...graftDepsOver(deps), onRejection }))
-      : this.#namedClients.connect({ ...all, name }, onRejection));
-    this.#clients.add(graft);
-    const label = name ?? `#${this.#clients.size}`;
+    const graft = await this.#clients.add((closed) =>
+      name === undefined
+        ? connectWith(all, (deps) => new Graft({ ...graftDepsOver(deps), onRejection }), closed)
+        : this.#namedClients.connect({ ...all, name }, onRejection, closed),
+    );
+    const label = name ?? `#${this.#clients.all.indexOf(graft) + 1}`;
     graft.on("claimLost", (loss) => this.#timeline.claimLost(label, loss));
     return graft;
   }
@@ -442,12 +444,12 @@ export class Cluster {
    * @example await cluster.close();
    */
   close(): Promise<void> {
-    for (const client of this.#clients) client.beginDrain();
+    for (const client of this.#clients.all) client.beginDrain();
     const drained = Promise.all(this.#nodes.all.map((node) => node.drain()));
     this.#closing ??= this.#close(drained);
     return closedForCaller(
       this.#closing,
-      [...this.#clients, ...this.#nodes.all].flatMap(({ jobs }) => jobs),
+      [...this.#clients.all, ...this.#nodes.all].flatMap(({ jobs }) => jobs),
     );
   }
 
@@ -461,8 +463,8 @@ export class Cluster {
    * @example for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => cluster.kill());
    */
   kill(): void {
-    this.#beginEnd();
-    for (const client of this.#clients) void client.close();
+    this.#clients.kill(this.#beginEnd());
+    for (const node of this.#nodes.all) node.guard.abandonWork();
     const ended = this.#nodes.all.map((node) => node.terminate());
     void this.#broker.then((broker) => broker.kill()).catch(() => undefined);
     // A folder that cannot be removed yet is removed when the process exits.
@@ -473,10 +475,10 @@ export class Cluster {
 
   /** Followers are stopped first, so that the leader's stop causes no election. */
   async #close(drained: Promise<unknown>): Promise<void> {
-    this.#beginEnd();
+    const reason = this.#beginEnd();
     // The leader needs its followers for its lease and its writes until the work has returned.
     await drained;
-    await Promise.all([...this.#clients].map((client) => client.shutDown()));
+    await this.#clients.close(reason);
     const { leader } = this;
     await Promise.all(this.#nodes.all.filter(({ id }) => id !== leader).map((node) => node.drainAndStop()));
     if (leader !== null) await this.#nodes.find(leader)?.drainAndStop();
@@ -486,8 +488,8 @@ export class Cluster {
     this.#emit({ type: "clusterStopped" });
   }
 
-  /** Rejects all current and future attempts to start a node or to wait for a leader. */
-  #beginEnd(): void {
+  /** Rejects all current and future attempts to start a node or to wait for a leader, and returns their error. */
+  #beginEnd(): GraftError {
     const { name } = this;
     const reason = new GraftError("CLUSTER_STOPPED", `the cluster ${name} has been closed`, { name });
     this.#timeline.close();
@@ -496,12 +498,13 @@ export class Cluster {
     this.#monitor.close();
     this.#faults.close(reason);
     this.#abandonUnanswerableCalls();
+    return reason;
   }
 
   /** A closing cluster never regains a majority that it has lost, so its clients need not wait for one. */
   #abandonUnanswerableCalls(): void {
     if (!this.#ending.signal.aborted || this.#faults.hasQuorumLeft) return;
-    for (const client of this.#clients) client.abandonCalls();
+    for (const client of this.#clients.all) client.abandonCalls();
   }
 
   #make(nodeId: NodeId): ClusterNode {

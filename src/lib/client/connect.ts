@@ -11,7 +11,7 @@ import { explainTimeout } from "../platform/timeouts.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../store/limits.ts";
 import { checkedFlag, checkedSignal, checkedWhole } from "./calls/arguments.ts";
-import { checkAbortSignals } from "./calls/signals.ts";
+import { checkAbortSignals, linkSignals } from "./calls/signals.ts";
 import { persist } from "./calls/store-access.ts";
 import { type Graft, type GraftOverDeps, graftOver } from "./graft.ts";
 import { checkedText } from "./kv/kv-arguments.ts";
@@ -98,8 +98,15 @@ export function connect(options: ConnectOptions): Promise<Graft> {
   return connectWith(options, graftOver);
 }
 
-/** Checks the options, opens the connection, and lets `assemble` make the client of them. */
-export async function connectWith(options: ConnectOptions, assemble: typeof graftOver): Promise<Graft> {
+/**
+ * Checks the options, opens the connection, and lets `assemble` make the client of them. `cancel` ends the call as
+ * `options.signal` does, but does not make it wait for NATS or the cluster.
+ */
+export async function connectWith(
+  options: ConnectOptions,
+  assemble: typeof graftOver,
+  cancel?: AbortSignal,
+): Promise<Graft> {
   checkAbortSignals();
   checkClientOptions(options, KNOWN);
   const {
@@ -132,26 +139,29 @@ export async function connectWith(options: ConnectOptions, assemble: typeof graf
   const servers = nats.servers ?? (process.env.NATS_URL || "nats://127.0.0.1:4222");
   // A simulation has defaults of its own for the options that were left out.
   let graft = simulatedCaller()?.connect({ ...settings, name: nats.name, releaseOnDisconnect }) as Graft | undefined;
-  if (graft === undefined) {
-    const link =
-      connection === undefined ? await openLink(cluster, { ...nats, servers, name }, signal) : adoptNats(connection);
-    graft = assemble({ ...settings, link, clock: realClock, random: secureRandom });
-  }
+  const ended = linkSignals(signal, cancel);
+  const openLink = (access: NatsOptions): Promise<NatsLink> =>
+    signal === undefined ? connectNats(access, cancel) : waitForNats(cluster, access, ended.signal);
   try {
-    if (signal !== undefined) await graft.reachCluster(signal);
+    if (graft === undefined) {
+      const link = connection === undefined ? await openLink({ ...nats, servers, name }) : adoptNats(connection);
+      graft = assemble({ ...settings, link, clock: realClock, random: secureRandom });
+    }
+    if (signal !== undefined) await graft.reachCluster(ended.signal);
     return graft;
   } catch (error) {
-    await graft.close();
+    await graft?.close();
     throw error;
+  } finally {
+    ended.unlink();
   }
 }
 
-async function openLink(cluster: string, options: NatsOptions, signal: AbortSignal | undefined): Promise<NatsLink> {
-  if (signal === undefined) return connectNats(options);
+async function waitForNats(cluster: string, options: NatsOptions, signal: AbortSignal): Promise<NatsLink> {
   let cause: unknown = "NATS has not answered";
   const attempt = async (): Promise<NatsLink> => {
-    const link = await connectNats(options).catch((error: unknown) => {
-      cause = error;
+    const link = await connectNats(options, signal).catch((error: unknown) => {
+      if (!signal.aborted) cause = error;
       throw error;
     });
     if (signal.aborted) await link.close(); // Nobody waits for the link any more.

@@ -27,13 +27,15 @@ const LOOKUP_TIMEOUT_MS = 30_000;
 const PING_INTERVAL_MS = 1000;
 
 /**
- * Connects to one of the servers. The link then reconnects by itself until it is closed.
+ * Connects to one of the servers. The link then reconnects by itself until it is closed. `signal` ends only the wait
+ * for the first connection, and the call then rejects with its reason.
  * @throws GraftError NATS_UNREACHABLE {servers} if no server answered within `timeoutMs`; NATS_REFUSED
  * {servers, reason} if one answered, but one side did not accept the other; INVALID_OPTION if an option, or a
  * file that it names, is unusable
  */
-export async function connectNats(given: NatsOptions): Promise<NatsLink> {
+export async function connectNats(given: NatsOptions, signal?: AbortSignal): Promise<NatsLink> {
   const options = checkNatsOptions(given);
+  signal?.throwIfAborted();
   const { timeoutMs = CONNECT_TIMEOUT_MS, pingIntervalMs = PING_INTERVAL_MS, inboxPrefix } = options;
   const address = natsAddress(options);
   const { servers } = address;
@@ -41,8 +43,9 @@ export async function connectNats(given: NatsOptions): Promise<NatsLink> {
   const resolver = new HostResolver();
   const dialer = new Dialer({ servers, timeoutMs, clock: realClock, resolve: (host) => resolver.resolve(host), logIn });
   const connection = await dialer
-    .connect(options.timeoutMs === undefined ? LOOKUP_TIMEOUT_MS : 0)
+    .connect(options.timeoutMs === undefined ? LOOKUP_TIMEOUT_MS : 0, signal)
     .catch((error: unknown) => {
+      signal?.throwIfAborted();
       throw error instanceof LoginRefused
         ? connectionRefused(servers, error.message, loginKindOf(options, address))
         : natsUnreachable(servers, error);

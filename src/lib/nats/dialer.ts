@@ -66,9 +66,9 @@ export class Dialer<Connection extends Dialed> {
 
   /**
    * Tries each server once, within the timeout. Up to `lookupMs` of the wait for a server's addresses are not counted.
-   * Rejects with a `LoginRefused` if there was one, else with the last error.
+   * Rejects with a `LoginRefused` if there was one, else with the last error. `cancel` ends all attempts.
    */
-  async connect(lookupMs = 0): Promise<Connection> {
+  async connect(lookupMs = 0, cancel?: AbortSignal): Promise<Connection> {
     const { clock, timeoutMs, resolve } = this.#options;
     const startMs = clock.nowMs();
     let refusal: LoginRefused | undefined;
@@ -81,7 +81,7 @@ export class Dialer<Connection extends Dialed> {
       return withTimeout({ clock, timeoutMs: leftMs, parent }, (signal) => this.#logIn(server, ips, signal, onRefused));
     };
     try {
-      return await withTimeout({ clock, timeoutMs: timeoutMs + lookupMs }, (signal) =>
+      return await withTimeout({ clock, timeoutMs: timeoutMs + lookupMs, parent: cancel }, (signal) =>
         this.#raceServers(signal, attempt),
       );
     } catch (error) {

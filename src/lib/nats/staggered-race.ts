@@ -63,9 +63,15 @@ export function staggeredRace<Candidate, Result>(
   });
 }
 
+interface TimeoutOptions {
+  readonly clock: Clock;
+  readonly timeoutMs: number;
+  readonly parent?: AbortSignal | undefined;
+}
+
 /** Runs `work` with a signal that aborts after `timeoutMs`, or when `parent` does. */
 export async function withTimeout<T>(
-  { clock, timeoutMs, parent }: { readonly clock: Clock; readonly timeoutMs: number; readonly parent?: AbortSignal },
+  { clock, timeoutMs, parent }: TimeoutOptions,
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   parent?.throwIfAborted();

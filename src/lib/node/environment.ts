@@ -40,7 +40,7 @@ import type { HandlerErrorListener } from "./handler-errors.ts";
 export interface NodeEnvironment {
   readonly fileSystem: FileSystem;
   readonly clock: Clock & WallClock;
-  connect(options: NatsOptions): Promise<NatsLink>;
+  connect(options: NatsOptions, signal?: AbortSignal): Promise<NatsLink>;
   createCodec(keys: KeySource): Codec;
   /** Returns 16 random bytes in hex. */
   randomHex(): string;
@@ -155,6 +155,8 @@ export interface NodeOptions {
   readonly hints?: HintSources;
   /** Default: no events are recorded. */
   readonly recording?: RecordingSettings | null;
+  /** Ends the wait for the first connection to NATS. */
+  readonly cancelConnect?: AbortSignal;
   readonly log: Logger;
   readonly observer: NodeObserver;
 }

@@ -12,6 +12,7 @@ import { checkFunction } from "../client/calls/arguments.ts";
 import { GraftError } from "../errors.ts";
 import { awaitersAmong, callInFrame } from "../platform/call-chain.ts";
 import { within } from "../platform/deadline.ts";
+import { Latch } from "../platform/latch.ts";
 import { newRunningJob, type RunningJob, workFailure } from "../platform/running-jobs.ts";
 import { clearTimeout, setImmediate, setTimeout } from "../platform/timers.ts";
 import type { MemberChange } from "../raft/core/event.ts";
@@ -83,6 +84,7 @@ export class LeaseGuard {
   readonly #jobs = new Set<Job>();
   /** One controller for each `run()` loop. */
   readonly #loops = new Set<AbortController>();
+  readonly #abandoned = new Latch();
   #timer: NodeJS.Timeout | null = null;
   #isClosed = false;
   /** The last drain, set once the node is closing. No work starts after that. */
@@ -127,7 +129,7 @@ export class LeaseGuard {
     try {
       const repeating = this.#repeat(work, loop.signal);
       await Promise.race([repeating, ended]);
-      await within(repeating, this.#drainMs);
+      await within(Promise.race([repeating, this.#abandoned.opened]), this.#drainMs);
     } finally {
       signal?.removeEventListener("abort", end);
       this.#loops.delete(loop);
@@ -195,6 +197,11 @@ export class LeaseGuard {
     this.#endWork();
     const error = new GraftError("NODE_STOPPED", `${this.#nodeId} is not running`, { node: this.#nodeId });
     for (const { giveUp } of [...this.#waiting]) giveUp(error);
+  }
+
+  /** Lets each `run()` end with the node, without waiting for its work to return. */
+  abandonWork(): void {
+    this.#abandoned.open();
   }
 
   get #isEnding(): boolean {

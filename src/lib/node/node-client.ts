@@ -39,7 +39,7 @@ export class NodeClient {
   readonly #activity: SessionActivity;
   #connection: Promise<ClientConnection<ProposalClient>> | null = null;
   #graft: Graft | null = null;
-  #isStopped = false;
+  readonly #stopped = new AbortController();
 
   constructor(deps: NodeClientDeps) {
     this.#deps = deps;
@@ -70,9 +70,10 @@ export class NodeClient {
     return (await this.#commands()).query(own, consistency);
   }
 
-  /** Refuses all further calls. */
+  /** Refuses all further calls, and those that still wait for the connection. */
   stop(): void {
-    this.#isStopped = true;
+    const node = this.#deps.id;
+    this.#stopped.abort(new GraftError("NODE_STOPPED", `${node} is closed`, { node }));
   }
 
   async close(): Promise<void> {
@@ -106,14 +107,14 @@ export class NodeClient {
   }
 
   async #commands(): Promise<ProposalClient> {
-    const node = this.#deps.id;
-    if (this.#isStopped) throw new GraftError("NODE_STOPPED", `${node} is closed`, { node });
-    this.#connection ??= openClient(this.#deps, this.#activity);
+    const { signal } = this.#stopped;
+    signal.throwIfAborted();
+    this.#connection ??= openClient(this.#deps, this.#activity, signal);
     try {
       return (await this.#connection).client;
     } catch (error) {
       this.#connection = null;
-      if (isGraftError(error)) this.#activity.reachability.setLinkProblem(error);
+      if (isGraftError(error) && !signal.aborted) this.#activity.reachability.setLinkProblem(error);
       throw error;
     }
   }
@@ -122,11 +123,17 @@ export class NodeClient {
 async function openClient(
   { id, clusterName, nats }: NodeClientDeps,
   activity: SessionActivity,
+  signal: AbortSignal,
 ): Promise<ClientConnection<ProposalClient>> {
-  const link = "connection" in nats ? adoptNats(nats.connection) : await connectOwn(id, clusterName, nats);
+  const link = "connection" in nats ? adoptNats(nats.connection) : await connectOwn(id, clusterName, nats, signal);
   return commandsOver({ cluster: clusterName, link, clock: realClock, random: Math.random, activity });
 }
 
-function connectOwn(id: NodeId, clusterName: string, { servers, ...security }: NatsAccess): Promise<NatsLink> {
-  return connectNats({ ...securityFor(id, security), servers, name: `graft-${clusterName}-${id}-client` });
+function connectOwn(
+  id: NodeId,
+  clusterName: string,
+  { servers, ...security }: NatsAccess,
+  signal: AbortSignal,
+): Promise<NatsLink> {
+  return connectNats({ ...securityFor(id, security), servers, name: `graft-${clusterName}-${id}-client` }, signal);
 }

@@ -94,7 +94,7 @@ export async function openResources(options: NodeOptions, environment: NodeEnvir
   const opening = openFolder(options, environment, (state) =>
     refuseDuplicateNode(state, environment, connecting, keys),
   );
-  const connecting = environment.connect(access);
+  const connecting = environment.connect(access, options.cancelConnect);
   const [storage, link] = await Promise.allSettled([opening, connecting]);
   if (storage.status === "fulfilled" && link.status === "fulfilled")
     return withMachine(options, environment, { storage: storage.value, link: link.value, keys });

@@ -68,6 +68,7 @@ export class NodeRuntime implements NodeApi {
   #isRestart = false;
   #starting: Promise<void> | null = null;
   #driver: Driver | null = null;
+  readonly #cancelConnect = new AbortController();
   #isClosing = false;
   #hasStopped = false;
 
@@ -152,6 +153,7 @@ export class NodeRuntime implements NodeApi {
 
   async close(): Promise<void> {
     this.#isClosing = true;
+    this.#cancelConnect.abort(this.#notRunning());
     this.#forming?.close();
     this.#succession?.close();
     if (this.#driver !== null) return this.#driver.close();
@@ -168,6 +170,7 @@ export class NodeRuntime implements NodeApi {
       ...(machine === null ? {} : { createStateMachine: machine }),
       ...(clusterKeyFile === null ? {} : { clusterKeyFile }),
       natsServers,
+      cancelConnect: this.#cancelConnect.signal,
       log,
       observer: {
         work: cell.work.forDriver(drainMs, () => observer.onDrainChange()),

@@ -6,6 +6,7 @@
  * part of the client's link.
  */
 
+import { abortable } from "../../../lib/client/calls/signals.ts";
 import { hasCode, StoreAccess } from "../../../lib/client/calls/store-access.ts";
 import { type ConnectOptions, connectWith } from "../../../lib/client/connect.ts";
 import { Graft, type GraftOverDeps, graftDepsOver } from "../../../lib/client/graft.ts";
@@ -43,16 +44,19 @@ export class ClusterClients implements FaultyClients {
   readonly #open = new Set<OpenClient>();
   /** For each name, whether each of its next failing writes is executed. */
   readonly #writeFaults = new Map<string, boolean[]>();
+  /** Aborted when the cluster starts to close. */
+  readonly #ending: AbortSignal;
   #delays = new Map<string, number>();
 
-  constructor({ name, nats, broker }: Pick<CheckedOptions, "name" | "nats" | "broker">) {
+  constructor({ name, nats, broker }: Pick<CheckedOptions, "name" | "nats" | "broker">, ending: AbortSignal) {
+    this.#ending = ending;
     this.#isEmbedded = nats.length === 0 && broker === "embedded";
     this.#nodeConnection = new RegExp(`^graft-${name}-n\\d+(-client)?$`);
   }
 
-  connect(options: NamedOptions, onRejection: RejectionHook): Promise<Graft> {
+  connect(options: NamedOptions, onRejection: RejectionHook, cancel: AbortSignal): Promise<Graft> {
     const { name } = options;
-    return connectWith(options, (given) => {
+    const assemble = (given: GraftOverDeps): Graft => {
       const line = new SlowLine();
       line.setDelay(this.#delays.get(name) ?? 0);
       const send = (arrive: () => void): void => line.send(arrive);
@@ -60,7 +64,7 @@ export class ClusterClients implements FaultyClients {
       const deps = graftDepsOver({ ...given, link });
       const session = new FaultySession({
         inner: deps.client,
-        revoke: (id) => revokeLease(options, given, id),
+        revoke: (id) => revokeLease(options, given, id, this.#ending),
         takeWriteFault: () => this.#writeFaults.get(name)?.shift(),
       });
       const client: OpenClient = { name, session, line, pauses: [] };
@@ -78,7 +82,8 @@ export class ClusterClients implements FaultyClients {
           return deps.closeConnection();
         },
       });
-    });
+    };
+    return connectWith(options, assemble, cancel);
   }
 
   /**
@@ -141,10 +146,11 @@ async function revokeLease(
   options: NamedOptions,
   { callTimeoutMs: _, ...deps }: GraftOverDeps,
   id: string,
+  ending: AbortSignal,
 ): Promise<void> {
-  const { client, close } = commandsOver({ ...deps, link: await connectNats({ ...options, name: REVOKER }) });
+  const { client, close } = commandsOver({ ...deps, link: await connectNats({ ...options, name: REVOKER }, ending) });
   try {
-    await new StoreAccess(client, deps.clock).execute({ revokeLease: { id } });
+    await abortable(new StoreAccess(client, deps.clock).execute({ revokeLease: { id } }), ending);
   } catch (error) {
     if (!hasCode(error, "LEASE_EXPIRED")) throw error;
   } finally {

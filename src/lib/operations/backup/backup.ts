@@ -7,6 +7,7 @@
 
 import { stat } from "node:fs/promises";
 import type { Writable } from "node:stream";
+import { abortable } from "../../client/calls/signals.ts";
 import { type ErrorCode, type GraftError, isGraftError } from "../../errors.ts";
 import { NamedStream, nameOf } from "../../platform/named-stream.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
@@ -51,7 +52,13 @@ const NOT_THE_NODES: readonly ErrorCode[] = ["BACKUP_NOT_WRITTEN", "NATS_REFUSED
 export async function backup(file: Destination, options: BackupOptions): Promise<BackupInfo> {
   checkPath("file", file, "the path of the backup file");
   checkProgressOptions(options ?? {});
-  const channel = await openOperatorChannel(options, { onProgress: true, signal: true });
+  const signal = options?.signal;
+  const channel = await openOperatorChannel(options, { onProgress: true, signal: true }, signal).catch(
+    (error: unknown) => {
+      explainTimeout(error, signal, `a backup of the cluster ${options?.cluster}`, "NATS has not answered");
+      throw error;
+    },
+  );
   try {
     return await backupOver(channel, file, options);
   } finally {
@@ -99,7 +106,7 @@ async function copyFromAnyNode(
   const isUntried = ({ id }: MemberStatus): boolean => !failures.has(id);
   for (let endsAtMs = hostNowMs() + timeoutMs; ; await sleep(RETRY_PAUSE_MS)) {
     signal?.throwIfAborted();
-    const status = await requestStatus(channel, STATUS_MS);
+    const status = await abortable(requestStatus(channel, STATUS_MS), signal);
     onStep(`its state is ${status.state}`);
     for (const { id, detail } of sourcesIn(status).filter(isUntried)) {
       onStep(`${id} has not sent all of it`);

@@ -6,6 +6,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { crc32 } from "node:zlib";
+import { abortable } from "../../client/calls/signals.ts";
 import { type ErrorCode, GraftError, isGraftError, reasonError } from "../../errors.ts";
 import { clearInterval, hostNowMs, setInterval, sleep } from "../../platform/timers.ts";
 import type { Addressee } from "../operator/addressing.ts";
@@ -124,7 +125,8 @@ export class Download {
       if (this.#isClosed) return null;
       try {
         const isAnswer = (reply: Uint8Array): boolean => decodeReply(reply) !== null;
-        return decodeReply(await channel.request(BACKUP_VERB, node, this.#encode(step), REPLY_MS, isAnswer));
+        const reply = channel.request(BACKUP_VERB, node, this.#encode(step), REPLY_MS, isAnswer);
+        return decodeReply(await abortable(reply, signal));
       } catch (error) {
         if (!isGraftError(error) || !WORTH_REPEATING.includes(error.code)) throw error;
         if (error.code === "NODE_STOPPED") unheard += 1;

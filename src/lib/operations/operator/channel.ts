@@ -39,11 +39,12 @@ const { concurrency: _, ...CONNECTION_OPTIONS } = OPTIONS;
 
 /**
  * Opens an operator's connection. `ownOptions` names the further options that the calling function accepts.
- * @throws GraftError INVALID_OPTION, NATS_UNREACHABLE, NATS_REFUSED
+ * @throws GraftError INVALID_OPTION, NATS_UNREACHABLE, NATS_REFUSED; the reason of `signal`
  */
 export async function openOperatorChannel(
   options: OperatorOptions,
   ownOptions: Readonly<Record<string, true>> = {},
+  signal?: AbortSignal,
 ): Promise<OperatorChannel> {
   checkClientOptions(options, { ...CONNECTION_OPTIONS, connection: true, ...ownOptions });
   const { cluster, connection, callTimeoutMs: _timeout, name = "graft-operator", ...nats } = options;
@@ -51,7 +52,7 @@ export async function openOperatorChannel(
     throw invalidOption("servers", nats.servers, "either servers or connection");
   if (connection !== undefined) return new OperatorChannel(adoptNats(connection), cluster);
   const servers = nats.servers ?? (process.env.NATS_URL || "nats://127.0.0.1:4222");
-  return new OperatorChannel(await connectNats({ ...nats, servers, name }), cluster);
+  return new OperatorChannel(await connectNats({ ...nats, servers, name }, signal), cluster);
 }
 
 export class OperatorChannel {
