@@ -14,6 +14,7 @@ import { ClientOutcomes, type ExecutedWrite } from "../../checkers/client-outcom
 import { Commitment } from "../../checkers/commitment.ts";
 import { DurableState } from "../../checkers/durable-state.ts";
 import { ElectionSafety } from "../../checkers/election-safety.ts";
+import { FormationSafety } from "../../checkers/formation.ts";
 import type { KvOperation } from "../../checkers/history.ts";
 import { LastChecked } from "../../checkers/last-checked.ts";
 import { LeaderAppendOnly } from "../../checkers/leader-append-only.ts";
@@ -77,6 +78,7 @@ export class Checkers {
   readonly #verified = new VerifiedIndex(this.#as("verified"));
   readonly #snapshots = new Snapshots(this.#as("snapshots"), this.ledger);
   readonly reads = new Reads(this.#as("reads"), this.ledger);
+  readonly formation = new FormationSafety(this.#as("formation"), this.ledger);
 
   constructor(nowMs: () => number, timing: Timing) {
     this.#nowMs = nowMs;

@@ -1,6 +1,7 @@
 /**
  * The simulated cluster and its operator. The operator acts as a human one would: it forms the cluster once, restarts
- * dead nodes, and replaces a member that has lost its disk, always through a membership change.
+ * dead nodes, and replaces a member that has lost its disk, always through a membership change. If the nodes form the
+ * cluster themselves, they also ask to join by themselves, and the operator only starts them.
  */
 import type { MemberChange } from "../../../lib/raft/core/event.ts";
 import {
@@ -11,6 +12,7 @@ import {
   type Member,
 } from "../../../lib/raft/core/types.ts";
 import type { Formation } from "../../../lib/raft/ports/storage.ts";
+import type { FormationRequest } from "../../../lib/wire/formation-types.ts";
 import type { Rng } from "../../rng.ts";
 import { type NodeSurroundings, SimulatedNode } from "./node.ts";
 
@@ -33,7 +35,7 @@ export class SimulatedCluster {
    */
   readonly #pendingChanges = new Set<{ readonly node: SimulatedNode; readonly instance: string }>();
   /** The settings with which the nodes form the cluster themselves, or null if the operator forms it. */
-  #selfFormed: { readonly size: number; readonly leaseMs: number } | null = null;
+  #selfFormed: FormationRequest | null = null;
   /** The nodes that have run since the previous check. Only they need checking, which is usually one node. */
   readonly #touched: SimulatedNode[] = [];
 
@@ -82,12 +84,29 @@ export class SimulatedCluster {
 
   /**
    * Starts all nodes, which run the formation protocol for a cluster of `size`. Nodes that start later use the same
-   * settings.
+   * settings, until `endFounding`.
    */
   formThemselves(size: number, leaseMs: number): void {
     this.preferLease(leaseMs);
-    this.#selfFormed = { size, leaseMs };
+    this.#selfFormed = { aim: "form", size, leaseMs };
     for (const node of this.nodes) this.start(node);
+  }
+
+  get isSelfFormed(): boolean {
+    return this.#selfFormed !== null;
+  }
+
+  /** Whether the cluster exists, and all its voters run. */
+  get isFounded(): boolean {
+    return this.#formation !== null && this.voters().every(({ driver }) => driver !== null);
+  }
+
+  /** From now on a node without a cluster asks to join. That includes the nodes that the founders have left out. */
+  endFounding(): void {
+    if (this.#selfFormed === null) return;
+    this.#selfFormed = { ...this.#selfFormed, aim: "join" };
+    const founders = this.voters();
+    for (const node of this.nodes) if (!founders.includes(node)) this.#replaced.add(node);
   }
 
   /** Sets the lease duration that all nodes request. */
@@ -110,10 +129,15 @@ export class SimulatedCluster {
     while (this.#touched.length > 0) this.#touched.pop()?.check();
   }
 
-  /** Restarts dead nodes and re-adds those with new disks. With `soon`, restarts happen without a random delay. */
-  tend(soon: boolean): void {
-    if (this.#formation === null) return;
-    for (const node of this.nodes) if (!node.isUp) this.#restartLater(node, soon);
+  /**
+   * Restarts dead nodes and re-adds those with new disks. A node that has stopped as removed gets a new disk. Once the
+   * faults have ended (`isCalm`), restarts happen without a random delay, and a removed voter stays away.
+   */
+  tend(isCalm: boolean): void {
+    for (const node of this.nodes) {
+      const staysAway = isCalm && node.stopCode === "NODE_REMOVED" && !this.#replaced.has(node);
+      if (!node.isUp && !staysAway) this.#restartLater(node, isCalm);
+    }
     for (const node of this.#replaced) this.#admit(node);
   }
 
@@ -123,23 +147,21 @@ export class SimulatedCluster {
     this.#surroundings.loop.after(soon ? 1 : this.#rng.scaled(5, 4_000), () => {
       this.#restarting.delete(node);
       if (node.isUp || node.staysDown) return;
-      if (node.hasRefused) this.replaceDisk(node);
-      void node.start(this.#formationNow());
+      if (node.hasRefused || node.stopCode === "NODE_REMOVED") this.replaceDisk(node);
+      this.start(node);
     });
   }
 
   /** Starts a stopped node immediately, unless it has refused to start before. */
   restart(node: SimulatedNode): void {
-    if (node.isUp || node.hasRefused) return;
-    void node.start(this.#formationNow());
+    if (!node.hasRefused) this.start(node);
   }
 
   /** Starts a stopped node immediately on its current disk. */
   start(node: SimulatedNode): void {
     if (node.isUp) return;
-    if (this.#selfFormed === null) return void node.start(this.#formationNow());
-    const { size, leaseMs } = this.#selfFormed;
-    void node.startAmongOthers(size, leaseMs, (formation) => this.#formed(node, formation));
+    if (this.#selfFormed === null) void node.start(this.oldHosts.includes(node) ? null : this.#formationNow());
+    else void node.startAmongOthers(this.#selfFormed, (formation) => this.#formed(node, formation));
   }
 
   /** Returns the formation for a new data folder: at random either the initial one or the leader's current one. */
@@ -172,7 +194,7 @@ export class SimulatedCluster {
     const { member } = node;
     if (member === null || node.driver === null) return;
     if (node.isAmong(this.configuration().voters)) this.#replaced.delete(node);
-    else this.change({ type: "add", member });
+    else if (!this.isSelfFormed) this.change({ type: "add", member });
   }
 
   /** Requests the change from the leader, if there is one. The leader may refuse. */

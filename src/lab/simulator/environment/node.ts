@@ -2,7 +2,7 @@
  * One simulated node across all its instances: the production core, driver, storage and codec on a simulated host.
  *
  * Only the disk survives an instance, in the condition in which the crash left it. A node may stop by itself only
- * because of an injected fault. Any other stop is reported as a violation.
+ * because of an injected fault, or because the formation protocol tells it to. Any other stop is a violation.
  */
 
 import { isGraftError } from "../../../lib/errors.ts";
@@ -16,7 +16,7 @@ import type { ClientRequest, Consistency, Respond } from "../../../lib/raft/port
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import type { StateMachineFactory } from "../../../lib/raft/ports/state-machine.ts";
 import type { Formation } from "../../../lib/raft/ports/storage.ts";
-import type { FormationWait } from "../../../lib/wire/formation-types.ts";
+import type { FormationRequest, FormationWait } from "../../../lib/wire/formation-types.ts";
 import type { Rng } from "../../rng.ts";
 import type { Checkers } from "./checkers.ts";
 import type { DiskState } from "./disk.ts";
@@ -88,6 +88,8 @@ export class SimulatedNode {
   hasRefused = false;
   /** The error code with which the latest instance stopped or refused to start, or null. */
   stopCode: string | null = null;
+  /** Whether the node's id has had another data folder before this one. */
+  #hasPredecessor = false;
 
   constructor(id: string, rng: Rng, surroundings: NodeSurroundings, disk: DiskState, name = id) {
     this.id = id;
@@ -219,17 +221,28 @@ export class SimulatedNode {
   }
 
   /** Like `start`, but runs the formation protocol. `onFormed` is called once the node belongs to a cluster. */
-  async startAmongOthers(size: number, leaseMs: number, onFormed: (formation: Formation) => void): Promise<void> {
+  async startAmongOthers(request: FormationRequest, onFormed: (formation: Formation) => void): Promise<void> {
     const opening = this.open();
     const instance = this.#instance;
     if (instance === null) return;
+    const { trace, checkers } = this.#surroundings;
+    const onWait = (on: FormationWait): void => {
+      trace.write(`${instance.name} waits: ${JSON.stringify(on)}`);
+      instance.waitsOn = on;
+      this.onWait(on);
+    };
+    const onConflict = (error: Error): void => checkers.report("start", `${instance.name} gives way: ${String(error)}`);
     try {
       const node = await opening;
-      const onWait = (on: FormationWait): void => void Object.assign(instance, { waitsOn: on });
-      instance.forming = await node.openFormation({ aim: "form", size, leaseMs, onWait });
+      // A member first asks who runs under its cluster's name, as in `NodeRuntime`. Forming nodes hear that question.
+      if (node.formation !== null) await node.openSuccessionGuard(node.formation, onConflict).start(true);
+      instance.forming = await node.openFormation({ ...request, onWait });
       const formation = await instance.forming.run();
       instance.waitsOn = null;
-      if (instance === this.#instance) onFormed(formation);
+      if (instance !== this.#instance) return;
+      trace.write(`${instance.name} belongs to cluster ${formation.clusterId}`);
+      checkers.formation.stored({ id: this.id, incarnation: node.identity.incarnation }, formation);
+      onFormed(formation);
       await this.join(node);
     } catch (error) {
       if (instance === this.#instance) this.#refused(instance, error);
@@ -330,6 +343,7 @@ export class SimulatedNode {
     this.files = new MemoryFileSystem();
     this.isDamaged = false;
     this.hasRefused = false;
+    this.#hasPredecessor = true;
   }
 
   /** Makes the node run on a copy of its disk and report to `checkers`, until `discardCopy`. The node must be down. */
@@ -358,6 +372,8 @@ export class SimulatedNode {
   onTurn: () => void = () => undefined;
   /** Called when a new instance has its host, and has not done anything yet. */
   onOpen: () => void = () => undefined;
+  /** Called when the node's formation begins to wait for something else. */
+  onWait: (on: FormationWait) => void = () => undefined;
 
   #announced(instance: NodeInstance, { to, cause }: Announcement): void {
     const { trace, checkers } = this.#surroundings;
@@ -371,8 +387,10 @@ export class SimulatedNode {
     trace.write(`${instance.name} has stopped: ${code}`);
     if (instance === this.#instance && error !== null) this.stopCode = code;
     const wasInstalling = instance.driver?.stateIndex === null;
+    this.#checkDismissal(code);
     const isExpected =
       error === null ||
+      code === "NODE_REMOVED" ||
       (code === "STORAGE_FAILED" && this.mayFail) ||
       (code === "LOG_DAMAGED" && this.isDamaged && wasInstalling);
     if (!isExpected && this.#surroundings.scripted?.mayStopWith.has(code) !== true)
@@ -387,12 +405,30 @@ export class SimulatedNode {
     const code = isGraftError(error) ? error.code : "none";
     trace.write(`${instance.name} does not start: ${code}`);
     this.stopCode = code;
+    this.#checkDismissal(code);
     if (this.isDamaged && code === "LOG_DAMAGED") this.hasRefused = true;
     else if (this.#surroundings.scripted?.mayStopWith.has(code) === true) this.hasRefused = true;
-    else if (!this.mayFail && !this.metFullDisk)
+    else if (!this.mayFail && !this.metFullDisk && !this.#mayFormationEndWith(instance, code))
       checkers.report("start", `${instance.name} does not start: ${String(error)}`);
     this.#end(instance, 0.1);
     this.files.kill();
+  }
+
+  /** Has the checkers judge an error which says that the node is not a member. */
+  #checkDismissal(code: string): void {
+    if (this.member === null) return;
+    const { formation } = this.#surroundings.checkers;
+    if (code === "NODE_REMOVED") formation.stopsAsRemoved(this.member);
+    if (code === "CLUSTER_FULL") formation.findsClusterFull(this.member);
+  }
+
+  /** Whether a start that runs the formation protocol may fail with `code`, and leave the next step to the operator. */
+  #mayFormationEndWith({ forming }: NodeInstance, code: string): boolean {
+    if (forming === null) return false;
+    if (code === "DUPLICATE_ID") return this.#hasPredecessor;
+    // A scenario has no operator who would start the node again.
+    if (code === "NATS_UNREACHABLE") return this.#surroundings.scripted === undefined;
+    return code === "NODE_REMOVED" || code === "CLUSTER_FULL";
   }
 
   #end(instance: NodeInstance, noticedMs: number, isSilent = false): void {

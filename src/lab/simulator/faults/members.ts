@@ -25,6 +25,8 @@ export function memberFaults({ cluster, rng, timing }: FaultTools): FaultTable {
       return id;
     },
     addMember: () => {
+      // Such a cluster adds only nodes that ask to join.
+      if (cluster.isSelfFormed) return null;
       const voters = cluster.voters();
       const outside = cluster.nodes.filter((node) => node.driver !== null && !voters.includes(node));
       if (cluster.isReplacing || outside.length === 0) return null;

@@ -1,6 +1,6 @@
 /**
- * A replaced node returns on its old folder, and runs beside its replacement. Seeds run no formation protocol, so
- * nothing tells the old node to stop, and Raft alone must keep it harmless.
+ * A replaced node returns on its old folder, and runs beside its replacement. In a seed without the formation
+ * protocol nothing tells the old node to stop, and Raft alone must keep it harmless.
  */
 import { type FaultTable, type FaultTools, mendDisk } from "./tools.ts";
 
@@ -13,7 +13,7 @@ export function oldHostFaults(tools: FaultTools): FaultTable {
     const old = rng.pick(cluster.oldHosts);
     if (!old.isUp) {
       mendDisk(old);
-      void old.start(null);
+      cluster.start(old);
       return old.name;
     }
     if (rng.chance(0.5)) return tools.pause(old, tools.durationMs()) ? `${old.name} is paused` : null;

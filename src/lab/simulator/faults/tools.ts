@@ -51,8 +51,9 @@ export class FaultTools {
   /** Ends the fault that runs alone; null if there is none. */
   #endExclusive: (() => void) | null = null;
 
-  constructor({ rng, loop, cluster, broker, conditions }: SimulatedEnvironment, timing: Timing) {
-    this.rng = rng.fork("faults");
+  /** `name` selects the generator. */
+  constructor({ rng, loop, cluster, broker, conditions }: SimulatedEnvironment, timing: Timing, name = "faults") {
+    this.rng = rng.fork(name);
     this.loop = loop;
     this.cluster = cluster;
     this.broker = broker;
@@ -108,11 +109,11 @@ export class FaultTools {
     return this.timing.electionTimeoutMaxMs * this.rng.between(min, max);
   }
 
-  /** Picks a running node, with a bias towards the leader. */
+  /** Picks a running node, with a bias towards the leader. A node that is still forming or joining counts too. */
   victim(): SimulatedNode | null {
-    const { leader, nodes } = this.cluster;
+    const { leader, nodes, isSelfFormed } = this.cluster;
     if (leader !== null && this.rng.chance(0.4)) return leader;
-    const up = nodes.filter(({ driver }) => driver !== null);
+    const up = nodes.filter(({ driver, isUp }) => (isSelfFormed ? isUp : driver !== null));
     return up.length === 0 ? null : this.rng.pick(up);
   }
 

@@ -6,6 +6,8 @@
  * 3. All faults and workloads end. Every voter must catch up, and every client must get its answers.
  * 4. Single faults strike the sound cluster, and each time that the manual promises is measured (`drills/`).
  *
+ * In some mixed seeds the nodes first found the cluster themselves, under faults of their own (`faults/founding.ts`).
+ *
  * The seed and the options determine everything, so two runs have the same trace on any host.
  */
 import type { StateHash } from "../../../lib/raft/driver/apply/state-hash.ts";
@@ -50,6 +52,8 @@ const WORKLOADS: Readonly<Record<WorkloadName, (deps: WorkloadDeps) => Workload 
 
 /** Any cluster recovers well within this time after the faults end. */
 const CALM_MS_MAX = 180_000;
+/** Long enough for a proposal to time out, and for the next one to be struck too. */
+const FOUNDING_FAULT_MS_MAX = 12_000;
 const TEND_MS = 100;
 
 /** `changes` replaces parts of what the seed draws. */
@@ -84,20 +88,23 @@ export async function runWorkloads(
   const { cluster, loop, trace } = environment;
   const faults = new Faults(environment, setup, workloads, plan);
   const tend = (): void => {
-    cluster.tend(faults.isCalm);
+    cluster.tend(faults.main.isCalm);
     loop.after(TEND_MS, tend);
   };
   for (const { id } of cluster.nodes) environment.lines.set(id, newLine(setup.nodeRate));
   beginEpisode(deps, FULL_SPEED);
-  await environment.awaitFormation(cluster.form(setup.voters, setup.leaseMs, setup.featureLevel));
+  if (setup.isSelfFormed) cluster.formThemselves(setup.voters, setup.leaseMs);
+  else await environment.awaitFormation(cluster.form(setup.voters, setup.leaseMs, setup.featureLevel));
   tend();
+  if (setup.isSelfFormed)
+    await awaitFounding(environment, faults, Math.min(FOUNDING_FAULT_MS_MAX, faultMs ?? Infinity));
   if (!setup.hasFaults) await environment.pass(CALM_MS_MAX, () => cluster.leader?.holdsLease === true);
   await environment.awaitFormation(Promise.all(workloads.map((workload) => workload.start())), CALM_MS_MAX);
 
-  if (setup.hasFaults) faults.start();
+  if (setup.hasFaults) faults.main.start();
   await environment.pass(faultMs ?? setup.faultMs, () => workloads.some(({ isOver }) => isOver));
   trace.write("calm");
-  faults.calm();
+  faults.main.calm();
   onPlan?.(faults.drawn, setup.voters);
 
   const outageMs = await checkLiveness(deps, workloads, (kind) => faults.count(kind));
@@ -105,6 +112,19 @@ export async function runWorkloads(
   await runDrills(environment, setup, setup.drills);
   for (const node of cluster.nodes) node.reportLease();
   return { operations: workloads.reduce((sum, one) => sum + one.operations, 0), recoveryMs, faults: faults.counts };
+}
+
+/** Strikes the nodes until they have founded the cluster, or for `faultMs`. After that they must succeed. */
+async function awaitFounding(environment: SimulatedEnvironment, faults: Faults, faultMs: number): Promise<void> {
+  const { cluster, trace } = environment;
+  faults.founding.start();
+  await environment.pass(faultMs, () => cluster.isFounded);
+  trace.write("the faults of the founding end");
+  faults.founding.calm();
+  const isReady = (): boolean => cluster.isFounded && cluster.worksWithout([]) && cluster.unsettled() === null;
+  await environment.pass(CALM_MS_MAX, isReady);
+  if (!isReady()) environment.report("formation", `the cluster does not run after ${CALM_MS_MAX} ms of calm`);
+  cluster.endFounding();
 }
 
 /** Resolves to the time that the cluster and the workloads took to settle. */

@@ -7,7 +7,10 @@ import type { SetupChoices } from "../workloads/setup.ts";
 export interface SimulationOptions extends SetupChoices {
   /** The faults to replay. Default: null, which draws them from the seed. */
   readonly plan?: readonly RecordedFault[] | null;
-  /** The duration of the fault phase. Default: null, which lets the seed decide. */
+  /**
+   * The duration of the fault phase, which also limits the faults of a founding. Default: null, which lets the seed
+   * decide.
+   */
   readonly faultMs?: number | null;
   /** Called at the end with the faults that occurred and the initial number of voters. */
   readonly onPlan?: (plan: readonly RecordedFault[], voters: number) => void;

@@ -27,6 +27,8 @@ export interface Setup extends EpisodeSite {
   readonly leaseMs: number;
   /** At formation. Level 1 stands for a cluster that has just been upgraded. */
   readonly featureLevel: number;
+  /** Whether the nodes found and join the cluster by the formation protocol. Otherwise the operator forms it. */
+  readonly isSelfFormed: boolean;
   /** The bandwidth of each node's line in bytes per second. */
   readonly nodeRate: number;
   /** Whether the first phase has faults, and how long it lasts. */
@@ -69,13 +71,19 @@ const SYNCS = { fast: [0.0002, 0.002], typical: [0.001, 0.03], barelyAdequate: [
 /** These workloads adapt their pace to any timeouts, write no value twice, and need no feature level to begin with. */
 const ADAPTABLE: readonly WorkloadName[] = ["bystander", "keys", "locks"];
 
+/** The chance that a mixed seed at the highest feature level runs the formation protocol. */
+const SELF_FORMED_SHARE = 0.4;
+
 /** A longer run of the profile `degraded` has a lower rate, which keeps it cheap. */
 const DEGRADED_PUTS = 300;
 
 export function drawSetup(options: SetupChoices, rng: Rng): Setup {
   const profile = options.profile ?? drawProfile(rng.fork("profile"));
   const workloads = drawWorkloads(rng.fork("workloads"), profile, profile !== options.profile);
-  const mixed = drawMixed(options, rng, profile, workloads);
+  const drawn = drawMixed(options, rng, profile, workloads);
+  // A cluster below the highest level stands for one that an older release has formed.
+  const mayFormItself = profile !== options.profile && drawn.featureLevel === FEATURE_LEVEL_MAX;
+  const mixed = { ...drawn, isSelfFormed: mayFormItself && rng.fork("formation").chance(SELF_FORMED_SHARE) };
   if (!workloads.some((name) => LOADS.includes(name))) return mixed;
   const loaded = { ...mixed, ...drawForLoad(mixed, rng) };
   if (profile !== "greedy" && profile !== "degraded") return loaded;
@@ -103,7 +111,12 @@ export function drawSetup(options: SetupChoices, rng: Rng): Setup {
   return { ...gentle, episodes, writes, nodeRate: 125e6, mayFail: episodes.some(({ minority }) => minority) };
 }
 
-function drawMixed(options: SetupChoices, rng: Rng, profile: string, workloads: readonly WorkloadName[]): Setup {
+function drawMixed(
+  options: SetupChoices,
+  rng: Rng,
+  profile: string,
+  workloads: readonly WorkloadName[],
+): Omit<Setup, "isSelfFormed"> {
   const { isTight, isShort } = profileNamed(profile);
   const isAdaptable = workloads.every((name) => ADAPTABLE.includes(name) || name === "machine");
   const timings = isTight && rng.chance(0.8) ? HARDLY_SPREAD : TIMINGS;

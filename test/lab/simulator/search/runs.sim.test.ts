@@ -133,7 +133,7 @@ describe("the simulate command", () => {
   });
 
   test("writes a trace with faults left out by --skip and ended early by --fault-ms", async () => {
-    const requested = setup("--seed", "3", "--trace", "t.txt", "--skip", "1-200", "--fault-ms", "400");
+    const requested = setup("--seed", "3", "--trace", "t.txt", "--skip", "1-2000", "--fault-ms", "400");
     expect(await runSimulateCommand(requested)).toBe(0);
     const trace = requested.files.get("t.txt") ?? "";
     expect(trace).toMatch(/is leader in term/);

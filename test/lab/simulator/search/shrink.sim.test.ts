@@ -12,6 +12,7 @@ import {
   type Simulate,
   shrink,
 } from "../../../../src/lab/simulator/search/shrink.ts";
+import type { Setup } from "../../../../src/lab/simulator/workloads/setup.ts";
 import { DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 
 /** Settings with which a run is cheap and has at least four faults, whatever the seed. */
@@ -26,13 +27,17 @@ const MANY_FAULTS = {
 
 async function planOf(
   options: SimulationOptions,
+  changes: Partial<Setup> = {},
 ): Promise<{ verdict: Verdict; plan: readonly RecordedFault[]; lines: string[] }> {
   let plan: readonly RecordedFault[] = [];
   const lines: string[] = [];
   const onPlan = (drawn: readonly RecordedFault[]): void => {
     plan = drawn;
   };
-  const verdict = await simulate({ ...options, onPlan, onLine: (line) => lines.push(line) }, MANY_FAULTS);
+  const verdict = await simulate(
+    { ...options, onPlan, onLine: (line) => lines.push(line) },
+    { ...MANY_FAULTS, ...changes },
+  );
   return { verdict, plan, lines };
 }
 
@@ -62,7 +67,7 @@ describe("a fault plan", () => {
 
   test("ends its faults after faultMs", async () => {
     const calmAtMs = async (faultMs: number): Promise<number> => {
-      const { lines } = await planOf({ seed: 11, nodes: 3, faultMs });
+      const { lines } = await planOf({ seed: 11, nodes: 3, faultMs }, { isSelfFormed: false });
       return Number.parseFloat(lines.find((line) => line.endsWith(" calm")) ?? "");
     };
     // Both runs take the same time to form the cluster, so only the faults' duration makes a difference.
@@ -72,7 +77,7 @@ describe("a fault plan", () => {
 
 const fault = (number: number, kind: string): RecordedFault => {
   const place = [0, 0, 0, 0] as const;
-  return { number, atMs: number * 100, kind, from: place, to: place };
+  return { number, phase: "main", atMs: number * 100, kind, from: place, to: place };
 };
 
 const PLAN = Array.from({ length: 23 }, (_, at) => fault(at + 1, at === 6 ? "kill" : at === 17 ? "pause" : "storm"));
