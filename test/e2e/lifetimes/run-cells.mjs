@@ -24,7 +24,7 @@ process.on("worker", (worker) => {
   worker.once("exit", () => threads.delete(worker));
 });
 
-/** A connection is a TCP socket, and a folder's lock is a listening pipe. Descriptors 0 to 2 are the standard streams. */
+/** A connection is a TCP socket, and a folder's lock is a listening pipe. The standard streams are left out. */
 function openSockets() {
   process.report.excludeNetwork = true;
   const { libuv } = process.report.getReport();

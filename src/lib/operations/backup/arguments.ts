@@ -29,8 +29,8 @@ export function checkProgressOptions({ onProgress, signal }: ProgressOptions): v
 }
 
 /**
- * Gives `work` the callback through which it reports its progress. If the caller's callback throws or its signal aborts,
- * the result rejects with that error, which the storage would otherwise report as a fault of the disk.
+ * Gives `work` the callback through which it reports its progress. If the caller's callback throws or its signal
+ * aborts, the result rejects with that error, which the storage would otherwise report as a fault of the disk.
  */
 export async function keepingCallersError<T>(
   { onProgress, signal }: ProgressOptions,

@@ -39,7 +39,7 @@ const CALLS: Record<string, () => Promise<Call>> = {
   },
 };
 
-/** Makes the call once for each of its progress reports, with `interrupt` at that report. Returns how each has ended. */
+/** Makes the call once for each of its progress reports, with `interrupt` at that report. Returns the outcomes. */
 async function outcomesOf(call: Call, interrupt: (controller: AbortController) => void, hasSignal: boolean) {
   let reports = 0;
   await call({ onProgress: () => void reports++ });
