@@ -59,7 +59,6 @@ import {
   inDoubt,
   isAmong,
   latestChangeOf,
-  recentMessages,
   recentProposals,
 } from "./formation-peers.ts";
 import {
@@ -67,6 +66,7 @@ import {
   type WaitView,
   waitForAdmission,
   waitForMembers,
+  waitForOutcome,
   waitForProposer,
 } from "./formation-waits.ts";
 
@@ -367,8 +367,7 @@ function decideBound(
     // The peer belongs to another cluster, so it never accepted this proposal, or this proposal was abandoned earlier.
     return save(state, { type: "free" }, effects);
   }
-  const isResponsive = recentMessages(state, nowMs).some(({ from }) => sameMember(from, proposal.proposer));
-  wait(state, { type: "proposer", proposer: proposal.proposer.id, bound: true, heard: isResponsive }, effects);
+  wait(state, waitForOutcome(state, proposal.proposer, true, nowMs), effects);
 }
 
 function decideProposing(

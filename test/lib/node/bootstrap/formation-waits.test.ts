@@ -153,6 +153,25 @@ test("nodes that differ only in their lease name --lease", async () => {
   for (const language of ["en", "zh"] as const) expect(nodes[0].says(language)).toMatch(/n2.*200.*--lease/);
 });
 
+test("when a proposer has lost its folder, it and the others say so, and following their advice forms a cluster", async () => {
+  const { start, pass } = network();
+  const ids = ["n1", "n2", "n3"];
+  const proposal = { clusterId: "old", proposer: memberOf("n1"), members: ids.map((id) => memberOf(id)), leaseMs: 300 };
+  const nodes = ["n2", "n3"].map((id) => start(id, { record: { type: "bound", proposal } }));
+  await pass(1_000);
+  expect(nodes[0].says()).toMatch(/if n1 is down, restart that node.*If that data is lost/);
+  nodes.push(start("n1", { self: memberOf("n1", "second") }));
+  await pass(1_000);
+  for (const node of nodes) expect(node.says()).toMatch(/n1 proposed one, but now runs on another data folder.*empty/);
+  expect(statusText(nodes, "zh")).toContain("n1：集群尚未组成：n1 曾发起提议");
+  expect(describeWait(nodes[0].waits)).toContain("n1 no longer has the data folder");
+
+  for (const node of nodes) node.stop();
+  const fresh = ids.map((id) => start(id, { self: memberOf(id, "third") }));
+  await pass(1_000);
+  expect(fresh.map(({ isFormed }) => isFormed)).toEqual([true, true, true]);
+});
+
 test("a forming node does not call a member that is starting a proposer", async () => {
   const { nats, start, pass } = network();
   const node = start("n2");
