@@ -14,6 +14,16 @@ export const PACKAGE_ENTRIES = { index: "src/index.ts", client: "src/client.ts",
  */
 export const BUNDLED_PACKAGES = ["nats", "comlink", "immer", "string-width", "uplot"];
 
+/** For the licence notices: how this file changes what the code of a package does. */
+export const ALTERATIONS = {
+  nats:
+    "its timers, clocks and Math.random are replaced, its test for ReadableStream always succeeds, and JetStream,\n" +
+    "the services, typed subscriptions and the benchmark are left out",
+  comlink: "its Math.random is replaced",
+  immer: 'process.env.NODE_ENV is replaced with "development", so its checks are always on',
+  "string-width": "it is evaluated on its first call, and not when it is loaded",
+};
+
 /** These are loaded from node_modules, where `npm audit fix` can patch them. */
 const INSTALLED_PACKAGES = Object.keys(readJson(join(ROOT, "package.json")).dependencies).filter(
   (name) => !BUNDLED_PACKAGES.includes(name),
