@@ -122,6 +122,7 @@ function keyOf(code: ErrorCode, values: ErrorValues): MessageKey {
   if (code === "NO_LEADER" && namespace !== undefined) return "error.namespaceUnserved";
   if (code === "BROKER_FAILED" && thread !== undefined) return "error.threadFailed";
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";
+  if (code === "NATS_REFUSED" && values.observedSubjects !== undefined) return "sentinel.notPermitted";
   if (code === "NATS_REFUSED" && namespace !== undefined) return "error.namespacePermission";
   if (code === "NATS_REFUSED" && operation !== undefined)
     return String(reason).includes("Permissions Violation") ? "error.natsPermission" : "error.natsOperation";

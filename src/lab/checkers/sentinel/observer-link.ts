@@ -6,6 +6,7 @@
  * are missed, and the disconnections are counted too.
  */
 
+import { GraftError } from "../../../lib/errors.ts";
 import { connectNats } from "../../../lib/nats/connection.ts";
 import { natsRefused, natsUnreachable } from "../../../lib/nats/errors.ts";
 import type { LinkFrame } from "../../../lib/nats/link.ts";
@@ -127,5 +128,17 @@ async function listen(
   const [refusal] = refusals;
   if (refusal === undefined) return { counters, close: () => link.close() };
   await link.close();
-  throw natsRefused(link.servers, "a subscription", refusal);
+  throw subscriptionRefused(link.servers, refusal, handlers);
+}
+
+/** A missing permission needs its own advice, because none of a cluster's usual users may listen to all nodes. */
+function subscriptionRefused(
+  servers: readonly string[],
+  reason: string,
+  handlers: readonly SubjectHandler[],
+): GraftError {
+  const error = natsRefused(servers, "a subscription", reason);
+  if (!reason.includes("Permissions Violation")) return error;
+  const observedSubjects = handlers.map(([subject]) => subject).join(", ");
+  return new GraftError(error.code, error.message, { ...error.values, observedSubjects });
 }
