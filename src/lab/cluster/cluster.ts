@@ -419,6 +419,7 @@ export class Cluster {
   /**
    * Connects a coordination client to this cluster. The client is closed with the cluster, unless
    * it has been closed before.
+   * @throws the errors of `connect`; GraftError CLUSTER_STOPPED if the cluster is closed before or during the call
    * @example const graft = await cluster.connect({ ttlMs: 2000 });
    */
   async connect(options?: Omit<ConnectOptions, "cluster" | "servers" | "connection">): Promise<Graft> {
@@ -459,7 +460,7 @@ export class Cluster {
   }
 
   /**
-   * Ends the cluster at once, by terminating its workers.
+   * Ends the cluster at once, by terminating its workers. Running work is aborted, and is not waited for.
    * @example for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => cluster.kill());
    */
   kill(): void {
