@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import type { File, OpenMode } from "../../../src/lib/storage/file-system.ts";
+import { isFolderLocked } from "../../../src/lib/storage/folder-lock.ts";
 import type { Io } from "../../../src/lib/storage/io-calls.ts";
 import { poolIo } from "../../../src/lib/storage/io-pool.ts";
 import { DiskFileSystem } from "../../../src/lib/storage/real-file-system.ts";
@@ -85,4 +86,11 @@ test("a failed sync of a folder, or of a new folder's parent, is reported", asyn
   const folder = await testFolder();
   await expect(disk.syncFolder(folder)).rejects.toMatchObject({ code: "EBADF" });
   await expect(disk.makeFolder(join(folder, "n1"))).rejects.toMatchObject({ code: "EBADF" });
+});
+
+test("a lock whose last step fails does not stay held", async () => {
+  const folder = await testFolder();
+  const io = ((name, ...args) => (name === "stat" ? poolIo(name, join(folder, "gone")) : poolIo(name, ...args))) as Io;
+  await expect(new DiskFileSystem(io).lock(folder)).rejects.toMatchObject({ code: "ENOENT" });
+  expect(await isFolderLocked(folder)).toBe(false);
 });

@@ -1,5 +1,5 @@
 /** Tests what `rescue` reports, writes and keeps, using an in-memory disk and data folders of an earlier release. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
@@ -9,6 +9,7 @@ import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
 import { encodeEnvelope, encodeLoggedCommand } from "../../../../src/lib/raft/driver/apply/envelope.ts";
 import { encodeCommand } from "../../../../src/lib/store/keys/format.ts";
 import { supersedes } from "../../../../src/lib/wire/lineage.ts";
+import { testFolder } from "../../../support/live-cluster.ts";
 import { diskWith, environmentOn, FOLDER, imageOf, NOW_MS, OLD_ID, RELEASED, startOn } from "./old-cluster.ts";
 
 const COUNTER = "examples/counter-machine.js";
@@ -137,4 +138,10 @@ test("a rescue does not apply logged writes that were refused during a memory al
   await rescueOn(disk);
   const rescued = (await startOn(disk)).replica;
   expect([rescued.entries, rescued.store.memoryAlarm]).toEqual([["kept 1 76"], null]);
+});
+
+test("a rescue of a folder that does not exist fails, and does not create it", async () => {
+  const folder = join(await testFolder(), "mistyped");
+  await expect(rescueFolder(folder)).rejects.toMatchObject({ code: "DATA_FOLDER_UNREADABLE", values: { folder } });
+  expect(existsSync(folder)).toBe(false);
 });

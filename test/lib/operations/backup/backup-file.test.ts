@@ -184,6 +184,15 @@ describe("the writer", () => {
     expect(statSync(file).mode & 0o777).toBe(0o600);
   });
 
+  test("does not replace a file that it cannot open to see whether it is a backup", async (context) => {
+    skipOnWindows(context, "symbolic links");
+    const folder = await testFolder();
+    const file = join(folder, "loop");
+    symlinkSync(file, file);
+    await expect(createBackup(file)).rejects.toMatchObject({ code: "BACKUP_NOT_WRITTEN", cause: { code: "ELOOP" } });
+    expect(readdirSync(folder)).toEqual(["loop"]);
+  });
+
   test("does not replace a file that is not a backup", async () => {
     const file = await newFile();
     const folder = await newFile();
