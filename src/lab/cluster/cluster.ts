@@ -395,7 +395,8 @@ export class Cluster {
   }
 
   /**
-   * Calls `listener` for every event from now on. Returns a function that removes the listener.
+   * Calls `listener` for every event from now on, and does not wait for a promise that it returns. Returns a function
+   * that removes the listener.
    * @example const stop = cluster.observe((event) => console.log(event.type));
    */
   observe(listener: (event: ClusterEvent) => void): () => void {

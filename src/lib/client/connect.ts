@@ -58,7 +58,7 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   readonly maxRuns?: number | undefined;
   /**
    * Receives a line in English for each change of `state` and each lost claim, and never a value. By default those
-   * lines are dropped, and the warnings of jobs become process warnings.
+   * lines are dropped, and the warnings about jobs and listeners become process warnings.
    */
   readonly logger?: Logger | undefined;
   /** Makes `connect` wait until NATS and the cluster are up, or until the signal aborts. */

@@ -11,7 +11,7 @@ const WAITERS: [string, "lock" | "once" | "election", Call][] = [
   ["locks.request", "lock", request],
   ["locks.acquire", "lock", (client, signal) => client.locks.acquire("job", { signal })],
   ["once", "once", (client, signal) => client.once("job", work, { signal })],
-  ["an election's run", "election", (client, signal) => client.election("job").run(work, { signal })],
+  ["election.run", "election", (client, signal) => client.election("job").run(work, { signal })],
 ];
 
 test.each(WAITERS)(
