@@ -77,7 +77,8 @@ describe.each(SAMPLED_SERVERS)(
     test.skipIf(isMissing)(
       "serves two clusters if their accounts are merged, and only the second if both files are included",
       async () => {
-        const [first, second] = [await testFolder(), await testFolder()];
+        const first = await testFolder();
+        const second = await testFolder();
         const print = async (...args: string[]) => (await new GraftProcess(["nats-config", ...args]).ended).stdout;
         const outputs = await Promise.all([print("--keys", first), print("--keys", second, "--name", "second")]);
         writeFileSync(join(first, "graft.conf"), outputs[0]);
