@@ -395,9 +395,11 @@ export class RaftNode {
 
   /** The client is closed last, because `lead()` work may use it for as long as the node leads. */
   async #close(drained: Promise<void>): Promise<void> {
+    // The removal may fail during the drain. `#shutDown` reports that afterwards.
+    const left = this.#leaving?.catch(() => undefined);
     const graft = this.#deps.client?.usedGraft;
     if (graft) await drained.then(() => graft.shutDown());
-    if (this.#leaving !== null) await this.#leaving.catch(() => undefined);
+    if (left !== undefined) await left;
     await this.#deps.engine.shutDown();
     this.stopped(null);
     await this.#clientClosed;
