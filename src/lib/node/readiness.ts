@@ -51,12 +51,13 @@ export async function untilReplayed(node: StartingNode, heartbeatMs: number): Pr
 }
 
 /**
- * Returns the first report in which the node leads or knows of committed entries, or the last one within `timeoutMs`.
+ * Returns the first report in which the node knows of committed entries, or the last one within `timeoutMs`. A new
+ * leader knows of none until its no-op is committed.
  */
 async function firstContact(node: StartingNode, timeoutMs: number): Promise<NodeReport> {
   for (const endMs = hostNowMs() + timeoutMs; ; await pause(node, POLL_MS)) {
     const report = await node.report();
-    if (report.role === "leader" || report.commitIndex > report.snapshotIndex || hostNowMs() >= endMs) return report;
+    if (report.commitIndex > report.snapshotIndex || hostNowMs() >= endMs) return report;
   }
 }
 
