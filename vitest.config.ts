@@ -25,10 +25,31 @@ const SIMULATION = "test/**/*.sim.test.ts";
 const LIVE = "test/**/*.live.test.ts";
 const RELEASE = "test/**/*.release.test.ts";
 
-/** `npm test` covers what an application calls, except for three long stories about jobs. */
-const QUICK_SIMULATION =
-  "test/{lib/{client,store}/**/!(stories|many-schedules|last-place),lab/simulator/search/seeds}.sim.test.ts";
-const QUICK_LIVE = "test/{docs/readme,e2e/coordination-examples,e2e/failover,e2e/nats-server}.live.test.ts";
+/** `npm test` shows the effect of each public call and option, and runs whatever else is cheap. */
+const QUICK_SIMULATION = [
+  "lib/{client,store}/**/!(stories|many-schedules|last-place)",
+  "lib/node/server/namespaces",
+  "lab/dashboard/decisions",
+  "lab/{scenario,timing,simulator/environment}/*",
+  "lab/simulator/{faults/fault-sizes,faults/faults,scenario/scenarios,workloads/workloads}",
+].map((name) => `test/${name}.sim.test.ts`);
+
+const QUICK_OWN_PROCESS = [
+  "lab/simulator/application/{options,service-faults}",
+  "lib/operations/diagnostics/recorder/flight-recorder",
+].map((name) => `test/${name}.sim.test.ts`);
+
+const QUICK_LIVE = [
+  "docs/readme",
+  "e2e/{coordination-examples,failover,nats-server,prompt-commands}",
+  "lib/node/{raft-node,start-node,restore/round-trip}",
+  "lib/operations/{operator,backup/backup}",
+  "lab/broker/{limits,transcripts,worker}",
+  "lab/cluster/{calls,fault-arguments,start-cluster}",
+  "lab/dashboard/{cluster,server}",
+  "lab/faults/{clients,effects}",
+  "lab/{chaos/run-chaos,scenario/live/backend,timing/live}",
+].map((name) => `test/${name}.live.test.ts`);
 
 /** These simulations cannot share a process. `simulate` can leave an async hook behind, and the others mock modules. */
 const OWN_PROCESS = [
@@ -75,17 +96,19 @@ const projectsOf = (mode: string): TestProjectInlineConfiguration["test"][] => [
     exclude: [SIMULATION, LIVE, RELEASE],
     testTimeout: mode === "soak" ? 1_200_000 : 120_000,
   },
-  { ...simulation, ...sharedProcess, name: "quick-simulation", include: [QUICK_SIMULATION] },
-  { ...live, name: "quick-live", include: [QUICK_LIVE] },
+  { ...simulation, ...sharedProcess, name: "quick-simulation", include: QUICK_SIMULATION },
+  { ...simulation, name: "quick-simulation-own-process", include: QUICK_OWN_PROCESS },
+  // These tests wait about as long as they compute, and their timeouts are long enough for a busy host.
+  { ...live, name: "quick-live", include: QUICK_LIVE, maxWorkers: 2 * availableParallelism() },
   {
     ...simulation,
     ...sharedProcess,
     name: "simulation",
     include: [SIMULATION],
-    exclude: [QUICK_SIMULATION, ...OWN_PROCESS],
+    exclude: [...QUICK_SIMULATION, ...OWN_PROCESS],
   },
-  { ...simulation, name: "simulation-own-process", include: OWN_PROCESS },
-  { ...live, name: "live", include: [LIVE], exclude: [QUICK_LIVE, ALONE] },
+  { ...simulation, name: "simulation-own-process", include: OWN_PROCESS, exclude: QUICK_OWN_PROCESS },
+  { ...live, name: "live", include: [LIVE], exclude: [...QUICK_LIVE, ALONE] },
   // The scenarios of the gate mostly wait, so many of them can run at a time.
   { ...live, name: "live-alone", include: [ALONE], maxWorkers: 1, maxConcurrency: 7 },
   // Each scenario has up to seven threads, and a starved one cannot keep the default timing.

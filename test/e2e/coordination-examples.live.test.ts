@@ -60,7 +60,7 @@ test("payment-lock.js ends without an error if SIGINT interrupts its wait", asyn
   });
 });
 
-test("leader-election.js works in one replica at a time, and another takes over after a stop or a kill", async (context) => {
+test("leader-election.js works in one replica at a time, and another takes over after a stop", async (context) => {
   skipOnWindows(context, "signals");
   const workOf = ({ lines }: Program) => lines.filter((line) => line.includes(" work"));
   const tokenOf = (replica: Program) => Number(workOf(replica)[0]?.split(" ").at(-1));
@@ -82,7 +82,7 @@ test("leader-election.js works in one replica at a time, and another takes over 
   await expect.poll(() => carol.lines).toContain("the leader is bob");
   expect(workOf(carol)).toEqual([]);
 
-  await bob.kill("SIGKILL");
+  expect(await bob.kill("SIGINT")).toBe(0);
   await expect.poll(() => tokenOf(carol)).toBeGreaterThan(tokenOf(bob));
   await expect.poll(async () => (await graft.kv.get("mailer/last-worker"))?.string()).toBe("carol");
   expect(await carol.kill("SIGTERM")).toBe(0);

@@ -38,6 +38,17 @@ export const STEADY: Timing = {
  */
 export const PAST_STEADY_TIMEOUT_MS = STEADY.electionTimeoutMaxMs + 1_500;
 
+/**
+ * For a cluster that several tests share. No election timeout expires during a brief fault or a stall of the host, so
+ * the leader changes only when a test asks for it.
+ */
+export const CALM: Timing = {
+  ...DEFAULT_TIMING,
+  electionTimeoutMinMs: 15_000,
+  electionTimeoutMaxMs: 20_000,
+  heartbeatMs: 50,
+};
+
 /** The command-line flags that set the long election timeouts of `STEADY`. */
 export const STEADY_FLAGS = ["--election-timeout", `${STEADY.electionTimeoutMinMs}-${STEADY.electionTimeoutMaxMs}`];
 

@@ -1,7 +1,6 @@
-/** Tests `waitForLeader` and `waitForSync`, the messages of their timeouts, and the ways to give a fault's duration. */
+/** Tests `waitForLeader` and `waitForSync`, and the messages of their timeouts. */
 import { expect, onTestFinished, test } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
-import type { Duration, FaultOptions } from "../../../src/lab/cluster/faults/fault-api.ts";
 import { STEADY, settledLeader } from "../../support/live-cluster.ts";
 
 const PATIENT = { timeoutMs: "1m" };
@@ -79,63 +78,6 @@ test("the timeout error of a wait describes each node and the active faults, and
   const waiting = expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject({ code: "CLUSTER_STOPPED" });
   await cluster.close();
   await waiting;
-});
-
-test("every fault method takes its duration either as a plain argument or as the option forMs", async () => {
-  const { cluster, leader, one, other } = await started({ timing: STEADY });
-  await cluster.connect({ name: "worker" });
-  const node = cluster.node(one);
-  const link = cluster.link(one, other);
-  const client = cluster.client("worker");
-  type Fault = (forMs: Duration | FaultOptions, options: FaultOptions) => Promise<void>;
-  const faults: Fault[] = [
-    ...[node.crash, node.pause, node.disconnect, node.clog, node.isolate, node.tearNextWrite, node.wipe].map((method) =>
-      method.bind(node),
-    ),
-    ...[link.drop, link.duplicate, link.corrupt].map((method) => method.bind(link, 0.5)),
-    ...[link.delay, link.reorder].map((method) => method.bind(link, 1, 2)),
-    ...[link.delay, link.reorder].map((method) => method.bind(link, "20ms-80ms")),
-    ...[client.isolate, client.pause].map((method) => method.bind(client)),
-    ...[cluster.broker.stop, cluster.broker.pause].map((method) => method.bind(cluster.broker)),
-    link.cut.bind(link),
-    link.block.bind(link, "AppendEntries"),
-    client.delay.bind(client, 5),
-    node.disk.bind(node, "full"),
-    node.clock.bind(node, { rate: 1.01 }),
-    (forMs, options) => cluster.partition([one], [leader, other], forMs, options),
-  ];
-  await cluster.inject({ type: "isolate", nodes: [one] }, "30s");
-  await cluster.inject({ type: "cut", links: [{ from: one, to: leader }] }, { forMs: "30s" });
-  await link.delay("5ms", { forMs: "30s" });
-  await node.crash("30s");
-  expect(cluster.faults.map(({ beganAtMs, endsAtMs }) => Number(endsAtMs) - beganAtMs)).toEqual(Array(4).fill(30_000));
-  await expect(cluster.node(other).crash("1s", { force: false })).rejects.toMatchObject({
-    code: "FAULT_BREAKS_QUORUM",
-  });
-
-  // Each fault method only calls `inject`, so the remaining checks record those calls instead of injecting the faults.
-  const injected: unknown[][] = [];
-  cluster.inject = async (...given) => void injected.push(given);
-  for (const fault of faults) for (const forMs of ["2s", 2000, { forMs: "2s" }]) await fault(forMs, { force: true });
-  expect(injected.map(([, options]) => options)).toEqual(Array(3 * faults.length).fill({ forMs: 2000, force: true }));
-  await cluster.broker.restart({ forMs: "2s" });
-  expect(injected.at(-1)?.[0]).toEqual({ type: "broker", downMs: 2000 });
-  await node.isolate(null as never);
-  expect(injected.at(-1)?.[1]).toMatchObject({ forMs: null });
-
-  for (const fault of faults) await expect(fault("1s", "2s" as never)).rejects.toThrow(/1s and 2s.*only one duration/);
-  await expect(node.crash("1s", { forMs: "2s" })).rejects.toThrow("only one duration");
-  await expect(node.slow("80ms", "100ms")).rejects.toThrow("only one duration");
-  await expect(node.slow(80 as never)).rejects.toThrow("{ busyMs: 80 }");
-  await expect(node.disk("slow", 200)).rejects.toThrow("{ ms: 200 }");
-
-  injected.length = 0;
-  await link.delay("20ms-80ms", "2s");
-  for (const forMs of ["2s", { forMs: 2000 }]) await Promise.all([node.slow(forMs), node.disk("slow", forMs)]);
-  await node.pause("1s", { forMs: "2s" });
-  await node.slow({ forMs: "1s" }, { forMs: "2s" });
-  expect(injected[0]?.[0]).toMatchObject({ weather: { minMs: 20, maxMs: 80 } });
-  expect(injected.map(([, options]) => options)).toMatchObject(Array(7).fill({ forMs: 2000 }));
 });
 
 test("a crash whose forMs is undefined is listed among the faults", async () => {

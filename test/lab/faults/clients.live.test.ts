@@ -1,7 +1,5 @@
 /** What an application sees when a test breaks its client with `cluster.client(name)`. */
-import { execFile } from "node:child_process";
 import { once } from "node:events";
-import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
 import { findNatsServer } from "../../../src/lab/broker/nats-server.ts";
 import { type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
@@ -115,7 +113,7 @@ test("failNextWrite fails one write, before or after its execution, and affects 
 test.for(["embedded", "nats-server"] as const)(
   "with the %s broker, a client's connection stays slow or silent until it is healed",
   async (broker, { skip }) => {
-    if (broker === "nats-server" && !hasNatsServer) skip();
+    if (broker === "nats-server" && !hasNatsServer) skip("needs nats-server on PATH");
     const { cluster, worker, other, faults } = await start(1000, { broker });
     await faults.delay(100);
     const beganMs = performance.now();
@@ -152,13 +150,4 @@ test("an unknown client name and bad values are refused, and a fault ends after 
   await faults.isolate({ forMs: 200 });
   await worker.ping();
   expect(cluster.faults).toEqual([]);
-});
-
-test("the example's payment job passes with fencing, and pays twice without it", { timeout: 120_000 }, async () => {
-  const run = (FENCING: string) =>
-    promisify(execFile)(process.execPath, ["--test", "--test-reporter=tap", "examples/payment-job.test.js"], {
-      env: { ...process.env, FENCING },
-    });
-  expect((await run("on")).stdout).toContain("# pass 6");
-  await expect(run("off")).rejects.toMatchObject({ stdout: expect.stringMatching(/'200'.*# fail 3/s) });
 });

@@ -9,17 +9,23 @@ import { promisify } from "node:util";
 import { expect, test } from "vitest";
 import { parseScenario } from "../../../../src/lab/scenario/language/parse.ts";
 import { simulateScenario } from "../../../../src/lab/simulator/scenario/backend.ts";
+import { LEADER_FLAP } from "../../../long/scenario-files.ts";
 import { readCatalogue } from "../../../mutants/catalogue.mjs";
 import { repeats } from "../../../support/repeats.ts";
 
 const runner = fileURLToPath(new URL("../../../mutants/run.mjs", import.meta.url));
+const folder = fileURLToPath(new URL("../../../scenarios", import.meta.url));
 
 const sampleOf = (names: readonly string[]): string[] => names.filter((_, at) => at % repeats(6, 1) === 0);
+
+test(`${LEADER_FLAP} passes`, async () => {
+  const scenario = parseScenario(readFileSync(`${folder}/${LEADER_FLAP}`, "utf8"));
+  expect((await simulateScenario(scenario, { seed: 1 })).failure).toBeNull();
+});
 
 test("scenarios pass with other seeds, which vary the timing of messages and disks", {
   timeout: 1_200_000,
 }, async () => {
-  const folder = fileURLToPath(new URL("../../../scenarios", import.meta.url));
   const failures: unknown[] = [];
   for (const file of sampleOf(readdirSync(folder).filter((name) => name.endsWith(".scenario")))) {
     const scenario = parseScenario(readFileSync(`${folder}/${file}`, "utf8"));

@@ -1,6 +1,6 @@
 /**
  * Each scenario in test/scenarios passes. scenario-strength.sim.test.ts checks that it also passes with other seeds,
- * and fails with the bug that it guards against.
+ * and fails with the bug that it guards against. It also plays the longest scenario, which is left out here.
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
@@ -9,6 +9,7 @@ import { translatorFor } from "../../../../src/i18n/messages.ts";
 import { failureText } from "../../../../src/lab/console/scenario-text.ts";
 import { parseScenario, STATEMENT_KEYWORDS } from "../../../../src/lab/scenario/language/parse.ts";
 import { simulateScenario } from "../../../../src/lab/simulator/scenario/backend.ts";
+import { LEADER_FLAP } from "../../../long/scenario-files.ts";
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
 const folder = `${root}test/scenarios`;
@@ -21,7 +22,7 @@ const outcome = async (file: string, seed: number): Promise<string> => {
 };
 
 describe("each scenario", () => {
-  test.each(files)("%s passes", async (file) => {
+  test.each(files.filter((file) => file !== LEADER_FLAP))("%s passes", async (file) => {
     expect(await outcome(file, 1)).toBe("passed");
   });
 

@@ -7,9 +7,6 @@ import { simulationPool } from "../../../../src/lab/simulator/search/pool.ts";
 import type { Verdict } from "../../../../src/lab/simulator/search/run.ts";
 import { SEED } from "../../../support/seed.ts";
 
-/** The number of seeds that `npm test` runs. The longer tests in campaigns.sim.test.ts continue with the next seeds. */
-export const QUICK_SEEDS = { mixed: 3, coordination: 1 };
-
 /**
  * Returns a function that simulates `count` seeds. A violation fails the test, and the message has the command that
  * replays it. If no fault profile is given, each seed picks one at random.

@@ -7,7 +7,7 @@ import { PROFILE_NAMES, PROFILES } from "../../../../src/lab/simulator/faults/pr
 import type { RecordedFault } from "../../../../src/lab/simulator/faults/random-faults.ts";
 import { simulate, type Verdict } from "../../../../src/lab/simulator/search/run.ts";
 import { SEED } from "../../../support/seed.ts";
-import { QUICK_SEEDS, seedPlayer } from "./campaign.ts";
+import { seedPlayer } from "./campaign.ts";
 
 const expectNoViolation = seedPlayer();
 
@@ -16,7 +16,7 @@ const kindsOfFaultIn = (verdicts: readonly Verdict[]): string[] => [
 ];
 
 test.each([
-  [QUICK_SEEDS.mixed, 50],
+  [0, 50],
   [50, 100],
   [100, 150],
   [150, 200],
@@ -30,8 +30,7 @@ test.each([
 );
 
 // Each seed draws only some kinds of locks, watches and writes, so this workload needs more seeds than the others.
-test("simulations with locks and watches find no violation in up to 60 further seeds", () =>
-  expectNoViolation("coordination", 60 - QUICK_SEEDS.coordination, SEED + QUICK_SEEDS.coordination));
+test("simulations with locks and watches find no violation in 60 seeds", () => expectNoViolation("coordination", 60));
 
 test.each(PROFILE_NAMES.filter((name) => !(name in PROFILES) && name !== "jobs"))(
   "simulations with the fault profile %s find no violation in 16 seeds",

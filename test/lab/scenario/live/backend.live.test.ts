@@ -1,0 +1,66 @@
+/** Plays short scenarios on worker threads, so that each kind of statement reaches a real cluster. */
+import { expect, test } from "vitest";
+import { parseScenario } from "../../../../src/lab/scenario/language/parse.ts";
+import { playLive } from "../../../../src/lab/scenario/live/backend.ts";
+import { steadyScenario } from "../../../support/steady-scenario.ts";
+
+const play = async (text: string) =>
+  (await playLive(steadyScenario(parseScenario(text)), { nats: null, broker: "embedded", seed: 1 })).failure;
+
+test("requests, faults and expectations act on the nodes that a live scenario names", async () => {
+  const failure = await play(`
+    cluster of 3, election timeout 4s..5s, lease 1s, keep 0 entries
+    wait leader
+    wait all applied
+    wait one lease
+    let old be leader
+    let f be follower
+    let t be term
+    write a = 1
+    write b = 1 on f fails with NOT_LEADER
+    cas a 1 -> 2
+    read a from f = 2
+    isolate f
+    write c = 1
+    read c from f stale = nothing
+    expect f not candidate
+    snapshot old
+    expect old has a snapshot
+    heal
+    wait f has a snapshot
+    wait all applied
+    transfer f
+    wait leader = f
+    wait term after t
+    wait f has a lease
+    crash old
+    expect old down
+    clients 2
+    delete a
+    restart old
+    wait old running
+    clients stop
+    wait all applied
+    remove old
+    wait old not member
+    expect no acknowledged write lost
+  `);
+  expect(failure).toBeNull();
+});
+
+test("a named client of a live scenario passes on its lock, and a false expectation fails its line", async () => {
+  const lines = [
+    "cluster of 1",
+    "wait leader",
+    "client alice",
+    "client bob",
+    "alice locks invoice",
+    "begin bob locks invoice",
+    "wait bob waits for invoice",
+    "alice unlocks invoice",
+    "wait bob holds invoice",
+    "bob writes state = paid under invoice",
+    "expect read state = open",
+  ];
+  expect(await play(lines.join("\n"))).toMatchObject({ line: lines.length });
+});

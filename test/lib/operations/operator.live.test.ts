@@ -1,0 +1,188 @@
+/** The effect of each call of `Operator`, and what `clusterStatus` reports, on a node that the tests share. */
+import { once } from "node:events";
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { connect as connectNats } from "nats";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import {
+  type ConnectOptions,
+  clusterStatus,
+  connect,
+  connectOperator,
+  type Graft,
+  type Grant,
+  type ListedNamespace,
+  type Operator,
+  type RaftNode,
+  startNode,
+} from "../../../src/index.ts";
+import { type Broker, startBroker } from "../../../src/lab/broker/server.ts";
+import { readDelays } from "../../../src/lab/timing/cluster-delays.ts";
+import { openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
+import { eventually } from "../../support/eventually.ts";
+import { CALM } from "../../support/live-cluster.ts";
+
+const MEMORY_BYTES = 4 * 2 ** 30;
+
+let broker: Broker;
+let dataDir: string;
+let node: RaftNode;
+let operator: Operator;
+let target: { cluster: string; servers: string; callTimeoutMs: number };
+
+beforeAll(async () => {
+  broker = await startBroker();
+  dataDir = await mkdtemp(join(tmpdir(), "graft-test-"));
+  const place = { id: "n1", cluster: { name: "zy", size: 1 }, nats: { servers: broker.url }, dataDir };
+  node = await startNode({
+    ...place,
+    thread: "same",
+    timing: CALM,
+    memoryLimitBytes: MEMORY_BYTES,
+    logLevel: "silent",
+  });
+  target = { cluster: "zy", servers: broker.url, callTimeoutMs: 30_000 };
+  operator = await connectOperator(target);
+  await eventually(async () => expect(await node.report()).toMatchObject({ featureLevel: 3 }));
+});
+
+afterAll(async () => {
+  await operator.close();
+  await node.close();
+  await broker.close();
+  await rm(dataDir, { recursive: true });
+});
+
+async function client(options: Partial<ConnectOptions>): Promise<Graft> {
+  const graft = await connect({ ...target, ...options });
+  onTestFinished(() => graft.close());
+  return graft;
+}
+
+/** Holds the lock until its signal aborts. */
+const hold = (graft: Graft, name: string): Promise<Grant> =>
+  new Promise((resolve, reject) => {
+    const work = (grant: Grant): Promise<unknown> => {
+      resolve(grant);
+      return once(grant.signal, "abort");
+    };
+    graft.locks.request(name, work).catch(reject);
+  });
+
+test("clusterStatus reports a healthy cluster with its jobs, and an unknown name as no cluster", async () => {
+  const graft = await client({});
+  const running = graft.schedule("report", { everyMs: 3_600_000 }).run(() => undefined);
+  const { term, clusterId } = await node.report();
+  await expect
+    .poll(() => clusterStatus(target))
+    .toMatchObject({
+      cluster: "zy",
+      clusterId,
+      state: "healthy",
+      leader: "n1",
+      term,
+      nodes: [{ id: "n1", role: "leader", problem: null, term, lag: 0 }],
+      alarms: [],
+      lastLeaderChange: { cause: "firstElection" },
+      jobs: { schedules: 1, failed: 0, shards: 0 },
+    });
+  expect(await clusterStatus({ ...target, cluster: "other" })).toMatchObject({ state: "noCluster", nodes: [] });
+  await graft.close();
+  await running;
+});
+
+test("clusterStatus uses the connection that it is given, and leaves it open", async () => {
+  const connection = await connectNats({ servers: broker.url });
+  onTestFinished(() => connection.close());
+  expect(await clusterStatus({ cluster: "zy", connection, callTimeoutMs: 30_000 })).toMatchObject({ leader: "n1" });
+  await connection.flush();
+});
+
+test("the advice on timeouts reads the node's setting and its delays", async () => {
+  const channel = await openOperatorChannel(target);
+  onTestFinished(() => channel.close());
+  const { earlyStartStepMs: _, ...timing } = CALM;
+  expect(await readDelays(channel, await clusterStatus(target), 30_000)).toMatchObject({
+    voters: 1,
+    isHealthy: true,
+    setting: { ...timing, leaseMs: 0.6 * timing.electionTimeoutMinMs },
+    rtt: null,
+    silent: [],
+  });
+});
+
+test("a new namespace has the given limits, raises an alarm near its quota, and takes more after setLimits", async () => {
+  await operator.createNamespace("shop", { storeBytes: 10_000 });
+  const { kv } = await client({ namespace: "shop" });
+  await kv.put("a", "x".repeat(9700));
+  await expect(kv.put("b", "x".repeat(1000))).rejects.toMatchObject({ code: "LIMIT_EXCEEDED" });
+  const alarms = [{ type: "quota", values: { namespace: "shop", quotaBytes: 10_000 } }];
+  expect(await clusterStatus(target)).toMatchObject({ state: "degraded", alarms });
+  await operator.setLimits("shop", { storeBytes: 20_000 });
+  await kv.put("b", "x".repeat(1000));
+  expect(await operator.namespace("shop")).toMatchObject({ name: "shop", keys: 2, limits: { storeBytes: 20_000 } });
+  const all = await operator.namespaces();
+  expect(all.map(({ name }) => name)).toEqual(["default", "shop"]);
+  expect(await operator.capacity()).toEqual({
+    quotaBytes: all[0].limits.storeBytes + 20_000,
+    node: "n1",
+    capacityBytes: (MEMORY_BYTES - 256 * 2 ** 20) / 2,
+    isOvercommitted: false,
+  });
+});
+
+test("locks(), clients() and the metrics show the holders and waiters of a namespace, as the options select", async () => {
+  await operator.createNamespace("bank");
+  const alice = await client({ namespace: "bank", name: "alice", ttlMs: 50_000 });
+  const bob = await client({ namespace: "bank", name: "bob" });
+  await hold(await client({ name: "carol" }), "pay/0");
+  const { fencingToken } = await hold(alice, "pay/1");
+  await hold(alice, "other");
+  bob.locks.request("pay/1", () => undefined).catch(() => undefined);
+  await expect
+    .poll(() => operator.locks({ namespace: "bank", prefix: "pay/" }))
+    .toMatchObject([
+      { kind: "lock", name: "pay/1", holders: [{ client: "alice", fencingToken }], waiters: [{ client: "bob" }] },
+    ]);
+  expect(await operator.locks()).toMatchObject([{ name: "pay/0" }]);
+  const namesOf = async (options?: object) => (await operator.clients(options)).map((one) => one.client);
+  expect(await namesOf()).toEqual(["alice", "bob", "carol"]);
+  expect(await namesOf({ namespace: "default" })).toEqual(["carol"]);
+  const [listed, ...others] = await operator.clients({ client: "alice" });
+  expect([listed, others]).toMatchObject([{ namespace: "bank", ttlMs: 50_000, claims: 2, isEvicted: false }, []]);
+  expect(listed.leftMs).toSatisfy((ms) => ms > 10_000 && ms < 60_000);
+  expect((await node.metrics()).split("\n")).toEqual(
+    expect.arrayContaining([
+      'graft_namespace_leases{ns="bank"} 2',
+      'graft_namespace_locks_held{ns="bank"} 2',
+      'graft_namespace_lock_waiters{ns="bank"} 1',
+      "graft_locks_held 1",
+      "graft_lock_waiters 0",
+    ]),
+  );
+});
+
+test("evict() lets a lease run out, and ends it at once with `now`", async () => {
+  await hold(await client({ name: "stuck", ttlMs: 600_000 }), "job");
+  const [stuck] = await operator.clients({ client: "stuck" });
+  await operator.evict(stuck);
+  expect(await operator.clients({ client: "stuck" })).toMatchObject([{ isEvicted: true }]);
+  await operator.evict(stuck, { now: true });
+  expect([await operator.clients({ client: "stuck" }), await operator.locks()]).toEqual([[], []]);
+});
+
+test("deleteNamespace() reports what is left until its signal aborts, and otherwise resolves when nothing is", async () => {
+  await operator.createNamespace("old");
+  await hold(await client({ namespace: "old", name: "last", ttlMs: 600_000 }), "job");
+  const [last] = await operator.clients({ namespace: "old" });
+  const enough = new AbortController();
+  const onProgress = (left: ListedNamespace): void => enough.abort(left);
+  await expect(operator.deleteNamespace("old", { onProgress, signal: enough.signal })).rejects.toMatchObject({
+    name: "old",
+    isDeleting: true,
+    leases: 1,
+  });
+  await operator.deleteNamespace("old", { onProgress: () => void operator.evict(last, { now: true }).catch(() => {}) });
+  await expect(operator.namespace("old")).rejects.toMatchObject({ code: "UNKNOWN_NAMESPACE" });
+});
