@@ -178,6 +178,7 @@ function drawCurves(picture: CurvePicture, translate: BenchTranslate): Drawing {
   const pixelOf = (x: number, y: number): SvgPoint => [xOn(plot, axes.x, x), yOn(plot, axes.y, y)];
   const { curves, marks = [] } = picture;
   const isDistribution = picture.type === "distribution";
+  const isUnordered = picture.type === "lines" && picture.isUnordered === true;
 
   /** The share of samples at or below x rises in steps, from 0 at the smallest sample. */
   const drawSteps = ({ points }: Curve, curve: number): string[] => {
@@ -195,7 +196,8 @@ function drawCurves(picture: CurvePicture, translate: BenchTranslate): Drawing {
       const [endX, endY] = shifted(pixelOf(x, upTo));
       return [svgLine([shifted(pixelOf(x, y)), [endX, endY]], color), svgBox(endX - 4, endY - 0.75, 8, 1.5, color)];
     });
-    return [...ranges, svgLine(dots, color, strokeOf(curve)), ...dots.map((dot) => svgDot(dot, color))];
+    const line = isUnordered ? [] : [svgLine(dots, color, strokeOf(curve))];
+    return [...ranges, ...line, ...dots.map((dot) => svgDot(dot, color))];
   };
 
   const legend = drawLegend(picture, plot.bottom + X_AXIS_HEIGHT, translate);

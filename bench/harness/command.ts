@@ -95,7 +95,8 @@ export async function measureAndReport(
   if (against !== null && earlier !== null)
     prose.write(`${comparisonText(output.translate, against, result, earlier, bench)}\n`);
   // An empty result must not overwrite the files of an earlier run.
-  const isWritten = out === null || result.cases.length === 0 || (await writeFiles(output, out, result, bench));
+  const isWritten =
+    out === null || result.cases.length === 0 || (await writeFiles(output, { folder: out, against }, result, bench));
   const advice = result.cases.length === 0 ? null : timingAdvice(output.translate, options);
   if (advice !== null) prose.write(`\n${advice}\n`);
   if (error !== null) throw error;

@@ -39,6 +39,7 @@ function headingLines(translate: BenchTranslate, file: string, now: EarlierResul
   const hosts = { before: hostOf(earlier), now: hostOf(now) };
   return [
     translate("against.head", { file, date: earlier.date }),
+    ...(earlier.interrupted ? [translate("against.interrupted")] : []),
     ...(hosts.before === hosts.now ? [] : [translate("against.otherMachine", hosts)]),
     ...(changes.length === 0 ? [] : [translate("against.otherFlags"), ...changes]),
   ];

@@ -2,13 +2,14 @@
  * Chooses the chart of a benchmark of elections or heartbeats: distributions for a few settings, and a trend for more.
  */
 import { isHeartbeatCapped } from "../../src/cli/commands/timing/report.ts";
-import { usedHeartbeatMs } from "../../src/lab/timing/conditions.ts";
+import { joinClauses } from "../../src/i18n/clauses.ts";
 import type { CaseTitle } from "./label.ts";
 import type { BenchTranslate } from "./messages.ts";
 import { type Curve, distributionOf, type Picture } from "./picture.ts";
 import type { Recorded } from "./record.ts";
 import { differingFlagsOf, flagTextsOf, type SettingValues, type SweptFlag, withDefaults } from "./setting.ts";
 import type { Spread } from "./summary.ts";
+import { ascendingBy, sweepAxisOf } from "./sweep-axis.ts";
 import { type SweepPlan, valuesOfCombination } from "./sweep-plan.ts";
 import { supportsPercentile } from "./table.ts";
 
@@ -46,22 +47,15 @@ export function sweepPicture(
   const sampled = sampledOf(chart, cases);
   const title = chart.title(translate.language);
   const settings = combinations.map(valuesOfCombination);
-  const valuesOf = (flag: SweptFlag): string[] => [
-    ...new Set(settings.toSorted((a, b) => amountOf(flag, a) - amountOf(flag, b)).map((one) => askedTextOf(flag, one))),
-  ];
+  const countOf = (flag: SweptFlag): number => new Set(settings.map((one) => askedTextOf(flag, one))).size;
   // The flag with the most values goes on the x axis, and each combination of the others is a line.
-  const [xFlag] = varied.toSorted((a, b) => valuesOf(b).length - valuesOf(a).length);
+  const [xFlag] = varied.toSorted((a, b) => countOf(b) - countOf(a));
   const isFew = settings.length <= DISTRIBUTIONS_MAX.settings && sampled.length <= DISTRIBUTIONS_MAX.curves;
   if (isFew || xFlag === undefined || sampled.length === 0)
     return distributionPicture(title, sampled, varied, translate);
 
-  // A range of timeouts is no single number, so the ranges stand at equal distances.
-  const ranges = xFlag === "election-timeout" ? valuesOf(xFlag) : null;
-  const xOf = (setting: SettingValues): number =>
-    ranges?.indexOf(flagTextsOf(setting)[xFlag]) ?? amountOf(xFlag, setting);
+  const { xOf, ticks, isOrdered } = sweepAxisOf(xFlag, settings);
   const tail = (["p99", "p90"] as const).find((name) => sampled.every(({ n }) => supportsPercentile(n, name))) ?? "max";
-  const tickOf = (setting: SettingValues): string =>
-    xFlag === "heartbeat" ? String(xOf(setting)) : flagTextsOf(setting)[xFlag];
   const lineFlags = varied.filter((flag) => flag !== xFlag);
   const byX = (a: Sampled, b: Sampled): number => xOf(settingOf(a)) - xOf(settingOf(b));
   const lines = groupsOf(sampled, (one) => {
@@ -77,11 +71,30 @@ export function sweepPicture(
   return {
     type: "lines",
     title,
-    xName: translate(`axis.${xFlag}`),
+    xName: translate(xFlag === "election-timeout" && isOrdered ? "axis.timeoutMiddle" : `axis.${xFlag}`),
     yName: translate(`axis.${tail}`),
-    xTicks: [...new Map(settings.map((one) => [xOf(one), tickOf(one)]))].sort(([a], [b]) => a - b),
+    xTicks: ticks,
+    isUnordered: !isOrdered,
     curves,
   };
+}
+
+/**
+ * Returns a note with the heartbeats of each election timeout, if they are capped or follow the timeout. The axis or
+ * the legend shows any other heartbeats that differ, and one that all settings share stands among the common flags.
+ */
+export function heartbeatNotes({ varied, combinations }: SweepPlan, translate: BenchTranslate): string[] {
+  const settings = combinations.map(valuesOfCombination);
+  if (!differingFlagsOf(settings).includes("heartbeat")) return [];
+  if (varied.includes("heartbeat") && !settings.map(withDefaults).some(isHeartbeatCapped)) return [];
+  const sorted = ascendingBy("election-timeout", ascendingBy("heartbeat", settings)).map(flagTextsOf);
+  const clauses = groupsOf(sorted, (texts) => texts["election-timeout"]).map((group) =>
+    translate("chart.heartbeatsOf", {
+      timeout: group[0]?.["election-timeout"] ?? "",
+      heartbeats: [...new Set(group.map(({ heartbeat }) => heartbeat))].join(", "),
+    }),
+  );
+  return [translate("chart.heartbeats", { list: joinClauses(translate.language, clauses) })];
 }
 
 function distributionPicture(
@@ -104,11 +117,10 @@ function distributionPicture(
 function seriesOf(lines: readonly Sampled[][], flags: readonly SweptFlag[], translate: BenchTranslate): Series[] {
   const sampled = lines.flat();
   const hasManyRows = new Set(sampled.map((one) => labelOf(one, translate).row)).size > 1;
-  const shownFlags = withCappedHeartbeat(flags, sampled.map(settingOf));
   const cases = groupsOf(lines, ([first]) => labelOf(first, translate).title);
   return cases.flat().map((results) => {
     const { title, row } = labelOf(results[0], translate);
-    const values = shownFlags.map((flag) => flagOfLine(flag, results));
+    const values = flags.map((flag) => `--${flag} ${askedTextOf(flag, settingOf(results[0]))}`);
     const details = hasManyRows ? [row, ...values] : values;
     if (cases.length < lines.length && details.length > 0) return { group: title, name: details.join(" "), results };
     const subject = hasManyRows ? translate("histogram", { group: title, row }) : title;
@@ -116,24 +128,11 @@ function seriesOf(lines: readonly Sampled[][], flags: readonly SweptFlag[], tran
   });
 }
 
-/** Adds the heartbeat if one is capped. A heartbeat that all settings share stands in the notes of the chart. */
-function withCappedHeartbeat(flags: readonly SweptFlag[], settings: readonly SettingValues[]): readonly SweptFlag[] {
-  const isNeeded =
-    settings.map(withDefaults).some(isHeartbeatCapped) && differingFlagsOf(settings).includes("heartbeat");
-  return isNeeded && !flags.includes("heartbeat") ? [...flags, "heartbeat"] : flags;
-}
-
-/** Returns the flag with its value, or with one value for each dot if they differ. */
-function flagOfLine(flag: SweptFlag, results: readonly Sampled[]): string {
-  const texts = results.map((one) => flagTextsOf(settingOf(one))[flag]);
-  return `--${flag} ${new Set(texts).size === 1 ? texts[0] : texts.join(", ")}`;
-}
-
 const labelOf = (one: Sampled | undefined, translate: BenchTranslate): { title: string; row: string } =>
   one?.label?.(translate) ?? { title: one?.name ?? "", row: "" };
 
 /** Only the results of a sweep have a setting. The others all get the same one. */
-const settingOf = ({ setting }: Sampled): SettingValues => setting ?? { nodes: 0 };
+const settingOf = (one: Sampled | undefined): SettingValues => one?.setting ?? { nodes: 0 };
 
 /** Returns the value before any cap, so that one heartbeat stays one line under different leases. */
 const askedTextOf = (flag: SweptFlag, setting: SettingValues): string =>
@@ -142,17 +141,4 @@ const askedTextOf = (flag: SweptFlag, setting: SettingValues): string =>
 function groupsOf<T>(items: readonly T[], keyOf: (item: T) => string): T[][] {
   const keys = items.map(keyOf);
   return [...new Set(keys)].map((key) => items.filter((_, at) => keys[at] === key));
-}
-
-function amountOf(flag: SweptFlag, setting: SettingValues): number {
-  const all = withDefaults(setting);
-  const amounts = {
-    "election-timeout": all.electionTimeoutMinMs + all.electionTimeoutMaxMs,
-    heartbeat: usedHeartbeatMs(all),
-    nodes: all.nodes,
-    rtt: all.rttMs,
-    loss: all.loss,
-    sync: all.syncMs,
-  };
-  return amounts[flag];
 }

@@ -34,6 +34,8 @@ export type Picture =
       readonly yName: string;
       /** Replaces the round numbers on the x axis. */
       readonly xTicks?: readonly AxisTick[];
+      /** True if the values on the x axis have no order. The dots are then not joined. */
+      readonly isUnordered?: boolean;
       readonly xLog?: boolean;
       readonly yLog?: boolean;
       readonly curves: readonly Curve[];

@@ -2,6 +2,7 @@
  * Outputs the results of a run as text, as JSON and as files. Every form includes the conditions of the measurement.
  */
 
+import { realpathSync } from "node:fs";
 import { join } from "node:path";
 import { prepareOutFolder, replaceFile } from "../../src/cli/commands/timing/out-folder.ts";
 import { cappedHeartbeatNote } from "../../src/cli/commands/timing/report.ts";
@@ -13,7 +14,7 @@ import { type BenchOptions, valuesOfRun } from "./arguments.ts";
 import type { Bench } from "./bench.ts";
 import { drawPng, drawSvg } from "./chart.ts";
 import { resultCsv } from "./csv.ts";
-import { sweepPicture } from "./latency-picture.ts";
+import { heartbeatNotes, sweepPicture } from "./latency-picture.ts";
 import { type BenchTranslate, benchTranslatorFor, translateTerm } from "./messages.ts";
 import { plainCase, type Recorded } from "./record.ts";
 import { type EarlierResult, parseResult, type ResultFile, resultText } from "./result-file.ts";
@@ -120,17 +121,33 @@ export function checkOutFolder({ err, translate }: BenchOutput, folder: string, 
   }
 }
 
-/** Writes the JSON first, so that a failure to draw does not lose the measurements. */
+function isSameFile(one: string, other: string): boolean {
+  try {
+    return realpathSync.native(one) === realpathSync.native(other);
+  } catch {
+    // A file that does not exist cannot be overwritten.
+    return false;
+  }
+}
+
+/**
+ * Writes the JSON first, so that a failure to draw does not lose the measurements. An interrupted run that would
+ * replace the file of `--against` writes all its files under another name.
+ */
 export async function writeFiles(
   output: BenchOutput,
-  folder: string,
+  { folder, against }: { readonly folder: string; readonly against: string | null },
   result: ResultFile,
   bench: Bench,
 ): Promise<boolean> {
   const { err, translate } = output;
+  const keepsBaseline =
+    result.interrupted && against !== null && isSameFile(against, join(folder, `${result.bench}.json`));
+  const name = keepsBaseline ? `${result.bench}-interrupted` : result.bench;
+  if (keepsBaseline) err.write(`${translate("out.baselineKept", { file: against, name })}\n`);
   const written: string[] = [];
   const write = (ending: (typeof ENDINGS)[number], bytes: string | Uint8Array): void => {
-    const file = join(folder, `${result.bench}.${ending}`);
+    const file = join(folder, `${name}.${ending}`);
     replaceFile(file, bytes);
     written.push(file);
   };
@@ -164,6 +181,7 @@ function chartOf(translate: BenchTranslate, result: ResultFile, bench: Bench): s
   const notes = [
     ...trials,
     ...(result.interrupted ? [translate("interrupted")] : []),
+    ...(options.sweep === undefined ? [] : heartbeatNotes(options.sweep, translate)),
     ...conditionLines(translate, result),
     ...caveatLines(translate, options, bench),
   ];

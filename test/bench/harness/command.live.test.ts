@@ -1,6 +1,6 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { Bench, BenchRun } from "../../../bench/harness/bench.ts";
 import { distributions } from "../../../bench/harness/picture.ts";
@@ -124,6 +124,56 @@ describe("the benchmark command", () => {
     expect(out).toContain("stopped early");
     expect(out).toContain("wait: n 2,");
     expect(existsSync(join(folder, "transfer.json"))).toBe(true);
+  });
+
+  describe("when it is stopped after two trials", () => {
+    const fileOf = (name: string): string => join(folder, name);
+    const FILES = ["transfer.csv", "transfer.json", "transfer.png", "transfer.svg"];
+    const contents = (): Buffer[] => FILES.map((name) => readFileSync(fileOf(name)));
+    const samplesIn = (name: string): number[] => JSON.parse(readFileSync(fileOf(name), "utf8")).cases[0].samples;
+
+    function stopped(...args: string[]) {
+      const stop = new AbortController();
+      const stopping = counting((_, trial) => {
+        if (trial === 2) stop.abort();
+      });
+      return command(["transfer", "--out", folder, ...args], stopping, { stop });
+    }
+
+    function linkTo(file: string): string {
+      symlinkSync(file, fileOf("link"));
+      return fileOf("link");
+    }
+
+    test.each([
+      ["a relative path", (file: string) => relative(".", file)],
+      ["a symbolic link", linkTo],
+    ])("keeps the baseline that --against names by %s, and says where its own files are", async (_, pathTo) => {
+      await command(["transfer", "--out", folder]);
+      const before = contents();
+      const against = pathTo(fileOf("transfer.json"));
+      const { err } = await stopped("--against", against);
+      expect(contents()).toEqual(before);
+      expect(samplesIn("transfer-interrupted.json")).toEqual([1, 2]);
+      expect(err).toContain(`${against} was kept`);
+      for (const name of FILES) expect(err).toContain(fileOf(name.replace(".", "-interrupted.")));
+    });
+
+    test("writes under the usual name if --against names another file", async () => {
+      await command(["transfer", "--out", folder]);
+      writeFileSync(fileOf("copy.json"), readFileSync(fileOf("transfer.json")));
+      await stopped("--against", fileOf("copy.json"));
+      expect(readdirSync(folder).sort()).toEqual(["copy.json", ...FILES]);
+      expect(samplesIn("transfer.json")).toEqual([1, 2]);
+    });
+
+    test("a later comparison says that its baseline was interrupted, until a complete run replaces it", async () => {
+      await stopped();
+      const again = ["transfer", "--out", folder, "--against", fileOf("transfer.json")];
+      expect((await command(again)).out).toContain("the earlier run was interrupted");
+      expect(samplesIn("transfer.json")).toEqual([1, 2, 3, 4]);
+      expect((await command(again)).out).not.toContain("interrupted");
+    });
   });
 
   test("prints the samples so far before it fails", async () => {

@@ -195,17 +195,68 @@ describe("the chart of a benchmark sweep", () => {
     expect(texts().slice(2, 5)).toEqual(["50", "100", "150"]);
   });
 
+  const dots = (): number[][] =>
+    [...written("svg").matchAll(/<circle cx="([\d.]+)" cy="([\d.]+)"/g)].map(([, x, y]) => [Number(x), Number(y)]);
+  /** The lines through three dots or more. A bar and a sample in the legend have two points. */
+  const joiningLines = (): string[] => written("svg").match(/points="[\d.,]+( [\d.,]+){2,}"/g) ?? [];
+
+  test("draws a time that is proportional to the election timeout as a straight line", async () => {
+    await bench("--election-timeout 1200-2400,150-300,300-600 --nodes 3,5 --out DIR");
+    const [[x0, y0], [x1, y1], [x2, y2]] = dots();
+    expect((y2 - y1) / (x2 - x1)).toBeCloseTo((y1 - y0) / (x1 - x0), 2);
+    expect(joiningLines()).toHaveLength(2);
+  });
+
+  test("places each range of timeouts at its middle", async () => {
+    await bench("--election-timeout 200-400,200-600,600-1000 --nodes 3,5 --out DIR");
+    const [[x0], [x1], [x2]] = dots();
+    expect((x2 - x1) / (x1 - x0)).toBeCloseTo((800 - 400) / (400 - 300), 2);
+  });
+
+  test("leaves out a label that would run into its neighbour, but keeps the dot", async () => {
+    await bench("--election-timeout 150-300,160-320,170-340,1000-2000,3000-6000 --out DIR");
+    expect(texts().filter((text) => /^\d+-\d+$/.test(text))).toEqual(["150-300", "1000-2000", "3000-6000"]);
+    expect(dots()).toHaveLength(5);
+  });
+
+  test("shows each range of timeouts apart, and joins no dots, if one range lies inside another", async () => {
+    await bench("--election-timeout 400-600,300-700,200-800 --nodes 3,5 --out DIR");
+    expect(texts().slice(2, 5)).toEqual(["400-600", "300-700", "200-800"]);
+    expect(new Set(dots().map(([x]) => x)).size).toBe(6);
+    expect(joiningLines()).toEqual([]);
+  });
+
+  const CAPPED = "100 (150) for 500-1000; 120 (150) for 600-1200; 150 for 1000-2000";
+  const BY_TIMEOUT = ["--election-timeout 500-1000", "--election-timeout 1000-2000"];
   test.each([
-    [`${TIMEOUTS} --heartbeat 150,50,80`, "--election-timeout 500-1000 --heartbeat 50, 80, 100 (150)"],
-    [`${TIMEOUTS},600-1200 --heartbeat 50,150`, "--heartbeat 100 (150), 120 (150), 150"],
-    [`${TIMEOUTS},600-1200 --heartbeat 150 --nodes 3,5`, "--nodes 3 --heartbeat 100 (150), 120 (150), 150"],
-    [`${TIMEOUTS} --heartbeat 150 --nodes 3,5,7`, "--election-timeout 500-1000 --heartbeat 100 (150)"],
-    [`${TIMEOUTS} --heartbeat 150 --trials 4`, "--election-timeout 500-1000 --heartbeat 100 (150), n = 4"],
+    [`${TIMEOUTS} --heartbeat 150,50,80`, BY_TIMEOUT, "50, 80, 100 (150) for 500-1000; 50, 80, 150 for 1000-2000"],
+    [
+      `${TIMEOUTS},600-1200 --heartbeat 50,150`,
+      ["--heartbeat 50", "--heartbeat 150"],
+      "50, 100 (150) for 500-1000; 50, 120 (150) for 600-1200; 50, 150 for 1000-2000",
+    ],
+    [`${TIMEOUTS},600-1200 --heartbeat 150 --nodes 3,5`, ["--nodes 3", "--nodes 5"], CAPPED],
+    [`${TIMEOUTS} --heartbeat 150 --nodes 3,5,7`, BY_TIMEOUT, "100 (150) for 500-1000; 150 for 1000-2000"],
+    [
+      `${TIMEOUTS} --heartbeat 150 --trials 4`,
+      BY_TIMEOUT.map((flag) => `${flag}, n = 4`),
+      "100 (150) for 500-1000; 150 for 1000-2000",
+    ],
+    [SIX, ["--election-timeout 150-300", "--election-timeout 500-1000"], "30 for 150-300; 100 for 500-1000"],
   ])(
-    "shows in its legend both the requested heartbeat interval and the one really used (flags: %s)",
-    async (flags, entry) => {
+    "names in its legend only the flags that differ between its lines, and lists the heartbeats in a note (flags: %s)",
+    async (flags, legend, heartbeats) => {
       await bench(`${flags} --out DIR`);
-      expect(texts()).toContain(entry);
+      expect(texts().filter((text) => text.startsWith("--"))).toEqual(legend);
+      expect(texts().join(" ")).toContain(`Heartbeat intervals by election timeout, in ms: ${heartbeats}.`);
+    },
+  );
+
+  test.each([`${TIMEOUTS} --nodes 3,5,7`, `${TIMEOUTS} --heartbeat 30,50,80`])(
+    "has no note on heartbeats that are all the same, or that its axis shows as they were given (flags: %s)",
+    async (flags) => {
+      await bench(`${flags} --out DIR`);
+      expect(written("svg")).not.toContain("Heartbeat intervals");
     },
   );
 
