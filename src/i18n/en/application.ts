@@ -8,6 +8,8 @@ export const APPLICATION_EN = {
   "difference.end": "no more events",
   holding: "{event}, holding {claims}",
   repeats: "{event} ({times} times until {until} s)",
+  "total.crashes": "{event} (replicas crashed {total} times in all)",
+  "total.exits": "{event} (replicas exited this way {total} times in all)",
   "outcome.returns": "{event}, with the result {text}",
   "outcome.returnsLater": "{event}, with the result {text} after {seconds} s",
   "outcome.revision": "{event}, with the revision {text}",

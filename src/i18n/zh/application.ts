@@ -10,6 +10,8 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "difference.end": "没有更多事件",
   holding: "{event}，此时持有 {claims}",
   repeats: "{event}（到 {until} 秒为止共 {times} 次）",
+  "total.crashes": "{event}（各实例共崩溃 {total} 次）",
+  "total.exits": "{event}（各实例共这样退出 {total} 次）",
   "outcome.returns": "{event}，返回 {text}",
   "outcome.returnsLater": "{event}，{seconds} 秒后返回 {text}",
   "outcome.revision": "{event}，返回版本号 {text}",

@@ -3,6 +3,7 @@ import { stripVTControlCharacters } from "node:util";
 import { GraftError, reasonOf } from "../../../lib/errors.ts";
 import { emitWarning } from "../../../lib/platform/stderr.ts";
 import { fewerFaults } from "../search/shrink.ts";
+import { withCrashTotals } from "./crash-totals.ts";
 import { drawApplicationFaults } from "./fault-plan.ts";
 import type { ApplicationFault } from "./faults.ts";
 import type { CreateApplication, SimulateOptions, SimulateReport, SimulateSettings } from "./options.ts";
@@ -83,7 +84,7 @@ async function tryPlan(settings: SimulateSettings, seed: number, plan: Applicati
   if (first.failure === null) return { tally, failed: null };
   const shown = await withFewestFaults(told, first.failure, seed, plan);
   const shownFailure = withWokenDead(shown.failure ?? first.failure, shown.events);
-  const story = { events: foldPolls(shown.events), mayLackAwait: mayLackAwait(shown) };
+  const story = { events: withCrashTotals(foldPolls(shown.events)), mayLackAwait: mayLackAwait(shown) };
   return failedOutcome(seed, tally, shownFailure, story);
 }
 

@@ -42,6 +42,8 @@ export interface StoryEvent {
   outcome?: CallOutcome | undefined;
   /** The event stands for this many equal ones, of which the last was at `untilMs`. */
   readonly repeats?: { readonly times: number; readonly untilMs: number };
+  /** On the last of several crashes, or of several calls of `process.exit`, the number of them in the run. */
+  readonly total?: number;
 }
 
 /** A default that the survey has raised to fit the application. */
@@ -72,6 +74,8 @@ const EVENTS_MAX = 22;
 const REACH = 4;
 /** This many different errors of jobs are told even if they are far from every fault. */
 const JOB_ERRORS_MAX = 3;
+/** Only this many calls of `process.exit` count as faults, so that a loop of them leaves room for its cause. */
+const EXITS_MAX = 3;
 /** The story says how long a call took from this time on, because the call may have waited for a lock. */
 const SLOW_CALL_MS = 1000;
 /** A call that is made this often in a row counts as a poll. One that is made twice may be the duplicate at fault. */
@@ -97,7 +101,7 @@ export const isFaultEvent = ({ type, forMs }: StoryEvent): boolean =>
 const secondsOf = (ms: number): number => Number((ms / 1000).toFixed(1));
 
 export function eventSentence(told: StoryEvent, language: Language): string {
-  const { who, type, text, forMs = 0, holding = [], outcome, repeats } = told;
+  const { who, type, text, forMs = 0, holding = [], outcome, repeats, total } = told;
   const translate = applicationTranslator(language);
   let event = translate(`event.${type}`, { who, text, seconds: secondsOf(forMs) });
   if (outcome !== undefined) event = withOutcome(event, outcome, language);
@@ -105,6 +109,7 @@ export function eventSentence(told: StoryEvent, language: Language): string {
     event = translate("repeats", { event, times: repeats.times, until: (repeats.untilMs / 1000).toFixed(2) });
   const claims = [...holding.slice(0, 3), ...(holding.length > 3 ? ["…"] : [])].join(", ");
   if (claims !== "") event = translate("holding", { event, claims });
+  if (total !== undefined) event = translate(type === "exits" ? "total.exits" : "total.crashes", { event, total });
   return printable(event.replace(/\s*\n\s*/g, " "));
 }
 
@@ -181,8 +186,8 @@ export function failureStory(failed: FailedSeed, language: Language, repeat: str
 export const isOutward = ({ type }: StoryEvent): boolean => ["log", "arrives", "arrivesLate"].includes(type);
 
 /**
- * Chooses the turning points, one line of each process that has logged, and then the events of a replica that
- * are nearest to its points. The last calls fill the lines that are left, because the call that breaks a check may
+ * Chooses the turning points, the last crash, one line of each process that has logged, and then the events of a replica
+ * that are nearest to its points. The last calls fill the lines that are left, because the call that breaks a check may
  * come long after the fault.
  */
 export function toldEvents(events: readonly StoryEvent[], countMax = EVENTS_MAX): StoryEvent[] {
@@ -205,6 +210,7 @@ export function toldEvents(events: readonly StoryEvent[], countMax = EVENTS_MAX)
     if (isFaultEvent(point) || ["wokenDead", "jobFails", "arrivesLate"].includes(point.type)) offer(point, -1);
     if (point.type === "fails") offer(point, -3);
   }
+  for (const event of events) if (event.total !== undefined) offer(event, -3);
   for (const outward of nearestOutward(events, points)) offer(outward, outward.type === "log" ? -2 : 0);
   const nearest = [...distances].sort(([, a], [, b]) => a - b).map(([event]) => event);
   const chosen = new Set([...new Set([...nearest, ...callsWithoutPolls(events).reverse()])].slice(0, countMax));
@@ -242,8 +248,11 @@ function firstOfEach(events: readonly StoryEvent[]): StoryEvent[] {
 
 /** The faults, the first sign of each kind that follows one of them, the first errors of jobs, and the end. */
 function turningPoints(events: readonly StoryEvent[]): StoryEvent[] {
+  const laterExits = new Set(events.filter(({ type }) => type === "exits").slice(EXITS_MAX));
   // A crash is only the effect of an earlier fault.
-  const faults = events.filter((event) => isFaultEvent(event) && event.type !== "crashes").slice(-EVENTS_MAX);
+  const faults = events
+    .filter((event) => isFaultEvent(event) && event.type !== "crashes" && !laterExits.has(event))
+    .slice(-EVENTS_MAX);
   const effects = faults.flatMap((fault) => {
     const later = events.slice(events.indexOf(fault) + 1);
     return [

@@ -124,6 +124,42 @@ describe("the list of events in a failure report", () => {
   });
 });
 
+describe("the story of a crash loop that begins with a failed call", () => {
+  test.each([
+    ["an uncaught error", (error) => Promise.reject(error), /exits with \w+ \(replicas crashed (\d+) times in all\)/],
+    ["process.exit", () => process.exit(1), /calls process.exit \(replicas exited this way (\d+) times in all\)/],
+  ])("shows the cause, and the last exit by %s with the number of exits", async (_, end, lastLine) => {
+    let exits = 0;
+    const create = ({ service }) => {
+      const db = service("db", { save() {} });
+      let isSaving = false;
+      exits = 0;
+      async function work(): Promise<void> {
+        if (isSaving) await sleep(1000, null, { signal: AbortSignal.timeout(100) });
+        isSaving = true;
+        await db.save();
+        isSaving = false;
+      }
+      async function replica(): Promise<void> {
+        for (let round = 0; round < 20; round++) {
+          await work().catch((error) => {
+            exits += 1;
+            return end(error);
+          });
+          await sleep(100);
+        }
+      }
+      return { replica, check: () => !isSaving };
+    };
+    const options: SimulateOptions = { replicas: 1, faults: ["service"], forMs: 2000, calmMs: 40_000 };
+    const { message } = await simulate(create, options).catch((error) => error);
+    expect(exits).toBeGreaterThan(25);
+    expect(message).toMatch(/gets an error from db\.save/);
+    expect(Number(lastLine.exec(message)?.[1])).toBe(exits);
+    expect(message.split("\n").length).toBeLessThanOrEqual(25);
+  });
+});
+
 describe("merging repeated calls in a failure report", () => {
   /** "1a" is a call `a` of replica 1, "1a=x" one with the result x, and "2!" a kill of replica 2. */
   function eventOf(word: string, atMs: number): StoryEvent {
