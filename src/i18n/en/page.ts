@@ -209,7 +209,6 @@ export const PAGE_EN = {
   "logs.index": "Index",
   "logs.position": "commit {commit}",
   "logs.entry": "Entry {index} of term {term}",
-  "logs.term": "The number is the term",
   "logs.termPrefix": "t1 means term 1",
   "logs.uncommitted": "Not committed",
   "logs.committed": "Committed",

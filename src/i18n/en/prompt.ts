@@ -27,6 +27,8 @@ export const PROMPT_EN = {
   "prompt.noSuchNode": "there is no {name} now; the nodes are {nodes}.",
   "prompt.breaksQuorum":
     '{fault} would break the quorum: it would leave {left} working together, but {needed} {needed|node is|nodes are} needed. Nothing was changed; to inject it anyway, end the line with "force".',
+  "prompt.breaksQuorum.page":
+    '{fault} would break the quorum: it would leave {left} working together, but {needed} {needed|node is|nodes are} needed. Nothing was changed; to inject it anyway, type the command in the Events tab, and end it with "force".',
   "prompt.slow": "{line}: not done yet; you can type other commands in the meantime",
   "prompt.answerTo": "{line}: {answer}",
 
@@ -120,6 +122,7 @@ export const PROMPT_EN = {
 
   "prompt.for": "{what} for {time}",
   "prompt.untilHeal": "{what}; this lasts until you type heal",
+  "prompt.untilHeal.page": '{what}; this lasts until you click "Heal all"',
   "prompt.sides": " and ",
   "prompt.did.crash": "{node} has crashed",
   "prompt.did.stop": "{node} has stopped gracefully",

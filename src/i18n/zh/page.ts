@@ -206,7 +206,6 @@ export const PAGE_ZH = {
   "logs.index": "索引",
   "logs.position": "提交 {commit}",
   "logs.entry": "条目 {index}，任期 {term}",
-  "logs.term": "数字是任期",
   "logs.termPrefix": "t1 表示任期 1",
   "logs.uncommitted": "未提交",
   "logs.committed": "已提交",

@@ -28,6 +28,8 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "prompt.noSuchNode": "此刻没有 {name}；现有节点：{nodes}。",
   "prompt.breaksQuorum":
     "{fault} 会让集群失去多数派：届时能协同工作的只有 {left}，而至少需要 {needed} 个节点。未作任何改动；确需如此，请在行尾加上 force。",
+  "prompt.breaksQuorum.page":
+    "{fault} 会让集群失去多数派：届时能协同工作的只有 {left}，而至少需要 {needed} 个节点。未作任何改动；确需如此，请在“事件”标签页中输入该命令，并在行尾加上 force。",
   "prompt.slow": "{line}：尚未完成，其间可以输入别的命令",
   "prompt.answerTo": "{line} 的结果：{answer}",
 
@@ -121,6 +123,7 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
 
   "prompt.for": "{what}，持续 {time}",
   "prompt.untilHeal": "{what}；输入 heal 可解除该故障",
+  "prompt.untilHeal.page": "{what}；点击“全部恢复”可解除该故障",
   "prompt.sides": " 与 ",
   "prompt.did.crash": "{node} 已崩溃",
   "prompt.did.stop": "{node} 已正常停止",

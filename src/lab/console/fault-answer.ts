@@ -10,11 +10,16 @@ import type { DiskFault, Fault, FaultLink, Filter, LinkCondition } from "../faul
 import { isDoneOnce } from "../faults/kinds-of-fault.ts";
 
 /** `lastsMs` is null for a fault that lasts until it is healed. */
-export function faultAnswer(translate: Translate, fault: Fault<string>, lastsMs: number | null): string {
+export function faultAnswer(
+  translate: Translate,
+  fault: Fault<string>,
+  lastsMs: number | null,
+  isOnPage: boolean,
+): string {
   const what = joinClauses(translate.language, clauses(translate, fault));
   if (isDoneOnce(fault)) return what;
   return lastsMs === null
-    ? translate("prompt.untilHeal", { what })
+    ? translate(isOnPage ? "prompt.untilHeal.page" : "prompt.untilHeal", { what })
     : translate("prompt.for", { what, time: formatSpan(lastsMs) });
 }
 

@@ -138,7 +138,7 @@ class PageView implements ConsoleView {
     });
     const faults = () => this.#faults.seen(nowMs());
     const columns = () => ANSWER_COLUMNS;
-    const deps = { cluster, timers, chaos, faults, columns, quit: onQuit };
+    const deps = { cluster, timers, chaos, faults, columns, quit: onQuit, isOnPage: true };
     this.#running = { cluster, executors: inBothLanguages((one) => new PromptExecutor({ ...deps, language: one })) };
     if (cluster.lab !== undefined) void this.session.start(cluster.lab);
     this.#show();

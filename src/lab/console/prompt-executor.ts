@@ -42,6 +42,8 @@ export interface PromptExecutorDeps {
   /** Returns the width that is available for an answer. */
   readonly columns: () => number;
   readonly quit: () => void;
+  /** True on the dashboard, where a command may come from a click. Advice then names the controls of the page. */
+  readonly isOnPage?: boolean;
 }
 
 /** The timeout of a key-value command. */
@@ -139,7 +141,7 @@ export class PromptExecutor {
       (name) => this.#idsOf(name),
     );
     await this.#quietly(() => cluster.inject(resolved, { force, ...(forMs === null ? {} : { forMs }) }));
-    return faultAnswer(this.#translate, resolved, forMs ?? lifetimeOf(resolved));
+    return faultAnswer(this.#translate, resolved, forMs ?? lifetimeOf(resolved), this.#deps.isOnPage === true);
   }
 
   /** Sets `isInjecting` around the call. `inject` emits `faultBegan` synchronously, before the fault takes effect. */
@@ -299,7 +301,8 @@ export class PromptExecutor {
       return [translate("prompt.noLeaderFor", { time: formatSpan(KEY_VALUE_MS) })];
     if (isGraftError(error) && error.code === "FAULT_BREAKS_QUORUM") {
       const { fault = "", left = "", needed = "" } = error.values;
-      return [translate("prompt.breaksQuorum", { fault, left, needed })];
+      const key = this.#deps.isOnPage ? "prompt.breaksQuorum.page" : "prompt.breaksQuorum";
+      return [translate(key, { fault, left, needed })];
     }
     if (isGraftError(error) && error.code === "INVALID_OPTION" && error.values.option === "sides")
       return sidesLines(translate, this.#deps.cluster.nodeIds);

@@ -1,6 +1,7 @@
 /** The dashboard of a cluster run: the messages that it receives, and the commands that it may send. */
 import { expect, test } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
+import { pageTranslatorFor } from "../../../src/i18n/page-messages.ts";
 import { ChaosControl } from "../../../src/lab/console/prompt-chaos.ts";
 import type { DashboardOptions } from "../../../src/lab/dashboard/server.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
@@ -98,6 +99,24 @@ test("a command from the dashboard page runs as if it were typed at the prompt, 
   expect(fake.cluster.calls).toEqual(["close"]);
   await end();
 });
+
+test.each(["en", "zh"] as const)(
+  "the advice after a fault names the page's button or tab, because the user may have clicked (%s)",
+  async (language) => {
+    const { fake, page, lines, end } = await run();
+    const t = pageTranslatorFor(language);
+    fake.cluster.inject = async () => undefined;
+    page.onCommand("crash n2", language);
+    await fake.settle();
+    expect(lines().at(-1)).toContain(t("action.heal"));
+    const values = { fault: "crash n3", left: "n1", needed: 2 };
+    fake.cluster.inject = () => Promise.reject(new GraftError("FAULT_BREAKS_QUORUM", "refused", values));
+    page.onCommand("crash n3", language);
+    await fake.settle();
+    expect(lines().at(-1)).toContain(t("panel.events"));
+    await end();
+  },
+);
 
 test("the page cannot start chaos while chaos that was started elsewhere is running", async () => {
   const { fake, page, lines } = await run();

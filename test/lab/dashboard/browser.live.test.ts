@@ -132,10 +132,11 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows("#play").toBe("Play slowly");
       // Stepping back leads through the winner's candidacy to the crash, while the cluster runs on.
       const captions: string[] = [];
+      const exactTime = () => page.locator("#replay-badge").getAttribute("title");
       while (captions.at(-1) !== `${old} goes down.` && captions.length < 60) {
-        const before = await page.locator("#replay-badge").textContent();
+        const before = await exactTime();
         await click("Previous message");
-        await shows("#replay-badge").not.toBe(before);
+        await expect.poll(exactTime).not.toBe(before);
         captions.push((await page.locator("#caption").textContent()) ?? "");
         if (captions.at(-1)?.includes(`${leader} starts term ${term}`))
           await shows(`#ring [data-node=${leader}] .role`).toBe("Candidate");
@@ -159,6 +160,24 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await heal();
     });
 
+    test("a laptop shows the logs of five nodes with their whole legend, and writes a term as the lessons do", async () => {
+      await page.setViewportSize({ width: 1366, height: 768 });
+      for (const size of [4, 5]) {
+        await click("Add a node");
+        await shows("#toast").toContain(`n${size} has caught up`);
+      }
+      await click("Crash the leader");
+      await shows("#toast").toContain('until you click "Heal all"');
+      await shows("#why dd").toContain("died");
+      const bottomOf = (selector: string) =>
+        page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
+      expect(await bottomOf("#panel-logs .legend")).toBeLessThanOrEqual(await bottomOf("#panel-logs"));
+      expect(await page.locator("#panel-logs").evaluate((panel) => panel.scrollHeight - panel.clientHeight)).toBe(0);
+      await shows("#panel-logs .legend li:last-child").toBe("t1 means term 1");
+      const term = page.locator("#logs .entry b").first();
+      expect(await term.evaluate((element) => getComputedStyle(element, "::before").content)).toBe('"t"');
+    });
+
     test("the user can pause the view, step back to a heartbeat, and move the time slider to the start", async () => {
       await page.getByLabel("Heartbeats").check();
       await click("Pause");
@@ -166,7 +185,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows("#caption").toContain("heartbeat");
       await page.getByLabel("Heartbeats").uncheck();
       await page.getByLabel("Moment shown").press("Home");
-      await shows("#replay-badge").toContain("0.0000");
+      await shows("#replay-badge").toBe("Replay at 0.000 s");
       await count("#ring .leader").toBe(0);
       await page.getByLabel("Moment shown").press("End");
       await shows("#live").toBe("Live");

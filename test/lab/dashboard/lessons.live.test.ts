@@ -11,6 +11,7 @@ import { LESSONS_PAGE } from "../../../scripts/lessons.mjs";
 import { ROOT } from "../../../scripts/project.mjs";
 import { narrationOf } from "../../../src/lab/dashboard/replay/captions.ts";
 import { expectAccessible } from "./accessibility.ts";
+import { coveredTexts } from "./covered-texts.ts";
 
 const LESSONS_FILE = join(ROOT, "dist", LESSONS_PAGE);
 const DESKTOP = { viewport: { width: 1280, height: 720 }, locale: "en-US" };
@@ -226,6 +227,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
           await shows(page, "#step-caption").toBe(text[language]);
           await expect.poll(() => page.evaluate(fitsScreen)).toBe(true);
           seen.push(await page.evaluate(describePicture));
+          expect(await page.evaluate(coveredTexts)).toEqual([]);
+          expect(await page.locator(".flights text[visibility=hidden]").allTextContents()).toEqual([]);
         }
         expect(seen).toEqual(pictures);
         expect(await page.locator("#step-ending").isHidden()).toBe(true);
@@ -406,6 +409,18 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         file: join(folder, "out.html"),
       };
     }
+
+    test("a label that would cover a node's count of votes stands on another side of its message", async () => {
+      const { file } = simulate(
+        "pre-votes.scenario",
+        "cluster of 5, election timeout 1s..2s, lease none\nwait n1 commit 1\n# a\nhold PreVote\npause n1 for 5s\nwait 2500ms",
+      );
+      const page = await open(file, "", { ...DESKTOP, ...STILL, viewport: { width: 1366, height: 768 } });
+      await page.getByLabel("Pre-votes").check();
+      await shows(page, "#ring [data-node=n5] .detail").toBe("1 of 5 pre-votes");
+      await expect.poll(() => page.locator(".flights text:visible").count()).toBe(4 * 4);
+      expect(await page.evaluate(coveredTexts)).toEqual([]);
+    });
 
     test("the checkbox State details shows a large state below each log, with HTML escaped, and within the width of a phone", async () => {
       const writes = `write "<img src=x>" = "<b>${"W".repeat(500)}"\nwrite b = 2\nwrite c = 3\nwrite d = 4`;

@@ -88,6 +88,11 @@ test("the lesson split-vote shows a candidate retrying sooner than an election t
   expect(read("src/lib/raft/core/candidate.ts")).toContain("function retryDeadlineMs(");
 });
 
+test.each(LESSONS)("in the lesson %s, each request of the client names the node that it went to", async (name) => {
+  const { requests } = (await record(read(`examples/lessons/${name}.scenario`))).replay;
+  expect(requests.filter(({ node }) => node === null)).toEqual([]);
+});
+
 // This is checked here, because a scenario has no statement to expect the answer to a read that an earlier line has
 // sent.
 test("in the lesson about reads, each read is answered in the step whose caption describes the answer", async () => {
@@ -201,6 +206,15 @@ describe("the replay of a scenario", () => {
     const writes = replay.transits.filter(({ message }) => message.kind === "client");
     expect(writes.map(({ message, arrivedMs }) => [message.to, arrivedMs])).toEqual([["n1", undefined]]);
     expect(replay.requests).toMatchObject([{ answer: { type: "refused" } }]);
+  });
+
+  test("names the node that leads as the receiver of a change of the members, even beside an old leader", async () => {
+    const { replay, momentsAtRest } = await record(`${START}# a\nadd n4\npause n1 for 20s\nwait 10s\n# b\nremove n1`);
+    const successor = momentsAtRest[0].nodes.find(({ id, view }) => id !== "n1" && view.role === "leader");
+    expect(replay.requests.map(({ type, node }) => [type, node])).toEqual([
+      ["add", "n1"],
+      ["remove", successor.id],
+    ]);
   });
 
   test("shows a read with its value, and leaves out the reads that `expect` statements make", async () => {

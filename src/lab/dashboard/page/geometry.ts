@@ -5,6 +5,11 @@ export interface Point {
   readonly y: number;
 }
 
+export interface Box extends Point {
+  readonly width: number;
+  readonly height: number;
+}
+
 export interface Layout {
   readonly places: ReadonlyMap<string, Point>;
   /** Nodes are drawn smaller when there are many. */
@@ -63,5 +68,16 @@ export function betweenVia(from: Point, via: Point, to: Point, share: number, ri
   const along = rim + share * (first + second - 2 * rim);
   return along < first ? between(from, via, along / first, 0) : between(via, to, (along - first) / second, 0);
 }
+
+/** Returns where a box lies in the ring, if its group is moved to `place` and scaled. */
+export const placedBox = ({ x, y, width, height }: Box, place: Point, scale: number): Box => ({
+  x: place.x + x * scale,
+  y: place.y + y * scale,
+  width: width * scale,
+  height: height * scale,
+});
+
+export const overlaps = (a: Box, b: Box): boolean =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 export const translate = ({ x, y }: Point): string => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;

@@ -28,8 +28,6 @@ export interface LogsSource {
     at(node: string, atMs: number): AppliedState | undefined;
     place(): StatePlace;
   };
-  /** The legend's note on how a cell shows its term. */
-  readonly termNote: PlainPageKey;
 }
 
 const CELL_PX = 48;
@@ -186,7 +184,7 @@ export function logsView(source: LogsSource): View {
     sample("term-1 applied", "logs.applied"),
     sample("term-1 uncommitted conflict", "logs.conflict"),
     snapshotSample,
-    html("li", {}, label(source.termNote)),
+    html("li", {}, label("logs.termPrefix")),
   );
   const element = html("div", {}, table, legend);
   let cellsPx = 8 * CELL_PX;

@@ -15,7 +15,6 @@ const VIEWS: Readonly<Record<PanelName, (context: Context) => View>> = {
       isAttached: () => model.about?.isAttached === true,
       lastIndex: () => Number.POSITIVE_INFINITY,
       hasSnapshots: () => true,
-      termNote: "logs.term",
     }),
   store: storeView,
   charts: chartsView,

@@ -1,7 +1,17 @@
 /** Draws the messages on their way. Each family has a shape of its own, so colour is never the only difference. */
 import type { ShownRequest, TransitMessage } from "../replay/format.ts";
-import { KeyedChildren, rebuild, set, svg } from "./dom.ts";
-import { ARC_RADIUS, between, betweenVia, type Layout, type Point, translate } from "./geometry.ts";
+import { KeyedChildren, rebuild, set, setText, svg } from "./dom.ts";
+import {
+  ARC_RADIUS,
+  type Box,
+  between,
+  betweenVia,
+  type Layout,
+  overlaps,
+  type Point,
+  placedBox,
+  translate,
+} from "./geometry.ts";
 import { entriesOf } from "./steps.ts";
 import { t } from "./text.ts";
 
@@ -77,11 +87,42 @@ export interface DrawnMessage {
   readonly name?: string;
 }
 
-export function ringMessages() {
-  const element = svg("g", { class: "flights" });
-  const children = new KeyedChildren(element, () => ({ element: svg("g") }));
+/**
+ * Returns the offsets from a message at which its label may stand, the best first. That is the side away from the
+ * sender, which the label would cover otherwise.
+ */
+function labelOffsets({ width }: Box, isHeld: boolean, isGoingDown: boolean): Point[] {
+  const gap = isHeld ? 23 : 16;
+  const below = { x: 0, y: gap + LABEL_HEIGHT };
+  const above = { x: 0, y: -gap };
+  const beside = [-1, 1].map((side) => ({ x: side * (gap + width / 2), y: LABEL_HEIGHT / 2 }));
+  return isGoingDown ? [below, above, ...beside] : [above, below, ...beside];
+}
 
-  function draw({ places, scale }: Layout, messages: readonly DrawnMessage[]): void {
+interface MessageParts {
+  readonly element: SVGGElement;
+  readonly text: SVGTextElement;
+  /** The box of the label before it is moved, or null until it has been measured. */
+  box: Box | null;
+}
+
+/** A label covers none of the `nodeTexts`. It is hidden while no side of its message is free. */
+export function ringMessages(nodeTexts: () => readonly Box[]) {
+  const element = svg("g", { class: "flights" });
+  const children = new KeyedChildren(
+    element,
+    (): MessageParts => ({ element: svg("g"), text: svg("text"), box: null }),
+  );
+
+  function freeOffset(offsets: readonly Point[], box: Box, place: Point, scale: number): Point | undefined {
+    return offsets.find((offset) => {
+      const covered = placedBox(placedBox(box, offset, 1), place, scale);
+      return !nodeTexts().some((text) => overlaps(text, covered));
+    });
+  }
+
+  function draw({ places, scale, viewBox }: Layout, messages: readonly DrawnMessage[]): void {
+    const messageScale = Math.max(scale, 0.5);
     children.update(
       messages.map((one) => [one.key, one] as const),
       (drawn, { key, message, share, via, label, opacity, isHeld, name }) => {
@@ -91,15 +132,17 @@ export function ringMessages() {
         const rim = (ARC_RADIUS + 14) * scale;
         const place =
           via === undefined ? between(start, end, share, rim, ASIDE * scale) : betweenVia(start, via, end, share, rim);
-        // The label lies on the side that is away from the sender, which it would cover otherwise.
-        const gap = isHeld ? 23 : 16;
-        const labelY = end.y > start.y ? gap + LABEL_HEIGHT : -gap;
-        rebuild(drawn.element, [message.kind, message.ok, label, labelY], () => [
-          name !== undefined && svg("circle", { class: "reach", r: REACH }),
-          isHeld && svg("circle", { class: "held-mark", r: 17 }),
-          messageShape(message),
-          label !== "" && svg("text", { y: labelY }, label),
-        ]);
+        // The size of the font depends on the size of the ring.
+        rebuild(drawn.element, [message.kind, message.ok, label, isHeld, viewBox], () => {
+          setText(drawn.text, label);
+          drawn.box = null;
+          return [
+            name !== undefined && svg("circle", { class: "reach", r: REACH }),
+            isHeld && svg("circle", { class: "held-mark", r: 17 }),
+            messageShape(message),
+            label !== "" && drawn.text,
+          ];
+        });
         set(drawn.element, {
           "data-kind": message.kind,
           ...(name !== undefined && {
@@ -108,9 +151,14 @@ export function ringMessages() {
             "aria-label": `${name} ${label}`.trim(),
             "data-message": key,
           }),
-          transform: `${translate(place)} scale(${Math.max(scale, 0.5)})`,
+          transform: `${translate(place)} scale(${messageScale})`,
           opacity: opacity < 1 ? opacity.toFixed(1) : null,
         });
+        if (label === "") return;
+        drawn.box ??= drawn.text.getBBox();
+        const offsets = labelOffsets(drawn.box, isHeld, end.y > start.y);
+        const offset = freeOffset(offsets, drawn.box, place, messageScale);
+        set(drawn.text, offset ? { transform: translate(offset), visibility: null } : { visibility: "hidden" });
       },
     );
   }

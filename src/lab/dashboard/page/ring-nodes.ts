@@ -2,7 +2,7 @@
 import type { NodeAt } from "../history.ts";
 import type { FaultMark } from "../protocol.ts";
 import { KeyedChildren, set, setText, svg, termClass } from "./dom.ts";
-import { ARC_RADIUS, type Layout, NODE_RADIUS, translate } from "./geometry.ts";
+import { ARC_RADIUS, type Box, type Layout, NODE_RADIUS, placedBox, translate } from "./geometry.ts";
 import type { Moment } from "./model.ts";
 import { t } from "./text.ts";
 
@@ -79,8 +79,12 @@ interface NodeOptions {
 export function ringNodes() {
   const element = svg("g");
   const children = new KeyedChildren(element, createNode);
+  let measurers: (() => Box)[] = [];
+  let boxes: readonly Box[] | null = null;
 
   function show(moment: Moment, { places, scale }: Layout, { active, isAttached }: NodeOptions): void {
+    measurers = [];
+    boxes = null;
     children.update(
       moment.nodes.map((node) => [node.id, node] as const),
       (drawn, node) => {
@@ -99,9 +103,17 @@ export function ringNodes() {
         setText(drawn.term, term);
         setText(set(drawn.role, { y: isAbove ? (detail === "" ? -64 : -85) : 77 }), role);
         setText(set(drawn.detail, { class: "detail", y: isAbove ? -64 : 98 }), detail);
+        for (const text of drawn.element.querySelectorAll("text"))
+          if (text.textContent !== "") measurers.push(() => placedBox(text.getBBox(), place, scale));
       },
     );
   }
 
-  return { element, show };
+  /** Returns where the nodes' texts lie. They are measured only on demand, because that forces a layout. */
+  function textBoxes(): readonly Box[] {
+    boxes ??= measurers.map((measure) => measure());
+    return boxes;
+  }
+
+  return { element, show, textBoxes };
 }

@@ -48,7 +48,7 @@ export function ringView(context: Context): View & { animate(moment: Moment, isS
   const { model, player } = context;
   const links = ringLinks();
   const nodes = ringNodes();
-  const messages = ringMessages();
+  const messages = ringMessages(nodes.textBoxes);
   const menu = menuView(context);
   const arcs = ringArcs(() => model.about?.electionTimeoutMaxMs);
   const drawing = named(svg("svg", { role: "group" }, links.element, nodes.element), "ring.label");
@@ -90,7 +90,9 @@ export function ringView(context: Context): View & { animate(moment: Moment, isS
       nodes.show(moment, layout, { active: player.step?.node ?? null, isAttached: model.about?.isAttached === true });
       menu.show(moment);
       set(stage, { class: isRecorded ? null : "unknown" });
-      setText(set(badge, { hidden: isLive }), isLive ? "" : t("player.replay", { time: seconds(atMs) }));
+      // Steps of two nodes can be microseconds apart, which the tooltip shows.
+      set(badge, { hidden: isLive, title: isLive ? null : t("player.replay", { time: seconds(atMs, 6) }) });
+      setText(badge, isLive ? "" : t("player.replay", { time: seconds(atMs) }));
       const replayText = isRecorded ? (player.step?.text ?? t("player.runsOn")) : t("ring.notRecorded");
       setText(caption, isLive ? t(takesCommands ? "ring.hint" : "ring.hintReadOnly") : replayText);
       set(caption, { class: isLive ? "hint" : null, "aria-live": player.mode === "paused" ? "polite" : "off" });

@@ -19,7 +19,7 @@ import { decisionOf, responseIn } from "./decisions.ts";
 import { FaultLog } from "./faults.ts";
 import { CLIENT_END, type Decision, type SentRequest, type ShownEntry } from "./format.ts";
 import { MembershipLog, shownConfiguration } from "./members.ts";
-import { receiverOf, shownRequest } from "./requests.ts";
+import { changesMembers, receiverOf, shownRequest } from "./requests.ts";
 import { AppliedStateLog } from "./states.ts";
 import { TransitLog } from "./transits.ts";
 import { putIn, shortened, shortenedValue } from "./values.ts";
@@ -108,7 +108,7 @@ export class ReplayRecorder implements ScenarioObserver {
     const shown = shownRequest(request);
     if (shown === null || !this.showsRequests || this.isFull) return () => undefined;
     const node = receiverOf(request);
-    const sent = { ...shown, node, sentMs: this.tick() };
+    const sent = { ...shown, node: changesMembers(request) ? this.#leader() : node, sentMs: this.tick() };
     const at = this.requests.push(sent) - 1;
     const message = { kind: "client", term: 0, index: 0, request: shown } as const;
     if (node !== null) {
@@ -123,6 +123,12 @@ export class ReplayRecorder implements ScenarioObserver {
       const result = ok && request.type === "read" && { value: answer.value && shortened(answer.value) };
       this.requests[at] = { ...sent, answer: { atMs: this.tick(), type: answer.type, ...result } };
     };
+  }
+
+  /** Returns the running leader with the highest term. */
+  #leader(): string | null {
+    const leaders = [...this.#latest].filter(([, { view }]) => view.role === "leader");
+    return leaders.sort(([, a], [, b]) => b.view.term - a.view.term)[0]?.[0] ?? null;
   }
 
   #stepped(name: string, node: ObservedNode, event: Event, effects: readonly Effect[]): void {

@@ -19,6 +19,9 @@ export function shownRequest(request: ScenarioRequest): ShownRequest | null {
   }
 }
 
+/** The simulator hands such a request directly to the node that leads. */
+export const changesMembers = ({ type }: ScenarioRequest): boolean => ["add", "remove", "replace"].includes(type);
+
 /** The way of a request is known only if the scenario names the node that receives it. */
 export function receiverOf(request: ScenarioRequest): string | null {
   if (request.type === "write") return request.on;

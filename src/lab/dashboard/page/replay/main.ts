@@ -35,7 +35,6 @@ const logs = logsView({
     at: (node, atMs) => stepper.run.stateAt(node, atMs),
     place: statePlace,
   },
-  termNote: "logs.termPrefix",
 });
 
 function statePlace(): StatePlace {

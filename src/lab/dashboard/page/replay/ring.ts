@@ -100,7 +100,7 @@ export function replayRingView(stepper: Stepper, inspector: Inspector): ReplayVi
   const links = ringLinks();
   const nodes = ringNodes();
   const arcs = ringArcs(() => stepper.run.replay.electionTimeoutMaxMs);
-  const messages = ringMessages();
+  const messages = ringMessages(nodes.textBoxes);
   const client = clientBox();
   const wires = clientWires();
   const drawing = named(
