@@ -186,9 +186,9 @@ export function failureStory(failed: FailedSeed, language: Language, repeat: str
 export const isOutward = ({ type }: StoryEvent): boolean => ["log", "arrives", "arrivesLate"].includes(type);
 
 /**
- * Chooses the turning points, the last crash, one line of each process that has logged, and then the events of a replica
- * that are nearest to its points. The last calls fill the lines that are left, because the call that breaks a check may
- * come long after the fault.
+ * Chooses the turning points, the last crash, one line of each process that has logged, and then the events of a
+ * replica that are nearest to its points. The last calls fill the lines that are left, because the call that breaks a
+ * check may come long after the fault.
  */
 export function toldEvents(events: readonly StoryEvent[], countMax = EVENTS_MAX): StoryEvent[] {
   if (events.length <= countMax) return [...events];
