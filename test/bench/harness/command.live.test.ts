@@ -129,7 +129,7 @@ describe("the benchmark command", () => {
   describe("when it is stopped after two trials", () => {
     const fileOf = (name: string): string => join(folder, name);
     const FILES = ["transfer.csv", "transfer.json", "transfer.png", "transfer.svg"];
-    const contents = (): Buffer[] => FILES.map((name) => readFileSync(fileOf(name)));
+    const contents = (): string[] => FILES.map((name) => readFileSync(fileOf(name), "base64"));
     const samplesIn = (name: string): number[] => JSON.parse(readFileSync(fileOf(name), "utf8")).cases[0].samples;
 
     function stopped(...args: string[]) {
