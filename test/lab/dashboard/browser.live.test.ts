@@ -166,9 +166,10 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         await click("Add a node");
         await shows("#toast").toContain(`n${size} has caught up`);
       }
+      const firstElection = await page.locator("#why-title").textContent();
       await click("Crash the leader");
       await shows("#toast").toContain('until you click "Heal all"');
-      await shows("#why dd").toContain("died");
+      await shows("#why-title").not.toBe(firstElection);
       const bottomOf = (selector: string) =>
         page.locator(selector).evaluate((element) => element.getBoundingClientRect().bottom);
       expect(await bottomOf("#panel-logs .legend")).toBeLessThanOrEqual(await bottomOf("#panel-logs"));
