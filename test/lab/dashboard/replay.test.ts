@@ -12,7 +12,7 @@ import { Player } from "../../../src/lab/dashboard/page/player.ts";
 import { bendOnWayTo, clientPlace } from "../../../src/lab/dashboard/page/replay/client.ts";
 import { roleName } from "../../../src/lab/dashboard/page/ring-nodes.ts";
 import { ScreenSchedule } from "../../../src/lab/dashboard/page/schedule.ts";
-import { seconds } from "../../../src/lab/dashboard/page/text.ts";
+import { exactSeconds, seconds } from "../../../src/lab/dashboard/page/text.ts";
 import { KEPT, type PageMessage, STORY_STEPS } from "../../../src/lab/dashboard/protocol.ts";
 import { RemoteNodes } from "../../../src/lab/dashboard/remote-nodes.ts";
 import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
@@ -92,8 +92,9 @@ describe("the dashboard's slow-motion playback", () => {
     expect(stepsBack()[0]).toBe(1100.2);
   });
 
-  test("shows different times for steps that are a microsecond apart", () => {
-    expect(seconds(7185.101)).not.toBe(seconds(7185.102));
+  test("shows a time in milliseconds, and its tooltip tells apart steps that are a microsecond apart", () => {
+    expect(seconds(7185.101)).toBe("7.185");
+    expect(exactSeconds(7185.101)).not.toBe(exactSeconds(7185.102));
   });
 });
 

@@ -10,7 +10,7 @@ import { ringLinks } from "./ring-links.ts";
 import { type DrawnMessage, messageLabel, messageShape, ringMessages } from "./ring-messages.ts";
 import { ringNodes } from "./ring-nodes.ts";
 import type { MessageFlight } from "./schedule.ts";
-import { seconds, t } from "./text.ts";
+import { exactSeconds, seconds, t } from "./text.ts";
 
 /** While the cluster is traced, every running node has a record within this time. */
 const RECORDED_WITHIN_MS = 1500;
@@ -91,7 +91,7 @@ export function ringView(context: Context): View & { animate(moment: Moment, isS
       menu.show(moment);
       set(stage, { class: isRecorded ? null : "unknown" });
       // Steps of two nodes can be microseconds apart, which the tooltip shows.
-      set(badge, { hidden: isLive, title: isLive ? null : t("player.replay", { time: seconds(atMs, 6) }) });
+      set(badge, { hidden: isLive, title: isLive ? null : t("player.replay", { time: exactSeconds(atMs) }) });
       setText(badge, isLive ? "" : t("player.replay", { time: seconds(atMs) }));
       const replayText = isRecorded ? (player.step?.text ?? t("player.runsOn")) : t("ring.notRecorded");
       setText(caption, isLive ? t(takesCommands ? "ring.hint" : "ring.hintReadOnly") : replayText);

@@ -11,7 +11,10 @@ export function setLanguage(next: Language): void {
 }
 
 /** Formats a time since the start of the process as seconds. */
-export const seconds = (atMs: number, decimals = 3): string => (atMs / 1000).toFixed(decimals);
+export const seconds = (atMs: number): string => (atMs / 1000).toFixed(3);
+
+/** Steps of two nodes can be microseconds apart. */
+export const exactSeconds = (atMs: number): string => (atMs / 1000).toFixed(6);
 
 /** Formats a time since the start of the process as `m:ss` or `h:mm:ss`. */
 export function clockTime(atMs: number): string {
