@@ -245,6 +245,7 @@ describe("the rights that nats-config --from reports", () => {
         ),
       ["shop loses: publish to graft.>", "shop loses: subscribe to >"],
     ],
+    ["subjects lose their quotes", (text) => text.replaceAll(/"(graft[^"]*)"/g, "$1"), []],
   ])("come from the file's permissions after an edit by hand: %s", async (_, edited, expected) => {
     const { file, text, from } = await configured();
     writeFileSync(file, edited(text));

@@ -2,8 +2,8 @@
  * Reads the nkey users of a nats-server's configuration, with the subjects that they may use. The subjects are read
  * from the text, and not derived from the recorded command, because either may have been edited by hand.
  *
- * Only quoted subjects that a user's own entry allows are understood. `changes.ts` reports all other settings by their
- * line.
+ * Only subjects that a user's own entry allows are understood, and outside a list they must be quoted. `changes.ts`
+ * reports all other settings by their line.
  */
 import { publicKeysIn } from "../../../lib/nats/nkeys.ts";
 import type { NatsPermissions } from "../../../lib/operations/nats-config/permissions.ts";
@@ -26,8 +26,8 @@ const STRING_OR_COMMENT = /("[^"]*"|'[^']*')|(?:#|\/\/).*/g;
 /** The comment that stands above the key of each user. */
 const USER_COMMENT = /^\s*#\s*([\w-]+)\s*$/;
 
-/** A quoted value, a name with or without quotes, or a bracket. */
-const TOKEN = /(["'])(?<value>(?:(?!\1).)*)\1(?!\s*[:=])|["']?(?<name>[\w-]+)["']?|[{}\]]/g;
+/** A quoted value, a name with or without quotes, or a bracket. Between square brackets, a name is a value too. */
+const TOKEN = /(["'])(?<value>(?:(?!\1).)*)\1(?!\s*[:=])|["']?(?<name>[\w.*>$-]+)["']?|[{}[\]]/g;
 
 /** Returns a line without its comment and its indentation. */
 export const settingOf = (line: string): string => line.replace(STRING_OR_COMMENT, "$1").trim();
@@ -55,11 +55,16 @@ class LoginReader {
   #direction: Direction = "publish";
   /** False outside a list of allowed subjects, where a value may be a password. */
   #isInList = false;
+  /** True between the square brackets of such a list. */
+  #isInBrackets = false;
 
   read({ 0: token, groups: { name, value } = {} }: RegExpMatchArray, user: string | undefined): void {
     for (const key of publicKeysIn(token)) this.#block.userByKey.set(key, user ?? key);
     if (token === "{") this.#openBlock();
+    else if (token === "[") this.#isInBrackets = this.#isInList;
+    else if (this.#isInBrackets && name !== undefined) this.#block[this.#direction].push(name);
     else if (value === undefined) {
+      this.#isInBrackets = false;
       if (token === "}") this.#closeBlock();
       if (name === "publish" || name === "subscribe") this.#direction = name;
       this.#isInList = name === this.#direction || name === "allow";
