@@ -40,8 +40,10 @@ function verdictOf(status: ClusterStatus, language: Language): string[] {
   const { cluster, state, leader, term, missingQuorum } = status;
   const translate = statusTranslator(language);
   const joiners = joinersAlone(status);
-  if (joiners.length > 0)
-    return [translate("joiners.alone", { cluster, nodes: joiners.join(", ") }), translate("joiners.advice")];
+  if (joiners.length > 0) {
+    const advice = status.nodes.some(hearsOtherKey) ? "joiners.keyAdvice" : "joiners.advice";
+    return [translate("joiners.alone", { cluster, nodes: joiners.join(", ") }), translate(advice)];
+  }
   const values = { cluster, leader: leader ?? "", term: term ?? "" };
   if (missingQuorum === undefined) return [translate(`state.${state}`, values)];
   const lacks = LACKS.filter((lack) => missingQuorum[lack].length > 0);
@@ -60,6 +62,10 @@ function joinersAlone({ state, nodes }: ClusterStatus): string[] {
   const areAllJoining = waiting.every(({ detail }) => detail?.waitingFor?.type === "admission");
   return state === "forming" && areAllJoining ? waiting.map(({ id }) => id) : [];
 }
+
+/** The sender of such messages may be a member that runs, so a restore would be the wrong advice. */
+const hearsOtherKey = ({ detail }: MemberStatus): boolean =>
+  detail?.waitingFor?.type === "admission" && detail.waitingFor.keyMismatch !== undefined;
 
 /** Without a quorum it is not known which nodes are the stray ones, so the operator is not told to stop any. */
 function strangerLines({ state, clusterId, nodes, otherClusters = [] }: ClusterStatus, language: Language): string[] {

@@ -22,6 +22,8 @@ export const STATUS_EN = {
 
   "joiners.alone":
     "No member of the cluster {cluster} answers. These nodes have no data, and only wait to join it: {nodes}.",
+  "joiners.keyAdvice":
+    "They receive messages with another cluster key, so the members may be running. Give all nodes the same --cluster-key-file first.",
   "joiners.advice":
     'Start the members on their old data folders, and check that their volumes are mounted. If the folders are lost, see "Restore from a backup" in docs/recovery.md.',
 

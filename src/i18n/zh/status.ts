@@ -18,6 +18,8 @@ export const STATUS_ZH = {
   "state.noCluster": "此 NATS 服务器上没有名为 {cluster} 的集群，或者它的节点已全部停止。请检查 --name 和 --nats。",
 
   "joiners.alone": "集群 {cluster} 没有任何成员应答。以下节点没有数据，只是在等待加入（--join）：{nodes}。",
+  "joiners.keyAdvice":
+    "它们收到了集群密钥不同的消息，因此成员可能仍在运行。请先给所有节点指定相同的 --cluster-key-file。",
   "joiners.advice":
     "请用原来的数据目录启动各成员，并检查存储卷是否已挂载。如果目录已经丢失，请看 docs/zh/recovery.md 的“从备份恢复”。",
 

@@ -193,3 +193,12 @@ test("when all nodes only join, the status advises their old folders or a restor
   expect(verdict).not.toMatch(/forming|--size/);
   expect(statusText(nodes, "zh")).toMatch(/没有任何成员应答.*原来的数据目录.*从备份恢复/s);
 });
+
+test("when the joining nodes receive messages with another key, the status advises the key and not a restore", () => {
+  const nodes = [{ id: "n2", waits: { type: "admission", members: [], keyMismatch: ["n1"] } as const }];
+  for (const language of ["en", "zh"] as const) {
+    const [verdict] = statusText(nodes, language).split("\n\n");
+    expect(verdict).toContain("--cluster-key-file");
+    expect(verdict).not.toContain("recovery.md");
+  }
+});
