@@ -2,11 +2,10 @@
  * Chooses the inbox for the replies to requests about members. A change of members is never sent twice, so the inbox is
  * tested first. Concurrent calls share that test.
  *
- * 1. A connection that has its own inbox prefix keeps that prefix, unless NATS forbids it.
- * 2. Otherwise the operator's inbox is preferred, because clients of the namespace `default` can read all of
- *    `_INBOX.>`. A harmless status request shows whether it works.
- * 3. NATS permissions that were written for version 0.1 do not allow the operator's inbox. Then the connection's
- *    own is used.
+ * - A connection that has its own inbox prefix keeps that prefix. If NATS forbids it, the operator's inbox is used.
+ * - Any other connection prefers the operator's inbox, because clients of the namespace `default` can read all of
+ *   `_INBOX.>`. But NATS permissions that were written for version 0.1 do not allow that inbox, so a harmless status
+ *   request shows whether it works.
  */
 
 import type { NatsLink } from "../../nats/link.ts";
@@ -58,7 +57,7 @@ export class MembersInbox {
     const ofLink: NewInbox = () => this.#link.newInbox();
     const ofOperator: NewInbox = () => operatorInbox(this.#cluster, ofLink());
     const hasOwnPrefix = !ofLink().startsWith("_INBOX.");
-    if (hasOwnPrefix && (await this.#mayUse(ofLink, waitMs, () => this.#testSubscription()))) return ofLink;
+    if (hasOwnPrefix) return (await this.#mayUse(ofLink, waitMs, () => this.#testSubscription())) ? ofLink : ofOperator;
     return (await this.#mayUse(ofOperator, waitMs, (inbox) => this.#testReplies(inbox))) ? ofOperator : ofLink;
   }
 
