@@ -17,11 +17,17 @@ export function errorText(error: unknown): string {
     for (const next of Array.isArray(errors) ? [cause, ...errors] : [cause])
       if (next !== undefined && next !== null && chain.size <= CAUSES_MAX) chain.add(next);
   }
-  const messages = [...chain].map((link) => String(reasonOf(link))).filter((message) => message !== "");
+  const messages = [...chain].map(messageOf).filter((message) => message !== "");
   const whole = messages.join(": ");
   if (whole.length <= ERROR_CHARACTERS_MAX) return whole;
   const share = (ERROR_CHARACTERS_MAX + 2) / messages.length - 2;
   return messages.map((message) => message.slice(0, share)).join(": ");
+}
+
+/** Some libraries throw a plain object with a `message`. */
+function messageOf(thrown: unknown): string {
+  const { message } = Object(thrown);
+  return typeof message === "string" ? message : String(reasonOf(thrown));
 }
 
 /** Makes one line of the arguments of a logger. The `reason` beside an error only repeats its text, and is left out. */

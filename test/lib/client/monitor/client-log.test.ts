@@ -2,7 +2,7 @@
 import { pino } from "pino";
 import { expect, test } from "vitest";
 import { ClientLog } from "../../../../src/lib/client/monitor/client-log.ts";
-import { WARNINGS } from "../../../../src/lib/client/monitor/log-text.ts";
+import { errorText, WARNINGS } from "../../../../src/lib/client/monitor/log-text.ts";
 import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { recordWarnings } from "../../../support/warnings.ts";
@@ -41,4 +41,8 @@ test("a process warning has the error's message only once", () => {
   const warnings = recordWarnings();
   logError(WARNINGS, new Error("down"));
   expect(warnings()).toEqual(['failed: down {"cluster":"zy"}']);
+});
+
+test("the text of a thrown plain object is its message", () => {
+  expect(errorText({ status: 503, message: "unavailable" })).toBe("unavailable");
 });
