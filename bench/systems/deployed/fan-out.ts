@@ -3,7 +3,7 @@
  * last watch has shown it.
  */
 import { numberedValue, numberOf, times } from "../../../src/lab/workload/greedy/load-client.ts";
-import { sharedController } from "../../../src/lib/client/calls/signals.ts";
+import { sharedController } from "../../../src/lib/platform/signals.ts";
 import { withDeadline } from "../../clusters/trial.ts";
 import { type CountedCalls, measureDeployedCalls, warmUpMs } from "./calls.ts";
 import type { Deployment } from "./system.ts";

@@ -4,8 +4,8 @@
  */
 import { type GreedyKind, type GreedySizes, prepareGreedy } from "../../../src/lab/workload/greedy/greedy-client.ts";
 import type { LoadClient } from "../../../src/lab/workload/greedy/load-client.ts";
-import { sharedController } from "../../../src/lib/client/calls/signals.ts";
 import { reasonOf } from "../../../src/lib/errors.ts";
+import { sharedController } from "../../../src/lib/platform/signals.ts";
 import { serveJob } from "../../clusters/job-process.ts";
 import { pause } from "../../clusters/trial.ts";
 import { connectGraft } from "../deployed/graft.ts";

@@ -1,9 +1,10 @@
 /** Acts as the operator for the coordination load: creates and deletes its namespaces, and evicts its clients. */
-import { abortablePause } from "../../lib/client/calls/signals.ts";
+
 import { hasCode } from "../../lib/client/calls/store-access.ts";
 import type { NatsAccess } from "../../lib/nats/security.ts";
 import { connectOperator, type Operator } from "../../lib/operations/manage/operator.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
+import { abortablePause } from "../../lib/platform/signals.ts";
 import { outcomeOfError } from "../workload/client-call.ts";
 
 export interface ChaosOperatorOptions {

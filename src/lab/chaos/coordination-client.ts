@@ -2,7 +2,7 @@
  * Runs the activities of the coordination workload on one live client. Now and then a fault
  * hits the client as a holder.
  */
-import { abortablePause, onAbort, sharedController } from "../../lib/client/calls/signals.ts";
+import { abortablePause, onAbort, sharedController } from "../../lib/platform/signals.ts";
 import type { Rng } from "../rng.ts";
 import { type ActivityDeps, failed, GIVEN_UP, repeatActivity, type WorkloadProcess } from "../workload/activity.ts";
 import {

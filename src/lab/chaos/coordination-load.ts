@@ -10,11 +10,11 @@
  * file. The faults that hit a holder do not count in `faults`.
  */
 
-import { abortablePause, linkSignals, onAbort, sharedController } from "../../lib/client/calls/signals.ts";
 import { secureRandom } from "../../lib/client/connect.ts";
 import type { NatsAccess } from "../../lib/nats/security.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
+import { abortablePause, linkSignals, onAbort, sharedController } from "../../lib/platform/signals.ts";
 import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
 import type { Rng } from "../rng.ts";
 import { LiveClientProcess } from "../scenario/live/client-process.ts";

@@ -4,11 +4,11 @@
  * refused only at a stated limit.
  */
 
-import { abortable, abortablePause, linkSignals } from "../../lib/client/calls/signals.ts";
 import { connect } from "../../lib/client/connect.ts";
 import { reasonOf } from "../../lib/errors.ts";
 import type { NatsAccess } from "../../lib/nats/security.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
+import { abortable, abortablePause, linkSignals } from "../../lib/platform/signals.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Rng } from "../rng.ts";
 import { Bystander } from "../workload/greedy/bystander.ts";

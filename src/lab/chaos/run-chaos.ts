@@ -8,11 +8,11 @@
  */
 import { randomBytes, randomInt } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
-import { linkSignals, abortablePause as pauseOn } from "../../lib/client/calls/signals.ts";
 import { GraftError, invalidOption, isGraftError } from "../../lib/errors.ts";
 import type { NatsAccess } from "../../lib/nats/security.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
+import { linkSignals, abortablePause as pauseOn } from "../../lib/platform/signals.ts";
 import { LeaseWatch } from "../checkers/lease-watch.ts";
 import { type SentinelWatch, watchCluster } from "../checkers/sentinel/watch.ts";
 import type { Cluster } from "../cluster/cluster.ts";

@@ -8,7 +8,6 @@
 import { join } from "node:path";
 import { LANGUAGES } from "../../i18n/language.ts";
 import { checkFunction } from "../../lib/client/calls/arguments.ts";
-import { checkAbortSignals } from "../../lib/client/calls/signals.ts";
 import { type ConnectOptions, connectWith } from "../../lib/client/connect.ts";
 import { Graft, graftDepsOver } from "../../lib/client/graft.ts";
 import { GraftError, invalidOption, optionalOptions } from "../../lib/errors.ts";
@@ -22,6 +21,7 @@ import type { Why } from "../../lib/operations/diagnostics/leader-change/explain
 import { within } from "../../lib/platform/deadline.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { closedForCaller } from "../../lib/platform/running-jobs.ts";
+import { checkAbortSignals } from "../../lib/platform/signals.ts";
 import { checkOptionNames, warnOfIgnored } from "../../lib/platform/unknown-options.ts";
 import type { Cause } from "../../lib/raft/core/effect.ts";
 import type { Index, NodeId, Timing } from "../../lib/raft/core/types.ts";

@@ -4,11 +4,11 @@
  * although its signal has aborted.
  */
 
-import { onAbort } from "../../lib/client/calls/signals.ts";
 import { hasCode } from "../../lib/client/calls/store-access.ts";
 import type { LockOptions } from "../../lib/client/claims/lock-arguments.ts";
 import type { Grant } from "../../lib/client/claims/work.ts";
 import { isLevelRefusal } from "../../lib/client/versions/refusals.ts";
+import { onAbort } from "../../lib/platform/signals.ts";
 import { SEMAPHORE_LIMIT_MAX } from "../../lib/store/limits.ts";
 import type { Rng } from "../rng.ts";
 import { type ActivityDeps, acrossDeletions, type CreateActivity, failed, GIVEN_UP, recordedPut } from "./activity.ts";

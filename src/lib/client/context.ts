@@ -2,8 +2,8 @@
 
 import { clientClosed } from "../errors.ts";
 import type { Latch } from "../platform/latch.ts";
+import { onAbort, sharedController } from "../platform/signals.ts";
 import type { Clock } from "../raft/ports/clock.ts";
-import { onAbort, sharedController } from "./calls/signals.ts";
 import { StoreAccess } from "./calls/store-access.ts";
 import { ClientLease } from "./claims/lease.ts";
 import { LeaseTtl, type TtlSettings } from "./claims/lease-ttl.ts";

@@ -1,7 +1,8 @@
 /** Asks whether a majority of the cluster answers, with a linearizable read. */
+
+import { abortable, linkSignals } from "../platform/signals.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import { checkedOptions, checkedSignal } from "./calls/arguments.ts";
-import { abortable, linkSignals } from "./calls/signals.ts";
 import type { ClientContext } from "./context.ts";
 import { CALL_TIMEOUT_MS } from "./session/session-client.ts";
 

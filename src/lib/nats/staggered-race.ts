@@ -2,6 +2,7 @@
  * Runs attempts that overlap, as "Happy Eyeballs" (RFC 8305) does: a slow attempt neither delays the
  * next one nor is cut short.
  */
+import { onAbort } from "../platform/signals.ts";
 import type { Clock, Timer } from "../raft/ports/clock.ts";
 
 export interface RaceOptions<Candidate, Result> {
@@ -76,13 +77,12 @@ export async function withTimeout<T>(
 ): Promise<T> {
   parent?.throwIfAborted();
   const controller = new AbortController();
-  const abort = (): void => controller.abort(parent?.reason);
   const timer = clock.at(clock.nowMs() + timeoutMs, () => controller.abort(new Error(`no answer in ${timeoutMs} ms`)));
-  parent?.addEventListener("abort", abort);
+  const unlink = onAbort(parent, (reason) => controller.abort(reason));
   try {
     return await work(controller.signal);
   } finally {
     timer.cancel();
-    parent?.removeEventListener("abort", abort);
+    unlink();
   }
 }

@@ -1,3 +1,4 @@
+import { getEventListeners } from "node:events";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { LoginRefused } from "../../../src/lib/nats/diagnosis.ts";
 import { Dialer } from "../../../src/lib/nats/dialer.ts";
@@ -162,4 +163,12 @@ test("the dialer reconnects only to the most recently announced servers, and use
     10,
   );
   expect(attempts.slice(1)).toMatchObject([{ ip: "127.0.0.3", tlsName: "a" }]);
+});
+
+test("many connections that share a signal add one listener to it, and all end when it aborts", async () => {
+  const cancel = new AbortController();
+  const attempts = Array.from({ length: 20 }, () => network({ a: "silent" }).dialer.connect(0, cancel.signal));
+  expect(getEventListeners(cancel.signal, "abort")).toHaveLength(1);
+  cancel.abort();
+  for (const { status } of await Promise.allSettled(attempts)) expect(status).toBe("rejected");
 });

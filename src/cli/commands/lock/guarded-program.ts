@@ -9,8 +9,8 @@ import { type StdioOptions, spawn } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { onAbort } from "../../../lib/client/calls/signals.ts";
 import { type Grant, remainingMsOf } from "../../../lib/client/claims/work.ts";
+import { onAbort } from "../../../lib/platform/signals.ts";
 import { onSignal } from "../../framework/this-process.ts";
 import { INHERITED_DESCRIPTORS, stdioWith } from "../../inherited/descriptors.ts";
 import {

@@ -6,7 +6,6 @@
  * part of the client's link.
  */
 
-import { abortable } from "../../../lib/client/calls/signals.ts";
 import { hasCode, StoreAccess } from "../../../lib/client/calls/store-access.ts";
 import { type ConnectOptions, connectWith } from "../../../lib/client/connect.ts";
 import { Graft, type GraftOverDeps, graftDepsOver } from "../../../lib/client/graft.ts";
@@ -14,6 +13,7 @@ import type { RejectionHook } from "../../../lib/client/machine.ts";
 import { commandsOver } from "../../../lib/client/session/connect.ts";
 import { invalidOption } from "../../../lib/errors.ts";
 import { connectNats } from "../../../lib/nats/connection.ts";
+import { abortable } from "../../../lib/platform/signals.ts";
 import type { ActiveFault } from "../../faults/active-fault.ts";
 import { GatedLink } from "../../faults/gated-link.ts";
 import { SlowLine } from "../../faults/slow-line.ts";

@@ -6,12 +6,12 @@
  * to schedules and shards.
  */
 
-import { abortable } from "../../../lib/client/calls/signals.ts";
 import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
 import { type Outcome, uncertain } from "../../../lib/client/session/attempts.ts";
 import type { ProposalClient, StoreQueryOptions } from "../../../lib/client/session/session-client.ts";
 import { GraftError } from "../../../lib/errors.ts";
 import type { LinkWatcher } from "../../../lib/nats/link.ts";
+import { abortable } from "../../../lib/platform/signals.ts";
 import type { Target } from "../../../lib/raft/ports/client-listener.ts";
 import { isKvFormat } from "../../../lib/raft/ports/store.ts";
 import type { ClientProposal } from "../../../lib/wire/proposal.ts";

@@ -4,9 +4,10 @@
  * Invariant: none of them outlives the cluster. Work that is being drained may still connect, but once the drain is
  * over, pending and later attempts are rejected.
  */
-import { sharedController } from "../../../lib/client/calls/signals.ts";
+
 import type { Graft } from "../../../lib/client/graft.ts";
 import type { GraftError } from "../../../lib/errors.ts";
+import { sharedController } from "../../../lib/platform/signals.ts";
 
 /** Opens a client, and gives up when `closed` aborts. */
 type Connect = (closed: AbortSignal) => Promise<Graft>;

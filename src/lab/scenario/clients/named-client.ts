@@ -1,7 +1,8 @@
 /** One named client of a scenario. It performs the calls of its lines, and remembers what it has been told. */
-import { onAbort } from "../../../lib/client/calls/signals.ts";
+
 import type { WatchBatch } from "../../../lib/client/watch/watch.ts";
 import { isGraftError } from "../../../lib/errors.ts";
+import { onAbort } from "../../../lib/platform/signals.ts";
 import { outcomeOfError } from "../../workload/client-call.ts";
 import type { ClaimWork, HeldClaim, RecordedClient } from "../../workload/clients/recorded-client.ts";
 import { DONE, refusedAnswer, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";

@@ -4,8 +4,8 @@
  * A key that a named client writes is left out of the linearizability check, because a TTL or a lease may delete it.
  */
 
-import { abortablePause } from "../../../lib/client/calls/signals.ts";
 import type { LockState } from "../../../lib/client/claims/locks.ts";
+import { abortablePause } from "../../../lib/platform/signals.ts";
 import { outcomeOfError } from "../../workload/client-call.ts";
 import { RecordedClient, type RecordedClientOptions } from "../../workload/clients/recorded-client.ts";
 import { Recorder } from "../../workload/clients/recorder.ts";

@@ -3,9 +3,9 @@
  * replicas, and the user's check.
  */
 import { checkedOptions, checkFunction } from "../../../lib/client/calls/arguments.ts";
-import { onAbort } from "../../../lib/client/calls/signals.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
+import { onAbort } from "../../../lib/platform/signals.ts";
 import { TRAILING_ENTRIES } from "../../../lib/raft/core/state.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../../lib/raft/core/types.ts";
 import { ProgressChecker } from "../../checkers/progress.ts";

@@ -2,7 +2,7 @@
  * One client asks for as much as it can at once. It must finish, and if nothing else is wrong the
  * leader must keep its lease.
  */
-import { sharedController } from "../../../lib/client/calls/signals.ts";
+import { sharedController } from "../../../lib/platform/signals.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
 import { isStatedLimit, prepareGreedy } from "../../workload/greedy/greedy-client.ts";
 import { type LoadClient, loadClientOf } from "../../workload/greedy/load-client.ts";

@@ -6,9 +6,9 @@
  * lock, it has lost no place.
  */
 
-import { onAbort } from "../../../lib/client/calls/signals.ts";
 import { hasCode, isTemporary } from "../../../lib/client/calls/store-access.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
+import { onAbort } from "../../../lib/platform/signals.ts";
 
 export class QueuePlaces {
   readonly #graft: Graft;

@@ -3,7 +3,6 @@
  * the checkers. Scenarios on both backends use it, and chaos runs use its process and its view of queues.
  */
 
-import { onAbort } from "../../../lib/client/calls/signals.ts";
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import type { LockOptions } from "../../../lib/client/claims/lock-arguments.ts";
 import type { LockState } from "../../../lib/client/claims/locks.ts";
@@ -11,6 +10,7 @@ import type { Grant } from "../../../lib/client/claims/work.ts";
 import { type Graft, graftOver } from "../../../lib/client/graft.ts";
 import type { KvCondition, KvWrite, PutOptions } from "../../../lib/client/kv/transactions.ts";
 import type { WatchBatch } from "../../../lib/client/watch/watch.ts";
+import { onAbort } from "../../../lib/platform/signals.ts";
 import type { Timer } from "../../../lib/raft/ports/clock.ts";
 import type { ScenarioProcess } from "./process.ts";
 import { QueuePlaces } from "./queue-places.ts";

@@ -3,9 +3,10 @@
  * Its calls start at a fixed rate and do not wait for each other, so a stall of the cluster shows in every
  * call that falls into it.
  */
-import { abortablePause, onAbort } from "../../../lib/client/calls/signals.ts";
+
 import { reasonOf } from "../../../lib/errors.ts";
 import { within } from "../../../lib/platform/deadline.ts";
+import { abortablePause, onAbort } from "../../../lib/platform/signals.ts";
 import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { type LoadClient, numberedValue, numberOf } from "./load-client.ts";
 

@@ -11,6 +11,7 @@ import {
   reasonError,
   reasonOf,
 } from "../../errors.ts";
+import { abortable, abortablePause } from "../../platform/signals.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { hasExtendedBody } from "../../raft/ports/store.ts";
 import { ownProposalOf } from "../../wire/client-codec.ts";
@@ -29,7 +30,6 @@ import {
 import { lockLost } from "../claims/lock-lost.ts";
 import type { ProposalClient, StoreQueryOptions } from "../session/session-client.ts";
 import { NO_NEWS, type OnPush } from "../session/stream.ts";
-import { abortable, abortablePause } from "./signals.ts";
 
 export type Result = Decoded<StoreResult>;
 

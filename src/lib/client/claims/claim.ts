@@ -14,10 +14,10 @@
 import { GraftError, reasonOf } from "../../errors.ts";
 import { withoutStack } from "../../platform/call-chain.ts";
 import { Latch } from "../../platform/latch.ts";
+import { onAbort } from "../../platform/signals.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import { nextTurn } from "../../raft/ports/clock.ts";
 import { ClaimState, type Fence, LockKind } from "../../wire/store-messages.ts";
-import { onAbort } from "../calls/signals.ts";
 import { hasCode, isTemporary, type Result } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";
 import type { ClaimCommand, ClaimRequest } from "../versions/claim-commands.ts";

@@ -3,11 +3,11 @@
  * that others can observe.
  */
 
+import { abortablePause, linkSignals } from "../../platform/signals.ts";
 import { CLAIM_VALUE_BYTES_MAX } from "../../store/limits.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import { checkedClaimName, checkedOptions, checkedSignal, checkFunction } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
-import { abortablePause, linkSignals } from "../calls/signals.ts";
 import { isTemporary } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedValue } from "../kv/kv-arguments.ts";

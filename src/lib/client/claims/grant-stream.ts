@@ -7,11 +7,12 @@
  * Invariant: a stream goes on only while it covers each waiting claim, because the claim was listed or was queued after
  * the first result. Otherwise the decision could have fallen between the two, so a new request replaces the stream.
  */
+
+import { onAbort } from "../../platform/signals.ts";
 import { type Clock, nextTurn } from "../../raft/ports/clock.ts";
 import { AWAITED_CLAIMS_MAX } from "../../store/limits.ts";
 import { rangesOf } from "../../wire/claim-ranges.ts";
 import { ClaimState } from "../../wire/store-messages.ts";
-import { onAbort } from "../calls/signals.ts";
 import type { Result, StoreAccess } from "../calls/store-access.ts";
 import type { ClientLease } from "./lease.ts";
 

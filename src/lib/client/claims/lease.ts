@@ -15,11 +15,11 @@
 
 import { isGraftError } from "../../errors.ts";
 import { Latch } from "../../platform/latch.ts";
+import { abortable } from "../../platform/signals.ts";
 import { leaseMarginMs } from "../../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../../raft/ports/clock.ts";
 import type { ClaimOrder } from "../../wire/proposal.ts";
 import type { ExtendedCommand, GrantLease, LeaseRef } from "../../wire/store-messages.ts";
-import { abortable } from "../calls/signals.ts";
 import { hasCode, isTemporary, type Result, type StoreAccess } from "../calls/store-access.ts";
 import { GrantOrder } from "./grant-order.ts";
 import type { LeaseTtl } from "./lease-ttl.ts";

@@ -1,10 +1,10 @@
 /** Locks and semaphores, in the words of the Web Locks API. */
 
 import { invalidOption } from "../../errors.ts";
+import { abortable } from "../../platform/signals.ts";
 import { type Decoded, type LockInfo, LockKind } from "../../wire/store-messages.ts";
 import { checkedOptions, checkFunction } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
-import { abortable } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedText } from "../kv/kv-arguments.ts";
 import { type CallOptions, signalIn } from "../session/arguments.ts";

@@ -6,10 +6,10 @@
 import { callInFrame, newFrameName } from "../../platform/call-chain.ts";
 import { Latch } from "../../platform/latch.ts";
 import { type RunningJob, workFailure } from "../../platform/running-jobs.ts";
+import { onAbort } from "../../platform/signals.ts";
 import { WAIT_MS_MAX } from "../../raft/core/types.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import { checkedWhole } from "../calls/arguments.ts";
-import { onAbort } from "../calls/signals.ts";
 import type { Kv } from "../kv/kv.ts";
 import type { ClientClaim } from "./claim.ts";
 import { LazyAbort } from "./lazy-abort.ts";

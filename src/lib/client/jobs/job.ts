@@ -3,11 +3,11 @@
  * claim.
  */
 
+import { abortablePause, onAbort, sharedController, unlessAborted } from "../../platform/signals.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import { checkedOptions, checkedSignal, checkFunction } from "../calls/arguments.ts";
-import { abortablePause, onAbort, sharedController, unlessAborted } from "../calls/signals.ts";
 import { hasCode, isTemporary } from "../calls/store-access.ts";
 import { acquire, type ClientClaim } from "../claims/claim.ts";
 import type { Locks } from "../claims/locks.ts";

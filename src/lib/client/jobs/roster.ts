@@ -10,8 +10,9 @@
  * replica needs 1 s to become proven, or 5 s after one early death. Each further death doubles that time, up to 40 s,
  * so it soon exceeds the life of a replica that keeps dying at its start. No safety rule depends on the marks.
  */
+
+import { abortablePause, onAbort } from "../../platform/signals.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
-import { abortablePause, onAbort } from "../calls/signals.ts";
 import { textsUnder } from "../kv/texts.ts";
 import { HEALTHY_MS, type JobTask } from "./job.ts";
 import { JOBS_PREFIX } from "./records.ts";

@@ -6,9 +6,9 @@
  * under a claim or with a TTL is not, because the reason for writing it may be gone.
  */
 
+import { abortablePause } from "../../platform/signals.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { ConditionKind, type Transaction } from "../../wire/store-messages.ts";
-import { abortablePause } from "../calls/signals.ts";
 import { hasCode, type Result } from "../calls/store-access.ts";
 import type { ClientLease } from "../claims/lease.ts";
 import type { ClientContext } from "../context.ts";

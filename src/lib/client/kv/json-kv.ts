@@ -4,10 +4,10 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { invalidOption } from "../../errors.ts";
+import { abortable } from "../../platform/signals.ts";
 import type { InputSchema } from "../../store/machine/definition.ts";
 import { checkedKvOptions, checkFunction } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
-import { abortable } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
 import { type CallOptions, type QueryOptions, signalIn } from "../session/arguments.ts";
 import { type Mirror, type MirrorBatch, type MirrorOptions, openMirror } from "../watch/mirror.ts";

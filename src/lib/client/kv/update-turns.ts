@@ -6,9 +6,9 @@
  */
 import { Latch } from "../../platform/latch.ts";
 import { LinkedSet } from "../../platform/linked-set.ts";
+import { abortable, onAbort } from "../../platform/signals.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
-import { abortable, onAbort } from "../calls/signals.ts";
 
 /**
  * A turn passes on after this time, because the application's function may be slow, or may wait

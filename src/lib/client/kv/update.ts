@@ -3,10 +3,10 @@
  * conflict repeats all three.
  */
 import { GraftError } from "../../errors.ts";
+import { abortable, abortablePause, linkSignals } from "../../platform/signals.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Expectation } from "../../store/keys/format.ts";
-import { abortable, abortablePause, linkSignals } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedValue, type Value } from "./kv-arguments.ts";
 import type { CasOutcome } from "./kv-client.ts";

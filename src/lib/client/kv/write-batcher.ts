@@ -5,7 +5,7 @@
  * Invariant: a batch holds claims of one lease, and has the fence of the one that was granted last. A held claim ends
  * only with its lease, or by a rollback, which takes the later grants too. So that fence proves all of them.
  */
-import { abortable } from "../calls/signals.ts";
+import { abortable } from "../../platform/signals.ts";
 import { isTemporary } from "../calls/store-access.ts";
 import type { ClientClaim } from "../claims/claim.ts";
 import type { ClientContext } from "../context.ts";

@@ -21,10 +21,10 @@
  */
 import { type ErrorCode, reasonOf } from "../../errors.ts";
 import type { Flight } from "../../platform/flow-window.ts";
+import { onAbort } from "../../platform/signals.ts";
 import { queueMicrotask } from "../../platform/timers.ts";
 import type { Target } from "../../raft/ports/client-listener.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
-import { onAbort } from "../calls/signals.ts";
 import type { Fallback } from "../versions/session-fallback.ts";
 import {
   type AttemptDeps,

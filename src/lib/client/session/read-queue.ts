@@ -9,8 +9,8 @@
  * A read's time limit counts from its call, or from the last answer that arrived while it waited here.
  */
 import { Fifo } from "../../platform/fifo.ts";
+import { onAbort } from "../../platform/signals.ts";
 import type { ClientRequest } from "../../raft/ports/client-listener.ts";
-import { onAbort } from "../calls/signals.ts";
 import { type AttemptDeps, abortError, errorOf, type Failure, NOT_SENT, type Outcome, repeat } from "./attempts.ts";
 import { ClientWindow } from "./client-window.ts";
 import { nextExpectedBytes, QueueBudget, REQUEST_OVERHEAD_BYTES } from "./send-limits.ts";

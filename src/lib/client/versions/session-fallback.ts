@@ -5,11 +5,11 @@
  */
 
 import { isGraftError } from "../../errors.ts";
+import { abortable } from "../../platform/signals.ts";
 import type { Target } from "../../raft/ports/client-listener.ts";
 import { isKvFormat } from "../../raft/ports/store.ts";
 import { decodeResult, encodeQuery } from "../../store/keys/format.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
-import { abortable } from "../calls/signals.ts";
 import { type AttemptDeps, type Failure, retry } from "../session/attempts.ts";
 import type { ReadRequest } from "../session/read-queue.ts";
 

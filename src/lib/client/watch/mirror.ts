@@ -6,10 +6,10 @@
 import { isDeepStrictEqual } from "node:util";
 import { type GraftError, reasonOf } from "../../errors.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../platform/listeners.ts";
+import { abortable } from "../../platform/signals.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import { checkedKvOptions } from "../calls/arguments.ts";
-import { abortable } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
 import type { InvalidEntry } from "../kv/json-value.ts";
 import { entryOf, type StoredEntry } from "../kv/kv-entry.ts";

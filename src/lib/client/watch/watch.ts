@@ -10,10 +10,10 @@
 
 import { crc32 } from "node:zlib";
 import { invalidOption } from "../../errors.ts";
+import { linkSignals, onAbort } from "../../platform/signals.ts";
 import { byteStringOf } from "../../store/keys/bytes.ts";
 import { ChangeKind, type Cursor, type Decoded, type Watch } from "../../wire/store-messages.ts";
 import { checkedKvOptions, checkedSignal } from "../calls/arguments.ts";
-import { linkSignals, onAbort } from "../calls/signals.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedText } from "../kv/kv-arguments.ts";
 import { entryOf, type StoredEntry, type ValueText, withValueText } from "../kv/kv-entry.ts";

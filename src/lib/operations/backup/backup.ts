@@ -7,9 +7,9 @@
 
 import { stat } from "node:fs/promises";
 import type { Writable } from "node:stream";
-import { abortable } from "../../client/calls/signals.ts";
 import { type ErrorCode, type GraftError, isGraftError } from "../../errors.ts";
 import { NamedStream, nameOf } from "../../platform/named-stream.ts";
+import { abortable } from "../../platform/signals.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import { hostNowMs, sleep } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";

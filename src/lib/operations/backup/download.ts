@@ -6,8 +6,8 @@
  */
 import { randomBytes } from "node:crypto";
 import { crc32 } from "node:zlib";
-import { abortable } from "../../client/calls/signals.ts";
 import { type ErrorCode, GraftError, isGraftError, reasonError } from "../../errors.ts";
+import { abortable } from "../../platform/signals.ts";
 import { clearInterval, hostNowMs, setInterval, sleep } from "../../platform/timers.ts";
 import type { Addressee } from "../operator/addressing.ts";
 import type { OperatorChannel } from "../operator/channel.ts";

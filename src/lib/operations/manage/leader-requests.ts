@@ -8,7 +8,6 @@
  * concurrent changes.
  */
 
-import { abortable, abortablePause, sharedController } from "../../client/calls/signals.ts";
 import { clientClosed, GraftError, isGraftError } from "../../errors.ts";
 import type { LinkFrame } from "../../nats/link.ts";
 import { subjectChecker } from "../../nats/refusals.ts";
@@ -16,6 +15,7 @@ import { operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import { SharedCall } from "../../platform/shared-call.ts";
+import { abortable, abortablePause, sharedController } from "../../platform/signals.ts";
 import { hostNowMs } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import { type Addressee, addresseeOf } from "../operator/addressing.ts";

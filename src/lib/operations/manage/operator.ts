@@ -9,13 +9,13 @@ import {
   checkedWhole,
   checkFunction,
 } from "../../client/calls/arguments.ts";
-import { abortable } from "../../client/calls/signals.ts";
 import { hasCode } from "../../client/calls/store-access.ts";
 import { type LockMode, modeOfLimit } from "../../client/claims/lock-arguments.ts";
 import type { LockState } from "../../client/claims/locks.ts";
 import { checkedNamespace } from "../../client/session/namespace.ts";
 import { type GraftError, invalidOption, isRecord, reasonError, reasonOf } from "../../errors.ts";
 import { SharedCall } from "../../platform/shared-call.ts";
+import { abortable } from "../../platform/signals.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import {
   CLIENT_NAME_BYTES_MAX,

@@ -3,8 +3,8 @@
  * death. It reports its pauses and its death to the checkers.
  */
 
-import { abortablePause } from "../../../../lib/client/calls/signals.ts";
 import { type Graft, graftOver } from "../../../../lib/client/graft.ts";
+import { abortablePause } from "../../../../lib/platform/signals.ts";
 import { DRIFT_MAX } from "../../../../lib/raft/core/types.ts";
 import { DEFAULT_NAMESPACE } from "../../../../lib/raft/ports/store.ts";
 import type { CoordinationEvent } from "../../../checkers/coordination/events.ts";

@@ -1,5 +1,5 @@
 /** The drill of a shard that moves to a new replica (docs/schedules-and-shards.md). */
-import { abortablePause, onAbort } from "../../../../lib/client/calls/signals.ts";
+import { abortablePause, onAbort } from "../../../../lib/platform/signals.ts";
 import type { Drill, DrillClient } from "./drill.ts";
 
 /** The work takes up to this long to return, which is well below the default of `drainMs`. */

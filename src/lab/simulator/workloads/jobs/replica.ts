@@ -3,12 +3,12 @@
  * blocks, throws or crashes.
  */
 
-import { abortablePause } from "../../../../lib/client/calls/signals.ts";
 import { type Grant, remainingMsOf } from "../../../../lib/client/claims/work.ts";
 import { type Graft, graftOver } from "../../../../lib/client/graft.ts";
 import type { TickGrant } from "../../../../lib/client/jobs/schedules/job.ts";
 import type { CatchUp } from "../../../../lib/client/jobs/schedules/ticks.ts";
 import type { ShardGrant } from "../../../../lib/client/jobs/shards/worker.ts";
+import { abortablePause } from "../../../../lib/platform/signals.ts";
 import { DRIFT_MAX } from "../../../../lib/raft/core/types.ts";
 import type { JobOwners, ScheduleChecker } from "../../../checkers/jobs.ts";
 import type { SimulatedEnvironment } from "../../environment/environment.ts";

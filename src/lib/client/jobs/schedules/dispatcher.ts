@@ -2,8 +2,9 @@
  * Serves all schedules of one client. The dispatcher watches the controls and the peers, limits how many due schedules
  * start at a time, and paces the calls of their work. An idle schedule costs one timer and no messages.
  */
+
+import { abortablePause, onAbort } from "../../../platform/signals.ts";
 import { nextTurn } from "../../../raft/ports/clock.ts";
-import { abortablePause, onAbort } from "../../calls/signals.ts";
 import { isTemporary } from "../../calls/store-access.ts";
 import { WriteBatcher } from "../../kv/write-batcher.ts";
 import { limitsOf } from "../../limits.ts";

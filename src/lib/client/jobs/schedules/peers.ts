@@ -7,7 +7,7 @@
  * request for the claim.
  */
 import { crc32 } from "node:zlib";
-import { onAbort } from "../../calls/signals.ts";
+import { onAbort } from "../../../platform/signals.ts";
 import type { StoredEntry } from "../../kv/kv-entry.ts";
 import { JOBS_PREFIX } from "../records.ts";
 import { ReplicaRoster } from "../roster.ts";

@@ -13,8 +13,8 @@
  */
 import { GraftError } from "../../../errors.ts";
 import { workFailure } from "../../../platform/running-jobs.ts";
+import { abortable, unlessAborted } from "../../../platform/signals.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
-import { abortable, unlessAborted } from "../../calls/signals.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
 import { type Grant, type RunningWork, withSignal } from "../../claims/work.ts";
 import { errorText } from "../../monitor/log-text.ts";

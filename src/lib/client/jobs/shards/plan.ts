@@ -9,7 +9,7 @@
  */
 
 import { jsonOrUndefined } from "../../../platform/json.ts";
-import { abortable } from "../../calls/signals.ts";
+import { abortable } from "../../../platform/signals.ts";
 import { hasCode } from "../../calls/store-access.ts";
 import type { StoredEntry } from "../../kv/kv-entry.ts";
 import type { KvCondition, KvWrite } from "../../kv/transactions.ts";

@@ -3,10 +3,10 @@
  * shard's work independently of the others.
  */
 import { invalidOption } from "../../../errors.ts";
+import { unlessAborted } from "../../../platform/signals.ts";
 import { VALUE_BYTES_MAX } from "../../../store/keys/format.ts";
 import { checkedOptions, checkedWhole } from "../../calls/arguments.ts";
 import { bindMethods } from "../../calls/bind-methods.ts";
-import { unlessAborted } from "../../calls/signals.ts";
 import { textsUnder } from "../../kv/texts.ts";
 import { type CallOptions, signalIn } from "../../session/arguments.ts";
 import { checkedJobName, type JobDeps, type JobOptions, JobRun } from "../job.ts";

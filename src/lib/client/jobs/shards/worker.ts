@@ -4,7 +4,7 @@
  */
 
 import { workFailure } from "../../../platform/running-jobs.ts";
-import { abortablePause, linkSignals, onAbort, sharedController } from "../../calls/signals.ts";
+import { abortablePause, linkSignals, onAbort, sharedController } from "../../../platform/signals.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
 import { type Grant, withSignal } from "../../claims/work.ts";
 import { errorText } from "../../monitor/log-text.ts";

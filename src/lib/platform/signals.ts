@@ -1,8 +1,8 @@
 /** Helpers for abort signals. None leaves a listener behind, because a signal may live as long as the process. */
 
 import { setMaxListeners } from "node:events";
-import { invalidOption } from "../../errors.ts";
-import type { Clock } from "../../raft/ports/clock.ts";
+import { invalidOption } from "../errors.ts";
+import type { Clock } from "../raft/ports/clock.ts";
 
 /** @throws GraftError INVALID_OPTION under the jsdom of Jest 29 and older, whose signals are incomplete */
 export function checkAbortSignals(): void {

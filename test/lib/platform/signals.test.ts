@@ -1,6 +1,6 @@
 import { getEventListeners } from "node:events";
 import { expect, test } from "vitest";
-import { onAbort } from "../../../../src/lib/client/calls/signals.ts";
+import { onAbort } from "../../../src/lib/platform/signals.ts";
 
 test("onAbort adds one listener for many callbacks, and calls those that are not cancelled in order, with the abort reason", () => {
   const controller = new AbortController();
