@@ -55,7 +55,8 @@ export async function backup(file: Destination, options: BackupOptions): Promise
   const signal = options?.signal;
   const channel = await openOperatorChannel(options, { onProgress: true, signal: true }, signal).catch(
     (error: unknown) => {
-      explainTimeout(error, signal, `a backup of the cluster ${options?.cluster}`, "NATS has not answered");
+      if (signal?.aborted)
+        explainTimeout(error, signal, `a backup of the cluster ${options.cluster}`, "NATS has not answered");
       throw error;
     },
   );
