@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "./project.mjs";
 
-const BYTES_MAX = 80_000;
+const BYTES_MAX = 100_000;
 const QUALITIES = [80, 75, 70, 60];
 
 /** Playwright has no WebP, so the picture comes from Chromium directly, at the best quality that fits. */
