@@ -126,7 +126,7 @@ describe("a backup that is written to a stream", () => {
   });
 });
 
-describe.skipIf(!hasFifos)("a named pipe", () => {
+describe.skipIf(!hasFifos)("a named pipe (needs mkfifo)", () => {
   test("can supply a backup to verify and to restore once a writer opens it", async () => {
     const fifo = await newFifo();
     const dataDir = await newPath();
