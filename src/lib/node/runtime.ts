@@ -207,8 +207,10 @@ export class NodeRuntime implements NodeApi {
         if (verdict !== null) this.#storingVerdict = node.storeVerdict(verdict);
         this.#driver?.end(error, this.#storingVerdict);
       });
-      const asking = this.#succession.start(this.#isRestart);
-      if (this.#isRestart && (kind === "self-managed" || isRestored(node.formation.clusterId))) await asking;
+      if (!this.#isRestart) void this.#succession.start("listen");
+      else if (kind === "self-managed" || isRestored(node.formation.clusterId))
+        await this.#succession.start("askFirst");
+      else void this.#succession.start("askWhileRunning");
     }
     if (this.#conflict === null) return;
     await this.#storingVerdict;

@@ -235,7 +235,7 @@ export class SimulatedNode {
     try {
       const node = await opening;
       // A member first asks who runs under its cluster's name, as in `NodeRuntime`. Forming nodes hear that question.
-      if (node.formation !== null) await node.openSuccessionGuard(node.formation, onConflict).start(true);
+      if (node.formation !== null) await node.openSuccessionGuard(node.formation, onConflict).start("askFirst");
       instance.forming = await node.openFormation({ ...request, onWait });
       const formation = await instance.forming.run();
       instance.waitsOn = null;

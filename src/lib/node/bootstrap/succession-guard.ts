@@ -16,8 +16,9 @@
  * - An old member that has heard the successor run gets a verdict, which keeps its folder stopped
  *   (`storage/verdict-file.ts`). So does a second restore: a folder that has never run, and hears another successor of
  *   the cluster that it was restored from. Either would otherwise take over as soon as the running cluster restarts.
- * - A successor's question stops only the present start of an old member. The sender may be a stray copy, which the
- *   other old members keep from ever serving.
+ * - A successor's question is no ground for a verdict. The sender may be a stray copy, which the other old members keep
+ *   from ever serving. So a starting old member goes on asking, to learn which cluster runs. If neither answers, only
+ *   this start fails.
  */
 
 import { GraftError } from "../../errors.ts";
@@ -44,10 +45,15 @@ const RESTORED_QUESTIONS = 4;
  * A member counts as starting for this long. The members of a successor announce themselves at least once in that time.
  */
 export const STARTING_MS = 5_000;
+/** A member that has heard a successor's question asks this many times, so that the successor has time to start. */
+const QUESTIONS_BESIDE_SUCCESSOR = STARTING_MS / ANNOUNCE_PERIOD_MS;
 /** A running member that has heard a successor gets this many election timeouts to find a leader. */
 const LEADERLESS_TIMEOUTS = 4;
 /** The cluster id in the question of a successor that has never run. */
 const UNDISCLOSED = "undisclosed";
+
+/** Whether the node asks who runs under its cluster's name, and whether its start waits for the answers. */
+export type GuardMode = "listen" | "askFirst" | "askWhileRunning";
 
 export interface SuccessionDeps {
   readonly clusterName: string;
@@ -77,6 +83,9 @@ export class SuccessionGuard {
   readonly #isFirstStart: boolean;
   /** The nodes of other clusters that forbid this node's start. Two clusters may use the same node ids. */
   #rivals: { readonly node: NodeId; readonly clusterId: string }[] = [];
+  /** A member of a successor that was starting too. */
+  #startingSuccessor: NodeId | null = null;
+  #mode: GuardMode = "listen";
   /** Ends the questions. It is null while the node is not asking. */
   #stopAsking: (() => void) | null = null;
   #startingUntilMs = Number.POSITIVE_INFINITY;
@@ -91,10 +100,12 @@ export class SuccessionGuard {
   }
 
   /**
-   * Listens until `close`. If `asks` is set, it resolves only once the others have had time to answer. It never
-   * rejects, because the rest of the start reports a failure of NATS.
+   * Listens until `close`. If it asks, it resolves only once the others have had time to answer. It never rejects,
+   * because the rest of the start reports a failure of NATS.
    */
-  async start(asks: boolean): Promise<void> {
+  async start(mode: GuardMode): Promise<void> {
+    this.#mode = mode;
+    const asks = mode !== "listen";
     const isAlone = asks && (await this.#isAlone());
     const isListening = await this.#transport
       .start((message) => this.#receive(message), ignore)
@@ -130,16 +141,22 @@ export class SuccessionGuard {
   }
 
   async #ask(): Promise<void> {
-    const { clock, clusterId } = this.#deps;
+    const { clock } = this.#deps;
     const stopped = new Promise<void>((resolve) => {
       this.#stopAsking = resolve;
     });
-    for (let left = isRestored(clusterId) ? RESTORED_QUESTIONS : 1; left > 0 && !this.#isClosed; left -= 1) {
+    for (let asked = 0; asked < this.#questionCount && !this.#isClosed; asked += 1) {
       this.#transport.send(this.#question);
       if ((await within(stopped, ANNOUNCE_PERIOD_MS, clock)) !== "late") break;
     }
     this.#stopAsking = null;
+    if (this.#startingSuccessor !== null) this.#stop(successorStarting(this.#deps, this.#startingSuccessor), null);
     if (this.#rivals.length > 0) this.#refuseStart();
+  }
+
+  get #questionCount(): number {
+    if (this.#startingSuccessor !== null) return QUESTIONS_BESIDE_SUCCESSOR;
+    return isRestored(this.#deps.clusterId) ? RESTORED_QUESTIONS : 1;
   }
 
   #receive({ from, body }: FormationMessage): void {
@@ -147,7 +164,7 @@ export class SuccessionGuard {
     if (body.type === "bound" && body.proposer.incarnation === RESTARTING) {
       // Both nodes are starting. The old one gives way, whichever of them asked first.
       if (this.#stopAsking === null) return;
-      if (supersedes(body.clusterId, own)) this.#stop(successorStarting(this.#deps, from.id), null);
+      if (supersedes(body.clusterId, own)) this.#heardStartingSuccessor(from.id);
       else if (this.#isSecondRestoreBeside(body.clusterId))
         this.#rivals.push({ node: from.id, clusterId: body.clusterId });
       else if (supersedes(own, body.clusterId) && !this.#isFirstStart) this.#transport.send(this.#question);
@@ -164,8 +181,15 @@ export class SuccessionGuard {
   /** The cluster already runs, so refusing this member would only weaken it. */
   #heardOwnCluster(): void {
     this.#rivals = [];
+    this.#startingSuccessor = null;
     this.#stopAsking?.();
     this.#stopAsking = null;
+  }
+
+  /** A node that already runs stops at once, because its answers would refuse the successor's start. */
+  #heardStartingSuccessor(successor: NodeId): void {
+    if (this.#mode === "askFirst") this.#startingSuccessor = successor;
+    else this.#stop(successorStarting(this.#deps, successor), null);
   }
 
   #heardSuccessor(successor: NodeId): void {

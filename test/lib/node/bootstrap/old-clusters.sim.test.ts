@@ -189,7 +189,7 @@ describe("an old member that starts while a restored cluster is starting too", (
   /** Only the restored node's question reaches the member, because the other old members are down. */
   async function afterQuestion() {
     const site = await afterRestore();
-    const { old, fresh, service, pass, until, untilCluster } = site;
+    const { old, fresh, service, pass, untilCluster } = site;
     const [copy] = fresh;
     const [member] = old;
     killAll(old);
@@ -202,13 +202,14 @@ describe("an old member that starts while a restored cluster is starting too", (
     copy.start();
     await pass(100);
     member.start();
-    await until(() => member.errors.length > 0);
+    await pass(500);
     return { ...site, copy, member };
   }
 
   test("fails only this start, and comes back by itself if the restored cluster never runs", async () => {
     const { old, copy, member, until } = await afterQuestion();
     copy.kill();
+    await until(() => member.errors.length > 0);
     expect(member.errors).toMatchObject([{ code: "CLUSTER_SUPERSEDED", values: { reason: "successorStarting" } }]);
     expect(failureMessage("en", member.errors[0])).toMatch(/stray copy, stop it and start n1 again/);
     expect(member.disk.names(FOLDER)).not.toContain(VERDICT_FILE);
@@ -216,10 +217,10 @@ describe("an old member that starts while a restored cluster is starting too", (
     await until(() => old.every(({ report }) => report?.leader));
   });
 
-  test("is stopped for good at its next start, once the restored cluster runs", async () => {
+  test("is stopped for good in this same start, once the restored cluster runs", async () => {
     const { member, until } = await afterQuestion();
-    await until(() => member.errors.length > 1);
-    expect(member.errors[1]).toMatchObject({ code: "CLUSTER_SUPERSEDED", values: { file: VERDICT_PATH } });
+    await until(() => member.errors.length > 0);
+    expect(member.errors[0]).toMatchObject({ code: "CLUSTER_SUPERSEDED", values: { file: VERDICT_PATH } });
     expect(member.disk.names(FOLDER)).toContain(VERDICT_FILE);
   });
 });

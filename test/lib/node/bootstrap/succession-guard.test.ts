@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import type { GraftError } from "../../../../src/lib/errors.ts";
 import { FormationDriver } from "../../../../src/lib/node/bootstrap/formation-driver.ts";
 import { LinkFormationTransport } from "../../../../src/lib/node/bootstrap/formation-transport.ts";
-import { STARTING_MS, SuccessionGuard } from "../../../../src/lib/node/bootstrap/succession-guard.ts";
+import { type GuardMode, STARTING_MS, SuccessionGuard } from "../../../../src/lib/node/bootstrap/succession-guard.ts";
 import { configurationOfVoters, DEFAULT_TIMING } from "../../../../src/lib/raft/core/types.ts";
 import { successorId } from "../../../../src/lib/wire/lineage.ts";
 import { type KeySource, noKeys } from "../../../../src/lib/wire/signature.ts";
@@ -24,6 +24,7 @@ interface Settings {
   readonly term?: number;
   /** If true, the node acts like release 0.1: it answers other nodes, but does not check for a rival cluster. */
   readonly isReleased?: boolean;
+  readonly mode?: GuardMode;
 }
 
 function network() {
@@ -32,7 +33,13 @@ function network() {
 
   /** Starts a member as `NodeRuntime` does: it first checks for a rival cluster, and then announces itself. */
   function start(id: string, clusterId: string, settings: Settings = {}) {
-    const { clusterName = "c", keys = noKeys, term = FIRST_TERM + 5000, isReleased = false } = settings;
+    const {
+      clusterName = "c",
+      keys = noKeys,
+      term = FIRST_TERM + 5000,
+      isReleased = false,
+      mode = "askFirst",
+    } = settings;
     const self = { id, incarnation: clusterId };
     const link = nats.connect();
     const node = { error: null as GraftError | null, startedAtMs: -1, hasLeader: false, logged: [] as string[] };
@@ -64,7 +71,8 @@ function network() {
         formation.close();
       },
     });
-    void (isReleased ? Promise.resolve() : guard.start(true)).then(async () => {
+    const asking = isReleased ? undefined : guard.start(mode);
+    void Promise.resolve(mode === "askFirst" ? asking : undefined).then(async () => {
       if (node.error !== null) return;
       node.startedAtMs = clock.nowMs();
       await formation.run().catch(ignore);
@@ -150,14 +158,33 @@ describe("after a restore, a member of the old cluster", () => {
     },
   );
 
-  test("is refused if it starts at the same moment as a restored cluster that has run before", async () => {
+  /** Starts an old member and a restored node that has run before at the same moment. */
+  async function startingTogether(settings: Settings = {}) {
     const { start, pass } = network();
     // Start a third subscriber, so that neither node gets "no responders" and concludes that it is alone.
     start("x", UNRELATED);
     await pass(100);
-    const nodes = [start("n2", OLD), start("n1", NEW)];
+    return { old: start("n2", OLD, settings), successor: start("n1", NEW), start, pass };
+  }
+
+  test("is refused if it starts at the same moment as a restored cluster that has run before", async () => {
+    const { old, successor, pass } = await startingTogether();
     await pass(1500);
-    expect(nodes).toMatchObject([refused("CLUSTER_SUPERSEDED"), RUNS]);
+    expect([old, successor]).toMatchObject([refused("CLUSTER_SUPERSEDED"), RUNS]);
+  });
+
+  test("starts although a restored cluster is starting too, if a member of its own cluster answers", async () => {
+    const { old, successor, start, pass } = await startingTogether();
+    await pass(500);
+    start("n3", OLD, { isReleased: true });
+    await pass(STARTING_MS + 1000);
+    expect([old, successor]).toMatchObject([RUNS, refused("OLD_CLUSTER_RUNNING")]);
+  });
+
+  test("gives way at once to a starting restored cluster, if it runs while it asks", async () => {
+    const { old, pass } = await startingTogether({ mode: "askWhileRunning" });
+    await pass(100);
+    expect(old.error).toMatchObject({ code: "CLUSTER_SUPERSEDED", values: { reason: "successorStarting" } });
   });
 
   /**
