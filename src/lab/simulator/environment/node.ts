@@ -245,7 +245,11 @@ export class SimulatedNode {
       onFormed(formation);
       await this.join(node);
     } catch (error) {
-      if (instance === this.#instance) this.#refused(instance, error);
+      if (instance !== this.#instance) return;
+      this.#refused(instance, error);
+      // A scenario has no operator who would start the node again. The next instance waits until it can connect.
+      if (this.stopCode === "NATS_UNREACHABLE" && this.#surroundings.scripted !== undefined)
+        await this.startAmongOthers(request, onFormed);
     }
   }
 
@@ -426,9 +430,7 @@ export class SimulatedNode {
   #mayFormationEndWith({ forming }: NodeInstance, code: string): boolean {
     if (forming === null) return false;
     if (code === "DUPLICATE_ID") return this.#hasPredecessor;
-    // A scenario has no operator who would start the node again.
-    if (code === "NATS_UNREACHABLE") return this.#surroundings.scripted === undefined;
-    return code === "NODE_REMOVED" || code === "CLUSTER_FULL";
+    return ["NATS_UNREACHABLE", "NODE_REMOVED", "CLUSTER_FULL"].includes(code);
   }
 
   #end(instance: NodeInstance, noticedMs: number, isSilent = false): void {
