@@ -74,7 +74,7 @@ const EVENTS_MAX = 22;
 const REACH = 4;
 /** This many different errors of jobs are told even if they are far from every fault. */
 const JOB_ERRORS_MAX = 3;
-/** Only this many calls of `process.exit` count as faults, so that a loop of them leaves room for its cause. */
+/** If the faults would fill the story, only this many calls of `process.exit` count, to leave room for their cause. */
 const EXITS_MAX = 3;
 /** The story says how long a call took from this time on, because the call may have waited for a lock. */
 const SLOW_CALL_MS = 1000;
@@ -246,13 +246,17 @@ function firstOfEach(events: readonly StoryEvent[]): StoryEvent[] {
   return [...firsts.values()];
 }
 
+function toldFaults(events: readonly StoryEvent[]): StoryEvent[] {
+  // A crash is only the effect of an earlier fault.
+  const faults = events.filter((event) => isFaultEvent(event) && event.type !== "crashes");
+  if (faults.length < EVENTS_MAX) return faults;
+  const laterExits = new Set(faults.filter(({ type }) => type === "exits").slice(EXITS_MAX));
+  return faults.filter((fault) => !laterExits.has(fault)).slice(-EVENTS_MAX);
+}
+
 /** The faults, the first sign of each kind that follows one of them, the first errors of jobs, and the end. */
 function turningPoints(events: readonly StoryEvent[]): StoryEvent[] {
-  const laterExits = new Set(events.filter(({ type }) => type === "exits").slice(EXITS_MAX));
-  // A crash is only the effect of an earlier fault.
-  const faults = events
-    .filter((event) => isFaultEvent(event) && event.type !== "crashes" && !laterExits.has(event))
-    .slice(-EVENTS_MAX);
+  const faults = toldFaults(events);
   const effects = faults.flatMap((fault) => {
     const later = events.slice(events.indexOf(fault) + 1);
     return [

@@ -160,6 +160,28 @@ describe("the story of a crash loop that begins with a failed call", () => {
   });
 });
 
+test("a story shows each of a few calls of process.exit, because any of them may be the cause", async () => {
+  const create = ({ service }) => {
+    const paid: number[] = [];
+    const bank = service("bank", { pay: (invoice) => void paid.push(invoice) });
+    const exitsBefore = new Set([1, 2, 3, 4, 15]);
+    const exitsAfter = new Set([9]);
+    async function replica({ graft }): Promise<void> {
+      for (let invoice = 1; invoice <= 20; invoice++)
+        await graft.locks.request(`invoice/${invoice}`, async ({ kv }) => {
+          if (await kv.get(`invoice/${invoice}`)) return;
+          if (exitsBefore.delete(invoice)) process.exit(1);
+          await bank.pay(invoice);
+          if (exitsAfter.delete(invoice)) process.exit(1);
+          await kv.put(`invoice/${invoice}`, "paid");
+        });
+    }
+    return { replica, check: () => new Set(paid).size === paid.length };
+  };
+  const { message } = await simulate(create, { seeds: 1 }).catch((error) => error);
+  expect(message).toMatch(/bank\.pay\(9\).*calls process\.exit, holding invoice\/9.*bank\.pay\(9\)/s);
+});
+
 describe("merging repeated calls in a failure report", () => {
   /** "1a" is a call `a` of replica 1, "1a=x" one with the result x, and "2!" a kill of replica 2. */
   function eventOf(word: string, atMs: number): StoryEvent {
