@@ -7,7 +7,7 @@ import { Graft } from "../client/graft.ts";
 import { SessionActivity } from "../client/session/activity.ts";
 import { type ClientConnection, commandsOver } from "../client/session/connect.ts";
 import type { Outcome, ProposalClient } from "../client/session/session-client.ts";
-import { GraftError, invalidOption, isGraftError } from "../errors.ts";
+import { clientClosed, GraftError, invalidOption, isGraftError } from "../errors.ts";
 import { adoptNats, connectNats, type NatsLink } from "../nats/connection.ts";
 import { securityFor } from "../nats/credentials.ts";
 import type { NatsAccess } from "../nats/security.ts";
@@ -70,10 +70,9 @@ export class NodeClient {
     return (await this.#commands()).query(own, consistency);
   }
 
-  /** Refuses all further calls, and those that still wait for the connection. */
+  /** Refuses all further calls. Those that wait for the connection end like any other call that is under way. */
   stop(): void {
-    const node = this.#deps.id;
-    this.#stopped.abort(new GraftError("NODE_STOPPED", `${node} is closed`, { node }));
+    this.#stopped.abort(clientClosed());
   }
 
   async close(): Promise<void> {
@@ -108,7 +107,8 @@ export class NodeClient {
 
   async #commands(): Promise<ProposalClient> {
     const { signal } = this.#stopped;
-    signal.throwIfAborted();
+    const node = this.#deps.id;
+    if (signal.aborted) throw new GraftError("NODE_STOPPED", `${node} is closed`, { node });
     this.#connection ??= openClient(this.#deps, this.#activity, signal);
     try {
       return (await this.#connection).client;

@@ -120,7 +120,7 @@ function nodeRow(thread) {
       const proxy = await scene.proxy();
       const node = await start(scene, { servers: proxy.url }, { cluster: { name: scene.name, size: 1 } });
       const stalled = proxy.stallAt("login");
-      const refused = fails(node.read(new Uint8Array(1)), "NODE_STOPPED");
+      const refused = fails(node.read(new Uint8Array(1)), "CLIENT_CLOSED");
       await stalled;
       await node.close();
       await refused;
