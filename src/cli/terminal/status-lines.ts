@@ -56,11 +56,11 @@ function verdictOf(status: ClusterStatus, language: Language): string[] {
   return [translate(verdict, values), ...lines, translate("missing.majorityAdvice")];
 }
 
-/** Returns the ids of the waiting nodes if there is no member and they all only join, so that no cluster will form. */
+/** Returns the ids of the nodes that answer if they all only join, so that no cluster will form. */
 function joinersAlone({ state, nodes }: ClusterStatus): string[] {
-  const waiting = nodes.filter(({ detail }) => detail?.waitingFor);
-  const areAllJoining = waiting.every(({ detail }) => detail?.waitingFor?.type === "admission");
-  return state === "forming" && areAllJoining ? waiting.map(({ id }) => id) : [];
+  const answering = nodes.filter(({ detail }) => detail !== null);
+  const areAllJoining = answering.every(({ detail }) => detail?.waitingFor?.type === "admission");
+  return state === "forming" && areAllJoining ? answering.map(({ id }) => id) : [];
 }
 
 /** The sender of such messages may be a member that runs, so a restore would be the wrong advice. */

@@ -25,7 +25,7 @@ export const STATUS_EN = {
   "joiners.keyAdvice":
     "They receive messages with another cluster key, so the members may be running. Give all nodes the same --cluster-key-file first.",
   "joiners.advice":
-    'Start the members on their old data folders, and check that their volumes are mounted. If the folders are lost, see "Restore from a backup" in docs/recovery.md.',
+    'Start the members on their old data folders, and check that their volumes are mounted. A member does not answer while it loads its data. If the folders are lost, see "Restore from a backup" in docs/recovery.md.',
 
   "missing.majority": "The cluster {cluster} cannot accept writes: too few of its voters can store them.",
   "missing.stuckChange":

@@ -21,7 +21,7 @@ export const STATUS_ZH = {
   "joiners.keyAdvice":
     "它们收到了集群密钥不同的消息，因此成员可能仍在运行。请先给所有节点指定相同的 --cluster-key-file。",
   "joiners.advice":
-    "请用原来的数据目录启动各成员，并检查存储卷是否已挂载。如果目录已经丢失，请看 docs/zh/recovery.md 的“从备份恢复”。",
+    "请用原来的数据目录启动各成员，并检查存储卷是否已挂载。成员在加载数据期间不会应答。如果目录已经丢失，请看 docs/zh/recovery.md 的“从备份恢复”。",
 
   "missing.majority": "集群 {cluster} 无法接受写入：能保存数据的投票成员太少。",
   "missing.stuckChange": "集群 {cluster} 无法接受写入：成员变更卡住了。变更需要新旧两组投票成员各自的多数派。",

@@ -194,6 +194,13 @@ test("when all nodes only join, the status advises their old folders or a restor
   expect(statusText(nodes, "zh")).toMatch(/没有任何成员应答.*原来的数据目录.*从备份恢复/s);
 });
 
+test("when a member that is still starting answers beside a joining node, the status advises no restore", () => {
+  const joiner = { id: "n2", waits: { type: "admission", members: [] } as const };
+  const [verdict] = statusText([{ id: "n1", waits: null }, joiner]).split("\n\n");
+  expect(verdict).toContain("is forming");
+  expect(verdict).not.toMatch(/No member|Restore/);
+});
+
 test("when the joining nodes receive messages with another key, the status advises the key and not a restore", () => {
   const nodes = [{ id: "n2", waits: { type: "admission", members: [], keyMismatch: ["n1"] } as const }];
   for (const language of ["en", "zh"] as const) {
