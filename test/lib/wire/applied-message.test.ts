@@ -28,7 +28,7 @@ describe("a message with the digest of applied entries", () => {
     expect(decodeAppliedMessage(signed, [KEY])).toEqual({ ok: false, problem: "unauthenticated" });
   });
 
-  test("that is signed is refused as malformed by a node without a cluster key", () => {
+  test("that is signed is refused by a node without a cluster key", () => {
     expect(decodeAppliedMessage(encodeAppliedMessage(MESSAGE, [KEY]), [])).toEqual({
       ok: false,
       problem: "unexpectedSignature",
