@@ -16,9 +16,9 @@
  * - An old member that has heard the successor run gets a verdict, which keeps its folder stopped
  *   (`storage/verdict-file.ts`). So does a second restore: a folder that has never run, and hears another successor of
  *   the cluster that it was restored from. Either would otherwise take over as soon as the running cluster restarts.
- * - A successor's question is no ground for a verdict. The sender may be a stray copy, which the other old members keep
- *   from ever serving. So a starting old member goes on asking, to learn which cluster runs. If neither answers, only
- *   this start fails.
+ * - An old member that hears a successor's question while it asks does not start. The sender may be a stray copy, which
+ *   the other old members keep from ever serving. So the member goes on asking, and gets its verdict only if the
+ *   successor then runs. A member that runs while it asks cannot wait for that, and gets the verdict at once.
  */
 
 import { GraftError } from "../../errors.ts";
@@ -181,7 +181,6 @@ export class SuccessionGuard {
   /** The cluster already runs, so refusing this member would only weaken it. */
   #heardOwnCluster(): void {
     this.#rivals = [];
-    this.#startingSuccessor = null;
     this.#stopAsking?.();
     this.#stopAsking = null;
   }
@@ -189,7 +188,7 @@ export class SuccessionGuard {
   /** A node that already runs stops at once, because its answers would refuse the successor's start. */
   #heardStartingSuccessor(successor: NodeId): void {
     if (this.#mode === "askFirst") this.#startingSuccessor = successor;
-    else this.#stop(successorStarting(this.#deps, successor), null);
+    else this.#stopForGood("CLUSTER_SUPERSEDED", successor);
   }
 
   #heardSuccessor(successor: NodeId): void {

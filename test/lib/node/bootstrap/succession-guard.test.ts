@@ -173,18 +173,19 @@ describe("after a restore, a member of the old cluster", () => {
     expect([old, successor]).toMatchObject([refused("CLUSTER_SUPERSEDED"), RUNS]);
   });
 
-  test("starts although a restored cluster is starting too, if a member of its own cluster answers", async () => {
+  test("fails this start after a restored cluster's question, even if a member of its own cluster answers later", async () => {
     const { old, successor, start, pass } = await startingTogether();
     await pass(500);
     start("n3", OLD, { isReleased: true });
     await pass(STARTING_MS + 1000);
-    expect([old, successor]).toMatchObject([RUNS, refused("OLD_CLUSTER_RUNNING")]);
+    expect(old).toMatchObject(refused("CLUSTER_SUPERSEDED", { reason: "successorStarting" }));
+    expect(successor).toMatchObject(refused("OLD_CLUSTER_RUNNING"));
   });
 
-  test("gives way at once to a starting restored cluster, if it runs while it asks", async () => {
+  test("gives way at once and for good to a starting restored cluster, if it runs while it asks", async () => {
     const { old, pass } = await startingTogether({ mode: "askWhileRunning" });
     await pass(100);
-    expect(old.error).toMatchObject({ code: "CLUSTER_SUPERSEDED", values: { reason: "successorStarting" } });
+    expect(old.error).toMatchObject({ code: "CLUSTER_SUPERSEDED", values: { file: "n2/superseded.json" } });
   });
 
   /**
