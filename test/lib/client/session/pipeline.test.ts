@@ -143,7 +143,9 @@ test("a leader of release 0.1 serves puts and gets, and a lease command fails wi
 
 test("a leader of release 0.2 refuses commands that need feature level 3, and executes the client's other commands in order", async () => {
   const executed: number[] = [];
-  const { client, store, outcomes } = rig((_, request) => {
+  const { client, store, sent, outcomes } = rig((_, request) => {
+    // Answers are immediate, so a client that resends forever would otherwise hang the test.
+    if (sent.length > 100) throw new Error("The client keeps resending.");
     if (request.type !== "propose" || request.pipelining?.target === "extended") return UNKNOWN;
     if (request.sequence !== Math.max((executed.at(-1) ?? 0) + 1, request.pipelining?.floor ?? 0))
       return refusal("OUT_OF_ORDER");
