@@ -175,8 +175,9 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect(await bottomOf("#panel-logs .legend")).toBeLessThanOrEqual(await bottomOf("#panel-logs"));
       expect(await page.locator("#panel-logs").evaluate((panel) => panel.scrollHeight - panel.clientHeight)).toBe(0);
       await shows("#panel-logs .legend li:last-child").toBe("t1 means term 1");
-      const term = page.locator("#logs .entry b").first();
-      expect(await term.evaluate((element) => getComputedStyle(element, "::before").content)).toBe('"t"');
+      // A locator would find the cell in one call and read it in the next, and the page can replace it in between.
+      const termPrefix = () => getComputedStyle(document.querySelector("#logs .entry b"), "::before").content;
+      expect(await page.evaluate(termPrefix)).toBe('"t"');
     });
 
     test("the user can pause the view, step back to a heartbeat, and move the time slider to the start", async () => {

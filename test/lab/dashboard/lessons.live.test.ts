@@ -182,6 +182,16 @@ function fitsScreen(): boolean {
   return isUncovered && isInside && isNarrow && texts.scrollHeight <= texts.clientHeight + 1;
 }
 
+/**
+ * Runs in the page, and returns the text of each matching element that is too narrow for it. It finds the elements
+ * itself: a locator finds them in an earlier call, and one that the page has replaced since then has no width.
+ */
+function cutTexts(selector: string): string[] {
+  return [...document.querySelectorAll(selector)]
+    .filter((element) => element.scrollWidth > element.clientWidth)
+    .map((element) => element.textContent);
+}
+
 describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
   "a replay file (needs chromium)",
   { timeout: 120_000 },
@@ -333,9 +343,9 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await page.getByRole("button", { name: "Step 8 of 11" }).tap();
       await shows(page, "#quorum").toBe("Majority: 2 of n1 n3 n4");
       await shows(page, "#ring [data-node=n2] .role").toBe("Removed");
-      const cells = page.locator("#logs [data-node=n1] .entry small");
-      expect(await cells.allTextContents()).toEqual(["n4 votes", "check", "joint", "n2 out"]);
-      expect(await cells.evaluateAll((all) => all.some((cell) => cell.scrollWidth > cell.clientWidth))).toBe(false);
+      const cells = "#logs [data-node=n1] .entry small";
+      expect(await page.locator(cells).allTextContents()).toEqual(["n4 votes", "check", "joint", "n2 out"]);
+      expect(await page.evaluate(cutTexts, cells)).toEqual([]);
       await expectAccessible(page);
     });
 
@@ -434,8 +444,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       const state = `<img src=x> = <b>${"W".repeat(11)}…, b = 2, c = 3, d = 4, +30 more`;
       await expect.poll(() => page.evaluate(describeStates)).toBe([state, state, state].join(" | "));
       expect(await page.locator("#logs .state-line .state").count()).toBe(3);
-      const isCut = (all: Element[]) => all.some((one) => one.scrollWidth > one.clientWidth);
-      expect(await page.locator("html, #logs-card, #logs .state").evaluateAll(isCut)).toBe(false);
+      expect(await page.evaluate(cutTexts, "html, #logs-card, #logs .state")).toEqual([]);
       // The log of n2 has kept the entries that its snapshot covers.
       await shows(page, "#logs [data-node=n2] th .snapshot-end").toMatch(/^snap \d+, t1$/);
       await shows(page, "#client").toContain("to leader: d = 4 done");
@@ -449,11 +458,12 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       const { file } = simulate("five.scenario", "cluster of 5\nwrite 100 keys\nwrite color = blue\nwait all applied");
       const page = await open(file, "", { ...screen, ...STILL, locale: "en-US" });
       await shows(page, "#logs [data-node=n5] .state").toContain("color = blue");
-      const isUncovered = (row: Element) => {
+      const isLastRowUncovered = () => {
+        const row = document.querySelector("#logs [data-node=n5]");
         const { x, width, bottom } = row.getBoundingClientRect();
         return row.contains(document.elementFromPoint(x + width / 2, bottom - 2));
       };
-      expect(await page.locator("#logs [data-node=n5]").evaluate(isUncovered)).toBe(true);
+      expect(await page.evaluate(isLastRowUncovered)).toBe(true);
     });
 
     test.each([
@@ -464,7 +474,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       const page = await open(file, "", { ...PHONE, ...STILL, locale: "en-US" });
       const shown = "#logs [data-node=n1] .state bdi:last-child";
       await shows(page, shown).toBe(value);
-      expect(await page.locator(shown).evaluate((one) => one.scrollWidth > one.clientWidth)).toBe(false);
+      expect(await page.evaluate(cutTexts, shown)).toEqual([]);
     });
 
     test("the page of a failing scenario ends at the failure, and shows HTML in comments, keys and the file name as plain text", async () => {
