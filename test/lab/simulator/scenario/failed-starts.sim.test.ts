@@ -18,7 +18,10 @@ test.each([
   "crash n2 for 1s; wait 1010ms; broker restart for 3s",
   "isolate n2; crash n2 for 1s; wait 1200ms; broker restart for 3s",
 ])("a member of a self-formed cluster that loses NATS during its start runs once NATS is back: %s", async (faults) => {
+  const formations = vi.spyOn(FormationDriver.prototype, "run");
   expect(await failureOf(faults)).toBeNull();
+  // If the timing of a start changes, the fault can miss the formation, and the run would pass without a failed start.
+  expect(formations.mock.settledResults.map(({ value }) => value?.code)).toContain("NATS_UNREACHABLE");
 });
 
 test("a formation that NATS refuses is a violation", async () => {
