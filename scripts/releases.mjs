@@ -19,6 +19,7 @@ export const RELEASES = {
   "0.9.0": { ...BUILD, commit: "065570be1a602868d667ff8a4d68cad9cf29ad3c" },
   "0.10.0": { ...BUILD, commit: "86faeaa78ebc0829cd3a62bf44993948c9ea5cff" },
   "0.11.0": { ...BUILD, commit: "ffc262c04fd2e28ff1a2b0fe0e762fd2a7a8b7d7" },
+  "0.12.0": { ...BUILD, commit: "e0cb5cdca0b24595a6697745fed1047a58d02f35" },
 };
 
 /** Returns the version `first` and all later ones. */

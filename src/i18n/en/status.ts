@@ -105,5 +105,6 @@ export const STATUS_EN = {
     "namespaces exist, but their clients cannot reach the leader. Update the NATS server's configuration.",
   "alarm.memory":
     "{node} is short of memory, so the store refuses to grow. Delete keys, or give the nodes more memory.",
-  "alarm.diverged": "the state of {node} differs from that of {others}, first seen at entry {index}.",
+  "alarm.diverged":
+    "the state of {node} differs from that of {others}, first seen at entry {index}. The usual causes are a handler that a deployment has changed, and a state machine that is not deterministic.",
 } as const;

@@ -91,5 +91,6 @@ export const STATUS_ZH = {
     "命名空间 {namespace} 即将达到配额。请删除一些键，或运行：graft limits set --namespace {namespace} storeBytes=SIZE",
   "alarm.permissions": "已有命名空间，但其客户端无法访问领导者。请更新 NATS 服务器的配置。",
   "alarm.memory": "{node} 内存不足，存储已拒绝增长。请删除一些键，或给节点更多内存。",
-  "alarm.diverged": "{node} 的状态与 {others} 不一致，最早发现于第 {index} 条日志。",
+  "alarm.diverged":
+    "{node} 的状态与 {others} 不一致，最早发现于第 {index} 条日志。常见原因是某次部署改动了处理函数，或者状态机不是确定性的。",
 } as const;

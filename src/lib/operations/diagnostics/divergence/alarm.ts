@@ -3,6 +3,9 @@
 import type { Divergence } from "../../../raft/ports/divergence.ts";
 import type { Alarm } from "../../operator/node-status.ts";
 
+const CAUSES =
+  "The usual causes are a handler that a deployment has changed, and a state machine that is not deterministic";
+
 export function divergenceAlarm(divergence: Divergence): Alarm {
   const { node, kind, index, differsFrom, isOutvoted } = divergence;
   const values = { index, kind, differsFrom: differsFrom.join(", "), side: isOutvoted ? "minority" : "tie" };
@@ -12,7 +15,7 @@ export function divergenceAlarm(divergence: Divergence): Alarm {
 export function describeDivergence({ node, kind, index, differsFrom, isOutvoted }: Divergence): string {
   const finding = kind === "results" ? `its result of entry ${index}` : `its state at entry ${index}`;
   const advice = isOutvoted
-    ? "make the state machine deterministic, and then replace this member"
+    ? "correct that, and then replace this member"
     : "the members are evenly divided, so either side may be right";
-  return `the replica of ${node} has diverged: ${finding} differs from that of ${differsFrom.join(", ")}; ${advice}`;
+  return `the replica of ${node} has diverged: ${finding} differs from that of ${differsFrom.join(", ")}. ${CAUSES}; ${advice}`;
 }

@@ -4,11 +4,22 @@
  * Sessions are left out: they hold only results, which are compared when they are produced.
  */
 import type { Index } from "../../../raft/core/types.ts";
-import { CheckedStateMachine } from "../../../raft/driver/apply/checked-state-machine.ts";
+import { CheckedStateMachine, type SnapshotStream } from "../../../raft/driver/apply/checked-state-machine.ts";
+import type { NamedStateMachine } from "../../../raft/ports/command-names.ts";
+import type { StatePart } from "../../../raft/ports/divergence.ts";
 import type { SnapshotStore } from "../../../raft/ports/snapshots.ts";
-import type { StateMachine } from "../../../raft/ports/state-machine.ts";
 import type { Store } from "../../../store/store.ts";
-import type { ComparedState } from "./state-digests.ts";
+
+export interface ComparedState {
+  /** False for a state machine of bytes, whose `snapshot` may block the thread, on all members at the same index. */
+  readonly isWrittenInChunks: boolean;
+  /** Whether `capture` would first have to finish long work. That digest is left out. */
+  isBusy?(): boolean;
+  /** Captures the state now. It leaves out a part whose snapshots may differ for equal states. */
+  capture(): readonly (readonly [StatePart, SnapshotStream])[];
+  /** Estimates the size of what `capture` returns. */
+  bytes(): number;
+}
 
 /** The compared state of a running node. */
 export interface ComparedReplica {
@@ -19,14 +30,15 @@ export interface ComparedReplica {
 
 export function comparedState(
   store: Store,
-  own: StateMachine | null,
+  own: NamedStateMachine | null,
   snapshots: Pick<SnapshotStore, "latest">,
 ): ComparedState {
   const captureStore = () => ["store", new CheckedStateMachine(store).snapshot()] as const;
   const isBusy = (): boolean => !store.backlog.isEmpty;
   if (own?.hasCanonicalSnapshots !== true)
-    return { isBusy, capture: () => [captureStore()], bytes: () => store.footprint().bytes };
+    return { isWrittenInChunks: true, isBusy, capture: () => [captureStore()], bytes: () => store.footprint().bytes };
   return {
+    isWrittenInChunks: own.commandNames !== undefined,
     isBusy,
     capture: () => [captureStore(), ["machine", new CheckedStateMachine(own).snapshot()]],
     bytes: () => Math.max(store.footprint().bytes, snapshots.latest?.bytes ?? 0),

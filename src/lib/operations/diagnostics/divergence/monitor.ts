@@ -30,13 +30,14 @@ import {
 import type { KeySource } from "../../../wire/signature.ts";
 import type { EventBus } from "../event-bus.ts";
 import { describeDivergence } from "./alarm.ts";
+import type { ComparedState } from "./compared-state.ts";
+import { INTERVAL_MS } from "./digest-schedule.ts";
 import { type DifferingPair, oddNodes } from "./odd-nodes.ts";
 import { PeerComparison } from "./peer-comparison.ts";
 import { hashOfResponse, ResultDigests } from "./result-digests.ts";
-import { type ComparedState, StateDigests } from "./state-digests.ts";
+import { StateDigests } from "./state-digests.ts";
 
-/** The time between two reports. Each report reaches every member, so the time grows in a large cluster. */
-export const INTERVAL_MS = 2000;
+/** Each report reaches every member, so the time between two reports grows in a large cluster. */
 const INTERVAL_MS_PER_MEMBER = 250;
 
 /** An alarm waits this long for the other members' findings. Otherwise it would first name both members of a pair. */
@@ -82,7 +83,7 @@ export class DivergenceMonitor implements ApplyObserver {
 
   constructor(deps: DivergenceDeps) {
     this.#deps = deps;
-    this.#states = new StateDigests(deps.state, deps.clock);
+    this.#states = new StateDigests(deps.state, deps.clock, () => this.#members.length > 1);
   }
 
   /** The members that are odd, as far as this node knows. This node may be one of them. */
@@ -122,7 +123,7 @@ export class DivergenceMonitor implements ApplyObserver {
   #endInterval(): void {
     this.#beginInterval();
     const { last } = this.#results;
-    if (last === this.#previousIndex && this.#members.length > 1) this.#states.idleAt(last, "self");
+    if (last === this.#previousIndex) void this.#hashIdleState(last);
     this.#previousIndex = last;
     for (const [id, peer] of this.#peers) {
       peer.silentIntervals += 1;
@@ -130,11 +131,23 @@ export class DivergenceMonitor implements ApplyObserver {
       if (this.#isMember(peer.comparison.peer)) this.#compare(peer.comparison);
       else this.#peers.delete(id);
     }
+    this.#report();
+    this.#judgeSoon();
+  }
+
+  /** Reports the digest at once, because the other members can follow only until the next entry is applied. */
+  async #hashIdleState(index: Index): Promise<void> {
+    await this.#states.idleAt(index, "self");
+    if (this.#states.hasNew && !this.#isClosed) this.#report();
+  }
+
+  /** Publishes what is new since the last report, and repeats the differences. */
+  #report(): void {
+    const { last } = this.#results;
     const results = this.#results.divide({ from: this.#reportedIndex + 1, to: last });
     const states = this.#states.takeNew().slice(-STATE_DIGESTS_MAX);
     const hasNews = results !== null || states.length > 0 || this.#ownDifferences().length > 0;
     if (hasNews && this.#publish(results, states)) this.#reportedIndex = last;
-    this.#judgeSoon();
   }
 
   #receive(from: NodeId, event: unknown): void {
@@ -146,7 +159,7 @@ export class DivergenceMonitor implements ApplyObserver {
     const comparison = known && sameMember(known.peer, report.member) ? known : new PeerComparison(report.member);
     this.#peers.set(from, { comparison, differences: report.differences, silentIntervals: 0 });
     comparison.receive(report);
-    for (const { index } of report.states) this.#states.idleAt(index, "peer");
+    for (const { index } of report.states) void this.#states.idleAt(index, "peer");
     this.#compare(comparison);
     this.#judgeSoon();
   }

@@ -1,10 +1,5 @@
 /**
- * Hashes the state at indexes that all members choose alike, without exchanging messages.
- *
- * - Under load, these are the multiples of a power of two that grows with the size of the state, so the cost for each
- *   entry is constant. Members that choose different powers still share the multiples of the larger one.
- * - When the log is idle, it is the last index. The pause between two such digests also grows
- *   with the size of the state.
+ * Hashes the state at the indexes that `digest-schedule.ts` chooses, and keeps the latest digests.
  *
  * Invariant: a digest is computed only from a state that belongs to one index, and never while a
  * snapshot is being restored.
@@ -14,12 +9,8 @@ import type { Index } from "../../../raft/core/types.ts";
 import type { SnapshotStream } from "../../../raft/driver/apply/checked-state-machine.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import type { StateDigest, StatePart } from "../../../raft/ports/divergence.ts";
-
-export const STRIDE_MIN = 1024;
-/** Under load, at most this many bytes of state are hashed for each entry. */
-const BYTES_PER_ENTRY = 64;
-/** On an idle log, at most this many bytes of state are hashed for each millisecond. */
-const IDLE_BYTES_PER_MS = 100;
+import type { ComparedState } from "./compared-state.ts";
+import { DigestSchedule, type Occasion } from "./digest-schedule.ts";
 
 /** Hashing rests after each slice, so that requests do not wait behind it. */
 const SLICE_BYTES = 64 * 1024;
@@ -27,56 +18,52 @@ const REST_MS = 2;
 
 const KEPT_MAX = 64;
 
-export interface ComparedState {
-  /** Whether `capture` would first have to finish long work. That digest is left out. */
-  isBusy?(): boolean;
-  /** Captures the state now. It leaves out a part whose snapshots may differ for equal states. */
-  capture(): readonly (readonly [StatePart, SnapshotStream])[];
-  /** Estimates the size of what `capture` returns. */
-  bytes(): number;
-}
-
 export class StateDigests {
   readonly #state: ComparedState;
   readonly #clock: Clock;
-  #kept: StateDigest[] = [];
+  readonly #hasPeers: () => boolean;
+  readonly #schedule: DigestSchedule;
+  /**
+   * The digests by occasion. A member that restarts hashes the old multiples of the stride again, so the frequent
+   * digests must not displace those.
+   */
+  readonly #kept = new Map<Occasion, StateDigest[]>();
   #unreported: StateDigest[] = [];
   /** The index that the state belongs to, or null if it is not known. */
   #index: Index | null = null;
-  #last: { readonly index: Index; readonly atMs: number };
   #measuredBytes = 0;
   #isHashing = false;
   #isClosed = false;
 
-  constructor(state: ComparedState, clock: Clock) {
+  constructor(state: ComparedState, clock: Clock, hasPeers: () => boolean) {
     this.#state = state;
     this.#clock = clock;
-    this.#last = { index: 0, atMs: clock.nowMs() };
+    this.#hasPeers = hasPeers;
+    const bytes = (): number => Math.max(state.bytes(), this.#measuredBytes);
+    this.#schedule = new DigestSchedule({ bytes, isWrittenInChunks: state.isWrittenInChunks }, clock);
   }
 
   applied(index: Index): void {
     this.#index = index;
-    if (index % STRIDE_MIN !== 0) return;
-    const stride = 2 ** Math.ceil(Math.log2(Math.max(STRIDE_MIN, this.#bytes / BYTES_PER_ENTRY)));
-    if (index % stride === 0) void this.#hash(index);
+    const occasion = this.#schedule.applied(index);
+    if (occasion !== null) void this.#hash(index, occasion);
   }
 
   restoring(): void {
     this.#index = null;
   }
 
-  /**
-   * Hashes the state if it is still that of `index`, and the pause is over. A member that follows a peer's example
-   * waits only half as long, which brings the members' pauses into phase.
-   */
-  idleAt(index: Index, by: "self" | "peer"): void {
-    if (index !== this.#index || index === this.#last.index) return;
-    const pauseMs = this.#bytes / IDLE_BYTES_PER_MS / (by === "peer" ? 2 : 1);
-    if (this.#clock.nowMs() - this.#last.atMs >= pauseMs) void this.#hash(index);
+  /** Hashes the state if it is still that of `index`, and the pause is over. */
+  async idleAt(index: Index, by: "self" | "peer"): Promise<void> {
+    if (index === this.#index && this.#schedule.isDueWhenIdle(index, by)) await this.#hash(index, "idle");
   }
 
   digestAt(part: StatePart, index: Index): string | null {
-    return this.#kept.find((kept) => kept.part === part && kept.index === index)?.digest ?? null;
+    return [...this.#kept.values()].flat().find((kept) => kept.part === part && kept.index === index)?.digest ?? null;
+  }
+
+  get hasNew(): boolean {
+    return this.#unreported.length > 0;
   }
 
   /** Returns the digests that were computed since the last call. */
@@ -88,14 +75,12 @@ export class StateDigests {
     this.#isClosed = true;
   }
 
-  get #bytes(): number {
-    return Math.max(this.#state.bytes(), this.#measuredBytes);
-  }
-
-  async #hash(index: Index): Promise<void> {
+  async #hash(index: Index, occasion: Occasion): Promise<void> {
     if (this.#isHashing || this.#state.isBusy?.()) return;
+    // A member that is alone keeps only the multiples of the stride, for a member that joins later and replays the log.
+    if (occasion !== "stride" && !this.#hasPeers()) return;
     this.#isHashing = true;
-    this.#last = { index, atMs: this.#clock.nowMs() };
+    this.#schedule.hashing(index, occasion);
     const parts = this.#state.capture();
     let bytes = 0;
     try {
@@ -103,7 +88,7 @@ export class StateDigests {
         const hashed = await this.#hashChunks(chunks);
         if (hashed === null) return;
         bytes += hashed.bytes;
-        this.#keep({ part, index, digest: hashed.digest });
+        this.#keep({ part, index, digest: hashed.digest }, occasion);
       }
       this.#measuredBytes = bytes;
     } catch {
@@ -130,8 +115,8 @@ export class StateDigests {
     return { digest: hash.digest("hex").slice(0, 16), bytes };
   }
 
-  #keep(digest: StateDigest): void {
-    this.#kept = [...this.#kept, digest].slice(-KEPT_MAX);
+  #keep(digest: StateDigest, occasion: Occasion): void {
+    this.#kept.set(occasion, [...(this.#kept.get(occasion) ?? []), digest].slice(-KEPT_MAX));
     this.#unreported = [...this.#unreported, digest].slice(-KEPT_MAX);
   }
 }

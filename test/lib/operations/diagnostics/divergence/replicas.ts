@@ -1,7 +1,8 @@
 /** Replicas that apply one log and compare their digests over an in-memory NATS, in virtual time. */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { comparedState } from "../../../../../src/lib/operations/diagnostics/divergence/compared-state.ts";
-import { DivergenceMonitor, INTERVAL_MS } from "../../../../../src/lib/operations/diagnostics/divergence/monitor.ts";
+import { INTERVAL_MS } from "../../../../../src/lib/operations/diagnostics/divergence/digest-schedule.ts";
+import { DivergenceMonitor } from "../../../../../src/lib/operations/diagnostics/divergence/monitor.ts";
 import { createEventBus } from "../../../../../src/lib/operations/diagnostics/leader-change/event-bus.ts";
 import type { Entry } from "../../../../../src/lib/raft/core/entry.ts";
 import type { Member } from "../../../../../src/lib/raft/core/types.ts";
@@ -15,6 +16,8 @@ import { isRejection } from "../../../../../src/lib/store/machine/format.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 import { MemoryNats } from "../../../../support/memory-nats.ts";
 import { VirtualClock } from "../../../../support/virtual-clock.ts";
+
+const STEP_MS = 100;
 
 export interface Replica {
   readonly host: StateMachineHost;
@@ -30,6 +33,8 @@ export interface ReplicaOptions {
   readonly keys?: readonly Uint8Array[];
   /** If false, the configuration does not list the replica. */
   readonly isMember?: boolean;
+  /** The size of the latest snapshot, from which a member estimates the size of its state. */
+  readonly snapshotBytes?: number;
 }
 
 export class Replicas {
@@ -41,7 +46,7 @@ export class Replicas {
 
   /** Starts a replica with an empty state. It replaces any earlier replica with the same id. */
   start(id: string, own: NamedStateMachine | null, options: ReplicaOptions = {}): Replica {
-    const { incarnation = "first", clusterId = "c", keys = [], isMember = true } = options;
+    const { incarnation = "first", clusterId = "c", keys = [], isMember = true, snapshotBytes = 0 } = options;
     const { clock } = this;
     this.stop(id);
     const self = { id, incarnation };
@@ -53,7 +58,7 @@ export class Replicas {
       clusterId,
       self,
       configuration: () => ({ voters: [...this.members.values()], outgoing: [], learners: [] }),
-      state: comparedState(store, own, { latest: null }),
+      state: comparedState(store, own, { latest: { bytes: snapshotBytes } }),
       isRejection: own?.commandNames && isRejection,
       bus: createEventBus({ link: this.nats.connect(), clusterName: "c", nodeId: id, log: ignore }),
       keys: () => keys,
@@ -92,6 +97,14 @@ export class Replicas {
     for (let steps = intervals * 4; steps > 0; steps -= 1) {
       await nextTurn();
       this.clock.pass(INTERVAL_MS / 4);
+    }
+  }
+
+  /** Lets `ms` pass in steps that are short enough for a digest to be finished soon. */
+  async wait(ms: number): Promise<void> {
+    for (let leftMs = ms; leftMs > 0; leftMs -= STEP_MS) {
+      await nextTurn();
+      this.clock.pass(Math.min(leftMs, STEP_MS));
     }
   }
 
