@@ -2,9 +2,9 @@
  * The part of `write-level-3-fixtures.mjs` that makes a cluster of the release fail, for the formats that a healthy
  * cluster never writes.
  */
-import { closeSync, cpSync, openSync, writeSync } from "node:fs";
+import { closeSync, cpSync, openSync, writeFileSync, writeSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { copyFolder, copyZipped, until } from "./capture.mjs";
+import { copyFolder, copyZipped, hexOf, until } from "./capture.mjs";
 
 /** A node keeps 4,096 entries before its snapshot for a follower that lags. */
 const ENTRIES_BEYOND_TRAILING = 4_200;
@@ -84,4 +84,36 @@ export async function recordUnusableSnapshot({ release, servers, data, target })
   await until(() => leader.state !== "leader");
   copyZipped(await leader.dumpRecording(join(data, "unusable-snapshot.graft")), target);
   await Promise.all([leader.close(), restarted.close()]);
+}
+
+/**
+ * Returns two statuses of a node whose cluster does not form. In the first, one of its peers only joins and the other
+ * has a cluster key. In the second, it has heard the question of a member that restarts. The nodes go on waiting.
+ */
+export async function statusesWhileWaiting({ release, servers, data }, { tap, traffic }) {
+  const start = (id, more) =>
+    release.startNode({ cluster: { name: "fixture", size: 3 }, nats: { servers }, dataDir: join(data, id), ...more });
+  const question = traffic.find(({ subject, hex }) => subject.includes(".form.") && hex.includes(hexOf("restarting")));
+  const clusterKeyFile = join(data, "cluster.keys");
+  writeFileSync(clusterKeyFile, "ab".repeat(32), { mode: 0o600 });
+  void start("waiting", { id: "waiting" });
+  void start("joining", { id: "joining", cluster: { name: "fixture" }, join: true });
+  void start("keyed", { id: "keyed", clusterKeyFile });
+
+  async function statusOnce(isWanted) {
+    const asOperator = { reply: "graft-operator.fixture.waits", noMux: true, timeout: 10_000 };
+    let status = null;
+    await until(async () => {
+      const reply = await tap.request("graft.fixture.operator.status.waiting", "", asOperator).catch(() => null);
+      status = reply?.string() ?? null;
+      return status !== null && isWanted(JSON.parse(status).waitingFor ?? {});
+    });
+    return status;
+  }
+
+  const members = await statusOnce(({ joining, keyMismatch }) => joining && keyMismatch);
+  const repeating = setInterval(() => tap.publish(question.subject, Buffer.from(question.hex, "hex")), 100);
+  const proposer = await statusOnce(({ reason }) => reason);
+  clearInterval(repeating);
+  return { members, proposer };
 }

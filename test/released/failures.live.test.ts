@@ -27,6 +27,8 @@ interface Manifest {
   readonly addressed: Exchange & { readonly to: string };
   /** A member's request to leave, and the leader's refusal, in hex. */
   readonly departure: Record<"member" | "leader" | "request" | "refusal", string>;
+  /** Two statuses of a node whose cluster does not form, since 0.12.0. */
+  readonly waits: Record<"members" | "proposer", string>;
 }
 
 describe.each(releasesSince("0.11.0").map(fixtureFolderOf))("with the fixtures of the release %s", (commit) => {
@@ -93,3 +95,13 @@ describe.each(releasesSince("0.11.0").map(fixtureFolderOf))("with the fixtures o
     expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
   });
 });
+
+test.each(releasesSince("0.12.0"))(
+  "the status of a waiting node of %s is read with the causes of the wait",
+  (version) => {
+    const { waits } = fixturesOf<Manifest>(fixtureFolderOf(version)).manifest;
+    const waitIn = (status: string) => statusFrom(Buffer.from(status))?.waitingFor;
+    expect(waitIn(waits.members)).toMatchObject({ type: "members", joining: ["joining"], keyMismatch: ["keyed"] });
+    expect(waitIn(waits.proposer)).toMatchObject({ type: "proposer", reason: "restarting", keyMismatch: ["keyed"] });
+  },
+);

@@ -14,7 +14,7 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { errorCodes, exportedTypes } from "./api-report.mjs";
 import { copyFolder, copyZipped, firstOf, hexOf, sampleOfFrames, startTap, until } from "./capture.mjs";
-import { recordUnusableSnapshot, refusedDeparture, saveVerdict } from "./failure-fixtures.mjs";
+import { recordUnusableSnapshot, refusedDeparture, saveVerdict, statusesWhileWaiting } from "./failure-fixtures.mjs";
 
 const [dist, target] = process.argv.slice(2);
 const load = (entry) => import(pathToFileURL(resolve(dist, `${entry}.js`)));
@@ -173,7 +173,20 @@ copyFolder(join(data, "restored"), join(target, "after-removal/restored"));
 
 const frames = sampleOfFrames(traffic);
 await recordUnusableSnapshot({ release, servers, data, target: join(target, "unusable-snapshot.graft") });
-const manifest = { clusterId, voters, namespaces, listed, clients, status, addressed, removal, departure, frames };
+const waits = await statusesWhileWaiting({ release, servers, data }, { tap, traffic });
+const manifest = {
+  clusterId,
+  voters,
+  namespaces,
+  listed,
+  clients,
+  status,
+  waits,
+  addressed,
+  removal,
+  departure,
+  frames,
+};
 const writeJson = (name, value) => writeFileSync(join(target, name), `${JSON.stringify(value, null, 2)}\n`);
 writeJson("manifest.json", manifest);
 
