@@ -53,6 +53,7 @@ export async function keepingCallersError<T>(
   }
 }
 
+/** A chunk is reported before it is passed on, because a reader that has all it needs does not ask for another. */
 export async function* withProgress(
   chunks: AsyncIterable<Uint8Array>,
   totalBytes: number,
@@ -62,8 +63,8 @@ export async function* withProgress(
   onProgress?.({ bytes, totalBytes });
   for await (const chunk of chunks) {
     signal?.throwIfAborted();
-    yield chunk;
     bytes += chunk.length;
     onProgress?.({ bytes, totalBytes });
+    yield chunk;
   }
 }

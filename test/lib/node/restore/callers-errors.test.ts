@@ -1,12 +1,17 @@
-/** An error of the caller's `onProgress`, or its abort, is never reported as a fault of the disk or of the data. */
+/**
+ * What `verify`, `restore` and `rescue` report to `onProgress`. An error of that callback, or the caller's abort, is
+ * never reported as a fault of the disk or of the data.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { MemoryFileSystem } from "../../../../src/lab/simulator/environment/memory/memory-file-system.ts";
 import { rescueFolder } from "../../../../src/lib/node/restore/rescue.ts";
 import { restoreBackup } from "../../../../src/lib/node/restore/restore.ts";
-import type { ProgressOptions } from "../../../../src/lib/operations/backup/arguments.ts";
+import type { BackupProgress, ProgressOptions } from "../../../../src/lib/operations/backup/arguments.ts";
 import { verify } from "../../../../src/lib/operations/backup/verify.ts";
+import { isSegmentName } from "../../../../src/lib/storage/segment-file.ts";
+import { SNAPSHOT_NAME } from "../../../../src/lib/storage/snapshots.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
 import { backupOf, busyReplica, diskWith, environmentOn, FOLDER, releasedFiles } from "./old-cluster.ts";
 
@@ -74,3 +79,43 @@ test.each(["verify of a file", "verify of a folder", "restore"])(
     expect([...outcomes]).toEqual([OWN_ERROR]);
   },
 );
+
+async function reportsOf(call: Call): Promise<BackupProgress[]> {
+  const reports: BackupProgress[] = [];
+  await call({ onProgress: (progress) => reports.push(progress) });
+  return reports;
+}
+
+test("verify counts the bytes of a backup as it reads them, and restore counts each of its two passes as half", async () => {
+  const verified = await reportsOf(await CALLS["verify of a file"]());
+  const totalBytes = verified[0].totalBytes ?? 0;
+  expect(totalBytes).toSatisfy((bytes) => bytes > 600_000 && bytes < 601_000);
+  const read = [0, 256 * 1024, 512 * 1024, totalBytes];
+  expect(verified).toEqual(read.map((bytes) => ({ bytes, totalBytes })));
+  expect(await reportsOf(await CALLS.restore())).toEqual(
+    [...read, ...read.map((bytes) => totalBytes + bytes)].map((both) => ({ bytes: Math.floor(both / 2), totalBytes })),
+  );
+});
+
+test("the last progress of a restore without a state machine is its total", async () => {
+  const replica = busyReplica();
+  const file = await backupOf(replica);
+  const environment = environmentOn(new MemoryFileSystem());
+  const reports = await reportsOf((options) => restoreBackup(file, { dataDir: FOLDER, ...options }, environment));
+  const { length } = await replica.data();
+  expect(reports.at(-1)).toEqual({ bytes: length, totalBytes: length });
+});
+
+test.each(["verify of a folder", "rescue"])("%s ends at the size of the log and the snapshot", async (name) => {
+  const files = releasedFiles("a").filter(([file]) => isSegmentName(file) || file === SNAPSHOT_NAME);
+  const size = files.reduce((sum, [, bytes]) => sum + bytes.length, 0);
+  const reports = await reportsOf(await CALLS[name]());
+  expect(reports.at(-1)).toEqual({ bytes: size, totalBytes: size });
+  expect(reports.filter(({ bytes, totalBytes }) => totalBytes === size && bytes > 0 && bytes < size)).not.toEqual([]);
+});
+
+test("rescue reports the whole snapshot as read before it asks for confirmation", async () => {
+  const environment = environmentOn(await diskWith());
+  const reports = await reportsOf((options) => rescueFolder(FOLDER, { confirm: () => false, ...options }, environment));
+  expect(reports.at(-1)?.bytes).toBe(reports[0].totalBytes);
+});
