@@ -29,13 +29,16 @@ export interface Summary {
   readonly nextSeed: number;
 }
 
+/** The speed is computed from the hours, and one seed may simulate only a few seconds. */
+const HOURS_DIGITS = 6;
+
 /** `usedMs` is the CPU time. */
 export function summaryOf(campaign: Campaign, tookMs: number, usedMs: number): Summary {
   const { seeds, violations, simulatedMs, faults, traceHash, events, operations, recoveryMsMax } = campaign;
   return {
     seeds,
     violations,
-    simulatedHours: rounded(simulatedMs / 3_600_000, 3),
+    simulatedHours: rounded(simulatedMs / 3_600_000, HOURS_DIGITS),
     faults,
     traceHash,
     events,
@@ -59,7 +62,7 @@ export function summed(unordered: readonly Summary[]): Summary {
   const max = (of: (summary: Summary) => number): number => summaries.reduce((most, one) => Math.max(most, of(one)), 0);
   const simulatedHours = rounded(
     sum((one) => one.simulatedHours),
-    3,
+    HOURS_DIGITS,
   );
   const cpuSeconds = rounded(
     sum((one) => one.cpuSeconds),
