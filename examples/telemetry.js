@@ -58,12 +58,17 @@ function exportStats(graft) {
         else for (const [code, count] of Object.entries(value)) this.inc({ code }, count);
       },
     });
-  metric(Counter, "calls_total", "Calls of the application.", (stats) => stats.calls);
+  metric(Counter, "calls_total", "Calls, including those of the library itself.", (stats) => stats.calls);
   metric(Counter, "retries_total", "Requests that were sent again.", (stats) => stats.retries);
   metric(Counter, "failures_total", "Calls that failed.", (stats) => stats.failures);
   metric(Counter, "claims_lost_total", "Claims that were lost.", (stats) => stats.claimsLost);
   metric(Gauge, "claims", "Claims that are held.", (stats) => stats.claims);
-  metric(Gauge, "watches", "Open watches and mirrors.", (stats) => stats.watches);
+  metric(
+    Gauge,
+    "watches",
+    "Open watches and mirrors, including those of the library itself.",
+    (stats) => stats.watches,
+  );
   metric(Gauge, "queued_bytes", "Memory of the requests that wait for an answer.", (stats) => stats.queuedBytes);
   metric(Gauge, "ready", "1 if the client's state is ready.", () => Number(graft.state === "ready"));
 }

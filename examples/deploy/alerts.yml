@@ -126,7 +126,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "The Raft thread of {{ $labels.instance }} is often more than 100 ms late."
+          summary: "The Raft thread of {{ $labels.instance }} often stalls for more than 100 ms past the time at which a timer was due."
 
       # A node that is not ready may have old records. The lines with `max by (job)` cover the jobs that have no series of their own.
       # A range [15m:1m] has one sample for each minute, so one burst of failures raises no alert. The reset of a counter is no failure.

@@ -45,11 +45,11 @@ export function whySentence(translate: Translate, why: Why, refined: boolean): s
 
 /**
  * Returns the line of `graft node`. Programs read a node's output, so its wording is fixed. It differs from
- * `whySentence` only in the words between the Chinese clauses.
+ * `whySentence` in the words between the Chinese clauses, and in never saying "at least".
  */
 export function whyNodeSentence(translate: Translate, why: Why, refined: boolean): string {
   const { leader, term } = why;
-  const cause = [whyCause(translate, why), ...evidenceOf(translate, why)].reduce((first, second) =>
+  const cause = [causeText(translate, why, "why.for"), ...evidenceOf(translate, why)].reduce((first, second) =>
     translate("why.join", { first, second }),
   );
   return translate(refined ? "why.refined" : "why.leads", { leader, term, cause });
@@ -71,9 +71,22 @@ function withEvidence(translate: Translate, cause: string, why: Why): string {
 }
 
 /** Returns only the cause, without the evidence. */
-export function whyCause(translate: Translate, { cause, blamed, previous, forMs }: Why): string {
+export const whyCause = (translate: Translate, why: Why): string =>
+  causeText(translate, why, mayHaveGoneOn(why) ? "why.forAtLeast" : "why.for");
+
+/**
+ * A leader measures a cause only until it steps down. Its own stall is the exception, because that has ended by the
+ * time the leader runs again.
+ */
+function mayHaveGoneOn({ cause, blamed, previous }: Why): boolean {
+  const isStall = cause === "paused" || cause === "eventLoopBlocked";
+  return !isStall || blamed.some((node) => node !== previous);
+}
+
+function causeText(translate: Translate, why: Why, timeKey: "why.for" | "why.forAtLeast"): string {
+  const { cause, blamed, previous, forMs } = why;
   const node = blamed.length > 0 ? blamed.join(", ") : (previous ?? "-");
-  const time = forMs === null ? "" : translate("why.for", { time: formatSpan(forMs) });
+  const time = forMs === null ? "" : translate(timeKey, { time: formatSpan(forMs) });
   switch (cause) {
     case "firstElection":
     case "brokerDown":

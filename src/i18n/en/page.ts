@@ -168,7 +168,7 @@ export const PAGE_EN = {
   "why.outage": "No writes for {time}",
   "why.steppedDown": "Old leader: {cause}",
   "why.stall": "Old leader stalled for {time}",
-  "why.disk": "Its disk was {time} late",
+  "why.disk": "Its disk was at least {time} late",
   "why.missedBy": "{nodes} lost contact with it",
 
   "panel.label": "Details",

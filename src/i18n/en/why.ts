@@ -26,6 +26,7 @@ export const WHY_EN = {
   "why.cause.gone": "the connection of {node} ended: it died or was cut off, and has not reported which",
   "why.cause.unknown": "the cause is not known",
   "why.for": " for {time}",
+  "why.forAtLeast": " for at least {time}",
   "why.silence": "{node} had received nothing from the previous leader for {time}",
   "why.hint.connectionEnded": "NATS reported that the connection had ended",
   "why.hint.noResponders": "NATS reported no responders",

@@ -165,7 +165,7 @@ export const PAGE_ZH = {
   "why.outage": "写入中断 {time}",
   "why.steppedDown": "原领导者：{cause}",
   "why.stall": "原领导者停顿 {time}",
-  "why.disk": "其磁盘迟滞 {time}",
+  "why.disk": "其磁盘至少迟滞了 {time}",
   "why.missedBy": "{nodes} 报告与它失联",
 
   "panel.label": "详情",

@@ -28,6 +28,7 @@ export const WHY_ZH: Readonly<Record<keyof typeof WHY_EN, string>> = {
   "why.cause.gone": "{node} 的连接已断，是崩溃还是断网尚不清楚",
   "why.cause.unknown": "原因不明",
   "why.for": "，持续 {time}",
+  "why.forAtLeast": "，至少持续了 {time}",
   "why.silence": "{node} 已有 {time} 没有收到原领导者的消息",
   "why.hint.connectionEnded": "NATS 通知该连接已结束",
   "why.hint.noResponders": "NATS 报告该主题没有订阅者",

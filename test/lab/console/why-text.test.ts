@@ -98,3 +98,26 @@ test("`graft node` explains a leader change in the same words as the published r
     "n2 领导任期 2：n1 崩溃；另外，n2 已有 80 ms 没有收到原领导者的消息；另外，NATS 通知该连接已结束",
   ]);
 });
+
+test.each<[Why["cause"], string[], string]>([
+  ["partition", ["n1"], "n1 was cut off for at least 1.2 s"],
+  ["diskStalled", ["n1"], "the disk of n1 did not answer for at least 1.2 s"],
+  ["overloaded", ["n1"], "busy for at least 1.2 s"],
+  ["lowMemory", ["n1"], "stopped its event loop for at least 1.2 s"],
+  ["paused", ["n2", "n3"], "n2, n3 was paused for at least 1.2 s"],
+  ["eventLoopBlocked", ["n3"], "the event loop of n3 was blocked for at least 1.2 s"],
+  ["paused", ["n1"], "n1 was paused for 1.2 s"],
+  ["eventLoopBlocked", ["n1"], "the event loop of n1 was blocked for 1.2 s"],
+])(
+  'the duration of %s of %j says "at least" unless it is a stall of the old leader, but never in `graft node`',
+  (cause, blamed, text) => {
+    const why = { ...CRASH, cause, blamed, forMs: 1200 };
+    expect(whySentence(english, why, false)).toContain(text);
+    expect(whyLines(english, why)[1]).toContain(text);
+    expect(whySentence(chinese, why, false)).toContain(
+      text.includes("at least") ? "，至少持续了 1.2 s" : "，持续 1.2 s",
+    );
+    expect(whyNodeSentence(english, why, false)).toContain(text.replace("at least ", ""));
+    expect(whyNodeSentence(chinese, why, false)).toContain("，持续 1.2 s");
+  },
+);

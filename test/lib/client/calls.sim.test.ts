@@ -145,6 +145,23 @@ test(
 );
 
 test(
+  "stats() also counts the calls and watches that a schedule makes by itself",
+  inCluster(async (sim) => {
+    const client = sim.client();
+    const ended = subscribe();
+    const stop = new AbortController();
+    const running = client.schedule("report", { everyMs: 1000 }).run(() => undefined, { signal: stop.signal });
+    await sim.sleep(3000);
+    expect(client.stats().watches).toBeGreaterThan(0);
+    stop.abort();
+    await running.catch(() => undefined);
+    await sim.sleep(1000);
+    expect(ended.map(({ operation }) => operation)).toContain("kv.transact");
+    expect(client.stats()).toMatchObject({ calls: ended.length, watches: 0 });
+  }),
+);
+
+test(
   "a client method that is wrapped by vi.spyOn is recorded once per call, and works after the spy is removed",
   inCluster(async (sim) => {
     const client = sim.client();

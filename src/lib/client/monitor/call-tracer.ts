@@ -1,5 +1,6 @@
 /**
- * Counts the application's calls, and publishes them on a tracing channel of `node:diagnostics_channel`.
+ * Counts the calls of the client's public methods, and publishes them on a tracing channel of
+ * `node:diagnostics_channel`. Schedules and shards use these methods too, so their calls count like the application's.
  *
  * Each public method of the client goes through `call` or `iterate` once, and uses no other public method.
  *

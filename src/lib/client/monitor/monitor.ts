@@ -34,20 +34,20 @@ export interface GraftEvents {
 
 /** The counters of a client since its creation, and what it holds now. */
 export interface ClientStats {
-  /** The calls that the application has made. */
+  /** The calls that were made, including those that the library makes itself, as for schedules and shards. */
   readonly calls: number;
   /**
    * The requests that were sent again, renewals and the reads of watches included, by the code of the
    * attempt that had failed.
    */
   readonly retries: Readonly<Partial<Record<ErrorCode, number>>>;
-  /** The calls that failed with a GraftError, by its code. */
+  /** Those of the `calls` that failed with a GraftError, by its code. */
   readonly failures: Readonly<Partial<Record<ErrorCode, number>>>;
   /** The claims that are held now. */
   readonly claims: number;
   /** The number of `claimLost` events. */
   readonly claimsLost: number;
-  /** The watches and mirrors that are open now. */
+  /** The watches and mirrors that are open now, including the library's own. */
   readonly watches: number;
   /** The memory of the commands and reads that wait for an answer. */
   readonly queuedBytes: number;

@@ -86,15 +86,27 @@ function nodeMetrics({ status, ...sample }: NodeSample): Metric[] {
       "Proposals that the node has committed and answered as the leader.",
       committed,
     ),
-    gauge("proposals_pending", "Proposals that the node has received and not answered yet.", sample.proposalsPending),
+    gauge(
+      "proposals_pending",
+      "Proposals that have left the leader's queue and have no answer yet. See also graft_requests_queued.",
+      sample.proposalsPending,
+    ),
     counter(
       "proposals_failed_total",
-      "Proposals that the node answered with an error.",
+      "Proposals that failed after they had left the leader's queue. See also graft_requests_shed_total.",
       by("code", sample.proposalsFailed),
     ),
-    histogram("commit_duration_seconds", "Time from the arrival of a proposal to its result.", sample.commitTime),
+    histogram(
+      "commit_duration_seconds",
+      "Time from when a proposal leaves the leader's queue to its result. See also graft_requests_queued.",
+      sample.commitTime,
+    ),
     histogram("wal_fsync_duration_seconds", "Time of one write to the log, with its sync.", sample.syncTime),
-    histogram("event_loop_delay_seconds", "Lateness of a timer in the Raft thread.", sample.eventLoopDelay),
+    histogram(
+      "event_loop_delay_seconds",
+      "Lateness of a timer in the Raft thread. It misses up to the first 125 ms of each stall.",
+      sample.eventLoopDelay,
+    ),
   ];
 }
 

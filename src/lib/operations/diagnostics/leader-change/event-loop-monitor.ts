@@ -1,7 +1,7 @@
 /**
  * Measures how long this thread's event loop stalled, and why. A timer is due `periodMs` after each sample, and its
- * lateness is the length of the stall. The operating system's statistics show whether the thread ran other code, waited
- * for a CPU, or did neither and so was frozen.
+ * lateness counts as the length of the stall, so the part before the timer was due is missed. The operating system's
+ * statistics show whether the thread ran other code, waited for a CPU, or did neither and so was frozen.
  *
  * A sample costs two system calls. The timer does not wake a thread that handles heartbeats anyway, because `beat`
  * takes a sample too. `stallsSince` checks the clock first, so it reports a stall even before the late timer has fired.

@@ -93,7 +93,11 @@ export interface Why {
   readonly cause: WhyCause;
   /** The nodes that the cause affected. The list is empty if the cause concerns no particular node. */
   readonly blamed: readonly NodeId[];
-  /** How long the cause lasted, if it has a duration. */
+  /**
+   * How long the cause had lasted when the old leader stepped down or was replaced, or null if it has no duration. The
+   * cause may have gone on. Only a stall of the old leader itself (`paused`, `eventLoopBlocked`) is measured to its
+   * end.
+   */
   readonly forMs: number | null;
   /** False if a later observation may still refine this record. */
   readonly final: boolean;

@@ -58,7 +58,8 @@ function start() {
     return bench.use;
   };
   const meter = { read, close: () => undefined };
-  const monitor = new EventLoopMonitor(bench, meter, 100);
+  const delays: number[] = [];
+  const monitor = new EventLoopMonitor(bench, meter, 100, (ms) => delays.push(ms));
   bench.runs(1_000);
   const beats = (times: number, everyMs: number): void => {
     for (let nth = 0; nth < times; nth += 1) {
@@ -66,10 +67,19 @@ function start() {
       monitor.beat(bench.nowMs());
     }
   };
-  return { bench, monitor, beats };
+  return { bench, monitor, beats, delays };
 }
 
 describe("a stall of the event loop", () => {
+  test("counts as a delay only from when the timer was due, which is 125 ms after the last sample", () => {
+    const { bench, delays } = start();
+    expect(delays.splice(0)).toEqual([0, 0, 0, 0, 0, 0, 0, 0]);
+    bench.stalls(130, 130, 0);
+    bench.runs(120);
+    bench.stalls(130, 130, 0);
+    expect(delays).toEqual([5, 125]);
+  });
+
   test("is not recorded when timers are on time or slightly late", () => {
     const { bench, monitor } = start();
     bench.stalls(60, 0, 0);
