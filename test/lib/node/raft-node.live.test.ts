@@ -5,7 +5,14 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
-import { type Lead, type RaftNode, type RaftNodeOptions, startNode, verify } from "../../../src/index.ts";
+import {
+  connectMembers,
+  type Lead,
+  type RaftNode,
+  type RaftNodeOptions,
+  startNode,
+  verify,
+} from "../../../src/index.ts";
 import { type Broker, startBroker } from "../../../src/lab/broker/server.ts";
 import { leaseHolder } from "../../e2e/own-cluster.ts";
 import { eventually } from "../../support/eventually.ts";
@@ -190,6 +197,16 @@ describe.each(["same", "worker"] as const)("a node with thread: %s", (thread) =>
       { error: { code: "NODE_REMOVED" } },
     ]);
     expect(await joiner.health()).toEqual({ live: false, ready: false, reason: "stopped", error: "NODE_REMOVED" });
+  });
+
+  test("stops when a client of connectMembers removes it", async () => {
+    const joiner = await start("n5", { join: true });
+    const failed = new Promise((resolve) => joiner.on("error", resolve));
+    const { client, close } = await connectMembers({ cluster: "zy", servers: broker.url, name: "admin" });
+    onTestFinished(close);
+    await expect.poll(() => client.remove("n5")).toBeUndefined();
+    expect(await votersOf(leader)).toEqual(["n1", "n2", "n3"]);
+    expect(await failed).toMatchObject({ code: "NODE_REMOVED" });
   });
 
   test("has drained its work, handed over and released its folder when close() resolves", async () => {

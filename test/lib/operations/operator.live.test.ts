@@ -19,6 +19,7 @@ import {
 } from "../../../src/index.ts";
 import { type Broker, startBroker } from "../../../src/lab/broker/server.ts";
 import { readDelays } from "../../../src/lab/timing/cluster-delays.ts";
+import { directSubject, proposals, reads } from "../../../src/lib/nats/subjects.ts";
 import { openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
 import { eventually } from "../../support/eventually.ts";
 import { CALM } from "../../support/live-cluster.ts";
@@ -163,6 +164,33 @@ test("locks(), clients() and the metrics show the holders and waiters of a names
   );
 });
 
+async function scrape(): Promise<(name: string) => number> {
+  const text = await node.metrics();
+  return (name) => Number(new RegExp(`^graft_${name} (.+)$`, "m").exec(text)?.[1]);
+}
+
+test("the metrics count a stall in seconds, less at most 125 ms, and time a put's commit and sync", async () => {
+  const { kv } = await client({});
+  await kv.put("timed", "1");
+  const beganMs = performance.now();
+  const before = await scrape();
+  await kv.put("timed", "2");
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400);
+  const grown = async (name: string): Promise<number> => (await scrape())(name) - before(name);
+  await expect.poll(() => grown("event_loop_delay_seconds_sum")).toBeGreaterThan(0.27);
+  const histograms = ["event_loop_delay", "commit_duration", "wal_fsync_duration"];
+  const sums = await Promise.all(histograms.map((name) => grown(`${name}_seconds_sum`)));
+  // A timer may have been due already at the first scrape, so the bound is generous.
+  const tookSeconds = (performance.now() - beganMs) / 1000;
+  for (const seconds of sums) expect(seconds).toSatisfy((sum) => sum > 0 && sum < 5 * tookSeconds);
+});
+
+test("the metrics show the resident size of this process, and the limit that the node was given", async () => {
+  const read = await scrape();
+  expect(read("memory_resident_bytes") / process.memoryUsage.rss()).toSatisfy((ratio) => ratio > 1 / 3 && ratio < 3);
+  expect(read("memory_resident_limit_bytes")).toBe(MEMORY_BYTES);
+});
+
 test("evict() lets a lease run out, and ends it at once with `now`", async () => {
   await hold(await client({ name: "stuck", ttlMs: 600_000 }), "job");
   const [stuck] = await operator.clients({ client: "stuck" });
@@ -186,3 +214,25 @@ test("deleteNamespace() reports what is left until its signal aborts, and otherw
   await operator.deleteNamespace("old", { onProgress: () => void operator.evict(last, { now: true }).catch(() => {}) });
   await expect(operator.namespace("old")).rejects.toMatchObject({ code: "UNKNOWN_NAMESPACE" });
 });
+
+test.each([
+  ["default", "replies.app", "replies.app."],
+  ["outside", "replies.app", "graft-ns.zy.outside.replies.app."],
+  ["inside", "graft-ns.zy.inside.app", "graft-ns.zy.inside.app."],
+])(
+  "a client of the namespace %s with the inboxPrefix %s is answered under %s",
+  async (namespace, inboxPrefix, under) => {
+    if (namespace !== "default") await operator.createNamespace(namespace);
+    const tap = await connectNats({ servers: broker.url });
+    onTestFinished(() => tap.close());
+    const replies: string[] = [];
+    for (const subject of [proposals("zy", namespace), reads("zy", namespace)])
+      tap.subscribe(directSubject("n1", subject), { callback: (_, { reply }) => void replies.push(reply ?? "") });
+    await tap.flush();
+    const { kv } = await client({ namespace, inboxPrefix });
+    await kv.put("prefix", inboxPrefix);
+    expect((await kv.get("prefix"))?.string()).toBe(inboxPrefix);
+    await tap.flush();
+    expect(new Set(replies.map((reply) => reply.slice(0, under.length)))).toEqual(new Set([under]));
+  },
+);
