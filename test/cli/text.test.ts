@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { objectLine } from "../../src/cli/terminal/json-lines.ts";
-import { formatMoment, formatSpan, formatTime } from "../../src/i18n/format.ts";
+import { formatBytes, formatMoment, formatSpan, formatTime } from "../../src/i18n/format.ts";
 import { editDistance } from "../../src/i18n/suggest.ts";
 import { clipText, padEndTo, padStartTo, printable, textWidth } from "../../src/i18n/text-width.ts";
 import { clipSpans, span, spansText, spansWidth } from "../../src/lab/cluster/text/span.ts";
@@ -101,6 +101,15 @@ test.each([
   [3_599_600, "1 h 00 m"],
   [7_380_000, "2 h 03 m"],
 ])("a span of %d ms is formatted as %s", (spanMs, text) => expect(formatSpan(spanMs)).toBe(text));
+
+test.each([
+  [999, "999"],
+  [1000, "1.0K"],
+  [256 * 1024, "256K"],
+  [3.5 * 2 ** 20, "3.5M"],
+  [17 * 2 ** 30, "17.0G"],
+  [900 * 2 ** 40, "900T"],
+])("a size of %d bytes is formatted as %s", (bytes, text) => expect(formatBytes(bytes)).toBe(text));
 
 test("a time since the start is formatted in seconds with three decimals", () => {
   expect(formatMoment(12.3456)).toBe("   0.012");

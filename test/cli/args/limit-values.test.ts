@@ -1,6 +1,6 @@
 /** How the values of limits such as storeBytes are parsed from the command line, and formatted for output. */
 import { expect, test } from "vitest";
-import { formatLimitValue, parseLimitValue } from "../../../src/cli/args/limit-values.ts";
+import { formatLimitValue, formatSize, parseLimitValue } from "../../../src/cli/args/limit-values.ts";
 
 test.each([
   ["storeBytes", "4GiB", 4 * 2 ** 30],
@@ -26,3 +26,18 @@ test.each([
 ])("the invalid limit value %s=%s is refused", (limit, text) => {
   expect(parseLimitValue(limit, text)).toBeNull();
 });
+
+test.each([
+  ["storeBytes", 3 * 1024, "3KiB"],
+  ["storeBytes", 2 * 1024 ** 4, "2TiB"],
+  ["leaseTtlMs", 1500, "1500ms"],
+  ["leaseTtlMs", 90_000, "90s"],
+  ["leaseTtlMs", 600_000, "10m"],
+  ["leaseTtlMs", 7_200_000, "2h"],
+])("the limit %s=%i is formatted as %s", (limit, value, text) => expect(formatLimitValue(limit, value)).toBe(text));
+
+test.each([
+  [1023, "1023B"],
+  [500 * 1024, "500KiB"],
+  [1.5 * 1024 ** 3, "1.5GiB"],
+])("a size of %i bytes is formatted as %s", (bytes, text) => expect(formatSize(bytes)).toBe(text));

@@ -88,11 +88,11 @@ describe("a history of operations", () => {
     history.begin("c1", 0, put("a"))(done(1));
     clock.nowMs = 500;
     history.begin("c1", 0, put("b"))(done(2));
-    expect(history.longestOutage.forMs).toBeGreaterThan(495);
+    expect(history.longestOutage.forMs).toBeCloseTo(500, -1);
     expect(history.longestOutage.fromMs).toBeLessThan(10);
     clock.nowMs = 2_000;
     history.begin("c1", 0, get)(read("b", 2));
-    expect(history.longestOutage.forMs).toBeGreaterThan(1_495);
+    expect(history.longestOutage.forMs).toBeCloseTo(1_500, -1);
   });
 });
 

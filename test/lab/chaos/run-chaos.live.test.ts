@@ -17,7 +17,10 @@ test("a chaos run lasts for durationMs, and writes the operations of its clients
   const cluster = await start(1);
   const beganMs = performance.now();
   const report = await runChaos(cluster, { level: "gentle", seed: 7, durationMs: 1000, clients: 2, historyFile });
-  expect(performance.now() - beganMs).toBeGreaterThanOrEqual(1000);
+  const tookMs = performance.now() - beganMs;
+  expect(tookMs).toBeGreaterThanOrEqual(1000);
+  expect(report.durationMs).toSatisfy((ms) => ms > 990 && ms <= tookMs);
+  expect(report.longestOutageFromMs + report.longestOutageMs).toBeLessThanOrEqual(tookMs);
   expect(report).toMatchObject({ verdict: "ok", violations: [], seed: 7, level: "gentle" });
   const lines = readFileSync(historyFile, "utf8").trimEnd().split("\n");
   expect(lines).toHaveLength(report.operations);

@@ -1,5 +1,5 @@
 /** The timeline of a run stays short and readable, whatever the run repeats. */
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { RunTimeline } from "../../../src/lab/cluster/text/run-timeline.ts";
 import { lockLost } from "../../../src/lib/client/claims/lock-lost.ts";
 
@@ -9,6 +9,17 @@ const linesOf = (timeline: RunTimeline, count?: number): string[] =>
     .text("en", count)
     .split("\n")
     .map((line) => line.slice(10));
+
+test("the timeline shows the time since the run began, and how long a pending wait has lasted", () => {
+  const now = vi.spyOn(performance, "now").mockReturnValue(5000);
+  onTestFinished(() => now.mockRestore());
+  const timeline = new RunTimeline();
+  now.mockReturnValue(6500);
+  timeline.observe({ type: "leaderChange", node: "n1", term: 1 });
+  void timeline.waiting((translate, time) => translate("timeline.waitsLeader", { time }), new Promise(() => {}));
+  now.mockReturnValue(9200);
+  expect(timeline.text("en")).toBe("   1.500  n1 leads term 1\n   4.200  waitForLeader has waited 2.7 s for a leader");
+});
 
 test("the timeline keeps the last 1000 entries, and says how many it has left out", () => {
   const timeline = new RunTimeline();

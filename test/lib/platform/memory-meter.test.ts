@@ -1,9 +1,22 @@
-/** The limits that the memory meter finds. `test/e2e/memory.live.test.ts` runs the meter in a real node. */
-import { expect, test } from "vitest";
+/** What the memory meter reads, and its limits. `test/e2e/memory.live.test.ts` runs the meter in a real node. */
+import { getHeapSpaceStatistics } from "node:v8";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { cgroupLimitBytes } from "../../../src/lib/platform/cgroup-limit.ts";
-import { oldSpaceLimit } from "../../../src/lib/platform/memory-meter.ts";
+import { oldSpaceLimit, openMemoryMeter } from "../../../src/lib/platform/memory-meter.ts";
 
 const MIB = 2 ** 20;
+
+test("the meter reports the resident size, its limit and the old generation of the heap in bytes", () => {
+  const rss = vi.spyOn(process.memoryUsage, "rss").mockReturnValue(123_456_789);
+  onTestFinished(() => rss.mockRestore());
+  const meter = openMemoryMeter(() => {}, { warn: () => {} } as never, 700 * MIB);
+  onTestFinished(() => meter.close());
+  const { heapBytes, ...resident } = meter.read();
+  expect(resident).toMatchObject({ residentBytes: 123_456_789, residentLimitBytes: 700 * MIB });
+  const oldSpace = getHeapSpaceStatistics().find((space) => space.space_name === "old_space");
+  expect(heapBytes).toBeGreaterThan((oldSpace?.space_used_size ?? Number.NaN) / 2);
+  expect(heapBytes).toBeLessThan(4 * process.memoryUsage().heapUsed);
+});
 
 test.each([
   [524, undefined, "", 524],

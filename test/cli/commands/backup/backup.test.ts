@@ -8,7 +8,8 @@ import { RESTORE_COMMAND } from "../../../../src/cli/commands/backup/restore.ts"
 import { VERIFY_COMMAND } from "../../../../src/cli/commands/backup/verify.ts";
 import { type CliCommand, runCommand } from "../../../../src/cli/framework/command.ts";
 import { ProgressBar } from "../../../../src/cli/terminal/progress-bar.ts";
-import { backupOf, busyReplica } from "../../../lib/node/restore/old-cluster.ts";
+import { formatBytes } from "../../../../src/i18n/format.ts";
+import { backupOf, busyReplica, releasedFiles } from "../../../lib/node/restore/old-cluster.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
 import { FakeStream } from "../../fake-environment.ts";
 import { FakeTerminal } from "../../fake-terminal.ts";
@@ -90,6 +91,21 @@ test.each([
   expect((await run(VERIFY_COMMAND, [file, "--lang", language])).stdout).toMatch(row);
   const restored = await run(RESTORE_COMMAND, [file, "--data", join(folder, "data"), "--lang", language]);
   expect(restored.stdout).toContain(sentence);
+});
+
+test("restore shows its wait, and the TTL of an old client that exceeds the wait", async () => {
+  const args = [await backupOf(busyReplica()), "--data", await testFolder(), "--max-ttl", "4500ms"];
+  expect(await run(RESTORE_COMMAND, args)).toMatchObject({
+    stdout: expect.stringContaining("For 4.5 s after its start"),
+    stderr: expect.stringContaining("had a TTL of 20.0 s"),
+  });
+});
+
+test("verify shows the size of a folder's log and snapshot", async () => {
+  const folder = await testFolder();
+  for (const [name, bytes] of releasedFiles("a")) writeFileSync(join(folder, name), bytes);
+  const { bytes } = JSON.parse((await run(VERIFY_COMMAND, [folder, "--json"])).stdout);
+  expect((await run(VERIFY_COMMAND, [folder])).stdout).toMatch(new RegExp(`size +${formatBytes(bytes)}\n`));
 });
 
 test("verify exits with 130 when a signal interrupts it", async () => {

@@ -309,6 +309,17 @@ test("an import that would exceed the store's size limit writes nothing, but one
   expect((await runImport(LIST, { space, stored: new Map(ENTRIES) })).code).toBe(0);
 });
 
+test("the progress bar of an import shows the share that has been written", async () => {
+  const file = lines(Array.from({ length: 1024 }, (_, at) => ({ key: `k${1000 + at}`, value: "" })));
+  const onPut = (_: string, fake: FakeEnvironment): void => {
+    fake.nowMs += 1;
+  };
+  const { errors } = await runImport(file, { onPut });
+  expect([...errors.matchAll(/importing +(\d+)%/g)].map(([, percent]) => Number(percent))).toEqual([
+    0, 25, 50, 75, 100,
+  ]);
+});
+
 describe("an interrupted import says how many keys it has written", () => {
   const file = lines(Array.from({ length: 600 }, (_, at) => ({ key: `k${at}`, value: "" })));
 

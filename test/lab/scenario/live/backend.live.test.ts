@@ -4,8 +4,17 @@ import { parseScenario } from "../../../../src/lab/scenario/language/parse.ts";
 import { playLive } from "../../../../src/lab/scenario/live/backend.ts";
 import { steadyScenario } from "../../../support/steady-scenario.ts";
 
-const play = async (text: string) =>
-  (await playLive(steadyScenario(parseScenario(text)), { nats: null, broker: "embedded", seed: 1 })).failure;
+/** Plays a scenario, checks that its reported time lies within the time of the call, and returns its failure. */
+async function play(text: string) {
+  const beganMs = performance.now();
+  const statementsMs: number[] = [];
+  const onStatement = (): void => void statementsMs.push(performance.now());
+  const options = { nats: null, broker: "embedded", seed: 1, onStatement } as const;
+  const { failure, elapsedMs } = await playLive(steadyScenario(parseScenario(text)), options);
+  expect(elapsedMs).toBeGreaterThanOrEqual(Math.max(...statementsMs) - statementsMs[0]);
+  expect(elapsedMs).toBeLessThanOrEqual(performance.now() - beganMs);
+  return failure;
+}
 
 test("requests, faults and expectations act on the nodes that a live scenario names", async () => {
   const failure = await play(`

@@ -77,6 +77,28 @@ test("a trace keeps only samples of a flood of messages, but always records a ch
   expect(records.filter(({ isKey }) => isKey).map(({ view }) => view?.term)).toEqual([1, 2]);
 });
 
+test("a trace times syncs and the gaps between heartbeats, and dates its records from the observer's origin", () => {
+  const { state, tracing, time, observer } = traced();
+  const heartbeat = { ...ack, body: { type: "heartbeat" } } as Message;
+  tracing.collect(observer("a"), REQUEST);
+  for (const [ms, written, durable] of [
+    [100, 1, 0],
+    [104, 1, 1],
+    [200, 2, 1],
+    [230, 2, 2],
+  ]) {
+    time.ms = ms;
+    Object.assign(state, { writeId: written, durableWriteId: durable });
+    tracing.stepped({ type: "receive", message: heartbeat });
+  }
+  const trace = tracing.collect(observer("a"), { ...REQUEST, originMs: 30 });
+  expect(trace?.measurements).toMatchObject({
+    sync: { count: 2, sumMs: 34, maxMs: 30 },
+    heartbeatGap: { count: 3, sumMs: 130, maxMs: 96 },
+  });
+  expect(trace?.records.at(-1)?.atMs).toBe(200);
+});
+
 test("each observer of a trace gets all records, and the number of observers is limited", () => {
   const { tracing, observer, receive } = traced();
   const all = Array.from({ length: OBSERVERS_MAX }, (_, at) => observer(`o${at}`));
@@ -106,6 +128,16 @@ test("a trace's summary of a node shows where each term begins in the log, and a
     { key: "键/0", text: `${"值".repeat(120)}…`, bytes: 27_000, revision: 1 },
   ]);
   expect(viewer.store("b").keys).toMatchObject([{ text: null, bytes: 1 }]);
+});
+
+test("a trace's summary of a node shows the time left of its election timer, its lease and a client's lease", () => {
+  const { state, store } = traced();
+  Object.assign(state.role, { electionDeadlineMs: 1612 });
+  Object.assign(state, { lease: { fromMs: 900, untilMs: 1250 } });
+  store.state.leases.add({ id: "l".repeat(16), ttlMs: 9000, client: "web" } as never, 1);
+  const viewer = createViewer({ state, store, clock: { nowMs: () => 1000 }, leaseDeadlineMs: () => 7500 });
+  expect(viewer.view()).toMatchObject({ timerMs: 612, leaseMs: 250 });
+  expect(viewer.store("").leases).toEqual([{ client: "web", ttlMs: 9000, leftMs: 6500 }]);
 });
 
 test("the handler of the operator's trace request answers a valid request, and refuses a malformed one", () => {

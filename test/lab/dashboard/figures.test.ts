@@ -1,0 +1,38 @@
+/** Compares the rates and times that the dashboard shows with the values that the tests give. */
+import { expect, onTestFinished, test, vi } from "vitest";
+import { Feed } from "../../../src/lab/dashboard/feed.ts";
+import { clockTime, exactSeconds, seconds } from "../../../src/lab/dashboard/page/text.ts";
+import type { PageMessage } from "../../../src/lab/dashboard/protocol.ts";
+import { sharedClockMs } from "../../../src/lab/dashboard/shared-clock.ts";
+import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
+
+test("a sample has the commits per second of its own interval, and the mean over all nodes' measurements", () => {
+  const sent: PageMessage[] = [];
+  const feed = new Feed((message) => sent.push(message));
+  const tickWith = (atMs: number, commit: number): void => {
+    feed.record([{ atMs, node: "n1", view: { role: "leader", term: 1, commit, last: commit } as never }]);
+    feed.tick(atMs);
+  };
+  tickWith(3000, 100);
+  feed.measure({
+    ...noMeasurements(),
+    commit: { count: 2, sumMs: 9, maxMs: 7 },
+    sync: { count: 1, sumMs: 4, maxMs: 4 },
+  });
+  feed.measure({ ...noMeasurements(), sync: { count: 3, sumMs: 1, maxMs: 0.5 } });
+  tickWith(4250, 600);
+  expect(sent.filter(({ type }) => type === "sample")).toMatchObject([
+    { commitsPerSecond: 400, commit: [4.5, 7], sync: [1.25, 4], heartbeatGap: null },
+  ]);
+});
+
+test("the page shows a moment in seconds, and on an axis in minutes and hours", () => {
+  expect([seconds(7185.101), exactSeconds(7185.101)]).toEqual(["7.185", "7.185101"]);
+  expect([5000, 125_000, 7_384_000].map(clockTime)).toEqual(["0:05", "2:05", "2:03:04"]);
+});
+
+test("the clock of the traces counts ms", () => {
+  const ns = vi.spyOn(process.hrtime, "bigint").mockReturnValue(7_185_101_999n);
+  onTestFinished(() => ns.mockRestore());
+  expect(sharedClockMs()).toBe(7185.101);
+});
