@@ -115,7 +115,8 @@ test.each(["verify of a folder", "rescue"])("%s ends at the size of the log and 
 });
 
 test("rescue reports the whole snapshot as read before it asks for confirmation", async () => {
-  const environment = environmentOn(await diskWith());
+  const environment = environmentOn(new MemoryFileSystem());
+  await restoreBackup(await backupOf(busyReplica()), { dataDir: FOLDER }, environment);
   const reports = await reportsOf((options) => rescueFolder(FOLDER, { confirm: () => false, ...options }, environment));
   expect(reports.at(-1)?.bytes).toBe(reports[0].totalBytes);
 });
