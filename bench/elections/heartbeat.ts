@@ -13,6 +13,8 @@ import { availableParallelism, tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Cluster } from "../../src/lab/cluster/cluster.ts";
 import { decodeRecording, type RecordedStep } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
+import { idleCorePercent } from "../clusters/idle-cpu.ts";
+import { cpuUsOf } from "../clusters/scratch.ts";
 import { pause } from "../clusters/trial.ts";
 import { WorkerCluster } from "../clusters/worker-cluster.ts";
 import { type BenchOptions, sizeOf } from "../harness/arguments.ts";
@@ -92,11 +94,7 @@ async function cpu(
       second();
     }
     for (let left = options.trials; left > 0 && !signal.aborted; left -= 1) {
-      const before = process.cpuUsage();
-      const startedMs = performance.now();
-      await pause(SECOND_MS);
-      const { user, system } = process.cpuUsage(before);
-      used.add((user + system) / 10 / (performance.now() - startedMs));
+      used.add(await idleCorePercent(SECOND_MS, () => cpuUsOf([])));
       second();
     }
   } finally {

@@ -4,8 +4,9 @@
  */
 import { performance } from "node:perf_hooks";
 import { tuneGarbageCollection } from "../../src/lab/cluster/memory.ts";
+import { idleCorePercent } from "../clusters/idle-cpu.ts";
 import { serveJob } from "../clusters/job-process.ts";
-import { residentMibOf } from "../clusters/scratch.ts";
+import { cpuUsOf, residentMibOf } from "../clusters/scratch.ts";
 import { pause } from "../clusters/trial.ts";
 import { warmUp } from "../systems/peers/contest.ts";
 import { drive } from "../systems/peers/load.ts";
@@ -68,7 +69,7 @@ async function nodesJob({ nodes, elections, commits }: Extract<ScaleJob, { type:
   const startMs = performance.now() - startedMs;
   try {
     await pause(SETTLE_MS);
-    const idlePercent = await idle();
+    const idlePercent = await idleCorePercent(IDLE_MS, () => cpuUsOf([]));
     const residentMib = residentMibOf(process.pid);
     const failoverMs: number[] = [];
     for (let trial = 0; trial < elections; trial += 1) failoverMs.push(await peer.cluster.failOver());
@@ -78,15 +79,6 @@ async function nodesJob({ nodes, elections, commits }: Extract<ScaleJob, { type:
   } finally {
     await peer.close();
   }
-}
-
-/** Returns the idle CPU use in percent of a core. */
-async function idle(): Promise<number> {
-  const before = process.cpuUsage();
-  const startedMs = performance.now();
-  await pause(IDLE_MS);
-  const { user, system } = process.cpuUsage(before);
-  return (user + system) / 10 / (performance.now() - startedMs);
 }
 
 async function commitRate(peer: Ours, count: number): Promise<Pick<NodesResult, "commitsPerSecond" | "commitCpuUs">> {

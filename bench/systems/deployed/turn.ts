@@ -4,6 +4,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { dirname, join } from "node:path";
+import { idleCorePercent } from "../../clusters/idle-cpu.ts";
 import { serveJob } from "../../clusters/job-process.ts";
 import { ProcessCluster } from "../../clusters/process-cluster.ts";
 import { cpuUsOfOther, residentMibOf, Scratch } from "../../clusters/scratch.ts";
@@ -149,10 +150,7 @@ async function measureIdle({ deployment, seconds, report }: Turn): Promise<void>
   const { pids } = deployment.members;
   const usedUs = (): number => pids.reduce((sum, pid) => sum + cpuUsOfOther(pid), 0);
   await pause(1000 * seconds * IDLE_FACTORS.wait);
-  const beforeUs = usedUs();
-  const startedMs = performance.now();
-  await pause(1000 * seconds * IDLE_FACTORS.measure);
-  report("idleCpu", (usedUs() - beforeUs) / 10 / (performance.now() - startedMs));
+  report("idleCpu", await idleCorePercent(1000 * seconds * IDLE_FACTORS.measure, usedUs));
   report("idleMemory", Math.max(...pids.map(residentMibOf)));
 }
 

@@ -12,6 +12,7 @@ import { performance } from "node:perf_hooks";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { type NatsServer, startNatsServer } from "../../../src/lab/broker/nats-server.ts";
+import { idleCorePercent } from "../../clusters/idle-cpu.ts";
 import { cpuUsOfOther, findProgram, Scratch, ServerProcess } from "../../clusters/scratch.ts";
 
 export interface Timeouts {
@@ -185,12 +186,8 @@ export class ElectionCluster {
   }
 
   /** Returns the CPU use of the idle nodes, in percent of a core. */
-  async idlePercent(forMs: number): Promise<number> {
-    const used = (): number => this.#nodes.reduce((sum, { process }) => sum + cpuUsOfOther(process.pid), 0);
-    const beforeUs = used();
-    const startedMs = performance.now();
-    await new Promise((resolve) => setTimeout(resolve, forMs));
-    return (used() - beforeUs) / 10 / (performance.now() - startedMs);
+  idlePercent(forMs: number): Promise<number> {
+    return idleCorePercent(forMs, () => this.#nodes.reduce((sum, { process }) => sum + cpuUsOfOther(process.pid), 0));
   }
 
   async close(): Promise<void> {
