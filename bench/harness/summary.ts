@@ -59,7 +59,9 @@ export interface BenchSummary {
   readonly skipped?: readonly FailedSetting[];
 }
 
-const rounded = (value: number): number => Math.round(value * 1000) / 1000;
+/** Rounds to thousandths, but keeps three digits, because the charts show the inverse of a ratio such as 0.00125. */
+const rounded = (value: number): number =>
+  Math.abs(value) < 0.1 ? Number(value.toPrecision(3)) : Math.round(value * 1000) / 1000;
 
 /** Returns the percentile `share` of ascending numbers, by nearest rank. */
 export const atShare = (sorted: ArrayLike<number>, share: number): number =>

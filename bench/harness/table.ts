@@ -17,7 +17,7 @@ export function supportsPercentile(n: number, percentile: keyof typeof PERCENTIL
   return rank > 1 && rank < n;
 }
 
-/** Results are kept in thousandths, so smaller values have fewer digits. */
+/** A table shows at most thousandths, so a value below 0.1 has fewer digits. */
 export function threeDigits(value: number): string {
   const rounded = Number(value.toPrecision(3));
   if (rounded === 0 || rounded >= 100) return String(rounded);
