@@ -34,7 +34,7 @@ async function loseFollower(cluster: Cluster, dataDir: string): Promise<Enduranc
   return { type: "lost", node };
 }
 
-async function replaceFollower(cluster: Cluster): Promise<EnduranceMessage> {
+export async function replaceFollower(cluster: Cluster): Promise<EnduranceMessage> {
   const node = cluster.nodeIds.find((id) => !cluster.node(id).running) ?? "";
   const startedMs = performance.now();
   await cluster.replace(node);

@@ -15,13 +15,20 @@ interface Summary {
     readonly name: string;
     readonly n?: number;
     readonly p50?: number;
+    readonly max?: number;
     readonly rate?: number;
+    readonly unit: string;
   }[];
 }
 
+/** Also checks that the times, some of which come from the clocks of other processes, fit into the run. */
 async function bench(...args: string[]): Promise<Summary> {
+  const startedMs = performance.now();
   const { stdout } = await promisify(execFile)(process.execPath, [PROGRAM, ...args, "--json"], { timeout: 90_000 });
-  return JSON.parse(stdout);
+  const runMs = performance.now() - startedMs;
+  const summary: Summary = JSON.parse(stdout);
+  expect(summary.cases.filter(({ unit, max = 0 }) => unit === "ms" && !(max >= 0 && max < runMs))).toEqual([]);
+  return summary;
 }
 
 describe("npm run bench", () => {

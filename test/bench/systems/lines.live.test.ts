@@ -1,0 +1,40 @@
+/** The slow lines of the benchmarks are as slow as their cases say, and no slower. The sockets are real, but not time. */
+import { once } from "node:events";
+import { type AddressInfo, connect, createServer } from "node:net";
+import { setImmediate as nextTurn } from "node:timers/promises";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { LongLine } from "../../../bench/systems/degraded/long-line.ts";
+import { SharedLine } from "../../../bench/systems/neighbours/line.ts";
+
+/** Sends 20 bytes over the line, and returns the virtual time until it has passed them on. */
+async function crossingMs(line: LongLine | SharedLine): Promise<number> {
+  vi.useFakeTimers({ toFake: ["setTimeout", "performance"] });
+  const server = createServer().listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const near = connect(await line.route((server.address() as AddressInfo).port), "127.0.0.1");
+  const [far] = await once(server, "connection");
+  onTestFinished(() => {
+    vi.useRealTimers();
+    for (const socket of [near, far]) socket.destroy();
+    server.close();
+  });
+  const startedMs = performance.now();
+  near.write(Buffer.alloc(20));
+  while (vi.getTimerCount() === 0) await nextTurn();
+  await Promise.all([once(far, "data"), vi.runAllTimersAsync()]);
+  return performance.now() - startedMs;
+}
+
+test("a long line holds bytes back for its delay", async () => {
+  const line = new LongLine();
+  line.delayMs = 50;
+  expect(await crossingMs(line)).toBe(50);
+  // The end of the connection must not leave a timer to the next test.
+  line.delayMs = 0;
+});
+
+test("a line of 500 bytes a second takes 40 ms for 20 bytes, less the millisecond that a timer cannot wait", async () => {
+  const line = new SharedLine(500);
+  onTestFinished(() => line.close());
+  expect(await crossingMs(line)).toBe(39);
+});

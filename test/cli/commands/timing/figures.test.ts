@@ -1,0 +1,137 @@
+/** `graft timing` gets known results from its measurements, and must show each of them with its unit. */
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { TIMING_COMMAND } from "../../../../src/cli/commands/timing/command.ts";
+import { liveVerdictOf } from "../../../../src/cli/commands/timing/report.ts";
+import { runCommand } from "../../../../src/cli/framework/command.ts";
+import * as thisProcess from "../../../../src/cli/framework/this-process.ts";
+import * as pools from "../../../../src/lab/simulator/search/pool.ts";
+import { usedHeartbeatMs } from "../../../../src/lab/timing/conditions.ts";
+import * as live from "../../../../src/lab/timing/live.ts";
+import * as channels from "../../../../src/lib/operations/operator/channel.ts";
+import { encodeDelays } from "../../../../src/lib/operations/operator/node-delays.ts";
+import * as statuses from "../../../../src/lib/operations/operator/status.ts";
+
+const timesOf = (p50: number) => ({ n: 3, p50, p99: 2 * p50, samplesMs: [1, p50, 2 * p50] });
+
+/** Timeouts from 500 ms have false elections, those from 1 s only lapses of the lease, and longer ones no flaw. */
+function resultOf({ setting, durationMs }) {
+  const minMs = setting.electionTimeoutMinMs;
+  const falseElections = minMs < 1000 ? 4 : 0;
+  return {
+    setting,
+    usedHeartbeatMs: usedHeartbeatMs(setting),
+    watchedMs: durationMs,
+    falseElections,
+    falseElectionsPerHour: (falseElections * 3_600_000) / durationMs,
+    leaseShare: { 500: 0.75, 1000: 0.875 }[minMs] ?? 1,
+    locksLost: minMs < 1000 ? 2 : 0,
+    flaws: { 500: ["elections"], 1000: ["lease"] }[minMs] ?? [],
+    isStable: minMs > 1000,
+    isStableForClients: minMs >= 1000,
+    idleMessagesPerSecond: 4000 / usedHeartbeatMs(setting),
+    crash: timesOf(130),
+    pause: timesOf(1.2 * minMs),
+  };
+}
+
+beforeEach(() => {
+  vi.spyOn(thisProcess, "stopSignal").mockReturnValue(new AbortController().signal);
+  const pool = { run: async (task) => resultOf(task), destroy: async () => undefined };
+  vi.spyOn(pools, "simulationPool").mockReturnValue(pool as never);
+  vi.spyOn(live, "measureLive").mockImplementation(async (task, _signal, onProgress) => {
+    onProgress(0.25);
+    return { ...resultOf(task), idleMessagesPerSecond: null };
+  });
+});
+afterEach(() => vi.restoreAllMocks());
+
+/** Returns the output, with single spaces for all white space. */
+async function timing(line: string, ...more: string[]): Promise<string> {
+  const write = vi.fn();
+  const stream = { isTTY: true, write, on: () => undefined };
+  const args = [...line.split(" "), ...more];
+  const nowMs = () => 1000 * write.mock.calls.length;
+  await runCommand(TIMING_COMMAND, { args, env: { LANG: "en", NO_COLOR: "1" }, stdout: stream, stderr: stream, nowMs });
+  return write.mock.calls.join("").replace(/\s+/g, " ");
+}
+
+const NETWORK = "--rtt 80ms --jitter 7ms --loss 2.5% --sync 20ms --pause 120ms --pause-every 45s";
+const SWEEP = `${NETWORK} --election-timeout 1s,2s --heartbeat 250 --duration 2m`;
+
+test.each([
+  ["the network", "3 nodes, round trip 80 ms, jitter 7 ms, loss 2.5%, pauses of 120 ms about every 45.0 s."],
+  ["the time of a sync", "which takes 20 ms more"],
+  ["the simulated time", "each watched for up to 2 m 00 s"],
+  ["a rejected setting", " 500-1000 100 300 130/260 600/1200 3 4 in 2 m 75% 2 40 "],
+  ["a setting with a capped heartbeat", " 1000-2000 200 (250) 600 130/260 1200/2400 3 0 in 2 m 87.5% 0 20 "],
+  ["a stable setting", " 2000-4000 250 1200 130/260 2400/4800 3 0 in 2 m 100% 0 16 "],
+  ["the progress of the live check", "Checking on worker threads 25%"],
+  ["the time of the live check", "watched for 15.0 s:"],
+  ["the live check", " 2000-4000 250 1200 130/260 2400/4800 3 0 in 15.0 s 100% 0 - "],
+  ["the failover of the advice", "A frozen leader is replaced in about 1200 ms."],
+  ["the clients' defaults", "keeps its locks for up to 20.0 s, and a call fails after 20.0 s."],
+  ["the clients' TTL", "Give ttlMs: 20000 to those"],
+  ["the capped heartbeat of the advice", "Heartbeats are sent every 200 ms"],
+  ["the lease of the advice", "holds its lease 87.5% of the time"],
+  ["the options", "electionTimeoutMinMs: 2000, electionTimeoutMaxMs: 4000, heartbeatMs: 250 }, leaseMs: 1200 }"],
+  ["the flags", "For graft node: --election-timeout 2000ms-4000ms --heartbeat 250ms"],
+  ["the command that checks", "--rtt 80ms --jitter 7ms --sync 20ms --pause 120ms --pause-every 45s --loss 2.5% "],
+])("the report of graft timing shows the figures of %s", async (_, expected) => {
+  expect(await timing(SWEEP)).toContain(expected);
+});
+
+test("the chart of graft timing has bars in proportion to their figures, and the JSON has the results", async () => {
+  const out = mkdtempSync(join(tmpdir(), "graft-timing-"));
+  onTestFinished(() => rmSync(out, { recursive: true }));
+  await timing(SWEEP, "--out", out);
+  const svg = readFileSync(join(out, "timing.svg"), "utf8");
+  const bars = [...svg.matchAll(/width="([\d.]+)" height="10".*\n.*>(.*)<\/text>/g)];
+  expect(bars.map(([, width, text]) => `${Number(width) / 130}: ${text}`)).toEqual(
+    [
+      ["0.25: 600", "1: 4 in 2 m", "1: 30.0 s in 2 m"],
+      ["0.5: 1200", "0: 0 in 2 m", "0.5: 15.0 s in 2 m"],
+      ["1: 2400", "0: 0 in 2 m", "0: 0 ms in 2 m"],
+    ].flat(),
+  );
+  expect(svg).toContain("--heartbeat 250ms, capped at 200ms");
+  expect(JSON.parse(readFileSync(join(out, "timing.json"), "utf8"))).toMatchObject({
+    durationMs: 120_000,
+    conditions: { rttMs: 80, jitterMs: 7, loss: 0.025, syncMs: 20, pauseMs: 120, pauseEveryMs: 45_000 },
+    recommended: { pause: { p50: 2400 }, watchedMs: 120_000 },
+    live: { watchedMs: 15_000 },
+    clients: { ttlMs: 20_000, callTimeoutMs: 20_000 },
+  });
+});
+
+test("graft timing --measure shows the worst delay of any node, and the time that its record covers", async () => {
+  const setting = { electionTimeoutMinMs: 500, electionTimeoutMaxMs: 1000, heartbeatMs: 50, leaseMs: 250 };
+  const reports = [
+    { setting, coveredMs: 40_000, rttMs: 79.2, syncMs: 5, pauseMs: 120 },
+    { setting, coveredMs: 90_000, rttMs: null, syncMs: 20, pauseMs: 30 },
+  ];
+  const nodes = ["n1", "n2"].map((id) => ({ id, detail: { id, report: { voters: ["n1", "n2"] } } }));
+  vi.spyOn(statuses, "requestStatus").mockResolvedValue({ state: "healthy", leader: "n1", nodes } as never);
+  const channel = { request: async () => encodeDelays(reports.shift()), close: async () => undefined };
+  vi.spyOn(channels, "openOperatorChannel").mockResolvedValue(channel as never);
+  const text = await timing("--measure --election-timeout 2s");
+  expect(text).toContain("--rtt 80ms the slowest round trips of the leader n1 in the last 40.0 s");
+  expect(text).toContain("--sync 20ms the slowest syncs of n2 in the last 1 m 30 s");
+  expect(text).toContain("--pause 120ms the longest that n1 may have stood still in the last 40.0 s");
+  expect(text).toMatch(/round trip 80 ms, .* pauses of 120 ms .* takes 20 ms more/);
+  expect(text).toContain(
+    "--heartbeat 50ms --lease 250ms (false elections). It replaces a frozen leader in about 600 ms",
+  );
+});
+
+test.each([
+  [1000, 1250, "agrees"],
+  [1000, 1251, "differs"],
+  [40, 70, "agrees"],
+  [40, 71, "differs"],
+])("a simulated median of %i ms and a live one of %i ms give the verdict %s", (simulatedMs, liveMs, verdict) => {
+  const withMedian = (ms: number) => ({ isStable: true, crash: timesOf(ms), pause: timesOf(ms) }) as never;
+  expect(liveVerdictOf(withMedian(simulatedMs), withMedian(liveMs), false)).toBe(verdict);
+});
