@@ -77,8 +77,8 @@ describe("npm run bench", () => {
   test("`coordination` measures the time until another client takes over the work of a client that stops", {
     timeout: 100_000,
   }, async () => {
-    const { cases } = await bench("coordination", "--nodes", "1", "--case", "drain", "--trials", "1");
-    expect(cases.map(({ n }) => n)).toEqual([1]);
+    const { cases } = await bench("coordination", "--nodes", "1", "--case", "disconnect,drain", "--trials", "1");
+    expect(cases.map(({ n }) => n)).toEqual([1, 1]);
     for (const { p50 } of cases) expect(p50).toBeGreaterThan(0);
   });
 

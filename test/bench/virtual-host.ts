@@ -170,6 +170,7 @@ export async function measure(line: string) {
   const { bench, options } = requestOf(...line.split(" "));
   const record = new BenchRecorder();
   const progress: number[] = [];
+  const notes: unknown[] = [];
   const startedMs = performance.now();
   await finished(
     bench.run({
@@ -177,9 +178,9 @@ export async function measure(line: string) {
       record,
       signal: new AbortController().signal,
       progress: (done, of) => progress.push(done / of),
-      note: () => undefined,
+      note: (text) => notes.push(text),
     }),
   );
   const cases = record.recorded;
-  return { bench, options, cases, figures: figuresOf(cases), progress, tookMs: performance.now() - startedMs };
+  return { bench, options, cases, figures: figuresOf(cases), progress, notes, tookMs: performance.now() - startedMs };
 }

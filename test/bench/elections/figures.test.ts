@@ -2,8 +2,10 @@
 import childProcess from "node:child_process";
 import { PassThrough } from "node:stream";
 import { beforeEach, describe, expect, test, vi } from "vitest";
+import { stepDurationsOf } from "../../../bench/elections/estimate.ts";
 import { benchTranslatorFor } from "../../../bench/harness/messages.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
+import { startChecked } from "../../../src/lab/cluster/cluster.ts";
 import * as pools from "../../../src/lab/simulator/search/pool.ts";
 import * as recordings from "../../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { requestOf } from "../request.ts";
@@ -119,6 +121,14 @@ test("`figure16` shows the time without a leader and the share of split votes, b
   });
 });
 
+test("each curve of `figure16` has the election timeouts of its name", async () => {
+  const { options } = await measure("figure16 --trials 1");
+  const used = vi.mocked(startChecked).mock.calls.map(([{ fullTiming }]) => fullTiming);
+  expect(used.map((one) => `${one.electionTimeoutMinMs}-${Math.floor(one.electionTimeoutMaxMs)}`)).toEqual(
+    options.cases,
+  );
+});
+
 /** Each follower has received a heartbeat every 104 ms until now. */
 function scriptHeartbeats(): void {
   const event = { type: "receive", message: { from: { id: "n1" }, body: { type: "heartbeat" } } };
@@ -196,4 +206,9 @@ test.each([
   const { bench, options, tookMs } = await measure(line);
   const ratio = bench.sweep.estimateMs(options) / tookMs;
   expect(Math.max(ratio, 1 / ratio)).toBeLessThan(3);
+});
+
+test("the announced time of a recovery grows by eight of each delay of the network and the disk", () => {
+  const recoveryMs = (...flags: string[]) => stepDurationsOf(requestOf("failover", ...flags).options).recoveryMs;
+  expect(recoveryMs("--rtt=80", "--jitter=5", "--sync=15") - recoveryMs()).toBe(800);
 });

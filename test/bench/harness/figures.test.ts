@@ -17,6 +17,7 @@ import { benchSummaryOf, print } from "../../../bench/harness/report.ts";
 import { FORMAT, parseResult, type ResultFile, resultText } from "../../../bench/harness/result-file.ts";
 import { flagTextsOf, settingValuesOf } from "../../../bench/harness/setting.ts";
 import { BenchSweep } from "../../../bench/harness/sweep.ts";
+import { sweepAxisOf } from "../../../bench/harness/sweep-axis.ts";
 import { valuesOfCombination } from "../../../bench/harness/sweep-plan.ts";
 import { histogramLines } from "../../../bench/harness/table.ts";
 import { recordMedians } from "../../../bench/systems/deployed.ts";
@@ -197,6 +198,14 @@ describe("on a virtual host", () => {
 describe("the axis of a chart", () => {
   test("abbreviates thousands", () => {
     expect([0.2534, 120.4, 2000, 16_384].map(shortFigure)).toEqual(["0.253", "120", "2k", "16.4k"]);
+  });
+
+  test("places the losses of a sweep in proportion", () => {
+    const { ticks } = sweepAxisOf(
+      "loss",
+      [0.01, 0.025, 0.1].map((loss) => ({ nodes: 3, loss })),
+    );
+    expect(ticks.join(" ")).toBe("0.01,1% 0.025,2.5% 0.1,10%");
   });
 
   test("has labels that say the values of their ticks", () => {

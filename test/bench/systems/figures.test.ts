@@ -158,21 +158,23 @@ describe("`neighbours`", () => {
     });
     scriptSystems(async (deployment) => {
       let addedMs = 0;
+      const failures = { greedy: 3, bystander: 2 };
       // With its lock, a round of 32 large puts takes a second.
       deployment.addedMs = () => addedMs;
       deployment.onPut = (key) => {
         addedMs = key.startsWith("greedy/") ? (deployment.title === "etcd" ? 200 : 800) : 0;
         if (key.startsWith("greedy/")) deployment.newestTerm = 9;
+        if (failures[key.split("/")[0]]-- > 0) throw new Error("refused");
       };
     });
     const run = await measure("neighbours --case writes --lines 100mbit --systems graft-ts,etcd --seconds 6");
     const figuresOf = (system: string, putMs: number) => ({
       [`writes, 100mbit, ${system}: new terms`]: "2 terms",
       [`writes, 100mbit, ${system}: bystander's lost claims`]: "0 claims",
-      [`writes, 100mbit, ${system}: bystander's failed calls`]: "0 calls",
+      [`writes, 100mbit, ${system}: bystander's failed calls`]: "2 calls",
       [`writes, 100mbit, ${system}: bystander's put`]: `${putMs} ms`,
       [`writes, 100mbit, ${system}: greedy client's operations`]: "32 /s",
-      [`writes, 100mbit, ${system}: greedy client's failed calls`]: "0 calls",
+      [`writes, 100mbit, ${system}: greedy client's failed calls`]: "3 calls",
       // In each second, 32 values of 200 kB go to two followers. That is 102.4 Mbit.
       [`writes, 100mbit, ${system}: greedy client's share of the line`]: "102.4 %",
       [`writes, 100mbit, ${system}: line in use`]: "50 %",

@@ -5,6 +5,7 @@ import fs from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, test, vi } from "vitest";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
+import * as contest from "../../../bench/systems/peers/contest.ts";
 import * as load from "../../../bench/systems/peers/load.ts";
 import { replaceFollower } from "../../../bench/throughput/endurance-cluster.ts";
 import { syncAlone } from "../../../bench/throughput/sync-alone.ts";
@@ -77,6 +78,12 @@ describe("`commit`", () => {
     });
     expect(bench.picture(cases).curves.map(({ points }) => points.join(" "))).toEqual(["1,10 20,200", "1,20 20,400"]);
     expect(progress).toEqual([0.5, 1]);
+  });
+
+  test("names the limit of outstanding bytes for which it skips a measurement", async () => {
+    vi.spyOn(contest, "warmUp").mockResolvedValue();
+    const { notes } = await measure("commit --case put --outstanding 16384 --connections 1 --value-bytes 1025");
+    expect(notes).toEqual([expect.stringContaining("more than 16 MiB would be outstanding")]);
   });
 
   test("shows the time of a write and its sync on the disk alone", async () => {

@@ -83,6 +83,20 @@ test.each([
   expect(await timing(SWEEP)).toContain(expected);
 });
 
+test("while graft timing simulates, it shows the finished settings and the time so far", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const run = async (task) => {
+    await vi.advanceTimersByTimeAsync(1400);
+    return resultOf(task);
+  };
+  vi.mocked(pools.simulationPool).mockReturnValue({ run, destroy: async () => undefined } as never);
+  const text = await timing("--election-timeout 500 --heartbeat 100");
+  expect(text.match(/Simulated \d of at most \d settings [\d.]+ m?s/g).at(-1)).toBe(
+    "Simulated 0 of at most 1 settings 1.4 s",
+  );
+});
+
 test("the chart of graft timing has bars in proportion to their figures, and the JSON has the results", async () => {
   const out = mkdtempSync(join(tmpdir(), "graft-timing-"));
   onTestFinished(() => rmSync(out, { recursive: true }));
