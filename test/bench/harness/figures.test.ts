@@ -185,6 +185,9 @@ describe("on a virtual host", () => {
   });
 
   test("the JSON has the host's cores, and its load of one minute before and after the run", async () => {
+    // The command removes variables from the environment, which later test files share.
+    const env = { ...process.env };
+    onTestFinished(() => void Object.assign(process.env, env));
     const loads = [0.25, 1.5];
     replaceBuiltin(os, "loadavg", () => [loads.shift(), 9, 9]);
     replaceBuiltin(os, "availableParallelism", () => 3);

@@ -1,4 +1,4 @@
-/** The slow lines of the benchmarks are as slow as their cases say, and no slower. The sockets are real, but not time. */
+/** The slow lines of the benchmarks are exactly as slow as their cases say. Sockets are real, and time is virtual. */
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { setImmediate as nextTurn } from "node:timers/promises";
