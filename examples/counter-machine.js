@@ -27,9 +27,10 @@ class Counter {
   }
 
   async restore(chunks) {
-    let text = "";
-    for await (const chunk of chunks) text += Buffer.from(chunk).toString();
-    this.#sum = Number(text);
+    // A chunk can end anywhere, even inside a character, so join the bytes before decoding them.
+    const parts = [];
+    for await (const chunk of chunks) parts.push(chunk);
+    this.#sum = Number(Buffer.concat(parts).toString());
   }
 }
 

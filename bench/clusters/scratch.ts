@@ -50,13 +50,13 @@ export class ServerProcess {
     ]);
     process.once("exit", this.#killNow);
     let unfinished = "";
-    this.#child.stdout?.on("data", (chunk: Buffer) => {
+    this.#child.stdout?.setEncoding("utf8").on("data", (chunk: string) => {
       const lines = (unfinished + chunk).split("\n");
       unfinished = lines.pop() ?? "";
       for (const line of lines) onLine(line);
     });
     for (const stream of [this.#child.stdout, this.#child.stderr])
-      stream?.on("data", (chunk: Buffer) => {
+      stream?.setEncoding("utf8").on("data", (chunk: string) => {
         this.#output = (this.#output + chunk).slice(-OUTPUT_KEPT);
       });
   }

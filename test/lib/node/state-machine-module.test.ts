@@ -3,6 +3,7 @@
  */
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { Readable } from "node:stream";
 import { expect, test } from "vitest";
 import { loadMachine, machineUrl, openWithMachineCheck } from "../../../src/lib/node/state-machine-module.ts";
 import { testFolder } from "../../support/live-cluster.ts";
@@ -51,4 +52,12 @@ test("loadMachine finds a state machine definition in a CommonJS module, even if
   await writeFile(file, `exports.default = { ${parts}, [Symbol.for("graft-ts.machine")]: true };`);
   const machine = (await loadMachine(machineUrl(file)))();
   expect(Buffer.from(machine.apply(Buffer.from('{"command":"one"}'), 1)).toString()).toBe('{"ok":true,"value":1}');
+});
+
+test("the example's restore decodes a character that is split between two chunks", async () => {
+  const counter = (await loadMachine(machineUrl("examples/counter-machine.js")))();
+  // `Number` skips the ideographic space, but not the replacement characters into which its single bytes would decode.
+  const bytes = Buffer.from("\u300042");
+  await counter.restore(Readable.from([...bytes].map((byte) => Uint8Array.of(byte))));
+  expect(String(counter.query(new Uint8Array()))).toBe("42");
 });

@@ -32,8 +32,9 @@ export interface StateMachine {
   snapshot(): AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
   /**
    * Replaces the state with one that `snapshot` produced. Read all chunks first and then switch in one step: stale
-   * reads continue in the meantime, and `query` must show the old state until then. The chunk boundaries may differ
-   * from those that `snapshot` produced, so concatenate the chunks before parsing them.
+   * reads continue in the meantime, and `query` must show the old state until then. The chunks are not those that
+   * `snapshot` produced. A chunk can end anywhere, even inside a character of UTF-8, so join them with `Buffer.concat`
+   * before you decode them.
    */
   restore(chunks: AsyncIterable<Uint8Array>): Promise<void>;
   /**
