@@ -21,6 +21,7 @@ import { ClientIds } from "./requests/client-ids.ts";
 import { CommandGate } from "./requests/command-gate.ts";
 import { CommandTrials } from "./requests/command-trials.ts";
 import { PendingProposals } from "./requests/pending-proposals.ts";
+import { SlowCalls } from "./slow-calls.ts";
 import { SlowVotes } from "./slow-votes.ts";
 import { SnapshotManager } from "./snapshots/snapshot-manager.ts";
 import { SnapshotRepair } from "./snapshots/snapshot-repair.ts";
@@ -79,7 +80,16 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
 
   const requests = new PendingProposals(state.appliedIndex, nextRequestId);
   const blocks = deps.onBlock === undefined ? null : new AppliedBlocks(state.appliedIndex, deps.onBlock);
-  const host = new StateMachineHost(sessions, requests, state.appliedIndex, clock, blocks, deps.applyObserver);
+  const slowCalls = sessions.hasOwnMachine ? new SlowCalls(deps) : null;
+  const host = new StateMachineHost(
+    sessions,
+    requests,
+    state.appliedIndex,
+    clock,
+    blocks,
+    deps.applyObserver,
+    slowCalls,
+  );
   const { persister, snapshots, snapshotRepair, diskSpace, slowVotes } = createDiskParts(deps, hooks, host);
   const memory: MemoryGuard | null =
     deps.memory === undefined
@@ -96,12 +106,13 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
     requestPoll: hooks.requestDrain,
   });
   const parts = { requests, host, coordinator, snapshots, diskSpace, memory };
+  const onTrial = (command: Uint8Array, tookMs: number): void => slowCalls?.tried(command, tookMs);
   const admission = new Admission({
     ...parts,
     state,
     clock,
     gate: names === undefined ? null : new CommandGate(state, names, deps.announcedByAll),
-    trials: names === undefined ? null : new CommandTrials({ state, clock, names, requests, host, sessions }),
+    trials: names === undefined ? null : new CommandTrials({ state, clock, names, requests, host, sessions, onTrial }),
     clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
     leader: hooks.announcedLeader,
     onWaiting: hooks.requestDrain,

@@ -32,6 +32,8 @@ export interface CommandNames {
   readonly placeholder: Placeholder;
   /** Returns the name of a client's command, or the reason why the bytes are not a command. */
   nameOf(command: Uint8Array): { readonly name: string } | { readonly problem: string };
+  /** Returns the name of the handler that runs `call`, or undefined if this node has none for it. */
+  handlerOf(kind: "command" | "query", call: Uint8Array): string | undefined;
   /** Begins a trial at the applied state, which the trial never changes. */
   beginTrial(): CommandTrial;
   /** Returns a function that reports whether an announcement contains `name`. */

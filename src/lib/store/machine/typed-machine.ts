@@ -11,7 +11,7 @@ import type { CommandNames, CommandTrial, NamedStateMachine } from "../../raft/p
 import { announcementOf, hashOfName } from "./announcement.ts";
 import { type Handler, runMachineCommand, runQuery } from "./calls.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
-import { decodeCall, decodeInUse, encodeInUse, encodeMachineResult } from "./format.ts";
+import { type CallKind, decodeCall, decodeInUse, encodeInUse, encodeMachineResult } from "./format.ts";
 import { canonicalJson, type Json } from "./json.ts";
 import { PLACEHOLDER } from "./placeholder.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
@@ -128,6 +128,12 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
 
   nameOf(command: Uint8Array): ReturnType<CommandNames["nameOf"]> {
     return decodeCall("command", command);
+  }
+
+  handlerOf(kind: CallKind, bytes: Uint8Array): string | undefined {
+    const call = decodeCall(kind, bytes);
+    const handlers = kind === "command" ? this.#commands : this.#queries;
+    return "name" in call && handlers.has(call.name) ? call.name : undefined;
   }
 
   matcher(name: string): (announcement: string) => boolean {

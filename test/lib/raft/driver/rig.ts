@@ -185,6 +185,8 @@ export class Rig {
   readonly leases: (Lease | null)[] = [];
   readonly stopped: (GraftError | null)[] = [];
   readonly logged: { readonly level: string; readonly message: string }[] = [];
+  /** The values of each line in `logged`. */
+  readonly loggedValues: Record<string, unknown>[] = [];
   /** Called synchronously by the driver on each change of role, term or leader. */
   onAnnounce: (announcement: Announcement) => void = () => undefined;
 
@@ -234,7 +236,10 @@ export class Rig {
   }
 
   #log(): Logger {
-    const keep = (level: string) => (_values: object, message: string) => void this.logged.push({ level, message });
+    const keep = (level: string) => (values: object, message: string) => {
+      this.logged.push({ level, message });
+      this.loggedValues.push({ ...values });
+    };
     return { debug: keep("debug"), info: keep("info"), warn: keep("warn"), error: keep("error") };
   }
 

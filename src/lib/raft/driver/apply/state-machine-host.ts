@@ -21,6 +21,7 @@ import type { Clock } from "../../ports/clock.ts";
 import type { ApplyObserver } from "../../ports/divergence.ts";
 import { DEFAULT_NAMESPACE, type StoreBacklog } from "../../ports/store.ts";
 import type { PendingProposals, WriteRequest } from "../requests/pending-proposals.ts";
+import type { SlowCalls } from "../slow-calls.ts";
 import type { Applied } from "../snapshots/snapshot-pace.ts";
 import type { AppliedBlocks } from "./applied-blocks.ts";
 import type { SnapshotStream } from "./checked-state-machine.ts";
@@ -34,12 +35,15 @@ const BACKLOG_MS = 5;
 /** At most this many entries pass a backlog. It is therefore empty now and then, which a snapshot waits for. */
 const PASSING_ENTRIES_MAX = 4096;
 
+type CallTimes = Pick<SlowCalls, "applied" | "queried">;
+
 export class StateMachineHost {
   readonly #stateMachine: Sessions;
   readonly #requests: PendingProposals;
   readonly #clock: Pick<Clock, "nowMs">;
   readonly #blocks: AppliedBlocks | null;
   readonly #observer: ApplyObserver | null;
+  readonly #slowCalls: CallTimes | null;
   readonly #backlog: StoreBacklog | null;
   /** The entries that were applied since the backlog was last empty. */
   #passed = 0;
@@ -56,7 +60,7 @@ export class StateMachineHost {
   /** The end of this turn's time budget, or null if nothing has been applied in this turn. */
   #sliceEndsMs: number | null = null;
 
-  /** If `blocks` is null, no digests of applied entries are computed. */
+  /** If `blocks` is null, no digests of applied entries are computed. If `slowCalls` is null, no call is timed. */
   constructor(
     stateMachine: Sessions,
     requests: PendingProposals,
@@ -64,10 +68,12 @@ export class StateMachineHost {
     clock: Pick<Clock, "nowMs">,
     blocks: AppliedBlocks | null = null,
     observer: ApplyObserver | null = null,
+    slowCalls: CallTimes | null = null,
   ) {
     this.#clock = clock;
     this.#blocks = blocks;
     this.#observer = observer;
+    this.#slowCalls = slowCalls;
     this.#stateMachine = stateMachine;
     this.#backlog = stateMachine.deferLongWork();
     this.#requests = requests;
@@ -141,11 +147,14 @@ export class StateMachineHost {
   }
 
   query(query: Uint8Array): ClientResponse {
+    const startMs = this.#startOfCall();
     try {
       return { type: "ok", index: this.#appliedIndex, result: this.#stateMachine.query(query) };
     } catch (error) {
       const message = reasonOf(error);
       return failureResponse("INVALID_REQUEST", message);
+    } finally {
+      this.#slowCalls?.queried(query, this.#appliedIndex, this.#clock.nowMs() - startMs);
     }
   }
 
@@ -213,12 +222,19 @@ export class StateMachineHost {
   }
 
   #execute(command: Uint8Array, index: Index): ClientResponse {
+    const startMs = this.#startOfCall();
     try {
       return this.#stateMachine.apply(command, index);
     } catch (cause) {
       if (isGraftError(cause) && cause.code === "APPLY_FAILED") throw cause;
       const reason = reasonOf(cause);
       throw new GraftError("APPLY_FAILED", `entry ${index}: ${reason}`, { index, reason }, { cause });
+    } finally {
+      this.#slowCalls?.applied(command, index, this.#clock.nowMs() - startMs);
     }
+  }
+
+  #startOfCall(): number {
+    return this.#slowCalls === null ? 0 : this.#clock.nowMs();
   }
 }

@@ -44,6 +44,7 @@ interface TrialDeps {
   readonly requests: PendingProposals;
   readonly host: StateMachineHost;
   readonly sessions: Sessions;
+  readonly onTrial: (command: Uint8Array, tookMs: number) => void;
 }
 
 export class CommandTrials {
@@ -182,6 +183,7 @@ export class CommandTrials {
     const outcome = forecast.run(command.command);
     const endMs = clock.nowMs();
     this.#order.charge(command.clientId, startMs, endMs);
+    this.#deps.onTrial(command.command, endMs - startMs);
     // A slow trial may cost this node its leadership, and each successor too, so the entry that
     // follows it may never commit.
     const isSlow = endMs - startMs > state.timing.heartbeatMs;
