@@ -106,7 +106,10 @@ export interface RaftNodeOptions {
   readonly logLevel?: LogLevel;
   /** Receives the log, one line of JSON at a time. Default: the log goes to stderr. */
   readonly onLog?: (line: string) => void;
-  /** Receives what the start is waiting for: other nodes, or the replay of a long log. */
+  /**
+   * Receives what the start is waiting for: other nodes, or the replay of a long log. Default: a warning is logged once
+   * for each kind of wait that has lasted 10 s, unless it is a replay or a catch-up that advances.
+   */
   readonly onWait?: (on: FormationWait) => void;
   /** Probes from `createProbes`, which report on this node from the beginning of its start. */
   readonly probes?: Probes;

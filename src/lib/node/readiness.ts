@@ -22,28 +22,44 @@ export interface StartingNode {
   /** Rejects once the node has stopped, which ends the wait. */
   report(): Promise<NodeReport>;
   onWait(on: FormationWait): void;
+  /** Called whenever a replay or a catch-up has advanced. */
+  onProgress(): void;
   readonly signal: AbortSignal | undefined;
 }
 
 /** Waits until a joining node is a voter. Its leader promotes it once it has caught up. */
 export async function untilVoter(node: StartingNode): Promise<void> {
   node.onWait({ type: "catchUp" });
-  for (;;) {
-    const { id, incarnation, voters, outgoing } = await node.report();
+  for (let before: NodeReport | null = null; ; ) {
+    const report = await node.report();
+    const { id, incarnation, voters, outgoing } = report;
     if (outgoing.length === 0 && voters.some((voter) => sameMember(voter, { id, incarnation }))) return;
+    if (before !== null && hasAdvanced(before, report)) node.onProgress();
+    before = report;
     await pause(node, CATCH_UP_POLL_MS);
   }
 }
+
+/** While a snapshot arrives, only the bytes on the disk grow. While it is restored, it is ahead of the applied index. */
+const hasAdvanced = (before: NodeReport, now: NodeReport): boolean =>
+  now.lastIndex > before.lastIndex ||
+  now.appliedIndex > before.appliedIndex ||
+  now.logBytes > before.logBytes ||
+  now.snapshotIndex > now.appliedIndex;
 
 /**
  * Waits until a restarted node has applied the committed entries of its own log. Only a leader can say which those are.
  * Without one the start goes on, because the other nodes may be waiting to be started.
  */
 export async function untilReplayed(node: StartingNode, heartbeatMs: number): Promise<void> {
-  const { commitIndex } = await firstContact(node, Math.max(CONTACT_MS_MIN, CONTACT_HEARTBEATS * heartbeatMs));
+  let before = await firstContact(node, Math.max(CONTACT_MS_MIN, CONTACT_HEARTBEATS * heartbeatMs));
+  const { commitIndex } = before;
   for (let reportAtMs = hostNowMs() + PROGRESS_MS; ; await pause(node, POLL_MS)) {
-    const { appliedIndex } = await node.report();
+    const report = await node.report();
+    const { appliedIndex } = report;
     if (appliedIndex >= commitIndex) return;
+    if (hasAdvanced(before, report)) node.onProgress();
+    before = report;
     if (hostNowMs() < reportAtMs) continue;
     reportAtMs = hostNowMs() + PROGRESS_MS;
     node.onWait({ type: "replay", appliedIndex, commitIndex });

@@ -8,6 +8,7 @@
 
 import { type GraftError, invalidOption } from "../errors.ts";
 import { callIsolated } from "../platform/isolated-callback.ts";
+import { realClock } from "../platform/real-clock.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import { withResolvers } from "../platform/with-resolvers.ts";
 import { type Configuration, type NodeId, sameMember } from "../raft/core/types.ts";
@@ -19,9 +20,10 @@ import { jsonLog } from "./json-log.ts";
 import type { NodeClient, NodeClientDeps } from "./node-client.ts";
 import { type CheckedNodeOptions, checkNodeOptions, preferencesOf, type RaftNodeOptions } from "./options.ts";
 import { type NodeEngine, RaftNode } from "./raft-node.ts";
-import { describeWait, untilReplayed, untilVoter } from "./readiness.ts";
+import { describeWait, type StartingNode, untilReplayed, untilVoter } from "./readiness.ts";
 import type { EngineHooks } from "./same-thread.ts";
 import { toStderr } from "./stderr-log.ts";
+import { WaitWarnings } from "./wait-warnings.ts";
 import { NodeHandle } from "./worker/node-handle.ts";
 import { errorFrom, NodeWorker } from "./worker/node-worker.ts";
 import type { NodeEvent, NodeSettings } from "./worker/protocol.ts";
@@ -51,8 +53,10 @@ export async function startRaftNode(options: RaftNodeOptions, caller: CallerSett
   const request = { ...caller, options, checked: checkNodeOptions(options) };
   options.signal?.throwIfAborted();
   let lastWait: FormationWait | null = null;
+  let warnings: WaitWarnings | null = null;
   const onWait = (on: FormationWait): void => {
     lastWait = on;
+    warnings?.onWait(on);
     callIsolated(() => options.onWait?.(on));
   };
   const hooks: EngineHooks = {
@@ -79,8 +83,9 @@ export async function startRaftNode(options: RaftNodeOptions, caller: CallerSett
   };
   failed.catch(() => undefined);
   node.on("error", fail);
+  if (!options.onWait) warnings = new WaitWarnings(logOf(request), realClock);
   try {
-    await Promise.race([begin(engine, request, onWait), failed]);
+    await Promise.race([begin(engine, request, { onWait, onProgress: () => warnings?.onProgress() }), failed]);
     // The signal may have aborted during the last step of `begin`.
     options.signal?.throwIfAborted();
     return node;
@@ -93,12 +98,17 @@ export async function startRaftNode(options: RaftNodeOptions, caller: CallerSett
     // A worker's node refuses calls with NODE_STOPPED before the worker's exit reports why it has stopped.
     throw failure ?? error;
   } finally {
+    warnings?.stop();
     node.off("error", fail);
     options.signal?.removeEventListener("abort", giveUp);
   }
 }
 
-async function begin(engine: NodeEngine, request: StartRequest, onWait: EngineHooks["onWait"]): Promise<void> {
+async function begin(
+  engine: NodeEngine,
+  request: StartRequest,
+  listeners: Pick<StartingNode, "onWait" | "onProgress">,
+): Promise<void> {
   const { options, checked, defaultSize = null } = request;
   const { join = false } = options;
   const { formation, latest } = await engine.open();
@@ -109,7 +119,7 @@ async function begin(engine: NodeEngine, request: StartRequest, onWait: EngineHo
   await engine.formAmongOthers({ aim: join ? "join" : "form", size, leaseMs });
   options.signal?.throwIfAborted();
   await engine.start();
-  const waiting = { report: () => engine.report(), onWait, signal: options.signal };
+  const waiting = { ...listeners, report: () => engine.report(), signal: options.signal };
   if (join && (formation === null || isLearning(id, formation, latest.configuration))) await untilVoter(waiting);
   else if (formation !== null) await untilReplayed(waiting, checked.fullTiming.heartbeatMs);
   const { voters, leaseMs: clusterLeaseMs, featureLevel } = await engine.report();
