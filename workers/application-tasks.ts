@@ -8,7 +8,7 @@ import { type SimulateSettings, simulateSettings } from "../src/lab/simulator/ap
 import { type SeedOutcome, trySeed } from "../src/lab/simulator/application/search.ts";
 import { type Survey, surveyApplication } from "../src/lab/simulator/application/survey.ts";
 import { checkFunction } from "../src/lib/client/calls/arguments.ts";
-import { reasonOf } from "../src/lib/errors.ts";
+import { reasonOf, textPropertyOf } from "../src/lib/errors.ts";
 
 export interface ModuleTask {
   readonly file: string;
@@ -53,7 +53,7 @@ export async function trySeedOfModule(task: ModuleTask & { readonly seed: number
     surveyed ??= load(task).then(surveyApplication);
     const survey = await surveyed;
     const outcome = await trySeed(survey, task.seed);
-    const frames = String(Object(outcome.cause).stack).match(/^ +at .*\n?/gm);
+    const frames = textPropertyOf(outcome.cause, "stack")?.match(/^ +at .*\n?/gm);
     const { forMs, faults } = survey.settings;
     return { ...outcome, cause: frames?.join("").trimEnd(), window: { forMs, faults } };
   } catch (error) {

@@ -7,6 +7,7 @@ import type { FaultApi, LabEvent, LabWorkerData, ReplicaApi, TraceApi } from "..
 import { digestsOf } from "../src/lab/cluster/replica-digests.ts";
 import { sharedClockMs } from "../src/lab/dashboard/shared-clock.ts";
 import { FaultPorts } from "../src/lab/faults/fault-ports.ts";
+import { isInstanceOf, reasonOf, textPropertyOf } from "../src/lib/errors.ts";
 import { type NodeEnvironment, realEnvironment } from "../src/lib/node/environment.ts";
 import { serveNode } from "../src/lib/node/worker/serve-node.ts";
 import type { ComparedReplica } from "../src/lib/operations/diagnostics/divergence/compared-state.ts";
@@ -57,10 +58,11 @@ const replicaApi: ReplicaApi = {
 
 /** Other thrown values have no stack. The message is cut, because it may quote a whole command. */
 function reportHandlerError(handler: string, thrown: unknown): void {
-  if (!types.isNativeError(thrown) && !(thrown instanceof DOMException)) return;
-  const message = String(thrown.message).slice(0, MESSAGE_CHARACTERS_MAX);
-  const stack = String(thrown.stack).replace(thrown.message, () => message);
-  emit({ type: "handlerError", error: { handler, name: String(thrown.name), message, stack } });
+  if (!types.isNativeError(thrown) && !isInstanceOf(thrown, DOMException)) return;
+  const message = reasonOf(thrown).slice(0, MESSAGE_CHARACTERS_MAX);
+  const stack = textPropertyOf(thrown, "stack")?.replace(reasonOf(thrown), () => message) ?? message;
+  const name = textPropertyOf(thrown, "name") ?? "Error";
+  emit({ type: "handlerError", error: { handler, name, message, stack } });
 }
 
 const environment: NodeEnvironment = {

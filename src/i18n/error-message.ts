@@ -3,7 +3,7 @@
  * error is labelled as such and includes its source location, because not every command has a flag that shows the
  * stack.
  */
-import { type ErrorCode, type ErrorValues, isGraftError, reasonOf } from "../lib/errors.ts";
+import { type ErrorCode, type ErrorValues, isGraftError, reasonOf, textPropertyOf } from "../lib/errors.ts";
 import type { Language } from "./language.ts";
 import { CATALOGS, fill, type MessageKey, translatorFor } from "./messages.ts";
 import { clipText, printable } from "./text-width.ts";
@@ -143,7 +143,7 @@ export function failureMessage(language: Language, error: unknown): string {
   if (isGraftError(error)) return operatingErrorMessage(language, error);
   const translate = translatorFor(language);
   const message = firstLine(reasonOf(error));
-  const place = error instanceof Error ? sourceLocationOf(error) : null;
+  const place = sourceLocationOf(error);
   return place === null
     ? translate("error.unexpected", { message })
     : translate("error.unexpectedAt", { message, place });
@@ -153,7 +153,9 @@ export function failureMessage(language: Language, error: unknown): string {
  * Returns the first stack frame outside Node itself, such as `kv.js:12:34`. The message at the top of the stack is
  * skipped, because it may look like a location.
  */
-function sourceLocationOf({ message, stack = "" }: Error): string | null {
+function sourceLocationOf(error: unknown): string | null {
+  const message = reasonOf(error);
+  const stack = textPropertyOf(error, "stack") ?? "";
   const frames = stack
     .slice(stack.indexOf(message) + message.length)
     .split("\n")

@@ -475,23 +475,49 @@ export const withoutCredentials = (address: string): string => address.replace(/
  * }
  */
 export const isGraftError = (error: unknown): error is GraftError =>
-  isError(error) && error.name === "GraftError" && "code" in error;
+  isError(error) && propertyOf(error, "name") === "GraftError" && "code" in error;
 
-/** Jest runs a test in a context of its own, where the errors of Node's modules are not instances of `Error`. */
-const isError = (value: unknown): value is Error =>
-  value instanceof Error || Object.prototype.toString.call(value) === "[object Error]";
+// An application can throw anything, and even reading that value may throw: a copy of a DOMException has getters that
+// refuse it, and a revoked proxy refuses `instanceof`. The following functions accept every value, and never throw.
 
-/** Returns the message of any thrown value. */
-export function reasonOf(error: unknown): string {
+function orElse<T>(fallback: T, read: () => T): T {
   try {
-    return isError(error) ? error.message : String(error);
+    return read();
   } catch {
-    return "an object"; // An object without a prototype cannot be converted to a string.
+    return fallback;
   }
 }
 
+/** Works like `instanceof`, for any thrown value. */
+export const isInstanceOf = <T>(thrown: unknown, type: abstract new (...args: never[]) => T): thrown is T =>
+  orElse(false, () => thrown instanceof type);
+
+/** Jest runs a test in a context of its own, where the errors of Node's modules are not instances of `Error`. */
+const isError = (value: unknown): value is Error =>
+  orElse(false, () => value instanceof Error || Object.prototype.toString.call(value) === "[object Error]");
+
+/** Returns a property of any thrown value, or undefined if it cannot be read. */
+export const propertyOf = (thrown: unknown, name: string): unknown => orElse(undefined, () => Object(thrown)[name]);
+
+/** Returns a property of any thrown value, or undefined if it is not a string. */
+export function textPropertyOf(thrown: unknown, name: string): string | undefined {
+  const value = propertyOf(thrown, name);
+  return typeof value === "string" ? value : undefined;
+}
+
+/** Returns the `errors` of an AggregateError or a similar value. Other values have none. */
+export function aggregatedErrorsOf(thrown: unknown): unknown[] {
+  const errors = propertyOf(thrown, "errors");
+  return orElse([], () => (Array.isArray(errors) ? [...errors] : []));
+}
+
+/** Returns the message of any thrown value. */
+export const reasonOf = (error: unknown): string =>
+  orElse("an object", () => String(isError(error) ? error.message : error));
+
 /** Returns the code that the system or a library gave the error, such as ENOENT, or "" if there is none. */
-export const codeOf = (error: unknown): string => (isError(error) && "code" in error ? String(error.code) : "");
+export const codeOf = (error: unknown): string =>
+  orElse("", () => (isError(error) && "code" in error ? String(error.code) : ""));
 
 /** Returns an error whose whole message is `values.reason`. */
 export const reasonError = (code: ErrorCode, reason: string, options?: ErrorOptions): GraftError =>

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { GraftError, invalidOption, reasonOf, withoutCredentials } from "../../src/lib/errors.ts";
+import { codeOf, GraftError, invalidOption, isGraftError, reasonOf, withoutCredentials } from "../../src/lib/errors.ts";
+import { UNREADABLE } from "../support/thrown-values.ts";
 
 test.each([
   ["nats://h:4222", "nats://h:4222"],
@@ -61,4 +62,8 @@ test("reasonOf describes a thrown object that has no prototype", () => {
 test("a GraftError has a string message and a values object, even if it is constructed with arguments of the wrong types", () => {
   const error: GraftError = Reflect.construct(GraftError, ["TIMED_OUT", Symbol("late"), null]);
   expect([error.message, error.values]).toEqual(["Symbol(late)", {}]);
+});
+
+test.each(UNREADABLE)("%s has a reason, has no code, and is no GraftError", (_, make) => {
+  expect([typeof reasonOf(make()), codeOf(make()), isGraftError(make())]).toEqual(["string", "", false]);
 });

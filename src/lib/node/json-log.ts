@@ -3,7 +3,7 @@
  * serializer of errors, because pino itself cannot load in a program that esbuild has bundled to an ES module.
  */
 import serializers, { type SerializedError } from "pino-std-serializers";
-import { isGraftError } from "../errors.ts";
+import { isGraftError, isInstanceOf, reasonOf, textPropertyOf } from "../errors.ts";
 import { hostWallMs } from "../platform/timers.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import { LOG_LEVELS, type LogLevel } from "./worker/protocol.ts";
@@ -23,14 +23,28 @@ export function jsonLog(base: object, level: LogLevel, write: (line: string) => 
 
 function lineOf(fields: { readonly msg: string; readonly err?: unknown }): string {
   const { err } = fields;
-  if (!(err instanceof Error)) return JSON.stringify({ ...fields, err: typeof err === "string" ? err : undefined });
+  if (!isInstanceOf(err, Error)) return JSON.stringify({ ...fields, err: typeof err === "string" ? err : undefined });
   try {
     return JSON.stringify({ ...fields, err: errorFields(serializers.err(err)) });
   } catch {
-    // An error of the application may be frozen, and the serializer marks each error that it visits.
-    return JSON.stringify({ ...fields, err: { message: err.message, stack: err.stack } });
+    return JSON.stringify({ ...fields, err: messageAndStack(err) });
   }
 }
+
+/** Replaces pino's serializer of errors in the workers, because that one can throw. */
+export function serializeError(err: Error): object {
+  try {
+    return serializers.err(err);
+  } catch {
+    return messageAndStack(err);
+  }
+}
+
+/**
+ * Describes an error on which the serializer has failed. The serializer marks each error that it visits, and reads
+ * each cause, but an error of the application may be frozen or unreadable.
+ */
+const messageAndStack = (err: Error): object => ({ message: reasonOf(err), stack: textPropertyOf(err, "stack") });
 
 /** The other properties of an application's error may hold its secrets, or all the output of a child process. */
 function errorFields(error: SerializedError): object {

@@ -7,7 +7,7 @@ import { createRequire } from "node:module";
 import { isAbsolute, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { isMainThread } from "node:worker_threads";
-import { codeOf } from "../errors.ts";
+import { codeOf, isInstanceOf } from "../errors.ts";
 
 export const isTypeScript = (url: string): boolean => /\.[cm]?tsx?([?#].*)?$/.test(url);
 
@@ -24,7 +24,7 @@ const IMPORT_FAILED = /^((ERR_)?MODULE_NOT_FOUND|ERR_UNSUPPORTED_DIR_IMPORT|ERR_
 export function needsLoader(url: string, error: unknown): boolean {
   if (!isTypeScript(url)) return false;
   if (IMPORT_FAILED.test(codeOf(error))) return existsSync(new URL(url));
-  return TYPES_FAILED.test(codeOf(error)) || error instanceof SyntaxError;
+  return TYPES_FAILED.test(codeOf(error)) || isInstanceOf(error, SyntaxError);
 }
 
 /** Matches `tsx`, `tsx/esm` and the path of tsx's loader, as the value of `--import`. */

@@ -1,5 +1,5 @@
 /** Makes a timeout say what it waited for, in which cluster, and what was last in the way. */
-import { type ErrorCode, GraftError, isGraftError, reasonOf } from "../errors.ts";
+import { type ErrorCode, GraftError, isGraftError, propertyOf, reasonOf } from "../errors.ts";
 
 /** Any number of calls may share a signal. */
 const EXPLANATIONS_MAX = 3;
@@ -14,10 +14,11 @@ const explanations = new WeakMap<object, Set<string>>();
  */
 export function explainTimeout(error: unknown, signal: AbortSignal | undefined, wait: string, cause: unknown): void {
   const reason: unknown = signal?.reason;
-  if (error !== reason || Object.prototype.toString.call(reason) !== "[object DOMException]") return;
+  if (error !== reason || propertyOf(reason, "name") !== "TimeoutError") return;
+  if (Object.prototype.toString.call(reason) !== "[object DOMException]") return;
   const timeout = reason as Error;
   const given = explanations.get(timeout) ?? new Set();
-  if (timeout.name !== "TimeoutError" || given.has(wait) || given.size >= EXPLANATIONS_MAX) return;
+  if (given.has(wait) || given.size >= EXPLANATIONS_MAX) return;
   explanations.set(timeout, given.add(wait));
   const message = `${timeout.message}; graft-ts was waiting for ${wait}: ${reasonOf(cause)}`;
   const stack = timeout.stack?.replace(timeout.message, () => message);

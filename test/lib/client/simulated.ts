@@ -14,7 +14,9 @@ import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 export const TTL_MS = 2000;
 
 interface ClientOptions
-  extends Partial<Pick<GraftOverDeps, "cluster" | "namespace" | "maxRuns" | "logger" | "onUnnoticed">> {
+  extends Partial<
+    Pick<GraftOverDeps, "cluster" | "namespace" | "maxRuns" | "logger" | "onUnnoticed" | "onHandledError">
+  > {
   ttlMs?: number | undefined;
   callTimeoutMs?: number;
   releaseOnDisconnect?: boolean;

@@ -2,7 +2,8 @@
 import { pino } from "pino";
 import { expect, test } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
-import { jsonLog } from "../../../src/lib/node/json-log.ts";
+import { jsonLog, serializeError } from "../../../src/lib/node/json-log.ts";
+import { UNREADABLE } from "../../support/thrown-values.ts";
 
 const base = { cluster: "graft", node: "n1" };
 
@@ -44,4 +45,12 @@ test("an application's error is logged with its code and its cause, but without 
     log.warn({ err: each }, "failed");
   expect(JSON.parse(lines[0]).err).toMatchObject({ type: "Error", code: "E1", message: "outer: inner" });
   expect(lines.join()).not.toContain("secret");
+});
+
+test.each(UNREADABLE)("an error that is caused by %s is logged, in the main thread and in a worker", (_, make) => {
+  const lines: object[] = [];
+  const write = (line: string): void => void lines.push(JSON.parse(line));
+  for (const log of [jsonLog(base, "warn", write), pino({ serializers: { err: serializeError } }, { write })])
+    log.error({ err: new GraftError("APPLY_FAILED", "entry 7", {}, { cause: make() }) }, "stopped");
+  expect(lines).toMatchObject(Array(2).fill({ msg: "stopped", err: { message: expect.stringContaining("entry 7") } }));
 });

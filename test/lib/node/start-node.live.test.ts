@@ -7,7 +7,7 @@ import { writeFile } from "node:fs/promises";
 import { type AddressInfo, createConnection, createServer } from "node:net";
 import { dirname, join } from "node:path";
 import { connect } from "nats";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import {
   createProbes,
   defineMachine,
@@ -162,4 +162,33 @@ test("a start is refused without a size for a new folder, with a folder in use, 
   await leaseHolder([await start("n1", 1)]);
   await expect(start("n1", 1)).rejects.toMatchObject({ code: "DATA_FOLDER_IN_USE" });
   await expect(start("n2", 1)).rejects.toMatchObject({ code: "CLUSTER_FULL" });
+});
+
+test("a start that waits for 10 s logs what it waits for, unless it has onWait", async () => {
+  const { start } = await setUp("same");
+  const giveUp = new AbortController();
+  const lines: object[] = [];
+  const onLog = (line: string): void => {
+    lines.push(JSON.parse(line));
+    giveUp.abort();
+  };
+  const common = { logLevel: "warn", onLog, signal: giveUp.signal } as const;
+  const onWait = vi.fn();
+  const listening = start("n1", 3, { ...common, onWait });
+  await expect.poll(() => onWait).toHaveBeenCalled();
+  await Promise.allSettled([listening, start("n2", 3, { ...common, thread: "worker" })]);
+  expect(lines).toMatchObject([{ level: 40, node: "n2", waitingFor: { type: "members", known: ["n1", "n2"] } }]);
+});
+
+test("a worker whose state machine throws an unreadable error stops with APPLY_FAILED", async () => {
+  const { start, folder } = await setUp("worker");
+  const stateMachine = join(folder, "machine.mjs");
+  const methods = "apply() { throw Object.create(DOMException.prototype); }, query() {}, snapshot() {}, restore() {}";
+  await writeFile(stateMachine, `export const createStateMachine = () => ({ ${methods} });`);
+  const lines: string[] = [];
+  const node = await start("n1", 1, { stateMachine, logLevel: "error", onLog: (line) => lines.push(line) });
+  const stopped = new Promise((resolve) => node.on("error", resolve));
+  node.propose(Buffer.from("x")).catch(() => undefined);
+  expect(await stopped).toMatchObject({ code: "APPLY_FAILED" });
+  expect(lines.map((line) => JSON.parse(line))).toMatchObject([{ code: "APPLY_FAILED" }]);
 });

@@ -10,7 +10,7 @@ import type { Language } from "../../../i18n/language.ts";
 import { applicationTranslator } from "../../../lab/simulator/application/story.ts";
 import { emptyTally } from "../../../lab/simulator/application/tally.ts";
 import { simulationPool } from "../../../lab/simulator/search/pool.ts";
-import { reasonOf } from "../../../lib/errors.ts";
+import { codeOf, isInstanceOf, reasonOf } from "../../../lib/errors.ts";
 
 export interface AppRunner extends Required<ModuleTask["range"]> {
   readonly isInMainThread: boolean;
@@ -43,7 +43,7 @@ export async function openAppRunner(
     return await openInMainThread(task, print);
   } catch (error) {
     const isFromLoader =
-      error instanceof SyntaxError || /^ERR_(UNKNOWN_FILE|UNSUPPORTED|MODULE)_/.test(Object(error).code);
+      isInstanceOf(error, SyntaxError) || /^ERR_(UNKNOWN_FILE|UNSUPPORTED|MODULE)_/.test(codeOf(error));
     if (!isFromLoader) throw error;
     const [reason] = reasonOf(error).split("\n");
     throw new Error(applicationTranslator(language)("typeScript", { reason: reason ?? "", file: task.file }));

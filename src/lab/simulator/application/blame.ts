@@ -1,6 +1,6 @@
 /** Sorts an application's errors into those that a fault explains and those that show a mistake. */
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
-import { isGraftError, reasonOf } from "../../../lib/errors.ts";
+import { aggregatedErrorsOf, isGraftError, propertyOf, reasonOf, textPropertyOf } from "../../../lib/errors.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
 
 /** The names with which Node and HTTP libraries reject a call that was aborted or has timed out. */
@@ -8,34 +8,36 @@ const INTERRUPTIONS = /^(Abort|Timeout|Cancel|Cancell?ed)Error$/;
 const PROGRAMMING_ERRORS = /^(Type|Reference|Range|Syntax)Error$/;
 const CAUSE_DEPTH_MAX = 8;
 
-export const errorNameOf = (error: unknown): string => (isGraftError(error) ? error.code : String(Object(error).name));
+const nameOf = (error: unknown): string | undefined => textPropertyOf(error, "name");
+
+export const errorNameOf = (error: unknown): string => (isGraftError(error) ? error.code : String(nameOf(error)));
 
 export const errorTextOf = (error: unknown): string =>
-  Object(error).name === undefined ? reasonOf(error) : `${errorNameOf(error)}: ${reasonOf(error)}`;
+  nameOf(error) === undefined ? reasonOf(error) : `${errorNameOf(error)}: ${reasonOf(error)}`;
 
 /** Whether the error, or the one that it wraps, says that a call was cut short. */
 export function isInterruption(error: unknown, depth = 0): boolean {
   if (depth > CAUSE_DEPTH_MAX || hasCode(error, "FEATURE_NOT_ENABLED")) return false;
-  const { name, cause, errors } = Object(error);
-  if (isExplainedByFaults(error) || INTERRUPTIONS.test(String(name))) return true;
-  const wrapped: unknown[] = Array.isArray(errors) && errors.length > 0 ? errors : [cause];
+  if (isExplainedByFaults(error) || INTERRUPTIONS.test(nameOf(error) ?? "")) return true;
+  const errors = aggregatedErrorsOf(error);
+  const wrapped = errors.length > 0 ? errors : [propertyOf(error, "cause")];
   return wrapped.every((one) => isInterruption(one, depth + 1));
 }
 
 /** Jest's failed expectations have no name of their own. */
 export const isAssertion = (error: unknown): boolean =>
-  Object(error).name === "AssertionError" || Object(error).matcherResult !== undefined;
+  nameOf(error) === "AssertionError" || propertyOf(error, "matcherResult") !== undefined;
 
 /** Whether the application may have made the error in order to give up, as a retry loop or a circuit breaker does. */
 export const mayBeGivingUp = (error: unknown): boolean =>
-  !(isAssertion(error) || isGraftError(error) || PROGRAMMING_ERRORS.test(String(Object(error).name)));
+  !(isAssertion(error) || isGraftError(error) || PROGRAMMING_ERRORS.test(nameOf(error) ?? ""));
 
 /**
  * Whether an error that the client drops, because the work's claim is lost or the work is stopping, should fail the
  * seed. `fetch` wraps a broken request in a TypeError, so an error that comes from the abort of `signal` never counts.
  */
 export function isMistakeDespiteAbort(error: unknown, signal: AbortSignal): boolean {
-  const { name, cause } = Object(error);
+  const cause = propertyOf(error, "cause");
   if (isInterruption(error) || (signal.aborted && [error, cause].includes(signal.reason))) return false;
-  return isAssertion(error) || PROGRAMMING_ERRORS.test(String(name)) || hasCode(error, "INVALID_OPTION");
+  return isAssertion(error) || PROGRAMMING_ERRORS.test(nameOf(error) ?? "") || hasCode(error, "INVALID_OPTION");
 }

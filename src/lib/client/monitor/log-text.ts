@@ -1,5 +1,5 @@
 /** Turns errors and log lines into plain text, for records and for an application that has no logger. */
-import { reasonOf } from "../../errors.ts";
+import { aggregatedErrorsOf, isInstanceOf, propertyOf, reasonOf, textPropertyOf } from "../../errors.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 
@@ -8,15 +8,13 @@ const CAUSES_MAX = 5;
 
 /**
  * Joins the messages of an error and of its causes. They share the space, so that a long message
- * does not hide its cause.
+ * does not hide its cause. It never throws.
  */
 export function errorText(error: unknown): string {
   const chain = new Set([error]);
-  for (const link of chain) {
-    const { cause, errors } = Object(link);
-    for (const next of Array.isArray(errors) ? [cause, ...errors] : [cause])
+  for (const link of chain)
+    for (const next of [propertyOf(link, "cause"), ...aggregatedErrorsOf(link)])
       if (next !== undefined && next !== null && chain.size <= CAUSES_MAX) chain.add(next);
-  }
   const messages = [...chain].map(messageOf).filter((message) => message !== "");
   const whole = messages.join(": ");
   if (whole.length <= ERROR_CHARACTERS_MAX) return whole;
@@ -25,10 +23,7 @@ export function errorText(error: unknown): string {
 }
 
 /** Some libraries throw a plain object with a `message`. */
-function messageOf(thrown: unknown): string {
-  const { message } = Object(thrown);
-  return typeof message === "string" ? message : String(reasonOf(thrown));
-}
+const messageOf = (thrown: unknown): string => textPropertyOf(thrown, "message") ?? reasonOf(thrown);
 
 /** Makes one line of the arguments of a logger. The `reason` beside an error only repeats its text, and is left out. */
 export function logText({ err, ...values }: { readonly err?: unknown }, message: string): string {
@@ -39,12 +34,16 @@ export function logText({ err, ...values }: { readonly err?: unknown }, message:
 const warn = (values: { readonly err?: unknown }, message: string): void =>
   emitWarning(logText(values, message), {
     type: "GraftWarning",
-    ...(values.err instanceof Error && { detail: stacksOf(values.err) }),
+    ...(isInstanceOf(values.err, Error) && { detail: stacksOf(values.err) }),
   });
 
 /** Leaves out the other properties of the errors, which may hold a request with its secrets. */
-const stacksOf = ({ stack, cause }: Error, depth = 0): string =>
-  cause instanceof Error && depth < CAUSES_MAX ? `${stack}\nCaused by: ${stacksOf(cause, depth + 1)}` : `${stack}`;
+function stacksOf(error: Error, depth = 0): string {
+  const stack = textPropertyOf(error, "stack") ?? reasonOf(error);
+  const cause = propertyOf(error, "cause");
+  if (!isInstanceOf(cause, Error) || depth >= CAUSES_MAX) return stack;
+  return `${stack}\nCaused by: ${stacksOf(cause, depth + 1)}`;
+}
 
 /** Stands in for a missing logger, because nothing else would show that a job fails. */
 export const WARNINGS: Logger = { debug: () => {}, info: () => {}, warn, error: warn };

@@ -3,7 +3,7 @@
  * the cause, and the class, code and values of a GraftError.
  */
 import { transferHandlers } from "comlink";
-import { GraftError, isGraftError } from "../../errors.ts";
+import { GraftError, isGraftError, isInstanceOf, propertyOf, reasonOf, textPropertyOf } from "../../errors.ts";
 import type { PlainError } from "./protocol.ts";
 
 interface WireError {
@@ -17,9 +17,14 @@ interface WireError {
 export const plainError = ({ code, message, values }: GraftError): PlainError => ({ code, message, values });
 
 function pack(error: Error, depth = 0): WireError {
-  const cause = error.cause instanceof Error && depth < 4 ? pack(error.cause, depth + 1) : null;
-  const graft = isGraftError(error) ? plainError(error) : null;
-  return { name: error.name, message: error.message, stack: error.stack, graft, cause };
+  const cause = propertyOf(error, "cause");
+  return {
+    name: textPropertyOf(error, "name") ?? "Error",
+    message: reasonOf(error),
+    stack: textPropertyOf(error, "stack"),
+    graft: isGraftError(error) ? plainError(error) : null,
+    cause: isInstanceOf(cause, Error) && depth < 4 ? pack(cause, depth + 1) : null,
+  };
 }
 
 function unpack({ name, message, stack, graft, cause }: WireError): Error {
@@ -38,7 +43,7 @@ export function installErrorTransfer(): void {
   transferHandlers.set("throw", {
     ...original,
     serialize: ({ value }: { value: unknown }) =>
-      original.serialize({ value: value instanceof Error ? { wireError: pack(value) } : value }),
+      original.serialize({ value: isInstanceOf(value, Error) ? { wireError: pack(value) } : value }),
   });
 }
 

@@ -8,7 +8,7 @@ import { once } from "node:events";
 import { MessageChannel, type MessagePort, type Worker } from "node:worker_threads";
 import { type Remote, wrap } from "comlink";
 import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
-import { GraftError } from "../../errors.ts";
+import { GraftError, reasonOf } from "../../errors.ts";
 import { hostWallMs, setTimeout } from "../../platform/timers.ts";
 import { LeaseCell, newLeaseBuffer } from "../lease-cell.ts";
 import { DRAIN_MS_DEFAULT, LeaseGuard } from "../lease-guard.ts";
@@ -186,7 +186,7 @@ export const errorFrom = ({ code, message, values }: PlainError): GraftError => 
 
 /** Describes an uncaught exception. Its class, code and stack are the only clues to its origin. */
 function uncaughtError(node: string, thrown: unknown): PlainError {
-  const error = thrown instanceof Error ? thrown : new Error(String(thrown));
+  const error = thrown instanceof Error ? thrown : new Error(reasonOf(thrown));
   const errorCode = "code" in error && typeof error.code === "string" ? { errorCode: error.code } : {};
   return {
     code: "NODE_STOPPED",

@@ -10,6 +10,7 @@ import { pino } from "pino";
 import { queueMicrotask } from "../../platform/timers.ts";
 import { useThreadPool } from "../../storage/io.ts";
 import type { NodeEnvironment } from "../environment.ts";
+import { serializeError } from "../json-log.ts";
 import { LeaseCell } from "../lease-cell.ts";
 import { NodeRuntime, type RuntimeObserver } from "../runtime.ts";
 import { installErrorTransfer, plainError } from "./error-transfer.ts";
@@ -22,8 +23,9 @@ export function serveNode(data: NodeWorkerData, environment: NodeEnvironment, ex
   const { logLevel, ownsProcess, lease, events, ...settings } = data;
   if (ownsProcess === true) useThreadPool();
   const emit = (event: NodeEvent): void => events.postMessage(event);
+  const base = { cluster: settings.clusterName, node: settings.nodeId };
   const log = pino(
-    { level: logLevel, base: { cluster: settings.clusterName, node: settings.nodeId } },
+    { level: logLevel, base, serializers: { err: serializeError } },
     { write: (line: string) => emit({ type: "log", line: line.trimEnd() }) },
   );
   const observer: RuntimeObserver = {

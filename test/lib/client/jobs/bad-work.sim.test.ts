@@ -1,5 +1,6 @@
 /** Schedules whose work hangs, blocks its event loop, throws or crashes its process. */
 import { expect, test } from "vitest";
+import { UNREADABLE } from "../../../support/thrown-values.ts";
 import { aborted, type Client, type Simulation, TTL_MS } from "../simulated.ts";
 import { EVERY_2_S, hang, KEY, messagesOf, onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
 
@@ -213,5 +214,45 @@ test(
     const [, b] = await pair(sim, EVERY_2_S, work, { signal: stop.signal, onError: (error) => errors.push(error) });
     await untilSecond(sim, 3.9);
     expect([errors, b.ticks]).toEqual([["closed"], [2]]);
+  }),
+);
+
+for (const [what, make] of UNREADABLE)
+  test(
+    `work that throws ${what} fails its tick once, is repeated for a shard, and rejects a lock with that value`,
+    onOneNode(async (sim) => {
+      const thrown = make();
+      const fail = (): never => {
+        throw thrown;
+      };
+      const a = replica(sim, EVERY_2_S, fail);
+      let shardCalls = 0;
+      void a.client.shards("group", 1).run(() => {
+        shardCalls += 1;
+        fail();
+      });
+      await untilSecond(sim, 5);
+      expect(a.ticks).toEqual([2, 4]);
+      expect((await a.schedule.history()).map(({ outcome }) => outcome)).toEqual(["failed", "failed"]);
+      expect(shardCalls).toBeGreaterThan(1);
+      expect(a.client.logged.filter((line) => line.schedule === "job")).toHaveLength(2);
+      expect(await a.client.locks.request("lock", fail).catch((error) => error === thrown)).toBe(true);
+    }),
+  );
+
+test(
+  "an exception in the client's own handling of a failed run stops the job, and counts towards maxStarts",
+  onOneNode(async (sim) => {
+    const options = { ...EVERY_2_S, maxStarts: 1 };
+    const bug = new Error("a bug of the client");
+    const throwing = (error: Error) => (): never => {
+      throw error;
+    };
+    const broken = sim.client({ onHandledError: throwing(bug) }).schedule("job", options);
+    await expect(broken.run(throwing(new Error("the work has failed")), { onError() {} })).rejects.toBe(bug);
+    const b = replica(sim, options);
+    await sim.until(() => b.ticks.length > 0);
+    expect(b.ticks).toEqual([4]);
+    expect((await b.schedule.history()).at(-1)).toMatchObject({ outcome: "failed", interrupted: true });
   }),
 );

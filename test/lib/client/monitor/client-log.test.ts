@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { ClientLog } from "../../../../src/lib/client/monitor/client-log.ts";
 import { errorText, WARNINGS } from "../../../../src/lib/client/monitor/log-text.ts";
 import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
+import { UNREADABLE } from "../../../support/thrown-values.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { recordWarnings } from "../../../support/warnings.ts";
 
@@ -45,4 +46,13 @@ test("a process warning has the error's message only once", () => {
 
 test("the text of a thrown plain object is its message", () => {
   expect(errorText({ status: 503, message: "unavailable" })).toBe("unavailable");
+});
+
+test.each(UNREADABLE)("%s is logged once by pino, and once as a process warning", (_, make) => {
+  const warnings = recordWarnings();
+  const lines: object[] = [];
+  logError(pino({}, { write: (line) => void lines.push(JSON.parse(line)) }), make());
+  logError(WARNINGS, make());
+  expect(lines).toMatchObject([{ msg: "failed", reason: errorText(make()) }]);
+  expect(warnings()).toEqual([`failed: ${errorText(make())} {"cluster":"zy"}`]);
 });

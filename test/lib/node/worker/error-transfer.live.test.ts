@@ -4,6 +4,7 @@ import nodeEndpoint from "comlink/dist/umd/node-adapter.js";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { GraftError, isGraftError } from "../../../../src/lib/errors.ts";
 import { installErrorTransfer, thrownByWorker } from "../../../../src/lib/node/worker/error-transfer.ts";
+import { UNREADABLE } from "../../../support/thrown-values.ts";
 
 interface Thrower {
   /** Throws the value that the test has chosen. */
@@ -87,4 +88,9 @@ test.each(["a string", 42, null, undefined])(
 test("errors are still transferred after installErrorTransfer is called twice", async () => {
   installErrorTransfer();
   expect(await across(inUse())).toMatchObject({ code: "DATA_FOLDER_IN_USE", cause: { message: "EAGAIN" } });
+});
+
+test.each(UNREADABLE)("an error that is caused by %s arrives with its own code", async (_, make) => {
+  const arrived = await across(new GraftError("MACHINE_UNUSABLE", "unusable", {}, { cause: make() }));
+  expect(arrived).toMatchObject({ code: "MACHINE_UNUSABLE", message: "unusable" });
 });

@@ -11,7 +11,7 @@
  *   abort, because the abort can end the process: a promise that the work has left behind may reject unhandled. An
  *   unrecorded failure would then look like a crash, and the tick would be repeated.
  */
-import { GraftError } from "../../../errors.ts";
+import { GraftError, isInstanceOf } from "../../../errors.ts";
 import { workFailure } from "../../../platform/running-jobs.ts";
 import { abortable, unlessAborted } from "../../../platform/signals.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
@@ -64,6 +64,9 @@ export class TickRun {
     await Promise.race([this.#work.result, this.#work.drained]).finally(() => {
       for (const timer of this.#timers) timer.cancel();
     });
+    // Only a shutdown ends the drain of a run that has no ending. Otherwise `#call` itself has failed, and its error
+    // must stop the job. Recorded as a shutdown, the run would be repeated without counting towards `maxStarts`.
+    if (this.#ending === undefined && !stop.aborted) await this.#work.result;
     if (this.#recorded === undefined) this.#job.gaveUpWork(this.#values);
     this.#ending ??= SHUT_DOWN;
     this.#recorded ??= this.#record(this.#ending);
@@ -122,9 +125,10 @@ export class TickRun {
   }
 
   #endingBy(error: unknown): Ending {
-    if (error instanceof TickInterrupted && error.message !== "") return { ...SHUT_DOWN, error: errorText(error) };
+    const asksForRepeat = isInstanceOf(error, TickInterrupted);
+    if (asksForRepeat && error.message !== "") return { ...SHUT_DOWN, error: errorText(error) };
     if (this.#claim.lost.aborted) return this.#interruption();
-    if (error instanceof TickInterrupted) return SHUT_DOWN;
+    if (asksForRepeat) return SHUT_DOWN;
     const { stop, onError } = this.#job;
     if (!stop.aborted) return this.#failure(error);
     if (onError !== undefined) this.#failure(error);
