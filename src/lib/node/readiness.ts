@@ -40,7 +40,7 @@ export async function untilVoter(node: StartingNode): Promise<void> {
   }
 }
 
-/** While a snapshot arrives, only the bytes on the disk grow. While it is restored, it is ahead of the applied index. */
+/** A snapshot that is arriving shows only in `logBytes`. One that is being restored is ahead of the applied index. */
 const hasAdvanced = (before: NodeReport, now: NodeReport): boolean =>
   now.lastIndex > before.lastIndex ||
   now.appliedIndex > before.appliedIndex ||

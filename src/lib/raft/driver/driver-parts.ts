@@ -106,13 +106,13 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
     requestPoll: hooks.requestDrain,
   });
   const parts = { requests, host, coordinator, snapshots, diskSpace, memory };
-  const onTrial = (command: Uint8Array, tookMs: number): void => slowCalls?.tried(command, tookMs);
   const admission = new Admission({
     ...parts,
     state,
     clock,
     gate: names === undefined ? null : new CommandGate(state, names, deps.announcedByAll),
-    trials: names === undefined ? null : new CommandTrials({ state, clock, names, requests, host, sessions, onTrial }),
+    trials:
+      names === undefined ? null : new CommandTrials({ state, clock, names, requests, host, sessions, slowCalls }),
     clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
     leader: hooks.announcedLeader,
     onWaiting: hooks.requestDrain,

@@ -5,11 +5,13 @@
  * A pause of the process looks the same as a slow call, so the warning says only how long the call took. It never shows
  * the input, which may be secret. A call is decoded only after it has turned out to be slow.
  */
+import type { ServerState } from "../core/state.ts";
 import type { Index } from "../core/types.ts";
+import type { Clock } from "../ports/clock.ts";
+import type { CommandNames } from "../ports/command-names.ts";
+import type { Logger } from "../ports/log.ts";
 import { decodeEnvelope } from "./apply/envelope.ts";
-import type { DriverDeps } from "./driver-deps.ts";
-import { isTyped } from "./requests/command-trials.ts";
-import { commandIn } from "./requests/log-forecast.ts";
+import { commandIn, isTyped } from "./requests/log-forecast.ts";
 
 const SLOW_CALL = "a call of the state machine took longer than the shortest election timeout";
 
@@ -29,7 +31,12 @@ interface QuietPeriod {
   suppressed: number;
 }
 
-type SlowCallDeps = Pick<DriverDeps, "state" | "clock" | "log" | "commandNames">;
+interface SlowCallDeps {
+  readonly state: ServerState;
+  readonly clock: Pick<Clock, "nowMs">;
+  readonly log: Logger;
+  readonly commandNames?: CommandNames | undefined;
+}
 
 export class SlowCalls {
   readonly #deps: SlowCallDeps;

@@ -35,15 +35,13 @@ const BACKLOG_MS = 5;
 /** At most this many entries pass a backlog. It is therefore empty now and then, which a snapshot waits for. */
 const PASSING_ENTRIES_MAX = 4096;
 
-type CallTimes = Pick<SlowCalls, "applied" | "queried">;
-
 export class StateMachineHost {
   readonly #stateMachine: Sessions;
   readonly #requests: PendingProposals;
   readonly #clock: Pick<Clock, "nowMs">;
   readonly #blocks: AppliedBlocks | null;
   readonly #observer: ApplyObserver | null;
-  readonly #slowCalls: CallTimes | null;
+  readonly #slowCalls: SlowCalls | null;
   readonly #backlog: StoreBacklog | null;
   /** The entries that were applied since the backlog was last empty. */
   #passed = 0;
@@ -68,7 +66,7 @@ export class StateMachineHost {
     clock: Pick<Clock, "nowMs">,
     blocks: AppliedBlocks | null = null,
     observer: ApplyObserver | null = null,
-    slowCalls: CallTimes | null = null,
+    slowCalls: SlowCalls | null = null,
   ) {
     this.#clock = clock;
     this.#blocks = blocks;

@@ -36,9 +36,10 @@ import type { MemoryGuard } from "../memory/memory-guard.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
 import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
 import type { CommandGate } from "./command-gate.ts";
-import { type CommandTrials, isTyped } from "./command-trials.ts";
+import type { CommandTrials } from "./command-trials.ts";
 import { FairBudget } from "./fair-budget.ts";
 import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
+import { isTyped } from "./log-forecast.ts";
 import { type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
 
 /** The maximum size of a command together with its session header. */

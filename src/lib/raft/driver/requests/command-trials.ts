@@ -22,7 +22,8 @@ import type { CommandNames } from "../../ports/command-names.ts";
 import { type CommandEnvelope, decodeEnvelope, encodeEnvelope } from "../apply/envelope.ts";
 import { NOT_NEXT, SESSION_EXPIRED, type Sessions } from "../apply/sessions.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
-import { commandIn, LogForecast, type ProposeRequest } from "./log-forecast.ts";
+import type { SlowCalls } from "../slow-calls.ts";
+import { commandIn, isTyped, LogForecast, type ProposeRequest } from "./log-forecast.ts";
 import type { PendingProposals } from "./pending-proposals.ts";
 import { TrialOrder } from "./trial-order.ts";
 
@@ -33,8 +34,6 @@ const VERDICTS_KEPT = 256;
 
 const UNCONFIRMED = failureResponse("NOT_LEADER", "the log has changed since the command was checked: try again");
 
-export const isTyped = ({ pipelining }: ProposeRequest): boolean => (pipelining?.target ?? "machine") === "machine";
-
 const keyOf = ({ clientId, sequence }: ProposeRequest): string => `${clientId} ${sequence}`;
 
 interface TrialDeps {
@@ -44,7 +43,7 @@ interface TrialDeps {
   readonly requests: PendingProposals;
   readonly host: StateMachineHost;
   readonly sessions: Sessions;
-  readonly onTrial: (command: Uint8Array, tookMs: number) => void;
+  readonly slowCalls: SlowCalls | null;
 }
 
 export class CommandTrials {
@@ -183,7 +182,7 @@ export class CommandTrials {
     const outcome = forecast.run(command.command);
     const endMs = clock.nowMs();
     this.#order.charge(command.clientId, startMs, endMs);
-    this.#deps.onTrial(command.command, endMs - startMs);
+    this.#deps.slowCalls?.tried(command.command, endMs - startMs);
     // A slow trial may cost this node its leadership, and each successor too, so the entry that
     // follows it may never commit.
     const isSlow = endMs - startMs > state.timing.heartbeatMs;

@@ -22,6 +22,8 @@ export type ProposeRequest = Extract<ClientRequest, { type: "propose" }>;
 export const commandIn = (envelope: CommandEnvelope | null): ProposeRequest | null =>
   envelope?.type === "propose" && envelope.namespace === undefined ? envelope : null;
 
+export const isTyped = ({ pipelining }: ProposeRequest): boolean => (pipelining?.target ?? "machine") === "machine";
+
 const UNKNOWN_RESULT = new Uint8Array();
 
 export class LogForecast {
