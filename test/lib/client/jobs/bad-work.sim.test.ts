@@ -249,7 +249,8 @@ test(
       throw error;
     };
     const broken = sim.client({ onHandledError: throwing(bug) }).schedule("job", options);
-    await expect(broken.run(throwing(new Error("the work has failed")), { onError() {} })).rejects.toBe(bug);
+    const ended = broken.run(throwing(new Error("the work has failed")), { onError() {} }).catch((error) => error);
+    expect(await Promise.race([ended, untilSecond(sim, 2.5).then(() => broken.history())])).toBe(bug);
     const b = replica(sim, options);
     await sim.until(() => b.ticks.length > 0);
     expect(b.ticks).toEqual([4]);
