@@ -22,7 +22,7 @@ import { byteStringOf } from "../../lib/store/keys/bytes.ts";
 import { encodeQuery } from "../../lib/store/keys/format.ts";
 import type { InjectOptions } from "../faults/active-fault.ts";
 import type { Fault } from "../faults/fault.ts";
-import type { NodeFaults } from "../faults/node-faults.ts";
+import type { Distance, NodeFaults } from "../faults/node-faults.ts";
 import { NO_FAULTS } from "../faults/node-plan.ts";
 import {
   asOptions,
@@ -87,6 +87,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   readonly #hooks: ClusterNodeHooks;
   readonly #store: KvClient;
   #faults: NodeFaults = NO_FAULTS;
+  #distance: Distance | null = null;
   #announcedByAll = "";
 
   /** @internal */
@@ -381,15 +382,21 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     await this.#sendFaults();
   }
 
+  /** Moves the node away from NATS, once and for good. No fault lists this, so `heal` does not end it. @internal */
+  async setDistance(distance: Distance): Promise<void> {
+    this.#distance = distance;
+    await this.#sendFaults();
+  }
+
   /** A new worker receives the active faults before any other call. @internal */
   protected override onRespawn(): void {
-    if (this.#faults !== NO_FAULTS) void this.#sendFaults();
+    if (this.#faults !== NO_FAULTS || this.#distance !== null) void this.#sendFaults();
     if (this.#announcedByAll !== "") void this.setAnnouncedByAll(this.#announcedByAll);
   }
 
   /** The wait is bounded. A worker that hangs receives the faults as soon as it resumes. */
   async #sendFaults(): Promise<void> {
-    const faults = this.#faults;
+    const faults = this.#distance === null ? this.#faults : { ...this.#faults, distance: this.#distance };
     if (!this.running) return;
     this.worker.limitBusyLoop(faults.busy);
     const sent = this.worker.call((api) => api.setFaults(faults)).catch(() => undefined);

@@ -1,5 +1,5 @@
 /**
- * Holds the delayed messages of one link, on both backends.
+ * Holds the delayed messages of one link, or of all links to one node, on both backends.
  *
  * Invariant: a message is held no longer than the active faults could delay it. When the last of them ends,
  * all messages are delivered.
@@ -11,6 +11,7 @@ import { type FaultTimers, realFaultTimers } from "./timers.ts";
 interface DelayedMessage {
   readonly sentAtMs: number;
   dueMs: number;
+  readonly sender: string | undefined;
   readonly deliver: () => void;
 }
 
@@ -27,12 +28,15 @@ export class DelayQueue {
     this.#timers = timers;
   }
 
-  add({ ms, inOrder }: DelayedCopy, deliver: () => void): void {
+  /** Two messages keep their order, unless the later one is not `inOrder`, or they name different senders. */
+  add({ ms, inOrder }: DelayedCopy, deliver: () => void, sender?: string): void {
     const sentAtMs = this.#timers.nowMs();
-    const lastDueMs = inOrder ? (this.#pending.at(-1)?.dueMs ?? 0) : 0;
+    const isAhead = (earlier: DelayedMessage): boolean =>
+      sender === undefined || earlier.sender === undefined || earlier.sender === sender;
+    const lastDueMs = inOrder ? (this.#pending.findLast(isAhead)?.dueMs ?? 0) : 0;
     const dueMs = Math.max(sentAtMs + ms, lastDueMs);
     const place = this.#pending.findLastIndex((message) => message.dueMs <= dueMs) + 1;
-    this.#pending.splice(place, 0, { sentAtMs, dueMs, deliver });
+    this.#pending.splice(place, 0, { sentAtMs, dueMs, sender, deliver });
     if (place === 0) this.#awaitNext();
   }
 

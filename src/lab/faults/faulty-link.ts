@@ -7,6 +7,8 @@
  *
  * Liveness probes (503) between partitioned nodes are dropped too, as if the NATS servers had lost each other but kept
  * their routing tables. Disconnect events still reach every node.
+ *
+ * If the node has a distance (`distance.ts`), a frame covers that first, and then meets the faults.
  */
 
 import type { LinkFrame, LinkSubscription, LinkWatcher, NatsLink } from "../../lib/nats/link.ts";
@@ -14,6 +16,7 @@ import { liveness, parseSubject } from "../../lib/nats/subjects.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { Codec } from "../../lib/wire/codec-types.ts";
 import { DelayQueue } from "./delay-queue.ts";
+import { DistantInbox } from "./distance.ts";
 import {
   corrupted,
   deliveryOf,
@@ -23,12 +26,13 @@ import {
   type MessageInTransit,
   type Random,
 } from "./link-rules.ts";
-import type { LinkFault } from "./node-faults.ts";
+import type { Distance, LinkFault } from "./node-faults.ts";
 
 export interface ConnectionFaults {
   readonly links: readonly LinkFault[];
   readonly disconnected: boolean;
   readonly clogged: boolean;
+  readonly distance?: Distance;
 }
 
 export interface FaultyLinkDeps {
@@ -65,6 +69,7 @@ export class FaultyLink implements NatsLink {
   readonly #watchers: LinkWatcher[] = [];
   /** The delayed messages in flight, by sender. */
   readonly #delayQueues = new Map<NodeId, DelayQueue>();
+  #distant: DistantInbox | null = null;
 
   constructor(deps: FaultyLinkDeps, inner: NatsLink) {
     this.#deps = deps;
@@ -88,7 +93,8 @@ export class FaultyLink implements NatsLink {
     return this.#inner.payloadBytesMax;
   }
 
-  setFaults({ links, disconnected, clogged }: ConnectionFaults): void {
+  setFaults({ links, disconnected, clogged, distance }: ConnectionFaults): void {
+    if (distance !== undefined) this.#distant ??= new DistantInbox(distance, this.#deps.random);
     this.#rules = links;
     if (disconnected) this.#cutOff();
     else if (this.#isCutOff) void this.#connectAgain();
@@ -102,6 +108,7 @@ export class FaultyLink implements NatsLink {
   }
 
   publish(subject: string, bytes: Uint8Array, reply?: string): boolean {
+    this.#distant?.notePublication(subject, reply);
     if (this.#isHealthy) return this.#inner.publish(subject, bytes, reply);
     if (!this.isUp) return false;
     if (this.#reachesNobody(subject)) return true;
@@ -135,11 +142,13 @@ export class FaultyLink implements NatsLink {
   async flush(): Promise<void> {
     const clog = this.#clog;
     if (clog !== null) await new Promise<void>((resolve) => clog.push(resolve));
-    return this.#inner.flush();
+    await this.#inner.flush();
+    await this.#pongArrived();
   }
 
   async taken(): Promise<void> {
     await this.#inner.taken?.();
+    await this.#pongArrived();
   }
 
   renew(): void {
@@ -154,6 +163,11 @@ export class FaultyLink implements NatsLink {
     this.#isClosed = true;
     this.#unclog();
     await this.#inner.close();
+  }
+
+  async #pongArrived(): Promise<void> {
+    const distant = this.#distant;
+    if (distant !== null) await new Promise<void>((resolve) => distant.passPong(resolve));
   }
 
   #follow(inner: NatsLink): void {
@@ -183,7 +197,26 @@ export class FaultyLink implements NatsLink {
       if (this.#isHealthy) kept.onFrame(frame);
       else this.#arrive(frame, kept.onFrame);
     };
-    kept.inner = this.#inner.subscribe(kept.subject, receive, kept.onRefused, kept.queue);
+    const travel = (frame: LinkFrame): void => this.#coverDistance(frame, receive);
+    kept.inner = this.#inner.subscribe(kept.subject, travel, kept.onRefused, kept.queue);
+  }
+
+  #coverDistance(frame: LinkFrame, receive: (frame: LinkFrame) => void): void {
+    const distant = this.#distant;
+    if (distant === null) return receive(frame);
+    const from = parseSubject(frame.subject)?.from;
+    if (from === undefined && !distant.isReport(frame)) return receive(frame);
+    const kept = copyOf(frame, frame.bytes);
+    const generation = this.#generation;
+    const deliver = (): void => {
+      if (this.#isStillUp(generation)) receive(kept);
+    };
+    if (from === undefined) distant.holdReport(kept, deliver);
+    else distant.holdMessage(from, deliver);
+  }
+
+  #isStillUp(generation: number): boolean {
+    return generation === this.#generation && !this.#isClosed && this.isUp;
   }
 
   /** A frame crosses the link from its sender first, and then this node's own connection, which may be clogged. */
@@ -199,7 +232,7 @@ export class FaultyLink implements NatsLink {
     const { copies, isCorrupt } = deliveryOf(this.#rules, message, random);
     const receive = (): void => {
       // The connection may have ended, or the link may have been cut, while the frame was held.
-      if (generation !== this.#generation || this.#isClosed || !this.isUp || isStopped(this.#rules, message)) return;
+      if (!this.#isStillUp(generation) || isStopped(this.#rules, message)) return;
       onFrame(isCorrupt ? copyOf(kept, corrupted(kept.bytes, random)) : kept);
     };
     for (const copy of copies)

@@ -20,6 +20,16 @@ export interface NodeFaults {
   readonly wallAheadMs: number;
   /** Blocks the node's event loop periodically, unless null. */
   readonly busy: { readonly busyMs: number; readonly everyMs: number } | null;
+  /** Set by a measurement of timing, and by no fault. Once it is set, it stays. */
+  readonly distance?: Distance;
+}
+
+/** How far the nodes are from each other. */
+export interface Distance {
+  /** From one node through NATS to another, and back. */
+  readonly rttMs: number;
+  /** Each message takes up to this much longer. */
+  readonly jitterMs: number;
 }
 
 export interface LinkFault {

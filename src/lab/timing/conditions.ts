@@ -1,16 +1,13 @@
 /**
  * The network, disks and hosts on which a timing is tried. The simulator and a live cluster get
- * them as the same faults.
+ * them as the same distance and the same faults.
  */
 import { cappedHeartbeatMs } from "../../lib/raft/core/extensions/lease.ts";
 import type { NodeId, Timing } from "../../lib/raft/core/types.ts";
-import type { Fault, LinkCondition } from "../faults/fault.ts";
+import type { Fault } from "../faults/fault.ts";
+import type { Distance } from "../faults/node-faults.ts";
 
-export interface TimingConditions {
-  /** From one node through NATS to another, and back. */
-  readonly rttMs: number;
-  /** Each message takes up to this much longer. */
-  readonly jitterMs: number;
+export interface TimingConditions extends Distance {
   /** The share of the messages between nodes that are lost. */
   readonly loss: number;
   readonly syncMs: number;
@@ -30,16 +27,15 @@ export interface TimingSetting extends Omit<Timing, "earlyStartStepMs"> {
 export const usedHeartbeatMs = ({ heartbeatMs, leaseMs }: Pick<TimingSetting, "heartbeatMs" | "leaseMs">): number =>
   Math.round(10 * cappedHeartbeatMs(heartbeatMs, leaseMs)) / 10;
 
-/** Returns the faults of the network and the disks. Pauses come and go, so they are not among them. */
-export function faultsOfConditions(
-  { rttMs, jitterMs, loss, syncMs }: TimingConditions,
-  nodes: readonly NodeId[],
-): Fault<NodeId>[] {
+/** Returns null if the network adds no delay. */
+export const distanceOf = ({ rttMs, jitterMs }: TimingConditions): Distance | null =>
+  rttMs + jitterMs > 0 ? { rttMs, jitterMs } : null;
+
+/** Returns the faults of lossy links and slow disks. Pauses come and go, so they are not among them. */
+export function faultsOfConditions({ loss, syncMs }: TimingConditions, nodes: readonly NodeId[]): Fault<NodeId>[] {
   const faults: Fault<NodeId>[] = [];
-  const onAllLinks = (condition: LinkCondition) =>
-    faults.push({ type: "link", links: [{ from: null, to: null }], weather: condition });
-  if (rttMs + jitterMs > 0) onAllLinks({ type: "delay", minMs: rttMs / 2, maxMs: rttMs / 2 + jitterMs });
-  if (loss > 0) onAllLinks({ type: "drop", chance: loss });
+  if (loss > 0)
+    faults.push({ type: "link", links: [{ from: null, to: null }], weather: { type: "drop", chance: loss } });
   if (syncMs > 0) faults.push({ type: "disk", nodes, how: { type: "slow", ms: syncMs } });
   return faults;
 }

@@ -1,8 +1,8 @@
-/** Measures a timing on worker threads, whose links and disks are slowed by faults. */
+/** Measures a timing on worker threads, whose links and disks are slowed. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Graft } from "../../lib/client/graft.ts";
 import { type Cluster, startCluster } from "../cluster/cluster.ts";
-import { faultsOfConditions, nextPauseInMs, type TimingConditions } from "./conditions.ts";
+import { distanceOf, faultsOfConditions, nextPauseInMs, type TimingConditions } from "./conditions.ts";
 import {
   type LeaderFailure,
   type MeasuredCluster,
@@ -17,8 +17,10 @@ const POLL_MS = 20;
 /** A restarted thread takes CPU from the others while V8 compiles its code. */
 const WARM_UP_MS = 700;
 
-/** Slows the links and the disks until `heal`. */
+/** The distance between the nodes stays for good. The loss and the slow disks are faults, which `heal` ends. */
 export async function imposeConditions(cluster: Cluster, conditions: TimingConditions): Promise<void> {
+  const distance = distanceOf(conditions);
+  if (distance !== null) await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).setDistance(distance)));
   for (const fault of faultsOfConditions(conditions, cluster.nodeIds)) await cluster.inject(fault, LASTING);
 }
 

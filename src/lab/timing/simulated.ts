@@ -10,7 +10,7 @@ import { scenarioClientHost } from "../simulator/scenario/clients.ts";
 import { ScenarioEnvironment } from "../simulator/scenario/environment.ts";
 import { ScenarioFaults } from "../simulator/scenario/faults.ts";
 import { ScenarioRequests } from "../simulator/scenario/requests.ts";
-import { faultsOfConditions, nextPauseInMs, type TimingConditions } from "./conditions.ts";
+import { distanceOf, faultsOfConditions, nextPauseInMs, type TimingConditions } from "./conditions.ts";
 import {
   type LeaderFailure,
   type MeasuredCluster,
@@ -20,7 +20,7 @@ import {
 } from "./measure.ts";
 
 const SEED = 1;
-/** Like the embedded broker, the server reports every ended connection at once. */
+/** Like the embedded broker, the server reports every ended connection as soon as it sees the end. */
 const DISCONNECT_EVENTS = { areSent: true, lateMs: 2 };
 const PUT = encodeCommand({ type: "put", key: byteStringOf("timing"), value: new Uint8Array() });
 /** The time until a node notices that its connection is gone. */
@@ -56,6 +56,8 @@ export async function openSimulatedTiming(
   await environment.form();
   const faults = new ScenarioFaults(environment, new ScenarioRequests(environment));
   const ids = environment.nodes.map(({ id }) => id);
+  const distance = distanceOf(conditions);
+  if (distance !== null) environment.broker.setDistance(ids, distance);
   for (const fault of faultsOfConditions(conditions, ids)) await faults.perform(fault);
   return new SimulatedTiming(environment, conditions);
 }

@@ -30,6 +30,25 @@ test.each([
   },
 );
 
+test.each(["crash", "nats-lost"] as const)(
+  'the leader fault "%s" is noticed after half a round trip, and a vote takes one more',
+  async (failure) => {
+    const trials = await simulate({ failure, conditions: { ...conditions, rttMs: 200 }, trials: 11 });
+    const ledMs = trials.map((trial) => trial.ledMs).sort((a, b) => a - b);
+    expect(Math.min(...trials.map(({ noticedMs }) => noticedMs))).toBeGreaterThanOrEqual(100);
+    expect(ledMs[0]).toBeGreaterThanOrEqual(300);
+    expect(ledMs[5]).toBeLessThan(310);
+  },
+);
+
+test.each([
+  { rttMs: 80, jitterMs: 0 },
+  { rttMs: 10, jitterMs: 40 },
+])("a round trip of $rttMs ms and a jitter of $jitterMs ms split no vote after a crash", async (distance) => {
+  const trials = await simulate({ failure: "crash", conditions: { ...conditions, ...distance }, trials: 20 });
+  expect(trials.filter(({ lostTerms }) => lostTerms > 0)).toEqual([]);
+});
+
 test.each([
   ["by half of its change if nobody writes", true, 120],
   ["not at all if a client writes", false, 0],

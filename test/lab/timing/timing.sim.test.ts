@@ -15,11 +15,11 @@ const PERFECT = { rttMs: 0, jitterMs: 0, loss: 0, syncMs: 0, pauseMs: 0, pauseEv
 const measure = (conditions: Partial<TimingConditions>) =>
   simulateTiming({ nodes: 3, setting, conditions: { ...PERFECT, ...conditions }, durationMs: 20_000, trials: 3 });
 
-test("a failover takes a round trip and an fsync after a crash, but an election timeout after a pause", async () => {
+test("a failover takes one and a half round trips and an fsync after a crash, but an election timeout after a pause", async () => {
   const result = await measure({ rttMs: 80, syncMs: 20 });
   expect(result).toMatchObject({ isStable: true, leaseShare: 1, falseElectionsPerHour: 0, watchedMs: 20_000 });
-  expect(result.crash.p50).toBeGreaterThan(100);
-  expect(result.crash.p50).toBeLessThan(160);
+  expect(result.crash.p50).toBeGreaterThan(140);
+  expect(result.crash.p50).toBeLessThan(170);
   expect(result.pause.p50).toBeGreaterThan(500);
   expect(result.idleMessagesPerSecond).toBeCloseTo(40, 0);
 });

@@ -11,6 +11,8 @@
  * servers of a NATS cluster.
  */
 import type { LinkFrame } from "../../../lib/nats/link.ts";
+import { DistantInbox } from "../../faults/distance.ts";
+import type { Distance } from "../../faults/node-faults.ts";
 import type { Rng } from "../../rng.ts";
 import type { EventLoop } from "./event-loop.ts";
 import type { Host } from "./host.ts";
@@ -68,6 +70,8 @@ export class SimulatedBroker implements LinkServer {
   readonly #cloggedUntilMs = new Map<string, number>();
   /** For each host, when its disconnect ends. The host cannot connect before then. */
   readonly #refusedUntilMs = new Map<string, number>();
+  /** For each node that has a distance, what is on its way to that node. */
+  readonly #distant = new Map<string, DistantInbox>();
 
   constructor(options: SimulatedBrokerOptions) {
     this.options = options;
@@ -86,6 +90,17 @@ export class SimulatedBroker implements LinkServer {
 
   cloggedUntilMs(name: string): number {
     return this.#cloggedUntilMs.get(name) ?? 0;
+  }
+
+  /** Moves the hosts of the nodes away from the broker, as `distance.ts` describes. */
+  setDistance(nodes: readonly string[], distance: Distance): void {
+    const { loop, rng } = this.options;
+    const jitter = rng.fork("distance");
+    for (const name of nodes) this.#distant.set(name, new DistantInbox(distance, () => jitter.unit(), loop.timers));
+  }
+
+  isDistant(name: string): boolean {
+    return this.#distant.has(name);
   }
 
   /** Holds back all traffic of the host `name` for `forMs`, or until an earlier clog ends if that is later. */
@@ -129,9 +144,17 @@ export class SimulatedBroker implements LinkServer {
     const event = { server: { id: SERVER_ID }, client: { id: Number(connection.slice(SERVER_ID.length + 1)) } };
     const bytes = new TextEncoder().encode(JSON.stringify(event));
     loop.after(rng.scaled(0.1, this.disconnectEvents.lateMs), () => {
-      for (const { link, onFrame } of this.#subscriptions.to(DISCONNECTS).all)
-        link.deliver(null, () => onFrame({ subject: DISCONNECTS, bytes, reply: "", isNoResponders: false }));
+      for (const receiver of this.#subscriptions.to(DISCONNECTS).all)
+        this.#report(receiver, { subject: DISCONNECTS, bytes, reply: "", isNoResponders: false });
     });
+  }
+
+  /** Answers a ping of `link`. */
+  pong(link: SimulatedLink, receive: () => void): void {
+    const deliver = (): void => link.deliver(null, receive);
+    const distant = this.#distant.get(link.name);
+    if (distant === undefined) deliver();
+    else distant.passPong(deliver);
   }
 
   newInbox(): string {
@@ -176,6 +199,7 @@ export class SimulatedBroker implements LinkServer {
   }
 
   publish(from: SimulatedLink, subject: string, bytes: Uint8Array, reply: string): void {
+    this.#distant.get(from.name)?.notePublication(subject, reply);
     const { subject: known, all } = this.#subscriptions.to(subject);
     const frame = { subject: known, bytes, reply, isNoResponders: false };
     let receivers = 0;
@@ -198,7 +222,12 @@ export class SimulatedBroker implements LinkServer {
   }
 
   #route({ name: from }: SimulatedLink, receiver: SimulatedSubscription, frame: LinkFrame): void {
-    if (this.options.intercept?.({ from, to: receiver.link.name, frame }) !== true) this.#carry(from, receiver, frame);
+    const transit = { from, to: receiver.link.name, frame };
+    if (this.options.intercept?.(transit) === true) return;
+    const distant = this.isDistant(from) ? this.#distant.get(transit.to) : undefined;
+    // A frame that is sent over a cut link is lost, even if the cut ends before the frame would arrive.
+    if (distant === undefined || this.options.conditions.isCut(from, transit.to)) this.#carry(from, receiver, frame);
+    else distant.holdMessage(from, () => this.forward(transit));
   }
 
   /** Forwards a frame whose delay has ended. Link rules may still lose, duplicate or reorder it, unlike in `pass`. */
@@ -226,8 +255,16 @@ export class SimulatedBroker implements LinkServer {
   }
 
   #noResponders(to: SimulatedLink, reply: string): void {
-    for (const { link, onFrame } of this.#subscriptions.to(reply).all)
-      if (link === to)
-        link.deliver(null, () => onFrame({ subject: reply, bytes: EMPTY, reply: "", isNoResponders: true }));
+    for (const receiver of this.#subscriptions.to(reply).all)
+      if (receiver.link === to)
+        this.#report(receiver, { subject: reply, bytes: EMPTY, reply: "", isNoResponders: true });
+  }
+
+  /** Sends a frame of the broker's own. No link rule applies to it. */
+  #report({ link, onFrame }: SimulatedSubscription, frame: LinkFrame): void {
+    const deliver = (): void => link.deliver(null, () => onFrame(frame));
+    const distant = this.#distant.get(link.name);
+    if (distant?.isReport(frame)) distant.holdReport(frame, deliver);
+    else deliver();
   }
 }

@@ -25,9 +25,11 @@ export interface LinkServer {
   readonly options: { readonly loop: EventLoop; readonly rng: Rng; readonly conditions: LinkConditions };
   accepts(name: string): boolean;
   cloggedUntilMs(name: string): number;
+  isDistant(name: string): boolean;
   newConnection(): string;
   newInbox(): string;
   publish(from: SimulatedLink, subject: string, bytes: Uint8Array, reply: string): void;
+  pong(link: SimulatedLink, receive: () => void): void;
   subscribe(subscription: SimulatedSubscription): void;
   unsubscribe(subscription: SimulatedSubscription): void;
   forget(link: SimulatedLink): void;
@@ -107,7 +109,7 @@ export class SimulatedLink implements NatsLink {
 
   flush(): Promise<void> {
     return new Promise((resolve) => {
-      if (this.#isUp) this.#sendToBroker(() => this.deliver(null, resolve));
+      if (this.#isUp) this.#sendToBroker(() => this.#broker.pong(this, resolve));
     });
   }
 
@@ -126,10 +128,15 @@ export class SimulatedLink implements NatsLink {
   /**
    * Called when the client's process has died. The broker notices after `noticedMs`. After a kill, the kernel still
    * sends the published frames. After a power loss (`isSilent`), they are lost.
+   *
+   * The end of the connection can overtake those frames, which tests the nodes harder than TCP does. A node with a
+   * distance is being measured instead, so its end waits for them.
    */
   abandon(noticedMs: number, isSilent: boolean): void {
     if (isSilent) this.#era += 1;
-    this.#broker.options.loop.after(noticedMs, () => this.#broker.remove(this));
+    const { loop } = this.#broker.options;
+    const lastFrameInMs = this.#broker.isDistant(this.name) ? Math.max(0, this.#lastToBrokerMs - loop.nowMs) : 0;
+    loop.after(lastFrameInMs + noticedMs, () => this.#broker.remove(this));
   }
 
   /**

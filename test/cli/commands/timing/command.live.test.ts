@@ -30,7 +30,7 @@ test(
     expect(stdout).toMatch(/Rule: .* --election-timeout 1000ms-2000ms --heartbeat 50ms\n$/s);
     const { results, live } = JSON.parse(await readFile(join(out, "timing.json"), "utf8"));
     expect(results).toMatchObject([{ isStable: false }, { isStable: true }]);
-    expect(live.crash.p50).toBeGreaterThanOrEqual(100);
+    expect(live.crash.p50).toBeGreaterThanOrEqual(150);
     expect(code).toBe(live.isStable ? 0 : 3);
     expect(stdout.match(/on worker threads/g)).toHaveLength(1);
     expect(stdout).toContain(`${join(out, "timing.json")}, ${join(out, "timing.svg")}`);
@@ -174,7 +174,8 @@ test("the timing benchmark exits with 3 and says so if none of the given timeout
 });
 
 test.each([
-  ["failover --case nats-lost --trials 1 --rtt 100ms", 100],
+  ["failover --case nats-lost --trials 1 --rtt 100ms", 150],
+  ["failover --case crash --trials 1 --rtt 200ms", 300],
   ["election --trials 1 --nodes 2 --rtt 200ms", 200],
   ["heartbeat --case idle --trials 2 --nodes 2 --election-timeout 2s-3s --heartbeat 300ms", 200],
 ])(
