@@ -173,6 +173,7 @@ export function failoverCaveats(options: BenchOptions): CaseTitle[] {
   const probed = options.cases.filter((name) => PROBED_CASES.includes(name));
   if (isGiven(options, "election-timeout") && probed.length > 0)
     caveats.push(benchText("caveat.probed", { cases: probed.join(",") }));
+  if (hasHeartbeat) caveats.push(benchText("caveat.heartbeat"));
   return caveats;
 }
 

@@ -100,11 +100,13 @@ export const BENCH_EN = {
   "timing.sizes":
     "graft timing simulates clusters of size {min} to {max}, so the nearest size stands in for the others.",
   "caveat.writes":
-    "In --case {cases}, a client writes all the time, and each write resets the followers' election timers. That hides the effect of the heartbeat interval, which failover --case pause-idle shows.",
+    "In --case {cases}, a client writes all the time, and each write resets the followers' election timers. That hides the effect of the heartbeat interval.",
   "caveat.reported":
-    "In --case {cases}, NATS reports that the leader is gone, so the election waits for neither a heartbeat nor the timeout; only the lease follows the timeout. To see their effect, run failover --case pause-idle, in which nobody writes.",
+    "In --case {cases}, NATS reports that the leader is gone, so the election waits for neither a heartbeat nor the timeout; only the lease follows the timeout. To see the timeout's effect, run failover --case pause.",
   "caveat.probed":
     "In --case {cases}, a follower probes the leader when a heartbeat is late, so the election does not wait for the timeout. To see its effect, run failover --case pause-idle.",
+  "caveat.heartbeat":
+    "A shorter heartbeat finds a crash sooner if NATS sends no disconnect events (failover --case crash-503-idle). It costs idle CPU (heartbeat --case cpu), and a frozen leader is replaced a little later (failover --case pause-idle).",
   "caveat.start":
     "Nodes that start campaign at once, and do not wait for the election timeout. To see its effect on an election, run failover --case pause.",
   "sweep.heading": "{title}: {row}, {unit}",

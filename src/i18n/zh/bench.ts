@@ -99,11 +99,13 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
     "这次扫描不统计误选举，所以总是最短的超时占优。要查看在同样的网络上哪些超时能让领导者保持稳定，请运行：",
   "timing.sizes": "graft timing 只模拟 {min} 到 {max} 个节点，其他规模以最接近的规模代替。",
   "caveat.writes":
-    "在 --case {cases} 中，客户端一直在写入，而每次写入都会重置跟随者的选举计时器，这就掩盖了心跳间隔的影响。要看到它的影响，请运行 failover --case pause-idle。",
+    "在 --case {cases} 中，客户端一直在写入，而每次写入都会重置跟随者的选举计时器，这就掩盖了心跳间隔的影响。",
   "caveat.reported":
-    "在 --case {cases} 中，NATS 会报告领导者已经离开，所以选举既不等待心跳，也不等待超时，只有租约随超时变化。要看到它们的影响，请运行没有写入的 failover --case pause-idle。",
+    "在 --case {cases} 中，NATS 会报告领导者已经离开，所以选举既不等待心跳，也不等待超时，只有租约随超时变化。要看到超时的影响，请运行 failover --case pause。",
   "caveat.probed":
     "在 --case {cases} 中，心跳迟到时跟随者会探测领导者，所以选举不等待超时。要看到超时的影响，请运行 failover --case pause-idle。",
+  "caveat.heartbeat":
+    "如果 NATS 不发送断开事件，较短的心跳间隔能更早发现崩溃（failover --case crash-503-idle）。代价是空闲时占用更多 CPU（heartbeat --case cpu），而且冻结的领导者会稍晚一点被替换（failover --case pause-idle）。",
   "caveat.start": "刚启动的节点会立即参选，不等待选举超时。要看到超时对选举的影响，请运行 failover --case pause。",
   "sweep.heading": "{title}：{row}，{unit}",
   simulated: "模拟",

@@ -285,10 +285,12 @@ describe("the warning that a timing flag hardly affects the chosen benchmark", (
   const command = (line: string) => runBenches(line.split(" "), benches);
 
   test.each([
-    ["failover --case pause,pause-idle --heartbeat 50,100", /In --case pause, a client writes.*--case pause-idle/],
+    ["failover --case pause,pause-idle --heartbeat 50,100", /In --case pause, a client writes.*--case pause-idle/s],
     ["quick --heartbeat 50", /In --case pause, a client writes.*In --case crash, NATS reports/s],
     ["failover --case crash,pause --election-timeout 150,500", /In --case crash, NATS reports/],
     ["failover --case crash-503 --election-timeout 150,500", /In --case crash-503, a follower probes/],
+    ["failover --case pause-idle --heartbeat 25,100", /A shorter heartbeat.*crash-503-idle.*--case cpu.*pause-idle/s],
+    ["failover --case crash --heartbeat 25,100", /NATS reports.*A shorter heartbeat.*crash-503-idle/s],
     ["election --election-timeout 2000-4000", /campaign at once/],
   ])("is printed for `%s`, on stderr if --json is given", async (line, caveat) => {
     expect((await command(line)).out.replace(/\s+/g, " ")).toMatch(caveat);
@@ -302,7 +304,7 @@ describe("the warning that a timing flag hardly affects the chosen benchmark", (
     "failover --case pause --election-timeout 150,500",
     "election --rtt 5",
   ])("is not printed for %s", async (line) => {
-    expect((await command(line)).out).not.toContain("effect");
+    expect((await command(line)).out).not.toMatch(/effect|In --case/);
   });
 });
 
