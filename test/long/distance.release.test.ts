@@ -1,6 +1,6 @@
 /**
- * Compares the network of `--rtt` with a real one: a nats-server that each node reaches over a line that takes a quarter
- * of the round trip in each direction.
+ * Compares the network of `--rtt` with a real one: a nats-server that each node reaches over a line that takes a
+ * quarter of the round trip in each direction.
  */
 import { expect, onTestFinished, test } from "vitest";
 import { CLUSTER } from "../../bench/clusters/program.ts";
