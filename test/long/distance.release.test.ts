@@ -17,15 +17,18 @@ import { missingTools, skipNoteFor } from "../support/tools.ts";
 
 /** The round trip is long, so that the time in which the code runs is small beside it. */
 const RTT_MS = 400;
-const TRIALS = 4;
+const TRIALS = 5;
 const conditions = { rttMs: RTT_MS, jitterMs: 0, loss: 0, syncMs: 0, pauseMs: 0, pauseEveryMs: 0 };
-const timing = { electionTimeoutMinMs: 4000, electionTimeoutMaxMs: 8000, heartbeatMs: 20 };
+const timing = { electionTimeoutMinMs: 4000, electionTimeoutMaxMs: 8000, heartbeatMs: 80 };
 const leaseMs = 1000;
 const missing = missingTools("nats-server");
 
-/** Crashes the leader several times, while a client beside the server writes. */
-async function liveCrashes(network: "real" | "modelled", configuration: string | undefined) {
-  const server = await startNatsServer({ configuration });
+/**
+ * Crashes the leader several times. If the server sends disconnect events, a client beside it writes. Otherwise nobody
+ * does, because writes make followers probe a living leader, and such a probe may find the crash early by chance.
+ */
+async function liveCrashes(network: "real" | "modelled", { hasEvents }: { hasEvents: boolean }) {
+  const server = await startNatsServer(hasEvents ? {} : { configuration: "" });
   onTestFinished(() => server.close());
   const line = new LongLine();
   const nats = [`nats://127.0.0.1:${await line.route(server.port)}`];
@@ -40,13 +43,13 @@ async function liveCrashes(network: "real" | "modelled", configuration: string |
   await settledLeader(cluster);
   if (network === "real") line.delayMs = RTT_MS / 4;
   else await imposeConditions(cluster, conditions);
-  const writer = await WritingClient.open({ servers: [server.url], close: () => cluster.close() });
+  const writer = hasEvents ? await WritingClient.open({ servers: [server.url], close: () => cluster.close() }) : null;
   try {
     const trials = [];
     while (trials.length < TRIALS) trials.push(await crashLeader(cluster));
     return trials;
   } finally {
-    await writer.close();
+    await writer?.close();
   }
 }
 
@@ -68,13 +71,13 @@ async function crashLeader(cluster: Cluster) {
   return { noticedMs: campaignsMs[0], ledMs, lostTerms };
 }
 
-/** A busy host only adds time, so the fastest trial shows the network best. */
-const leastOf = (trials, figure: string) => Math.min(...trials.map((trial) => trial[figure]));
+/** A busy host makes many trials slower. It can also make one faster, if a late heartbeat causes an early probe. */
+const secondLeast = (trials, figure: string) => trials.map((trial) => trial[figure]).sort((a, b) => a - b)[1];
 
 /** A report that takes no time would be half a round trip too early. */
 function expectAlike(modelled, real) {
   for (const figure of ["noticedMs", "ledMs"])
-    expect(Math.abs(leastOf(modelled, figure) - leastOf(real, figure)), figure).toBeLessThan(RTT_MS / 4);
+    expect(Math.abs(secondLeast(modelled, figure) - secondLeast(real, figure)), figure).toBeLessThan(RTT_MS / 4);
   expect(modelled.map(({ lostTerms }) => lostTerms)).toEqual(real.map(({ lostTerms }) => lostTerms));
 }
 
@@ -84,8 +87,8 @@ test(
   `with disconnect events, a crash under --rtt takes as long as on a real line, live and simulated${skipNoteFor(missing)}`,
   OPTIONS,
   async () => {
-    const real = await liveCrashes("real", undefined);
-    expectAlike(await liveCrashes("modelled", undefined), real);
+    const real = await liveCrashes("real", { hasEvents: true });
+    expectAlike(await liveCrashes("modelled", { hasEvents: true }), real);
     const task = { nodes: 3, setting: { ...timing, leaseMs }, conditions, trials: TRIALS, seed: SEED };
     expectAlike(await simulateFailovers({ ...task, failure: "crash" }), real);
   },
@@ -95,7 +98,7 @@ test(
   `without disconnect events, a crash under --rtt takes as long as on a real line${skipNoteFor(missing)}`,
   OPTIONS,
   async () => {
-    const real = await liveCrashes("real", "");
-    expectAlike(await liveCrashes("modelled", ""), real);
+    const real = await liveCrashes("real", { hasEvents: false });
+    expectAlike(await liveCrashes("modelled", { hasEvents: false }), real);
   },
 );
