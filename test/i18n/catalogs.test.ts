@@ -47,3 +47,39 @@ test.each(readdirSync(new URL("en", FOLDER)))(
     expect(texts.filter((text) => wrong.test(text ?? ""))).toEqual([]);
   },
 );
+
+const UNITS = {
+  us: "µs|us\\b|microseconds?\\b|微秒",
+  ms: "ms\\b|milliseconds?\\b|毫秒",
+  s: "s\\b|seconds?\\b|秒",
+  min: "min\\b|minutes?\\b|分钟",
+  h: "h\\b|hours?\\b|小时",
+  percent: "%",
+  bytes: "bytes?\\b|字节",
+  KiB: "KiB",
+  MiB: "MiB",
+};
+
+/** Returns the unit that follows each placeholder, as in `{ ms: "s" }` for "{ms} s". */
+function unitsIn(text: string): Record<string, string> {
+  const plural = text.replace(/\{\w+\|\w+\|(\w+)\}/g, "$1");
+  const found = Object.entries(UNITS).flatMap(([unit, spellings]) =>
+    [...plural.matchAll(new RegExp(`\\{(\\w+)\\} ?个?(?:${spellings})`, "g"))].map(([, name]) => [name, unit]),
+  );
+  return Object.fromEntries(found);
+}
+
+// Chinese may repeat a unit that English leaves to the context.
+test.each(readdirSync(new URL("en", FOLDER)))(
+  "each figure in the message catalog %s has its English unit in Chinese too",
+  async (file) => {
+    const unitsOf = async (path: string) =>
+      Object.fromEntries((await messagesOf(path)).map(([key, text]) => [key, unitsIn(text)]));
+    expect(await unitsOf(`zh/${file}`)).toMatchObject(await unitsOf(`en/${file}`));
+  },
+);
+
+test("the units of a message are found in both languages", () => {
+  expect(unitsIn("{a} ms, {b}%, {c} {c|byte|bytes} and {d} steps")).toEqual({ a: "ms", b: "percent", c: "bytes" });
+  expect(unitsIn("{a} 毫秒，{b} 秒")).toEqual({ a: "ms", b: "s" });
+});

@@ -291,3 +291,9 @@ describe("a chart, read against the labels of its axes,", () => {
     expect(firstLine).toEqual([`${values[0]},100`, `${values[0]},300`]);
   });
 });
+
+test("a setting that cannot be measured names the longest heartbeat that its timeout allows", () => {
+  expect(() => requestOf("failover", "--election-timeout", "150-300,180-360", "--heartbeat", "100")).toThrow(
+    "from 150 ms: it may be at most a third of that, 50.",
+  );
+});
