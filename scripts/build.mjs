@@ -85,7 +85,7 @@ async function build({ isWholePackage }) {
   const modules = await bundleModules(version, { outdir: DIST, write: false });
   const workers = await bundleClusterWorkers(version, { outdir: DIST, write: false });
   const page = await bundlePage({ outdir: join(DIST, "dashboard"), write: false });
-  const results = [modules, workers, page];
+  const results = [modules, ...workers, page];
   const outputs = Object.assign({}, ...results.map(({ metafile }) => metafile.outputs));
   const violations = bundleViolations(outputs);
   if (violations.length > 0) throw new Error(`The bundles break the import rules:\n${violations.join("\n")}`);

@@ -195,17 +195,27 @@ export function bundleModules(version, { plugins = [], ...options }) {
   });
 }
 
+/** Leaves the worker's dynamic imports in a file beside the bundle. */
+const separateImportModule = {
+  name: "separate-import-module",
+  setup: (bundler) =>
+    bundler.onResolve({ filter: /\/import-module\.ts$/ }, () => ({ path: "./import-module.cjs", external: true })),
+};
+
 /**
- * Bundles each worker of a cluster as one CommonJS file into the folder `workers` of `outdir`.
- * Returns esbuild's result.
+ * Bundles the workers of a cluster as CommonJS into the folder `workers` of `outdir`. Returns a list of esbuild's
+ * results.
  *
  * Node reads ES modules through libuv's thread pool, so an ES module could not start while the application keeps that
  * pool busy. One CommonJS file also loads in about half the time of the chunks.
+ *
+ * Tests start the lab's worker many times, and often under `--import tsx`. Under any `--import`, Node 20 scans a
+ * thread's first file for exports, and tsx rewrites each file that has a dynamic import. So that worker's first file
+ * only requires the bundle, and its dynamic imports are in a small third file.
  */
-export const bundleClusterWorkers = (version, { plugins = [], outdir, ...options }) =>
-  build({
+export function bundleClusterWorkers(version, { plugins = [], outdir, ...options }) {
+  const shared = {
     ...moduleOptions(version, plugins),
-    entryPoints: ["workers/raft-node.ts", "workers/lab-node.ts", "workers/broker.ts"],
     outdir: join(outdir, "workers"),
     outExtension: { ".js": ".cjs" },
     format: "cjs",
@@ -214,7 +224,24 @@ export const bundleClusterWorkers = (version, { plugins = [], outdir, ...options
     banner: { js: '"use strict";' },
     metafile: true,
     ...options,
-  });
+  };
+  return Promise.all([
+    build({ ...shared, entryPoints: ["workers/raft-node.ts", "workers/broker.ts"] }),
+    build({
+      ...shared,
+      entryPoints: { "lab-node-bundle": "workers/lab-node.ts" },
+      plugins: [...shared.plugins, separateImportModule],
+    }),
+    build({ ...shared, entryPoints: ["src/lib/node/import-module.ts"], inject: [] }),
+    build({
+      absWorkingDir: ROOT,
+      stdin: { contents: 'require("./lab-node-bundle.cjs");' },
+      outfile: join(shared.outdir, "lab-node.cjs"),
+      metafile: true,
+      write: options.write,
+    }),
+  ]);
+}
 
 /**
  * Bundles the scripts and style sheets of the dashboard and of a replay for browsers, and copies the dashboard's HTML.

@@ -1,11 +1,16 @@
 /** The parent thread's side of `workers/lab-node.ts`: a node worker that accepts faults and can be frozen. */
 import { NodeWorker, type NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
 import type { NodeApi, NodeEvent } from "../../lib/node/worker/protocol.ts";
+import { workerFile } from "../../lib/node/worker/start-worker.ts";
 import type { Index } from "../../lib/raft/core/types.ts";
 import { type BusyPattern, newBusyLimit, setBusyLimit } from "../faults/busy-loop.ts";
 import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
 import type { FaultApi, HandlerError, LabEvent, ReplicaApi, TraceApi } from "./lab-protocol.ts";
 import { threadStarts } from "./memory.ts";
+
+const WORKER_FILE = "lab-node.cjs";
+/** The files that the worker requires. `scripts/bundles.mjs` says why it is split. */
+const REQUIRED_FILES = ["lab-node-bundle.cjs", "import-module.cjs"];
 
 export interface LabWorkerHooks {
   /** Called when the worker is about to exit in the middle of a write. */
@@ -22,11 +27,13 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi & Replic
   #freezing: Promise<void> = Promise.resolve();
   #onFreezing: () => void = () => undefined;
 
+  /** @throws GraftError WORKER_NOT_FOUND */
   constructor(options: NodeWorkerOptions, onEvent: (event: NodeEvent) => void, hooks: LabWorkerHooks = {}) {
+    for (const file of [WORKER_FILE, ...REQUIRED_FILES]) workerFile(file);
     const freeze = newFreezeBuffer();
     const busyLimit = newBusyLimit();
     const onStarted = threadStarts();
-    super(options, onEvent, { file: "lab-node.cjs", data: { freeze, busyLimit } });
+    super(options, onEvent, { file: WORKER_FILE, data: { freeze, busyLimit } });
     this.#freezeCell = new FreezeCell(freeze);
     this.#busyLimit = busyLimit;
     this.#onStarted = onStarted;

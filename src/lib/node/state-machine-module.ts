@@ -14,7 +14,8 @@ import type { StateMachine, StateMachineFactory } from "../raft/ports/state-mach
 import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
 import { MARKERS, type MachineKind, markedKind } from "../store/machine/folder-marker.ts";
 import { type HandlerErrorListener, reportingDefinition, reportingMachine } from "./handler-errors.ts";
-import { isTypeScript, needsLoader, registerTsx, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
+import { importModule } from "./import-module.ts";
+import { needsLoader, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
 
 export const MODULE_ALLOWED =
   "the path or file: URL of a module that exports createStateMachine, or the result of defineMachine as its default";
@@ -44,7 +45,7 @@ export async function loadMachine(
   onError?: HandlerErrorListener,
 ): Promise<LoadedMachine> {
   if (typeof source !== "string") return typedFactory("definition", source, onError);
-  const { createStateMachine: create, default: exported } = await importModule(source);
+  const { createStateMachine: create, default: exported } = await exportsOf(source);
   if (typeof create === "function")
     return Object.assign(
       bytesFactory(source, () => create(), onError),
@@ -56,10 +57,9 @@ export async function loadMachine(
   throw unusable(source, "it exports no function createStateMachine, and no result of defineMachine as its default");
 }
 
-async function importModule(url: string): Promise<Readonly<Record<string, unknown>>> {
+async function exportsOf(url: string): Promise<Readonly<Record<string, unknown>>> {
   try {
-    if (isTypeScript(url)) await registerTsx();
-    return await import(url);
+    return await importModule(url);
   } catch (cause) {
     const advice = needsLoader(url, cause) ? `. ${TYPESCRIPT_ADVICE}` : "";
     throw unusable(url, `${reasonOf(cause)}${advice}`, cause);

@@ -12,7 +12,7 @@ const workerThreads = require("node:worker_threads");
 
 /** @import { FileStatus, IoCalls, IoReply, WriteReply } from "./io-calls.ts" */
 
-const parentPort = /** @type {import("node:worker_threads").MessagePort} */ (workerThreads.parentPort);
+const parentPort = /** @type {workerThreads.MessagePort} */ (workerThreads.parentPort);
 
 /** @type {Uint8Array} The parent thread puts the bytes of a write here. */
 const shared = workerThreads.workerData;

@@ -34,7 +34,7 @@ function startThread(path: string, options: StartOptions): Worker {
  * Returns the path of a built worker.
  * @throws GraftError WORKER_NOT_FOUND
  */
-function workerFile(file: string): string {
+export function workerFile(file: string): string {
   const folder = workersFolder();
   if (folder !== null && existsSync(join(folder, file))) return join(folder, file);
   const message =
