@@ -252,7 +252,7 @@ export class Graft {
     const drainMs = given.drainMs === undefined ? null : checkedDrainMs(given.drainMs);
     this.#closing ??= Promise.resolve().then(() => this.#close());
     this.beginDrain();
-    if (drainMs !== null) for (const work of this.#runner.running) work.limitDrain(drainMs);
+    if (drainMs !== null) this.#runner.limitAllDrains(drainMs);
     await this.#closing;
   }
 

@@ -98,6 +98,8 @@ export class WorkRunner {
   readonly onWork: WorkObserver | undefined;
   /** The work that is not drained yet. */
   readonly running = new Set<RunningWork<unknown>>();
+  /** The limit that the closing of the client has set for all drains, in place of their own. */
+  closingDrainMs: number | null = null;
 
   constructor(clock: Clock, fencedKv: (claim: ClientClaim) => Kv, onWork?: WorkObserver) {
     this.clock = clock;
@@ -108,6 +110,11 @@ export class WorkRunner {
   /** The caller releases the claim. */
   start<T>(claim: ClientClaim, work: GrantedWork<T>, options: WorkOptions): RunningWork<T> {
     return new RunningWork(this, claim, work, options);
+  }
+
+  limitAllDrains(drainMs: number): void {
+    this.closingDrainMs = drainMs;
+    for (const work of this.running) work.limitDrain(drainMs);
   }
 }
 

@@ -177,9 +177,12 @@ export class JobRun<Given> extends JobTask {
     this.deps.context.monitor.simulator.onDroppedError?.(error, signal, this.onError !== undefined);
   }
 
+  /** Warns of work that has outlasted its drain, unless the client was closed with the request not to wait at all. */
   gaveUpWork(values: object): void {
+    const { closingDrainMs } = this.deps.runner;
+    if (closingDrainMs === 0) return;
     const message = "the work of a job has not returned within drainMs, and may still be running";
-    this.log("warn", { ...values, drainMs: this.drainMs }, message);
+    this.log("warn", { ...values, drainMs: closingDrainMs ?? this.drainMs }, message);
   }
 
   /**
