@@ -21,6 +21,7 @@ import { PROGRAM } from "../args/flags.ts";
 import type { ClusterCommandEnvironment, Output } from "../environment.ts";
 import type { GuardedOutput } from "./guarded-output.ts";
 import { JobControl } from "./job-control.ts";
+import { withoutNeedlessStack } from "./log-line.ts";
 import { inputLineOf } from "./prompt-line.ts";
 import { type InputLine, Screen, terminalSize } from "./screen.ts";
 
@@ -116,9 +117,8 @@ export function liveView(
       });
     },
     log(line) {
-      const write = () => stderr.write(`${line}\n`);
-      if (stderr.isTTY) screen.interrupt(write);
-      else write();
+      if (stderr.isTTY) screen.interrupt(() => stderr.write(`${withoutNeedlessStack(line)}\n`));
+      else stderr.write(`${line}\n`);
     },
     page: (url, atMs) => print(noteLine(translate("line.page", { url }), atMs)),
     stopping: (atMs) => print(noteLine(translate("line.stopping"), atMs)),

@@ -1,5 +1,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { POLL_PERIOD_MS } from "../../../src/lab/console/node-watch.ts";
+import { GraftError } from "../../../src/lib/errors.ts";
+import { jsonLog } from "../../../src/lib/node/json-log.ts";
 import { runClusterCommand } from "../commands.ts";
 import { FakeEnvironment, type FakeEnvironmentOptions, reportOf } from "../fake-environment.ts";
 import { FakeTerminal, withoutSequences } from "../fake-terminal.ts";
@@ -138,6 +140,20 @@ describe("the live table of graft cluster", () => {
     fake.startOptions?.onLog?.('{"msg":"hello"}');
     expect(fake.stderr.text).toBe('{"msg":"hello"}\n');
     expect(fake.stdout.text.endsWith("\x1b[J")).toBe(true);
+  });
+
+  test.each([
+    ["no stack for a full disk", new GraftError("DISK_FULL", "the cause"), true, false],
+    ["no stack for a failed system call", Object.assign(new Error("the cause"), { code: "EIO" }), true, false],
+    ["the stack of a state machine's error", new GraftError("APPLY_FAILED", "the cause"), true, true],
+    ["the stack of an unexpected error", new TypeError("the cause"), true, true],
+    ["every stack if stderr is not the terminal", new GraftError("DISK_FULL", "the cause"), false, true],
+  ])("logs %s", (_, err, isTTY, hasStack) => {
+    fake.stderr.isTTY = isTTY;
+    jsonLog({}, "warn", (line) => fake.startOptions?.onLog?.(line)).warn({ err }, "failed");
+    const logged = JSON.parse(fake.stderr.text);
+    expect(logged).toMatchObject({ msg: "failed", err: { message: "the cause" } });
+    expect("stack" in logged.err).toBe(hasStack);
   });
 
   test("is not redrawn for a log line if stderr is not the terminal", () => {
