@@ -5,8 +5,11 @@
 import { expect, test } from "vitest";
 import { Rng } from "../../../../src/lab/rng.ts";
 import { SimulatedEnvironment } from "../../../../src/lab/simulator/environment/environment.ts";
+import { Drill } from "../../../../src/lab/simulator/workloads/drills/drill.ts";
 import { DRILL_NAMES, type DrillName, runDrills } from "../../../../src/lab/simulator/workloads/drills/drills.ts";
+import { crash } from "../../../../src/lab/simulator/workloads/drills/leadership.ts";
 import { drawSetup, type Setup } from "../../../../src/lab/simulator/workloads/setup.ts";
+import type { Body } from "../../../../src/lib/raft/core/message.ts";
 import { SEED } from "../../../support/seed.ts";
 
 const PROMISES: Readonly<Record<DrillName, string>> = {
@@ -66,6 +69,52 @@ test.each(TIMED_DRILLS)(
     expect(found).toMatchObject([{ checker: "promised time", what }]);
   },
 );
+
+/**
+ * Runs the drill of a crash in its slowest case. NATS reports nothing, and the leader dies just after a heartbeat. The
+ * voter gets that heartbeat late, so the successor's PreVote arrives before the voter has probed the leader. The nodes
+ * repeat a PreVote after `repeatMs`, whereas the drill assumes 10 ms. Resolves to the number of the successor's
+ * PreVotes.
+ */
+async function crashWithUnansweredPreVote(repeatMs: number): Promise<number> {
+  const site = { ...SITE, driftMax: 0, timing: { ...SITE.timing, earlyStartStepMs: 10 } };
+  const timing = { ...site.timing, earlyStartStepMs: repeatMs };
+  const environment = new SimulatedEnvironment({ ...site, timing }, new Rng(`drill ${SEED}`), null);
+  environment.broker.disconnectEvents = { areSent: false, lateMs: 0 };
+  await environment.awaitFormation(environment.cluster.form(SITE.voters, SITE.leaseMs));
+  environment.conditions.hasSpikes = false;
+  const drill = new Drill(environment, site, "crash");
+  const sent: Body[] = [];
+  const preVoteSenders: string[] = [];
+  environment.onSend = ({ id }, { body }) => {
+    sent.push(body);
+    if (body.type === "preVoteRequest") preVoteSenders.push(id);
+  };
+  const settle = drill.settle.bind(drill);
+  drill.settle = async () => {
+    await settle();
+    await drill.sleep(3 * timing.heartbeatMs);
+    sent.length = 0;
+    preVoteSenders.length = 0;
+    const heartbeat = () => sent.find((body) => body.type === "heartbeat");
+    await drill.until("a heartbeat", () => heartbeat() !== undefined);
+    const voter = drill.followers.find(({ id }) => id !== heartbeat().successor);
+    voter.host.pause();
+    environment.loop.after(3, () => voter.resume());
+  };
+  await crash(drill);
+  return preVoteSenders.filter((id) => id === preVoteSenders[0]).length;
+}
+
+test("the time limit of a crash allows for a PreVote that arrives before the voter's probe and is repeated", async () => {
+  expect(await crashWithUnansweredPreVote(10)).toBe(2);
+});
+
+test("the time limit of a crash is exceeded if the unanswered PreVote is repeated after 20 ms instead of 10", async () => {
+  await expect(crashWithUnansweredPreVote(20)).rejects.toThrow(
+    /^failover after a crash took longer than .* 10 ms for a repeated PreVote/,
+  );
+});
 
 test("each operation that the simulator can time, such as a failover, is timed in at least a third of the seeds", () => {
   const drawn = Array.from({ length: 1500 }, (_, seed) => drawSetup({ seed, nodes: null }, new Rng(`${seed}`)).drills);

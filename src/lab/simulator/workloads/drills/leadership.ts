@@ -79,13 +79,22 @@ async function failOver(
   const { leaseMs } = cluster.configuration();
   const retryMs = drill.timerMs(2 * drill.site.timing.heartbeatMs) + roundTripMs + commitMs;
   const campaigners = new Set<SimulatedNode>();
+  // After a hint, a PreVote may reach the voters just before the answers to their own probes. They stay silent then,
+  // and respond when it is repeated.
+  let hasHintedPreVote = false;
+  const repeatMs = drill.timerMs(drill.site.timing.earlyStartStepMs);
   const isElected = (): boolean => {
-    for (const node of cluster.nodes) if (node.state !== null && isCampaigning(node.state.role)) campaigners.add(node);
+    for (const node of cluster.nodes) {
+      const role = node.state?.role;
+      if (role !== undefined && isCampaigning(role)) campaigners.add(node);
+      if (role?.name === "preCandidate" && role.isHinted) hasHintedPreVote = true;
+    }
     return (cluster.leader ?? victim) !== victim;
   };
   const splitVotes = (): number => Math.min(SPLIT_VOTES_MAX, Math.max(0, cluster.term - term - 1));
   const election = (): TimeBound => ({
     ...detection,
+    "a repeated PreVote": hasHintedPreVote ? repeatMs : 0,
     "the votes": commitMs,
     "the retries of rivals": campaigners.size > 1 ? retryMs * (1 + splitVotes()) : 0,
   });
