@@ -160,7 +160,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await heal();
     });
 
-    test("a laptop shows the logs of five nodes with their whole legend, and writes a term as the lessons do", async () => {
+    test("a laptop shows the logs of five nodes with their whole legend, marks a panel that scrolls, and writes a term as the lessons do", async () => {
       await page.setViewportSize({ width: 1366, height: 768 });
       for (const size of [4, 5]) {
         await click("Add a node");
@@ -178,6 +178,14 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       // A locator would find the cell in one call and read it in the next, and the page can replace it in between.
       const termPrefix = () => getComputedStyle(document.querySelector("#logs .entry b"), "::before").content;
       expect(await page.evaluate(termPrefix)).toBe('"t"');
+
+      // The evidence varies, so a larger font makes sure that the explanation is cut off.
+      await page.locator("#why dl").evaluate((list) => list.style.setProperty("font-size", "24px"));
+      const hasArrow = () =>
+        page.locator("#why").evaluate((panel) => getComputedStyle(panel, "::after").content !== "none");
+      await expect.poll(hasArrow).toBe(true);
+      const scrollToEnd = () => page.locator("#why").evaluate((panel) => panel.scrollTo(0, panel.scrollHeight));
+      await expect.poll(() => scrollToEnd().then(hasArrow)).toBe(false);
     });
 
     test("the user can pause the view, step back to a heartbeat, and move the time slider to the start", async () => {

@@ -53,6 +53,18 @@ function votesOf(leader: string, ballots: readonly ShownBallot[] | null): Child[
   return [t("why.majority", { leader, count, size: ballots.length }), html("ul", { class: "ballots" }, ...items)];
 }
 
+/** Gives `panel` the attribute `data-more` while a part of `content` lies below its edge. Scrollbars may be hidden. */
+function markHiddenRest(panel: HTMLElement, content: HTMLElement): void {
+  const update = (): void => {
+    const isCut = content.getBoundingClientRect().bottom > panel.getBoundingClientRect().bottom;
+    panel.toggleAttribute("data-more", isCut);
+  };
+  const sizes = new ResizeObserver(update);
+  sizes.observe(panel);
+  sizes.observe(content);
+  panel.addEventListener("scroll", update);
+}
+
 export function whyView({ model, player, choice }: Context): View {
   const chosen = (offset = 0): Leadership | undefined => {
     const all = model.leaderships;
@@ -83,6 +95,7 @@ export function whyView({ model, player, choice }: Context): View {
     head,
     body,
   );
+  markHiddenRest(element, body);
   const row = (key: PlainPageKey, ...content: Child[]) => [html("dt", {}, t(key)), html("dd", {}, ...content)];
 
   return {
