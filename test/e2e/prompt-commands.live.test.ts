@@ -122,7 +122,7 @@ describe("fault commands at the prompt", () => {
     await did("put settled yes");
     const blamed = event((one): one is Why => one.type === "why" && one.why.previous === leader && one.why.final);
     expect(await did("partition leader | followers 30s")).toMatch(
-      /^no message passes between n\d and n\d, n\d for 30\.0 s$/,
+      /^no message passes between \[n\d\] and \[n\d, n\d\] for 30\.0 s$/,
     );
     const { why } = await blamed;
     expect(await did("status")).toMatch(
@@ -193,7 +193,7 @@ describe("fault commands at the prompt", () => {
     ["link n1>n2 drop 30%", /^30% of all messages from n1 to n2 are lost for/, ["link n1 > n2 drop 30%"]],
     [
       "link n1 <> n2 delay 5ms 2s",
-      /^messages between n1 and n2 take 5 ms to 5 ms longer for 2\.0 s$/,
+      /^messages between n1 and n2 take 5 ms longer for 2\.0 s$/,
       ["link n1 <> n2 delay 5ms..5ms"],
     ],
     ["cut n1 > n2 5s", /^no message passes from n1 to n2 for 5\.0 s$/, ["cut n1 > n2"]],

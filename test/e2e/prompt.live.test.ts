@@ -18,7 +18,7 @@ describe.skipIf(!hasTerminal)(
       await terminal.seen(THREE_NODES_COMMITTED);
       const [, first] = await terminal.seen(LEADS);
       terminal.type("partition leader\r");
-      await terminal.seen(/no message passes between n\d and n\d, n\d for 1 m 00 s/);
+      await terminal.seen(/no message passes between \[n\d\] and \[n\d, n\d\] for 1 m 00 s/);
       const [, next] = await terminal.seen(new RegExp(`((?!${first})n\\d) was elected\\b`));
       expect(next).not.toBe(first);
       terminal.type("heal\r");

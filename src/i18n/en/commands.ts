@@ -228,7 +228,7 @@ export const EN = {
     "not forming a cluster: {proposer} was seen starting with the data of a cluster of this name; waiting for it to run. If it does not, its own output says why",
   "line.waitsBesideJoiners": "{wait}; not counting {nodes}, because a node with --join forms no cluster",
   "line.waitsKeyMismatch":
-    "{wait}. Messages from {nodes} are dropped, because the cluster key differs or only one side has a key: give all nodes the same --cluster-key-file",
+    "{wait}. Messages from {nodes} are dropped, because the cluster key differs or only one side has a key (unless they arrive damaged): give all nodes the same --cluster-key-file",
   "line.waitsAnswers": "no cluster yet: proposed one, and waiting for {from} to accept",
   "line.waitsCluster": "no cluster to join yet: none named {cluster} was found",
   "line.waitsAdmission": "requested to join the cluster of {members}, and waiting for its leader",
@@ -297,6 +297,10 @@ export const EN = {
   "page.silent": "The cluster's process is not responding. It is suspended or hung.",
   "page.over": "The cluster has stopped. The next cluster prints a new address.",
 
+  "error.externalBroker":
+    "the cluster cannot stop, pause or restart a NATS server that it has not started. Leave out --nats, so that it runs a broker of its own.",
+  "error.corruptionNeedsKey":
+    'without a cluster key, the nodes cannot detect a corrupted message. Start the cluster with --cluster-key-file, or end the line with "force".',
   "error.INVALID_OPTION": 'the setting {option} cannot be "{value}"; allowed: {allowed}.',
   "error.NATS_UNREACHABLE": "no NATS server answers at {servers}; start one there, or correct --nats.",
   "error.slowLogin":

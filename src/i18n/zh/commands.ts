@@ -213,7 +213,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
     "暂不组建集群：发现 {proposer} 正在用同名集群的数据启动，等待它运行起来。如果它没能启动，原因见它自己的输出",
   "line.waitsBesideJoiners": "{wait}；{nodes} 不计在内，因为带 --join 的节点不参与组建集群",
   "line.waitsKeyMismatch":
-    "{wait}。来自 {nodes} 的消息已被丢弃，因为双方的集群密钥不同，或只有一方有密钥：请给所有节点指定相同的 --cluster-key-file",
+    "{wait}。来自 {nodes} 的消息已被丢弃，因为双方的集群密钥不同，或只有一方有密钥（也可能是消息在途中损坏）：请给所有节点指定相同的 --cluster-key-file",
   "line.waitsAnswers": "集群尚未组成：已提议，等待 {from} 同意",
   "line.waitsCluster": "尚无集群可加入：没有发现名为 {cluster} 的集群",
   "line.waitsAdmission": "已请求加入由 {members} 组成的集群，等待其领导者接纳",
@@ -279,6 +279,10 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "page.silent": "集群的进程没有响应：它已被挂起或卡住。",
   "page.over": "集群已经结束。下次启动时会显示新的地址。",
 
+  "error.externalBroker":
+    "这个 NATS 服务器不是集群启动的，集群无法停止、冻结或重启它。去掉 --nats，集群就会运行自己的 broker。",
+  "error.corruptionNeedsKey":
+    "没有集群密钥，节点就发现不了损坏的消息。请用 --cluster-key-file 启动集群，或在行末加上 force。",
   "error.INVALID_OPTION": "设置 {option} 不能是“{value}”，应为 {allowed}。",
   "error.NATS_UNREACHABLE": "{servers} 上没有 NATS 服务器应答；请先启动它，或改正 --nats。",
   "error.slowLogin":

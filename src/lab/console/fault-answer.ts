@@ -97,7 +97,8 @@ function linkConditionClause(translate: Translate, links: string, condition: Lin
     return translate(`prompt.did.${condition.type}`, { links, chance: percent(condition.chance) });
   const min = formatSpan(condition.minMs);
   const max = formatSpan(condition.maxMs);
-  return translate(`prompt.did.${condition.type}`, { links, min, max });
+  const time = min === max ? min : translate("prompt.timeRange", { min, max });
+  return translate(`prompt.did.${condition.type}`, { links, time });
 }
 
 const blockClause = (translate: Translate, { kind, from, to }: Filter<string>): string =>
@@ -107,7 +108,7 @@ const blockClause = (translate: Translate, { kind, from, to }: Filter<string>): 
   });
 
 const sidesText = (translate: Translate, sides: readonly (readonly string[])[]): string =>
-  sides.map((side) => side.join(", ")).join(translate("prompt.sides"));
+  sides.map((side) => `[${side.join(", ")}]`).join(translate("prompt.sides"));
 
 /** The scenario language allows one link, in one direction or in both. */
 function linksText(translate: Translate, [link, back]: readonly FaultLink<string>[]): string {

@@ -34,13 +34,18 @@ export function tagProblem(frame: Uint8Array, keys: readonly Uint8Array[]): Deco
   return hasZeroTag(frame) ? null : "unexpectedSignature";
 }
 
-/** Returns the log message for a problem that differing cluster keys cause, or null for any other problem. */
+/**
+ * Returns the log message for a wrong tag, or null for any other problem. A tag does not show whether the sender has
+ * another key or the frame was damaged, so the message names both causes.
+ */
 export function keyWarningOf(problem: DecodeProblem): string | null {
-  const advice = "give all nodes the same key with clusterKeyFile or --cluster-key-file";
+  const causes =
+    "either it was damaged on its way, or the keys differ " +
+    "(give all nodes the same key with clusterKeyFile or --cluster-key-file)";
   if (problem === "unauthenticated")
-    return `dropped a message that is not signed with this node's cluster key: ${advice}`;
+    return `dropped a message whose signature does not match this node's cluster key: ${causes}`;
   if (problem === "unexpectedSignature")
-    return `dropped a signed message, because this node has no cluster key: ${advice}`;
+    return `dropped a message that seems to be signed, although this node has no cluster key: ${causes}`;
   return null;
 }
 

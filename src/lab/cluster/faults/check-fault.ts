@@ -1,6 +1,6 @@
 /** Validates a fault before it is injected, so that a refused fault changes nothing. */
 
-import { type GraftError, invalidOption, isRecord, optionalOptions } from "../../../lib/errors.ts";
+import { GraftError, invalidOption, isRecord, optionalOptions } from "../../../lib/errors.ts";
 import { unknownNode } from "../../../lib/node/worker/node-handle.ts";
 import { DURATION_MS_MAX } from "../../../lib/platform/timer-duration.ts";
 import { checkOptionNames } from "../../../lib/platform/unknown-options.ts";
@@ -92,8 +92,13 @@ export function checkFault(fault: Fault<NodeId>, known: readonly NodeId[], force
  * @throws GraftError INVALID_OPTION
  */
 export function refuseUnsignedCorruption(fault: Fault<NodeId>): void {
-  if (fault.type === "link" && fault.weather.type === "corrupt")
-    throw invalidOption("corrupt", fault.weather.chance, "a cluster with a key (clusterKeyFile), or by force");
+  if (fault.type !== "link" || fault.weather.type !== "corrupt") return;
+  const allowed = "a cluster with a key (clusterKeyFile), or by force";
+  const { values } = invalidOption("corrupt", fault.weather.chance, allowed, { reason: "noClusterKey" });
+  const message =
+    "Without a cluster key, the nodes cannot detect a corrupted message. " +
+    "Start the cluster with clusterKeyFile, or inject the fault with force.";
+  throw new GraftError("INVALID_OPTION", message, values);
 }
 
 /** @throws GraftError INVALID_OPTION */
@@ -132,5 +137,11 @@ function between(option: string, value: number, min: number, max: number, why = 
   throw invalidOption(option, value, `${min} to ${max}${why === "" ? "" : `, ${why}`}`);
 }
 
-export const notOurBroker = (): GraftError =>
-  invalidOption("broker", "not ours", "a broker that the cluster has started");
+export function notOurBroker(): GraftError {
+  const allowed = "a broker that the cluster has started";
+  const { values } = invalidOption("broker", "external", allowed, { reason: "externalBroker" });
+  const message =
+    "The cluster cannot stop, pause or restart a NATS server that it has not started. " +
+    "Start the cluster without the option nats, so that it runs a broker of its own.";
+  return new GraftError("INVALID_OPTION", message, values);
+}

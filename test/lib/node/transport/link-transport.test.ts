@@ -6,14 +6,14 @@ import { ScriptedLink } from "../../../support/scripted-link.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { heartbeat, identityOf, Recorder } from "./node.ts";
 
-function scripted() {
+function scripted(codec = createCodec()) {
   const link = new ScriptedLink();
   link.taken = async () => {};
   const clock = new VirtualClock();
   const logged: string[] = [];
   const transport = new LinkTransport({
     link,
-    codec: createCodec(),
+    codec,
     boot: "b",
     clock,
     log: (message) => logged.push(message),
@@ -36,6 +36,20 @@ test("a member without a cluster key that receives signed frames logs once that 
   for (let sent = 0; sent < 2; sent += 1) link.deliver("graft.zy.from.*.all", frame, "graft.zy.from.n2.all");
   expect([reported.messages, transport.counters.malformed]).toEqual([[], 2]);
   expect(logged).toEqual([expect.stringMatching(/has no cluster key.*clusterKeyFile or --cluster-key-file/)]);
+});
+
+test.each([
+  ["with a cluster key", [Buffer.alloc(32, 1)]],
+  ["without a cluster key", []],
+])("a member %s that receives a frame with a flipped bit names damage as a cause", async (_, keys) => {
+  const codec = createCodec({ keys: () => keys });
+  const { link, logged } = scripted(codec);
+  await link.answer(0);
+  const message = heartbeat("n2", 1);
+  const frame = codec.encode({ clusterId: "c1", boot: "b2", from: message.from, message });
+  frame[0] ^= 1;
+  link.deliver("graft.zy.from.*.all", frame, "graft.zy.from.n2.all");
+  expect(logged).toEqual([expect.stringMatching(/either it was damaged on its way, or the keys differ/)]);
 });
 
 describe("the transport reports that it is connected", () => {
