@@ -297,9 +297,9 @@ export const EN = {
   "page.silent": "The cluster's process is not responding. It is suspended or hung.",
   "page.over": "The cluster has stopped. The next cluster prints a new address.",
 
-  "error.externalBroker":
+  "refusedFault.externalBroker":
     "the cluster cannot stop, pause or restart a NATS server that it has not started. Leave out --nats, so that it runs a broker of its own.",
-  "error.corruptionNeedsKey":
+  "refusedFault.corruptionNeedsKey":
     'without a cluster key, the nodes cannot detect a corrupted message. Start the cluster with --cluster-key-file, or end the line with "force".',
   "error.INVALID_OPTION": 'the setting {option} cannot be "{value}"; allowed: {allowed}.',
   "error.NATS_UNREACHABLE": "no NATS server answers at {servers}; start one there, or correct --nats.",

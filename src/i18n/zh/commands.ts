@@ -279,9 +279,9 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "page.silent": "集群的进程没有响应：它已被挂起或卡住。",
   "page.over": "集群已经结束。下次启动时会显示新的地址。",
 
-  "error.externalBroker":
+  "refusedFault.externalBroker":
     "这个 NATS 服务器不是集群启动的，集群无法停止、冻结或重启它。去掉 --nats，集群就会运行自己的 broker。",
-  "error.corruptionNeedsKey":
+  "refusedFault.corruptionNeedsKey":
     "没有集群密钥，节点就发现不了损坏的消息。请用 --cluster-key-file 启动集群，或在行末加上 force。",
   "error.INVALID_OPTION": "设置 {option} 不能是“{value}”，应为 {allowed}。",
   "error.NATS_UNREACHABLE": "{servers} 上没有 NATS 服务器应答；请先启动它，或改正 --nats。",
