@@ -72,6 +72,8 @@ function owners(language: Language, values: ErrorValues): ErrorValues {
 /** The errors whose message and advice depend on their `reason`, keyed by code and reason. */
 const BY_REASON = new Map<string, MessageKey>([
   ["NATS_UNREACHABLE slowLogin", "error.slowLogin"],
+  ["INVALID_OPTION externalBroker", "refusedFault.externalBroker"],
+  ["INVALID_OPTION noClusterKey", "refusedFault.corruptionNeedsKey"],
   ["TIMED_OUT noHeir", "error.noSuccessor"],
   ["TIMED_OUT notTakenOver", "error.notTakenOver"],
   ["TIMED_OUT heirIsSilent", "error.successorSilent"],
