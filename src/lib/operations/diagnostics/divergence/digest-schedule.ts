@@ -9,9 +9,10 @@
  *   find the same power or a neighbouring one. In a burst or a replay, no smaller power takes that long.
  * - `idle`: the log stands still, and the index is its last. The other members follow the first that reports it.
  *
- * The pause grows with the size of the state, and bounds the cost for each second. `slow` and `idle` share it, so a
- * member that took the one could miss the other, which its peers take. The length of the log's gaps decides between
- * them, because all members see it alike. Older releases do not know `slow`, so `idle` is chosen wherever it works.
+ * The pause grows with the size of the state, and bounds the cost for each second. `slow` gets only what the other two
+ * leave of that budget, so it never delays an idle digest, which is the one that older releases know too. But short
+ * gaps in the log do not count as idle: the peers could not follow in time, and would each spend the pause on a
+ * different index.
  */
 import type { Index } from "../../../raft/core/types.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
@@ -41,6 +42,8 @@ export class DigestSchedule {
   /** When the last long gap between two entries ended. The start counts as one. */
   #longGapEndedMs: number;
   #lastDigest: { readonly index: Index; readonly atMs: number; readonly occasion?: Occasion };
+  /** When the pause before the next idle digest began, and the one before the next slow digest. */
+  readonly #pauseFromMs: Record<"idle" | "slow", number>;
 
   constructor(state: StateSize, clock: Pick<Clock, "nowMs">) {
     this.#state = state;
@@ -48,6 +51,7 @@ export class DigestSchedule {
     this.#lastEntryAtMs = clock.nowMs();
     this.#longGapEndedMs = this.#lastEntryAtMs;
     this.#lastDigest = { index: 0, atMs: this.#lastEntryAtMs };
+    this.#pauseFromMs = { idle: this.#lastEntryAtMs, slow: this.#lastEntryAtMs };
   }
 
   /** Must be called after each entry. Returns the reason to hash the state now, or null. */
@@ -58,9 +62,7 @@ export class DigestSchedule {
     const tookMs = nowMs - Math.max(this.#passMultiple(index, nowMs), this.#longGapEndedMs);
     if (index % STRIDE_MIN === 0 && index % this.#stride === 0) return "stride";
     if (tookMs < INTERVAL_MS || !this.#state.isWrittenInChunks) return null;
-    const { atMs, occasion } = this.#lastDigest;
-    const isPauseOver = nowMs - atMs >= this.#pauseMs || (occasion === "idle" && this.#isSmall);
-    return tookMs >= this.#pauseMs && isPauseOver ? "slow" : null;
+    return Math.min(tookMs, nowMs - this.#pauseFromMs.slow) >= this.#pauseMs ? "slow" : null;
   }
 
   /** A member that follows a peer's example waits for only half a pause, which brings the members into phase. */
@@ -68,15 +70,25 @@ export class DigestSchedule {
     const nowMs = this.#clock.nowMs();
     const { index: lastIndex, atMs } = this.#lastDigest;
     if (index === lastIndex) return false;
-    if (by === "peer") return nowMs - atMs >= this.#pauseMs / 2;
+    const pausedMs = nowMs - this.#pauseFromMs.idle;
+    if (by === "peer") return pausedMs >= this.#pauseMs / 2;
     const hasLongGaps = this.#longGapEndedMs >= atMs || this.#isInLongGap(nowMs);
     const wouldDisplaceSlow = this.#state.isWrittenInChunks && !this.#isSmall && !hasLongGaps;
-    return nowMs - atMs >= this.#pauseMs && !wouldDisplaceSlow;
+    return pausedMs >= this.#pauseMs && !wouldDisplaceSlow;
   }
 
   /** Begins a pause. */
   hashing(index: Index, occasion: Occasion): void {
-    this.#lastDigest = { index, atMs: this.#clock.nowMs(), occasion };
+    const nowMs = this.#clock.nowMs();
+    const before = this.#lastDigest;
+    this.#lastDigest = { index, atMs: nowMs, occasion };
+    if (occasion !== "slow") this.#pauseFromMs.idle = nowMs;
+    if (occasion !== "idle") this.#pauseFromMs.slow = nowMs;
+    else if (!this.#isSmall) {
+      // An idle digest may cut the pause after a slow one short. The next slow digest then waits for both pauses.
+      const owedUntilMs = before.occasion === "slow" ? before.atMs + this.#pauseMs : nowMs;
+      this.#pauseFromMs.slow = Math.max(nowMs, owedUntilMs);
+    }
   }
 
   /** Finds the largest power of two that divides `index`, and returns when its previous multiple was applied. */

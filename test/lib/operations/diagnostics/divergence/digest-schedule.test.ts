@@ -112,6 +112,16 @@ describe("a state that differs under a slow, steady load", () => {
     expect(named()).toEqual(["n1", "n1", "n1"]);
   });
 
+  test("is found within 8 s if the load ends just after a digest, without waiting for the pause", async () => {
+    const machine = shop(1);
+    await startAll([machine, shop(1), shop(2)]);
+    await load({ forMs: 33_000 });
+    expect(machine.hashes).toHaveLength(2);
+    cluster.commit(BUY);
+    await cluster.wait(8000);
+    expect(named()).toEqual(["n3", "n3", "n3"]);
+  });
+
   test("is found soon after a member has replayed its log with a changed handler", async () => {
     await startAll([shop(1), shop(1), shop(1)]);
     cluster.commit(BUY);
