@@ -108,7 +108,8 @@ export interface RaftNodeOptions {
   readonly onLog?: (line: string) => void;
   /**
    * Receives what the start is waiting for: other nodes, or the replay of a long log. Default: a warning is logged once
-   * for each kind of wait that has lasted 10 s, unless it is a replay or a catch-up that advances.
+   * for each kind of wait that has lasted 10 s, unless a snapshot is being restored, or a replay or a
+   * catch-up advances.
    */
   readonly onWait?: (on: FormationWait) => void;
   /** Probes from `createProbes`, which report on this node from the beginning of its start. */
