@@ -87,6 +87,8 @@ export const SCENARIO_EN = {
   "scenario.seed": "seed for the delays of messages and disks (default: the scenario's own, or 1)",
   "scenario.seedLive": "seed for the random requests of clients (default: the scenario's own, or 1)",
   "scenario.html": "write a page that replays the run step by step, with the comments as captions",
+  "scenario.longSearch":
+    "{file}: still checking whether the operations on {key} are linearizable. With many concurrent writes, this can take very long.",
   "scenario.wroteHtml": "Open {file} in a browser to step through the run.",
   "scenario.overwrites": "--html would overwrite {file}, which this command also uses. Give another file.",
   "scenario.cutShort": "The replay of {name} ends early, because a replay holds at most {count} {count|event|events}.",

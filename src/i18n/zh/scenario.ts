@@ -84,6 +84,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.seed": "决定消息和磁盘的延迟（默认：场景自己的种子，否则为 1）",
   "scenario.seedLive": "决定客户端随机发出哪些请求（默认：场景自己的种子，否则为 1）",
   "scenario.html": "生成一个逐步回放本次运行的网页，以注释作为解说",
+  "scenario.longSearch": "{file}：仍在检查 {key} 上的操作是否满足线性一致性。并发写入很多时，这可能需要很长时间。",
   "scenario.wroteHtml": "用浏览器打开 {file}，即可逐步查看这次运行。",
   "scenario.overwrites": "--html 会覆盖本命令同时用到的 {file}。请另选一个文件。",
   "scenario.cutShort": "{name} 的回放提前结束，因为一个回放最多容纳 {count} 个事件。",

@@ -5,6 +5,7 @@
  * the expectation and the actual state. A scenario that the backend cannot play is refused before it starts.
  */
 
+import type { OnLongSearch } from "../checkers/linearizability.ts";
 import type { Fault } from "../faults/fault.ts";
 import {
   type Backend,
@@ -82,6 +83,8 @@ export interface PlayHandlers {
   onNext?(statement: Statement): void;
   /** Called before each statement, once the statement is due. */
   onStatement?(statement: Statement, atMs: number): void;
+  /** Called if the final check of linearizability takes long for a key. Default: a line on the standard error. */
+  readonly onLongSearch?: OnLongSearch;
 }
 
 /** Returns the first line that this kind of backend cannot play, or null. */

@@ -1,8 +1,11 @@
 /** The linearizability checker: on fixed histories, against a brute-force search, and on long histories. */
 import fc from "fast-check";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import type { Call, KvOperation, KvOutcome } from "../../../src/lab/checkers/history.ts";
 import { linearizabilityViolation } from "../../../src/lab/checkers/linearizability.ts";
+import { Rng } from "../../../src/lab/rng.ts";
+import { repeats } from "../../support/repeats.ts";
+import { SEED } from "../../support/seed.ts";
 import { operation as op } from "../scenario/operations.ts";
 
 type Outcome = KvOutcome;
@@ -45,6 +48,19 @@ describe("a linearizable history is accepted", () => {
       "two overlapping writes take effect in either order",
       [op("a", 0, 10, put("x"), done(2)), op("b", 0, 10, put("y"), done(1)), op("c", 11, 12, GET, read("x", 2))],
     ],
+    [
+      "two writes take effect against the order of their revisions",
+      [op("a", 0, 10, put("x"), done(1)), op("b", 0, 10, put("y"), done(2)), op("c", 11, 12, GET, read("x", 1))],
+    ],
+    [
+      "a delete that could come next has to wait for a read of the value that it removes",
+      [
+        op("a", 0, 1, put("x"), done(1)),
+        op("b", 2, 9, DELETE, done(1)),
+        op("c", 2, 3, GET, read("x", 1)),
+        op("c", 4, 5, GET, read("x", 1)),
+      ],
+    ],
   ])("%s", (_, history) => {
     expect(linearizabilityViolation(history)).toBeNull();
   });
@@ -79,6 +95,23 @@ describe("a history that is not linearizable is reported", () => {
       ],
     ],
     [
+      "a read that fits an earlier state, but was called after that state was replaced",
+      [
+        op("a", 0, 1, put("x"), done(1)),
+        op("b", 2, 9, GET, read("x", 1)),
+        op("a", 2, 3, put("y"), done(2)),
+        op("c", 4, 5, GET, read("x", 1)),
+      ],
+    ],
+    [
+      "a delete that removes a revision which was already replaced",
+      [op("a", 0, 1, put("x"), done(1)), op("a", 2, 3, put("y"), done(2)), op("b", 4, 5, DELETE, done(1))],
+    ],
+    [
+      "a value that is read after its delete",
+      [op("a", 0, 1, put("x"), done(1)), op("a", 2, 3, DELETE, done(1)), op("b", 4, 5, GET, read("x", 1))],
+    ],
+    [
       "a write of unknown outcome that is seen before it began",
       [op("b", 0, 1, GET, read("x", 1)), op("a", 5, 6, put("x"), UNKNOWN)],
     ],
@@ -99,80 +132,163 @@ test("the linearizability checker ignores stale reads and refused writes", () =>
 });
 
 /**
- * Decides linearizability by trying every order. An operation of unknown outcome may be left out. Revisions are
- * ignored.
+ * Decides linearizability by trying every order. An operation of unknown outcome may be left out. The order of the
+ * revisions is ignored: a revision only names the value that a delete or a conflict has met.
  */
 function bruteForce(operations: readonly KvOperation[]): boolean {
+  const learned = new Map<string, number | null>();
+  for (const { call, outcome } of operations) {
+    if (outcome.type === "read" && outcome.value !== null) learned.set(outcome.value, outcome.revision);
+    if (outcome.type === "done" && "value" in call) learned.set(call.value, outcome.revision);
+  }
+  /** A revision that no client has learned may belong to any value whose revision no client has learned. */
+  const hasRevision = (state: string | null, revision: number | null): boolean => {
+    if (state === null || revision === null) return state === null && revision === null;
+    return learned.has(state) ? learned.get(state) === revision : ![...learned.values()].includes(revision);
+  };
+  const serial = (state: string | null, { call, outcome }: KvOperation): string | null | undefined => {
+    if (call.type === "get") return outcome.type === "read" && outcome.value === state ? state : undefined;
+    if (call.type === "put") return call.value;
+    if (call.type === "delete")
+      return outcome.type === "done" && !hasRevision(state, outcome.revision) ? undefined : null;
+    if (outcome.type === "conflict")
+      return state !== call.expected && hasRevision(state, outcome.revision) ? state : undefined;
+    return state === call.expected ? call.value : undefined;
+  };
   const place = (state: string | null, rest: readonly KvOperation[]): boolean => {
     const firstEndMs = Math.min(...rest.map(({ endMs }) => endMs));
     if (rest.every(({ outcome }) => outcome.type === "unknown")) return true;
     return rest.some((next) => {
-      if (next.startMs > firstEndMs) return false;
-      const after = serial(state, next);
-      return (
-        after !== undefined &&
-        place(
-          after,
-          rest.filter((one) => one !== next),
-        )
-      );
+      const after = next.startMs > firstEndMs ? undefined : serial(state, next);
+      const others = rest.filter((one) => one !== next);
+      return after !== undefined && place(after, others);
     });
   };
   const relevant = operations.filter(({ call, outcome }) => !(call.type === "get" && outcome.type === "unknown"));
   return place(null, relevant);
 }
 
-function serial(state: string | null, { call, outcome }: KvOperation): string | null | undefined {
-  if (call.type === "get") return outcome.type === "read" && outcome.value === state ? state : undefined;
-  if (call.type === "put") return call.value;
-  if (call.type === "delete")
-    return outcome.type === "done" && (outcome.revision === null) !== (state === null) ? undefined : null;
-  if (outcome.type === "conflict")
-    return state === call.expected || (outcome.revision === null) !== (state === null) ? undefined : state;
-  return state === call.expected ? call.value : outcome.type === "unknown" ? state : undefined;
+interface Draft {
+  readonly kind: Call["type"];
+  /** How long before and after its execution the operation is called and returns. */
+  readonly beforeMs: number;
+  readonly afterMs: number;
+  /** A write that is "lost" has an unknown outcome too, but is not executed. */
+  readonly fate: "known" | "unknown" | "lost";
+  /** What a cas expects. Absent: the value that it meets. */
+  readonly expected?: string | null | undefined;
+  /** What a faulty store shows to this operation instead of its value. */
+  readonly shown?: string | null | undefined;
 }
 
-/**
- * Generates short histories over a few values, most of which are not linearizable. Each revision is derived from its
- * value, so it gives the checker no information that the brute-force search lacks.
- */
-const histories = fc
-  .array(
-    fc.record({
-      kind: fc.constantFrom("get", "put", "delete", "cas"),
-      startMs: fc.integer({ min: 0, max: 12 }),
-      takesMs: fc.integer({ min: 1, max: 8 }),
-      seen: fc.constantFrom(null, "v0", "v1", "v2", "v3"),
-      fate: fc.constantFrom("known", "known", "known", "unknown", "conflict"),
-    }),
-    { maxLength: 6 },
-  )
-  .map((drafts) =>
-    drafts.map(({ kind, startMs, takesMs, seen, fate }, at): KvOperation => {
-      const revisionOf = (value: string | null): number | null => (value === null ? null : Number(value.slice(1)) + 1);
-      const value = `v${at}`;
-      const endMs = startMs + takesMs + 0.5;
-      const known = (outcome: Outcome): Outcome => (fate === "unknown" ? UNKNOWN : outcome);
-      if (kind === "get") return op("c", startMs, endMs, GET, known(read(seen, revisionOf(seen))));
-      if (kind === "put") return op("c", startMs, endMs, put(value), known(done(revisionOf(value))));
-      if (kind === "delete") return op("c", startMs, endMs, DELETE, known(done(null)));
-      if (fate === "conflict") return op("c", startMs, endMs, cas(seen, value), { type: "conflict", revision: null });
-      return op("c", startMs, endMs, cas(seen, value), known(done(revisionOf(value))));
-    }),
-  );
+/** Executes one draft in each millisecond. The draft at position 3 writes the value "v3". */
+function executed(drafts: readonly Draft[], revisionAt = (position: number) => position + 1): KvOperation[] {
+  const revisionOf = (value: string | null) => (value === null ? null : revisionAt(Number(value.slice(1))));
+  let state: string | null = null;
+  return drafts.map(({ kind, beforeMs, afterMs, fate, shown = state, expected = shown }, at) => {
+    const value = `v${at}`;
+    const call = { get: GET, put: put(value), delete: DELETE, cas: cas(expected, value) }[kind];
+    let outcome = done(revisionOf(kind === "delete" ? shown : value));
+    if (kind === "get") outcome = read(shown, revisionOf(shown));
+    if (kind === "cas" && expected !== shown) outcome = { type: "conflict", revision: revisionOf(shown) };
+    if (outcome.type === "done" && fate !== "lost") state = kind === "delete" ? null : value;
+    return op("c", at - beforeMs, at + afterMs, call, fate === "known" ? outcome : UNKNOWN);
+  });
+}
+
+const POSITIONS = [0, 1, 2, 3, 4, 5, 6];
+const anyValue = fc.constantFrom(null, ...POSITIONS.map((at) => `v${at}`));
+
+/** Short histories of a store that is right, sometimes wrong or mostly wrong, with revisions in any order. */
+const histories = fc.constantFrom(1, 3, 10).chain((wrongWeight) =>
+  fc
+    .tuple(
+      fc.array(
+        fc.record<Draft>({
+          kind: fc.constantFrom("get", "put", "delete", "cas"),
+          beforeMs: fc.integer({ min: 0, max: 4 }),
+          afterMs: fc.integer({ min: 0, max: 4 }),
+          fate: fc.constantFrom("known", "known", "known", "known", "unknown", "lost"),
+          expected: fc.oneof(anyValue, fc.constant(undefined)),
+          shown: fc.oneof(
+            { arbitrary: anyValue, weight: wrongWeight },
+            { arbitrary: fc.constant(undefined), weight: 5 },
+          ),
+        }),
+        { maxLength: POSITIONS.length, size: "max" },
+      ),
+      fc.shuffledSubarray(POSITIONS, { minLength: POSITIONS.length }),
+    )
+    .map(([drafts, order]) => executed(drafts, (position) => (order[position] ?? 0) + 1)),
+);
 
 test("the linearizability checker agrees with a brute-force search on 10,000 short histories", () => {
-  let good = 0;
+  const numRuns = repeats(10_000, 300_000);
+  const counts = { accepted: 0, rejected: 0, acceptedDeletes: 0, acceptedConflicts: 0 };
   fc.assert(
     fc.property(histories, (history) => {
       const expected = bruteForce(history);
-      if (expected) good += 1;
       expect(linearizabilityViolation(history) === null).toBe(expected);
+      counts[expected ? "accepted" : "rejected"] += 1;
+      for (const { call, outcome } of expected ? history : []) {
+        if (call.type === "delete" && outcome.type === "done" && outcome.revision !== null) counts.acceptedDeletes += 1;
+        if (outcome.type === "conflict" && outcome.revision !== null) counts.acceptedConflicts += 1;
+      }
     }),
-    { numRuns: 10_000 },
+    { numRuns },
   );
-  expect(good).toBeGreaterThan(500);
-  expect(good).toBeLessThan(9_500);
+  for (const [what, count] of Object.entries(counts)) expect(count, what).toBeGreaterThan(numRuns / 20);
+});
+
+/** A search that becomes long throws, instead of running on. */
+const withoutLongSearch = (history: readonly KvOperation[]): string | null =>
+  linearizabilityViolation(history, (key) => expect.unreachable(`the search of ${key} is long`));
+
+describe("with many concurrent operations on one key", () => {
+  const concurrent = (count: number, call: (at: number) => Call, outcome: (at: number) => Outcome): KvOperation[] =>
+    Array.from({ length: count }, (_, at) => op(`c${at}`, 10, 20, call(at), outcome(at)));
+
+  test.each<[string, Call, Outcome]>([
+    ["reads", GET, read(null, null)],
+    ["conflicts", cas("never", "z"), { type: "conflict", revision: null }],
+    ["deletes of an absent key", DELETE, done(null)],
+  ])("a lost write is found after 1,000 %s without a long search", (_, call, outcome) => {
+    const readOnly = concurrent(
+      1000,
+      () => call,
+      () => outcome,
+    );
+    const lost = [op("a", 30, 31, put("x"), done(1)), op("b", 32, 33, GET, read(null, null))];
+    expect(withoutLongSearch([...readOnly, ...lost])).toMatch(/holds x, and none of these can come next:\n.*b get k/);
+  });
+
+  test.each([0, 0.02, 0.3])(
+    "a correct store's history is accepted without a long search, if a share of %d of the outcomes is unknown",
+    (unknownShare) => {
+      const rng = new Rng(`crowded ${SEED}`);
+      // Like a client of the load, a cas expects a value whose revision is known.
+      const acknowledged: string[] = [];
+      const drafts = Array.from({ length: 2000 }, (_, at): Draft => {
+        const kind = rng.pick(["get", "get", "get", "put", "put", "put", "cas", "delete"] as const);
+        const fate = rng.chance(unknownShare) ? rng.pick(["unknown", "lost"] as const) : "known";
+        if (kind === "put" && fate === "known") acknowledged.push(`v${at}`);
+        const expected = rng.pick([null, ...acknowledged.slice(-2)]);
+        return { kind, fate, expected, beforeMs: rng.between(0, 200), afterMs: rng.between(0, 200) };
+      });
+      expect(withoutLongSearch(executed(drafts))).toBeNull();
+    },
+  );
+
+  test("a long search names its key once, and still reaches its verdict", () => {
+    const puts = concurrent(
+      12,
+      (at) => put(`v${at}`),
+      (at) => done(at + 1),
+    );
+    const onLongSearch = vi.fn();
+    expect(linearizabilityViolation([...puts, op("b", 30, 31, GET, read(null, null))], onLongSearch)).not.toBeNull();
+    expect(onLongSearch.mock.calls).toEqual([["k"]]);
+  });
 });
 
 /** Returns a linearizable history: the store executes one operation at a time, while the clients' calls overlap. */

@@ -46,6 +46,7 @@ export interface ScenarioCommandEnvironment extends CommandEnvironment {
       readonly seed: number;
       readonly onLine?: (line: string) => void;
       readonly onStatement?: (statement: Statement, atMs: number) => void;
+      readonly onLongSearch?: (key: string) => void;
     },
   ) => Promise<BackendVerdict>;
 }
@@ -232,7 +233,9 @@ async function playOne(
     if (stderr.isTTY && !json) stderr.write(`  ${(atMs / 1_000).toFixed(3)} s  ${statement.line}: ${statement.text}\n`);
   };
   const onLine = (line: string): void => void lines.push(line);
-  const options = { nats, broker, seed, onStatement, ...(trace === null ? {} : { onLine }) };
+  const onLongSearch = (key: string): void =>
+    void stderr.write(`${printable(translate("scenario.longSearch", { file, key }))}\n`);
+  const options = { nats, broker, seed, onStatement, onLongSearch, ...(trace === null ? {} : { onLine }) };
   const verdict = await (collector?.play(file, text, scenario, options) ?? environment.play(scenario, options));
   if (trace !== null) await save(environment, run, trace, `${lines.join("\n")}\n`);
   const { failure, seed: _, ...measured } = verdict;

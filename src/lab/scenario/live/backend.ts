@@ -158,7 +158,8 @@ class LiveBackend implements Backend {
     this.#cluster = null;
     if (cluster === null) return;
     clients?.load(0);
-    const problem = linearizabilityViolation(this.#history.operations().filter(({ key }) => !uncheckedKeys.has(key)));
+    const operations = this.#history.operations().filter(({ key }) => !uncheckedKeys.has(key));
+    const problem = linearizabilityViolation(operations, this.#options.onLongSearch);
     if (problem !== null) this.#find("linearizability", problem);
     await Promise.all(cluster.nodeIds.map((id) => cluster.node(id).terminate()));
     await Promise.all([clients?.close(), this.#watch?.close()]);

@@ -21,7 +21,7 @@ import { LeaderAppendOnly } from "../../checkers/leader-append-only.ts";
 import { LeaderCompleteness } from "../../checkers/leader-completeness.ts";
 import { LeaderLeases } from "../../checkers/leases.ts";
 import { Ledger } from "../../checkers/ledger.ts";
-import { linearizabilityViolation } from "../../checkers/linearizability.ts";
+import { linearizabilityViolation, type OnLongSearch } from "../../checkers/linearizability.ts";
 import { LogMatching } from "../../checkers/log-matching.ts";
 import { MajorityBacking } from "../../checkers/majority-backing.ts";
 import { OneChange } from "../../checkers/one-change.ts";
@@ -138,11 +138,11 @@ export class Checkers {
   }
 
   /** Runs the checks that need the complete history. */
-  finish(operations: readonly KvOperation[]): void {
+  finish(operations: readonly KvOperation[], onLongSearch?: OnLongSearch): void {
     const keys = new Set(operations.map(({ key }) => key));
     const writes = this.#writes().filter(({ key }) => keys.has(key));
     this.#clientOutcomes.finish(operations, writes);
-    const problem = linearizabilityViolation(operations);
+    const problem = linearizabilityViolation(operations, onLongSearch);
     if (problem !== null) this.report("linearizability", problem);
   }
 

@@ -58,12 +58,14 @@ class SimulatedBackend implements Backend {
   readonly #requests: ScenarioRequests;
   readonly #faults: ScenarioFaults;
   readonly #observer: ScenarioObserver | undefined;
+  readonly #onLongSearch: ScenarioOptions["onLongSearch"];
   #clientHost: ClientHost | null = null;
   #beganMs = 0;
 
-  constructor({ cluster, nodes }: Scenario, { seed, onLine, observer }: ScenarioOptions) {
+  constructor({ cluster, nodes }: Scenario, { seed, onLine, observer, onLongSearch }: ScenarioOptions) {
     this.#environment = new ScenarioEnvironment(cluster, nodes, seed, onLine ?? null, observer);
     this.#observer = observer;
+    this.#onLongSearch = onLongSearch;
     this.#requests = new ScenarioRequests(this.#environment);
     this.#faults = new ScenarioFaults(this.#environment, this.#requests);
   }
@@ -111,7 +113,8 @@ class SimulatedBackend implements Backend {
   async end(uncheckedKeys: ReadonlySet<string>): Promise<void> {
     const { nodes, checkers, history } = this.#environment;
     for (const node of nodes) node.reportLease();
-    checkers.finish(history.operations().filter(({ key }) => !uncheckedKeys.has(key)));
+    const operations = history.operations().filter(({ key }) => !uncheckedKeys.has(key));
+    checkers.finish(operations, this.#onLongSearch);
   }
 
   measured(): Pick<ScenarioVerdict, "simulatedMs" | "events" | "traceHash"> {

@@ -71,6 +71,24 @@ describe("npm run simulate -- --scenario", () => {
     },
   );
 
+  test("says on the standard error which key takes long to check, also with --json", async () => {
+    const errors: string[] = [];
+    await runScenarioCommand({
+      args: ["--scenario", "good.scenario", "--json"],
+      backend: "simulator",
+      env: { LANG: "C" },
+      stdout: { write: () => true },
+      stderr: { write: (text) => errors.push(text), isTTY: false },
+      readFile: async (path) => FILES[path],
+      writeFile: async () => undefined,
+      play: async (_, { seed, onLongSearch }: Options) => {
+        onLongSearch?.("load-3");
+        return { seed, failure: null, simulatedMs: 1, traceHash: "ab" };
+      },
+    });
+    expect(errors).toEqual([expect.stringMatching(/^good.scenario: still checking whether the operations on load-3 /)]);
+  });
+
   test("--html writes the replays of all scenarios to one file, each under a name of its own", async () => {
     const files = ["--scenario", "seeded.scenario", "--scenario", "other/seeded.scenario"];
     const { run, out, written } = setup([...files, "--html", "out.html", "--json"]);
