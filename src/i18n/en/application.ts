@@ -78,6 +78,8 @@ export const APPLICATION_EN = {
   "event.nodesDown": "all nodes are down for {seconds} s",
   "event.natsDown": "NATS is down for {seconds} s",
   "event.allStop": "all replicas are told to stop",
+  "event.recordFull":
+    "the story is incomplete after {text} events: from here on it keeps the faults, starts and stops, and omits {omitted} other {omitted|event|events}",
   "event.fails": "{who} fails",
 
   "picture.claim": "claim",

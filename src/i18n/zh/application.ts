@@ -75,6 +75,7 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "event.nodesDown": "所有节点宕机 {seconds} 秒",
   "event.natsDown": "NATS 宕机 {seconds} 秒",
   "event.allStop": "所有实例收到停止通知",
+  "event.recordFull": "事件已达 {text} 个，此后的经过不完整：只保留故障、启动和停止，略去了其他 {omitted} 个事件",
   "event.fails": "{who} 失败",
 
   "picture.claim": "持有的占位",

@@ -111,6 +111,8 @@ export function failurePicture(failed: FailedSeed, language: Language): string {
 /** Returns the position at which a claim or a fault is over. */
 function endOf(events: readonly StoryEvent[], at: number, { who, type, text, atMs, forMs }: StoryEvent): number {
   for (let end = at + 1, next = events[end]; next !== undefined; next = events[++end]) {
+    // Releases are no longer recorded, so it is unknown how long the claim was held.
+    if (type === "gets" && next.type === "recordFull") return end;
     const isReleased = (next.type === "releases" || next.type === "loses") && next.text === text;
     if (forMs !== undefined) {
       if (next.atMs > atMs + forMs - 0.001) return next.type === "wakes" ? end : end - 0.5;

@@ -8,7 +8,7 @@ import type { Rng } from "../../rng.ts";
 import type { SimulatedEnvironment } from "../environment/environment.ts";
 import { digestOf } from "./digest.ts";
 import type { SimulateSettings } from "./options.ts";
-import type { CallOutcome, FailureReason, StoryEvent } from "./story.ts";
+import { type CallOutcome, type FailureReason, isFaultEvent, type StoryEvent } from "./story.ts";
 import { emptyTally, type Tally } from "./tally.ts";
 
 export interface RunFailure {
@@ -25,7 +25,12 @@ export const APPLICATION_START_MS = 3000;
 
 const TEXT_LENGTH_MAX = 200;
 const OUTCOME_LENGTH_MAX = 100;
+/**
+ * Beyond this many events, only the faults and `ALWAYS_KEPT` are recorded. Their number is bounded by the length of the
+ * run, because faults are planned and a restart takes time.
+ */
 const EVENTS_MAX = 200_000;
+const ALWAYS_KEPT: readonly StoryEvent["type"][] = ["starts", "wakes", "stopped", "wokenDead", "allStop", "fails"];
 const POLL_MS = 20;
 
 export class RunRecord {
@@ -40,6 +45,8 @@ export class RunRecord {
   failure: RunFailure | null = null;
   /** True from the last stop of the replicas on. */
   isEnding = false;
+  /** The event that marks where the record became full. */
+  #full: StoryEvent | null = null;
   /** What the first call of `connect` has named. */
   #store: Readonly<Record<"cluster" | "namespace", unknown>> | undefined;
   readonly #starts = new Map<string, number>();
@@ -81,13 +88,25 @@ export class RunRecord {
     return this.settings.isForStory ? digestOf(value) : "";
   }
 
-  /** Returns the event, or null if the story is over or full. */
+  /** Returns the event, or null if the story is over or has no room for it. */
   tell(who: string, type: StoryEvent["type"], { text = "", ...details }: Partial<StoryEvent> = {}): StoryEvent | null {
-    if (this.failure !== null || (this.events.length >= EVENTS_MAX && type !== "fails")) return null;
+    if (this.failure !== null) return null;
+    if (this.events.length >= EVENTS_MAX && !ALWAYS_KEPT.includes(type) && !isFaultEvent({ type, ...details })) {
+      this.#countOmitted();
+      return null;
+    }
     const digest = details.digest ?? this.digestOf(text);
     const event = { atMs: this.nowMs, who, type, text: text.slice(0, TEXT_LENGTH_MAX), ...details, digest };
     this.events.push(event);
     return event;
+  }
+
+  #countOmitted(): void {
+    if (this.#full === null) {
+      this.#full = { atMs: this.nowMs, who: "test", type: "recordFull", text: String(EVENTS_MAX) };
+      this.events.push(this.#full);
+    }
+    this.#full.omitted = (this.#full.omitted ?? 0) + 1;
   }
 
   /**

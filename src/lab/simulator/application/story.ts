@@ -44,6 +44,8 @@ export interface StoryEvent {
   readonly repeats?: { readonly times: number; readonly untilMs: number };
   /** On the last of several crashes, or of several calls of `process.exit`, the number of them in the run. */
   readonly total?: number;
+  /** On the event "recordFull", the number of later events that were not recorded. */
+  omitted?: number;
 }
 
 /** A default that the survey has raised to fit the application. */
@@ -95,15 +97,15 @@ export const argumentsText = (args: readonly unknown[]): string => args.map((val
 export const claimLabel = ({ name, otherNames = [] }: Pick<ClaimRequest, "name" | "otherNames">): string =>
   [name.startsWith(JOBS_PREFIX) ? name.slice(JOBS_PREFIX.length) : name, ...otherNames].join(" + ");
 
-export const isFaultEvent = ({ type, forMs }: StoryEvent): boolean =>
+export const isFaultEvent = ({ type, forMs }: Pick<StoryEvent, "type" | "forMs">): boolean =>
   forMs !== undefined || ["killed", "deployed", "exits", "crashes"].includes(type);
 
 const secondsOf = (ms: number): number => Number((ms / 1000).toFixed(1));
 
 export function eventSentence(told: StoryEvent, language: Language): string {
-  const { who, type, text, forMs = 0, holding = [], outcome, repeats, total } = told;
+  const { who, type, text, forMs = 0, holding = [], outcome, repeats, total, omitted = 0 } = told;
   const translate = applicationTranslator(language);
-  let event = translate(`event.${type}`, { who, text, seconds: secondsOf(forMs) });
+  let event = translate(`event.${type}`, { who, text, omitted, seconds: secondsOf(forMs) });
   if (outcome !== undefined) event = withOutcome(event, outcome, language);
   if (repeats !== undefined)
     event = translate("repeats", { event, times: repeats.times, until: (repeats.untilMs / 1000).toFixed(2) });
@@ -186,9 +188,9 @@ export function failureStory(failed: FailedSeed, language: Language, repeat: str
 export const isOutward = ({ type }: StoryEvent): boolean => ["log", "arrives", "arrivesLate"].includes(type);
 
 /**
- * Chooses the turning points, the last crash, one line of each process that has logged, and then the events of a
- * replica that are nearest to its points. The last calls fill the lines that are left, because the call that breaks a
- * check may come long after the fault.
+ * Chooses the turning points, the last crash, the notice of a full record, one line of each process that has logged,
+ * and then the events of a replica that are nearest to its points. The last calls fill the lines that are left, because
+ * the call that breaks a check may come long after the fault.
  */
 export function toldEvents(events: readonly StoryEvent[], countMax = EVENTS_MAX): StoryEvent[] {
   if (events.length <= countMax) return [...events];
@@ -210,7 +212,7 @@ export function toldEvents(events: readonly StoryEvent[], countMax = EVENTS_MAX)
     if (isFaultEvent(point) || ["wokenDead", "jobFails", "arrivesLate"].includes(point.type)) offer(point, -1);
     if (point.type === "fails") offer(point, -3);
   }
-  for (const event of events) if (event.total !== undefined) offer(event, -3);
+  for (const event of events) if (event.total !== undefined || event.type === "recordFull") offer(event, -3);
   for (const outward of nearestOutward(events, points)) offer(outward, outward.type === "log" ? -2 : 0);
   const nearest = [...distances].sort(([, a], [, b]) => a - b).map(([event]) => event);
   const chosen = new Set([...new Set([...nearest, ...callsWithoutPolls(events).reverse()])].slice(0, countMax));

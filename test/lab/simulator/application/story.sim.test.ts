@@ -29,6 +29,21 @@ test("a simulation that passes never formats a service's results as text", async
 });
 
 describe("the list of events in a failure report", () => {
+  test("shows a fault beyond the limit of 200,000 events, and says how many events it omits", async () => {
+    const create = () => {
+      let starts = 0;
+      return {
+        replica({ log }) {
+          if (++starts === 1) for (let row = 0; row < 200_099; row++) log("row");
+        },
+        check: () => starts === 1,
+      };
+    };
+    const options = { seeds: 3, replicas: 1, faults: ["kill"], forMs: 2000, calmMs: 3000 } as const;
+    const message = await simulate(create, options).then(String, (error) => error.message);
+    expect(message).toMatch(/incomplete after 200000 events.* omits 100 other events\n.*is killed\n.*replica-1 starts/);
+  });
+
   test("gives the result or the error of each call of a service, as it was when the call ended", async () => {
     const fake = {
       lock: (name) => ({ name }),
