@@ -22,23 +22,38 @@ export interface Matching<T> {
  * them are the inbox of a single request.
  */
 const LASTING = "graft";
+const ANY_INBOX = "*";
+
+/** An inbox is named by its first two tokens. A pattern with a wildcard among them may match any inbox. */
+function inboxOf(subject: readonly string[]): string {
+  const [first, second] = subject;
+  return [first, second].some((token) => token === "*" || token === ">") ? ANY_INBOX : `${first}.${second}`;
+}
 
 export class Subscriptions<T extends Listening> {
   #all: T[] = [];
-  /** The subscriptions that an inbox can match. */
-  #others: T[] = [];
+  /** The subscriptions that an inbox can match, so that the cost of a reply does not grow with the number of clients. */
+  readonly #byInbox = new Map<string, T[]>();
   readonly #known = new Map<string, Matching<T>>();
 
   add(one: T): void {
     this.#all.push(one);
-    if (one.subject[0] !== LASTING) this.#others.push(one);
+    if (one.subject[0] !== LASTING) {
+      const inbox = inboxOf(one.subject);
+      this.#byInbox.set(inbox, [...(this.#byInbox.get(inbox) ?? []), one]);
+    }
     for (const known of this.#known.values()) if (matches(one.subject, known.tokens)) known.all = [...known.all, one];
   }
 
   remove(isGone: (one: T) => boolean): void {
     const stays = (one: T): boolean => !isGone(one);
+    for (const { subject } of this.#all.filter(isGone)) {
+      const inbox = inboxOf(subject);
+      const left = this.#byInbox.get(inbox)?.filter(stays) ?? [];
+      if (left.length > 0) this.#byInbox.set(inbox, left);
+      else this.#byInbox.delete(inbox);
+    }
     this.#all = this.#all.filter(stays);
-    this.#others = this.#others.filter(stays);
     for (const known of this.#known.values()) if (known.all.some(isGone)) known.all = known.all.filter(stays);
   }
 
@@ -49,7 +64,8 @@ export class Subscriptions<T extends Listening> {
   #search(subject: string): Matching<T> {
     const tokens = subject.split(".");
     const isLasting = tokens[0] === LASTING;
-    const all = (isLasting ? this.#all : this.#others).filter((one) => matches(one.subject, tokens));
+    const candidates = isLasting || this.#byInbox.has(ANY_INBOX) ? this.#all : this.#byInbox.get(inboxOf(tokens));
+    const all = (candidates ?? []).filter((one) => matches(one.subject, tokens));
     if (!isLasting) return { subject, tokens, all };
     const matching = { subject: interned(subject), tokens, all };
     this.#known.set(matching.subject, matching);

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { Subscriptions } from "../../../../src/lab/simulator/environment/subscriptions.ts";
 import { matches } from "../../../../src/lib/wire/subject-pattern.ts";
 
-const SUBJECTS = ["graft.a", "graft.b", "graft.a.b", "_INBOX.a"];
-const PATTERNS = [...SUBJECTS, "graft.*", "graft.>", "_INBOX.*", "*.a", ">"];
+const SUBJECTS = ["graft.a", "graft.b", "graft.a.b", "_INBOX.a", "_INBOX.a.1", "_INBOX.b.1", "_INBOX"];
+const PATTERNS = [...SUBJECTS, "graft.*", "graft.>", "_INBOX.*", "_INBOX.a.*", "_INBOX.b.>", "*.a", ">"];
 
 const step = fc.record({
   pattern: fc.constantFrom(...PATTERNS),
@@ -28,4 +28,19 @@ test("the simulated NATS finds the same subscribers, in the same order, as a lin
       }
     }),
   );
+});
+
+test("a reply is matched only against the subscriptions of its own inbox", () => {
+  const subscriptions = new Subscriptions();
+  let looks = 0;
+  for (let client = 0; client < 1000; client++)
+    subscriptions.add({
+      get subject() {
+        looks += 1;
+        return ["_INBOX", String(client), "*"];
+      },
+    });
+  looks = 0;
+  expect(subscriptions.to("_INBOX.7.1").all).toHaveLength(1);
+  expect(looks).toBe(1);
 });
