@@ -16,8 +16,10 @@ const writes = (call: Call): Value | undefined =>
 export function lastValues(operations: readonly KvOperation[]): Set<Value> {
   const all = operations.filter(({ call, outcome }) => writes(call) !== undefined && mayHaveWritten(outcome.type));
   const done = all.filter(({ outcome }) => outcome.type === "done");
+  // If any other write began after a write had ended, one of the two that began last did.
+  const latest = done.toSorted((a, b) => b.startMs - a.startMs).slice(0, 2);
   const isWrittenOver = (one: KvOperation): boolean =>
-    one.outcome.type === "done" && done.some((other) => other !== one && other.startMs >= one.endMs);
+    one.outcome.type === "done" && latest.some((other) => other !== one && other.startMs >= one.endMs);
   const values = new Set(all.filter((one) => !isWrittenOver(one)).map(({ call }) => writes(call) ?? null));
   return done.length === 0 ? values.add(null) : values;
 }

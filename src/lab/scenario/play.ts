@@ -2,7 +2,8 @@
  * Plays a scenario on a backend, line by line.
  *
  * The play ends at the first line that fails or the first violation that a checker finds. The failure names the line,
- * the expectation and the actual state. A scenario that the backend cannot play is refused before it starts.
+ * the expectation and the actual state. A violation in a long history of named clients may be found some lines later,
+ * and still names its own line. A scenario that the backend cannot play is refused before it starts.
  */
 
 import type { OnLongSearch } from "../checkers/linearizability.ts";
@@ -17,6 +18,7 @@ import {
   type ScenarioRequest,
   UnsupportedAction,
 } from "./backend.ts";
+import { LineChecks } from "./clients/line-checks.ts";
 import type { ClientView } from "./clients/named-client.ts";
 import { NamedClients } from "./clients/named-clients.ts";
 import { type Bindings, type ClusterCondition, holds, leaderOf, UnresolvedName } from "./conditions.ts";
@@ -144,10 +146,16 @@ class Play {
   }
 
   async run(statements: readonly Statement[]): Promise<ScenarioFailure | null> {
+    const checks = new LineChecks<Pick<ScenarioFailure, "line" | "text" | "atMs">>(this.#clients);
     for (const statement of statements) {
       const problem = await this.#performed(statement);
-      const { line, text } = statement;
-      if (problem !== null) return { line, text, atMs: this.#backend.nowMs, ...problem };
+      const where = { line: statement.line, text: statement.text, atMs: this.#backend.nowMs };
+      // A checker's finding precedes the problem of its line, unless that is itself a finding.
+      if (problem?.type !== "found") checks.lineEnded(where);
+      const isLast = problem !== null || statement === statements.at(-1);
+      const violation = isLast || checks.isDue ? checks.check() : null;
+      if (violation !== null) return { ...violation.line, type: "found", ...violation.finding };
+      if (problem !== null) return { ...where, ...problem };
     }
     return null;
   }
@@ -167,7 +175,7 @@ class Play {
     } catch (error) {
       problem = problemOf(error);
     }
-    const first = this.#backend.found[0] ?? (await this.#clients.found())[0];
+    const first = this.#backend.found[0] ?? (await this.#clients.settle())[0];
     return first === undefined ? problem : { type: "found", ...first };
   }
 
@@ -301,7 +309,12 @@ class Play {
     pending: readonly { readonly answer: ScenarioAnswer | null }[],
     withinMs: number,
   ): Promise<(ScenarioAnswer | null)[]> {
-    await this.#backend.until(() => pending.every(({ answer }) => answer !== null), withinMs);
+    // The test runs after every event, so it does not look again at the requests that have their answers.
+    let answered = 0;
+    await this.#backend.until(() => {
+      while (pending[answered]?.answer) answered += 1;
+      return answered === pending.length;
+    }, withinMs);
     return pending.map(({ answer }) => answer);
   }
 
@@ -357,10 +370,11 @@ class Play {
     const keys = this.#writes.keys();
     const pending = keys.map((key) => this.#send({ type: "read", key, from: null, isStale: false }));
     const answers = await this.#answerOf(pending, AUDIT_MS);
+    const allowed = this.#writes.allowed();
     for (const [at, key] of keys.entries()) {
       const answer = answers[at] ?? null;
       if (answer?.type !== "done") throw new Failed({ type: "answer", withinMs: AUDIT_MS, answer });
-      const expected = this.#writes.allowed(key);
+      const expected = allowed.get(key) ?? [];
       if (!expected.includes(answer.value)) throw new Failed({ type: "value", key, expected, value: answer.value });
     }
   }

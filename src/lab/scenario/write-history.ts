@@ -1,5 +1,6 @@
 /** Records a scenario's writes, to compute the values that each key may hold (see `checkers/last-values.ts`). */
 
+import { groupedBy } from "../checkers/coordination/events.ts";
 import { KvHistory, type KvOutcome } from "../checkers/history.ts";
 import { lastValues } from "../checkers/last-values.ts";
 import type { ScenarioAnswer } from "./backend.ts";
@@ -43,9 +44,10 @@ export class WriteHistory {
     return [...new Set(acknowledged.map(({ key }) => key))];
   }
 
-  /** Returns the values that a read of `key` may return. */
-  allowed(key: string): (string | null)[] {
-    return [...lastValues(this.#history.operations().filter((one) => one.key === key))];
+  /** Returns, for each key, the values that a read may return. */
+  allowed(): Map<string, (string | null)[]> {
+    const byKey = groupedBy(this.#history.operations(), ({ key }) => key);
+    return new Map(Array.from(byKey, ([key, operations]) => [key, [...lastValues(operations)]]));
   }
 }
 

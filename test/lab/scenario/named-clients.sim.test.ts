@@ -76,6 +76,22 @@ describe("a scenario with named clients", () => {
     expect(await outcome(lines)).toContain(expected);
   });
 
+  test.each([
+    ["is the last line", ""],
+    ["is followed by lines that pass", "; bob writes a = 1; bob writes b = 1"],
+    ["is followed by a line that fails", "; bob writes a = 1; expect read a = 2"],
+  ])("names the line of a violation in a long history, if it %s", async (_, after) => {
+    const long = "bob locks y; bob unlocks y; ".repeat(70);
+    const text = await outcome(`${long}alice locks x; clock n1 drift +900%; bob locks x${after}`);
+    expect(text).toMatch(/^story:147: .*: bob locks x\n.*checker found/);
+  });
+
+  test("does not conclude that a client does not wait, if it is behind the 100 waiters that are listed", async () => {
+    const queue = Array.from({ length: 100 }, (_, at) => `client c${at}; begin c${at} locks x; `).join("");
+    const lines = `alice locks x; ${queue}wait 100ms; begin bob locks x; wait 100ms; expect bob does not wait for x`;
+    expect(await outcome(lines)).toMatch(/^story:209: .*: expect bob does not wait for x\n/);
+  });
+
   test("reports in Chinese which locks each client holds and has lost, if that is the chosen language", async () => {
     expect(await outcome("alice locks x; expect alice lost x", "zh")).toContain('alice：持有："x"；已失去：无');
   });

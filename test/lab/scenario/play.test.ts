@@ -1,6 +1,7 @@
 /** The scenario player on a fake backend: the calls that it makes, and how it reports a line that fails. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { translatorFor } from "../../../src/i18n/messages.ts";
+import { KvHistory } from "../../../src/lab/checkers/history.ts";
 import { failureText } from "../../../src/lab/console/scenario-text.ts";
 import type { Fault } from "../../../src/lab/faults/fault.ts";
 import type {
@@ -195,12 +196,32 @@ describe("the check of a key's final value", () => {
   const done: ScenarioAnswer = { type: "done", value: null };
 
   test("accepts the value of the last acknowledged write, or of a write that may have followed it", () => {
-    expect(newHistory(["a", 0, done, 1], ["b", 2, done, 3]).allowed("k")).toEqual(["b"]);
-    expect(newHistory(["a", 0, done, 1], ["b", 2, null, 0]).allowed("k")).toEqual(["a", "b"]);
-    expect(newHistory(["a", 0, done, 5], ["b", 2, done, 3]).allowed("k")).toEqual(["a", "b"]);
+    expect(newHistory(["a", 0, done, 1], ["b", 2, done, 3]).allowed().get("k")).toEqual(["b"]);
+    expect(newHistory(["a", 0, done, 1], ["b", 2, null, 0]).allowed().get("k")).toEqual(["a", "b"]);
+    expect(newHistory(["a", 0, done, 5], ["b", 2, done, 3]).allowed().get("k")).toEqual(["a", "b"]);
     const refused: ScenarioAnswer = { type: "refused", code: "NO_LEADER" };
     const unknown: ScenarioAnswer = { type: "unknown", code: "UNCERTAIN" };
-    expect(newHistory(["a", 0, done, 1], ["b", 2, refused, 3], ["c", 4, unknown, 5]).allowed("k")).toEqual(["a", "c"]);
+    expect(newHistory(["a", 0, done, 1], ["b", 2, refused, 3], ["c", 4, unknown, 5]).allowed().get("k")).toEqual([
+      "a",
+      "c",
+    ]);
+  });
+
+  test("reads the history as often for 1,000 keys as for 10", async () => {
+    const operations = vi.spyOn(KvHistory.prototype, "operations");
+    onTestFinished(() => operations.mockRestore());
+    const readsFor = async (keys: number): Promise<number> => {
+      const backend = new FakeBackend();
+      const store = new Map<string, string>();
+      backend.answer = (request) => {
+        if (request.type === "write") store.set(request.key, request.value);
+        return { type: "done", value: request.type === "read" ? (store.get(request.key) ?? null) : null };
+      };
+      operations.mockClear();
+      expect(await outcomeOf(`write ${keys} keys\nexpect no acknowledged write lost`, backend)).toBe("passed");
+      return operations.mock.calls.length;
+    };
+    expect(await readsFor(1000)).toBe(await readsFor(10));
   });
 
   test("is made only if a write to the key was acknowledged", () => {

@@ -41,15 +41,19 @@ export class CoordinationCheckers {
     this.#events.push(event);
   }
 
-  /** Checks all events so far. A claim without an `ended` event counts as still held. */
-  violations(): CoordinationViolation[] {
+  get eventCount(): number {
+    return this.#events.length;
+  }
+
+  /** Checks the first `eventCount` events. A claim without an `ended` event among them counts as still held. */
+  violations(eventCount: number = this.eventCount): CoordinationViolation[] {
     const { reactionMs = 0, areAllWritesReported = false } = this.#options;
     const found: CoordinationViolation[] = [];
     const as =
       (checker: string): ReportViolation =>
       (what) =>
         void found.push({ checker, what });
-    const events = withoutLostEvents([...this.#events].sort((a, b) => a.atMs - b.atMs));
+    const events = withoutLostEvents(this.#events.slice(0, eventCount).sort((a, b) => a.atMs - b.atMs));
     const claims = grantedClaims(events, reactionMs);
     const queues = events.filter((event) => event.type === "queue");
     const writes = events.filter((event) => event.type === "fenced-write");

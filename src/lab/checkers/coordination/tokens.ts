@@ -7,8 +7,13 @@ import { type GrantedClaim, smallestLimit } from "./claims.ts";
 
 /** `claims` are the claims of one lock, in the order in which their work started. */
 export function checkTokens(claims: readonly GrantedClaim[], report: ReportViolation): void {
+  let largest = Number.NEGATIVE_INFINITY;
   for (const [at, claim] of claims.entries()) {
     const { id, lock, token } = claim;
+    if (token > largest) {
+      largest = token;
+      continue;
+    }
     const notSmaller = claims.slice(0, at).filter((earlier) => earlier.token >= token);
     const before = notSmaller.find((earlier) => isCertainlyBefore(earlier, claim));
     if (before !== undefined)

@@ -11,6 +11,7 @@ import { RecordedClient, type RecordedClientOptions } from "../../workload/clien
 import { Recorder } from "../../workload/clients/recorder.ts";
 import { type Backend, type Finding, INTERRUPTION_MS, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "../language/client-syntax.ts";
+import type { CheckedHistory } from "./line-checks.ts";
 import { type ClientView, NamedClient } from "./named-client.ts";
 
 const CALL_TIMEOUT_MS = 9_000;
@@ -28,7 +29,14 @@ export interface ClientProbe {
   stop(): void;
 }
 
-export class NamedClients {
+/** Returns null if the answer is unknown, because the queue is longer than the part that the cluster lists. */
+function isWaiting(client: string, lock: LockState | null): boolean | null {
+  if (lock === null) return false;
+  if (lock.waiters.some((one) => one.client === client)) return true;
+  return lock.waiterCount > lock.waiters.length ? null : false;
+}
+
+export class NamedClients implements CheckedHistory {
   readonly #backend: Backend;
   readonly #clients = new Map<string, NamedClient>();
   readonly #pausedUntilMs = new Map<string, number>();
@@ -46,11 +54,19 @@ export class NamedClients {
     return [...this.#clients.values()].map(({ view }) => view);
   }
 
-  /** Runs the checkers on the events so far. */
-  async found(): Promise<readonly Finding[]> {
+  get eventCount(): number {
+    return this.#recorder?.eventCount ?? 0;
+  }
+
+  violations(eventCount: number): readonly Finding[] {
+    return this.#recorder?.violations(eventCount) ?? [];
+  }
+
+  /** Waits until the news so far is part of the history. Returns the exceptions that clients have thrown. */
+  async settle(): Promise<readonly Finding[]> {
     const recorder = this.#recorder;
     if (recorder?.isBehind) await this.#backend.until(() => !recorder.isBehind, STAMP_MS);
-    return [...this.#bugs, ...(recorder?.violations() ?? [])];
+    return this.#bugs;
   }
 
   /** Ends all clients, and runs the final checks. */
@@ -108,10 +124,7 @@ export class NamedClients {
     if (condition.type === "sees") return known(() => client.watchedValue(condition.key) === condition.value);
     const { claim, state, is } = condition;
     if (state !== "waits") return known(() => (state === "holds" ? client.holds(claim) : client.hasLost(claim)) === is);
-    return this.#queueProbe(
-      claim,
-      (lock) => (lock?.waiters ?? []).some((one) => one.client === condition.client) === is,
-    );
+    return this.#queueProbe(claim, (lock) => isWaiting(condition.client, lock) === is);
   }
 
   /** Asks the cluster for the state of `lock` again and again, until the probe is stopped. */

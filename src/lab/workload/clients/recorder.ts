@@ -77,9 +77,14 @@ export class Recorder {
     this.#keptPlace.add(claim);
   }
 
-  /** Checks the events so far, except for the order of grants. */
-  violations(): CoordinationViolation[] {
-    return this.#checkers.violations();
+  /** The number of events that have been stamped. */
+  get eventCount(): number {
+    return this.#checkers.eventCount;
+  }
+
+  /** Checks the first `eventCount` events, except for the order of grants. */
+  violations(eventCount: number = this.eventCount): CoordinationViolation[] {
+    return this.#checkers.violations(eventCount);
   }
 
   /** Checks everything. All clients must have ended. */
