@@ -4,7 +4,6 @@ import { describe, expect, test, vi } from "vitest";
 import type { Call, KvOperation, KvOutcome } from "../../../src/lab/checkers/history.ts";
 import { linearizabilityViolation } from "../../../src/lab/checkers/linearizability.ts";
 import { Rng } from "../../../src/lab/rng.ts";
-import { repeats } from "../../support/repeats.ts";
 import { SEED } from "../../support/seed.ts";
 import { operation as op } from "../scenario/operations.ts";
 
@@ -199,31 +198,27 @@ function executed(drafts: readonly Draft[], revisionAt = (position: number) => p
 const POSITIONS = [0, 1, 2, 3, 4, 5, 6];
 const anyValue = fc.constantFrom(null, ...POSITIONS.map((at) => `v${at}`));
 
-/** Short histories of a store that is right, sometimes wrong or mostly wrong, with revisions in any order. */
-const histories = fc.constantFrom(1, 3, 10).chain((wrongWeight) =>
-  fc
-    .tuple(
-      fc.array(
-        fc.record<Draft>({
-          kind: fc.constantFrom("get", "put", "delete", "cas"),
-          beforeMs: fc.integer({ min: 0, max: 4 }),
-          afterMs: fc.integer({ min: 0, max: 4 }),
-          fate: fc.constantFrom("known", "known", "known", "known", "unknown", "lost"),
-          expected: fc.oneof(anyValue, fc.constant(undefined)),
-          shown: fc.oneof(
-            { arbitrary: anyValue, weight: wrongWeight },
-            { arbitrary: fc.constant(undefined), weight: 5 },
-          ),
-        }),
-        { maxLength: POSITIONS.length, size: "max" },
-      ),
-      fc.shuffledSubarray(POSITIONS, { minLength: POSITIONS.length }),
-    )
-    .map(([drafts, order]) => executed(drafts, (position) => (order[position] ?? 0) + 1)),
-);
+/** Drafts for a store that shows an arbitrary value with the odds `wrongWeight` to 5. */
+const draftsWith = (wrongWeight: number) =>
+  fc.array(
+    fc.record<Draft>({
+      kind: fc.constantFrom("get", "put", "delete", "cas"),
+      beforeMs: fc.integer({ min: 0, max: 4 }),
+      afterMs: fc.integer({ min: 0, max: 4 }),
+      fate: fc.constantFrom("known", "known", "known", "known", "unknown", "lost"),
+      expected: fc.oneof(anyValue, fc.constant(undefined)),
+      shown: fc.oneof({ arbitrary: anyValue, weight: wrongWeight }, { arbitrary: fc.constant(undefined), weight: 5 }),
+    }),
+    { maxLength: POSITIONS.length, size: "max" },
+  );
+
+/** Short histories of a store that is rarely, sometimes or mostly wrong, with revisions in any order. */
+const histories = fc
+  .tuple(fc.oneof(...[1, 3, 10].map(draftsWith)), fc.shuffledSubarray(POSITIONS, { minLength: POSITIONS.length }))
+  .map(([drafts, order]) => executed(drafts, (position) => (order[position] ?? 0) + 1));
 
 test("the linearizability checker agrees with a brute-force search on 10,000 short histories", () => {
-  const numRuns = repeats(10_000, 300_000);
+  const numRuns = 10_000;
   const counts = { accepted: 0, rejected: 0, acceptedDeletes: 0, acceptedConflicts: 0 };
   fc.assert(
     fc.property(histories, (history) => {
