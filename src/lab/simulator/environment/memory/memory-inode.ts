@@ -34,8 +34,8 @@ export const newInode = (path: string): Inode => ({
 /** Returns a durable copy of what a reader of `inode` would see. */
 export const syncedInode = ({ path, visible }: Inode): Inode => ({
   path,
-  visible: Buffer.from(visible),
-  durable: Buffer.from(visible),
+  visible: copyOf(visible),
+  durable: copyOf(visible),
   unsynced: [],
 });
 
@@ -59,7 +59,7 @@ export function crashInode(inode: Inode, choose: Choose): void {
     for (const fragment of survivingFragments(change, choose)) inode.durable = applied(inode.durable, fragment);
   }
   inode.unsynced = [];
-  inode.visible = Buffer.from(inode.durable);
+  inode.visible = copyOf(inode.durable);
 }
 
 function survivingFragments(change: Write, choose: Choose): Write[] {
@@ -94,7 +94,18 @@ function applied(content: Buffer, { bytes, position }: Write): Buffer {
   return result;
 }
 
+/**
+ * A file's contents are the start of an ArrayBuffer of their own, whose rest is zero. That buffer doubles when it is
+ * full, because copying the file for each append would take quadratic time.
+ */
 function grown(content: Buffer, length: number): Buffer {
+  const hasRoom = length <= content.buffer.byteLength;
+  const { buffer } = hasRoom ? content : copyOf(content, Math.max(length, 2 * content.length));
+  return Buffer.from(buffer, 0, length);
+}
+
+/** Unlike `Buffer.from`, it never takes its memory from the pool that small buffers share. */
+function copyOf(content: Buffer, length = content.length): Buffer {
   const result = Buffer.alloc(length);
   content.copy(result);
   return result;
