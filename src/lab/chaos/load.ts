@@ -19,6 +19,11 @@ const SLOTS = 6;
 /** The longest pause between a response and the next call. */
 const THINK_MS = 60;
 const CALL_TIMEOUT_MS = 4_000;
+/**
+ * The clients start in groups of this size. On a busy host, a thousand handshakes at once would all time out, and so
+ * would their retries.
+ */
+const STARTING_CLIENTS_MAX = 50;
 
 export class ChaosLoad {
   readonly #options: ChaosLoadOptions;
@@ -27,13 +32,13 @@ export class ChaosLoad {
   readonly #running: Promise<unknown>;
   #isEnding = false;
 
-  /** Starts the clients immediately. */
+  /** Starts the first clients immediately. */
   constructor(options: ChaosLoadOptions) {
     this.#options = options;
     const { run, rng, nowMs, report, onOperation } = options;
     this.history = new OperationHistory({ run, slots: SLOTS, nowMs, report, onOperation });
     this.coordination = new CoordinationLoad({ ...options, rng: rng.fork("coordination") });
-    this.#running = Promise.all(Array.from({ length: options.clients }, (_, at) => this.#runClient(`c${at + 1}`)));
+    this.#running = this.#runClients();
   }
 
   /** Stops the clients, then reads each key and takes each lock once more, retrying for at most `withinMs`. */
@@ -41,16 +46,28 @@ export class ChaosLoad {
     await Promise.all([this.#endKeys(withinMs), this.coordination.end(withinMs)]);
   }
 
+  async #runClients(): Promise<void> {
+    const running: Promise<void>[] = [];
+    const starting: Promise<void>[] = [];
+    for (let number = 1; number <= this.#options.clients && !this.#isEnding; number++) {
+      starting.push(new Promise((onAttempt) => void running.push(this.#runClient(`c${number}`, onAttempt))));
+      if (starting.length === STARTING_CLIENTS_MAX) await Promise.all(starting.splice(0));
+    }
+    await Promise.all(running);
+  }
+
   /**
    * Makes one call at a time until the load ends. An unexpected exception is reported, and does not stop the client.
+   * `onAttempt` is called after each attempt to connect.
    */
-  async #runClient(name: string): Promise<void> {
+  async #runClient(name: string, onAttempt: () => void): Promise<void> {
     const rng = this.#options.rng.fork(name);
     const calls = new KvCalls(name);
     const failed = (error: unknown): KvOutcome =>
       outcomeOfError(error, () => this.#options.report("client", `${name} threw ${String(error)}`));
     while (!this.#isEnding) {
       const connection = await this.#connect(name).catch((error: unknown) => void failed(error));
+      onAttempt();
       // Now and then the client process restarts, with a new session.
       while (connection !== undefined && !this.#isEnding && !rng.chance(0.002)) {
         // Other clients can change the key of a slot during any await.
