@@ -14,7 +14,7 @@ import type { Call, KvOperation, KvOutcome } from "./history.ts";
 /** The value of a key, or null if the key is absent. */
 export type State = string | null;
 
-export interface Step {
+export interface KeyStep {
   /** It is unique among the steps of one key. */
   readonly id: number;
   readonly operation: KvOperation;
@@ -38,7 +38,7 @@ interface Spares {
 /** The search problem for one key. */
 export interface KeyProblem {
   /** The operations that must be placed, sorted by start time. */
-  readonly steps: readonly Step[];
+  readonly steps: readonly KeyStep[];
   readonly spares: readonly Spares[];
   /** Returns whether some client learned the revision of `value`. */
   readonly isKnown: (value: string) => boolean;
@@ -46,12 +46,12 @@ export interface KeyProblem {
   readonly isDenied: (value: string) => boolean;
 }
 
-export function problemOf(operations: readonly KvOperation[]): KeyProblem {
+export function keyProblemOf(operations: readonly KvOperation[]): KeyProblem {
   const seenAtMs = firstSightings(operations);
   const values = valuesByRevision(operations);
   const revisions = new Map(Array.from(values, ([revision, value]) => [value, revision]));
   const denied = new Set(operations.flatMap(({ call, outcome }) => deniedBy(call, outcome)));
-  const steps: Step[] = [];
+  const steps: KeyStep[] = [];
   const spare: KvOperation[] = [];
   for (const operation of operations) {
     const { startMs, outcome, call } = operation;
@@ -137,7 +137,7 @@ function likelyPlace({ call, outcome }: KvOperation, revisions: ReadonlyMap<stri
 }
 
 /** Returns the state after the step, or undefined if the step's outcome is impossible in `state`. */
-export function after(state: State, { operation, met }: Step, { isKnown }: KeyProblem): State | undefined {
+export function after(state: State, { operation, met }: KeyStep, { isKnown }: KeyProblem): State | undefined {
   const { call, outcome } = operation;
   if (!agrees(state, met, isKnown)) return undefined;
   switch (call.type) {
@@ -154,7 +154,7 @@ export function after(state: State, { operation, met }: Step, { isKnown }: KeyPr
 }
 
 /** Returns whether the step leaves the state unchanged in every state in which it is possible. */
-export function isReadOnly({ operation: { call, outcome }, met }: Step): boolean {
+export function isReadOnly({ operation: { call, outcome }, met }: KeyStep): boolean {
   return call.type === "get" || outcome.type === "conflict" || (call.type === "delete" && met === null);
 }
 

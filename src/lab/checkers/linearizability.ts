@@ -30,7 +30,15 @@
 import { writeToStderr } from "../../lib/platform/stderr.ts";
 import { groupedBy } from "./coordination/events.ts";
 import { type Call, type KvOperation, operationText } from "./history.ts";
-import { after, afterSpare, isReadOnly, type KeyProblem, problemOf, type State, type Step } from "./key-problem.ts";
+import {
+  after,
+  afterSpare,
+  isReadOnly,
+  type KeyProblem,
+  type KeyStep,
+  keyProblemOf,
+  type State,
+} from "./key-problem.ts";
 
 /**
  * A search is long once it has made this many more moves than its key has steps. Moves are counted because a simulation
@@ -53,7 +61,7 @@ export function linearizabilityViolation(
   onLongSearch: OnLongSearch = logLongSearch,
 ): string | null {
   for (const [key, ofKey] of groupedBy(operations.filter(isRelevant), ({ key }) => key)) {
-    const problem = problemOf(ofKey);
+    const problem = keyProblemOf(ofKey);
     let moves = 0;
     const onMove = (): void => {
       moves += 1;
@@ -73,7 +81,7 @@ function isRelevant({ isStale, call, outcome }: KvOperation): boolean {
 }
 
 /** Returns those of the pending steps that a search tries next, the likeliest first. */
-type ChooseSteps = (pending: readonly Step[]) => Step[];
+type ChooseSteps = (pending: readonly KeyStep[]) => KeyStep[];
 
 const inAnyOrder: ChooseSteps = (pending) => pending.toSorted((a, b) => a.likely - b.likely);
 
@@ -88,7 +96,7 @@ interface Point {
   /** The number of steps that were called before the earliest unplaced response. No later step is placed. */
   readonly called: number;
   /** Those of them that are not placed, in the order of their calls. Each may come next. */
-  readonly pending: readonly Step[];
+  readonly pending: readonly KeyStep[];
   /** The number of spares spent of each kind. */
   readonly spent: readonly number[];
   readonly state: State;
@@ -146,7 +154,7 @@ function withReadsPlaced(problem: KeyProblem, from: Point): Point {
 }
 
 /** Yields the points after each of `steps`, and then those after a spare. Most of them are never asked for. */
-function* successors(problem: KeyProblem, point: Point, steps: readonly Step[]): Generator<Point, void> {
+function* successors(problem: KeyProblem, point: Point, steps: readonly KeyStep[]): Generator<Point, void> {
   for (const step of steps) {
     const state = after(point.state, step, problem);
     if (state === undefined) continue;
@@ -167,7 +175,7 @@ function withNextCalls({ steps }: KeyProblem, point: Point): Point {
   return { ...point, called, pending };
 }
 
-const firstEndMs = (steps: readonly Step[]): number =>
+const firstEndMs = (steps: readonly KeyStep[]): number =>
   steps.reduce((first, { endMs }) => Math.min(first, endMs), Number.POSITIVE_INFINITY);
 
 /** For each kind of spare, only the earliest unspent one needs to be tried. */
@@ -191,9 +199,9 @@ const oneMore = (counts: readonly number[], at: number): number[] =>
 
 const SHOWN = 12;
 
-function explain(steps: readonly Step[], { called, pending, state }: Point): string {
+function explain(steps: readonly KeyStep[], { called, pending, state }: Point): string {
   const first = steps.findIndex((step) => pending.includes(step));
-  const textOf = ({ operation }: Step): string => operationText(operation);
+  const textOf = ({ operation }: KeyStep): string => operationText(operation);
   return [
     ...steps.slice(Math.max(0, first - 4), first).map(textOf),
     `... the key holds ${state ?? "nothing"}, and none of these can come next:`,

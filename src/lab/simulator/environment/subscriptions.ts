@@ -32,7 +32,7 @@ function inboxOf(subject: readonly string[]): string {
 
 export class Subscriptions<T extends Listening> {
   #all: T[] = [];
-  /** The subscriptions that an inbox can match, so that the cost of a reply does not grow with the number of clients. */
+  /** The subscriptions that an inbox can match, so that a reply costs the same with any number of clients. */
   readonly #byInbox = new Map<string, T[]>();
   readonly #known = new Map<string, Matching<T>>();
 
