@@ -1,6 +1,6 @@
 /** Searches the seeds of an application for a failure, and reduces that failure to the faults that it needs. */
 import { stripVTControlCharacters } from "node:util";
-import { GraftError, reasonOf } from "../../../lib/errors.ts";
+import { GraftError, propertyOf, reasonOf, textPropertyOf } from "../../../lib/errors.ts";
 import { emitWarning } from "../../../lib/platform/stderr.ts";
 import { fewerFaults } from "../search/shrink.ts";
 import { withCrashTotals } from "./crash-totals.ts";
@@ -90,8 +90,8 @@ async function tryPlan(settings: SimulateSettings, seed: number, plan: Applicati
 
 /** Code such as `redis.multi().hset()` takes the promise that a method of a service returns for its result. */
 function mayLackAwait({ tally, failure }: RunRecord): boolean {
-  const { name, cause } = Object(failure?.cause);
-  return tally.services.size > 0 && tally.faults === 0 && [name, cause?.name].includes("TypeError");
+  const names = [failure?.cause, propertyOf(failure?.cause, "cause")].map((error) => propertyOf(error, "name"));
+  return tally.services.size > 0 && tally.faults === 0 && names.includes("TypeError");
 }
 
 /** Such a run is not repeated, because another one would repeat its real I/O. */
@@ -131,7 +131,8 @@ async function withFewestFaults(
 }
 
 /** With fewer faults, the same mistake may show in another replica and with other numbers. */
-const kindOf = ({ reason, who, cause }: RunFailure): string => `${reason} ${who === "check"} ${Object(cause).name}`;
+const kindOf = ({ reason, who, cause }: RunFailure): string =>
+  `${reason} ${who === "check"} ${textPropertyOf(cause, "name")}`;
 
 /** A real process does nothing after its death, so an error that follows such a step may be the fault of a fake. */
 function withWokenDead(failure: RunFailure, events: readonly StoryEvent[]): RunFailure {

@@ -11,6 +11,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { GraftError, type ReplicaContext, type SimulateOptions, simulate } from "../../../../src/index.ts";
 import type { ScriptedApplication } from "../../../../src/lab/simulator/application/workload.ts";
 import { ClientLease } from "../../../../src/lib/client/claims/lease.ts";
+import { UNREADABLE } from "../../../support/thrown-values.ts";
 
 type Main = (context: ReplicaContext) => unknown;
 
@@ -455,3 +456,10 @@ test.each([undefined, {}, { replica() {}, chekc() {} }])(
   "simulate() refuses a setup function that does not return a valid application (case %#)",
   (application) => expect(runScript(() => application as never)).rejects.toMatchObject({ code: "INVALID_OPTION" }),
 );
+
+test.each(UNREADABLE)("an application that throws %s fails its seed like any other", async (_, make) => {
+  const fail = () => Promise.reject(make());
+  const inJob: Main = ({ graft }) => graft.shards("s", 1).run(fail);
+  const errors = [await run(fail).catch((error) => error), await run(inJob).catch((error) => error)];
+  expect(errors.map(({ code, values }) => ({ code, values }))).toMatchObject([failure("error"), failure("unhandled")]);
+});
