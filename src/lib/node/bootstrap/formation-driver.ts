@@ -6,7 +6,7 @@
  * answering for as long as it runs, because another node may still be in doubt about the formation.
  */
 
-import { GraftError } from "../../errors.ts";
+import { GraftError, isGraftError } from "../../errors.ts";
 import { type Resolvers, withResolvers } from "../../platform/with-resolvers.ts";
 import type { Member, NodeId } from "../../raft/core/types.ts";
 import { supervised } from "../../raft/driver/driver-errors.ts";
@@ -54,7 +54,7 @@ export interface FormationDeps extends FormationRequest {
   readonly store: FormationStore;
   readonly transport: FormationTransport;
   readonly clock: Clock;
-  /** Receives the warnings about a join that makes too many voters, and about a member that may not leave. */
+  /** Receives the warnings about too many voters, a member that may not leave, and a missing permission. */
   readonly log?: Logger;
   /** Returns 16 random bytes in hex. */
   readonly makeId: () => string;
@@ -73,6 +73,7 @@ export class FormationDriver {
   #timer: Timer | null = null;
   #isClosed = false;
   #hasWarnedOfVoters = false;
+  #hasWarnedOfRefusal = false;
   #settle: Resolvers<Formation> | null = null;
 
   constructor(deps: FormationDeps) {
@@ -220,7 +221,13 @@ export class FormationDriver {
 
   /** A member only answers other nodes, so it can keep running when NATS refuses formation messages. */
   #onRefused(error: Error): void {
-    if (this.#state.status.type !== "formed") this.#fail(error);
+    if (this.#state.status.type !== "formed") return this.#fail(error);
+    if (this.#hasWarnedOfRefusal || !isGraftError(error) || error.code !== "NATS_REFUSED") return;
+    this.#hasWarnedOfRefusal = true;
+    this.#deps.log?.warn(
+      error.values,
+      "NATS does not let this node publish on its formation subject, so joining and leaving may fail: graft nats-config prints the permissions",
+    );
   }
 
   #onKeyMismatch(sender: NodeId): void {
