@@ -44,6 +44,8 @@ function verdictOf(status: ClusterStatus, language: Language): string[] {
     const advice = status.nodes.some(hearsOtherKey) ? "joiners.keyAdvice" : "joiners.advice";
     return [translate("joiners.alone", { cluster, nodes: joiners.join(", ") }), translate(advice)];
   }
+  if (state === "noQuorum" && status.nodes.every(isOnlyRunning))
+    return [translate("state.unknown", { cluster }), translate("state.unknownAdvice")];
   const values = { cluster, leader: leader ?? "", term: term ?? "" };
   if (missingQuorum === undefined) return [translate(`state.${state}`, values)];
   const lacks = LACKS.filter((lack) => missingQuorum[lack].length > 0);
@@ -55,6 +57,10 @@ function verdictOf(status: ClusterStatus, language: Language): string[] {
   const verdict = lacks.every((lack) => lack === "down") ? "state.noQuorum" : "missing.majority";
   return [translate(verdict, values), ...lines, translate("missing.majorityAdvice")];
 }
+
+/** Whether the node has answered only as a micro service, and no leader has said anything about it. */
+const isOnlyRunning = ({ detail, problem, term }: MemberStatus): boolean =>
+  detail === null && problem === "noLeader" && term === null;
 
 /** Returns the ids of the nodes that answer if they all only join, so that no cluster will form. */
 function joinersAlone({ state, nodes }: ClusterStatus): string[] {
@@ -84,10 +90,9 @@ function strangerLines({ state, clusterId, nodes, otherClusters = [] }: ClusterS
   return [...lines, translate("stranger.former", { nodes: former.map(({ id }) => id).join(", ") })];
 }
 
-function cellsOf(
-  { id, role, term, appliedIndex, lag, version, detail, problem }: MemberStatus,
-  language: Language,
-): string[] {
+function cellsOf(node: MemberStatus, language: Language): string[] {
+  const { id, role, term, appliedIndex, lag, version, detail } = node;
+  const problem = isOnlyRunning(node) ? "unknown" : node.problem;
   const roleName = role && translatorFor(language)(role === "learner" ? "members.learner" : `role.${role}`);
   const disk = detail?.report ? formatBytes(detail.report.logBytes) : null;
   const state = statusTranslator(language)(`node.${problem ?? "ready"}`);

@@ -14,6 +14,10 @@ export const STATUS_EN = {
     "The cluster {cluster} has a leader and a majority, but needs attention. {leader} leads term {term}.",
   "state.noLeader": "The cluster {cluster} has no leader, although a majority of its voters answers.",
   "state.noQuorum": "The cluster {cluster} has no quorum: too few of its voters answer. It cannot accept writes.",
+  "state.unknown":
+    "The state of the cluster {cluster} is unknown: the nodes below are running, but no node has answered a request for its status or for the members.",
+  "state.unknownAdvice":
+    "Check that this user's requests reach the nodes. A leaf node passes on only what its own login may send. Nodes of version 0.1 also look like this while they have no leader.",
   "state.forming": "The cluster {cluster} is forming: its nodes are waiting for others.",
   "state.noAnswer":
     "No node of the cluster {cluster} answered in time. Its nodes may be frozen or overloaded, or may lack the permission to reply.",
@@ -57,6 +61,7 @@ export const STATUS_EN = {
   "column.state": "state",
 
   "node.ready": "ready",
+  "node.unknown": "running, state unknown",
   "node.down": "no answer",
   "node.otherCluster": "in another cluster of this name",
   "node.starting": "starting",

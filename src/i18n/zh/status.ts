@@ -13,6 +13,9 @@ export const STATUS_ZH = {
   "state.degraded": "集群 {cluster} 有领导者，多数派也在线，但有问题需要处理。{leader} 是任期 {term} 的领导者。",
   "state.noLeader": "集群 {cluster} 的多数投票成员有应答，但没有领导者。",
   "state.noQuorum": "集群 {cluster} 失去了多数派：应答的投票成员太少，无法接受写入。",
+  "state.unknown": "集群 {cluster} 的状态未知：下列节点正在运行，但没有节点应答状态查询或成员查询。",
+  "state.unknownAdvice":
+    "请确认该用户的请求能到达节点。叶节点只转发它自己的登录身份有权发送的消息。0.1 版的节点在没有领导者时也是这样。",
   "state.forming": "集群 {cluster} 正在组建：节点在等待其他节点。",
   "state.noAnswer": "集群 {cluster} 没有节点按时应答。节点可能已冻结、过载，或没有回复的权限。",
   "state.noCluster": "此 NATS 服务器上没有名为 {cluster} 的集群，或者它的节点已全部停止。请检查 --name 和 --nats。",
@@ -50,6 +53,7 @@ export const STATUS_ZH = {
   "column.state": "状态",
 
   "node.ready": "就绪",
+  "node.unknown": "正在运行，状态未知",
   "node.down": "无应答",
   "node.otherCluster": "属于另一个同名集群",
   "node.starting": "正在启动",

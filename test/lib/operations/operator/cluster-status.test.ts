@@ -1,5 +1,6 @@
 /** Tests how the status of a cluster is derived from the answers of its nodes. */
 import { describe, expect, test } from "vitest";
+import { statusLines } from "../../../../src/cli/terminal/status-lines.ts";
 import type { ClusterStatus } from "../../../../src/lib/operations/operator/cluster-status.ts";
 import { type Alarm, encodeStatus, statusFrom } from "../../../../src/lib/operations/operator/node-status.ts";
 import type { MemberReport } from "../../../../src/lib/raft/ports/members.ts";
@@ -88,6 +89,15 @@ describe("nodes of release 0.1, which do not support status requests", () => {
 
   test("are reported as a cluster without a quorum if no leader answers", () => {
     expect(judged([], { hasSubscribers: false, versions: versions("n1") }).state).toBe("noQuorum");
+  });
+
+  test("are described as running in an unknown state if no leader answers, because the requests may not reach them", () => {
+    const status = judged([], { hasSubscribers: false, versions: versions("n1", "n2", "n3") });
+    const text = statusLines(status, "en").join("\n");
+    expect(text).toMatch(/^The state of the cluster graft is unknown.*\n.*leaf node/);
+    expect(text.match(/running, state unknown/g)).toHaveLength(3);
+    expect(text).not.toMatch(/no quorum|cannot accept writes|not in touch/);
+    expect(statusLines(status, "zh")[0]).toContain("状态未知");
   });
 });
 
