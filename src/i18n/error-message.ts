@@ -128,9 +128,14 @@ function keyOf(code: ErrorCode, values: ErrorValues): MessageKey {
   if (code === "NATS_REFUSED" && namespace !== undefined) return "error.namespacePermission";
   if (code === "NATS_REFUSED" && operation !== undefined)
     return String(reason).includes("Permissions Violation") ? "error.natsPermission" : "error.natsOperation";
-  if (code === "NATS_REFUSED" && String(reason).includes("Authorization Violation"))
-    return login === undefined ? "error.loginRefused" : "error.credentialsRefused";
+  if (code === "NATS_REFUSED" && String(reason).includes("Authorization Violation")) return refusedLoginKey(login);
   return BY_REASON.get(`${code} ${reason}`) ?? `error.${code}`;
+}
+
+/** A server that takes creds files has no users in its configuration, so a reload would not help there. */
+function refusedLoginKey(login: unknown): MessageKey {
+  if (login === undefined) return "error.loginRefused";
+  return login === "creds" ? "error.credsRefused" : "error.credentialsRefused";
 }
 
 /**

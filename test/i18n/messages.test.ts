@@ -8,7 +8,7 @@ import { environmentLanguage, LANGUAGES } from "../../src/i18n/language.ts";
 import { CATALOGS, createTranslator, fill, placeholdersOf, translatorFor } from "../../src/i18n/messages.ts";
 import { ZH } from "../../src/i18n/zh/commands.ts";
 import { type ErrorCode, type ErrorValues, GraftError } from "../../src/lib/errors.ts";
-import { CONNECTION, natsRefused } from "../../src/lib/nats/errors.ts";
+import { CONNECTION, connectionRefused, natsRefused } from "../../src/lib/nats/errors.ts";
 import type { Cause, RoleName } from "../../src/lib/raft/core/effect.ts";
 
 const keys = Object.keys(EN) as (keyof typeof EN)[];
@@ -156,6 +156,7 @@ describe("the English and Chinese message catalogs", () => {
       "error.slowLogin",
       "error.loginRefused",
       "error.credentialsRefused",
+      "error.credsRefused",
       "error.reconnectRefused",
       "error.natsPermission",
       "error.namespacePermission",
@@ -268,6 +269,13 @@ test.each([
     expect(operatingErrorMessage("zh", error)).toMatch(chinese);
   },
 );
+
+test("a refused creds file is explained by its JWT, and not by the server's configuration, which has no users", () => {
+  const error = connectionRefused(["nats://h:1"], "'Authorization Violation'", "creds");
+  expect(operatingErrorMessage("en", error)).toMatch(/expired.*revoked.*nsc push/);
+  expect(operatingErrorMessage("zh", error)).toMatch(/过期.*吊销.*nsc push/);
+  expect(operatingErrorMessage("en", error)).not.toContain("reload");
+});
 
 test("the message for an unexpected exception is one line with its source location and no stack", () => {
   const message = failureMessage("en", new Error("boom\n    at secret (file.js:1:1)"));

@@ -310,6 +310,8 @@ export const EN = {
     "the NATS server at {servers} refused the login: {reason}. Give credentials that it knows, with --nkey, --creds, --user and --password, or --token.",
   "error.credentialsRefused":
     "the NATS server at {servers} refused the login: {reason}. It does not accept the credentials that were given. If their user is new or has changed, check that the server's configuration has it, and that the server was reloaded since (nats-server --signal reload).",
+  "error.credsRefused":
+    "the NATS server at {servers} refused the login: {reason}. It does not accept the creds file. Check whether its JWT has expired or was revoked, and whether its account was sent to the server (nsc push).",
   "error.reconnectRefused": " An attempt to log in to NATS again failed: {refusal}.",
   "error.natsPermission":
     "the NATS user lacks a permission at {servers}: {reason}. Check the user and --name; graft nats-config prints what each user needs.",

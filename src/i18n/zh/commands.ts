@@ -292,6 +292,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
     "NATS 服务器 {servers} 拒绝了登录：{reason}。请用 --nkey、--creds、--user 加 --password，或 --token 提供服务器认可的凭据。",
   "error.credentialsRefused":
     "NATS 服务器 {servers} 拒绝了登录：{reason}。它不接受所提供的凭据。如果该用户是新增的或有过改动，请确认服务器的配置里有它，并且服务器此后重新加载过配置（nats-server --signal reload）。",
+  "error.credsRefused":
+    "NATS 服务器 {servers} 拒绝了登录：{reason}。它不接受这个 creds 文件。请检查其中的 JWT 是否已过期或被吊销，以及它的账户是否已推送到服务器（nsc push）。",
   "error.reconnectRefused": "客户端曾尝试重新登录 NATS，但失败了：{refusal}。",
   "error.natsPermission":
     "该 NATS 用户在 {servers} 上缺少权限：{reason}。请检查用户和 --name；graft nats-config 会输出每个用户所需的权限。",
