@@ -81,4 +81,6 @@ export const NOT_TYPED = [
   "deployment.md#docker-compose",
   "deployment.md#kubernetes",
   "nats.md#run-three-nats-servers",
+  // `operator-mode.release.test.ts` runs this one.
+  "security.md#use-a-server-in-operator-mode",
 ];
