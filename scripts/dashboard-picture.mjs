@@ -19,8 +19,8 @@ async function stage(page) {
   await shown("#why", "was cut off");
   await page.locator("#toast:empty").waitFor({ state: "attached" });
   await click("Replay slowly");
-  await shown("#ring [data-kind=voteResponse]");
-  await page.waitForTimeout(500);
+  // Until its own vote is on disk, a candidate has "0 of 5 votes", which looks like a bug.
+  await page.locator("#ring:has([data-kind=voteResponse])", { hasText: /[12] of 5 votes/ }).waitFor();
   await click("Pause");
   await page.mouse.move(0, 0);
   await shown("#play", "Play slowly");
