@@ -65,6 +65,7 @@ export async function* withProgress(
     signal?.throwIfAborted();
     bytes += chunk.length;
     onProgress?.({ bytes, totalBytes });
+    signal?.throwIfAborted(); // The callback may have aborted, and this may be the last chunk.
     yield chunk;
   }
 }

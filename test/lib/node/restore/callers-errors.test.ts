@@ -106,6 +106,14 @@ test("the last progress of a restore without a state machine is its total", asyn
   expect(reports.at(-1)).toEqual({ bytes: length, totalBytes: length });
 });
 
+test("a restore that is aborted by its last progress report rejects", async () => {
+  const stop = new AbortController();
+  const onProgress = ({ bytes, totalBytes }) => bytes === totalBytes && stop.abort();
+  const options = { dataDir: FOLDER, signal: stop.signal, onProgress };
+  const restoring = restoreBackup(await backupOf(busyReplica()), options, environmentOn(new MemoryFileSystem()));
+  await expect(restoring).rejects.toMatchObject({ name: "AbortError" });
+});
+
 test.each(["verify of a folder", "rescue"])("%s ends at the size of the log and the snapshot", async (name) => {
   const files = releasedFiles("a").filter(([file]) => isSegmentName(file) || file === SNAPSHOT_NAME);
   const size = files.reduce((sum, [, bytes]) => sum + bytes.length, 0);
