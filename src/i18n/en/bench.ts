@@ -106,7 +106,7 @@ export const BENCH_EN = {
   "caveat.probed":
     "In --case {cases}, a follower probes the leader when a heartbeat is late, so the election does not wait for the timeout. To see its effect, run failover --case pause-idle.",
   "caveat.heartbeat":
-    "A shorter heartbeat finds a crash sooner if NATS sends no disconnect events (failover --case crash-503-idle). It costs idle CPU (heartbeat --case cpu), and a frozen leader is replaced a little later (failover --case pause-idle).",
+    "A shorter heartbeat finds a crash sooner if NATS sends no disconnect events (failover --case crash-503-idle, which needs nats-server and cannot be simulated). It costs idle CPU (heartbeat --case cpu), and a frozen leader is replaced a little later (failover --case pause-idle).",
   "caveat.start":
     "Nodes that start campaign at once, and do not wait for the election timeout. To see its effect on an election, run failover --case pause.",
   "sweep.heading": "{title}: {row}, {unit}",

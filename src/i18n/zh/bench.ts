@@ -105,7 +105,7 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   "caveat.probed":
     "在 --case {cases} 中，心跳迟到时跟随者会探测领导者，所以选举不等待超时。要看到超时的影响，请运行 failover --case pause-idle。",
   "caveat.heartbeat":
-    "如果 NATS 不发送断开事件，较短的心跳间隔能更早发现崩溃（failover --case crash-503-idle）。代价是空闲时占用更多 CPU（heartbeat --case cpu），而且冻结的领导者会稍晚一点被替换（failover --case pause-idle）。",
+    "如果 NATS 不发送断开事件，较短的心跳间隔能更早发现崩溃（failover --case crash-503-idle，需要 nats-server，不能模拟）。代价是空闲时占用更多 CPU（heartbeat --case cpu），而且冻结的领导者会稍晚一点被替换（failover --case pause-idle）。",
   "caveat.start": "刚启动的节点会立即参选，不等待选举超时。要看到超时对选举的影响，请运行 failover --case pause。",
   "sweep.heading": "{title}：{row}，{unit}",
   simulated: "模拟",

@@ -94,9 +94,10 @@ export interface Why {
   /** The nodes that the cause affected. The list is empty if the cause concerns no particular node. */
   readonly blamed: readonly NodeId[];
   /**
-   * How long the cause had lasted when the old leader stepped down or was replaced, or null if it has no duration. The
-   * cause may have gone on. Only a stall of the old leader itself (`paused`, `eventLoopBlocked`) is measured to its
-   * end.
+   * How long the cause was observed, or null if it has no duration. The cause may have gone on, because only a stall of
+   * the old leader itself (`paused`, `eventLoopBlocked`) is measured to its end. For `partition` it is the time from
+   * the old leader's last contact with a majority until it stepped down, and for `brokerDown` the time that it then
+   * waited for NATS, up to about 1 s.
    */
   readonly forMs: number | null;
   /** False if a later observation may still refine this record. */
