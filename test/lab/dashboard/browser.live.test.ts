@@ -393,7 +393,10 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       const records: [string, unknown][] = [
         ["schedules/<b>report", storedState(hourMs(-1), { runs: 20, lastRun: runs.at(-1) ?? null })],
         ["schedules/broken", "?"],
-        ["schedules/unattended", storedState(hourMs(2), { lastRun: storedRun(hourMs(3)) })],
+        [
+          "schedules/unattended",
+          storedState(hourMs(2), { times: { everyMs: 3_600_000 }, lastRun: storedRun(hourMs(3)) }),
+        ],
         ["shards/orphans/list", ["eu", MARKUP]],
       ];
       for (const [at, run] of runs.entries()) records.push([`runs/<b>report/${at}`, run]);
@@ -418,6 +421,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       }
       await count("#schedules .job:first-child rect.succeeded").toBe(17);
       await count("#schedules rect.failed").toBe(3);
+      await shows("#schedules .job:first-child rect.succeeded title").toMatch(/^(tick [^|]+ · web-1 · 1\.0 s\|?){17}$/);
+      await shows("#schedules .job:nth-child(3) .job-title small").toBe("every 1 h 00 m");
       await count("#schedules .job").toBe(40);
       await count("main img").toBe(0);
       await shows("#notices").not.toContain("quota");

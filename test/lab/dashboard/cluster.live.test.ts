@@ -5,7 +5,7 @@ import { LabObserver } from "../../../src/lab/dashboard/lab-observer.ts";
 import { LabSession } from "../../../src/lab/dashboard/lab-session.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { Running } from "../../e2e/run-cluster.ts";
-import { STEADY_FLAGS } from "../../support/live-cluster.ts";
+import { STEADY, STEADY_FLAGS } from "../../support/live-cluster.ts";
 import { followDashboard } from "./stream.ts";
 
 test("a first visitor can replay the first election, and `graft dashboard` shows the same cluster", async () => {
@@ -34,6 +34,9 @@ test("a first visitor can replay the first election, and `graft dashboard` shows
     JSON.stringify(nodes().map(({ id, view }) => [id, view?.role, view?.terms, view?.commit]));
   await expect.poll(() => logsOf(remote) === logsOf(own)).toBe(true);
   expect(remote.model.about).toMatchObject({ isAttached: true, takesCommands: false });
+  // The arcs of the election timers are shares of this time.
+  for (const { model } of [own, remote])
+    await expect.poll(() => model.about?.electionTimeoutMaxMs).toBe(STEADY.electionTimeoutMaxMs);
 
   attached.child.kill("SIGINT");
   expect((await attached.finished()).code).toBe(0);

@@ -26,6 +26,23 @@ test("a sample has the commits per second of its own interval, and the mean over
   ]);
 });
 
+test.each([
+  ["was silent", { silenceMs: 640, quorumSilenceMs: null }, null, 8348],
+  ["was seen to end soon after its last message", { silenceMs: 640, quorumSilenceMs: null }, 8400, 8400],
+  ["stepped down without a quorum", { silenceMs: null, quorumSilenceMs: 1500 }, 8400, 6900],
+])("the time without writes begins when the old leader last worked, if it %s", (_, silences, lostMs, outageFromMs) => {
+  const feed = new Feed(() => {});
+  feed.leaderElected("n1", 1, 1000);
+  if (lostMs !== null) feed.leaderLost("n1", lostMs);
+  feed.leaderElected("n2", 2, 9000);
+  const evidence = { ...silences, askedMs: 12, steppedDown: null, stops: [], missedBy: [] };
+  feed.explain(
+    { leader: "n2", term: 2, previous: "n1", cause: "unknown", blamed: [], forMs: null, evidence } as never,
+    50,
+  );
+  expect(feed.leaderships[1]).toMatchObject({ fromMs: 9000, outageFromMs });
+});
+
 test("the page shows a moment in seconds, and on an axis in minutes and hours", () => {
   expect([seconds(7185.101), exactSeconds(7185.101)]).toEqual(["7.185", "7.185101"]);
   expect([5000, 125_000, 7_384_000].map(clockTime)).toEqual(["0:05", "2:05", "2:03:04"]);

@@ -420,6 +420,19 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       };
     }
 
+    test("the arcs show what is left of the leader's lease and of each election timer", async () => {
+      const cluster = "cluster of 3, election timeout 2s..2100ms, heartbeat 20ms, lease 1s";
+      const { file } = simulate("arcs.scenario", `${cluster}\nwait all applied\nwait 1s\nisolate leader\nwait 500ms`);
+      const page = await open(file, "", { ...DESKTOP, ...STILL });
+      const percents = (selector: string) =>
+        page
+          .locator(selector)
+          .evaluateAll((arcs) => arcs.map((arc) => Number.parseFloat(arc.getAttribute("stroke-dasharray"))));
+      // About 0.5 s are left of the lease of 1 s, and 1.5 s to 1.6 s of the longest timeout of 2.1 s.
+      await expect.poll(() => percents("circle.lease-arc")).toEqual([expect.closeTo(47, -1)]);
+      expect(await percents("circle.timer-arc")).toEqual(Array(2).fill(expect.closeTo(73, -1)));
+    });
+
     test("a label that would cover a node's count of votes stands on another side of its message", async () => {
       const { file } = simulate(
         "pre-votes.scenario",

@@ -1,0 +1,288 @@
+/**
+ * Sends exact messages to the dashboard's page in Chromium, and compares each figure that the page shows, as a text, a
+ * position or a size, with its known value. No cluster runs, and all times come from the messages.
+ */
+import type { Browser, Page } from "playwright-core";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { CHROMIUM, launchChromium } from "../../../scripts/chromium.mjs";
+import type { PageMessage } from "../../../src/lab/dashboard/protocol.ts";
+import { openDashboard } from "../../../src/lab/dashboard/server.ts";
+
+/** The timeline shows the last minute at first, which is from 40 s to 100 s. */
+const NOW_MS = 100_000;
+
+const ABOUT = {
+  type: "about",
+  name: "graft",
+  isAttached: false,
+  takesCommands: false,
+  electionTimeoutMaxMs: 4000,
+  isWriting: false,
+  blindSpots: [],
+};
+
+const trace = (records = []) => ({ type: "trace", nowMs: NOW_MS, records, entries: [] });
+
+const view = (fields: object) => ({
+  role: "follower",
+  term: 3,
+  votedFor: "n1",
+  leader: "n1",
+  votes: [],
+  connected: true,
+  isVoter: true,
+  timerMs: null,
+  leaseMs: null,
+  fullLeaseMs: 2000,
+  base: 0,
+  last: 47,
+  commit: 45,
+  applied: 42,
+  terms: [[1, 3]],
+  ...fields,
+});
+
+const leadership = (term: number, fields: object) => ({
+  type: "leadership",
+  term,
+  leader: `n${term}`,
+  untilMs: null,
+  why: null,
+  cause: null,
+  steppedDown: null,
+  ...fields,
+});
+
+const sample = (atMs: number, fields: object = {}) => ({
+  type: "sample",
+  atMs,
+  commitsPerSecond: 0,
+  commit: null,
+  sync: null,
+  heartbeatGap: null,
+  isStalled: false,
+  ...fields,
+});
+
+/** The wall-clock time this many seconds after noon. */
+const wallMs = (seconds: number): number => Date.parse("2027-01-31T12:00:00Z") + seconds * 1000;
+
+const run = (outcome: string, due: number, started: number, ended: number | null) => ({
+  dueMs: wallMs(due),
+  startedMs: wallMs(started),
+  endedMs: ended === null ? null : wallMs(ended),
+  outcome,
+  runner: "web-1",
+  error: null,
+});
+
+const schedule = (name: string, overdueMs: number, detail: object) => ({
+  namespace: "default",
+  name,
+  hasFailed: false,
+  isPaused: false,
+  overdueMs,
+  lastSuccessMs: null,
+  detail: { error: null, ...detail },
+});
+
+/** Runs in the page. Keeps the texts that are on each canvas in its property `texts`. */
+function recordCanvasTexts(): void {
+  const { prototype } = CanvasRenderingContext2D;
+  const { clearRect, fillText } = prototype;
+  prototype.clearRect = function (...args) {
+    this.canvas.texts = [];
+    clearRect.apply(this, args);
+  };
+  prototype.fillText = function (text, ...place) {
+    this.canvas.texts.push(String(text));
+    fillText.call(this, text, ...place);
+  };
+}
+
+describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's figures (needs chromium)", () => {
+  let browser: Browser;
+  let page: Page;
+
+  beforeAll(async () => {
+    browser = await launchChromium();
+  });
+  afterAll(() => browser?.close());
+
+  async function open(...messages: object[]): Promise<void> {
+    const ignore = (): void => {};
+    const server = await openDashboard({
+      port: 0,
+      language: "en",
+      labels: {},
+      onWatched: ignore,
+      onTraced: ignore,
+      onCommand: ignore,
+      onAction: ignore,
+      greeting: () => [ABOUT, trace(), ...messages] as PageMessage[],
+    });
+    onTestFinished(() => server.close());
+    page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: "en-US" });
+    onTestFinished(() => page.close());
+    await page.addInitScript(recordCanvasTexts);
+    await page.goto(server.url);
+  }
+
+  const tab = (name: string) => page.getByRole("tab", { name }).click();
+  /** The page can replace an element between two calls, so one call finds the elements and reads them. */
+  const each = (selector: string, read: (element) => unknown) =>
+    expect.poll(() => page.evaluate(`[...document.querySelectorAll(${JSON.stringify(selector)})].map(${read})`));
+  const texts = (selector: string) => each(selector, (element) => element.textContent);
+  /** The slider has 2,000 steps. */
+  const slideTo = (percent: number) => page.getByLabel("Moment shown").fill(String(20 * percent));
+
+  test("the Jobs tab shows each run's times and duration, its place on the axis, and a schedule's interval and delay", async () => {
+    // The axis is 98.8% wide and spans 988 s, so 10 s are 1%.
+    const runs = [run("running", 600, 600, null), run("failed", 300, 302, 302.25), run("succeeded", 0, 0, 45)];
+    const schedules = [
+      schedule("report", 0, { times: 300_000, nextMs: wallMs(988), runs }),
+      schedule("late", 7_380_000, { times: 2500, timeZone: "Asia/Shanghai", nextMs: wallMs(-6630), runs: [] }),
+    ];
+    const totals = { schedules: 2, failed: 0, overdue: 1, paused: 0, shards: 0, unserved: 0, failing: 0 };
+    await open({ type: "jobs", filter: "", view: { atMs: wallMs(750), totals, schedules, groups: [] } });
+    await tab("Jobs");
+    await texts(".runs rect title").toEqual([
+      "next tick 2027-01-31T12:16:28Z",
+      "tick 2027-01-31T12:00:00Z · started 2027-01-31T12:00:00Z · succeeded · web-1 · 45.0 s",
+      "tick 2027-01-31T12:05:00Z · started 2027-01-31T12:05:02Z · failed · web-1 · 250 ms",
+      "tick 2027-01-31T12:10:00Z · started 2027-01-31T12:10:00Z · running · web-1 · 2 m 30 s",
+    ]);
+    const place = ({ x, width }) => [x, width].map((length) => length.baseVal.valueInSpecifiedUnits.toFixed(1));
+    await each(".runs rect", place).toEqual([
+      ["98.8", "1.2"],
+      ["0.0", "4.5"],
+      ["30.2", "1.2"],
+      ["60.0", "15.0"],
+    ]);
+    // The line for the present runs through the middle of a mark that begins at 75%.
+    await each(".runs line", ({ x1 }) => x1.baseVal.valueInSpecifiedUnits.toFixed(1)).toEqual(["75.6"]);
+    await texts(".runs .note span").toEqual([
+      "2027-01-31T12:00:00Z",
+      "next tick 2027-01-31T12:16:28Z",
+      "no run yet",
+      "due since 2027-01-31T18:09:30+08:00",
+    ]);
+    await texts(".job-title small, .job-title .bad").toEqual(["every 5 m 00 s", "every 2.5 s", "overdue by 2 h 03 m"]);
+    await texts("#tab-jobs .tag").toEqual(["1"]);
+  });
+
+  test("the Store tab shows what is left of each lease, and the sizes of a namespace and of a binary value", async () => {
+    const store = {
+      namespace: { name: "shop", bytes: 3584, quotaBytes: 5 * 1024 * 1024, all: ["default", "shop"] },
+      keyCount: 120,
+      keys: [{ key: "logo", text: null, bytes: 730, revision: 19 }],
+      locks: [{ kind: "lock", name: "a", holders: [], waiters: ["bob"], holderCount: 2, waiterCount: 13 }],
+      leases: [
+        { client: "alice", ttlMs: 10_000, leftMs: 2500 },
+        { client: "bob", ttlMs: 800, leftMs: null },
+      ],
+      hasMore: false,
+    };
+    await open({ type: "store", node: "n1", prefix: "", store });
+    await tab("Store");
+    await texts(".lease span").toEqual(["2.5 s / 10.0 s", "– / 800 ms"]);
+    await each(".lease progress", (bar) => bar.position).toEqual([0.25, 0]);
+    await texts("#store h3 small").toEqual(["3.5KB of 5.0MB", "1 of 120"]);
+    await texts("#keys td").toEqual(["logo", "730 bytes of binary data", "19"]);
+    await texts("#locks li").toEqual(["bob waits", "and 14 more"]);
+  });
+
+  test("the ring's arcs and the nodes' menus show what is left of the lease and of the election timer", async () => {
+    await open(
+      trace([
+        { atMs: 69_700, node: "n1", view: view({ role: "leader", leaseMs: 1100 }) },
+        { atMs: 69_500, node: "n2", view: view({ timerMs: 3500 }) },
+      ]),
+    );
+    await slideTo(50);
+    await texts("#replay-badge").toEqual(["Replay at 70.000 s"]);
+    await each("#replay-badge", (badge) => badge.title).toEqual(["Replay at 70.000000 s"]);
+    // 800 ms are left of a lease of 2 s, and 3 s of the longest timeout of 4 s.
+    const arc = (circle) => ["class", "stroke-dasharray", "pathLength"].map((name) => circle.getAttribute(name));
+    await each(".motion circle", arc).toEqual([
+      ["lease-arc", "40.0 100", "100"],
+      ["timer-arc", "75.0 100", "100"],
+    ]);
+    await page.locator("#ring [data-node=n1]").press("Enter");
+    await texts("#menu dd").toEqual(["Leader", "3", "n1", "800 ms", "47", "45", "42"]);
+    await page.keyboard.press("Escape");
+    await page.locator("#ring [data-node=n2]").press("Enter");
+    await texts("#menu dd").toEqual(["Follower", "3", "n1", "3.0 s", "47", "45", "42"]);
+  });
+
+  test("the Why panel shows the times of its evidence", async () => {
+    const stops = [{ forMs: 300 }, { forMs: 1700 }];
+    const evidence = {
+      campaign: "electionTimeout",
+      askedMs: 12,
+      silenceMs: 640,
+      stops,
+      diskOwesMs: 4200,
+      missedBy: [],
+    };
+    const why = { previous: "n1", cause: "diskStalled", final: true, evidence };
+    await open(leadership(2, { outageFromMs: 61_000, fromMs: 63_500, why }));
+    await texts("#why .chips li").toEqual([
+      "Election took 12 ms",
+      "No writes for 2.5 s",
+      "Last heartbeat 640 ms before the campaign",
+      "Old leader stalled for 1.7 s",
+      "Its disk was at least 4.2 s late",
+    ]);
+  });
+
+  test("the timeline puts its ticks, terms, outages, faults and the moment shown at their times, in each span", async () => {
+    const fault = { type: "fault", id: 1, statement: "pause n1", kind: "pause", nodes: [], links: [] };
+    await open(
+      { ...trace(), nowMs: 600_000 },
+      leadership(1, { outageFromMs: 0, fromMs: 60_000, untilMs: 555_000 }),
+      leadership(2, { outageFromMs: 555_000, fromMs: 561_000 }),
+      { ...fault, fromMs: 552_000, untilMs: 570_000 },
+      sample(585_000),
+      sample(588_000, { isStalled: true }),
+    );
+    const places = (selector: string) => each(selector, ({ style }) => `${style.left} + ${style.width}`);
+    const ticks = () => each(".ticks span", ({ textContent, style }) => `${textContent} at ${style.left}`);
+    await slideTo(75);
+    await places(".bands button").toEqual(["0% + 25%", "35% + 65%"]);
+    await places(".outages i").toEqual(["25% + 10%", "75% + 5%"]);
+    await places(".faults span").toEqual(["20% + 30%"]);
+    await places(".playhead").toEqual(["75% + 0%"]);
+    const slider = (input) => [input.value, input.ariaValueText];
+    await each("#timeline input", slider).toEqual([["1500", "Replay at 585.000 s"]]);
+    await ticks().toEqual(expect.arrayContaining(["9:00 at 0%", "9:05 at 8.33%", "9:30 at 50%", "9:45 at 75%"]));
+
+    await page.locator("#live").click();
+    await page.getByLabel("Time shown").selectOption("5 min");
+    await places(".bands button").toEqual(["0% + 85%", "87% + 13%"]);
+    await ticks().toEqual(expect.arrayContaining(["5:00 at 0%", "5:30 at 10%", "9:00 at 80%"]));
+    await page.getByLabel("Time shown").selectOption("All");
+    await places(".bands button").toEqual(["10% + 82.5%", "93.5% + 6.5%"]);
+    const minutes = Array.from({ length: 10 }, (_, minute) => `${minute}:00 at ${10 * minute}%`);
+    await ticks().toEqual(expect.arrayContaining(minutes));
+    await ticks().toHaveLength(10);
+  });
+
+  test("the charts label their axes with the samples' times and values, and show the latest or the hovered sample", async () => {
+    const first = { commitsPerSecond: 20, commit: [1.5, 2], sync: [0.2, 0.3], heartbeatGap: [50, 60] };
+    const last = { commitsPerSecond: 400, commit: [4.5, 40], sync: [1.2, 4], heartbeatGap: [110, 400] };
+    await open(sample(60_000, first), sample(90_000, last));
+    await tab("Charts");
+    const latest = ["400", "mean 4.5, max 40.0", "mean 1.2, max 4.0", "mean 110.0, max 400.0"];
+    await texts("#charts figcaption span").toEqual(latest);
+    // The number of labels depends on the chart's size, so only the ends of the axes are compared.
+    const ends = ({ texts = [] }) => {
+      const times = texts.filter((text) => text.includes(":"));
+      const values = texts.filter((text) => !text.includes(":"));
+      return `${times[0]} to ${times.at(-1)}, ${values[0]} to ${values.at(-1)}`;
+    };
+    await each("#charts canvas", ends).toEqual([400, 40, 4, 400].map((top) => `1:00 to 1:30, 0 to ${top}`));
+    await page.locator("[data-chart=commit] .u-over").hover({ position: { x: 2, y: 10 } });
+    await texts("[data-chart=commit] figcaption span").toEqual(["mean 1.5, max 2.0"]);
+  });
+});
