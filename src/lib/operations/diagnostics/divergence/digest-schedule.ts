@@ -110,7 +110,7 @@ export class DigestSchedule {
     return leftMs >= 0 && leftMs >= this.#state.bytes() / HASHED_BYTES_PER_MS;
   }
 
-  /** Whether the state can be hashed in each interval. It then takes both `slow` and `idle`, which come no more often. */
+  /** A small state can be hashed in each interval, so it has room for both slow and idle digests. */
   get #isSmall(): boolean {
     return this.#pauseMs <= INTERVAL_MS;
   }
