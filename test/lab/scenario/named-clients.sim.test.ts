@@ -81,10 +81,20 @@ describe("a scenario with named clients", () => {
     ["is followed by lines that pass", "; bob writes a = 1; bob writes b = 1"],
     ["is followed by a line that fails", "; bob writes a = 1; expect read a = 2"],
   ])("names the line of a violation in a long history, if it %s", async (_, after) => {
-    const long = "bob locks y; bob unlocks y; ".repeat(70);
+    const long = "bob locks y; bob unlocks y; ".repeat(100);
     const text = await outcome(`${long}alice locks x; clock n1 drift +900%; bob locks x${after}`);
-    expect(text).toMatch(/^story:147: .*: bob locks x\n.*checker found/);
+    expect(text).toMatch(/^story:207: .*: bob locks x\n.*checker found/);
   });
+
+  test.each(["bob unlocks x", "alice unlocks x", "crash alice", "pause alice for 1s"])(
+    "with a long history fails for two holders, although the next line, %s, ends their overlap in the same instant",
+    async (next) => {
+      const long = "bob locks y; bob unlocks y; ".repeat(100);
+      const overlap =
+        "alice locks x; clock n1 drift +900%; begin bob locks x; disconnect alice for 5s; wait bob holds x";
+      expect(await outcome(`${long}${overlap}; ${next}`)).toMatch(/^story:209: .*: wait bob holds x\n.*together/);
+    },
+  );
 
   test("does not conclude that a client does not wait, if it is behind the 100 waiters that are listed", async () => {
     const queue = Array.from({ length: 100 }, (_, at) => `client c${at}; begin c${at} locks x; `).join("");

@@ -4,6 +4,9 @@
  * The checkers read the whole history, so running them after every line takes quadratic time. A long history is
  * therefore checked only when it has doubled. If that check fails, a binary search over the lines since the last check
  * finds the one after which the history was first wrong.
+ *
+ * That relies on a wrong history staying wrong as it grows, so the events of a line are stamped later than those of the
+ * lines before it (`Recorder.endInstant`).
  */
 
 import type { Finding } from "../backend.ts";

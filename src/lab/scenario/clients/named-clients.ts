@@ -62,10 +62,14 @@ export class NamedClients implements CheckedHistory {
     return this.#recorder?.violations(eventCount) ?? [];
   }
 
-  /** Waits until the news so far is part of the history. Returns the exceptions that clients have thrown. */
+  /**
+   * Ends a line: waits until the news so far is part of the history, and puts all later events after it. Returns the
+   * exceptions that clients have thrown.
+   */
   async settle(): Promise<readonly Finding[]> {
     const recorder = this.#recorder;
     if (recorder?.isBehind) await this.#backend.until(() => !recorder.isBehind, STAMP_MS);
+    recorder?.endInstant();
     return this.#bugs;
   }
 

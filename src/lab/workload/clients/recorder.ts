@@ -38,6 +38,9 @@ export const noCounts = (): CoordinationCounts => ({
 
 const NEWS: ReadonlySet<ClientEvent["type"]> = new Set(["granted", "revoked", "reset", "changes"]);
 
+/** Too short to matter for any TTL, and long enough to change a time of 500 hours. */
+const INSTANT_MS = 1e-6;
+
 export class Recorder {
   readonly clock: Clock;
   readonly #originMs: number;
@@ -48,6 +51,8 @@ export class Recorder {
   /** The queues that were seen, until it is known which of their claims have kept their places. */
   #queues: { readonly atMs: number; readonly claims: readonly string[] }[] = [];
   readonly #keptPlace = new Set<string>();
+  /** No event gets an earlier stamp than this. */
+  #earliestMs = Number.NEGATIVE_INFINITY;
 
   /** Times count from `originMs` on `clock`. The events are added to `counts`. */
   constructor(clock: Clock, originMs: number, counts: CoordinationCounts = noCounts()) {
@@ -75,6 +80,14 @@ export class Recorder {
 
   keptPlace(claim: string): void {
     this.#keptPlace.add(claim);
+  }
+
+  /**
+   * Stamps all further events later than those so far, even if virtual time stands still. Otherwise two claims that
+   * overlap now would no longer do so once one of them has ended in the same instant.
+   */
+  endInstant(): void {
+    this.#earliestMs = this.#nowMs() + INSTANT_MS;
   }
 
   /** The number of events that have been stamped. */
@@ -105,7 +118,7 @@ export class Recorder {
   }
 
   #nowMs(): number {
-    return this.clock.nowMs() - this.#originMs;
+    return Math.max(this.clock.nowMs() - this.#originMs, this.#earliestMs);
   }
 
   #count(event: ClientEvent): void {
