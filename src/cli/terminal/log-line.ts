@@ -3,6 +3,7 @@
  * nothing and would fill the screen. The stack of a bug stays.
  */
 import { type ErrorCode, isRecord } from "../../lib/errors.ts";
+import { jsonOrUndefined } from "../../lib/platform/json.ts";
 
 /** These errors report a bug in the state machine or in this package. */
 const BUG_CODES: ReadonlySet<unknown> = new Set<ErrorCode>([
@@ -23,9 +24,9 @@ function isOperatingError(err: unknown): boolean {
   return err.type === "GraftError" ? !BUG_CODES.has(err.code) : SYSTEM_CODE.test(String(err.code));
 }
 
-/** `line` is a JSON object. */
+/** Leaves a text that is not JSON as it is. */
 export function withoutNeedlessStack(line: string): string {
-  const fields: { readonly err?: unknown } = JSON.parse(line);
-  if (!isOperatingError(fields.err)) return line;
+  const fields = jsonOrUndefined(line);
+  if (!isRecord(fields) || !isOperatingError(fields.err)) return line;
   return JSON.stringify(fields, (key, value: unknown) => (key === "stack" ? undefined : value));
 }

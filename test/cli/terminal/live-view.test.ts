@@ -156,6 +156,11 @@ describe("the live table of graft cluster", () => {
     expect("stack" in logged.err).toBe(hasStack);
   });
 
+  test("logs a text that is not JSON, such as the stack of a failure, as it is", () => {
+    fake.startOptions?.onLog?.("GraftError: broken\n    at file.js:1:1");
+    expect(fake.stderr.text).toBe("GraftError: broken\n    at file.js:1:1\n");
+  });
+
   test("is not redrawn for a log line if stderr is not the terminal", () => {
     fake.stdout.take();
     fake.stderr.isTTY = false;
