@@ -1,4 +1,4 @@
-/** Follows the guide's task for a NATS server in operator mode, with the real `nsc`, which `.ci/install-release` builds. */
+/** Follows the guide to a NATS server in operator mode, with the `nsc` that `.ci/install-release` builds. */
 import { execFile } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";

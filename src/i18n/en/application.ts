@@ -79,7 +79,7 @@ export const APPLICATION_EN = {
   "event.natsDown": "NATS is down for {seconds} s",
   "event.allStop": "all replicas are told to stop",
   "event.recordFull":
-    "the story is incomplete after {text} events: from here on it keeps the faults, starts and stops, and omits {omitted} other {omitted|event|events}",
+    "the story is incomplete, because it has reached its limit of events ({text}): from here on it keeps the faults, starts and stops, and omits {omitted} other {omitted|event|events}",
   "event.fails": "{who} fails",
 
   "picture.claim": "claim",

@@ -41,7 +41,7 @@ describe("the list of events in a failure report", () => {
     };
     const options = { seeds: 3, replicas: 1, faults: ["kill"], forMs: 2000, calmMs: 3000 } as const;
     const message = await simulate(create, options).then(String, (error) => error.message);
-    expect(message).toMatch(/incomplete after 200000 events.* omits 100 other events\n.*is killed\n.*replica-1 starts/);
+    expect(message).toMatch(/incomplete.* \(200000\).* omits 100 other events\n.*is killed\n.*replica-1 starts/);
   });
 
   test("gives the result or the error of each call of a service, as it was when the call ended", async () => {
