@@ -15,7 +15,7 @@ export function divergenceAlarm(divergence: Divergence): Alarm {
 export function describeDivergence({ node, kind, index, differsFrom, isOutvoted }: Divergence): string {
   const finding = kind === "results" ? `its result of entry ${index}` : `its state at entry ${index}`;
   const advice = isOutvoted
-    ? "correct that, and then replace this member"
+    ? `correct that, and then replace ${node}. Late in a deployment, though, the minority may be the side that is right`
     : "the members are evenly divided, so either side may be right";
   return `the replica of ${node} has diverged: ${finding} differs from that of ${differsFrom.join(", ")}. ${CAUSES}; ${advice}`;
 }

@@ -10,9 +10,9 @@
  * - `idle`: the log stands still, and the index is its last. The other members follow the first that reports it.
  *
  * The pause grows with the size of the state, and bounds the cost for each second. `slow` gets only what the other two
- * leave of that budget, so it never delays an idle digest, which is the one that older releases know too. But short
- * gaps in the log do not count as idle: the peers could not follow in time, and would each spend the pause on a
- * different index.
+ * leave of that budget, so it never delays an idle digest, which is the one that older releases know too. But a log
+ * that has only short gaps does not count as idle: the peers could not follow in time, and would each spend the pause
+ * on a different index.
  */
 import type { Index } from "../../../raft/core/types.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
@@ -62,7 +62,9 @@ export class DigestSchedule {
     const tookMs = nowMs - Math.max(this.#passMultiple(index, nowMs), this.#longGapEndedMs);
     if (index % STRIDE_MIN === 0 && index % this.#stride === 0) return "stride";
     if (tookMs < INTERVAL_MS || !this.#state.isWrittenInChunks) return null;
-    return Math.min(tookMs, nowMs - this.#pauseFromMs.slow) >= this.#pauseMs ? "slow" : null;
+    // A burst reaches one larger power after another, and each of them looks back on the slow time before the burst.
+    const isPauseOver = nowMs - this.#pauseFromMs.slow >= Math.max(INTERVAL_MS / 2, this.#pauseMs);
+    return tookMs >= this.#pauseMs && isPauseOver ? "slow" : null;
   }
 
   /** A member that follows a peer's example waits for only half a pause, which brings the members into phase. */

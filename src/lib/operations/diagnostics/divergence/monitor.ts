@@ -135,10 +135,13 @@ export class DivergenceMonitor implements ApplyObserver {
     this.#judgeSoon();
   }
 
-  /** Reports the digest at once, because the other members can follow only until the next entry is applied. */
+  /**
+   * Reports the digest at once, because the other members can follow only until the next entry is applied. A state
+   * machine of bytes waits for the next report, so that a short gap does not make all members block in `snapshot`.
+   */
   async #hashIdleState(index: Index): Promise<void> {
     await this.#states.idleAt(index, "self");
-    if (this.#states.hasNew && !this.#isClosed) this.#report();
+    if (this.#deps.state.isWrittenInChunks && this.#states.hasNew && !this.#isClosed) this.#report();
   }
 
   /** Publishes what is new since the last report, and repeats the differences. */

@@ -156,6 +156,22 @@ describe("the state is hashed", () => {
     expect(machines.map(({ hashes }) => hashes.length)).toEqual([0, 0]);
   });
 
+  test("at most once in the first second of a burst, however small it is", async () => {
+    const machine = shop(1, 0);
+    await startAll([machine, shop(1, 0)], [0, 0]);
+    await load({ forMs: 19_000 });
+    const before = machine.hashes.length;
+    await load({ count: 32, everyMs: 100, forMs: 900 });
+    expect(machine.hashes.length - before).toBe(1);
+  });
+
+  test("by a state machine of bytes only in the short gaps that its own member notices", async () => {
+    const machines = [shop(1, 0), shop(1, 0), shop(1, 0)];
+    await startAll(machines.map(asBytes), [0, 0, 0]);
+    await load({ everyMs: 2500, forMs: 50_000 });
+    for (const { hashes } of machines) expect(hashes.length).toBeLessThanOrEqual(20 / 4);
+  });
+
   test("never under a slow load by a member that is alone", async () => {
     const machine = shop(1);
     await startAll([machine]);
