@@ -94,10 +94,11 @@ export interface Why {
   /** The nodes that the cause affected. The list is empty if the cause concerns no particular node. */
   readonly blamed: readonly NodeId[];
   /**
-   * How long the cause was observed, or null if it has no duration. The cause may have gone on, because only a stall of
-   * the old leader itself (`paused`, `eventLoopBlocked`) is measured to its end. For `partition` it is the time from
-   * the old leader's last contact with a majority until it stepped down, and for `brokerDown` the time that it then
-   * waited for NATS, up to about 1 s.
+   * How long the cause was observed, or null if no duration is known. The cause may have gone on, because only a stall
+   * of the old leader itself (`paused`, `eventLoopBlocked`) is measured to its end. For `partition` it is the time from
+   * the old leader's last contact with a majority until it stepped down. If that leader was deposed first, it is how
+   * long its successor had not heard from it. For `brokerDown` it is how long the old leader waited for NATS after it
+   * stepped down, up to about 1 s, or null if the connections were closed.
    */
   readonly forMs: number | null;
   /** False if a later observation may still refine this record. */
