@@ -38,7 +38,7 @@ export interface CampaignCommandEnvironment extends CommandEnvironment {
   /** Returns the CPU time that this process has used, in all its threads. */
   readonly cpuMs: () => number;
   readonly cores: number;
-  /** Checked before each task. If it returns true, the campaign ends and reports the results so far. */
+  /** If it returns true, the campaign or the shrinking ends early and reports the results so far. */
   readonly isStopped?: () => boolean;
   readonly writeFile: (path: string, text: string) => Promise<void>;
 }
@@ -176,7 +176,10 @@ async function runAll(
   if (failed !== null) {
     stderr.write(`${seedFailureText(failed, settings, translate, program)}\n`);
     if (settings.shrink)
-      await shrinkAndReport({ stderr, writeFile, translate, program }, { seed: failed.seed, nodes, profile });
+      await shrinkAndReport(
+        { stderr, writeFile, translate, program, isStopped },
+        { seed: failed.seed, nodes, profile },
+      );
   }
   const summary = summaryOf(campaign, nowMs() - startedMs, cpuMs() - usedBeforeMs);
   stdout.write(json ? `${JSON.stringify(summary)}\n` : summaryText(summary));

@@ -12,6 +12,7 @@ export interface ShrinkReportEnvironment {
   /** How the replay command calls the simulator. */
   readonly program?: string;
   readonly writeFile: (path: string, text: string) => Promise<void>;
+  readonly isStopped: () => boolean;
 }
 
 /** Each run takes about a tenth of a second. */
@@ -19,13 +20,14 @@ const RUNS_MAX = 300;
 
 /** Shrinks the run, prints the result, and writes `seed-S.trace.txt` and `seed-S.json` to the working directory. */
 export async function shrinkAndReport(
-  { stderr, writeFile, translate, program }: ShrinkReportEnvironment,
+  { stderr, writeFile, translate, program, isStopped }: ShrinkReportEnvironment,
   failing: { readonly seed: number; readonly nodes: number | null; readonly profile?: string | null },
 ): Promise<void> {
   const onRun = (runs: number): void => {
     if (stderr.isTTY === true) stderr.write(`\r  ${translate("shrink.progress", { runs })}`);
   };
-  const shrunk = await shrink({ ...failing, profile: failing.profile ?? null }, { runsMax: RUNS_MAX, onRun });
+  const limits = { runsMax: RUNS_MAX, isStopped, onRun };
+  const shrunk = await shrink({ ...failing, profile: failing.profile ?? null }, limits);
   if (stderr.isTTY === true) stderr.write("\n");
   if (shrunk === null) return void stderr.write(`  ${translate("shrink.notReproduced")}\n`);
   const lines: string[] = [];

@@ -32,6 +32,8 @@ export type Simulate = (options: SimulationOptions) => Promise<Verdict>;
 
 export interface ShrinkLimits {
   readonly runsMax: number;
+  /** Checked between runs. If it returns true, the result is the smallest failing run so far. */
+  readonly isStopped?: () => boolean;
   readonly onRun?: (runs: number) => void;
 }
 
@@ -106,7 +108,7 @@ class Shrinker {
   }
 
   get #isOver(): boolean {
-    return this.#runs >= this.#limits.runsMax;
+    return this.#runs >= this.#limits.runsMax || this.#limits.isStopped?.() === true;
   }
 
   async #once(options: SimulationOptions): Promise<Verdict> {
