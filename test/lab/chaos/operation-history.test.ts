@@ -113,6 +113,12 @@ describe("the allowed final values of a key", () => {
     expect([...lastValues([a, by({ type: "delete" }, done(2), 2, 3)])]).toEqual([null]);
   });
 
+  test("leave out a write that took no time, if the next one began in the same instant", () => {
+    const writes = [by(put("a"), done(1), 1, 1), by(put("b"), done(2), 1, 2)];
+    expect([...lastValues(writes)]).toEqual(["b"]);
+    expect([...lastValues(writes.toReversed())]).toEqual(["b"]);
+  });
+
   test("include the value of a write whose outcome is unknown, even if a later write has succeeded", () => {
     const unknown = by(put("u"), { type: "unknown" }, 0, 0);
     expect([...lastValues([unknown, by(put("b"), done(2), 2, 3)])]).toEqual(["u", "b"]);

@@ -80,6 +80,7 @@ describe("a scenario with named clients", () => {
     ["is the last line", ""],
     ["is followed by lines that pass", "; bob writes a = 1; bob writes b = 1"],
     ["is followed by a line that fails", "; bob writes a = 1; expect read a = 2"],
+    ["is followed by a line that fails and is not the last", "; bob writes a = 1; expect read a = 2; bob writes b = 1"],
   ])("names the line of a violation in a long history, if it %s", async (_, after) => {
     const long = "bob locks y; bob unlocks y; ".repeat(100);
     const text = await outcome(`${long}alice locks x; clock n1 drift +900%; bob locks x${after}`);

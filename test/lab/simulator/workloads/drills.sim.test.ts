@@ -116,6 +116,12 @@ test("the time limit of a crash is exceeded if the unanswered PreVote is repeate
   );
 });
 
+test("the time limit of a freeze allows for no repeated PreVote, because a frozen leader gives no hint", async () => {
+  const [{ what }] = (await run("freeze", 2000)).violations;
+  expect(what).toMatch(/^failover after a freeze took longer than .* ms for the votes/);
+  expect(what).not.toContain("a repeated PreVote");
+});
+
 test("each operation that the simulator can time, such as a failover, is timed in at least a third of the seeds", () => {
   const drawn = Array.from({ length: 1500 }, (_, seed) => drawSetup({ seed, nodes: null }, new Rng(`${seed}`)).drills);
   expect(DRILL_NAMES.filter((name) => drawn.filter((all) => all.includes(name)).length < 500)).toEqual([]);

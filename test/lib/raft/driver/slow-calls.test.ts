@@ -28,8 +28,10 @@ async function leader(options: RigOptions = {}) {
 async function typedLeader() {
   const take = (_: unknown, { ms }: { ms: number }): void => node.rig.clock.freeze(ms);
   const definition = defineMachine({ initial: () => ({}), commands: { order: take }, queries: { a: take, b: take } });
-  const node = await leader({ typedMachine: new TypedMachine(definition) });
-  return { ...node, query: (name: string, ms: number) => node.read(encodeCall("query", name, { ms, pin: "secret" })) };
+  const machine = new TypedMachine(definition);
+  const node = await leader({ typedMachine: machine });
+  const query = (name: string, ms: number) => node.read(encodeCall("query", name, { ms, pin: "secret" }));
+  return { ...node, machine, query };
 }
 
 test("a slow typed command is reported for its trial and its execution, by name and without its input", async () => {
@@ -61,6 +63,16 @@ test("each handler is reported once a minute, and its next warning counts the ca
     ["b", undefined],
     ["a", 3],
   ]);
+});
+
+test("names that the definition lacks are not logged, and share one warning a minute", async () => {
+  const { rig, machine, query, warnings } = await typedLeader();
+  vi.spyOn(machine, "query").mockImplementation(() => {
+    rig.clock.freeze(SLOW_MS);
+    return new Uint8Array();
+  });
+  for (const name of ["secret", "another secret"]) query(name, 0);
+  expect(warnings()).toEqual([{ method: "query", index: expect.any(Number), tookMs: SLOW_MS, electionTimeoutMinMs }]);
 });
 
 test("a slow call of a state machine of bytes is reported by its method and index, even if it throws", async () => {
