@@ -45,6 +45,7 @@ export const SIMULATE_COMMAND_EN = {
   "shrink.notReproduced": "the failure did not recur, so the run cannot be shrunk",
   "shrink.done":
     "shrunk in {runs} {runs|run|runs}: {nodes} {nodes|node|nodes}, {faults} of {faultsBefore} {faultsBefore|fault|faults}, {ms} ms",
+  "shrink.stopped": "the shrinking was stopped early; to finish it, run again with {options}",
   "shrink.violations": "violations in the shrunk run:",
   "shrink.files": "the full trace is in {name}.trace.txt and {name}.json",
 

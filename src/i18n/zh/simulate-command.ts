@@ -45,6 +45,7 @@ export const SIMULATE_COMMAND_ZH: Readonly<Record<keyof typeof SIMULATE_COMMAND_
   "shrink.progress": "正在缩减：已运行 {runs} 次",
   "shrink.notReproduced": "失败没有重现，无法缩减",
   "shrink.done": "经过 {runs} 次运行缩减为：{nodes} 个节点，{faultsBefore} 个故障中的 {faults} 个，{ms} 毫秒",
+  "shrink.stopped": "缩减已提前停止；要完成缩减，请用 {options} 重新运行",
   "shrink.violations": "缩减后仍然存在的违规：",
   "shrink.files": "完整轨迹见 {name}.trace.txt 和 {name}.json",
 

@@ -4,7 +4,14 @@
  */
 
 import { type Translate, translatorFor } from "../../../i18n/messages.ts";
-import { rangesText, replayCommand, runRecipe, type Shrunk, shrink } from "../../../lab/simulator/search/shrink.ts";
+import {
+  rangesText,
+  replayCommand,
+  runRecipe,
+  type Shrunk,
+  seedOptions,
+  shrink,
+} from "../../../lab/simulator/search/shrink.ts";
 
 export interface ShrinkReportEnvironment {
   readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
@@ -26,10 +33,11 @@ export async function shrinkAndReport(
   const onRun = (runs: number): void => {
     if (stderr.isTTY === true) stderr.write(`\r  ${translate("shrink.progress", { runs })}`);
   };
-  const limits = { runsMax: RUNS_MAX, isStopped, onRun };
-  const shrunk = await shrink({ ...failing, profile: failing.profile ?? null }, limits);
+  const run = { ...failing, profile: failing.profile ?? null };
+  const shrunk = await shrink(run, { runsMax: RUNS_MAX, isStopped, onRun });
   if (stderr.isTTY === true) stderr.write("\n");
   if (shrunk === null) return void stderr.write(`  ${translate("shrink.notReproduced")}\n`);
+  if (isStopped()) stderr.write(`  ${translate("shrink.stopped", { options: `${seedOptions(run)} --seeds 1` })}\n`);
   const lines: string[] = [];
   await runRecipe(shrunk.recipe, undefined, (line) => lines.push(line));
   const name = `seed-${failing.seed}`;

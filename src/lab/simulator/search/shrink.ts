@@ -198,14 +198,17 @@ function parseRange(text: string): number[] | null {
   return first === undefined || to < from ? null : Array.from({ length: to - from + 1 }, (_, at) => from + at);
 }
 
-export const replayCommand = (
-  { seed, nodes, profile = null, skip, faultMs }: Recipe,
-  program = "npm run simulate --",
-): string =>
+/** Returns the options that select a seed's run, with all its faults. */
+export const seedOptions = ({ seed, nodes, profile = null }: Pick<Recipe, "seed" | "nodes" | "profile">): string =>
   [
-    `${program} --seed ${seed}`,
+    `--seed ${seed}`,
     ...(nodes === null ? [] : [`--nodes ${nodes}`]),
     ...(profile === null ? [] : [`--faults ${profile}`]),
+  ].join(" ");
+
+export const replayCommand = ({ skip, faultMs, ...run }: Recipe, program = "npm run simulate --"): string =>
+  [
+    `${program} ${seedOptions(run)}`,
     ...(skip.length === 0 ? [] : [`--skip ${rangesText(skip)}`]),
     ...(faultMs === null ? [] : [`--fault-ms ${faultMs}`]),
     "--trace trace.txt",

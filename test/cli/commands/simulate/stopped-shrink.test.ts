@@ -9,9 +9,9 @@ afterEach(() => void vi.restoreAllMocks());
 const PLAN = Array.from({ length: 16 }, (_, at) => ({ number: at + 1, atMs: 100 * at, kind: "kill" }));
 const FAILED = { seed: 7, simulatedMs: 9, traceHash: "ab", violations: [{ checker: "leases", atMs: 1, what: "two" }] };
 
-test("a stop request ends the shrinking of a failing seed, and the smallest failing run so far is saved", async () => {
+/** Every run fails, so the second one halves the faults, and further runs remove them all. */
+async function shrinkUntil(stopAfterRuns: number) {
   vi.spyOn(campaigns, "runCampaign").mockResolvedValue({ ...FAILED, seeds: 1, faults: {}, failed: FAILED } as never);
-  // Every run fails, so the second one halves the faults, and further runs would remove them all.
   const simulate = vi.spyOn(runs, "simulate").mockImplementation(async ({ plan = PLAN, onPlan }) => {
     onPlan?.(plan as never, 3);
     return FAILED as never;
@@ -19,16 +19,29 @@ test("a stop request ends the shrinking of a failing seed, and the smallest fail
   const files = new Map<string, string>();
   const stderr = new FakeStream();
   const code = await runSimulateCommand({
-    args: ["--seed", "7", "--seeds", "1", "--json"],
+    args: ["--seed", "5", "--nodes", "3", "--json"],
     stdout: new FakeStream(),
     stderr,
     nowMs: () => 0,
     cpuMs: () => 0,
     cores: 1,
     writeFile: async (path, text) => void files.set(path, text),
-    isStopped: () => simulate.mock.calls.length >= 2,
+    isStopped: () => simulate.mock.calls.length >= stopAfterRuns,
   });
-  expect(code).toBe(1);
-  expect(JSON.parse(files.get("seed-7.json") ?? "")).toMatchObject({ skip: "1-8", faultMs: null });
-  expect(stderr.text).toContain("--seed 7 --skip 1-8 --trace trace.txt");
+  return { code, text: stderr.text, saved: JSON.parse(files.get("seed-7.json") ?? "") };
+}
+
+test("a stop request ends the shrinking, and the command saves the smallest run so far and says how to go on", async () => {
+  const { code, text, saved } = await shrinkUntil(2);
+  expect([code, saved.skip]).toEqual([1, "1-8"]);
+  expect(text).toContain(
+    "the shrinking was stopped early; to finish it, run again with --seed 7 --nodes 3 --seeds 1\n",
+  );
+  expect(text).toContain("--seed 7 --nodes 3 --skip 1-8 --trace trace.txt");
+});
+
+test("without a stop request, the shrinking runs to its end", async () => {
+  const { code, text, saved } = await shrinkUntil(Number.POSITIVE_INFINITY);
+  expect([code, saved.skip]).toEqual([1, "1-16"]);
+  expect(text).not.toContain("stopped");
 });
