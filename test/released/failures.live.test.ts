@@ -35,8 +35,11 @@ describe.each(releasesSince("0.11.0").map(fixtureFolderOf))("with the fixtures o
   const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>(commit);
   const { voters, addressed, departure } = manifest;
 
+  // The verdict names whichever of the two nodes of the restored cluster answered first.
+  const successor = expect.stringMatching(/restored|joined/);
+
   test.each([
-    ["an old member", "a", { code: "CLUSTER_SUPERSEDED", values: { successor: expect.stringContaining("restored") } }],
+    ["an old member", "a", { code: "CLUSTER_SUPERSEDED", values: { successor } }],
     ["a second restore", "second", { code: "OLD_CLUSTER_RUNNING", values: { reason: "secondRestore" } }],
   ])("the folder of %s is refused with the verdict in its superseded.json", async (_, name, error) => {
     await expect(clusterOn([await dataFolderOf(`verdicts/${name}`)])).rejects.toMatchObject(error);
