@@ -11,7 +11,7 @@ import type { Clock } from "../ports/clock.ts";
 import type { CommandNames } from "../ports/command-names.ts";
 import type { Logger } from "../ports/log.ts";
 import { decodeEnvelope } from "./apply/envelope.ts";
-import { commandIn, isTyped } from "./requests/log-forecast.ts";
+import { commandIn, isForStateMachine } from "./requests/log-forecast.ts";
 
 const SLOW_CALL = "a call of the state machine took longer than the shortest election timeout";
 
@@ -51,7 +51,7 @@ export class SlowCalls {
   applied(entry: Uint8Array, index: Index, tookMs: number): void {
     if (!this.#isSlow(tookMs)) return;
     const request = commandIn(decodeEnvelope(entry));
-    if (request === null || !isTyped(request)) return;
+    if (request === null || !isForStateMachine(request)) return;
     this.#warn({ method: "apply", handler: this.#handlerOf("command", request.command), index }, tookMs);
   }
 

@@ -37,8 +37,10 @@ export function comparedState(
   const isBusy = (): boolean => !store.backlog.isEmpty;
   if (own?.hasCanonicalSnapshots !== true)
     return { isWrittenInChunks: true, isBusy, capture: () => [captureStore()], bytes: () => store.footprint().bytes };
+  // Only a typed state machine has command names. Its snapshots are written by this library, a chunk at a time.
+  const isTypedMachine = own.commandNames !== undefined;
   return {
-    isWrittenInChunks: own.commandNames !== undefined,
+    isWrittenInChunks: isTypedMachine,
     isBusy,
     capture: () => [captureStore(), ["machine", new CheckedStateMachine(own).snapshot()]],
     bytes: () => Math.max(store.footprint().bytes, snapshots.latest?.bytes ?? 0),

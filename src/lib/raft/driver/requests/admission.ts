@@ -39,7 +39,7 @@ import type { CommandGate } from "./command-gate.ts";
 import type { CommandTrials } from "./command-trials.ts";
 import { FairBudget } from "./fair-budget.ts";
 import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
-import { isTyped } from "./log-forecast.ts";
+import { isForStateMachine } from "./log-forecast.ts";
 import { type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
 
 /** The maximum size of a command together with its session header. */
@@ -141,7 +141,7 @@ export class Admission {
       return this.#refuseNamespace(request.namespace, respond);
     if (request.type === "read") return this.#admitRead(request, respond, enqueue);
     if (request.type === "register") return this.#register(request, respond);
-    const answer = trials !== null && isTyped(request) ? trials.explaining(respond) : respond;
+    const answer = trials !== null && isForStateMachine(request) ? trials.explaining(respond) : respond;
     if (request.clientId === 0) return this.#admitCommand(request, answer);
     const clientId = clientIds.sessionIdOf(request.clientId);
     if (clientId === null) return respond(SESSION_EXPIRED);
@@ -207,7 +207,7 @@ export class Admission {
 
   #wouldBeTriedLate(request: WriteRequest): boolean {
     const { trials, clock } = this.#deps;
-    if (trials === null || request.type !== "propose" || !isTyped(request)) return false;
+    if (trials === null || request.type !== "propose" || !isForStateMachine(request)) return false;
     return trials.wouldBeLate(request.clientId, this.#proposals, clock.nowMs() - EXECUTED_WITHIN_MS);
   }
 

@@ -23,7 +23,7 @@ import { type CommandEnvelope, decodeEnvelope, encodeEnvelope } from "../apply/e
 import { NOT_NEXT, SESSION_EXPIRED, type Sessions } from "../apply/sessions.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import type { SlowCalls } from "../slow-calls.ts";
-import { commandIn, isTyped, LogForecast, type ProposeRequest } from "./log-forecast.ts";
+import { commandIn, isForStateMachine, LogForecast, type ProposeRequest } from "./log-forecast.ts";
 import type { PendingProposals } from "./pending-proposals.ts";
 import { TrialOrder } from "./trial-order.ts";
 
@@ -110,7 +110,8 @@ export class CommandTrials {
       // A request that has expired meanwhile was answered as not executed.
       if (requests.openSinceMs(proposal.requestId) === null) continue;
       const command = commandIn(envelope);
-      if (command === null || !(isTyped(command) || heldClients.has(command.clientId))) this.#pass(proposal, envelope);
+      if (command === null || !(isForStateMachine(command) || heldClients.has(command.clientId)))
+        this.#pass(proposal, envelope);
       else if (isTurnOver || yields || this.isWaiting) {
         waiting.push(proposal);
         if (command.clientId !== 0) heldClients.add(command.clientId);

@@ -22,7 +22,9 @@ export type ProposeRequest = Extract<ClientRequest, { type: "propose" }>;
 export const commandIn = (envelope: CommandEnvelope | null): ProposeRequest | null =>
   envelope?.type === "propose" && envelope.namespace === undefined ? envelope : null;
 
-export const isTyped = ({ pipelining }: ProposeRequest): boolean => (pipelining?.target ?? "machine") === "machine";
+/** Whether the command goes to the application's state machine, typed or of bytes, and not to the built-in store. */
+export const isForStateMachine = ({ pipelining }: ProposeRequest): boolean =>
+  (pipelining?.target ?? "machine") === "machine";
 
 const UNKNOWN_RESULT = new Uint8Array();
 
