@@ -35,6 +35,17 @@ test("each timer fires once, in the order of the deadlines, whatever the order o
   expect(fired).toEqual(["soon@10", "middle@20", "late@40"]);
 });
 
+test("timers that became due while the thread was blocked fire in the order of their deadlines", () => {
+  const { at, fired } = start();
+  at("late", 40);
+  at("soon", 10);
+  at("middle", 20);
+  // The clock moves, and the Node.js timer does not fire meanwhile.
+  vi.setSystemTime(Date.now() + 50);
+  vi.advanceTimersByTime(10);
+  expect(fired).toEqual(["soon@60", "middle@60", "late@60"]);
+});
+
 test("a timer that is cancelled by another with the same deadline does not fire", () => {
   const { at, fired } = start();
   const other = { cancel: (): void => undefined };
