@@ -41,7 +41,7 @@ export type {
   TransactOutcome,
 } from "./lib/client/kv/transactions.ts";
 export type { Limits } from "./lib/client/limits.ts";
-export type { MachineClient } from "./lib/client/machine.ts";
+export type { CommandMethod, MachineClient } from "./lib/client/machine.ts";
 export type { TracedCall } from "./lib/client/monitor/call-tracer.ts";
 export type { ClientState, ClientStats, GraftEvents } from "./lib/client/monitor/monitor.ts";
 export type { PingOptions } from "./lib/client/ping.ts";

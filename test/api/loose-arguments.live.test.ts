@@ -1,6 +1,16 @@
 /** Arguments that the types do not allow, but whose meaning is clear, are handled as the caller intended. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { type Cluster, connectKv, KvClient, runChaos, startCluster, startNode } from "../../src/index.ts";
+import {
+  type Cluster,
+  connect,
+  connectKv,
+  KvClient,
+  type ListOptions,
+  type Page,
+  runChaos,
+  startCluster,
+  startNode,
+} from "../../src/index.ts";
 import { checkChaosOptions } from "../../src/lab/chaos/options.ts";
 import { testFolder } from "../support/live-cluster.ts";
 
@@ -23,6 +33,44 @@ test("list and listKeys accept a plain string as the key prefix", async () => {
   expect((await client.list()).items).toHaveLength(3);
   for (const args of [[/^cfg/], ["cfg/", { prefix: "other" }]])
     await expect(Reflect.apply(client.list, client, args)).rejects.toMatchObject({ code: "INVALID_OPTION" });
+});
+
+test("a loop that begins with after: null, and passes on next, lists each key once", async () => {
+  const graft = await cluster.connect();
+  onTestFinished(() => graft.close());
+  for (const key of ["a", "b", "c"]) await graft.kv.put(`pages/${key}`, "1");
+  const keysOf = async (list: (options: ListOptions) => Promise<Page<{ key: string }>>): Promise<string[]> => {
+    const keys: string[] = [];
+    let after: string | null = null;
+    do {
+      const page: Page<{ key: string }> = await list({ after, limit: 2 });
+      keys.push(...page.items.map(({ key }) => key));
+      after = page.next;
+    } while (after !== null);
+    return keys;
+  };
+  const anyValue = { "~standard": { version: 1, vendor: "test", validate: (value: unknown) => ({ value }) } } as const;
+  const all = ["pages/a", "pages/b", "pages/c"];
+  expect(await keysOf((options) => graft.kv.list("pages/", options))).toEqual(all);
+  expect(await keysOf((options) => graft.kv.listKeys("pages/", options))).toEqual(all);
+  expect(await keysOf((options) => graft.kv.json("pages/", anyValue).list(options))).toEqual(["a", "b", "c"]);
+});
+
+test("a client and a node treat the options of a connection that are undefined as if they were left out", async () => {
+  const unset = (...names: string[]) => Object.fromEntries(names.map((name) => [name, undefined]));
+  const nats = {
+    ...unset("user", "pass", "token", "nkeyFile", "credsFile", "tls", "inboxPrefix", "timeoutMs", "pingIntervalMs"),
+    servers: (await cluster.access()).nats.servers,
+  };
+  const node = await startNode({ cluster: { name: "unset", size: 1 }, nats, dataDir: await testFolder() });
+  onTestFinished(() => node.close());
+  const others = unset("connection", "name", "ttlMs", "releaseOnDisconnect", "callTimeoutMs");
+  const graft = await connect({ ...nats, ...others, cluster: "unset" });
+  onTestFinished(() => graft.close());
+  expect(await graft.locks.request("a", () => "held")).toBe("held");
+  const { client, close } = await connectKv({ ...nats, name: "test", cluster: "unset", callTimeoutMs: undefined });
+  onTestFinished(close);
+  expect(await client.get("a")).toBeNull();
 });
 
 test.each([

@@ -28,6 +28,7 @@ const VARIABLES = {
   client: 'import("graft-ts").CommandClient & import("graft-ts").MembersClient',
   connection: 'import("graft-ts").NatsConnection',
   createServer: 'typeof import("node:http").createServer',
+  app: "Record<string, any> & { get(path: string, handler: (request: any, response: any) => unknown): void }",
   command: "Uint8Array",
   query: "Uint8Array",
   ...Object.fromEntries(
@@ -38,62 +39,83 @@ const VARIABLES = {
 
 /** These names stand for the reader's own code. */
 const PLACEHOLDERS =
-  `app applyAll callVendor charge db handle listener migrate nextJob nextMail onLeaderChange pay refreshCache replaceAll
+  `applyAll callVendor charge db handle listener migrate nextJob nextMail onLeaderChange pay refreshCache replaceAll
   route send sendInvoices sendMails sendNextInvoice sendNextMail sendReport serve showLeaderBadge sweep`.split(/\s+/);
 
 /** The examples of the API reference name these types without importing them. */
 const TYPES = ["NatsSource", "NodeHandle", "PositionHooks", "Timing"];
 
-/** Node.js has had this property since version 20.12, but the types for version 20 lack it. */
-const TEST_CONTEXT = 'declare module "node:test" { interface TestContext { readonly passed: boolean } }';
-
 /** This snippet has to fail, which shows that the compiler has seen the real types. */
 const WRONG_SNIPPET = ["wrong.ts", "await graft.kv.put(42);"] as const;
 
-test("the snippets of all pages compile", () => {
+const COMPILER = join(ROOT, "node_modules/typescript/bin/tsc");
+
+const tsc = (folder: string, ...args: string[]): string =>
+  spawnSync(process.execPath, [COMPILER, ...args], { cwd: folder, encoding: "utf8" }).stdout;
+
+function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), "graft-test-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const snippets = PAGES.flatMap((page) =>
+  return folder;
+}
+
+/** Returns the blocks in these languages, each with the name of a file. */
+const snippetsIn = (...languages: string[]) =>
+  PAGES.flatMap((page) =>
     codeBlocksOf(read(page))
-      .filter(({ language }) => language === "js" || language === "ts")
+      .filter(({ language }) => languages.includes(language))
       .map(({ code }, position) => [`${page.replaceAll("/", "-")}-${position + 1}.ts`, code] as const),
   );
+
+/** Compiles the snippets and the wrong one with the configuration `base` and the options on top, and returns the errors. */
+function errorsOf(snippets: readonly (readonly [string, string])[], base: string, options: object): string[] {
+  const folder = temporaryFolder();
   const globals = [
     ...Object.entries(VARIABLES).map(([name, type]) => `const ${name}: ${type};`),
     ...PLACEHOLDERS.map((name) => `const ${name}: any;`),
     ...TYPES.map((name) => `type ${name} = import("graft-ts").${name};`),
   ];
-  const config = {
-    extends: join(ROOT, "tsconfig.json"),
-    compilerOptions: {
-      rootDir: "/",
-      paths: {
-        "graft-ts": [join(ROOT, "src/index.ts")],
-        "graft-ts/client": [join(ROOT, "src/client.ts")],
-        "graft-ts/lab": [join(ROOT, "src/lab/index.ts")],
-      },
-      noImplicitAny: false,
-      noUnusedLocals: false,
-      noUnusedParameters: false,
-      noUncheckedIndexedAccess: false,
-    },
-    include: ["*.ts"],
+  const paths = {
+    "graft-ts": [join(ROOT, "src/index.ts")],
+    "graft-ts/client": [join(ROOT, "src/client.ts")],
+    "graft-ts/lab": [join(ROOT, "src/lab/index.ts")],
   };
+  const config = { extends: base, compilerOptions: { rootDir: "/", paths, ...options }, include: ["*.ts"] };
   const files = [
     ...snippets,
     WRONG_SNIPPET,
-    ["globals.d.ts", `export {};\ndeclare global {\n${globals.join("\n")}\n}\n${TEST_CONTEXT}`],
+    ["globals.d.ts", `export {};\ndeclare global {\n${globals.join("\n")}\n}`],
     ["tsconfig.json", JSON.stringify(config)],
     ["package.json", '{ "type": "module" }'],
   ] as const;
   for (const [name, text] of files) writeFileSync(join(folder, name), text);
   copyFileSync(join(ROOT, "examples/stock-machine.ts"), join(folder, "stock-machine.ts"));
   symlinkSync(join(ROOT, "node_modules"), join(folder, "node_modules"), "junction");
+  // Only errors in the snippets count. The source code has its own type check, with other options.
+  return tsc(folder, "--pretty", "false")
+    .split("\n")
+    .filter((line) => /^[\w.-]+\(\d|^error/.test(line));
+}
 
-  const compiler = join(ROOT, "node_modules/typescript/bin/tsc");
-  const { stdout } = spawnSync(process.execPath, [compiler, "--pretty", "false"], { cwd: folder, encoding: "utf8" });
-  // Only errors in the snippets count. The source code has its own type check, with stricter options.
-  const errors = stdout.split("\n").filter((line) => /^[\w.-]+\(\d|^error/.test(line));
+test("the snippets of all pages compile", () => {
+  const snippets = snippetsIn("js", "ts");
+  const errors = errorsOf(snippets, join(ROOT, "tsconfig.json"), {
+    noImplicitAny: false,
+    noUnusedLocals: false,
+    noUnusedParameters: false,
+    noUncheckedIndexedAccess: false,
+  });
   expect(snippets.length).toBeGreaterThan(50);
+  expect(errors).toEqual([expect.stringMatching(/^wrong\.ts\(1,/)]);
+});
+
+test("the TypeScript snippets compile with the options that tsc --init writes", () => {
+  const project = temporaryFolder();
+  tsc(project, "--init");
+  const snippets = snippetsIn("ts");
+  // The source code stands in for the package, and imports its files with the extension .ts.
+  const forSources = { types: ["node"], noEmit: true, allowImportingTsExtensions: true };
+  const errors = errorsOf(snippets, join(project, "tsconfig.json"), forSources);
+  expect(snippets.length).toBeGreaterThan(20);
   expect(errors).toEqual([expect.stringMatching(/^wrong\.ts\(1,/)]);
 });

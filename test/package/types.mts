@@ -49,6 +49,20 @@ export async function useTypedMachine({ commands, queries }: MachineClient<typeo
   return [await commands.add(1), await commands.parse("1"), await queries.sum(undefined, { consistency: "stale" })];
 }
 
+/** Under `declaration`, the package must export every type that an inferred type names. */
+export const commandsOf = (graft: Graft) => graft.machine<typeof counter>().commands;
+export const queriesOf = (graft: Graft) => graft.machine<typeof counter>().queries;
+
+/** The options of a connection take unset environment variables, and `after` takes the `next` of a page. */
+export async function useUnsetOptions(unset: undefined, next: string | null): Promise<void> {
+  const { NATS_TOKEN, NATS_CA, POD_NAME } = process.env;
+  const { kv } = await connect({ cluster: "jobs", name: POD_NAME, token: NATS_TOKEN, tls: { caFile: NATS_CA } });
+  await kv.list({ after: next });
+  await kv.json("settings/", {} as InputSchema<number>).list({ after: unset });
+  // @ts-expect-error A condition that is missing by mistake must not turn into an unconditional delete.
+  await kv.delete("a", { revision: unset });
+}
+
 interface Database {
   query(text: string): Promise<{ rows: unknown[] }>;
   query(text: string, callback: (error: Error) => void): void;

@@ -335,7 +335,7 @@ export class Cluster {
    * entry that has already ended is ignored.
    * @throws GraftError INVALID_OPTION if `entry` is not a fault of this cluster; the error of a node that cannot be
    * restarted
-   * @example await cluster.endFault(cluster.faults[0]);
+   * @example for (const active of cluster.faults) if (active.fault.type === "link") await cluster.endFault(active);
    */
   endFault(entry: ActiveFault): Promise<void> {
     return this.#faults.endFault(entry);

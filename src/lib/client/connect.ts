@@ -32,25 +32,25 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   /** The NATS servers. The default is the environment variable NATS_URL, or else nats://127.0.0.1:4222. */
   readonly servers?: string | readonly string[] | undefined;
   /** A connection of `nats` 2.x or `@nats-io/transport-node` 3.x, instead of `servers`. The client leaves it open. */
-  readonly connection?: NatsClientConnection;
+  readonly connection?: NatsClientConnection | undefined;
   /** The name under which NATS and other clients see this client. The default is the host's name and the process id. */
-  readonly name?: string;
+  readonly name?: string | undefined;
   /**
    * For how long the client's claims and ephemeral keys outlive its process. From 200 ms;
    * the default is 5000, or five times the cluster's longest election timeout if that is more.
    */
-  readonly ttlMs?: number;
+  readonly ttlMs?: number | undefined;
   /**
    * Ends the client's claims as soon as its connection is gone, if somebody waits for them. A client that is merely cut
    * off may learn of that late, so use this only for work that is fenced. It is refused outside the NATS account of the
    * nodes. The default is false.
    */
-  readonly releaseOnDisconnect?: boolean;
+  readonly releaseOnDisconnect?: boolean | undefined;
   /**
    * The time limit of each call. The default is 5000, or five times the cluster's longest election timeout if that is
    * more. A command that exceeds it may fail with UNCERTAIN.
    */
-  readonly callTimeoutMs?: number;
+  readonly callTimeoutMs?: number | undefined;
   /**
    * The most runs of schedules that this client has under way at once, from 1. Further ones wait, or go to other
    * replicas. By default there is no limit.

@@ -295,7 +295,7 @@ export interface GraftOverDeps
     Pick<MonitorDeps, "logger" | "onUnnoticed" | "onShortTtl">,
     TtlSettings {
   readonly name?: string;
-  readonly releaseOnDisconnect?: boolean;
+  readonly releaseOnDisconnect?: boolean | undefined;
   readonly maxRuns?: number | undefined;
 }
 

@@ -14,9 +14,9 @@ export interface NatsOptions extends NatsAccess {
    * In ms: the limit for the first connection, over all servers, and for each later login. The default is 2500, plus up
    * to 30 s for the first lookup of a host name.
    */
-  readonly timeoutMs?: number;
+  readonly timeoutMs?: number | undefined;
   /** In ms. A server that sends nothing at all for two intervals after a ping is considered dead. Default 1000. */
-  readonly pingIntervalMs?: number;
+  readonly pingIntervalMs?: number | undefined;
 }
 
 export interface Credentials {

@@ -6,25 +6,25 @@
  * cluster can have its own NATS user.
  */
 export interface NatsSecurity {
-  readonly user?: string;
+  readonly user?: string | undefined;
   /** The password for `user`. */
-  readonly pass?: string;
-  readonly token?: string;
+  readonly pass?: string | undefined;
+  readonly token?: string | undefined;
   /** A file that holds a user's nkey seed (`SU…`). The file is read again for each connection. */
-  readonly nkeyFile?: string;
+  readonly nkeyFile?: string | undefined;
   /** A file that holds a user's JWT and seed, as `nsc` writes it. The file is read again for each connection. */
-  readonly credsFile?: string;
+  readonly credsFile?: string | undefined;
   /**
    * Without this option, TLS is used if the server offers it. With null, TLS is used only if the server or a
    * `tls://` URL requires it.
    */
-  readonly tls?: NatsTls | null;
+  readonly tls?: NatsTls | null | undefined;
   /**
    * The prefix of the subjects on which this connection receives replies, for users that may not subscribe to all of
    * `_INBOX.>`. It is a subject without wildcards, of at most 128 characters, that does not start with `$`, `graft.` or
    * `graft-alive.`. Nodes need permission to publish under the prefixes of their clients. Default "_INBOX".
    */
-  readonly inboxPrefix?: string;
+  readonly inboxPrefix?: string | undefined;
 }
 
 /**
@@ -33,15 +33,15 @@ export interface NatsSecurity {
  */
 export interface NatsTls {
   /** The certificate authorities to trust, instead of the defaults of Node.js. */
-  readonly caFile?: string;
+  readonly caFile?: string | undefined;
   /** The client certificate, for a server that requires one. It needs `keyFile`. */
-  readonly certFile?: string;
-  readonly keyFile?: string;
+  readonly certFile?: string | undefined;
+  readonly keyFile?: string | undefined;
   /**
    * The servers expect the TLS handshake before they send INFO (`handshake_first` in their configuration). Default
    * false.
    */
-  readonly handshakeFirst?: boolean;
+  readonly handshakeFirst?: boolean | undefined;
 }
 
 /** The NATS servers to use, and the credentials for them. */

@@ -99,7 +99,7 @@ export interface RaftNodeOptions {
   readonly stateMachine?: string | URL | MachineDefinition;
   /**
    * Keeps the node's recent events in memory, and writes them to a file when an error stops the node or on
-   * `dumpRecording`. `npm run simulate -- --replay FILE` shows what happened. Default: false.
+   * `dumpRecording`. `graft simulate --replay FILE` shows what happened. Default: false.
    */
   readonly record?: boolean | RecordOptions;
   /** Default "warn". */

@@ -7,7 +7,7 @@ export interface ClientUse {
   readonly requestsPerSecond: number;
   /** The bytes of requests and answers. */
   readonly bytesPerSecond: number;
-  /** The share of the leader's time that went into the client's reads. */
+  /** The share of the leader's elapsed time that went into the client's reads. It includes waiting for a core. */
   readonly cpuRatio: number;
 }
 

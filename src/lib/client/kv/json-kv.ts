@@ -125,11 +125,11 @@ export class JsonKv<Input, Output = Input> {
   list(options?: ListOptions): Promise<ListPage<JsonEntry<Output>>> {
     return this.#context.tracer.call("kv.json.list", options, async () => {
       const given = checkedKvOptions("list", options, ["prefix", "after", "limit", "consistency", "signal"]);
-      const { prefix = "", after } = given;
+      const { prefix = "", after = null } = given;
       const { items, next, revision } = await this.#context.reader.list({
         ...given,
         prefix: this.#full("prefix", prefix),
-        after: after === undefined ? "" : this.#full("after", after),
+        after: after === null ? "" : this.#full("after", after),
       });
       return {
         items: await abortable(Promise.all(items.map((entry) => this.#valid(entry))), signalIn(given)),

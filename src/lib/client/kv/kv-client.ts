@@ -42,8 +42,8 @@ export interface KvKey {
 /** The options of `list` and `listKeys`. */
 export interface ListOptions extends CallOptions {
   readonly prefix?: string;
-  /** Lists only keys after this one. Pass the `next` of the previous page. */
-  readonly after?: string;
+  /** Lists only keys after this one. Pass the `next` of the previous page, or null for the first page. */
+  readonly after?: string | null | undefined;
   /** The most keys in the page. The default and the maximum are 1000. */
   readonly limit?: number;
   readonly consistency?: Consistency;
@@ -159,10 +159,10 @@ export class KvClient {
   }
 
   async #page(options: ListOptions, withValues: boolean): Promise<ListPage<StoredEntry>> {
-    const { prefix = "", after = "", limit = PAGE_KEYS_MAX, consistency = "linearizable", signal } = options;
+    const { prefix = "", after, limit = PAGE_KEYS_MAX, consistency = "linearizable", signal } = options;
     if (!Number.isInteger(limit) || limit < 1 || limit > PAGE_KEYS_MAX)
       throw invalidOption("limit", limit, `1 to ${PAGE_KEYS_MAX}`);
-    const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after) };
+    const range = { prefix: checkedText("prefix", prefix), after: checkedText("after", after ?? "") };
     const query = { type: "list", ...range, limit, withValues } as const;
     const { result, revision } = await this.#query(query, checkedQueryOptions("list", { consistency, signal }));
     if (result.type !== "page") return unexpected(result, "INVALID_REQUEST");

@@ -43,7 +43,7 @@ export interface ClientConnectionOptions extends NatsOptions {
    * 5000, or five times the cluster's longest election timeout if that is more. With Infinity, a request is
    * retried until it is answered.
    */
-  readonly callTimeoutMs?: number;
+  readonly callTimeoutMs?: number | undefined;
   /**
    * How many commands may be in flight at once, from 1 to 1024. With a value above 1, concurrent calls may
    * be executed in any order.

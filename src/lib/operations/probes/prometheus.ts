@@ -191,7 +191,11 @@ function clientMetrics({ queued, refused, busiest }: ClientLoad): Metric[] {
     counter("requests_shed_total", "Requests that were refused because too many waited, or waited too long.", refused),
     gauge("client_requests_per_second", "Requests of the busiest clients.", ofBusiest("requestsPerSecond")),
     gauge("client_bytes_per_second", "Bytes to and from the busiest clients.", ofBusiest("bytesPerSecond")),
-    gauge("client_cpu_ratio", "The share of time spent on the reads of the busiest clients.", ofBusiest("cpuRatio")),
+    gauge(
+      "client_cpu_ratio",
+      "The share of elapsed time spent on the reads of the busiest clients.",
+      ofBusiest("cpuRatio"),
+    ),
   ];
 }
 
