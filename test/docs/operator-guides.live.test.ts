@@ -22,7 +22,15 @@ import { SAMPLED_SERVERS } from "../conformance/servers.ts";
 import { freePort } from "../support/free-port.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
 import { missingTools, skipNoteFor } from "../support/tools.ts";
-import { CHANGES, FURTHER_TASKS, NOT_TYPED, STEPS, sectionAt, TURN_ON_TLS } from "./operator-steps.ts";
+import {
+  CHANGES,
+  CHECK_CERTIFICATE,
+  FURTHER_TASKS,
+  NOT_TYPED,
+  STEPS,
+  sectionAt,
+  TURN_ON_TLS,
+} from "./operator-steps.ts";
 import { ROOT } from "./pages.ts";
 
 /** Limits the load of the writing client. */
@@ -197,7 +205,7 @@ async function newReader(natsServer: string) {
   }
 
   const follow = (...links: string[]) => typeSections(links, () => true);
-  const followWithoutReload = (link: string) => typeSections([link], (line) => !line.includes("--signal reload"));
+  const followWithoutReload = (...links: string[]) => typeSections(links, (line) => !line.includes("--signal reload"));
   const loginOf = (user: string): ConnectOptions => ({
     cluster: "graft",
     servers: `nats://127.0.0.1:${port}`,
@@ -269,8 +277,10 @@ for (const { name, executable } of SAMPLED_SERVERS) {
 
       await follow(TURN_ON_TLS);
       await underWritingHolder({ ...loginOf("client"), tls: { caFile: join(folder, "trusted.pem") } }, async () => {
-        await expect(followWithoutReload(CHANGES.renewCertificate)).rejects.toThrow(/served\.pem differ/);
-        await follow(CHANGES.renewCertificate, CHANGES.replaceCa);
+        await expect(followWithoutReload(CHANGES.renewCertificate, CHECK_CERTIFICATE)).rejects.toThrow(
+          /served\.pem differ/,
+        );
+        await follow(CHANGES.renewCertificate, CHECK_CERTIFICATE, CHANGES.replaceCa);
         await expect(terminals.type("graft members list --nkey admin.nk --tlsca ca1.pem")).rejects.toThrow(
           /signed by nobody/,
         );

@@ -69,6 +69,8 @@ export const CHANGES = {
 
 export const TURN_ON_TLS = "nats.md#turn-on-tls";
 
+export const CHECK_CERTIFICATE = "reference/nats-details.md#the-certificate-that-a-server-uses";
+
 /**
  * The sections whose commands are not run, because they need root, containers or several hosts. `npm run check:package`
  * tests an installation.

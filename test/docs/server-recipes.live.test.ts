@@ -67,7 +67,9 @@ describe.each(SAMPLED_SERVERS)(
           folder,
         );
         const [check = ""] =
-          /^node -e [\s\S]*?> served\.pem$/m.exec(codeAt("changing.md#renew-the-servers-certificate")) ?? [];
+          /^node -e [\s\S]*?> served\.pem$/m.exec(
+            codeAt("reference/nats-details.md#the-certificate-that-a-server-uses"),
+          ) ?? [];
         expect(await shell(check.replaceAll("4222", port), folder)).toEqual({ stdout: "", stderr: "" });
         const fingerprintOf = (file: string): string => new X509Certificate(readFileSync(file)).fingerprint256;
         expect(fingerprintOf(join(folder, "served.pem"))).toBe(fingerprintOf(cert));
