@@ -7,6 +7,7 @@ import type { ChaosReport } from "../../src/lab/chaos/report.ts";
 import type { ClusterOptions } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import type { RunningCluster, RunningClusterNode } from "../../src/lab/console/running-cluster.ts";
+import type { OutputReaders } from "../../src/lib/node/worker/start-worker.ts";
 import type { NodeReport } from "../../src/lib/raft/driver/report.ts";
 
 export class FakeStream extends EventEmitter implements OutputStream {
@@ -124,6 +125,7 @@ export const CHAOS_REPORT: ChaosReport = {
 export class FakeNode implements RunningClusterNode {
   running = true;
   transferLeadership = (): Promise<void> => Promise.resolve();
+  heal = (): Promise<void> => Promise.resolve();
   report: () => Promise<NodeReport>;
   inspect = (): Promise<null> => Promise.resolve(null);
 
@@ -192,6 +194,7 @@ export class FakeEnvironment {
   readonly exits = new EventEmitter();
   readonly environment: ClusterCommandEnvironment;
   startOptions: ClusterOptions | null = null;
+  threadOutput: OutputReaders | undefined;
   /**
    * Starts the cluster. By default it emits `clusterStarted`, and `nodeStarted` for three nodes. A test may replace it.
    */
@@ -228,7 +231,8 @@ export class FakeEnvironment {
       },
       onExit: (callback) => this.exits.on("exit", callback),
       openPage: (options) => this.openPage(options),
-      startCluster: (options) => {
+      startCluster: (options, output) => {
+        this.threadOutput = output;
         this.startOptions = options;
         return this.start();
       },

@@ -1,10 +1,11 @@
-/** Combines two views of one run. Both receive every call, but only the first provides the prompt area. */
+/** Combines two views of one run. Both receive every call, but only the first may own the terminal. */
 import type { ConsoleView } from "../../lab/console/view.ts";
 
 export const bothViews = (first: ConsoleView, second: ConsoleView): ConsoleView => ({
   get promptArea() {
     return first.promptArea;
   },
+  threadOutput: first.threadOutput,
   event(event, atMs, isAlreadyShown) {
     first.event(event, atMs, isAlreadyShown);
     second.event(event, atMs);

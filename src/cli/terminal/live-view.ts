@@ -1,11 +1,12 @@
 /**
  * The view for an interactive terminal: a table of the nodes that is redrawn in place, with a line for each event above
- * it and the prompt below it.
+ * it and the prompt below it. What a state machine prints also appears above the table.
  *
  * Each row of the table is either at most one poll period old or marked as unknown. The terminal is restored however
  * the process ends. In the background, only the lines are printed.
  */
 
+import type { Readable } from "node:stream";
 import { failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
@@ -24,6 +25,7 @@ import { JobControl } from "./job-control.ts";
 import { withoutNeedlessStack } from "./log-line.ts";
 import { inputLineOf } from "./prompt-line.ts";
 import { type InputLine, Screen, terminalSize } from "./screen.ts";
+import { ThreadOutput } from "./thread-output.ts";
 
 export interface LiveViewOptions {
   readonly language: Language;
@@ -74,6 +76,15 @@ export function liveView(
     if (job.isInForeground) screen.print(line, table());
     else stdout.write(`${spansText(line, colours)}\n`);
   };
+  const threads = new ThreadOutput({
+    timers: environment.timers,
+    print: (texts) =>
+      screen.interrupt(() => {
+        for (const { stream, text } of texts) (stream === "stdout" ? stdout : stderr).write(text);
+      }),
+    onDropped: (stream, count) =>
+      print(noteLine(translate("line.outputDropped", { stream, count }), environment.nowMs())),
+  });
   job.onChange((isInForeground) => (isInForeground ? redraw() : screen.erase()));
   stdout.onResize(redraw);
   environment.onExit(() => screen.erase());
@@ -96,6 +107,11 @@ export function liveView(
         for (const line of lines) print(line);
       },
       suspend: () => job.suspend(),
+    },
+    threadOutput: {
+      stdout: (source) => threads.read("stdout", source),
+      // In a file or a pipe, stderr cannot collide with the table.
+      ...(stderr.isTTY ? { stderr: (source: Readable) => threads.read("stderr", source) } : {}),
     },
     event(event, atMs, isAlreadyShown = false) {
       nodes.observe(event);
@@ -123,15 +139,18 @@ export function liveView(
     page: (url, atMs) => print(noteLine(translate("line.page", { url }), atMs)),
     stopping: (atMs) => print(noteLine(translate("line.stopping"), atMs)),
     summary(tally, atMs, killed) {
+      threads.close();
       cluster = null;
       print(summaryLine(translate, tally, atMs, killed));
     },
     failure(error) {
+      threads.close();
       cluster = null;
       screen.erase();
       stderr.write(`${program}: ${failureMessage(language, error)}\n`);
     },
     close() {
+      threads.close();
       cluster = null;
       stopPolling();
       job.close();

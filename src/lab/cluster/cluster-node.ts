@@ -11,6 +11,7 @@ import type { StoredEntry } from "../../lib/client/kv/kv-entry.ts";
 import { GraftError, invalidOption, isGraftError, isRecord } from "../../lib/errors.ts";
 import { NodeHandle, type NodeHooks } from "../../lib/node/worker/node-handle.ts";
 import type { NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
+import type { OutputReaders } from "../../lib/node/worker/start-worker.ts";
 import type { NodeTrace, TraceRequest } from "../../lib/operations/diagnostics/trace/node-tracer.ts";
 import type { NodeInspection } from "../../lib/operations/diagnostics/trace/tracing.ts";
 import { within } from "../../lib/platform/deadline.ts";
@@ -75,6 +76,7 @@ export interface ClusterNodeHooks extends Omit<NodeHooks, "spawn"> {
   readonly onTorn: (id: NodeId) => void;
   readonly onSnapshotInstalled: (id: NodeId, index: Index) => void;
   readonly onHandlerError: (id: NodeId, error: HandlerError) => void;
+  readonly output: OutputReaders | undefined;
 }
 
 /**
@@ -96,6 +98,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
       onTorn: () => hooks.onTorn(options.nodeId),
       onSnapshotInstalled: (index) => hooks.onSnapshotInstalled(options.nodeId, index),
       onHandlerError: (error) => hooks.onHandlerError(options.nodeId, error),
+      output: hooks.output,
     };
     super(options, natsServers, {
       ...hooks,

@@ -545,6 +545,7 @@ export class Cluster {
         this.#handlerStacks.remember(error);
         this.#timeline.handlerThrew(id, error);
       },
+      output: this.#options.output,
       ending: this.#ending.signal,
     };
     return new ClusterNode(options, servers, hooks);

@@ -1,7 +1,7 @@
 /** The parent thread's side of `workers/lab-node.ts`: a node worker that accepts faults and can be frozen. */
 import { NodeWorker, type NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";
 import type { NodeApi, NodeEvent } from "../../lib/node/worker/protocol.ts";
-import { workerFile } from "../../lib/node/worker/start-worker.ts";
+import { type OutputReaders, workerFile } from "../../lib/node/worker/start-worker.ts";
 import type { Index } from "../../lib/raft/core/types.ts";
 import { type BusyPattern, newBusyLimit, setBusyLimit } from "../faults/busy-loop.ts";
 import { FreezeCell, newFreezeBuffer } from "./freeze-cell.ts";
@@ -17,6 +17,7 @@ export interface LabWorkerHooks {
   readonly onTorn?: () => void;
   readonly onSnapshotInstalled?: (index: Index) => void;
   readonly onHandlerError?: (error: HandlerError) => void;
+  readonly output?: OutputReaders | undefined;
 }
 
 export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi & ReplicaApi> {
@@ -33,7 +34,7 @@ export class LabWorker extends NodeWorker<NodeApi & FaultApi & TraceApi & Replic
     const freeze = newFreezeBuffer();
     const busyLimit = newBusyLimit();
     const onStarted = threadStarts();
-    super(options, onEvent, { file: WORKER_FILE, data: { freeze, busyLimit } });
+    super(options, onEvent, { file: WORKER_FILE, data: { freeze, busyLimit }, output: hooks.output });
     this.#freezeCell = new FreezeCell(freeze);
     this.#busyLimit = busyLimit;
     this.#onStarted = onStarted;

@@ -15,6 +15,7 @@ import {
   type RecordOptions,
 } from "../../lib/node/options.ts";
 import type { LogLevel } from "../../lib/node/worker/protocol.ts";
+import type { OutputReaders } from "../../lib/node/worker/start-worker.ts";
 import { DURATION_MS_MAX } from "../../lib/platform/timer-duration.ts";
 import { warnOfUnknown } from "../../lib/platform/unknown-options.ts";
 import type { Timing } from "../../lib/raft/core/types.ts";
@@ -118,6 +119,8 @@ export interface CheckedOptions
   readonly sizes: NodeSizes;
   /** Benchmarks restrict the sources, to measure each one. Default: all sources. */
   readonly hints?: HintSources;
+  /** The live table reads what the nodes' threads print. Default: it goes to the streams of the process. */
+  readonly output?: OutputReaders | undefined;
   /** Null if no node is restarted. */
   readonly restart: RestartOptions | null;
   readonly hungAfterMs: number;

@@ -1,5 +1,6 @@
 /** The interface of everything that displays a running cluster. A view never decides whether the run continues. */
 
+import type { OutputReaders } from "../../lib/node/worker/start-worker.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import type { Span } from "../cluster/text/span.ts";
 import type { RunTally } from "../cluster/text/tally.ts";
@@ -37,6 +38,8 @@ export interface PromptArea {
 export interface ConsoleView {
   /** Null if the view cannot show a prompt. */
   readonly promptArea: PromptArea | null;
+  /** A view that redraws the terminal must print the output of the nodes' threads itself, or it would erase it. */
+  readonly threadOutput?: OutputReaders | undefined;
   /** `isAlreadyShown` is true if the answer to a prompt command already reports the event. */
   event(event: WatchedEvent, atMs: number, isAlreadyShown?: boolean): void;
   chaos(note: ChaosNote, atMs: number): void;

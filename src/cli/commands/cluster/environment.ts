@@ -1,9 +1,9 @@
 /** Connects `graft-cluster` to the real process and the lab. The dashboard, chaos and the client load on first use. */
 
 import type { ChaosOptions } from "../../../lab/chaos/run-chaos.ts";
-import { startCluster } from "../../../lab/cluster/cluster.ts";
+import { startChecked } from "../../../lab/cluster/cluster.ts";
 import { tuneGarbageCollection } from "../../../lab/cluster/memory.ts";
-import { SIZE_DEFAULT } from "../../../lab/cluster/options.ts";
+import { checkOptions, SIZE_DEFAULT } from "../../../lab/cluster/options.ts";
 import type { ClusterCommandEnvironment } from "../../environment.ts";
 import { suspendGroup, thisProcess } from "../../framework/this-process.ts";
 import { isInBackground } from "../../inherited/background.ts";
@@ -20,9 +20,9 @@ export const clusterEnvironment = (): ClusterCommandEnvironment => ({
     const { openDashboard } = await import("../../../lab/dashboard/server.ts");
     return openDashboard(options);
   },
-  async startCluster(options) {
+  async startCluster(options, output) {
     tuneGarbageCollection(options.size ?? SIZE_DEFAULT);
-    const cluster = await startCluster(options);
+    const cluster = await startChecked({ ...checkOptions(options), output });
     return Object.assign(cluster, {
       lab: cluster,
       async chaos(chaosOptions: ChaosOptions) {

@@ -82,7 +82,7 @@ export class ClusterRun {
   }
 
   async #runToTheEnd(): Promise<ExitCode> {
-    const starting = this.#environment.startCluster(this.#clusterOptions());
+    const starting = this.#environment.startCluster(this.#clusterOptions(), this.#view.threadOutput);
     const cluster = await Promise.race([starting, this.#stops.kill]);
     if (cluster === undefined) return this.#killed(null);
     const verdict = await this.#whileRunning(cluster).catch(async (error: unknown) => {
