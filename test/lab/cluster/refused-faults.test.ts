@@ -2,6 +2,8 @@
 import { expect, test } from "vitest";
 import { failureMessage } from "../../../src/i18n/error-message.ts";
 import { refuseOthersBroker, refuseUnsignedCorruption } from "../../../src/lab/cluster/faults/check-fault.ts";
+import { shortageOf } from "../../../src/lab/cluster/faults/quorum.ts";
+import { breaksQuorum } from "../../../src/lab/cluster/faults/quorum-error.ts";
 
 function refusal(refuse: () => void) {
   try {
@@ -37,4 +39,27 @@ test("the commands give the same reasons in both languages, with their own flags
   expect(failureMessage("zh", brokerRefusal)).toMatch(/不是集群启动的.*--nats/);
   expect(failureMessage("en", corruptionRefusal)).toMatch(/^without a cluster key.*--cluster-key-file/);
   expect(failureMessage("zh", corruptionRefusal)).toMatch(/^没有集群密钥.*--cluster-key-file/);
+});
+
+const ISOLATE = { type: "isolate", nodes: ["n1"] } as const;
+
+test("the refusal of an isolation does not count the isolated node as the one that is left", () => {
+  const shortage = shortageOf({ nodes: ["n1", "n2", "n3"], running: ["n1", "n3"], faults: [ISOLATE] });
+  expect(shortage && breaksQuorum(ISOLATE, shortage)).toMatchObject({
+    code: "FAULT_BREAKS_QUORUM",
+    message: "isolate n1 would leave no two nodes working together, where the quorum is 2: refused unless forced",
+    values: { fault: "isolate n1", left: "n3", needed: 2 },
+  });
+});
+
+test.each([
+  [{ together: [] }, "no node working", "没有节点能工作"],
+  [{ together: ["n3"] }, "no two nodes working together", "任何两个节点都无法协同工作"],
+  [{ together: ["n2", "n3"] }, "n2, n3 as the largest group that works together", "最大一组节点是 n2, n3"],
+  [{ together: ["n3"], isOfCopies: true }, "1 intact copy of the log", "日志副本只剩 1 份"],
+])("a fault that would leave %j is refused with that reason, in both languages", (shortage, english, chinese) => {
+  const error = breaksQuorum(ISOLATE, { ...shortage, needed: 3 });
+  expect(error.message).toContain(`would leave ${english}, `);
+  expect(failureMessage("en", error)).toContain(`would leave ${english}, but 3 nodes are needed`);
+  expect(failureMessage("zh", error)).toContain(chinese);
 });

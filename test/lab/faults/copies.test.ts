@@ -9,7 +9,7 @@ test("the check before a disk wipe requires a majority of intact logs, not count
   copies.damaged("n1");
   expect(copies.shortageWithout(["n2"], NODES)).toBeNull();
   copies.lost("n2");
-  expect(copies.shortageWithout(["n3"], NODES)).toEqual({ together: ["n4", "n5"], needed: 3 });
+  expect(copies.shortageWithout(["n3"], NODES)).toEqual({ together: ["n4", "n5"], needed: 3, isOfCopies: true });
   copies.learning("n2");
   expect(copies.isLost("n2")).toBe(false);
   expect(copies.shortageWithout(["n3"], NODES)).not.toBeNull();

@@ -28,7 +28,6 @@ import {
   takesDown,
 } from "../../faults/kinds-of-fault.ts";
 import { planFor } from "../../faults/node-plan.ts";
-import { faultText } from "../../faults/write-fault.ts";
 import { allOrFirstError } from "../all.ts";
 import {
   checkedFaultOptions,
@@ -42,6 +41,7 @@ import type { FaultyCluster, FaultyNode } from "./faulty-cluster.ts";
 import { LogCopies } from "./log-copies.ts";
 import { PreventedStarts } from "./prevented-starts.ts";
 import { type QuorumShortage, shortageOf } from "./quorum.ts";
+import { breaksQuorum } from "./quorum-error.ts";
 import { FaultRestarts } from "./restarts.ts";
 
 /** The errors of a membership change that `heal` does not retry. */
@@ -502,13 +502,6 @@ function longestMs(faults: readonly ActiveFault[]): number | null {
   const nowMs = Date.now();
   const left = faults.map(({ endsAtMs }) => (endsAtMs === null ? null : Math.max(0, endsAtMs - nowMs)));
   return left.reduce((a, b) => (a === null || b === null ? null : Math.max(a, b)), 0);
-}
-
-function breaksQuorum(fault: Fault<NodeId>, { together, needed }: QuorumShortage): GraftError {
-  const what = faultText(fault);
-  const left = together.length === 0 ? "no node" : together.join(", ");
-  const message = `${what} would leave ${left} working together, where ${needed} are needed: refused unless forced`;
-  return new GraftError("FAULT_BREAKS_QUORUM", message, { fault: what, left, needed });
 }
 
 const each = async <T>(items: readonly T[], work: (item: T) => Promise<void>): Promise<void> => {

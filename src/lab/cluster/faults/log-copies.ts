@@ -69,6 +69,6 @@ export class LogCopies {
   shortageWithout(lost: readonly NodeId[], nodes: readonly NodeId[]): QuorumShortage | null {
     const together = nodes.filter((id) => this.isWhole(id) && !lost.includes(id));
     const needed = Math.floor(nodes.length / 2) + 1;
-    return together.length >= needed ? null : { together, needed };
+    return together.length >= needed ? null : { together, needed, isOfCopies: true };
   }
 }

@@ -23,6 +23,8 @@ export interface ClusterHealth {
 export interface QuorumShortage {
   readonly together: readonly NodeId[];
   readonly needed: number;
+  /** True if `together` holds the nodes with an intact copy of the log, whether or not they work. */
+  readonly isOfCopies?: boolean;
 }
 
 /** Without the other messages, only a lagging follower, a transfer or a read on a follower has to wait. */
@@ -51,7 +53,10 @@ export function shortageOf({ nodes, running, faults }: ClusterHealth): QuorumSho
   const working = faults.some(isOfBroker) ? [] : running.filter((node) => !faults.some((fault) => stops(fault, node)));
   const broken = faults.flatMap(linkFaults).filter(breaksLink);
   const receivesFrom = (one: NodeId, other: NodeId): boolean => !broken.some((link) => covers(link, other, one));
-  const groups = working.map((one) =>
+  // Among groups of equal size, the first one is reported, so the nodes that a fault cuts off come last.
+  const cutOff = new Set(faults.flatMap(nodesCutOffBy));
+  const centres = working.toSorted((a, b) => Number(cutOff.has(a)) - Number(cutOff.has(b)));
+  const groups = centres.map((one) =>
     working.filter((other) => one === other || (receivesFrom(one, other) && receivesFrom(other, one))),
   );
   const together = groups.reduce((best, group) => (group.length > best.length ? group : best), []);
