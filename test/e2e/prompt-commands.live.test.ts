@@ -235,6 +235,32 @@ describe("fault commands at the prompt", () => {
     expect(await did("put a 2")).toMatch(/^a = 2, revision \d+$/);
   });
 
+  test("`heal` with a node starts that node again, and names the faults that remain", async () => {
+    const leader = await settledLeader(cluster);
+    const node = follower(leader);
+    await did(`crash ${node}`);
+    await did(`disk ${leader} slow 1ms`);
+    expect(await did(`heal ${node}`)).toMatch(
+      new RegExp(`^healed 1 fault of ${node}\nstill active:\n  disk ${leader} slow 1ms: heals in [^\n]+$`),
+    );
+    expect(cluster.node(node).running).toBe(true);
+    expect(await did(`heal ${node}`)).toMatch(new RegExp(`^${node} has no fault of its own\nstill active:`));
+    expect(await did(`heal ${leader}`)).toBe(`healed 1 fault of ${leader}`);
+  });
+
+  test("`keys` lists the keys with a prefix in order, and stops after 50", async () => {
+    const keys = Array.from({ length: 51 }, (_, at) => `listed/${at + 100}`);
+    await Promise.all(keys.map((key) => did(`put ${key} 1`)));
+    expect(await did("keys listed/15")).toBe("listed/150");
+    expect((await did("keys listed/")).split("\n")).toEqual([
+      ...keys.slice(0, 50),
+      expect.stringMatching(/^more keys/),
+    ]);
+    expect(await did("keys unlisted")).toBe('no key begins with "unlisted"');
+    await did("put \x1b[2J 1");
+    expect(await did("keys")).toMatch(/^\\x1b\[2J\n/);
+  });
+
   test("heal replaces a wiped disk", async () => {
     await cluster.waitForLeader();
     expect(await did("wipe follower")).toMatch(
@@ -248,7 +274,7 @@ describe("fault commands at the prompt", () => {
     await did("crash n1");
     await did("crash n2 force");
     await did("wipe n1");
-    expect(await refused("wipe n2")).toContain("it would leave n3 working together, but 2 nodes are needed");
+    expect(await refused("wipe n2")).toContain("it would leave 1 intact copy of the log, but 2 nodes are needed");
     await did("heal");
     expect(await did("status")).toContain("3 of 3 nodes answer");
   });

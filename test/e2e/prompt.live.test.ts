@@ -1,10 +1,22 @@
 /** The prompt of the built program, on a terminal, driven by key presses. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { STEADY_FLAGS } from "../support/live-cluster.ts";
+import { STEADY_FLAGS, testFolder } from "../support/live-cluster.ts";
 import { hasTerminal, Terminal, THREE_NODES_COMMITTED } from "./run-terminal.ts";
 
 const CTRL_C = "\x03";
 const LEADS = /(n\d) leads term (\d+)/;
+/** Prints once in each thread that loads it. */
+const PRINTING_MACHINE = `
+import { isMainThread } from "node:worker_threads";
+import { defineMachine } from "${new URL("../../dist/index.js", import.meta.url)}";
+if (!isMainThread) {
+  console.log("to stdout");
+  console.error("to stderr");
+}
+export default defineMachine({ initial: () => ({}), commands: { nothing() {} }, queries: {} });
+`;
 
 describe.skipIf(!hasTerminal)(
   "on a terminal (skipped: there is no `script` of util-linux)",
@@ -31,6 +43,20 @@ describe.skipIf(!hasTerminal)(
       terminal.type("quit\r");
       expect(await terminal.exitCode()).toBe(0);
       expect(terminal.text()).toMatch(/cluster stopped after [^\n]*$/);
+    });
+
+    test("pasted lines run in order, and the output of first, added and restarted nodes stays on the screen", async () => {
+      const machine = join(await testFolder(), "machine.mjs");
+      writeFileSync(machine, PRINTING_MACHINE);
+      const terminal = new Terminal(["--size", "1", "--state-machine", machine, ...STEADY_FLAGS]);
+      await terminal.seen(LEADS);
+      terminal.type("add\rrestart n2 force\rheal n2\r");
+      await terminal.seen(/n2 has started again[\s\S]*n2 has no fault of its own/);
+      terminal.type("quit\r");
+      expect(await terminal.exitCode()).toBe(0);
+      expect(terminal.text().match(/^to stdout$/gm)).toHaveLength(3);
+      expect(terminal.text().match(/^to stderr$/gm)).toHaveLength(3);
+      expect(terminal.text()).not.toMatch(/NODE +ROLE/);
     });
 
     test("Ctrl-C clears the line, and closes the cluster gracefully if the line is empty", async () => {

@@ -14,7 +14,10 @@ import type { InputStream } from "../environment.ts";
 export interface EditorHandlers {
   /** Called when the text, the caret or the completions have changed. */
   onChange(): void;
-  onLine(line: string): void;
+  /** `followsPrevious` is true if the line began in the same paste as the end of the line before it. */
+  onLine(line: string, followsPrevious: boolean): void;
+  /** Called for Ctrl-C on a line with text, which the editor clears. */
+  onCancel(): void;
   /** Called for Ctrl-C on an empty line. */
   onInterrupt(): void;
   /** Called for Ctrl-D on an empty line, or when the input is closed. */
@@ -25,17 +28,26 @@ export interface EditorHandlers {
 }
 
 const HISTORY_LINES = 500;
+/** A long paste arrives in several chunks, with less than this time between them. */
+export const PASTE_GAP_MS = 100;
 
 export class PromptEditor {
   readonly #input: InputStream;
   readonly #handlers: EditorHandlers;
+  readonly #nowMs: () => number;
   readonly #interface: Interface;
   #offers: readonly string[] = [];
   #isChangeScheduled = false;
   #isClosed = false;
+  /** Whether the latest chunk of input is a single key press. */
+  #isSingleKey = false;
+  /** When the previous line ended, or null if the user ended it by pressing Enter. */
+  #pastedAtMs: number | null = null;
+  #followsPrevious = false;
 
-  constructor(input: InputStream, handlers: EditorHandlers) {
+  constructor(input: InputStream, nowMs: () => number, handlers: EditorHandlers) {
     this.#input = input;
+    this.#nowMs = nowMs;
     this.#handlers = handlers;
     const nowhere = new Writable({
       write: (_chunk, _encoding, done) => {
@@ -52,9 +64,10 @@ export class PromptEditor {
       removeHistoryDuplicates: true,
       completer: (line: string) => this.#complete(line),
     });
+    input.prependListener("data", this.#beforeChunk);
     input.on("keypress", this.#onKey);
     this.#interface
-      .on("line", (line) => handlers.onLine(line))
+      .on("line", (line) => this.#lineEnded(line))
       .on("SIGINT", () => this.#interrupt())
       .on("SIGTSTP", () => handlers.onSuspend())
       .on("error", () => this.#ended()) // The terminal window was closed.
@@ -79,8 +92,23 @@ export class PromptEditor {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
+    this.#input.removeListener("data", this.#beforeChunk);
     this.#input.removeListener("keypress", this.#onKey);
     this.#interface.close();
+  }
+
+  /** The start of a line decides, because the last line of a paste often lacks its newline and waits for Enter. */
+  readonly #beforeChunk = (chunk: Buffer | string): void => {
+    this.#isSingleKey = chunk.length === 1;
+    if (this.#interface.line !== "") return;
+    this.#followsPrevious = this.#pastedAtMs !== null && this.#nowMs() - this.#pastedAtMs < PASTE_GAP_MS;
+  };
+
+  #lineEnded(line: string): void {
+    this.#handlers.onLine(line, this.#followsPrevious);
+    this.#pastedAtMs = this.#isSingleKey ? null : this.#nowMs();
+    // This holds for the rest of the chunk.
+    this.#followsPrevious = true;
   }
 
   readonly #onKey = (_text: unknown, key: { readonly name?: string } | undefined): void => {
@@ -108,6 +136,7 @@ export class PromptEditor {
     if (this.#interface.line === "") return this.#handlers.onInterrupt();
     this.#interface.write(null, { ctrl: true, name: "e" });
     this.#interface.write(null, { ctrl: true, name: "u" });
+    this.#handlers.onCancel();
   }
 
   #ended(): void {

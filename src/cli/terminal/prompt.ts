@@ -1,8 +1,9 @@
 /**
  * The prompt below the live table. Typed commands and their answers are printed above the table.
  *
- * A command starts as soon as it is entered, even while earlier commands are still running. An answer that arrives
- * after a later command names the command that it belongs to. The terminal is restored when the prompt closes.
+ * A typed command starts at once, even while earlier commands are still running, and pasted commands run in order. An
+ * answer that arrives after a later command names the command that it belongs to. The terminal is restored when the
+ * prompt closes.
  */
 
 import { failureMessage } from "../../i18n/error-message.ts";
@@ -24,6 +25,7 @@ import { markAt } from "../../lab/console/scenario-text.ts";
 import { ANSWER_INDENT, type ConsoleView, PROMPT_SIGN, type PromptArea } from "../../lab/console/view.ts";
 import type { ClusterCommandEnvironment } from "../environment.ts";
 import { PromptEditor } from "./prompt-editor.ts";
+import { PromptQueue, WAITING_LINES_MAX } from "./prompt-queue.ts";
 
 export interface PromptDeps {
   readonly environment: ClusterCommandEnvironment;
@@ -45,6 +47,7 @@ export class Prompt {
   readonly #faults = new FaultWatch();
   readonly #chaos: ChaosControl;
   readonly #executor: PromptExecutor;
+  readonly #queue: PromptQueue;
   readonly #editor: PromptEditor;
   readonly #releases: (() => void)[];
   /** Repeats the offered commands, because the first election may scroll them away. */
@@ -74,9 +77,15 @@ export class Prompt {
       faults: () => this.#faults.seen(nowMs()),
       columns: () => area.columns - 1,
     });
-    this.#editor = new PromptEditor(environment.stdin, {
+    this.#queue = new PromptQueue({
+      run: (line) => this.#run(line),
+      onDropped: (count, reason) =>
+        this.#print([this.#translate(`prompt.dropped.${reason}`, { count, max: WAITING_LINES_MAX })], "yellow"),
+    });
+    this.#editor = new PromptEditor(environment.stdin, nowMs, {
       onChange: () => this.#show(),
-      onLine: (line) => void this.#enter(line),
+      onLine: (line, followsPrevious) => this.#queue.enter(line, followsPrevious),
+      onCancel: () => this.#queue.drop(),
       onInterrupt: onQuit,
       onEnd: onQuit,
       onSuspend: () => area.suspend(),
@@ -96,8 +105,9 @@ export class Prompt {
     return event.type === "faultBegan" && this.#executor.isInjecting;
   }
 
-  /** Stops reading keys and leaves raw mode, so that Ctrl-C sends a signal again. */
+  /** Drops the lines that wait, stops reading keys and leaves raw mode, so that Ctrl-C sends a signal again. */
   leave(): void {
+    this.#queue.drop();
     for (const release of this.#releases.splice(0)) release();
     this.#editor.close();
     this.#deps.area.show(null, "");
@@ -111,7 +121,7 @@ export class Prompt {
     this.#isOver = true;
   }
 
-  async #enter(line: string): Promise<void> {
+  async #run(line: string): Promise<void> {
     const { nodeIds } = this.#deps.cluster;
     const parsed = parsePromptLine(line, nodeIds);
     if (parsed.type === "nothing") return;

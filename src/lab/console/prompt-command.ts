@@ -9,6 +9,8 @@ export const SEED_MAX = 999_999_999;
 
 export type PromptCommand =
   | { readonly type: "status" | "heal" | "quit" }
+  /** Ends the faults of one node. */
+  | { readonly type: "healNode"; readonly node: NodeName }
   /** With `all`, every retained explanation is shown instead of only the latest. */
   | { readonly type: "why"; readonly all: boolean }
   /** `show` prints the state of a node, and `log` the end of its log. */
@@ -24,6 +26,8 @@ export type PromptCommand =
     }
   | { readonly type: "put"; readonly key: string; readonly value: string }
   | { readonly type: "get" | "delete"; readonly key: string }
+  /** An empty `prefix` selects all keys. */
+  | { readonly type: "keys"; readonly prefix: string }
   /** With a null `node`, the leader chooses its successor. */
   | { readonly type: "transfer"; readonly node: NodeName | null }
   /** A null `node` selects the next free id. */

@@ -9,12 +9,13 @@ import { failureMessage } from "../../i18n/error-message.ts";
 import { formatSpan } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Translate, translatorFor } from "../../i18n/messages.ts";
+import { quorumClause } from "../../i18n/quorum-clause.ts";
 import { clipText, printable } from "../../i18n/text-width.ts";
 import { whySentence } from "../../i18n/why-sentence.ts";
 import { type GraftError, isGraftError } from "../../lib/errors.ts";
 import type { ClusterEvent } from "../cluster/events.ts";
 import type { CancellableTimers } from "../dashboard/cancellable-timers.ts";
-import { lifetimeOf } from "../faults/kinds-of-fault.ts";
+import { isOfNode, lifetimeOf } from "../faults/kinds-of-fault.ts";
 import { UnresolvedName } from "../scenario/conditions.ts";
 import type { NodeName } from "../scenario/language/syntax.ts";
 import { type NodeRoster, oneIn, resolvedFault, severalIn } from "../scenario/resolve.ts";
@@ -51,6 +52,8 @@ const KEY_VALUE_MS = 5_000;
 /** The timeout of a node's report. A healthy node answers much sooner. */
 const REPORT_MS = 500;
 const VALUE_COLUMNS_MAX = 200;
+/** The most keys that `keys` prints. */
+const LISTED_KEYS_MAX = 50;
 
 type KeyValue = Awaited<ReturnType<RunningCluster["keyValue"]>>;
 
@@ -105,6 +108,10 @@ export class PromptExecutor {
         return [await this.#fault(command)];
       case "heal":
         return [await this.#heal()];
+      case "healNode":
+        return this.#healNode(this.#idOf(command.node));
+      case "keys":
+        return this.#keys(command.prefix);
       case "put":
       case "get":
       case "delete":
@@ -161,8 +168,30 @@ export class PromptExecutor {
     return count === 0 ? this.#translate("prompt.noFaults") : this.#translate("prompt.healed", { count });
   }
 
+  async #healNode(node: string): Promise<string[]> {
+    const { cluster } = this.#deps;
+    const translate = this.#translate;
+    const count = cluster.faults.filter(({ fault }) => isOfNode(fault, node)).length;
+    await cluster.node(node).heal();
+    const healed = translate(count === 0 ? "prompt.noFaultsOf" : "prompt.healedNode", { node, count });
+    const remaining = this.#faultLines().map((line) => `  ${line}`);
+    return remaining.length === 0 ? [healed] : [healed, translate("prompt.stillActive"), ...remaining];
+  }
+
+  /** Returns a line for each active fault. */
+  #faultLines(): string[] {
+    const translate = this.#translate;
+    return this.#deps
+      .faults()
+      .map(({ statement: fault, leftMs }) =>
+        leftMs === null
+          ? translate("prompt.faultStays", { fault })
+          : translate("prompt.faultLeft", { fault, time: formatSpan(leftMs) }),
+      );
+  }
+
   async #status(): Promise<string[]> {
-    const { cluster, faults, chaos } = this.#deps;
+    const { cluster, chaos } = this.#deps;
     const translate = this.#translate;
     const { nodeIds, leader } = cluster;
     const reports = await Promise.all(
@@ -173,11 +202,7 @@ export class PromptExecutor {
     const leaderLine =
       leader === null ? translate("prompt.noLeader") : translate("prompt.leads", { node: leader, term: term ?? "?" });
     const answering = translate("prompt.answering", { count: nodeIds.length - silent.length, size: nodeIds.length });
-    const active = faults().map(({ statement: fault, leftMs }) =>
-      leftMs === null
-        ? translate("prompt.faultStays", { fault })
-        : translate("prompt.faultLeft", { fault, time: formatSpan(leftMs) }),
-    );
+    const active = this.#faultLines();
     return [
       leaderLine,
       answering,
@@ -237,6 +262,16 @@ export class PromptExecutor {
         return translate(revision === null ? "kv.notFound" : "prompt.deleted", { key });
       }
     }
+  }
+
+  async #keys(prefix: string): Promise<string[]> {
+    const translate = this.#translate;
+    const { client } = await this.#connected();
+    const { items, next } = await client.listKeys({ prefix, limit: LISTED_KEYS_MAX });
+    if (items.length === 0)
+      return [prefix === "" ? translate("prompt.noKeys") : translate("prompt.noKeysWith", { prefix: shown(prefix) })];
+    const keys = items.map(({ key }) => printable(key));
+    return next === null ? keys : [...keys, translate("prompt.moreKeys")];
   }
 
   #valueText({ value }: { readonly value: Uint8Array }): string {
@@ -300,9 +335,9 @@ export class PromptExecutor {
     if (isGraftError(error) && error.code === "NO_LEADER")
       return [translate("prompt.noLeaderFor", { time: formatSpan(KEY_VALUE_MS) })];
     if (isGraftError(error) && error.code === "FAULT_BREAKS_QUORUM") {
-      const { fault = "", left = "", needed = "" } = error.values;
+      const { fault = "", needed = "" } = error.values;
       const key = this.#deps.isOnPage ? "prompt.breaksQuorum.page" : "prompt.breaksQuorum";
-      return [translate(key, { fault, left, needed })];
+      return [translate(key, { fault, shortage: quorumClause(translate, error.values), needed })];
     }
     if (isGraftError(error) && error.code === "INVALID_OPTION" && error.values.option === "sides")
       return sidesLines(translate, this.#deps.cluster.nodeIds);
@@ -311,7 +346,8 @@ export class PromptExecutor {
 
   /** Explains what a command was waiting for when it timed out, or returns null if that is unknown. */
   #timeoutText(command: PromptCommand, { values: { timeoutMs } }: GraftError): string | null {
-    if ("key" in command) return this.#translate("prompt.noAnswerFor", { time: formatSpan(KEY_VALUE_MS) });
+    if ("key" in command || command.type === "keys")
+      return this.#translate("prompt.noAnswerFor", { time: formatSpan(KEY_VALUE_MS) });
     const isOfMembers = command.type === "add" || command.type === "remove" || command.type === "replace";
     return isOfMembers ? this.#translate("prompt.noLeaderFor", { time: formatSpan(Number(timeoutMs)) }) : null;
   }

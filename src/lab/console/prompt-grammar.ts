@@ -63,6 +63,7 @@ const ALIASES: Readonly<Record<string, string>> = Object.assign(Object.create(nu
 /** @throws ParseError */
 function commandOf(keyword: PromptKeyword, line: string, names: Names): PromptCommand {
   if (keyword === "put" || keyword === "get" || keyword === "delete") return keyCommand(keyword, line);
+  if (keyword === "keys") return keys(line);
   const cursor = new TokenCursor(line, 1);
   if (LIVE_FAULT_KEYWORDS.includes(keyword)) return fault(cursor, names);
   cursor.takeType("end", "word", "unknown");
@@ -73,7 +74,7 @@ function commandOf(keyword: PromptKeyword, line: string, names: Names): PromptCo
 
 const RULES: Readonly<Partial<Record<PromptKeyword, Rule>>> = {
   status: () => ({ type: "status" }),
-  heal: () => ({ type: "heal" }),
+  heal,
   quit: () => ({ type: "quit" }),
   why: (cursor) => ({ type: "why", all: cursor.take("all") }),
   show: (cursor, names) => ({ type: "show", node: needNode(cursor, names) }),
@@ -85,6 +86,12 @@ const RULES: Readonly<Partial<Record<PromptKeyword, Rule>>> = {
   replace: (cursor, names) => ({ type: "replace", node: needNode(cursor, names) }),
   chaos,
 };
+
+/** Parses `heal`, `heal all` or `heal n2`. */
+function heal(cursor: TokenCursor, names: Names): PromptCommand {
+  const node = cursor.take("all") ? null : takeNode(cursor, names);
+  return node === null ? { type: "heal" } : { type: "healNode", node };
+}
 
 /** Parses `add` or `add n4`. */
 function add(cursor: TokenCursor): PromptCommand {
@@ -113,7 +120,13 @@ function fault(cursor: TokenCursor, names: Names): PromptCommand {
   return { type: "fault", fault: taken, ...ending };
 }
 
-function keyCommand(type: KeyCommand["type"], line: string): PromptCommand {
+/** Parses `keys` or `keys config/`. The prefix is written like the key of `get`, but may be empty. */
+function keys(line: string): PromptCommand {
+  const hasPrefix = !/^\s*\S+\s*(""\s*)?$/u.test(line);
+  return { type: "keys", prefix: hasPrefix ? keyCommand("get", line).key : "" };
+}
+
+function keyCommand(type: KeyCommand["type"], line: string): KeyCommand {
   const cursor = new TokenCursor(line, 1);
   const command = needKeyCommand(cursor, type, line);
   return command.key === PROBE_CHARACTER ? failAt(cursor, line.indexOf(PROBE_CHARACTER), "key") : command;

@@ -10,6 +10,7 @@ import type { PromptProblem } from "./prompt-command.ts";
 import {
   exampleOf,
   isPromptKeyword,
+  LOCK_WORDS,
   PROMPT_COMMANDS,
   PROMPT_KEYWORDS,
   type PromptKeyword,
@@ -47,8 +48,9 @@ export function problemLines(translate: Translate, problem: PromptProblem, nodeI
 }
 
 function unknownLines(translate: Translate, keyword: string): string[] {
-  const suggestion = (Object.hasOwn(SYNONYMS, keyword) ? SYNONYMS[keyword] : null) ?? suggest(keyword, PROMPT_KEYWORDS);
   const sentence = translate("prompt.unknown", { keyword: typed(keyword) });
+  if (LOCK_WORDS.includes(keyword)) return [sentence, translate("prompt.noLocks")];
+  const suggestion = (Object.hasOwn(SYNONYMS, keyword) ? SYNONYMS[keyword] : null) ?? suggest(keyword, PROMPT_KEYWORDS);
   if (suggestion === null || !isPromptKeyword(suggestion))
     return [sentence, translate("prompt.commands", { commands: PROMPT_KEYWORDS.join(" ") })];
   return [`${sentence} ${translate("scenario.suggest", { suggestion })}`, exampleLine(translate, suggestion)];
@@ -113,12 +115,13 @@ const FORMS: Readonly<Record<PromptKeyword, readonly string[]>> = {
   status: ["status"],
   show: ["show n1", "show leader"],
   log: ["log n1", "log leader"],
-  heal: ["heal"],
+  heal: ["heal", "heal n2", "heal all"],
   why: ["why", "why all"],
   help: ["help", "help pause"],
   quit: ["quit"],
   put: ["put a 1", 'put "a key" some text'],
   get: ["get a"],
+  keys: ["keys", "keys config/"],
   delete: ["delete a"],
   transfer: ["transfer n3", "transfer"],
   add: ["add"],

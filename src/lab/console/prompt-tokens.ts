@@ -49,6 +49,7 @@ export const PROMPT_COMMANDS = [
   more("corrupt", "corrupt n3 log"),
   more("broker", "broker restart"),
   more("delete", "delete a"),
+  more("keys", "keys"),
 ] as const;
 
 export type PromptKeyword = (typeof PROMPT_COMMANDS)[number]["keyword"];
@@ -61,17 +62,33 @@ export const isPromptKeyword = (keyword: string): keyword is PromptKeyword =>
 export const exampleOf = (keyword: PromptKeyword): string =>
   PROMPT_COMMANDS.find((one) => one.keyword === keyword)?.example ?? keyword;
 
+/**
+ * The faults that a live cluster supports. `heal` is left out, because at the prompt it is a command that ends faults
+ * of every kind.
+ */
+export const LIVE_FAULT_KEYWORDS: readonly string[] = FAULT_KEYWORDS.filter(
+  (keyword) => !SIMULATED_KEYWORDS.includes(keyword) && keyword !== "heal" && keyword !== "clients",
+);
+
 /** Likely guesses, each with the command to suggest instead. */
 export const SYNONYMS: Readonly<Record<string, PromptKeyword>> = {
+  // The nearest spelling of a word such as `unblock` is the fault itself.
+  ...Object.fromEntries(LIVE_FAULT_KEYWORDS.map((fault) => [`un${fault}`, "heal"])),
   kill: "crash",
   start: "restart",
+  revive: "restart",
+  reboot: "restart",
   freeze: "pause",
   thaw: "resume",
+  unpause: "resume",
+  unfreeze: "resume",
   split: "partition",
   set: "put",
   write: "put",
   read: "get",
   del: "delete",
+  list: "keys",
+  scan: "keys",
   leader: "status",
   nodes: "status",
   faults: "status",
@@ -82,16 +99,14 @@ export const SYNONYMS: Readonly<Record<string, PromptKeyword>> = {
   entries: "log",
   fix: "heal",
   clear: "heal",
+  recover: "heal",
+  repair: "heal",
+  reconnect: "heal",
   clients: "chaos",
   join: "add",
   leave: "remove",
   stepdown: "transfer",
 };
 
-/**
- * The faults that a live cluster supports. `heal` is left out, because at the prompt it is a command that ends all
- * faults.
- */
-export const LIVE_FAULT_KEYWORDS: readonly string[] = FAULT_KEYWORDS.filter(
-  (keyword) => !SIMULATED_KEYWORDS.includes(keyword) && keyword !== "heal" && keyword !== "clients",
-);
+/** The prompt has no command for these words, and their nearest spellings are unrelated faults. */
+export const LOCK_WORDS: readonly string[] = ["lock", "locks", "unlock"];

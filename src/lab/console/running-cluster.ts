@@ -8,10 +8,10 @@ import type { ClusterNode } from "../cluster/cluster-node.ts";
 import type { InjectOptions } from "../faults/active-fault.ts";
 import type { Fault } from "../faults/fault.ts";
 
-export type RunningClusterNode = Pick<ClusterNode, "running" | "report" | "inspect" | "transferLeadership">;
+export type RunningClusterNode = Pick<ClusterNode, "running" | "report" | "inspect" | "transferLeadership" | "heal">;
 
 /** The subset of the key-value client that the prompt needs. */
-export type PromptKvClient = Pick<KvClient, "put" | "delete" | "get">;
+export type PromptKvClient = Pick<KvClient, "put" | "delete" | "get" | "listKeys">;
 
 /** The subset of a cluster that the views and the prompt need. */
 export interface RunningCluster

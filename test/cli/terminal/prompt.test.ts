@@ -1,5 +1,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
+import { PASTE_GAP_MS } from "../../../src/cli/terminal/prompt-editor.ts";
 import { inputLineOf } from "../../../src/cli/terminal/prompt-line.ts";
+import { WAITING_LINES_MAX } from "../../../src/cli/terminal/prompt-queue.ts";
 import { spansText, spansWidth } from "../../../src/lab/cluster/text/span.ts";
 import { POLL_PERIOD_MS } from "../../../src/lab/console/node-watch.ts";
 import { type ErrorValues, GraftError } from "../../../src/lib/errors.ts";
@@ -255,6 +257,13 @@ describe("at the prompt of graft cluster", () => {
     expect(above()).toMatch(/fault: crash n2$/);
   });
 
+  test("a fault that would break the quorum is refused with what it would leave", async () => {
+    const values = { fault: "isolate n1", left: "n3", needed: 2, reason: "noneTogether" };
+    fake.cluster.inject = () => Promise.reject(new GraftError("FAULT_BREAKS_QUORUM", "refused", values));
+    await type("isolate n1", ENTER);
+    expect(above()).toContain("isolate n1 would break the quorum: it would leave no two nodes working together");
+  });
+
   test("a command that refers to the leader is refused while there is no leader", async () => {
     fake.cluster.leader = null;
     await type("crash leader", ENTER);
@@ -312,6 +321,108 @@ describe("at the prompt of graft cluster", () => {
     expect(above()).toContain("no fault is active");
     await type("quit", ENTER);
     expect(await ended).toBe(0);
+  });
+});
+
+describe("lines that are pasted at the prompt", () => {
+  let finishAdding: () => void;
+
+  beforeEach(async () => {
+    await live();
+    const { cluster } = fake;
+    cluster.add = async () => {
+      await new Promise<void>((resolve) => {
+        finishAdding = resolve;
+      });
+      cluster.nodeIds.push("n4");
+      return "n4";
+    };
+    cluster.inject = async (fault) => void cluster.calls.push(JSON.stringify(fault));
+    cluster.heal = async () => void cluster.calls.push("heal");
+  });
+
+  const CRASH_N4 = '{"type":"crash","nodes":["n4"]}';
+
+  async function paste(text: string): Promise<void> {
+    fake.stdin.write(text);
+    await settled();
+  }
+
+  async function added(): Promise<void> {
+    finishAdding();
+    await settled();
+  }
+
+  test.each(["\r", "\n", "\r\n"])("run in order, and each is parsed at its turn, with %j between them", async (end) => {
+    await paste(`add${end}crash n4${end}heal${end}`);
+    expect(above()).toMatch(/> add$/);
+    await added();
+    expect(fake.cluster.calls).toEqual([CRASH_N4, "heal"]);
+    expect(above()).toMatch(/> add\n +n4 has caught up.*\n.*> crash n4\n +n4 has crashed.*\n.*> heal\n/);
+  });
+
+  test("run in order if the paste arrives in several chunks", async () => {
+    await paste("add\r");
+    await fake.advance(PASTE_GAP_MS - 1);
+    await paste("crash n4\r");
+    await added();
+    expect(fake.cluster.calls).toEqual([CRASH_N4]);
+  });
+
+  test("include a last line that the user ends with Enter later", async () => {
+    await paste("add\rcrash n4");
+    await fake.advance(1_000);
+    await type(ENTER);
+    await added();
+    expect(fake.cluster.calls).toEqual([CRASH_N4]);
+  });
+
+  test("do not delay a line that is typed or pasted later", async () => {
+    await paste("add\rcrash n4\r");
+    await fake.advance(PASTE_GAP_MS);
+    await paste("heal\r");
+    await fake.advance(PASTE_GAP_MS);
+    await type("heal", ENTER);
+    expect(fake.cluster.calls).toEqual(["heal", "heal"]);
+    await added();
+    expect(fake.cluster.calls).toEqual(["heal", "heal", CRASH_N4]);
+  });
+
+  test("are told from keys that are typed quickly", async () => {
+    await type("add", ENTER, "heal", ENTER);
+    expect(fake.cluster.calls).toEqual(["heal"]);
+  });
+
+  test("go on after a line that fails", async () => {
+    await paste("crash n9\rheal\r");
+    expect(fake.cluster.calls).toEqual(["heal"]);
+  });
+
+  test.each([
+    ["Ctrl-C", [CTRL_C], ["close"]],
+    ["Ctrl-C on a line with text", ["x", CTRL_C], []],
+    ["quit", ["quit", ENTER], ["close"]],
+  ])("are dropped and counted on %s", async (_, keys, calls) => {
+    await paste("add\rcrash n1\rheal\r");
+    await fake.advance(PASTE_GAP_MS);
+    await type(...keys);
+    await added();
+    expect(fake.cluster.calls).toEqual(calls);
+    expect(terminal().text()).toContain("2 pasted lines were not run");
+  });
+
+  test("run up to a pasted `quit`", async () => {
+    await paste("add\rcrash n4\rquit\rheal\r");
+    await added();
+    expect(await ended).toBe(0);
+    expect(fake.cluster.calls).toEqual([CRASH_N4, "close"]);
+  });
+
+  test("are dropped and counted beyond the limit of the queue", async () => {
+    await paste(`add\r${"#\r".repeat(WAITING_LINES_MAX - 1)}crash n4\rheal\rheal\r`);
+    await added();
+    expect(fake.cluster.calls).toEqual([CRASH_N4]);
+    expect(above()).toContain("the last 2 pasted lines were not run");
   });
 });
 

@@ -74,6 +74,13 @@ describe("a line at the prompt", () => {
     ["crash leader!", fault({ type: "crash", nodes: ["leader"] }, { force: true })],
     ["crash leader !", fault({ type: "crash", nodes: ["leader"] }, { force: true })],
     ["heal", { type: "heal" }],
+    ["heal all", { type: "heal" }],
+    ["heal n2", { type: "healNode", node: "n2" }],
+    ["heal leader", { type: "healNode", node: "leader" }],
+    ["keys", { type: "keys", prefix: "" }],
+    [' keys "" ', { type: "keys", prefix: "" }],
+    ["keys config/", { type: "keys", prefix: "config/" }],
+    ['keys "a k"', { type: "keys", prefix: "a k" }],
     ["put a 1", { type: "put", key: "a", value: "1" }],
     ["put a/b.c some text # all of it", { type: "put", key: "a/b.c", value: "some text # all of it" }],
     ['put "a key" "in quotes "', { type: "put", key: "a key", value: "in quotes " }],
@@ -140,7 +147,14 @@ describe("an invalid line is reported with its column and what was expected", ()
     ["put", "4: expected a key, but the line ends here."],
     ["put a", "6: expected a value, but the line ends here."],
     ["get a b", '7: expected the end of the line, but found "b".'],
-    ["heal n2", "6: expected the end of the line"],
+    ["heal n9", '6: expected a node (n1 n2 n3 leader follower), the end of the line or "all"'],
+    ["heal n1 n2", "9: expected the end of the line"],
+    ["keys a b", '8: expected the end of the line, but found "b".'],
+    ["revive n2", 'Did you mean "restart"?'],
+    ["unpause n2", 'Did you mean "resume"?'],
+    ["unblock", 'Did you mean "heal"?'],
+    ["unclog n2", 'Did you mean "heal"?'],
+    ["list", 'Did you mean "keys"?'],
     ["drop held any", "1: drop needs virtual time"],
     ["duplicate held any", "1: duplicate needs virtual time"],
     ["hold any", "1: hold needs virtual time"],
@@ -155,6 +169,17 @@ describe("an invalid line is reported with its column and what was expected", ()
     const lines = problemLines(translatorFor("en"), unknown.problem, NODES);
     for (const word of PROMPT_KEYWORDS) expect(lines[1]).toContain(word);
     expect(problemLines(translatorFor("en"), mistaken.problem, NODES)).toContain("For example: pause n2 3s");
+  });
+
+  test.each(["lock", "unlock"])("for `%s`, with the command that takes locks instead of a fault", (word) => {
+    expect(problemLines(translatorFor("en"), { type: "unknownCommand", column: 1, keyword: word }, NODES)).toEqual([
+      `there is no command "${word}".`,
+      expect.stringContaining("graft lock"),
+    ]);
+  });
+
+  test.each(LANGUAGES)("for a simulated fault, with a command that an installed package has, in %s", (language) => {
+    expect(errorText("suspend n1 2s", language)).toContain("graft simulate --scenario");
   });
 
   test("in Chinese, if that is the chosen language", () => {
@@ -258,6 +283,9 @@ describe("tab completion", () => {
     ["disk n3 fa", ["fails fsync"]],
     ["link n1>", ["all", "n1", "n2", "n3", "leader", "follower"]],
     ["get co", ["color", "count"]],
+    ["ke", ["keys"]],
+    ["keys col", ["color"]],
+    ["heal ", ["all", "n1", "n2", "n3", "leader", "follower"]],
     ["help pa", ["pause", "partition"]],
     ["block Re", ["RequestVote", "RequestVoteAnswer", "ReadIndex", "ReadIndexAnswer"]],
   ])("of %j offers the expected words", (line, words) => expect([...offered(line)].sort()).toEqual([...words].sort()));
