@@ -7,6 +7,7 @@ import type { ClusterOptions } from "../lab/cluster/cluster.ts";
 import type { RunningCluster } from "../lab/console/running-cluster.ts";
 import type { CancellableTimers } from "../lab/dashboard/cancellable-timers.ts";
 import type { Dashboard, DashboardOptions } from "../lab/dashboard/server.ts";
+import type { OutputReaders } from "../lib/node/worker/start-worker.ts";
 import type { EnvVars } from "./args/env-vars.ts";
 
 /** A destination for text. */
@@ -81,5 +82,5 @@ export interface ClusterCommandEnvironment extends JobEnvironment {
   readonly onExit: (callback: () => void) => void;
   /** @throws GraftError INVALID_OPTION if the port is not available */
   readonly openPage: (options: DashboardOptions) => Promise<Dashboard>;
-  readonly startCluster: (options: ClusterOptions) => Promise<RunningCluster>;
+  readonly startCluster: (options: ClusterOptions, output?: OutputReaders) => Promise<RunningCluster>;
 }

@@ -6,6 +6,7 @@
 import { type ErrorCode, type ErrorValues, isGraftError, reasonOf, textPropertyOf } from "../lib/errors.ts";
 import type { Language } from "./language.ts";
 import { CATALOGS, fill, type MessageKey, translatorFor } from "./messages.ts";
+import { quorumClause } from "./quorum-clause.ts";
 import { clipText, printable } from "./text-width.ts";
 
 export interface OperatingError {
@@ -19,7 +20,8 @@ export interface OperatingError {
  * no value, or if the code comes from a later version.
  */
 export function operatingErrorMessage(language: Language, { code, message, values }: OperatingError): string {
-  const allValues = { ...owners(language, values), ...values, ...optionAsFlag(code, values) };
+  const shortage = code === "FAULT_BREAKS_QUORUM" ? { shortage: quorumClause(translatorFor(language), values) } : {};
+  const allValues = { ...owners(language, values), ...shortage, ...values, ...optionAsFlag(code, values) };
   const printed = Object.fromEntries(Object.entries(allValues).map(([key, value]) => [key, printable(String(value))]));
   const catalog = CATALOGS[language];
   const key = keyOf(code, values);

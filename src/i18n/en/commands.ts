@@ -388,7 +388,7 @@ export const EN = {
   "error.NODE_RUNNING": "{node} is running, but this operation needs a node that is down. Nothing was changed.",
   "error.ALREADY_MEMBER": "{node} is a member already; nothing was changed.",
   "error.FAULT_BREAKS_QUORUM":
-    "{fault} would break the quorum: it would leave {left} working together, but {needed} {needed|node is|nodes are} needed. Nothing was changed; force the fault to inject it anyway.",
+    "{fault} would break the quorum: it would leave {shortage}, but {needed} {needed|node is|nodes are} needed. Nothing was changed; force the fault to inject it anyway.",
   "error.LAST_VOTER": "{node} is the last voter and cannot be removed. Nothing was changed.",
   "error.votersSilent":
     "without {node}, too few working voters would be left: there is no answer from {nodes}. Nothing was changed. First restart, replace or remove the voters that are down.",

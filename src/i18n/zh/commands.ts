@@ -365,7 +365,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.NODE_RUNNING": "{node} 正在运行，此操作只适用于已停止的节点；未作任何改动。",
   "error.ALREADY_MEMBER": "{node} 已经是成员；未作任何改动。",
   "error.FAULT_BREAKS_QUORUM":
-    "{fault} 会让集群失去多数派：届时能协同工作的只有 {left}，而至少需要 {needed} 个节点。未作任何改动；确需如此，请强制执行。",
+    "{fault} 会让集群失去多数派：届时{shortage}，而至少需要 {needed} 个节点。未作任何改动；确需如此，请强制执行。",
   "error.LAST_VOTER": "{node} 是最后一个有投票权的成员，移除它集群便不复存在；未作任何改动。",
   "error.votersSilent":
     "移除 {node} 之后，正常工作的投票成员太少：{nodes} 没有应答。未作任何改动。请先重启、替换或移除已停止的成员。",

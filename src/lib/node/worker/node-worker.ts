@@ -14,7 +14,7 @@ import { LeaseCell, newLeaseBuffer } from "../lease-cell.ts";
 import { DRAIN_MS_DEFAULT, LeaseGuard } from "../lease-guard.ts";
 import { thrownByWorker } from "./error-transfer.ts";
 import type { LogLevel, NodeApi, NodeEvent, NodeSettings, NodeWorkerData, PlainError } from "./protocol.ts";
-import { startWorker } from "./start-worker.ts";
+import { type OutputReaders, startWorker } from "./start-worker.ts";
 import { withPreloads } from "./thread-flags.ts";
 
 export interface NodeWorkerOptions extends Omit<NodeSettings, "drainMs"> {
@@ -28,6 +28,7 @@ export interface NodeWorkerOptions extends Omit<NodeSettings, "drainMs"> {
 export interface WorkerScript {
   readonly file: string;
   readonly data?: object;
+  readonly output?: OutputReaders | undefined;
 }
 
 /** When and how a worker exited. */
@@ -79,7 +80,7 @@ export class NodeWorker<Api extends NodeApi = NodeApi> {
     const lease = newLeaseBuffer();
     this.guard = new LeaseGuard(nodeId, new LeaseCell(lease), drainMs);
     const workerData: NodeWorkerData = { ...options, ...script.data, drainMs, lease, events: port2 };
-    this.#worker = startWorker(script.file, { workerData, transferList: [port2], name: nodeId });
+    this.#worker = startWorker(script.file, { workerData, transferList: [port2], name: nodeId }, script.output);
     this.#api = wrap<Api>(nodeEndpoint(this.#worker));
     port1.on("message", (event: NodeEvent) => this.handle(event));
     this.#worker.on("error", (error: unknown) => {

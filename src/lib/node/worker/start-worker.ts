@@ -7,6 +7,7 @@
  */
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
+import type { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { type ResourceLimits, Worker, type WorkerOptions } from "node:worker_threads";
 import { GraftError } from "../../errors.ts";
@@ -15,11 +16,24 @@ import { withThreadFlags } from "./thread-flags.ts";
 /** V8 turns this into two semi-spaces of 4 MB. Larger ones would not help, because what survives them is the log. */
 const WORKER_LIMITS: ResourceLimits = { maxYoungGenerationSizeMb: 12 };
 
-type StartOptions = Pick<WorkerOptions, "name" | "workerData" | "transferList">;
+type StartOptions = Pick<WorkerOptions, "name" | "workerData" | "transferList" | "stdout" | "stderr">;
+
+/** Each function must read that stream of a thread to its end. A stream without one goes to the process's own. */
+export interface OutputReaders {
+  readonly stdout?: (source: Readable) => void;
+  readonly stderr?: (source: Readable) => void;
+}
 
 /** @throws GraftError WORKER_NOT_FOUND */
-export function startWorker(file: string, options: StartOptions): Worker {
-  return startThread(workerFile(file), options);
+export function startWorker(file: string, options: StartOptions, { stdout, stderr }: OutputReaders = {}): Worker {
+  const worker = startThread(workerFile(file), {
+    ...options,
+    stdout: stdout !== undefined,
+    stderr: stderr !== undefined,
+  });
+  stdout?.(worker.stdout);
+  stderr?.(worker.stderr);
+  return worker;
 }
 
 /**
