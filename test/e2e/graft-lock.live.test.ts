@@ -86,6 +86,31 @@ describe.concurrent("the program that graft runs under a lock", () => {
     expect(await holder.kill("SIGTERM")).toMatchObject({ code: 143, stderr: "" });
   });
 
+  test.for([
+    ["en", /Ctrl-Z is ignored: .* keeps running/],
+    ["zh", /已忽略 Ctrl-Z/],
+  ] as const)(
+    "keeps running after Ctrl-Z, which graft says in one line in the language %s",
+    async ([language, note]) => {
+      const program = script("console.log('up'); process.stdin.resume()");
+      const holder = cluster.spawn([
+        "lock",
+        `ctrl-z-${language}`,
+        "--lang",
+        language,
+        "--timeout",
+        "30s",
+        "--",
+        ...program,
+      ]);
+      await holder.prints(/up/);
+      holder.child.kill("SIGTSTP");
+      await holder.prints(note);
+      holder.child.stdin.end();
+      expect(await holder.ended).toMatchObject({ code: 0, stderr: expect.stringMatching(/^graft lock: .*\n$/) });
+    },
+  );
+
   test("can itself run graft kv put while GRAFT_TTL is set for the lock", async () => {
     const args = ["lock", "nested", "--", process.execPath, GRAFT, "kv", "put", "nested", "1"];
     const { code, stderr } = await cluster.spawn(args, { GRAFT_TTL: "1m", GRAFT_TIMEOUT: "30s" }).ended;

@@ -12,7 +12,7 @@ import type { StoppableEnvironment } from "../environment.ts";
 
 export const STOP_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-const ECHO_MS = 100;
+export const ECHO_MS = 100;
 
 export class StopSignals {
   readonly #nowMs: () => number;

@@ -37,6 +37,7 @@ export const LOCK_EN = {
   waiting: "waiting for {name}; graft locks shows who holds it.",
   busy: "the lock {name} was not granted in time; the program was not run.",
   notStarted: "the program {program} cannot be started ({reason}).",
+  notSuspended: 'Ctrl-Z is ignored: {program} keeps running, even if the shell says "Stopped".',
   leftProcesses:
     '{program} left processes in the background, which were stopped. Let it wait for them, as the shell\'s "wait" does.',
   watchdogDied: "the watchdog process ended ({reason}), so the program was killed.",

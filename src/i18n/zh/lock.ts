@@ -36,6 +36,7 @@ export const LOCK_ZH = {
   waiting: "正在等待 {name}；可用 graft locks 查看持有者。",
   busy: "未能及时获得锁 {name}；程序没有运行。",
   notStarted: "无法启动程序 {program}（{reason}）。",
+  notSuspended: "已忽略 Ctrl-Z：即使 shell 显示“已停止”，{program} 也仍在运行。",
   leftProcesses: "{program} 退出时留下了后台进程，这些进程已被终止。请让程序等待它们结束，例如使用 shell 的 wait。",
   watchdogDied: "看门狗进程已退出（{reason}），因此程序已被终止。",
 

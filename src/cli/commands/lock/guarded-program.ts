@@ -9,13 +9,16 @@ import { type StdioOptions, spawn } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { printable } from "../../../i18n/text-width.ts";
 import { type Grant, remainingMsOf } from "../../../lib/client/claims/work.ts";
 import { onAbort } from "../../../lib/platform/signals.ts";
-import { onSignal } from "../../framework/this-process.ts";
+import type { CommandRun } from "../../framework/define-command.ts";
+import { thisProcess } from "../../framework/this-process.ts";
 import { INHERITED_DESCRIPTORS, stdioWith } from "../../inherited/descriptors.ts";
+import { relaySignals } from "./signal-relay.ts";
+import { lockTranslator } from "./text.ts";
 import {
   type ClockReading,
-  FORWARDED_SIGNALS,
   later,
   readClocks,
   signalGroup,
@@ -51,6 +54,7 @@ export function deadlineOf(
 
 /** Resolves when the program's process group is gone. If the watchdog dies first, kills the group and rejects. */
 export function runGuarded(
+  run: CommandRun,
   grant: Grant,
   settings: GuardSettings,
   onStart: (pid: number) => void,
@@ -70,10 +74,13 @@ export function runGuarded(
   sendDeadline();
   const timer = setInterval(sendDeadline, ttlMs / DEADLINES_PER_TTL);
   const stopWatching = onAbort(grant.lost, () => send({ type: "lost" }));
-  const releases = FORWARDED_SIGNALS.map((signal) => onSignal(signal, () => send({ type: "signal", signal })));
+  const stopRelaying = relaySignals(thisProcess, {
+    forward: (signal) => send({ type: "signal", signal }),
+    onIgnoredSuspend: () =>
+      run.printError(lockTranslator(run.language)("notSuspended", { program: printable(argv[0] ?? "") })),
+  });
+  const releases = [stopRelaying];
   if (settings.stop) releases.push(onAbort(settings.stop, () => send({ type: "lost" })));
-  // Ctrl-Z would stop the renewals but not the program.
-  releases.push(onSignal("SIGTSTP", () => undefined));
 
   return new Promise<ProgramOutcome>((resolve, reject) => {
     let pid: number | null = null;

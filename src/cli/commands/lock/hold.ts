@@ -2,7 +2,7 @@
  * `graft lock` and `graft elect`: run a program while holding a lock or leading an election.
  *
  * The program shares the standard streams, so these commands print nothing of their own unless something fails,
- * `--json` is given, or a person waits at a terminal.
+ * `--json` is given, or a person waits at a terminal or presses Ctrl-Z.
  */
 
 import { constants } from "node:os";
@@ -128,7 +128,7 @@ async function holdAndRun(run: CommandRun, settings: HoldSettings, hold: Hold): 
   const work = async (grant: Grant): Promise<void> => {
     if (wait.signal.aborted) return;
     const { fencingToken } = grant;
-    running = runGuarded(grant, settings, (pid) => run.emitJson("started", { name, fencingToken, pid }));
+    running = runGuarded(run, grant, settings, (pid) => run.emitJson("started", { name, fencingToken, pid }));
     wait.end();
     if ((await running.catch(() => null))?.wasLost) lost.abort(grant.lost.reason ?? lockLost(name, "notRenewed"));
   };

@@ -129,7 +129,7 @@ class ProgramSchedule {
       variables: { GRAFT_DUE_AT: dueAt, GRAFT_TRIGGERED: tick.triggered ? "1" : "0" },
       stop: tick.signal,
     };
-    const running = runGuarded(tick, settings, (pid) =>
+    const running = runGuarded(run, tick, settings, (pid) =>
       run.emitJson("started", { name, dueAt, attempt, fencingToken, pid }),
     );
     const outcome = await running.catch(() => null);
