@@ -47,6 +47,25 @@ describe("NATS credentials and TLS settings", () => {
     [{ NATS_USER: "", NATS_CA: "" }, {}],
   ])("are read from the environment: %j", (env, security) => expect(securityOf(NATS, env)).toEqual(security));
 
+  test.each<[string, keyof EnvVars, object]>([
+    ["--user", "NATS_USER", { user: "flag" }],
+    ["--password", "NATS_PASSWORD", { pass: "flag" }],
+    ["--token", "NATS_TOKEN", { token: "flag" }],
+    ["--nkey", "NATS_NKEY", { nkeyFile: "flag" }],
+    ["--creds", "NATS_CREDS", { credsFile: "flag" }],
+    ["--tlsca", "NATS_CA", { tls: { caFile: "flag" } }],
+    ["--tlscert", "NATS_CERT", { tls: { certFile: "flag" } }],
+    ["--tlskey", "NATS_KEY", { tls: { keyFile: "flag" } }],
+  ])("%s takes precedence over %s", (flag, variable, security) => {
+    expect(securityOf([...NATS, flag, "flag"], { [variable]: "variable" })).toEqual(security);
+  });
+
+  test("a password or a token that is typed takes precedence over the variable that would complete --user or --creds", () => {
+    const env = { NATS_PASSWORD: "variable", NATS_TOKEN: "variable" };
+    expect(securityOf([...NATS, "--user", "me", "--password", "flag"], env)).toEqual({ user: "me", pass: "flag" });
+    expect(securityOf([...NATS, "--creds", "c", "--token", "flag"], env)).toEqual({ credsFile: "c", token: "flag" });
+  });
+
   test("credentials in an option or a URL override those in the environment", () => {
     const env = {
       NATS_USER: "other",
