@@ -97,6 +97,64 @@ test("graft simulate takes a seed of more than ten digits", async () => {
   expect(await parse("simulate --seed 1700000000000")).toMatchObject({ settings: { seed: 1_700_000_000_000 } });
 });
 
+describe("a word that people guess", () => {
+  test.each([
+    ["kv set a 1", "put"],
+    ["kv rm a", "delete"],
+    ["kv delete a --recursive", "--prefix"],
+    ["job unpause report", "resume"],
+    ["limits get", "show"],
+    ["members transfer n2", "lead"],
+    ["namespaces add shop", "create"],
+    ["clients kick alice", "evict"],
+    ["put a 1", "kv put"],
+    ["resume report", "job resume"],
+    ["cluster --nodes 5", "--size"],
+    ["node --nodes=5", "--size"],
+    ["bench --size 5", "--nodes"],
+    ["simulate --size 5", "--nodes"],
+    ["timing --size 5", "--nodes"],
+    ["--server h status", "--nats"],
+  ])("in %j is refused with the hint %s, in both languages", async (line, hint) => {
+    expect(await graft(line)).toEqual({ code: 2, out: "", errors: expect.stringContaining(`did you mean ${hint}?`) });
+    expect((await graft(`--lang zh ${line}`)).errors).toContain(`是不是想写 ${hint}？`);
+    expect(jsonLines((await graft(`--json ${line}`)).out)).toMatchObject([{ values: { suggestion: hint } }]);
+  });
+
+  test.each([
+    ["members revive n2", "run graft node there again"],
+    ["restart", "run graft node there again"],
+    ["unlock a", "graft clients evict"],
+  ])("in %j gets advice, and not the nearest spelling", async (line, advice) => {
+    expect(jsonLines((await graft(`${line} --json`)).out)).toMatchObject([
+      { message: expect.stringContaining(advice), values: { suggestion: null } },
+    ]);
+  });
+
+  const commands = subcommands.flatMap(({ command, modes }) => [command, ...modes]);
+
+  test.each([
+    ["--cluster", "name"],
+    ["--server", "nats"],
+    ["--data-dir", "data"],
+  ])("such as %s leads to --%s in every command that has this flag", (guess, name) => {
+    for (const command of commands.filter(({ flags }) => flags?.some((flag) => flag.name === name)))
+      expect(command.parse([guess, "x"], {}), command.name).toMatchObject({ problem: { suggestion: `--${name}` } });
+  });
+
+  test("is never a name that its command has, and leads only to a subcommand that exists", () => {
+    for (const { flags = [], subcommands: forms = [], synonyms = {} } of commands) {
+      const options = flags.flatMap((flag) => [flag.name, ...(flag.synonyms ?? [])]);
+      expect(options).toEqual([...new Set(options)]);
+      const names = forms.map(({ name }) => name);
+      for (const [guess, meant] of Object.entries(synonyms)) {
+        expect(names).not.toContain(guess);
+        expect(names).toContain(meant.split(" ")[0]);
+      }
+    }
+  });
+});
+
 describe("the selection of a subcommand", () => {
   test.each([
     ["", "graft: no command was given; the commands are cluster, node, "],

@@ -175,7 +175,8 @@ function checkedOption(token: OptionToken, arg: string, flags: readonly Flag[]):
 function unknownOption(arg: string, flags: readonly Flag[]): UsageProblem {
   const option = arg.split("=", 1)[0] ?? arg;
   const names = flags.map(({ name }) => name);
-  const near = suggest(option.replace(/^-+/, ""), names);
+  const guessed = flags.flatMap(({ name, synonyms = [] }) => synonyms.map((synonym) => [synonym, name]));
+  const near = suggest(option.replace(/^-+/, ""), names, Object.fromEntries(guessed));
   return { type: "unknownOption", option, suggestion: near === null ? null : `--${near}` };
 }
 

@@ -4,15 +4,15 @@ import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
 import { type GivenValues, parseName, required, serversOf } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
-import { type Flag, valueFlag } from "./flags.ts";
+import { type Flag, NAME_SYNONYMS, NATS_SYNONYMS, valueFlag } from "./flags.ts";
 import { NATS_FLAGS } from "./nats-flags.ts";
 import { natsSecurityOf } from "./nats-security.ts";
 
 /** Returns the flags that every client has, with the default `timeout`, followed by the command's `own` flags. */
 export const clientFlags = (timeout: string, ...own: readonly Flag[]): readonly Flag[] => [
-  valueFlag("nats", "URL[,URL]", "nats://127.0.0.1:4222", { help: "command.help.nats" }),
+  valueFlag("nats", "URL[,URL]", "nats://127.0.0.1:4222", { help: "command.help.nats", synonyms: NATS_SYNONYMS }),
   ...NATS_FLAGS,
-  valueFlag("name", "NAME", "graft"),
+  valueFlag("name", "NAME", "graft", { synonyms: NAME_SYNONYMS }),
   valueFlag("timeout", "TIME", timeout, { allowed: "allowed.duration" }),
   ...own,
 ];

@@ -24,9 +24,16 @@ export interface Flag {
   readonly variable?: string | null;
   /** If true, an empty value is not refused as missing, and the command checks it. */
   readonly acceptsEmpty?: boolean;
+  /** Names that people guess for this flag. They are refused, with this flag as the suggestion. */
+  readonly synonyms?: readonly string[];
 }
 
 export { CLUSTER_SIZE_MAX, LOG_LEVELS };
+
+/** The synonyms of `--name`, `--nats` and `--data`, which several commands define in their own ways. */
+export const NAME_SYNONYMS: readonly string[] = ["cluster", "cluster-name"];
+export const NATS_SYNONYMS: readonly string[] = ["server", "servers", "url", "endpoints"];
+export const DATA_SYNONYMS: readonly string[] = ["dir", "data-dir"];
 
 export const PROGRAM = "graft-cluster";
 export const SNAPSHOT_EVERY_MIN = 100;
@@ -39,15 +46,15 @@ const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = DEFAULT_TIMI
  * the default is null, the flag's help explains what happens without it.
  */
 export const FLAGS: readonly Flag[] = [
-  { name: "size", value: "N", default: "3" },
-  { name: "name", value: "NAME", default: "graft" },
-  { name: "nats", value: "URL[,URL]", default: null },
+  { name: "size", value: "N", default: "3", synonyms: ["nodes", "replicas"] },
+  { name: "name", value: "NAME", default: "graft", synonyms: NAME_SYNONYMS },
+  { name: "nats", value: "URL[,URL]", default: null, synonyms: NATS_SYNONYMS },
   ...NATS_FLAGS,
   { name: "cluster-key-file", value: "FILE", default: null },
   { name: "broker", value: "embedded|nats-server", default: "embedded" },
   // GRAFT_PORT belongs to `graft dashboard`.
   { name: "port", value: "PORT", default: null, variable: null },
-  { name: "data", value: "DIR", default: null },
+  { name: "data", value: "DIR", default: null, synonyms: DATA_SYNONYMS },
   {
     name: "election-timeout",
     value: "MIN-MAX",
@@ -84,7 +91,7 @@ export function optionKindOf({ value }: Flag): OptionKind {
   return SYNTAX_VALUES.includes(value.replace(",...", "")) || value.includes("|") ? "syntax" : "text";
 }
 
-type FlagDetails = Pick<Flag, "help" | "allowed" | "variable">;
+type FlagDetails = Pick<Flag, "help" | "allowed" | "variable" | "synonyms">;
 
 /** Defines a flag that is specific to one command, or that has a different default there. */
 export const valueFlag = (

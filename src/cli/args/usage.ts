@@ -4,6 +4,7 @@
  */
 
 import { type PlainKey, type Text, type Translate, translateText } from "../../i18n/messages.ts";
+import type { Synonyms } from "../../i18n/suggest.ts";
 import { clipText, printable } from "../../i18n/text-width.ts";
 import { shownValue } from "../../lib/errors.ts";
 import { type Flag, PROGRAM } from "./flags.ts";
@@ -70,7 +71,9 @@ export interface CommandForm {
 export interface CommandSyntax {
   readonly flags?: readonly Flag[];
   readonly subcommands?: readonly CommandForm[];
-  /** What to do instead, for each subcommand that people guess but that does not exist. */
+  /** The subcommand to suggest, for each other word that people guess for it. */
+  readonly synonyms?: Synonyms;
+  /** What to do instead, for each subcommand that people guess and that has no counterpart. */
   readonly guesses?: ReadonlyMap<string, Text>;
 }
 

@@ -1,10 +1,31 @@
 /** `graft` without a known subcommand: lists the subcommands, or suggests the one that was meant. */
+import type { Text } from "../../i18n/messages.ts";
+import type { Synonyms } from "../../i18n/suggest.ts";
 import { parseCommandLine } from "../args/arguments.ts";
 import { COMMON_FLAGS, type Flag } from "../args/flags.ts";
 import { type HelpPage, helpText } from "../args/help.ts";
 import type { CliCommand, LoadedSubcommand } from "../framework/command.ts";
 import { knownCommand } from "../framework/define-command.ts";
 import { thisProcess } from "../framework/this-process.ts";
+
+const SYNONYMS: Synonyms = {
+  put: "kv put",
+  set: "kv put",
+  get: "kv get",
+  health: "status",
+  election: "elect",
+  cron: "schedule",
+  jobs: "schedules",
+  resume: "job resume",
+  nodes: "members",
+  snapshot: "backup",
+  benchmark: "bench",
+};
+
+const GUESSES: ReadonlyMap<string, Text> = new Map([
+  ["unlock", "graft.howToUnlock"],
+  ["restart", "graft.howToRestart"],
+]);
 
 /** `leadingFlags` are accepted before a subcommand. */
 export function overviewCommand(loaded: readonly LoadedSubcommand[], leadingFlags: readonly Flag[]): CliCommand {
@@ -24,12 +45,12 @@ export function overviewCommand(loaded: readonly LoadedSubcommand[], leadingFlag
     ],
     exit: "graft.more",
   };
+  const syntax = { subcommands, synonyms: SYNONYMS, guesses: GUESSES, flags: leadingFlags };
   return {
+    ...syntax,
     name: "graft",
-    subcommands,
-    flags: leadingFlags,
     parse(args, env) {
-      const check = (token?: string): string => knownCommand(token, names);
+      const check = (token?: string): string => knownCommand(token, syntax);
       return parseCommandLine(args, env, leadingFlags, () => check(), check, names);
     },
     help: (translate, program) => helpText(translate, page, program),

@@ -10,7 +10,7 @@
  */
 import type { Language } from "../../i18n/language.ts";
 import type { Text } from "../../i18n/messages.ts";
-import { suggest } from "../../i18n/suggest.ts";
+import { type Synonyms, suggest } from "../../i18n/suggest.ts";
 import { type GivenValues, parseCommandLine } from "../args/arguments.ts";
 import type { EnvVars } from "../args/env-vars.ts";
 import { COMMON_FLAGS } from "../args/flags.ts";
@@ -63,6 +63,7 @@ export interface CommandDefinition<Settings, Environment extends CommandEnvironm
   /** The default is `result`. */
   readonly output?: OutputKind;
   readonly examples: NonNullable<HelpPage["examples"]>;
+  readonly synonyms?: Synonyms;
   readonly guesses?: NonNullable<CommandSyntax["guesses"]>;
   /** The subcommand that runs if none is typed. */
   readonly defaultSubcommand?: string;
@@ -132,7 +133,7 @@ function commandRun(request: CommandRequest<unknown>, environment: CommandEnviro
 
 type Syntax = Pick<
   CommandDefinition<unknown, CommandEnvironment>,
-  "name" | "operands" | "subcommands" | "defaultSubcommand" | "takenBy"
+  "name" | "operands" | "subcommands" | "synonyms" | "guesses" | "defaultSubcommand" | "takenBy"
 >;
 
 function typedCommand(
@@ -148,19 +149,21 @@ function typedCommand(
     return { command: "", operands: positionals, given, badArguments };
   }
   const [token = syntax.defaultSubcommand, ...rest] = positionals;
-  const command = knownCommand(
-    token,
-    subcommands.map((form) => form.name),
-  );
+  const command = knownCommand(token, syntax);
   const foreign = Object.keys(takenBy).filter((option) => !takenBy[option]?.includes(command));
   const option = foreign.find((flag) => given.typed.has(flag));
   if (option !== undefined) throw new UsageError({ type: "notOfCommand", option, command });
   return { command, operands: rest, given: given.withoutVariables(...foreign), badArguments: wrong(command) };
 }
 
-/** @throws UsageError with a suggestion, unless `token` is one of `names` */
-export function knownCommand(token: string | undefined, names: readonly string[]): string {
+/** @throws UsageError with a suggestion, unless `token` is one of the subcommands */
+export function knownCommand(
+  token: string | undefined,
+  { subcommands = [], synonyms, guesses }: CommandSyntax,
+): string {
   if (token === undefined) throw new UsageError({ type: "noCommand" });
+  const names = subcommands.map(({ name }) => name);
   if (names.includes(token)) return token;
-  throw new UsageError({ type: "unknownCommand", value: token, suggestion: suggest(token, names) });
+  const suggestion = guesses?.has(token) ? null : suggest(token, names, synonyms);
+  throw new UsageError({ type: "unknownCommand", value: token, suggestion });
 }

@@ -4,6 +4,9 @@ export const GRAFT_EN = {
   "graft.more":
     "graft COMMAND --help describes a command.\n" +
     "Options can also come from the environment: --data from GRAFT_DATA, --nats from NATS_URL, and so on.",
+  "graft.howToRestart": "a node is restarted on its own host: run graft node there again, with the same --data.",
+  "graft.howToUnlock":
+    "a lock is released when its holder ends. graft locks shows the holder, and graft clients evict ends its lease.",
   "help.usageWithOperands": "Usage: {program} [options] {operands}",
   "allowed.switch": "1, true, yes or on; 0, false, no or off",
   "summary.cluster": "run a whole cluster in one process, and watch it or break it",

@@ -8,7 +8,7 @@ import type { RescuePlan } from "../../../lib/node/restore/rescue.ts";
 import { runRescue } from "../../../lib/node/restore/rescue-thread.ts";
 import { toHalfWidth } from "../../../lib/platform/full-width.ts";
 import { fileName, optionalFlag } from "../../args/arguments.ts";
-import { switchFlag, valueFlag } from "../../args/flags.ts";
+import { DATA_SYNONYMS, switchFlag, valueFlag } from "../../args/flags.ts";
 import type { CommandEnvironment, InputStream } from "../../environment.ts";
 import type { CliCommand } from "../../framework/command.ts";
 import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
@@ -38,7 +38,7 @@ export const RESCUE_COMMAND: CliCommand<RescueSettings, RescueEnvironment> = def
   summary: text("rescue.summary"),
   intro: text("rescue.intro"),
   flags: [
-    valueFlag("data", "DIR", null, { help: text("rescue.data") }),
+    valueFlag("data", "DIR", null, { help: text("rescue.data"), synonyms: DATA_SYNONYMS }),
     valueFlag("state-machine", "FILE", null, { help: text("rescue.stateMachine") }),
     MAX_TTL_FLAG,
     switchFlag("yes", { help: text("rescue.yes") }),

@@ -4,7 +4,7 @@
  */
 import { restoreBackup } from "../../../lib/node/restore/restore.ts";
 import { optionalFlag, parseName } from "../../args/arguments.ts";
-import { valueFlag } from "../../args/flags.ts";
+import { DATA_SYNONYMS, NAME_SYNONYMS, valueFlag } from "../../args/flags.ts";
 import { sourceOf } from "../../args/standard-streams.ts";
 import type { CliCommand } from "../../framework/command.ts";
 import { defineCommand } from "../../framework/define-command.ts";
@@ -20,8 +20,8 @@ export const RESTORE_COMMAND: CliCommand = defineCommand({
   intro: text("restore.intro"),
   operands: "FILE",
   flags: [
-    valueFlag("data", "DIR", null, { help: text("restore.data") }),
-    valueFlag("name", "NAME", null, { help: text("restore.name") }),
+    valueFlag("data", "DIR", null, { help: text("restore.data"), synonyms: DATA_SYNONYMS }),
+    valueFlag("name", "NAME", null, { help: text("restore.name"), synonyms: NAME_SYNONYMS }),
     valueFlag("id", "ID", null, { help: text("restore.id") }),
     MAX_TTL_FLAG,
   ],

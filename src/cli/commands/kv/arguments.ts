@@ -80,6 +80,22 @@ export const KV_SYNTAX = {
     { name: "watch", synopsis: "watch [PREFIX]", help: kvText("help.watch") },
     { name: "import", synopsis: "import FILE", help: kvText("help.import") },
   ],
+  synonyms: {
+    set: "put",
+    write: "put",
+    read: "get",
+    cat: "get",
+    del: "delete",
+    rm: "delete",
+    remove: "delete",
+    unset: "delete",
+    decr: "increment",
+    decrement: "increment",
+    ls: "list",
+    keys: "list",
+    scan: "list",
+    export: "list --json",
+  },
   flags: clientFlags(
     "5s",
     NAMESPACE_FLAG,
@@ -88,12 +104,13 @@ export const KV_SYNTAX = {
     valueFlag("expect", "REVISION"),
     switchFlag("absent"),
     // A variable must never turn the deletion of one key into that of many.
-    switchFlag("prefix", { help: kvText("help.prefix"), variable: null }),
+    switchFlag("prefix", { help: kvText("help.prefix"), variable: null, synonyms: ["recurse", "recursive"] }),
     // GRAFT_TTL belongs to `graft lock`. A program under the lock inherits it, and must not write keys that expire.
     valueFlag("ttl", "TIME", null, {
       help: kvText("help.ttl"),
       allowed: kvText("allowed.ttl"),
       variable: "GRAFT_KV_TTL",
+      synonyms: ["ex", "expire", "expires"],
     }),
     valueFlag("after", "CURSOR", null, { help: kvText("help.after"), allowed: kvText("allowed.after") }),
     ...sharedFlags("duration"),

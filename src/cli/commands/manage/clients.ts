@@ -23,6 +23,7 @@ export const CLIENTS_COMMAND = defineCommand({
     { name: "list", synopsis: "list", help: text("clients.list") },
     { name: "evict", synopsis: "evict CLIENT|LEASE [--now]", help: text("clients.evict") },
   ],
+  synonyms: { ls: "list", kick: "evict", kill: "evict", remove: "evict", revoke: "evict" },
   defaultSubcommand: "list",
   flags: clientFlags(
     "10s",

@@ -26,6 +26,7 @@ export const LIMITS_COMMAND = defineCommand({
     { name: "show", synopsis: "show", help: text("limits.show") },
     { name: "set", synopsis: "set LIMIT=VALUE...", help: text("limits.set") },
   ],
+  synonyms: { get: "show", list: "show", ls: "show", put: "set" },
   defaultSubcommand: "show",
   flags: clientFlags("10s", NAMESPACE_FLAG),
   examples: [["set --namespace shop storeBytes=4GiB leaseTtlMs=1m", text("limits.example")]],

@@ -18,9 +18,12 @@ export const MEMBERS_SYNTAX = {
     { name: "remove", synopsis: "remove ID", help: "members.help.command.remove" },
     { name: "lead", synopsis: "lead [ID]", help: "members.help.command.lead" },
   ],
+  synonyms: { ls: "list", rm: "remove", delete: "remove", transfer: "lead", "move-leader": "lead" },
   guesses: new Map<string, Text>([
     ["add", "members.howToJoin"],
     ["join", "members.howToJoin"],
+    ["revive", "graft.howToRestart"],
+    ["restart", "graft.howToRestart"],
   ]),
   flags: clientFlags("10s"),
   flagHelp: { timeout: "members.help.timeout" },

@@ -33,6 +33,7 @@ export const NAMESPACES_COMMAND = defineCommand<ClusterTarget & { readonly reque
     { name: "create", synopsis: "create NAMESPACE [LIMIT=VALUE...]", help: text("namespaces.create") },
     { name: "delete", synopsis: "delete NAMESPACE --yes", help: text("namespaces.delete") },
   ],
+  synonyms: { ls: "list", add: "create", rm: "delete", remove: "delete" },
   defaultSubcommand: "list",
   flags: clientFlags("10s", switchFlag("yes", { help: text("help.yes") })),
   takenBy: { yes: ["delete"] },

@@ -17,7 +17,7 @@ import {
 } from "../../args/arguments.ts";
 import { parseDuration, parseWaitMs } from "../../args/duration.ts";
 import type { EnvVars } from "../../args/env-vars.ts";
-import { CLUSTER_SIZE_MAX, type Flag, sharedFlags, valueFlag } from "../../args/flags.ts";
+import { CLUSTER_SIZE_MAX, type Flag, NATS_SYNONYMS, sharedFlags, valueFlag } from "../../args/flags.ts";
 import { parseLimitValue } from "../../args/limit-values.ts";
 import { NATS_FLAGS } from "../../args/nats-flags.ts";
 import { natsSecurityOf } from "../../args/nats-security.ts";
@@ -69,10 +69,10 @@ const RAFT_FLAGS = [
 
 export const NODE_FLAGS: readonly Flag[] = [
   valueFlag("protocol", "raft|graft", "raft"),
-  valueFlag("data", "DIR"),
-  valueFlag("name", "NAME", "graft"),
-  valueFlag("size", "N", "3"),
-  valueFlag("nats", "URL[,URL]", "nats://127.0.0.1:4222"),
+  ...sharedFlags("data"),
+  ...sharedFlags("name"),
+  ...sharedFlags("size"),
+  valueFlag("nats", "URL[,URL]", "nats://127.0.0.1:4222", { synonyms: NATS_SYNONYMS }),
   valueFlag("id", "ID"),
   ...NATS_FLAGS,
   ...sharedFlags("election-timeout", "heartbeat"),

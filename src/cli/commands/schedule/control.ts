@@ -54,6 +54,18 @@ export const JOB_COMMAND = defineCommand({
   summary: scheduleText("job.summary"),
   intro: scheduleText("job.intro"),
   subcommands: VERBS.map((name) => ({ name, synopsis: `${name} NAME`, help: scheduleText(`job.${name}`) })),
+  synonyms: {
+    unpause: "resume",
+    enable: "resume",
+    suspend: "pause",
+    disable: "pause",
+    run: "trigger",
+    retry: "trigger",
+    kill: "cancel",
+    rm: "remove",
+    delete: "remove",
+    logs: "history",
+  },
   flags: clientFlags(
     "5s",
     NAMESPACE_FLAG,
