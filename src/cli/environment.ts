@@ -13,6 +13,8 @@ import type { EnvVars } from "./args/env-vars.ts";
 /** A destination for text. */
 export interface Output {
   readonly isTTY?: boolean | undefined;
+  /** Whether the terminal understands no escape sequences, as `TERM=dumb` says. */
+  readonly isDumb?: boolean;
   /** The width of a terminal. It is 0 or undefined if the terminal does not report its size. */
   readonly columns?: number | undefined;
   readonly rows?: number | undefined;

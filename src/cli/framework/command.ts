@@ -77,8 +77,8 @@ export async function runCommand<Settings, Environment extends CommandEnvironmen
   environment: NoInfer<Environment>,
   program: string = command.name,
 ): Promise<ExitCode> {
-  const stdout = new GuardedOutput(environment.stdout);
-  const stderr = new GuardedOutput(environment.stderr);
+  const stdout = new GuardedOutput(environment.stdout, environment.env);
+  const stderr = new GuardedOutput(environment.stderr, environment.env);
   const invocation = refuseGarbled(command.parse(environment.args, environment.env), environment);
   const translate = translatorFor(invocation.language);
   const exitCode = await respond(command, invocation, { program, translate, stdout, stderr }, environment);

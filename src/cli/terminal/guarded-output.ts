@@ -4,6 +4,7 @@
  *
  * A reader that has merely gone away does not count as a failure.
  */
+import type { EnvVars } from "../args/env-vars.ts";
 import type { Output, OutputStream } from "../environment.ts";
 
 /** A command that can wait for its reader buffers this much first, so that a slow script still gets a whole burst. */
@@ -15,7 +16,11 @@ export const OUTPUT_BACKLOG_MAX = 32 * 1024 * 1024;
  */
 const READER_LEFT: readonly (string | undefined)[] = ["EPIPE", "EOF", "ECONNRESET", "EIO"];
 
+/** Whether text that was written to `output` can be redrawn or erased. */
+export const canMoveCursor = ({ isTTY, isDumb }: Output): boolean => isTTY === true && isDumb !== true;
+
 export class GuardedOutput implements Output {
+  readonly isDumb: boolean;
   /** True if the command was stopped while it waited for the reader, and so has not printed all that happened. */
   wasWaitAborted = false;
   readonly #stream: OutputStream;
@@ -25,7 +30,8 @@ export class GuardedOutput implements Output {
   /** Text to put before the next write. */
   #prefix = "";
 
-  constructor(stream: OutputStream) {
+  constructor(stream: OutputStream, { TERM }: EnvVars = {}) {
+    this.isDumb = TERM === "dumb";
     this.#stream = stream;
     stream.on("error", (error: NodeJS.ErrnoException) => this.#break(error));
     stream.on("drain", () => this.#endWait());

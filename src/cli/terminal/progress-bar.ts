@@ -1,7 +1,8 @@
-/** Shows the progress of a transfer on one line of a terminal. It writes nothing to any other kind of stream. */
+/** Shows the progress of a transfer on one line of a terminal. It writes nothing where that line cannot be redrawn. */
 import { formatBytes } from "../../i18n/format.ts";
 import { clipText } from "../../i18n/text-width.ts";
 import type { Output } from "../environment.ts";
+import { canMoveCursor } from "./guarded-output.ts";
 
 const REDRAW_MS = 100;
 const BAR_COLUMNS = 24;
@@ -25,7 +26,7 @@ export class ProgressBar {
   /** A new `amount` under the same label is drawn only now and then. */
   showText(label: string, amount: string): void {
     const atMs = this.#nowMs();
-    if (this.#output.isTTY !== true || (this.#drawn?.label === label && atMs - this.#drawn.atMs < REDRAW_MS)) return;
+    if (!canMoveCursor(this.#output) || (this.#drawn?.label === label && atMs - this.#drawn.atMs < REDRAW_MS)) return;
     this.#drawn = { label, atMs };
     const line = `${label} ${amount}`;
     // A line that wraps could not be erased.

@@ -80,6 +80,7 @@ export const STATUS_EN = {
   waits: "{node}: {wait}",
   store: "Store: {usage}",
   namespace: "Namespace {namespace}: {usage}",
+  moreLines: "{count} more lines do not fit. graft status without --watch shows them.",
   moreNamespaces: "graft namespaces shows {count} more.",
   namespacesRefused:
     "Namespaces do not work: NATS does not let {node} subscribe to {subject}. graft nats-config prints the permissions that they need.",

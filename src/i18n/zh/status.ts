@@ -71,6 +71,7 @@ export const STATUS_ZH = {
   waits: "{node}：{wait}",
   store: "存储：{usage}",
   namespace: "命名空间 {namespace}：{usage}",
+  moreLines: "还有 {count} 行显示不下，可用不带 --watch 的 graft status 查看。",
   moreNamespaces: "其余 {count} 个可用 graft namespaces 查看。",
   namespacesRefused: "命名空间不可用：NATS 不允许 {node} 订阅 {subject}。所需权限可用 graft nats-config 生成。",
   usage: "大小 {size}，配额 {quota}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",

@@ -6,18 +6,20 @@ import { failureMessage } from "../../../i18n/error-message.ts";
 import { formatTime } from "../../../i18n/format.ts";
 import { textsOf } from "../../../i18n/messages.ts";
 import { statusTranslator } from "../../../i18n/status-messages.ts";
-import { clipSpans, span } from "../../../lab/cluster/text/span.ts";
 import { isGraftError } from "../../../lib/errors.ts";
 import { openOperatorChannel } from "../../../lib/operations/operator/channel.ts";
 import type { ClusterStatus } from "../../../lib/operations/operator/cluster-status.ts";
 import { requestStatusWithJobs } from "../../../lib/operations/operator/status.ts";
+import { abortable, unlessAborted } from "../../../lib/platform/signals.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
-import type { JobEnvironment, StoppableEnvironment, WallClockSource } from "../../environment.ts";
+import type { JobEnvironment, WallClockSource } from "../../environment.ts";
 import { type ExitCode, reportFailure } from "../../framework/command.ts";
 import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
-import { thisProcess } from "../../framework/this-process.ts";
+import { suspendGroup, thisProcess } from "../../framework/this-process.ts";
 import { isInBackground } from "../../inherited/background.ts";
+import { fitLines } from "../../terminal/fit-lines.ts";
+import { canMoveCursor } from "../../terminal/guarded-output.ts";
 import { failureFields } from "../../terminal/json-lines.ts";
 import { Screen, terminalSize } from "../../terminal/screen.ts";
 import { isShortOfMemory, statusLines } from "../../terminal/status-lines.ts";
@@ -32,10 +34,7 @@ export interface StatusSource {
   close(): Promise<void>;
 }
 
-export interface StatusEnvironment
-  extends StoppableEnvironment,
-    WallClockSource,
-    Pick<JobEnvironment, "isInBackground"> {
+export interface StatusEnvironment extends JobEnvironment, WallClockSource {
   readonly connect: (target: ClusterTarget) => Promise<StatusSource>;
 }
 
@@ -47,7 +46,7 @@ export const STATUS_COMMAND = defineCommand<StatusSettings, StatusEnvironment>({
   name: "graft status",
   summary: text("summary"),
   intro: text("intro"),
-  flags: clientFlags("2s", switchFlag("watch", { help: text("help.watch") })),
+  flags: clientFlags("2s", switchFlag("watch", { help: text("help.watch"), synonyms: ["follow"] })),
   flagHelp: { timeout: text("help.timeout") },
   examples: [["--name billing --watch", text("example")]],
   exit: text("exit"),
@@ -68,6 +67,7 @@ export const STATUS_COMMAND = defineCommand<StatusSettings, StatusEnvironment>({
   processEnvironment: () => ({
     ...thisProcess,
     isInBackground,
+    suspend: suspendGroup,
     async connect({ nats: servers, security, name: cluster, timeoutMs }) {
       const channel = await openOperatorChannel({ ...security, servers, cluster, name: "graft-status" });
       return { status: () => requestStatusWithJobs(channel, timeoutMs), close: () => channel.close() };
@@ -95,15 +95,25 @@ interface Round {
 
 /**
  * A terminal is redrawn, a pipe gets the status whenever more than its numbers change, and `--json` gets every round.
- * A background job prints as into a pipe, and leaves its last table alone, because the shell has written below it.
+ * A dumb terminal and a background job print as into a pipe. After Ctrl-Z the last table is left alone, because the
+ * shell writes below it.
  */
 async function watch(run: CommandRun, source: StatusSource, environment: StatusEnvironment): Promise<ExitCode> {
-  const signalled = new AbortController();
-  const stops = new StopSignals(environment, () => signalled.abort());
-  run.stdout.whenBroken(() => stops.requestStop());
-  const mayDraw = (): boolean => run.stdout.isTTY && !run.json && !environment.isInBackground();
+  const stopped = new AbortController();
+  const stops = new StopSignals(environment, () => stopped.abort());
+  run.stdout.whenBroken(() => stopped.abort());
+  // `Promise.race` with a promise that lives as long as the watch would keep the result of every round.
+  const unlessStopped = <T>(promise: Promise<T>): Promise<T | null> =>
+    unlessAborted(abortable(promise, stopped.signal), stopped.signal);
+  const isLive = canMoveCursor(run.stdout) && !run.json;
+  const mayDraw = (): boolean => isLive && !environment.isInBackground();
   const screen = new Screen(run.stdout, false);
-  const stopped = stops.stop.then(() => null);
+  const suspend = (): void => {
+    screen.forget();
+    environment.suspend();
+  };
+  const releaseSuspend = isLive ? environment.onSignal("SIGTSTP", suspend) : null;
+  const moreText = (count: number): string => statusTranslator(run.language)("moreLines", { count });
   let last: Round | null = null;
   let cancel = (): void => undefined;
   try {
@@ -111,23 +121,23 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
       const due = new Promise<"due">((resolve) => {
         cancel = environment.timers.after(WATCH_MS, () => resolve("due"));
       });
-      const round = await Promise.race([nextRound(run, source), stopped]);
+      const round = await unlessStopped(nextRound(run, source));
       if (round === null) break;
       run.emitJson(...round.json);
       const lines = [formatTime(environment.wallMs()), ...round.lines];
-      const { columns, rows } = terminalSize(run.stdout);
-      if (mayDraw()) screen.draw(lines.slice(0, rows - 1).map((line) => clipSpans([span(line)], columns - 1)));
+      if (mayDraw()) screen.draw(fitLines(lines, terminalSize(run.stdout), moreText));
       else {
         screen.forget();
         if (round.essence !== last?.essence) run.print(`${lines.join("\n")}\n`);
       }
       last = round;
-      await run.stdout.waitForReader(signalled.signal);
-      if ((await Promise.race([due, stopped])) === null) break;
+      await run.stdout.waitForReader(stopped.signal);
+      if ((await unlessStopped(due)) === null) break;
     }
   } finally {
     cancel();
     stops.close();
+    releaseSuspend?.();
     if (mayDraw()) screen.erase();
     else screen.forget();
   }

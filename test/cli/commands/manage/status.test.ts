@@ -1,4 +1,6 @@
 /** What `graft status` prints and how it exits, for made-up answers and in virtual time. */
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { expect, test } from "vitest";
 import { STATUS_COMMAND } from "../../../../src/cli/commands/manage/status.ts";
 import { parseListenAddress } from "../../../../src/cli/commands/node/listen-address.ts";
@@ -7,6 +9,7 @@ import { natsRefused, natsUnreachable } from "../../../../src/lib/nats/errors.ts
 import type { ClusterStatus } from "../../../../src/lib/operations/operator/cluster-status.ts";
 import { judged, statusOf } from "../../../lib/operations/operator/statuses.ts";
 import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines } from "../../fake-environment.ts";
+import { FakeTerminal } from "../../fake-terminal.ts";
 
 const healthyAt = (appliedIndex: number) => judged(["n1", "n2", "n3"].map((id) => statusOf(id, { appliedIndex })));
 const alarms = [{ type: "diskSlow", node: "n2", message: "", values: { syncMs: 200 } }] as const;
@@ -117,15 +120,69 @@ test("when its output is a pipe, status --watch prints the status only when it c
   expect(fake.timersArmed).toBe(0);
 });
 
-test("status --watch on a terminal cuts lines to its width, and at exit shows the cursor and prints the last status", async () => {
+test("status --watch on a terminal breaks lines between words, and at exit shows the cursor and prints the last status", async () => {
   const { fake, exitCode } = start({ args: ["--watch"], terminal: { columns: 30, rows: 24 } }, DEGRADED, healthyAt(10));
   await fake.settle();
-  expect(fake.stdout.take()).toContain("The cluster graft has a lead…");
+  const terminal = new FakeTerminal(30);
+  terminal.write(fake.stdout.take());
+  expect(terminal.text()).toContain("The cluster graft has a\nleader and a majority, but\n");
+  expect(terminal.text().replaceAll("\n", " ")).toMatch(/ALARM: .* throttled or shared\.$/);
   await fake.advance(1000);
   fake.stdout.take();
   fake.signal("SIGINT");
   expect(await exitCode).toBe(0);
   expect(fake.stdout.text.split("\x1b[?25h")[1]).toContain("The cluster graft is healthy. n1 leads term 2.");
+});
+
+test.each([
+  ["en", "5 more lines do not fit."],
+  ["zh", "还有 5 行显示不下"],
+])("status --watch says how many lines a low window hides, in the language %s", async (language, note) => {
+  const { fake } = start({ args: ["--watch", "--lang", language], terminal: { columns: 100, rows: 7 } }, DEGRADED);
+  await fake.settle();
+  expect(fake.stdout.text.trimEnd().split("\n").slice(4, 6)).toEqual([
+    expect.stringMatching(/^n1 /),
+    expect.stringContaining(note),
+  ]);
+});
+
+test("on a dumb terminal, status --watch prints as into a pipe", async () => {
+  const options = { args: ["--watch"], env: { TERM: "dumb" }, terminal: { columns: 80, rows: 24 } };
+  const { fake, exitCode } = start(options, healthyAt(9), healthyAt(10), DEGRADED);
+  await fake.settle();
+  await fake.advance(2000);
+  fake.signal("SIGINT");
+  await exitCode;
+  expect(fake.stdout.text).not.toContain("\x1b");
+  expect(fake.stdout.text.match(/is healthy|needs attention/g)).toEqual(["is healthy", "needs attention"]);
+});
+
+test("status --watch keeps no status of an earlier round", async () => {
+  const fake = new FakeEnvironment({ args: ["--watch", "--json"] });
+  const answers: WeakRef<ClusterStatus>[] = [];
+  const status = async (): Promise<ClusterStatus> => {
+    const answer = healthyAt(answers.length);
+    answers.push(new WeakRef(answer));
+    return answer;
+  };
+  const connect = async () => ({ status, close: async () => undefined });
+  const exitCode = runCommand(STATUS_COMMAND, { ...fake.environment, wallMs: () => 0, connect });
+  await fake.settle();
+  await fake.advance(20_000);
+  setFlagsFromString("--expose-gc");
+  runInNewContext("gc")();
+  expect(answers).toHaveLength(21);
+  expect(answers.slice(0, -2).filter((answer) => answer.deref() !== undefined)).toHaveLength(0);
+  fake.signal("SIGINT");
+  expect(await exitCode).toBe(0);
+});
+
+test("status --watch ends when its reader leaves, even while a request is unanswered", async () => {
+  const { fake, exitCode } = start({ args: ["--watch"] }, healthyAt(10));
+  await fake.settle();
+  await fake.advance(1000);
+  fake.stdout.emit("error", Object.assign(new Error("broken pipe"), { code: "EPIPE" }));
+  expect([await exitCode, fake.timersArmed]).toEqual([0, 0]);
 });
 
 test("--listen takes a host and a port", () => {
@@ -181,4 +238,21 @@ test("after Ctrl-Z and bg, status --watch makes the cursor visible again, and er
   fake.signal("SIGINT");
   await exitCode;
   expect(fake.stdout.text).toBe("\x1b[?25h");
+});
+
+test("at Ctrl-Z status --watch shows the cursor before it suspends, and after fg it draws below the shell's output", async () => {
+  const options = { args: ["--watch"], terminal: { columns: 100, rows: 30 } };
+  const { fake, exitCode } = start(options, healthyAt(10), healthyAt(11));
+  const terminal = new FakeTerminal(100);
+  await fake.settle();
+  fake.signal("SIGTSTP");
+  terminal.write(fake.stdout.take());
+  expect([terminal.cursorVisible, fake.suspended]).toEqual([true, 1]);
+  terminal.write("$ fg\n");
+  await fake.advance(1000);
+  terminal.write(fake.stdout.take());
+  expect(terminal.text()).toMatch(/\nn1 +leader +2 +10 .*\n\$ fg\n.*\nn1 +leader +2 +11 /s);
+  fake.signal("SIGINT");
+  await exitCode;
+  expect(fake.signals.eventNames()).toEqual([]);
 });
