@@ -4,8 +4,8 @@ import type { TerminalSize } from "../../lab/console/node-table.ts";
 import { wrapSpans } from "../../lab/console/wrap.ts";
 
 /**
- * Returns the rows to draw. A long line is broken between words if enough rows are spare, and cut otherwise, so it never
- * pushes another line out. If there are more lines than rows, the last row has the text of `moreText`.
+ * Returns the rows to draw. A long line is broken between words if enough rows are spare, and cut otherwise, so it
+ * never pushes another line out. If there are more lines than rows, the last row has the text of `moreText`.
  */
 export function fitLines(lines: readonly string[], size: TerminalSize, moreText: (count: number) => string): Span[][] {
   // The cursor needs a row, and some terminals wrap as soon as the last column is written.
