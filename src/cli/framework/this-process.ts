@@ -11,28 +11,47 @@ import { firstGarbledArgument } from "../inherited/encoding.ts";
 import { detectNohup } from "../inherited/nohup.ts";
 import { isFile } from "../inherited/redirection.ts";
 import { FileOutput } from "../terminal/file-output.ts";
-import { STOP_SIGNALS, StopSignals } from "../terminal/stop-signals.ts";
+import { ECHO_MS, STOP_SIGNALS, StopSignals } from "../terminal/stop-signals.ts";
 
 const ignoresHangup = detectNohup();
 const stdout = isFile(process.stdout) ? new FileOutput(process.stdout) : process.stdout;
 let hasGivenUpOnReader = false;
-let wasInterrupted = false;
+/** The time of the last SIGINT. */
+let interruptedAtMs: number | null = null;
 let passesOnInterrupt = false;
 let noteStopSignal = (): void => {};
 const stopSignalled = new Promise<void>((resolve) => {
   noteStopSignal = resolve;
 });
 
+/** A signal may arrive during a simulation, which forbids the usual clock. */
+const uptimeMs = (): number => process.uptime() * 1000;
+
 /** Replaces the signal's default action with `listener`, which is not called for a SIGHUP under `nohup`. */
 export function onSignal(signal: NodeJS.Signals, listener: () => void): () => void {
   const handle = (): void => {
-    wasInterrupted ||= signal === "SIGINT";
+    if (signal === "SIGINT") interruptedAtMs = uptimeMs();
     if (signal === "SIGHUP" && ignoresHangup?.()) return;
     if (STOP_SIGNALS.some((stop) => stop === signal)) noteStopSignal();
     listener();
   };
   process.on(signal, handle);
-  return () => process.off(signal, handle);
+  return () => {
+    if (signal === "SIGINT") ignoreEcho();
+    process.off(signal, handle);
+  };
+}
+
+/**
+ * A command may stop listening before npm's echo of Ctrl-C arrives. The default action would then kill the command
+ * while it restores the terminal or releases its lock.
+ */
+function ignoreEcho(): void {
+  const leftMs = interruptedAtMs === null ? 0 : interruptedAtMs + ECHO_MS - uptimeMs();
+  if (leftMs <= 0) return;
+  const ignore = (): void => undefined;
+  process.on("SIGINT", ignore);
+  setTimeout(() => process.off("SIGINT", ignore), leftMs).unref();
 }
 
 /** Corrects what Node does with the signals that a command does not listen to. */
@@ -89,9 +108,7 @@ export const thisProcess = {
 /** Returns a signal that the first stop request aborts. A second request exits the process immediately. */
 export function stopSignal(): AbortSignal {
   const controller = new AbortController();
-  // A signal may arrive during a simulation, which forbids the usual clock.
-  const nowMs = (): number => process.uptime() * 1000;
-  const stops = new StopSignals({ nowMs, onSignal: thisProcess.onSignal }, () => controller.abort());
+  const stops = new StopSignals({ nowMs: uptimeMs, onSignal: thisProcess.onSignal }, () => controller.abort());
   void stops.kill.then(() => process.exit(130));
   return controller.signal;
 }
@@ -132,7 +149,7 @@ async function flush(exitCode: number): Promise<boolean> {
 
 export async function exitWith(exitCode: number): Promise<never> {
   await flush(exitCode);
-  if (exitCode === 130 && wasInterrupted && passesOnInterrupt) dieOf("SIGINT");
+  if (exitCode === 130 && interruptedAtMs !== null && passesOnInterrupt) dieOf("SIGINT");
   process.exit(exitCode);
 }
 

@@ -45,3 +45,18 @@ test("Ctrl-C during a simulation stops it, without triggering the simulator's ch
   }
   expect([stop.aborted, guard.caught]).toEqual([true, []]);
 });
+
+test("a command that stops listening right after Ctrl-C is not killed by npm's echo, but by a later Ctrl-C", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const now = vi.spyOn(process, "uptime").mockReturnValue(10);
+  const others = process.listenerCount("SIGINT");
+  const release = thisProcess.onSignal("SIGINT", () => undefined);
+  process.listeners("SIGINT").at(-1)?.("SIGINT");
+  now.mockReturnValue(10.02);
+  release();
+  vi.advanceTimersByTime(75);
+  expect(process.listenerCount("SIGINT")).toBe(others + 1);
+  vi.advanceTimersByTime(10);
+  expect(process.listenerCount("SIGINT")).toBe(others);
+});

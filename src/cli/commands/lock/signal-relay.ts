@@ -4,12 +4,10 @@
  * Under npx one Ctrl-C may arrive twice (see terminal/stop-signals.ts), and programs such as terraform abandon their
  * clean stop at a second SIGINT. So a SIGINT within `ECHO_MS` of the last forwarded SIGINT is dropped.
  */
-import type { CancellableTimers } from "../../../lab/dashboard/cancellable-timers.ts";
 import { ECHO_MS } from "../../terminal/stop-signals.ts";
 import { FORWARDED_SIGNALS } from "./watchdog.ts";
 
 export interface RelayEnvironment {
-  readonly timers: CancellableTimers;
   nowMs(): number;
   onSignal(signal: NodeJS.Signals, listener: () => void): () => void;
 }
@@ -21,8 +19,7 @@ export interface RelayListener {
 }
 
 /** Returns a function that ends the relay. */
-export function relaySignals(environment: RelayEnvironment, listener: RelayListener): () => void {
-  const { timers, nowMs, onSignal } = environment;
+export function relaySignals({ nowMs, onSignal }: RelayEnvironment, listener: RelayListener): () => void {
   let echoEndsAtMs = Number.NEGATIVE_INFINITY;
   const relay = (signal: NodeJS.Signals): void => {
     if (signal === "SIGINT") {
@@ -34,12 +31,6 @@ export function relaySignals(environment: RelayEnvironment, listener: RelayListe
   const releases = FORWARDED_SIGNALS.map((signal) => onSignal(signal, () => relay(signal)));
   releases.push(onSignal("SIGTSTP", () => listener.onIgnoredSuspend()));
   return () => {
-    // The program may end before the echo arrives, which would then kill `graft` before it has released the claim.
-    const echoLeftMs = echoEndsAtMs - nowMs();
-    if (echoLeftMs > 0) {
-      const stopIgnoring = onSignal("SIGINT", () => undefined);
-      timers.after(echoLeftMs, stopIgnoring);
-    }
     for (const release of releases) release();
   };
 }

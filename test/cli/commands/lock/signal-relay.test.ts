@@ -12,7 +12,7 @@ function start() {
     return () => fake.signals.off(signal, listener);
   };
   const end = relaySignals(
-    { ...fake.environment, onSignal },
+    { nowMs: () => fake.nowMs, onSignal },
     {
       forward: (signal) => seen.push(`${signal} at ${fake.nowMs}`),
       onIgnoredSuspend: () => seen.push("notice"),
@@ -54,16 +54,5 @@ test("Ctrl-Z is reported and not passed on, and no listener is left after the pr
   const { fake, seen, send, end } = start();
   send("SIGTSTP", 0);
   end();
-  expect([seen, fake.signals.eventNames(), fake.timersArmed]).toEqual([["notice"], [], 0]);
-});
-
-test("if the program ends before the echo of Ctrl-C arrives, graft still ignores the echo", async () => {
-  const { fake, send, end } = start();
-  send("SIGINT", 0);
-  await fake.advance(5);
-  end();
-  await fake.advance(94);
-  expect(fake.signals.eventNames()).toEqual(["SIGINT"]);
-  await fake.advance(1);
-  expect(fake.signals.eventNames()).toEqual([]);
+  expect([seen, fake.signals.eventNames()]).toEqual([["notice"], []]);
 });
