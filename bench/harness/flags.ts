@@ -43,7 +43,7 @@ const namesFlag = (name: HelpedFlag, names: readonly string[]): Flag =>
 /** The flags of `graft bench`. None has a variable, because GRAFT_HEARTBEAT and its like configure real nodes. */
 export const INSTALLED_BENCH_FLAGS: readonly Flag[] = [
   numberFlag("trials"),
-  numbersFlag("nodes"),
+  { ...numbersFlag("nodes"), synonyms: ["size"] },
   benchFlag("case", "NAME,...", benchText("allowed.case")),
   benchFlag("broker", BENCH_BROKERS.join("|"), benchText("allowed.broker"), BENCH_BROKERS[0]),
   ...SETTING_FLAGS.map((flag) => ({

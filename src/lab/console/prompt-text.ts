@@ -50,7 +50,7 @@ export function problemLines(translate: Translate, problem: PromptProblem, nodeI
 function unknownLines(translate: Translate, keyword: string): string[] {
   const sentence = translate("prompt.unknown", { keyword: typed(keyword) });
   if (LOCK_WORDS.includes(keyword)) return [sentence, translate("prompt.noLocks")];
-  const suggestion = (Object.hasOwn(SYNONYMS, keyword) ? SYNONYMS[keyword] : null) ?? suggest(keyword, PROMPT_KEYWORDS);
+  const suggestion = suggest(keyword, PROMPT_KEYWORDS, SYNONYMS);
   if (suggestion === null || !isPromptKeyword(suggestion))
     return [sentence, translate("prompt.commands", { commands: PROMPT_KEYWORDS.join(" ") })];
   return [`${sentence} ${translate("scenario.suggest", { suggestion })}`, exampleLine(translate, suggestion)];

@@ -8,7 +8,7 @@ import type { ClusterCommandEnvironment } from "../../environment.ts";
 import type { CommandRequest, ExitCode } from "../../framework/command.ts";
 import { defineCommand } from "../../framework/define-command.ts";
 import { bothViews } from "../../terminal/both-views.ts";
-import type { GuardedOutput } from "../../terminal/guarded-output.ts";
+import { canMoveCursor } from "../../terminal/guarded-output.ts";
 import { jsonView } from "../../terminal/json-view.ts";
 import { lineView } from "../../terminal/line-view.ts";
 import { liveView } from "../../terminal/live-view.ts";
@@ -81,12 +81,9 @@ function viewFor(
   environment: ClusterCommandEnvironment,
 ): ConsoleView {
   if (json) return jsonView(stdout, stderr, language, program);
-  if (!canMoveCursor(stdout, environment.env))
-    return lineView(stdout, stderr, language, settings.chaos !== null, program);
+  if (!canMoveCursor(stdout)) return lineView(stdout, stderr, language, settings.chaos !== null, program);
   return liveView(environment, stdout, stderr, { language, colours: wantsColours(environment.env) }, program);
 }
-
-const canMoveCursor = ({ isTTY }: GuardedOutput, { TERM }: EnvVars): boolean => isTTY && TERM !== "dumb";
 
 /** Follows https://no-color.org: any non-empty value turns colours off. */
 const wantsColours = ({ NO_COLOR }: EnvVars): boolean => NO_COLOR === undefined || NO_COLOR === "";

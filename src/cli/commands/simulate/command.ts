@@ -68,7 +68,7 @@ const MINUTE_MS = 60_000;
 const MINUTES_MAX = 100_000;
 const FAULT_MS_MAX = 86_400_000;
 
-const NODES_FLAG = numberFlag("nodes", 3, 7, "simulate.help.nodes");
+const NODES_FLAG = { ...numberFlag("nodes", 3, 7, "simulate.help.nodes"), synonyms: ["size"] };
 const profiles = PROFILE_NAMES.join(", ");
 
 /** These options select the other commands of this folder (see subcommands.ts). They stand here for the help. */

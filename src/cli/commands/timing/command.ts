@@ -83,7 +83,7 @@ export const TIMING_COMMAND = defineCommand({
   intro: timingText("intro"),
   flags: [
     ...conditionFlags({ rtt: "1ms", pause: "100ms" }),
-    timingFlag("nodes", "N", String(TIMING_NODES.byDefault), "nodes"),
+    { ...timingFlag("nodes", "N", String(TIMING_NODES.byDefault), "nodes"), synonyms: ["size"] },
     timingFlag("election-timeout", "MIN-MAX,...", null, "timeouts"),
     timingFlag("heartbeat", "TIME,...", null, "heartbeats"),
     timingFlag("lease", "TIME,...", null, "leases"),
@@ -132,7 +132,7 @@ export const TIMING_COMMAND = defineCommand({
     const sweep = described.target === null ? described : await measuredSweep(run, described, described.target);
     if (typeof sweep === "number") return sweep;
     const signal = stopSignal();
-    const progress = new ProgressBar(environment.stderr, environment.nowMs);
+    const progress = new ProgressBar(run.stderr, environment.nowMs);
     try {
       return await runSweep({ ...run, signal, progress, printVerbatim: unwrapped.print }, sweep);
     } catch (error) {
