@@ -21,8 +21,9 @@ import type { Cause } from "../../../raft/core/effect.ts";
 import type { NodeId, Term } from "../../../raft/core/types.ts";
 import type { TransferBy } from "../../../raft/ports/leader-change.ts";
 import { MEMORY_WARNING_PERCENT } from "../../../raft/ports/memory.ts";
-import type { Hint, NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
-import { clipped, middleOf, SLACK_MS, type TimeSpan, worstStall } from "./stalls.ts";
+import type { Ended, Hint, Leads, Lost, Missed, NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
+import { missedInChange, timeMissed } from "./relevance.ts";
+import { clipped, middleOf, SLACK_MS, stallsAround, type TimeSpan, worstStall } from "./stalls.ts";
 
 /** All causes of a leader change. */
 export const WHY_CAUSES = [
@@ -68,15 +69,17 @@ export interface WhyEvidence {
   readonly steppedDown: Cause | null;
   /** How long the old leader had been without an answer from a majority. */
   readonly quorumSilenceMs: number | null;
-  /** The stalls of the old leader's thread around that time. */
+  /** The stalls of the old leader's thread during the change. Stalls from which it had recovered are left out. */
   readonly stops: readonly Stall[];
   readonly diskOwesMs: number | null;
+  /** The old leader's slowest sync in the 30 s before it stepped down, which may be unrelated to the change. */
   readonly syncMaxMs: number | null;
+  /** How often the old leader had reconnected to NATS since it started. */
   readonly reconnects: number | null;
   /** How long NATS took to answer the old leader. */
   readonly natsEchoMs: number | null;
   readonly errorCode: string | null;
-  /** The nodes that reported losing the old leader. */
+  /** The nodes that reported losing the old leader during the change, except those that were stopping. */
   readonly missedBy: readonly NodeId[];
   /** What the old leader's thread was busy with. Absent unless the old leader has reported it. */
   readonly load?: ThreadLoad;
@@ -105,11 +108,6 @@ export interface Why {
   readonly final: boolean;
   readonly evidence: WhyEvidence;
 }
-
-type Leads = Extract<Observation, { type: "leads" }>;
-type Lost = Extract<Observation, { type: "lost" }>;
-type Ended = Extract<Observation, { type: "ended" }>;
-type Missed = Extract<Observation, { type: "missed" }>;
 
 type Verdict = Pick<Why, "cause" | "blamed" | "forMs" | "final">;
 
@@ -156,12 +154,11 @@ export function explain(leads: Leads, lastKnown: LeaderTerm | null, all: readonl
   const previous = lastKnown !== null && lastKnown.term >= (leads.lastLedTerm ?? 0) ? lastKnown : null;
   const lost = previous === null ? null : lostBy(previous, all);
   const ended = previous === null ? null : endOf(previous, leads, lost, all);
-  const missed = all.filter(
-    (one): one is Missed => one.type === "missed" && one.leader === previous?.node && one.term === previous.term,
-  );
+  const missed = missedInChange(leads, lost, missedInTerm(previous, all));
+  const known: Facts = { leads, previous, lost, ended, missed, all };
   const { node: leader, term, atMs } = leads;
-  const verdict = verdictOn({ leads, previous, lost, ended, missed, all });
-  const evidence = evidenceOf(leads, lost, ended, missed);
+  const verdict = verdictOn(known);
+  const evidence = evidenceOf(known, verdict.cause);
   return { leader, term, atMs, previous: previous?.node ?? null, ...verdict, evidence };
 }
 
@@ -170,12 +167,16 @@ interface Facts {
   readonly previous: LeaderTerm | null;
   readonly lost: Lost | null;
   readonly ended: Ended | null;
+  /** The reports of the nodes that lost the old leader during this change. */
   readonly missed: readonly Missed[];
   readonly all: readonly Observation[];
 }
 
 const lostBy = ({ node, term }: LeaderTerm, all: readonly Observation[]): Lost | null =>
   all.findLast((one): one is Lost => one.type === "lost" && one.node === node && one.term === term) ?? null;
+
+const missedInTerm = (lead: LeaderTerm | null, all: readonly Observation[]): Missed[] =>
+  all.filter((one): one is Missed => one.type === "missed" && one.leader === lead?.node && one.term === lead.term);
 
 /** Returns the observation that the leader made when it won this term. */
 const beginningOf = ({ node, term }: LeaderTerm, all: readonly Observation[]): Leads | undefined =>
@@ -244,7 +245,7 @@ function fromOwnReport(known: Facts, lost: Lost): Verdict {
   const owedMs = cause === "diskStalled" ? DISK_SHARE * (health.diskOwesMs ?? 0) : 0;
   const lengthMs = Math.max(wasCutOff ? CUT_OFF_MS : 0, owedMs);
   const leastMs = STALL_SHARE * silenceOf(known, lost);
-  const stalled = stallVerdict(node, health.stops, timeMissed(known, lost), leastMs, lengthMs);
+  const stalled = stallVerdict(node, health.stops, timeMissed(known.leads, lost, known.missed), leastMs, lengthMs);
   const mayBeLoad = stalled === null ? !wasCutOff : stalled.cause !== "paused";
   const verdict = (mayBeLoad ? loadVerdict(lost) : null) ?? stalled;
   if (verdict !== null) return verdict;
@@ -281,19 +282,6 @@ function handOver({ leads }: Facts, { node, transfer }: Lost): Verdict | null {
 
 const silenceOf = ({ leads, missed }: Facts, { quorumSilenceMs }: Lost): number =>
   Math.max(quorumSilenceMs ?? 0, leads.silenceMs ?? Math.max(0, ...missed.map(({ silenceMs }) => silenceMs ?? 0)));
-
-/**
- * Returns the interval from the old leader's last contact with the followers, or with a majority, until it had stepped
- * down and been replaced.
- */
-function timeMissed({ leads, missed }: Facts, { atMs, quorumSilenceMs }: Lost): TimeSpan {
-  const { silenceMs } = leads;
-  const since =
-    silenceMs === null
-      ? missed.map((one) => one.atMs - (one.silenceMs ?? 0))
-      : [leads.atMs - leads.askedMs - silenceMs];
-  return { fromMs: Math.min(atMs - (quorumSilenceMs ?? 0), ...since), untilMs: Math.max(leads.atMs, atMs) };
-}
 
 /** See `worstStall` for `leastMs` and `lengthMs`. */
 function stallVerdict(
@@ -406,11 +394,12 @@ const wasAbsent = (id: NodeId, { node, answering }: Lost): boolean =>
  * Returns whether an absent node came back during the outage, while the nodes that had been answering have not reported
  * since. Their silence may then be a crash as well as a partition.
  */
-function endedByNewcomer({ leads, missed, all }: Facts, lost: Lost): boolean {
+function endedByNewcomer({ leads, previous, missed, all }: Facts, lost: Lost): boolean {
   const fromMs = lost.atMs - (lost.quorumSilenceMs ?? 0);
   const starts = all.filter(({ type, atMs }) => type === "started" && atMs > fromMs && atMs <= leads.atMs);
-  const reports = [leads, ...missed];
-  const hasReport = reports.some(({ node }) => lost.answering?.includes(node));
+  const hasReport = [leads, ...missed].some(({ node }) => lost.answering?.includes(node));
+  // A node that had lost NATS delivers its earlier report when it comes back.
+  const reports = [leads, ...missedInTerm(previous, all)];
   return !hasReport && [...starts, ...reports].some(({ node }) => wasAbsent(node, lost));
 }
 
@@ -465,7 +454,18 @@ function fromSilence({ leads, missed, all }: Facts, lead: LeaderTerm): Verdict {
   return restarted && !outlived ? blame("crash", node) : provisional("gone", node);
 }
 
-function evidenceOf(leads: Leads, lost: Lost | null, ended: Ended | null, missed: readonly Missed[]): WhyEvidence {
+/** Returns the old leader's stalls while it was missed, waited for its disk, or was under the load that is blamed. */
+function stallsInChange({ leads, missed }: Facts, lost: Lost, cause: WhyCause): Stall[] {
+  const { atMs, health, load } = lost;
+  const { fromMs, untilMs } = timeMissed(leads, lost, missed);
+  const isLoad = cause === "overloaded" || cause === "lowMemory";
+  const troubledMs = (isLoad ? load?.overMs : health.diskOwesMs) ?? 0;
+  return stallsAround(health.stops, { fromMs: Math.min(fromMs, atMs - troubledMs), untilMs });
+}
+
+function evidenceOf(known: Facts, cause: WhyCause): WhyEvidence {
+  const { leads, lost, ended, missed } = known;
+  const running = missed.filter(({ role }) => role !== "stopped");
   const health: NodeHealth | null = lost?.health ?? null;
   return {
     silenceMs: leads.silenceMs,
@@ -474,13 +474,13 @@ function evidenceOf(leads: Leads, lost: Lost | null, ended: Ended | null, missed
     askedMs: leads.askedMs,
     steppedDown: lost?.cause ?? null,
     quorumSilenceMs: lost?.quorumSilenceMs ?? null,
-    stops: health?.stops ?? [],
+    stops: lost === null ? [] : stallsInChange(known, lost, cause),
     diskOwesMs: health?.diskOwesMs ?? null,
     syncMaxMs: health?.syncMaxMs ?? null,
     reconnects: health?.reconnects ?? null,
     natsEchoMs: lost?.natsEchoMs ?? null,
     errorCode: lost?.errorCode ?? ended?.code ?? null,
-    missedBy: [...new Set(missed.map(({ node }) => node))].sort(),
+    missedBy: [...new Set(running.map(({ node }) => node))].sort(),
     ...(lost?.load && { load: lost.load }),
   };
 }

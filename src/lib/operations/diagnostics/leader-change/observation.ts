@@ -129,3 +129,8 @@ export type Observation =
       readonly how: "crashed" | "closed";
       readonly code: string | null;
     });
+
+export type Leads = Extract<Observation, { type: "leads" }>;
+export type Lost = Extract<Observation, { type: "lost" }>;
+export type Ended = Extract<Observation, { type: "ended" }>;
+export type Missed = Extract<Observation, { type: "missed" }>;

@@ -26,7 +26,14 @@ import { BusyTime } from "./busy-time.ts";
 import { EventLoopMonitor } from "./event-loop-monitor.ts";
 import type { LeaderTerm } from "./explain.ts";
 import { WhyHistory, type WhyUpdate } from "./history.ts";
-import { HEALTH_WINDOW_MS, type Hint, type NodeHealth, type Observation, type Stall } from "./observation.ts";
+import {
+  HEALTH_WINDOW_MS,
+  type Hint,
+  type Lost,
+  type NodeHealth,
+  type Observation,
+  type Stall,
+} from "./observation.ts";
 import { parseObservation } from "./parse.ts";
 
 /**
@@ -40,7 +47,6 @@ const SLEEPS_MAX = 8;
 const EMIT_AFTER_MS = 25;
 
 type Announcement = Extract<Effect, { type: "announce" }>;
-type Lost = Extract<Observation, { type: "lost" }>;
 
 export interface LeaderChangeDeps {
   readonly bus: EventBus;

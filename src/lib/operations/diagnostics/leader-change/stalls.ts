@@ -20,13 +20,21 @@ export const middleOf = ({ fromMs, untilMs }: TimeSpan): number => (fromMs + unt
 const overlapMs = ({ atMs, forMs }: Stall, { fromMs, untilMs }: TimeSpan): number =>
   Math.max(0, Math.min(atMs, untilMs) - Math.max(atMs - forMs, fromMs));
 
+const withSlack = ({ fromMs, untilMs }: TimeSpan): TimeSpan => ({
+  fromMs: fromMs - SLACK_MS,
+  untilMs: untilMs + SLACK_MS,
+});
+
+export const stallsAround = (stalls: readonly Stall[], time: TimeSpan): Stall[] =>
+  stalls.filter((stall) => overlapMs(stall, withSlack(time)) > 0);
+
 /**
  * Returns the stall that overlaps `time` most. Returns null if the stalls around `time` together overlap it by less
  * than `leastMs`, or if their full lengths add up to less than `lengthMs`.
  */
 export function worstStall(stalls: readonly Stall[], time: TimeSpan, leastMs: number, lengthMs: number): Stall | null {
-  const about = { fromMs: time.fromMs - SLACK_MS, untilMs: time.untilMs + SLACK_MS };
-  const near = stalls.filter((stall) => overlapMs(stall, about) > 0);
+  const about = withSlack(time);
+  const near = stallsAround(stalls, time);
   const sum = (msOf: (stall: Stall) => number): number => near.reduce((total, stall) => total + msOf(stall), 0);
   if (near.length === 0 || sum(({ forMs }) => forMs) < lengthMs || sum((stall) => overlapMs(stall, about)) < leastMs)
     return null;

@@ -10,6 +10,9 @@ import {
 } from "../../../../../src/lib/operations/diagnostics/leader-change/explain.ts";
 import { WhyHistory } from "../../../../../src/lib/operations/diagnostics/leader-change/history.ts";
 import type {
+  Leads,
+  Lost,
+  Missed,
   NodeHealth,
   Observation,
   Stall,
@@ -19,9 +22,6 @@ import type {
 import { parseObservation } from "../../../../../src/lib/operations/diagnostics/leader-change/parse.ts";
 import type { TransferBy } from "../../../../../src/lib/raft/ports/leader-change.ts";
 import { HEALTHY } from "./healthy.ts";
-
-type Leads = Extract<Observation, { type: "leads" }>;
-type Lost = Extract<Observation, { type: "lost" }>;
 
 /** The time at which n2 was elected. */
 const T = 100_000;
@@ -665,6 +665,76 @@ describe("the cause of a leader change", () => {
         expect(why.final && why.blamed.includes("n1")).toBe(false);
       }),
     );
+  });
+});
+
+describe("the evidence of a leader change", () => {
+  const whyOf = (won: Leads, ...output: Observation[]) => explain(won, { node: "n1", term: 1 }, [led, ...output, won]);
+  const missedAt = (node: string, atMs: number, more: Partial<Missed> = {}) =>
+    ({ ...missed(node), atMs, ...more }) as Missed;
+  /** The new leader has just started, so it has never heard from the old leader. */
+  const newcomer = leads({ silenceMs: null });
+
+  test.each([
+    ["its successor", leads(), ended()],
+    ["a majority", newcomer, lost({ quorumSilenceMs: 800 })],
+    ["another follower", newcomer, ended()],
+  ])("leaves out a node that lost the old leader while that was still in contact with %s", (_, won, end) => {
+    const why = whyOf(won, end, missedAt("n3", T - 100), missedAt("n4", T - 12_000));
+    expect(why.evidence.missedBy).toEqual(["n3"]);
+  });
+
+  test.each([
+    ["its successor", leads({ askedMs: 40_000 })],
+    ["any follower", newcomer],
+  ])("names the nodes that lost the old leader long ago, if it has not been in contact with %s since", (_, won) => {
+    const why = whyOf(won, missedAt("n3", T - 40_000), missedAt("n4", T - 39_700));
+    expect(why.evidence.missedBy).toEqual(["n3", "n4"]);
+  });
+
+  test("names a node that lost the old leader after its last contact with a majority, but before its successor did", () => {
+    const why = whyOf(leads(), unanswered, missedAt("n3", T - 3_400));
+    expect(why.evidence.missedBy).toEqual(["n3"]);
+  });
+
+  test("names a node whose clock is a little behind", () =>
+    expect(whyOf(leads(), missedAt("n3", T - 1_000)).evidence.missedBy).toEqual(["n3"]));
+
+  test("leaves out a node that was itself stopping", () => {
+    const why = whyOf(leads(), missedAt("n3", T), missedAt("n4", T - 100, { role: "stopped", cause: "closed" }));
+    expect(why.evidence.missedBy).toEqual(["n3"]);
+  });
+
+  test("does not take an earlier hint as a sign that the old leader's connection has ended", () =>
+    expect(whyOf(leads(), missedAt("n3", T - 12_000, { hint: "noResponders" })).cause).toBe("unknown"));
+
+  test("does not let an earlier report make an earlier stall the cause", () => {
+    const cutOff = { ...unanswered, health: hurt({ stops: [stop("blocked", 900, T - 20_000)] }) };
+    const why = whyOf(newcomer, cutOff, missedAt("n3", T - 20_200));
+    expect(why).toMatchObject({ cause: "partition", evidence: { stops: [] } });
+  });
+
+  test("takes an earlier report as a sign that an absent node has come back", () => {
+    const won = leads({ node: "n1", boot: "b1", silenceMs: null });
+    const why = whyOf(won, { ...unanswered, answering: ["n3"] }, missedAt("n2", T - 12_000));
+    expect(why).toMatchObject({ cause: "unknown", final: false, evidence: { missedBy: [] } });
+  });
+
+  test("of a transfer has the stalls during the transfer, and none from before", () => {
+    const during = stop("blocked", 40, T - 5);
+    const health = hurt({ stops: [stop("blocked", 400, T - 21_000), stop("starved", 90, T - 1_500), during] });
+    const load = { overMs: 2000, clientsMs: 0, collectingMs: 0, memoryPercent: 20 };
+    const why = whyOf(requested, lost({ ...to("request"), health, load }));
+    expect(why).toMatchObject({ cause: "transferByRequest", evidence: { stops: [during] } });
+  });
+
+  test.each([
+    ["diskStalled", { overMs: 3000 }, 3000],
+    ["overloaded", { overMs: 3000, clientsMs: 2000 }, 100],
+  ])("of the cause %s has the stalls of the whole time that the cause lasted", (cause, load, diskOwesMs) => {
+    const during = stop("blocked", 700, T - 2_000);
+    const health = hurt({ diskOwesMs, stops: [stop("blocked", 700, T - 9_000), during] });
+    expect(whyOf(leads(), { ...busy(load), health })).toMatchObject({ cause, evidence: { stops: [during] } });
   });
 });
 
