@@ -5,12 +5,10 @@
  * printed.
  */
 import { expect, test } from "vitest";
-import type { Cluster } from "../../src/lab/cluster/cluster.ts";
-import type { WhyCause } from "../../src/lib/operations/diagnostics/leader-change/explain.ts";
-import { leaderOf, Sabotage } from "../lib/operations/diagnostics/leader-change/saboteur.ts";
-import { PAST_STEADY_TIMEOUT_MS, settledLeader } from "../support/live-cluster.ts";
+import { PAST_STEADY_TIMEOUT_MS } from "../support/live-cluster.ts";
 import { repeats } from "../support/repeats.ts";
 import { SEED } from "../support/seed.ts";
+import { allTrials, runTrials, TRIAL_MS_MAX, type Trial } from "./why-trials.ts";
 
 /** The number of wrongly explained faults that is always allowed, because a short run may exceed 5% by chance. */
 const MISSES_MIN = 2;
@@ -27,82 +25,18 @@ function seededRandom(seed: number): () => number {
   };
 }
 
-interface Trial {
-  readonly harm: string;
-  readonly cause: WhyCause;
-}
-
-function trial(roll: () => number): Trial {
-  const ms = PAST_STEADY_TIMEOUT_MS + Math.floor(roll() * 2_000);
-  const all: readonly Trial[] = [
-    { harm: `pause ${ms}`, cause: "paused" },
-    { harm: `block ${ms}`, cause: "eventLoopBlocked" },
-    { harm: `slow ${ms + 500}`, cause: "diskStalled" },
-    { harm: "fail", cause: "diskFailed" },
-    { harm: "disconnect", cause: "disconnected" },
-    { harm: "@pause", cause: "paused" },
-    { harm: "@isolate", cause: "partition" },
-    { harm: "@cutFrom", cause: "partition" },
-    { harm: "@disconnect", cause: "disconnected" },
-    { harm: "@clog", cause: "disconnected" },
-    { harm: "@stuck", cause: "diskStalled" },
-    { harm: "@failsFsync", cause: "diskFailed" },
-    { harm: "@slowLoop", cause: "eventLoopBlocked" },
-    { harm: "@torn", cause: "crash" },
-    { harm: "@crash", cause: "crash" },
-    { harm: "throw", cause: "crash" },
-    { harm: "exit", cause: "crash" },
-    { harm: "crash", cause: "crash" },
-    { harm: "transfer", cause: "transferByRequest" },
-    { harm: "close", cause: "shutdown" },
-  ];
+function drawTrial(roll: () => number): Trial {
+  const all = allTrials(PAST_STEADY_TIMEOUT_MS + Math.floor(roll() * 2_000));
   const drawn = all[Math.floor(roll() * all.length)];
   if (drawn === undefined) throw new Error("nothing drawn");
   return drawn;
-}
-
-/** Injects a fault through the cluster's fault API. */
-async function inject(cluster: Cluster, sabotage: Sabotage, leader: string, harm: string): Promise<void> {
-  const node = cluster.node(leader);
-  const others = cluster.nodeIds.filter((id) => id !== leader);
-  const forMs = PAST_STEADY_TIMEOUT_MS;
-  if (harm === "@pause") await node.pause(forMs);
-  if (harm === "@isolate") await node.isolate(forMs);
-  if (harm === "@cutFrom") await cluster.inject({ type: "partition", sides: [[leader], others] }, { forMs });
-  if (harm === "@disconnect") await node.disconnect(forMs);
-  if (harm === "@clog") await node.clog(forMs);
-  if (harm === "@stuck") await node.disk("stuck", { forMs });
-  if (harm === "@failsFsync") await node.disk("failsFsync", { forMs });
-  if (harm === "@slowLoop") await node.slow({ busyMs: forMs, everyMs: forMs + 50 }, { forMs });
-  if (harm === "@torn") await node.tearNextWrite({ forMs });
-  if (harm === "@crash") await cluster.inject({ type: "crash", nodes: [leader] }, { forMs });
-  if (/stuck|fails|torn/.test(harm)) await sabotage.write();
 }
 
 test(
   `after each of ${COUNT} random faults, the record of the leader change nearly always names the right cause, and never blames the wrong node (seed ${SEED})`,
   async () => {
     const roll = seededRandom(SEED);
-    const sabotage = new Sabotage({ size: 3, restart: { max: 1_000, withinMs: 60_000 } });
-    const cluster = await sabotage.cluster;
-    await settledLeader(cluster);
-    const misses: string[] = [];
-    const wronged: string[] = [];
-    for (let nth = 1; nth <= COUNT; nth += 1) {
-      const { harm, cause } = trial(roll);
-      let { leader, term } = await leaderOf(cluster);
-      if (harm.startsWith("@")) await inject(cluster, sabotage, leader, harm);
-      else if (harm === "crash") await cluster.node(leader).crash();
-      else if (harm === "close") await cluster.node(leader).close();
-      else if (harm === "transfer") await cluster.node(leader).transferLeadership();
-      else ({ leader, term } = await sabotage.harmLeader(harm));
-      const why = await sabotage.why(term);
-      const seen = `#${nth} ${harm} of ${leader} in term ${term}: ${JSON.stringify(why)}`;
-      if (why.cause !== cause) misses.push(seen);
-      if (why.blamed.some((node) => node !== leader)) wronged.push(seen);
-      await cluster.heal();
-      await sabotage.calm(leader);
-    }
+    const { misses, wronged } = await runTrials(Array.from({ length: COUNT }, () => drawTrial(roll)));
     process.stderr.write(
       `why: seed ${SEED}, named ${COUNT - misses.length} of ${COUNT}, blamed wrongly ${wronged.length}\n`,
     );
@@ -110,5 +44,5 @@ test(
     expect(wronged, `seed ${SEED}`).toEqual([]);
     expect(misses.length, `seed ${SEED}`).toBeLessThanOrEqual(Math.max(MISSES_MIN, COUNT * 0.05));
   },
-  COUNT * 15_000,
+  COUNT * TRIAL_MS_MAX,
 );
