@@ -4,11 +4,12 @@
  */
 
 import { formatBytes, formatSpan } from "../../i18n/format.ts";
+import { type NumberFormat, SHORT_NUMBERS, WHOLE_NUMBERS } from "../../i18n/large-numbers.ts";
 import type { Translate } from "../../i18n/messages.ts";
 import { padEndTo, padStartTo, textWidth } from "../../i18n/text-width.ts";
 import type { RoleName } from "../../lib/raft/core/effect.ts";
 import type { NodeReport } from "../../lib/raft/driver/report.ts";
-import { clipSpans, type Span, type Style, span } from "../cluster/text/span.ts";
+import { clipSpans, type Span, type Style, span, spansWidth } from "../cluster/text/span.ts";
 
 /** `noAnswer` means that the node's latest report is overdue. Its previous report is still shown, dimmed. */
 export type NodeRowStatus = "starting" | "answering" | "noAnswer" | "hung" | "down";
@@ -60,29 +61,38 @@ const NONE = "-";
  */
 export function nodeTableLines(translate: Translate, content: TableContent, size: TerminalSize): Span[][] {
   const available = Math.max(1, size.rows - 1);
-  const lines = [
-    [],
-    clusterLine(translate, content),
-    [],
-    ...nodeLines(translate, content.rows, { columns: size.columns, rows: available - 3 }),
-  ];
-  return (available < 5 ? [clusterLine(translate, content)] : lines).map((line) => clipSpans(line, size.columns - 1));
+  const { columns } = size;
+  const summary = fitted(columns, (numbers) => [clusterLine(translate, content, numbers)]);
+  const table = fitted(columns, (numbers) =>
+    nodeLines(translate, content.rows, { columns, rows: available - 3 }, numbers),
+  );
+  return (available < 5 ? summary : [[], ...summary, [], ...table]).map((line) => clipSpans(line, columns - 1));
 }
 
-const clusterLine = (translate: Translate, content: TableContent): Span[] => [
+/** Shortens terms and indexes only if a line would otherwise be cut off. */
+function fitted(columns: number, linesWith: (numbers: NumberFormat) => Span[][]): Span[][] {
+  const whole = linesWith(WHOLE_NUMBERS);
+  return whole.every((line) => spansWidth(line) < columns) ? whole : linesWith(SHORT_NUMBERS);
+}
+
+const clusterLine = (translate: Translate, content: TableContent, numbers: NumberFormat): Span[] => [
   span(content.name, "bold"),
   span("  "),
-  ...clusterSummary(translate, content),
+  ...clusterSummary(translate, content, numbers),
 ];
 
 /** Returns the summary of the cluster, without its name. */
-export function clusterSummary(translate: Translate, { nats, rows, runningMs }: Omit<TableContent, "name">): Span[] {
+export function clusterSummary(
+  translate: Translate,
+  { nats, rows, runningMs }: Omit<TableContent, "name">,
+  numbers: NumberFormat = WHOLE_NUMBERS,
+): Span[] {
   const terms = rows.flatMap(({ report }) => report?.term ?? []);
   const leader = currentLeader(rows);
   // `terms` is empty if no node has reported yet.
   const texts = [
     translate("table.nodes", { size: rows.length }),
-    translate("table.term", { term: terms.length === 0 ? NONE : Math.max(...terms) }),
+    translate("table.term", { term: terms.length === 0 ? NONE : numbers.term(Math.max(...terms)) }),
   ];
   return [
     span(`${texts.join("  ")}  `),
@@ -110,9 +120,14 @@ interface Cell {
 const cell = (text: string, style: Style = "plain"): Cell => ({ text, style, align: "start" });
 const numberCell = (text: string, style: Style = "plain"): Cell => ({ text, style, align: "end" });
 
-function nodeLines(translate: Translate, rows: readonly NodeRow[], available: TerminalSize): Span[][] {
+function nodeLines(
+  translate: Translate,
+  rows: readonly NodeRow[],
+  available: TerminalSize,
+  numbers: NumberFormat,
+): Span[][] {
   const shown = rows.length + 1 <= available.rows ? rows : rows.slice(0, Math.max(0, available.rows - 2));
-  const cells = [headings(translate), ...shown.map((row) => nodeCells(translate, row))];
+  const cells = [headings(translate), ...shown.map((row) => nodeCells(translate, row, numbers))];
   const lines = aligned(cells, [0, roleColumns(translate)], available.columns);
   const hidden = rows.length - shown.length;
   return hidden === 0 ? lines : [...lines, [span(translate("table.more", { count: hidden }), "dim")]];
@@ -131,7 +146,11 @@ export const headings = (translate: Translate): Cell[] => [
   numberCell(translate("table.snapshot"), "dim"),
 ];
 
-export function nodeCells(translate: Translate, { id, status, report }: NodeRow): Cell[] {
+export function nodeCells(
+  translate: Translate,
+  { id, status, report }: NodeRow,
+  numbers: NumberFormat = WHOLE_NUMBERS,
+): Cell[] {
   const style = status === "answering" ? "plain" : "dim";
   const known = status === "down" ? null : report;
   const number = (value: number | undefined, format: (value: number) => string = String): Cell =>
@@ -139,14 +158,14 @@ export function nodeCells(translate: Translate, { id, status, report }: NodeRow)
   return [
     cell(id, known?.role === "leader" && status === "answering" ? "bold" : "plain"),
     roleCell(translate, status, report),
-    number(known?.term),
+    number(known?.term, numbers.term),
     cell(known?.leader ?? NONE, style),
     number(known?.heartbeats),
     contactCell(translate, known, style),
-    number(known?.commitIndex),
-    number(known?.appliedIndex),
+    number(known?.commitIndex, numbers.index),
+    number(known?.appliedIndex, numbers.index),
     number(known?.logBytes, formatBytes),
-    number(known?.snapshotIndex),
+    number(known?.snapshotIndex, numbers.index),
   ];
 }
 

@@ -119,6 +119,51 @@ describe("the node table", () => {
     }
   });
 
+  describe("of a restored cluster", () => {
+    const term = 1_799_075_533_014;
+    const index = 1_799_075_533_012_032;
+    const log = { ...LOG, commitIndex: index, appliedIndex: index - 1, snapshotIndex: index - 32 };
+    const rows: readonly NodeRow[] = [
+      { id: "n1", status: "answering", report: reportOf("n1", { role: "leader", term, heartbeats: 98_765, ...log }) },
+      { id: "n2", status: "answering", report: reportOf("n2", { term: 0, leader: null, connected: false }) },
+    ];
+
+    test("shows the last digits of terms and indexes in 80 columns, and the whole term above them", () =>
+      expect(`\n${drawn("en", { columns: 80, rows: 24 }, rows)}\n`).toMatchInlineSnapshot(`
+        "
+
+        graft  2 nodes  term 1799075533014  leader n1  12.3 s  nats://127.0.0.1:4222
+
+        NODE ROLE           TERM LEADER BEATS CONTACT  COMMIT APPLIED   LOG    SNAP
+        n1   leader        …3014 n1     98765   12 ms …012032 …012031 34.0M …012000
+        n2   follower          0 -         10 no NATS       0       0     0       0
+        "
+      `));
+
+    test("fits 80 columns in Chinese", () =>
+      expect(drawn("zh", { columns: 80, rows: 24 }, rows)).toMatch(/…3014 .* …012032 +…012031 +34.0M +…012000\n/));
+
+    test("shows whole numbers on a wide terminal", () =>
+      expect(drawn("en", { columns: 120, rows: 24 }, rows)).toMatch(`${index}  ${index - 1}  34.0M  ${index - 32}`));
+
+    test("shortens the term in the summary rather than cutting off the address of NATS", () => {
+      const late = { ...content, nats: "nats://127.0.0.1:42220", rows, runningMs: 754_000 };
+      const [, summary = []] = nodeTableLines(translatorFor("en"), late, { columns: 80, rows: 24 });
+      expect(spansText(summary, false)).toBe(
+        "graft  2 nodes  term …3014  leader n1  12 m 34 s  nats://127.0.0.1:42220",
+      );
+    });
+  });
+
+  test.each([
+    [12_345_678, "12345678"],
+    [123_456_789, "…456789"],
+  ])("shows the index %i in 80 columns as %s", (index, shown) => {
+    const log = { ...LOG, commitIndex: index, appliedIndex: index, snapshotIndex: index };
+    const rows: readonly NodeRow[] = [{ id: "n1", status: "answering", report: reportOf("n1", log) }];
+    expect(drawn("en", { columns: 80, rows: 24 }, rows)).toMatch(new RegExp(`${shown} +${shown} +34.0M +${shown}$`));
+  });
+
   test("shrinks to one line on a very small terminal", () =>
     expect(drawn("en", { columns: 30, rows: 4 })).toBe("graft  6 nodes  term 4  lead…"));
 
