@@ -38,6 +38,8 @@ const SAMPLE_MS = 1000;
 const RECENT_MS = 10_000;
 const RECORDS_MAX = 4000;
 const ENTRIES_MAX = 200;
+/** No cluster commits this fast. An index that grows faster has skipped ahead in a restore. */
+const COMMITS_PER_SECOND_MAX = 1_000_000;
 
 export const inBothLanguages = <Value>(of: (language: Language) => Value): InBothLanguages<Value> => ({
   en: of("en"),
@@ -127,10 +129,12 @@ export class Feed {
     this.#sampled = views.length === 0 && before === null ? null : { atMs: nowMs, commit, last: leader?.last ?? 0 };
     this.#prune(nowMs);
     if (before === null) return;
+    const commitsPerSecond = Math.round(((commit - before.commit) * 1000) / (nowMs - before.atMs));
+    if (commitsPerSecond > COMMITS_PER_SECOND_MAX) return;
     const sample: Sample = {
       type: "sample",
       atMs: nowMs,
-      commitsPerSecond: Math.round(((commit - before.commit) * 1000) / (nowMs - before.atMs)),
+      commitsPerSecond,
       commit: meanAndMax(measured.commit),
       sync: meanAndMax(measured.sync),
       heartbeatGap: meanAndMax(measured.heartbeatGap),

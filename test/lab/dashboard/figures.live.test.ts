@@ -5,53 +5,7 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { CHROMIUM, launchChromium } from "../../../scripts/chromium.mjs";
-import type { PageMessage } from "../../../src/lab/dashboard/protocol.ts";
-import { openDashboard } from "../../../src/lab/dashboard/server.ts";
-
-/** The timeline shows the last minute at first, which is from 40 s to 100 s. */
-const NOW_MS = 100_000;
-
-const ABOUT = {
-  type: "about",
-  name: "graft",
-  isAttached: false,
-  takesCommands: false,
-  electionTimeoutMaxMs: 4000,
-  isWriting: false,
-  blindSpots: [],
-};
-
-const trace = (records = []) => ({ type: "trace", nowMs: NOW_MS, records, entries: [] });
-
-const view = (fields: object) => ({
-  role: "follower",
-  term: 3,
-  votedFor: "n1",
-  leader: "n1",
-  votes: [],
-  connected: true,
-  isVoter: true,
-  timerMs: null,
-  leaseMs: null,
-  fullLeaseMs: 2000,
-  base: 0,
-  last: 47,
-  commit: 45,
-  applied: 42,
-  terms: [[1, 3]],
-  ...fields,
-});
-
-const leadership = (term: number, fields: object) => ({
-  type: "leadership",
-  term,
-  leader: `n${term}`,
-  untilMs: null,
-  why: null,
-  cause: null,
-  steppedDown: null,
-  ...fields,
-});
+import { leadership, serveMessages, trace, view } from "./scripted-page.ts";
 
 const sample = (atMs: number, fields: object = {}) => ({
   type: "sample",
@@ -110,22 +64,11 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
   afterAll(() => browser?.close());
 
   async function open(...messages: object[]): Promise<void> {
-    const ignore = (): void => {};
-    const server = await openDashboard({
-      port: 0,
-      language: "en",
-      labels: {},
-      onWatched: ignore,
-      onTraced: ignore,
-      onCommand: ignore,
-      onAction: ignore,
-      greeting: () => [ABOUT, trace(), ...messages] as PageMessage[],
-    });
-    onTestFinished(() => server.close());
+    const url = await serveMessages(messages);
     page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: "en-US" });
     onTestFinished(() => page.close());
     await page.addInitScript(recordCanvasTexts);
-    await page.goto(server.url);
+    await page.goto(url);
   }
 
   const tab = (name: string) => page.getByRole("tab", { name }).click();

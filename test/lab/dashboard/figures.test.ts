@@ -1,6 +1,8 @@
 /** Compares the rates and times that the dashboard shows with the values that the tests give. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Feed } from "../../../src/lab/dashboard/feed.ts";
+import { messageLabel } from "../../../src/lab/dashboard/page/ring-messages.ts";
+import { entriesOf } from "../../../src/lab/dashboard/page/steps.ts";
 import { clockTime, exactSeconds, seconds } from "../../../src/lab/dashboard/page/text.ts";
 import type { PageMessage } from "../../../src/lab/dashboard/protocol.ts";
 import { sharedClockMs } from "../../../src/lab/dashboard/shared-clock.ts";
@@ -26,6 +28,18 @@ test("a sample has the commits per second of its own interval, and the mean over
   ]);
 });
 
+test("the indexes that a restore skips are not counted as commits", () => {
+  const sent: PageMessage[] = [];
+  const feed = new Feed((message) => sent.push(message));
+  for (const [second, commit] of [100, 1_799_075_533_012_001, 1_799_075_533_012_021].entries()) {
+    feed.record([
+      { atMs: 1000 * second, node: "n1", view: { role: "leader", term: 1, commit, last: commit } as never },
+    ]);
+    feed.tick(1000 * second);
+  }
+  expect(sent.filter(({ type }) => type === "sample")).toMatchObject([{ commitsPerSecond: 20 }]);
+});
+
 test.each([
   ["was silent", { silenceMs: 640, quorumSilenceMs: null }, null, 8348],
   ["was seen to end soon after its last message", { silenceMs: 640, quorumSilenceMs: null }, 8400, 8400],
@@ -46,6 +60,14 @@ test.each([
 test("the page shows a moment in seconds, and on an axis in minutes and hours", () => {
   expect([seconds(7185.101), exactSeconds(7185.101)]).toEqual(["7.185", "7.185101"]);
   expect([5000, 125_000, 7_384_000].map(clockTime)).toEqual(["0:05", "2:05", "2:03:04"]);
+});
+
+test("the label of a message has the last digits of a large index, and the caption has all of them", () => {
+  const index = 1_799_075_533_012_030;
+  const append = { kind: "appendEntries", from: "n1", to: "n2", term: 1, index, count: 2 } as const;
+  const messages = [append, { ...append, count: 0 }, { ...append, kind: "appendAck" } as const];
+  expect(messages.map(messageLabel)).toEqual(["entries …2031–…2032", "check …2030", "stored …2030"]);
+  expect(entriesOf(append)).toBe("entries 1799075533012031–1799075533012032");
 });
 
 test("the clock of the traces counts ms", () => {

@@ -6,10 +6,11 @@ import { type NodeAt, shownTermAt } from "../history.ts";
 import type { AppliedState, ShownEntry } from "../replay/format.ts";
 import { appliedStateElement, cutToColumn } from "./applied-state.ts";
 import type { View } from "./context.ts";
-import { html, label, rebuild, set, termClass } from "./dom.ts";
+import { html, label, rebuild, set, setText, termClass } from "./dom.ts";
 import { quorumText } from "./members-text.ts";
 import { shownLeaderOf } from "./model.ts";
 import { roleName, stateClass } from "./ring-nodes.ts";
+import { isLargeTerm, shortIndex, shortIndexInText, shortTerm, tooltipFor } from "./short-numbers.ts";
 import { t } from "./text.ts";
 
 /** The states stand in a narrow or a wide column beside the logs, or on a line below each log. */
@@ -105,14 +106,14 @@ const cellElement = ({ classes, term, text = "", title }: Cell): HTMLElement =>
   html(
     "div",
     { class: `entry ${classes}`, title: title ?? null },
-    term !== undefined && html("b", {}, String(term)),
+    term !== undefined && html("b", { class: isLargeTerm(term) && "large" }, shortTerm(term)),
     term !== undefined && html("small", {}, text),
   );
 
 interface Row {
   readonly id: string;
   readonly role: string;
-  readonly commit: string;
+  readonly commit: number | null;
   readonly classes: string;
   readonly cells: readonly Cell[];
   readonly keys: AppliedState["keys"];
@@ -130,11 +131,36 @@ function snapshotSpanOf(view: NodeView | null, snapshot: LogPosition | null, col
   return span < 2 ? 0 : span;
 }
 
+function indexHeading(index: number | null): HTMLElement {
+  if (index === null) return html("th", { scope: "col" }, "…");
+  const text = shortIndex(index);
+  return html("th", { scope: "col", title: tooltipFor(text, String(index)) }, text);
+}
+
+function commitElement(commit: number | null): HTMLElement {
+  if (commit === null) return html("small");
+  const text = t("logs.position", { commit: shortIndexInText(commit) });
+  return html("small", { title: tooltipFor(text, t("logs.position", { commit })) }, text);
+}
+
+/** Explains how terms and indexes are written. It spells out the newest ones, because a phone shows no tooltips. */
+function notationOf(views: readonly NodeView[]): { readonly terms: string; readonly indexes: string } {
+  const term = Math.max(0, ...views.map((view) => view.term));
+  const index = Math.max(0, ...views.map(({ last }) => last));
+  const example = isLargeTerm(term) ? term : 1;
+  const short = shortIndex(index);
+  return {
+    terms: t("logs.termPrefix", { short: shortTerm(example), term: example }),
+    indexes: short === String(index) ? "" : t("logs.shortIndex", { short, index }),
+  };
+}
+
 function headElement(columns: readonly (number | null)[], statePlace: StatePlace | undefined): HTMLElement {
   return html(
     "tr",
     {},
-    ...[t("logs.index"), ...columns].map((text) => html("th", { scope: "col" }, String(text ?? "…"))),
+    html("th", { scope: "col" }, t("logs.index")),
+    ...columns.map(indexHeading),
     isColumn(statePlace) &&
       html("th", { scope: "col", class: `state-column${statePlace === "wideColumn" ? " wide" : ""}` }, t("logs.state")),
   );
@@ -143,7 +169,7 @@ function headElement(columns: readonly (number | null)[], statePlace: StatePlace
 function rowElements(row: Row, statePlace: StatePlace | undefined): HTMLElement[] {
   const { id, role, commit, classes, cells, keys, snapshot, snapshotSpan } = row;
   const snapshotName = snapshot === null ? "" : t("logs.snapshotEnd", { ...snapshot });
-  const heading = html("th", { scope: "row", title: id }, html("b", {}, id), ` ${role}`, html("small", {}, commit));
+  const heading = html("th", { scope: "row", title: id }, html("b", {}, id), ` ${role}`, commitElement(commit));
   if (snapshot !== null && snapshotSpan === 0)
     heading.append(
       html("small", { class: "snapshot-end", title: snapshotName }, t("logs.snapshotShort", { ...snapshot })),
@@ -176,6 +202,8 @@ export function logsView(source: LogsSource): View {
   const sample = (classes: string, key: PlainPageKey) =>
     html("li", {}, html("i", { class: `entry ${classes}` }), label(key));
   const snapshotSample = sample("snapshot", "logs.snapshot");
+  const termNotation = html("li");
+  const indexNotation = html("li", { hidden: true });
   const legend = html(
     "ul",
     { class: "legend" },
@@ -184,7 +212,8 @@ export function logsView(source: LogsSource): View {
     sample("term-1 applied", "logs.applied"),
     sample("term-1 uncommitted conflict", "logs.conflict"),
     snapshotSample,
-    html("li", {}, label("logs.termPrefix")),
+    indexNotation,
+    termNotation,
   );
   const element = html("div", {}, table, legend);
   let cellsPx = 8 * CELL_PX;
@@ -195,7 +224,7 @@ export function logsView(source: LogsSource): View {
   const headingOf = (node: NodeAt) => ({
     id: node.id,
     role: roleName(node, source.isAttached()),
-    commit: node.view === null || node.view.isPartial ? "" : t("logs.position", { commit: node.view.commit }),
+    commit: node.view === null || node.view.isPartial ? null : node.view.commit,
     classes: stateClass(node),
   });
 
@@ -203,15 +232,16 @@ export function logsView(source: LogsSource): View {
     element,
     show({ nodes, atMs }) {
       set(snapshotSample, { hidden: !source.hasSnapshots() });
+      const views = nodes.flatMap(({ view }) => view ?? []);
+      const { terms, indexes } = notationOf(views);
+      setText(termNotation, terms);
+      setText(set(indexNotation, { hidden: indexes === "" }), indexes);
       const leader = shownLeaderOf(nodes)?.view ?? null;
       const { states } = source;
       const statePlace = states?.place();
       const roomPx = cellsPx - (statePlace === undefined ? 0 : STATE_PX[statePlace]);
       const count = Math.floor(roomPx / (source.hasWideCells?.() ? WIDE_CELL_PX : CELL_PX));
-      const columns = columnsOf(
-        nodes.flatMap(({ view }) => view ?? []),
-        Math.max(COLUMNS_MIN, Math.min(count, source.lastIndex())),
-      );
+      const columns = columnsOf(views, Math.max(COLUMNS_MIN, Math.min(count, source.lastIndex())));
       const rows = nodes.map((node): Row => {
         const { keys = null, snapshot = null } = states?.at(node.id, atMs) ?? {};
         const cells = columns.map((index) => cellOf(source, node.view, leader, index));

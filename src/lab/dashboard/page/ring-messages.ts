@@ -12,6 +12,7 @@ import {
   placedBox,
   translate,
 } from "./geometry.ts";
+import { shortIndex } from "./short-numbers.ts";
 import { entriesOf } from "./steps.ts";
 import { t } from "./text.ts";
 
@@ -62,8 +63,9 @@ export function messageLabel(message: TransitMessage): string {
   if (kind === "voteRequest") return t("message.vote");
   if (kind === "installSnapshot") return t("message.snapshot");
   if (kind === "timeoutNow") return t("message.timeoutNow");
-  if (kind === "appendAck" || kind === "snapshotAck") return t("message.stored", { index });
-  if (kind === "appendEntries") return count === 0 ? t("message.check", { index }) : entriesOf(message);
+  if (kind === "appendAck" || kind === "snapshotAck") return t("message.stored", { index: shortIndex(index) });
+  if (kind === "appendEntries")
+    return count === 0 ? t("message.check", { index: shortIndex(index) }) : entriesOf(message, shortIndex);
   return ok === undefined ? "" : t(ok ? "message.yes" : "message.no");
 }
 

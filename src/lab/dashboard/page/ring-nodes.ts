@@ -1,9 +1,10 @@
 /** Draws the nodes of the ring: role, term, vote and faults. */
 import type { NodeAt } from "../history.ts";
 import type { FaultMark } from "../protocol.ts";
-import { KeyedChildren, set, setText, svg, termClass } from "./dom.ts";
+import { type Child, KeyedChildren, rebuild, set, setText, svg, termClass } from "./dom.ts";
 import { ARC_RADIUS, type Box, type Layout, NODE_RADIUS, placedBox, translate } from "./geometry.ts";
 import type { Moment } from "./model.ts";
+import { isLargeTerm, shortTerm } from "./short-numbers.ts";
 import { t } from "./text.ts";
 
 /** An id of this many characters fits the disc at the normal font size. */
@@ -50,6 +51,12 @@ function detailOf(node: NodeAt, { nodes, atMs }: Moment): string {
   return view.votedFor === null ? "" : t("ring.votedFor", { node: view.votedFor });
 }
 
+/** A large term is written as in the logs, because the disc has no room for it beside the word. */
+function termLabel(term: number): Child[] {
+  const whole = t("ring.term", { term });
+  return isLargeTerm(term) ? [svg("title", {}, whole), `t${shortTerm(term)}`] : [whole];
+}
+
 function createNode(id: string) {
   const shownId = id.length > ID_LENGTH_MAX ? `…${id.slice(1 - ID_LENGTH_MAX)}` : id;
   const term = svg("text", { class: "term", y: 24 });
@@ -93,14 +100,13 @@ export function ringNodes() {
         const role = roleName(node, isAttached);
         const fault = faultName(node, moment.faults);
         const detail = fault ?? detailOf(node, moment);
-        const term = view === null ? "" : t("ring.term", { term: view.term });
         const states = [stateClass(node), termClass(view?.term ?? 0), fault && "faulty", id === active && "active"];
         set(drawn.element, {
           class: ["node", ...states].filter(Boolean).join(" "),
           transform: `${translate(place)} scale(${scale})`,
         });
         const isAbove = place.y < 0;
-        setText(drawn.term, term);
+        rebuild(drawn.term, view?.term, () => (view === null ? [] : termLabel(view.term)));
         setText(set(drawn.role, { y: isAbove ? (detail === "" ? -64 : -85) : 77 }), role);
         setText(set(drawn.detail, { class: "detail", y: isAbove ? -64 : 98 }), detail);
         for (const text of drawn.element.querySelectorAll("text"))

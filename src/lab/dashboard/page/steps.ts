@@ -6,8 +6,11 @@ import { t } from "./text.ts";
 export const isHeartbeat = ({ kind }: MessageView): boolean => kind === "heartbeat" || kind === "heartbeatAck";
 
 /** Names the entries in an AppendEntries. */
-export const entriesOf = ({ index, count = 0 }: Pick<MessageView, "index" | "count">): string =>
-  t(count === 1 ? "message.entry" : "message.entries", { first: index + 1, last: index + count });
+export const entriesOf = (
+  { index, count = 0 }: Pick<MessageView, "index" | "count">,
+  format: (index: number) => string = String,
+): string =>
+  t(count === 1 ? "message.entry" : "message.entries", { first: format(index + 1), last: format(index + count) });
 
 /** Returns null if the record is not a step. A heartbeat that changes nothing is a step only `withHeartbeats`. */
 export function describeStep(history: DashboardHistory, record: TraceRecord, withHeartbeats: boolean): string | null {

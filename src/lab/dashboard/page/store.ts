@@ -48,7 +48,9 @@ function keyTable(keys: readonly KeyView[]): HTMLElement {
       String(revision),
     ),
   );
-  return html("table", {}, html("thead", {}, html("tr", {}, ...headings)), html("tbody", {}, ...rows));
+  const table = html("table", {}, html("thead", {}, html("tr", {}, ...headings)), html("tbody", {}, ...rows));
+  table.style.setProperty("--digits", String(Math.max(...keys.map(({ revision }) => String(revision).length))));
+  return table;
 }
 
 const useOf = ({ bytes, quotaBytes }: NamespaceView): string =>

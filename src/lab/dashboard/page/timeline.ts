@@ -4,6 +4,7 @@ import type { FaultMark } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
 import { button, html, KeyedChildren, label, named, rebuild, set, setText, termClass } from "./dom.ts";
 import type { Model } from "./model.ts";
+import { shortTerm } from "./short-numbers.ts";
 import { clockTime, seconds, t } from "./text.ts";
 
 const SPANS_MINUTES = [1, 5, Number.POSITIVE_INFINITY];
@@ -132,13 +133,13 @@ export function timelineView({ model, player, choice }: Context): View {
       bands.children.update(
         model.leaderships.filter(isVisible).map((one) => [String(one.term), one] as const),
         ({ element }, { leader, term, fromMs, untilMs }) => {
-          const text = t("timeline.band", { leader, term });
+          const title = t("timeline.band", { leader, term });
           place(
-            set(element, { class: termClass(term), title: text, "aria-pressed": String(term === choice.term) }),
+            set(element, { class: termClass(term), title, "aria-pressed": String(term === choice.term) }),
             fromMs,
             untilMs,
           );
-          setText(element, text);
+          setText(element, t("timeline.band", { leader, term: shortTerm(term) }));
         },
       );
       faults.children.update(

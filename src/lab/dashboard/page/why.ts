@@ -5,6 +5,7 @@ import type { Leadership } from "../protocol.ts";
 import { ballotsOf, type ShownBallot } from "./ballots.ts";
 import type { Context, View } from "./context.ts";
 import { button, type Child, html, icon, label, named, rebuild, set, setText } from "./dom.ts";
+import { shortIndexInText, shortTerm, tooltipFor } from "./short-numbers.ts";
 import { language, t } from "./text.ts";
 
 function causeOf({ why, cause, fromMs }: Leadership): string {
@@ -39,6 +40,12 @@ function evidenceOf({ why, steppedDown, fromMs, outageFromMs }: Leadership): str
   ];
 }
 
+function logEndElement(index: number, term: number): HTMLElement {
+  if (index === 0) return html("small", {}, t("why.emptyLog"));
+  const text = t("why.logEnd", { index: shortIndexInText(index), term: shortTerm(term) });
+  return html("small", { title: tooltipFor(text, t("why.logEnd", { index, term })) }, text);
+}
+
 function votesOf(leader: string, ballots: readonly ShownBallot[] | null): Child[] {
   if (ballots === null) return [t("why.notRecorded")];
   const count = ballots.filter(({ outcome }) => outcome === "voted").length;
@@ -47,7 +54,7 @@ function votesOf(leader: string, ballots: readonly ShownBallot[] | null): Child[
       "li",
       { class: outcome },
       html("span", {}, html("b", {}, id), ` ${t(`why.${outcome}`, { candidate: candidate ?? "" })}`),
-      html("small", {}, index === 0 ? t("why.emptyLog") : t("why.logEnd", { index, term })),
+      logEndElement(index, term),
     ),
   );
   return [t("why.majority", { leader, count, size: ballots.length }), html("ul", { class: "ballots" }, ...items)];

@@ -1,0 +1,66 @@
+/** A dashboard without a cluster, whose server sends each page exactly the messages that a test gives. */
+import { onTestFinished } from "vitest";
+import type { PageMessage } from "../../../src/lab/dashboard/protocol.ts";
+import { openDashboard } from "../../../src/lab/dashboard/server.ts";
+
+/** The timeline shows the last minute at first, which is from 40 s to 100 s. */
+const NOW_MS = 100_000;
+
+const ABOUT = {
+  type: "about",
+  name: "graft",
+  isAttached: false,
+  takesCommands: false,
+  electionTimeoutMaxMs: 4000,
+  isWriting: false,
+  blindSpots: [],
+};
+
+export const trace = (records = []) => ({ type: "trace", nowMs: NOW_MS, records, entries: [] });
+
+export const view = (fields: object) => ({
+  role: "follower",
+  term: 3,
+  votedFor: "n1",
+  leader: "n1",
+  votes: [],
+  connected: true,
+  isVoter: true,
+  timerMs: null,
+  leaseMs: null,
+  fullLeaseMs: 2000,
+  base: 0,
+  last: 47,
+  commit: 45,
+  applied: 42,
+  terms: [[1, 3]],
+  ...fields,
+});
+
+export const leadership = (term: number, fields: object) => ({
+  type: "leadership",
+  term,
+  leader: `n${term}`,
+  untilMs: null,
+  why: null,
+  cause: null,
+  steppedDown: null,
+  ...fields,
+});
+
+/** Returns the address of a server that runs until the test ends. */
+export async function serveMessages(messages: readonly object[]): Promise<string> {
+  const ignore = (): void => {};
+  const server = await openDashboard({
+    port: 0,
+    language: "en",
+    labels: {},
+    onWatched: ignore,
+    onTraced: ignore,
+    onCommand: ignore,
+    onAction: ignore,
+    greeting: () => [ABOUT, trace(), ...messages] as PageMessage[],
+  });
+  onTestFinished(() => server.close());
+  return server.url;
+}
