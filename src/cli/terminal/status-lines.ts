@@ -4,9 +4,10 @@
  */
 import { formatBytes, formatTime } from "../../i18n/format.ts";
 import type { Language } from "../../i18n/language.ts";
+import { type NumberFormat, SHORT_NUMBERS, WHOLE_NUMBERS } from "../../i18n/large-numbers.ts";
 import { translatorFor } from "../../i18n/messages.ts";
 import { alarmText, statusTranslator } from "../../i18n/status-messages.ts";
-import { printable, tableLines } from "../../i18n/text-width.ts";
+import { printable, tableLines, textWidth } from "../../i18n/text-width.ts";
 import { waitSentence } from "../../i18n/wait-sentence.ts";
 import { whySentence } from "../../i18n/why-sentence.ts";
 import {
@@ -24,15 +25,23 @@ const LACKS = ["down", "dataLost", "cannotStore"] as const;
 /** `graft namespaces` shows the rest. */
 const NAMESPACES_MAX = 5;
 
-export function statusLines(status: ClusterStatus, language: Language): string[] {
+/** `columns` is the width of the terminal, if the lines go to one. */
+export function statusLines(status: ClusterStatus, language: Language, columns = Number.POSITIVE_INFINITY): string[] {
   const { nodes } = status;
-  const translate = statusTranslator(language);
-  const header = COLUMNS.map((column) => translate(`column.${column}`));
-  const table = nodes.length === 0 ? [] : tableLines([header, ...nodes.map((node) => cellsOf(node, language))]);
+  const table = nodes.length === 0 ? [] : nodeTable(nodes, language, columns);
   const verdict = [...verdictOf(status, language), ...strangerLines(status, language)];
   const sections = [verdict, table, notesOf(status, language)].filter((lines) => lines.length > 0);
   // The notes quote text that came over the network.
   return sections.flatMap((lines, at) => (at === 0 ? lines : ["", ...lines])).map(printable);
+}
+
+/** Shortens terms and indexes only if the table is otherwise too wide. */
+function nodeTable(nodes: readonly MemberStatus[], language: Language, columns: number): string[] {
+  const header = COLUMNS.map((column) => statusTranslator(language)(`column.${column}`));
+  const linesWith = (numbers: NumberFormat): string[] =>
+    tableLines([header, ...nodes.map((node) => cellsOf(node, language, numbers))]);
+  const whole = linesWith(WHOLE_NUMBERS);
+  return whole.every((line) => textWidth(line) < columns) ? whole : linesWith(SHORT_NUMBERS);
 }
 
 /** If nothing can be committed, the verdict also names the missing voters and the way out. */
@@ -90,8 +99,10 @@ function strangerLines({ state, clusterId, nodes, otherClusters = [] }: ClusterS
   return [...lines, translate("stranger.former", { nodes: former.map(({ id }) => id).join(", ") })];
 }
 
-function cellsOf(node: MemberStatus, language: Language): string[] {
-  const { id, role, term, appliedIndex, lag, version, detail } = node;
+function cellsOf(node: MemberStatus, language: Language, numbers: NumberFormat): string[] {
+  const { id, role, lag, version, detail } = node;
+  const term = node.term === null ? null : numbers.term(node.term);
+  const appliedIndex = node.appliedIndex === null ? null : numbers.index(node.appliedIndex);
   const problem = isOnlyRunning(node) ? "unknown" : node.problem;
   const roleName = role && translatorFor(language)(role === "learner" ? "members.learner" : `role.${role}`);
   const disk = detail?.report ? formatBytes(detail.report.logBytes) : null;

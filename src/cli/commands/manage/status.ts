@@ -77,10 +77,14 @@ export const STATUS_COMMAND = defineCommand<StatusSettings, StatusEnvironment>({
 
 const exitCodeOf = ({ state }: ClusterStatus): ExitCode => (state === "healthy" ? 0 : 3);
 
+/** A pipe gets whole numbers, however long they are. */
+const linesOf = ({ language, stdout }: CommandRun, status: ClusterStatus): string[] =>
+  statusLines(status, language, stdout.isTTY ? terminalSize(stdout).columns : Number.POSITIVE_INFINITY);
+
 async function showOnce(run: CommandRun, source: StatusSource): Promise<ExitCode> {
   const status = await source.status();
   run.emitJson("status", status);
-  run.print(statusLines(status, run.language).join("\n"));
+  run.print(linesOf(run, status).join("\n"));
   return exitCodeOf(status);
 }
 
@@ -146,7 +150,7 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
 }
 
 /** The connection returns by itself, so a watch outlasts the loss of NATS. */
-async function nextRound({ language }: CommandRun, source: StatusSource): Promise<Round> {
+async function nextRound(run: CommandRun, source: StatusSource): Promise<Round> {
   try {
     const status = await source.status();
     const { state, term, nodes, alarms, lastLeaderChange } = status;
@@ -162,13 +166,13 @@ async function nextRound({ language }: CommandRun, source: StatusSource): Promis
       lastLeaderChange?.cause,
       status.jobs,
     ]);
-    return { exitCode: exitCodeOf(status), json: ["status", status], lines: statusLines(status, language), essence };
+    return { exitCode: exitCodeOf(status), json: ["status", status], lines: linesOf(run, status), essence };
   } catch (error) {
     if (!isGraftError(error) || error.code !== "NATS_UNREACHABLE") throw error;
     return {
       exitCode: 1,
       json: ["error", failureFields(error)],
-      lines: [failureMessage(language, error)],
+      lines: [failureMessage(run.language, error)],
       essence: error.code,
     };
   }

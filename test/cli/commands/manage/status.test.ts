@@ -44,6 +44,22 @@ test("the table shows every member, and the exit code is 3 unless the cluster is
   expect(await start({}, healthyAt(10)).exitCode).toBe(0);
 });
 
+test("a restored cluster's table has the last digits if it is too wide for the terminal, and whole numbers in a pipe", async () => {
+  const index = 1_799_075_533_012_032;
+  const at = (appliedIndex: number) => ({ term: 1_799_075_533_014, commitIndex: appliedIndex, appliedIndex });
+  const level = judged(["n1", "n2", "n3"].map((id) => statusOf(id, at(index))));
+  const joining = judged([statusOf("n1", at(index)), statusOf("n2", at(index)), statusOf("n3", at(0))]);
+  const leaderRow = async (options: FakeEnvironmentOptions, status: ClusterStatus) => {
+    const { fake, exitCode } = start(options, status);
+    await exitCode;
+    return /^n1 .*/m.exec(fake.stdout.text)?.[0];
+  };
+  const terminal = { terminal: { columns: 80, rows: 24 } };
+  expect(await leaderRow(terminal, joining)).toMatch(/ …3014 +…012032 /);
+  expect(await leaderRow(terminal, level)).toMatch(/ 1799075533014 +1799075533012032 /);
+  expect(await leaderRow({}, joining)).toMatch(/ 1799075533014 +1799075533012032 /);
+});
+
 test("with one node dead and another's disk full, status reports that the cluster cannot accept writes, and names both", async () => {
   const full = statusOf("n2", {}, { alarms: [{ type: "diskFull", node: "n2", message: "", values: {} }] });
   const { fake, exitCode } = start({}, judged([statusOf("n1"), full]));
