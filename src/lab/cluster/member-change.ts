@@ -13,6 +13,7 @@ import { within } from "../../lib/platform/deadline.ts";
 import type { MemberChange } from "../../lib/raft/core/event.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { Formation } from "../../lib/raft/ports/storage.ts";
+import { isPromoted } from "./promotion.ts";
 
 /** The part of a cluster that a change needs. */
 export interface Leaders {
@@ -32,7 +33,7 @@ const DOUBT: readonly ErrorCode[] = ["NODE_STOPPED", "UNCERTAIN"];
 const DONE_BEFORE = { add: "ALREADY_MEMBER", remove: "UNKNOWN_NODE" } as const satisfies Record<string, ErrorCode>;
 
 /**
- * Resolves once the change is committed and an added member votes.
+ * Resolves once the final configuration of the change is committed, with an added member among its voters.
  * @throws GraftError as `NodeHandle.changeMembers` does; UNCERTAIN if the change may still commit; TIMED_OUT if there
  * is no leader
  */
@@ -103,18 +104,17 @@ function uncertain({ message }: Error): GraftError {
 const leaderWithin = (leaders: Leaders, timeoutMs: number): Promise<NodeId> =>
   leaders.waitForLeader({ timeoutMs }).catch((error: Error) => Promise.reject(uncertain(error)));
 
-/** Waits until an added member votes. The change is already in the log, so any leader promotes the member. */
+/** Waits until the promotion of an added member is complete. The change is in the log, so any leader completes it. */
 async function untilPromoted(leaders: Leaders, change: MemberChange, deadlineMs: number): Promise<void> {
   if (change.type === "remove") return;
-  const { id, incarnation } = change.member;
+  const { member } = change;
   while (performance.now() < deadlineMs) {
     const timeoutMs = Math.max(1, deadlineMs - performance.now());
     const leader = await leaderWithin(leaders, timeoutMs);
-    const report = await within(leaders.node(leader).report(), timeoutMs).catch(() => "late" as const);
-    if (report !== "late" && report.voters.some((voter) => voter.id === id && voter.incarnation === incarnation))
-      return;
+    const promoted = isPromoted(leaders.node(leader), member, deadlineMs);
+    if ((await within(promoted, timeoutMs).catch(() => false)) === true) return;
     await pause(PAUSE_MS);
   }
-  const reason = `${id} is a member, but does not vote yet`;
+  const reason = `${member.id} is a member, but its promotion to a voter is not committed yet`;
   throw new GraftError("UNCERTAIN", reason, { reason });
 }
