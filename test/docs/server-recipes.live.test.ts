@@ -115,7 +115,8 @@ describe.each(SAMPLED_SERVERS)(
         ).toMatchObject([
           { code: 1, stderr: expect.stringMatching(/No user that .* may subscribe to graft\.graft\.from\.>\.$/m) },
           { code: 1, stderr: expect.stringMatching(/都不能运行哨兵.*订阅 graft\.graft\.from\.> 的用户/) },
-          { code: 0, stdout: expect.stringContaining("listening to graft") },
+          // No cluster runs on this server.
+          { code: 1, stdout: expect.stringMatching(/listening to graft.*no message was received/s) },
         ]);
       },
     );

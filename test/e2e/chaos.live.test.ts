@@ -6,6 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { runChaos } from "../../src/lab/chaos/run-chaos.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
 import { STEADY } from "../support/live-cluster.ts";
+import { Running } from "./run-cluster.ts";
 
 /** The faults that this seed generates include a wiped disk and a membership change early in the run. */
 const MEMBERS_SEED = 580;
@@ -25,7 +26,7 @@ test("a short chaos run finds no violation, and reports its operations, faults a
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const historyFile = join(folder, "history.jsonl");
   const report = await runChaos(await chaosCluster(), { level: "rough", seed: 5, durationMs: 12_000, historyFile });
-  expect(report).toMatchObject({ verdict: "ok", violations: [], seed: 5, level: "rough" });
+  expect(report).toMatchObject({ verdict: "ok", violations: [], warnings: [], seed: 5, level: "rough" });
   const { operations, faults, leases, sighted, timeline } = report;
   expect(operations).toBeGreaterThan(50);
   expect(Object.values(faults).reduce((sum, one) => sum + one, 0)).toBeGreaterThan(0);
@@ -53,6 +54,13 @@ test("an aborted chaos run heals its faults, and still gives a verdict", { timeo
   expect(report.verdict).toBe("ok");
   expect(cluster.faults).toEqual([]);
   expect(cluster.nodeIds.every((id) => cluster.node(id).running)).toBe(true);
+});
+
+test("a chaos command that ends before its first fault warns in its JSON, prints no process warning, and exits with 0", async () => {
+  const args = ["--size", "1", "--chaos", "gentle", "--duration", "1ms", "--json", "--log-level", "silent"];
+  const { code, lines, stderr } = await new Running(args).finished();
+  expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
+  expect(lines.at(-1)?.warnings).toContainEqual(expect.stringContaining("No fault was injected"));
 });
 
 test("a second chaos run with the same seed passes despite the data that the first one left", async () => {

@@ -12,7 +12,7 @@ import { connect } from "nats";
 import { expect, onTestFinished, test } from "vitest";
 import { thisProcess } from "../../src/cli/framework/this-process.ts";
 import type { SentinelViolation } from "../../src/lab/checkers/sentinel/invariants.ts";
-import { type SentinelWatchOptions, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
+import { type SentinelWatchOptions, type WatchStats, watchCluster } from "../../src/lab/checkers/sentinel/watch.ts";
 import { type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
@@ -96,6 +96,56 @@ test("the sentinel command reports two leaders in one term, and exits with 1", a
   const { code, lines } = await sentinel.finished();
   expect(code).toBe(1);
   expect(lines.at(-1)).toMatchObject({ type: "sentinelEnded", breaches: 1, frames: 2 });
+});
+
+/** Runs the sentinel command with `--json`, and stops it once `isDone` holds for a watch with the same options. */
+async function listenUntil(
+  server: string,
+  options: Partial<SentinelWatchOptions>,
+  isDone: (stats: WatchStats) => boolean,
+) {
+  const { cluster = "graft", protocol = "raft", clusterKeyFile } = options;
+  const key = clusterKeyFile === undefined ? [] : ["--cluster-key-file", clusterKeyFile];
+  const sentinel = new Running([
+    "--sentinel",
+    "--nats",
+    server,
+    "--json",
+    "--name",
+    cluster,
+    "--protocol",
+    protocol,
+    ...key,
+  ]);
+  await sentinel.line(({ type }) => type === "listening");
+  const { watch } = await watching(server, options);
+  await expect.poll(() => isDone(watch.sighted)).toBe(true);
+  sentinel.child.kill("SIGINT");
+  const { code, lines, stderr } = await sentinel.finished();
+  expect(lines.at(-1)).toMatchObject({ type: "sentinelEnded", breaches: 0 });
+  return { code, stderr };
+}
+
+test("the sentinel command exits with 0 only if it has read a message, and otherwise says what to change", async () => {
+  const clusterKeyFile = keyFile();
+  const { server } = await clusterWith({ clusterKeyFile });
+  const hasReceived = ({ frames, unreadable }: WatchStats): boolean => frames + unreadable > 30;
+  const failure = (advice: RegExp) => ({ code: 1, stderr: expect.stringMatching(advice) });
+  expect(
+    await Promise.all([
+      listenUntil(server, { clusterKeyFile }, hasReceived),
+      listenUntil(server, {}, hasReceived),
+      listenUntil(server, { clusterKeyFile: keyFile() }, hasReceived),
+      listenUntil(server, { clusterKeyFile, cluster: "misspelt" }, () => true),
+      listenUntil(server, { protocol: "graft" }, () => true),
+    ]),
+  ).toEqual([
+    { code: 0, stderr: "" },
+    failure(/pass it with --cluster-key-file/),
+    failure(/Check that --cluster-key-file holds/),
+    failure(/no message was received.*--name/),
+    failure(/no message was received.*--protocol/),
+  ]);
 });
 
 test.each([

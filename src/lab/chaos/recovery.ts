@@ -1,11 +1,14 @@
 /**
- * The last phase of a chaos run: heals all faults, restarts all nodes, reads back every acknowledged write and compares
- * the state machines. A cluster that does not recover within a generous timeout also counts as a violation.
+ * The last phase of a chaos run: heals all faults, restarts all nodes, reads back every acknowledged write, writes a
+ * new key and compares the state machines. A cluster that does not recover within a generous timeout also counts as a
+ * violation.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { reasonOf } from "../../lib/errors.ts";
+import type { NatsAccess } from "../../lib/nats/security.ts";
 import { within } from "../../lib/platform/deadline.ts";
 import type { Cluster } from "../cluster/cluster.ts";
+import { finalWriteFailure } from "./final-write.ts";
 import type { ChaosLoad } from "./load.ts";
 import type { MembershipChurn } from "./membership-churn.ts";
 import type { Findings } from "./report.ts";
@@ -15,6 +18,9 @@ const POLL_MS = 100;
 
 interface RecoveryDeps {
   readonly cluster: Cluster;
+  readonly nats: NatsAccess;
+  /** The id that the keys of this run contain. */
+  readonly run: string;
   readonly load: ChaosLoad;
   readonly findings: Findings;
   readonly members: MembershipChurn;
@@ -24,16 +30,24 @@ interface RecoveryDeps {
 
 /** Rejects if the cluster is closed meanwhile. */
 export async function healAndVerify(
-  { cluster, load, findings, members, closed }: RecoveryDeps,
+  { cluster, nats, run, load, findings, members, closed }: RecoveryDeps,
   underWay: ReadonlySet<Promise<unknown>>,
 ): Promise<void> {
   const deadlineMs = performance.now() + RECOVERY_MS;
   await within(Promise.allSettled([...underWay]), RECOVERY_MS);
   await within(healed(cluster), RECOVERY_MS);
+  // Healing does not start a node that has halted, and the membership changes need a leader.
+  await within(startStoppedNodes(cluster), RECOVERY_MS);
   await within(members.settle(deadlineMs, closed), RECOVERY_MS);
   const down = await untilAllRun(cluster, deadlineMs, closed);
   if (down !== null) findings.violated("recovery", `${down} after all faults were healed`);
   await load.end(RECOVERY_MS);
+  const failure = await finalWriteFailure(
+    { cluster: cluster.name, nats, run, closed },
+    performance.now() + RECOVERY_MS,
+  );
+  if (failure !== null)
+    findings.violated("recovery", `a new key could not be written after all faults were healed: ${failure}`);
   const differs = await untilEqual(cluster, performance.now() + RECOVERY_MS, closed);
   if (differs !== null) findings.violated("machines", differs);
 }
@@ -41,23 +55,29 @@ export async function healAndVerify(
 /** Errors are ignored here, because `untilAllRun` reports a node that does not come back. */
 const healed = (cluster: Cluster): Promise<void> => cluster.heal().catch(() => undefined);
 
-/** Returns null once all nodes run. At the deadline, returns which node did not start and why. */
+/** Returns null once all nodes run. At the deadline, returns which nodes did not start and why. */
 async function untilAllRun(cluster: Cluster, deadlineMs: number, closed: AbortSignal): Promise<string | null> {
   for (;;) {
-    let problem: string | null = null;
-    for (const id of cluster.nodeIds) {
-      // A removal that outlasted the recovery's timeout may end while another node restarts.
-      if (!cluster.nodeIds.includes(id)) continue;
-      const node = cluster.node(id);
-      if (node.running) continue;
-      await node.restart().catch((error: unknown) => {
-        problem = `${id} did not start: ${reasonOf(error)}`;
-      });
-      if (!node.running) problem ??= `${id} did not start`;
-    }
-    if (problem === null || performance.now() > deadlineMs) return problem;
+    const problems = await startStoppedNodes(cluster);
+    if (problems.length === 0) return null;
+    if (performance.now() > deadlineMs) return problems.join("; ");
     await pause(POLL_MS, undefined, { signal: closed });
   }
+}
+
+/** Tries once to start each node that is down. Returns a line for each that did not start. */
+async function startStoppedNodes(cluster: Cluster): Promise<string[]> {
+  const problems: string[] = [];
+  for (const id of cluster.nodeIds) {
+    // A removal that outlasted the recovery's timeout may end while another node restarts.
+    if (!cluster.nodeIds.includes(id)) continue;
+    const node = cluster.node(id);
+    if (node.running) continue;
+    const reason = await node.restart().then(() => null, reasonOf);
+    if (reason !== null) problems.push(`${id} did not start: ${reason}`);
+    else if (!node.running) problems.push(`${id} did not start`);
+  }
+  return problems;
 }
 
 /**
@@ -76,6 +96,8 @@ async function untilEqual(cluster: Cluster, deadlineMs: number, closed: AbortSig
       if (performance.now() > deadlineMs)
         return `${states.map((one) => `${one.id} applied ${one.appliedIndex}`).join(", ")} of ${end}`;
     } else if (performance.now() > deadlineMs) return "not all nodes answer";
+    // A node may halt of a disk fault a moment after that fault was healed.
+    else await startStoppedNodes(cluster);
     await pause(POLL_MS, undefined, { signal: closed });
   }
 }

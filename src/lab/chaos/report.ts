@@ -4,6 +4,7 @@
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { WatchStats } from "../checkers/sentinel/watch.ts";
 import type { CoordinationCounts } from "../workload/clients/recorder.ts";
+import { HaltedNodes } from "./halted-nodes.ts";
 import type { ChaosLevel } from "./plan.ts";
 
 /** A broken promise that a checker has found. */
@@ -36,6 +37,11 @@ export type TimelineEntry = TimelineEvent & { readonly atMs: number };
 export interface ChaosReport {
   readonly verdict: "ok" | "violated";
   readonly violations: readonly ChaosViolation[];
+  /**
+   * Says what a run with the verdict "ok" has not checked, and what to change: no fault was injected, or no operation
+   * ran although there are clients. The warnings are in English, and there are none if the verdict is "violated".
+   */
+  readonly warnings: readonly string[];
   readonly level: ChaosLevel;
   readonly seed: number;
   /** The duration of the fault phase, without the recovery phase that follows. */
@@ -70,14 +76,16 @@ export class Findings {
   readonly #onEntry: (entry: TimelineEntry) => void;
   readonly violations: ChaosViolation[] = [];
   readonly timeline: TimelineEntry[] = [];
+  readonly halted = new HaltedNodes();
 
   constructor(nowMs: () => number, onEntry: (entry: TimelineEntry) => void) {
     this.#nowMs = nowMs;
     this.#onEntry = onEntry;
   }
 
-  violated(checker: string, what: string): void {
+  violated(checker: string, description: string): void {
     if (this.violations.length >= VIOLATIONS_MAX) return;
+    const what = this.halted.explain(checker, description);
     this.violations.push({ checker, what, atMs: this.#nowMs() });
     this.note({ type: "violation", checker, what });
   }

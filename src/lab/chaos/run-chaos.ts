@@ -13,16 +13,19 @@ import type { NatsAccess } from "../../lib/nats/security.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
 import { linkSignals, abortablePause as pauseOn } from "../../lib/platform/signals.ts";
+import { emitWarning } from "../../lib/platform/stderr.ts";
+import type { NodeId } from "../../lib/raft/core/types.ts";
 import { LeaseWatch } from "../checkers/lease-watch.ts";
 import { type SentinelWatch, watchCluster } from "../checkers/sentinel/watch.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import type { ClusterEvent } from "../cluster/events.ts";
+import type { ClusterEvent, EventError } from "../cluster/events.ts";
 import type { InjectOptions } from "../faults/active-fault.ts";
 import type { Fault } from "../faults/fault.ts";
 import { faultText } from "../faults/write-fault.ts";
 import { Rng } from "../rng.ts";
 import { resolvedFault } from "../scenario/resolve.ts";
 import { runGreedyLoad } from "./greedy-load.ts";
+import { isExcused } from "./halted-nodes.ts";
 import { HistoryFile } from "./history-file.ts";
 import { historyLine } from "./history-line.ts";
 import { ChaosLoad } from "./load.ts";
@@ -32,6 +35,7 @@ import { type ChaosOptions, checkChaosOptions } from "./options.ts";
 import { chaosPlan, type Planned, type PlannedFault } from "./plan.ts";
 import { healAndVerify } from "./recovery.ts";
 import { type ChaosReport, Findings } from "./report.ts";
+import { chaosWarnings } from "./warnings.ts";
 
 export type { ChaosOptions } from "./options.ts";
 export type { ChaosLevel } from "./plan.ts";
@@ -41,8 +45,6 @@ const CLIENTS_DEFAULT = 8;
 const LEASE_POLL_MS = 4;
 const SEED_MAX = 999_999_999;
 
-/** The error codes with which an injected fault may legitimately stop a node. */
-const STOPS_BY_FAULT: ReadonlySet<string> = new Set(["STORAGE_FAILED"]);
 /** A node that stopped by itself is restarted after this delay. */
 const RESTART_AFTER_MS = 500;
 
@@ -64,6 +66,14 @@ const RESTART_AFTER_MS = 500;
  * ```
  */
 export async function runChaos(cluster: Cluster, given: ChaosOptions): Promise<ChaosReport> {
+  const report = await runChaosQuietly(cluster, given);
+  // Most tests read only the verdict.
+  for (const warning of report.warnings) emitWarning(warning, { type: "GraftWarning", code: "GRAFT_CHAOS" });
+  return report;
+}
+
+/** Works like `runChaos`, but emits no process warning. The commands print the report's warnings themselves. */
+export async function runChaosQuietly(cluster: Cluster, given: ChaosOptions): Promise<ChaosReport> {
   if (typeof cluster?.access !== "function")
     throw invalidOption("cluster", cluster, "the cluster that startCluster resolves to");
   const options = checkChaosOptions(given);
@@ -98,6 +108,7 @@ class Chaos {
   readonly #options: ChaosOptions;
   readonly #deps: ChaosDeps;
   readonly #seed: number;
+  readonly #clients: number;
   /** It is not derived from the seed, because the same seed may be run twice on one cluster. */
   readonly #runId = randomBytes(6).toString("hex");
   readonly #startedAtMs = performance.now();
@@ -108,6 +119,8 @@ class Chaos {
   readonly findings: Findings;
   #refused = 0;
   #leaderChanges = 0;
+  /** Whether a fault was listed before the recovery. Unlike `#counts`, this includes the user's own faults. */
+  #hasSeenFault: boolean;
   readonly #calm = new AbortController();
   readonly #closed = new AbortController();
 
@@ -116,6 +129,8 @@ class Chaos {
     this.#options = options;
     this.#deps = deps;
     this.#seed = options.seed ?? randomInt(SEED_MAX);
+    this.#clients = options.clients ?? CLIENTS_DEFAULT;
+    this.#hasSeenFault = cluster.faults.length > 0;
     this.findings = new Findings(
       () => this.#nowMs(),
       (entry) => callIsolated(() => options.onTimeline?.(entry)),
@@ -139,7 +154,7 @@ class Chaos {
       cluster: this.#cluster.name,
       nats,
       run: this.#runId,
-      clients: this.#options.clients ?? CLIENTS_DEFAULT,
+      clients: this.#clients,
       rng: rng.fork("clients"),
       nowMs: () => this.#nowMs(),
       report: (checker, what) => this.findings.violated(checker, what),
@@ -162,7 +177,15 @@ class Chaos {
       const disturbed = { durationMs: this.#nowMs(), outage: load.history.longestOutage };
       this.#calm.abort();
       this.findings.note({ type: "calm" });
-      const deps = { cluster: this.#cluster, load, findings: this.findings, members: this.#members, closed };
+      const deps = {
+        cluster: this.#cluster,
+        nats: this.#deps.nats,
+        run: this.#runId,
+        load,
+        findings: this.findings,
+        members: this.#members,
+        closed,
+      };
       await healAndVerify(deps, this.#underWay);
       return disturbed;
     } catch (error) {
@@ -250,6 +273,8 @@ class Chaos {
   #handle(event: ClusterEvent): void {
     switch (event.type) {
       case "faultBegan":
+        this.#hasSeenFault ||= !this.#calm.signal.aborted;
+        return this.findings.note({ type: event.type, statement: event.statement });
       case "faultEnded":
         return this.findings.note({ type: event.type, statement: event.statement });
       case "leaderChange":
@@ -257,19 +282,24 @@ class Chaos {
         return this.findings.note({ type: "leaderChange", node: event.node, term: event.term });
       case "nodeStarted":
         return this.findings.note({ type: "nodeStarted", node: event.node });
-      case "nodeStopped": {
-        const code = event.error?.code ?? null;
-        this.findings.note({ type: "nodeStopped", node: event.node, code });
-        if (code === null) return;
-        if (!STOPS_BY_FAULT.has(code)) this.findings.violated("node", `${event.node} stopped: ${event.error?.message}`);
-        if (!this.#calm.signal.aborted) this.#restartLater(event.node);
+      case "nodeStopped":
+        this.findings.note({ type: "nodeStopped", node: event.node, code: event.error?.code ?? null });
+        if (event.error !== null) this.#handleHalt(event.node, event.error);
         return;
-      }
+      case "nodeRemoved":
+        return this.findings.halted.forget(event.node);
       case "clusterStopped": {
         const { name } = this.#cluster;
         return this.#closed.abort(new GraftError("CLUSTER_STOPPED", `the cluster ${name} has been closed`, { name }));
       }
     }
+  }
+
+  #handleHalt(node: NodeId, error: EventError): void {
+    this.findings.halted.add(node, error);
+    if (!isExcused(error, this.#cluster.node(node)))
+      this.findings.violated("node", `${node} stopped: ${error.message}`);
+    if (!this.#calm.signal.aborted) this.#restartLater(node);
   }
 
   #restartLater(node: string): void {
@@ -294,15 +324,19 @@ class Chaos {
   #report({ history, coordination }: ChaosLoad, durationMs: number, outage: Outage): ChaosReport {
     const { violations, timeline } = this.findings;
     const { samples, held } = this.#leases;
+    const { operations } = history;
+    const hadFault = this.#hasSeenFault || Object.keys(this.#counts).length > 0;
+    const isOk = violations.length === 0;
     return {
-      verdict: violations.length === 0 ? "ok" : "violated",
+      verdict: isOk ? "ok" : "violated",
       violations,
+      warnings: isOk ? chaosWarnings({ hadFault, clients: this.#clients, operations }) : [],
       level: this.#options.level,
       seed: this.#seed,
       durationMs,
       longestOutageMs: outage.forMs,
       longestOutageFromMs: outage.fromMs,
-      operations: history.operations,
+      operations,
       unknown: history.unknown,
       faults: this.#counts,
       refused: this.#refused,

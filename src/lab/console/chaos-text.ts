@@ -5,6 +5,7 @@ import type { Translate } from "../../i18n/messages.ts";
 import { printable } from "../../i18n/text-width.ts";
 import type { ChaosLevel } from "../chaos/plan.ts";
 import type { ChaosReport } from "../chaos/report.ts";
+import { translateWarning } from "../chaos/warnings.ts";
 import { momentSpan, noteLine } from "../cluster/text/event-line.ts";
 import { type Span, span } from "../cluster/text/span.ts";
 
@@ -51,8 +52,11 @@ function endLines(translate: Translate, report: ChaosReport, atMs: number): Span
   const again = violations.length === 0 ? [] : [[span(translate("chaos.again", { level, seed }))]];
   const { historyFailure: reason } = report;
   const cut = reason === null ? [] : [[span(translate("chaos.historyCut", { reason: printable(reason) }), "yellow")]];
+  const warnings = report.warnings.map((warning) => [
+    span(translate("chaos.warning", { warning: translateWarning(translate, warning) }), "yellow"),
+  ]);
   const { coordination } = report;
   const counts =
     coordination.grants === 0 ? [] : [noteLine(translate("chaos.coordination", { ...coordination }), atMs)];
-  return [noteLine(summary, atMs), ...counts, [verdict], ...cut, ...again];
+  return [noteLine(summary, atMs), ...counts, [verdict], ...warnings, ...cut, ...again];
 }

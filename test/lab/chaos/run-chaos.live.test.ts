@@ -36,6 +36,7 @@ test("a chaos run that its signal ends at the first fault reports that fault, he
     if (entry.type === "faultBegan") ending.abort();
   };
   const report = await runChaos(cluster, { level: "rough", seed: 1, clients: 1, signal: ending.signal, onTimeline });
+  expect(report.warnings.filter((warning) => warning.includes("No fault"))).toEqual([]);
   expect(report).toMatchObject({ verdict: "ok", violations: [], timeline: entries });
   expect(entries.map(({ type }) => type)).toEqual(expect.arrayContaining(["faultBegan", "faultEnded", "calm"]));
   expect(Object.values(report.faults).some((count) => count > 0)).toBe(true);

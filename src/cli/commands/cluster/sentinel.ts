@@ -2,12 +2,12 @@
  * `graft-cluster --sentinel`: listens to a cluster that runs elsewhere and checks Raft's safety properties, until it is
  * stopped.
  *
- * The sentinel starts no nodes and sends nothing to the cluster. The exit code is 0 only if it could listen, could
- * write all its output, and saw no violation.
+ * The sentinel starts no nodes and sends nothing to the cluster. The exit code is 0 only if it could read a message,
+ * could write all its output, and saw no violation.
  */
 
 import { formatTime } from "../../../i18n/format.ts";
-import type { Translate } from "../../../i18n/messages.ts";
+import type { PlainKey, Translate } from "../../../i18n/messages.ts";
 import type { SentinelViolation } from "../../../lab/checkers/sentinel/invariants.ts";
 import {
   type SentinelWatch,
@@ -99,10 +99,14 @@ async function listen(
     await closed(watch);
     run.emitJson("sentinelEnded", { breaches, ...sighted });
     run.print(summary(translate, breaches, sighted));
-    if (!stops.stoppedForLackOfReader) return breaches === 0 ? 0 : 1;
-    // `runCommand` reports an output that has failed, such as a full disk.
-    if (run.stdout.failure === null) run.printError(translate("sentinel.noReader"));
-    return 1;
+    if (stops.stoppedForLackOfReader) {
+      // `runCommand` reports an output that has failed, such as a full disk.
+      if (run.stdout.failure === null) run.printError(translate("sentinel.noReader"));
+      return 1;
+    }
+    const advice = adviceFor(sighted, settings.watch);
+    if (advice !== null) (run.json ? run.printError : run.print)(translate(advice));
+    return breaches === 0 && sighted.frames > 0 ? 0 : 1;
   } finally {
     stops.close();
   }
@@ -129,6 +133,15 @@ const closed = (watch: SentinelWatch): Promise<void> => watch.close().catch(() =
 
 function summary(translate: Translate, breaches: number, sighted: WatchStats): string {
   const { frames, leaders, term, committedIndex: index, comparisons, unreadable, gaps } = sighted;
-  const line = translate("sentinel.summary", { breaches, frames, leaders, term, index, comparisons, unreadable, gaps });
-  return frames === 0 ? `${line}\n${translate("sentinel.nothing")}` : line;
+  return translate("sentinel.summary", { breaches, frames, leaders, term, index, comparisons, unreadable, gaps });
+}
+
+/** Says what to change if messages went unchecked. Protocol `graft` has no keys. */
+function adviceFor(
+  { frames, unreadable }: WatchStats,
+  { protocol, clusterKeyFile }: SentinelWatchOptions,
+): PlainKey | null {
+  if (unreadable > 0 && protocol === "raft")
+    return clusterKeyFile === undefined ? "sentinel.needsKey" : "sentinel.otherKey";
+  return frames === 0 ? "sentinel.nothing" : null;
 }

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { CLUSTER_COMMAND } from "../../../../src/cli/commands/cluster/command.ts";
 import type { ChaosReport } from "../../../../src/lab/chaos/report.ts";
 import type { ChaosOptions } from "../../../../src/lab/chaos/run-chaos.ts";
+import { chaosWarnings } from "../../../../src/lab/chaos/warnings.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { runClusterCommand } from "../../commands.ts";
 import {
@@ -152,6 +153,17 @@ describe("graft cluster --chaos", () => {
     [["--chaos", "rough", "--seed", "-1"], "badValue"],
   ])("refuses the arguments %j with the usage error %s", (args, problem) => {
     expect(CLUSTER_COMMAND.parse(args, {})).toMatchObject({ type: "misused", problem: { type: problem } });
+  });
+
+  test.each([
+    ["en", /no violation\nWarning: No fault was injected.*\nWarning: The clients ran no operation.*\n$/],
+    ["zh", /没有违规\n警告：没有注入任何故障.*\n警告：客户端没有执行任何操作.*\n$/],
+  ])("prints the warnings in %s after the verdict, and exits with 0", async (lang, text) => {
+    const warnings = chaosWarnings({ hadFault: false, clients: 8, operations: 0 });
+    const { fake, end, ended } = await started({ ...REPORT, warnings }, { args: ["--chaos", "rough", "--lang", lang] });
+    end();
+    expect(await ended).toBe(0);
+    expect(fake.stdout.text).toMatch(text);
   });
 
   test.each([
