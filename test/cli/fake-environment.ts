@@ -105,6 +105,7 @@ export const reportOf = (id: string, changes: Partial<NodeReport> = {}): NodeRep
 export const CHAOS_REPORT: ChaosReport = {
   verdict: "ok",
   violations: [],
+  warnings: [],
   level: "rough",
   seed: 7,
   durationMs: 60_000,

@@ -91,6 +91,8 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   #faults: NodeFaults = NO_FAULTS;
   #distance: Distance | null = null;
   #announcedByAll = "";
+  /** The latest worker that was sent a disk fault. */
+  #workerWithDiskFault: LabWorker | null = null;
 
   /** @internal */
   constructor(options: NodeWorkerOptions, natsServers: () => Promise<readonly string[]>, hooks: ClusterNodeHooks) {
@@ -368,6 +370,11 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     await this.worker.call((api) => api.setAnnouncedByAll(announcement)).catch(() => undefined);
   }
 
+  /** Whether the node has had a disk fault since it last started, even one that has ended. For chaos. @internal */
+  get hasHadDiskFault(): boolean {
+    return this.#workerWithDiskFault === this.worker;
+  }
+
   /** For the fault injector. @internal */
   freeze(forMs: number | null): Promise<void> {
     return this.worker.freeze(forMs);
@@ -401,6 +408,7 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
   async #sendFaults(): Promise<void> {
     const faults = this.#distance === null ? this.#faults : { ...this.#faults, distance: this.#distance };
     if (!this.running) return;
+    if (Object.values(faults.disk).some(Boolean)) this.#workerWithDiskFault = this.worker;
     this.worker.limitBusyLoop(faults.busy);
     const sent = this.worker.call((api) => api.setFaults(faults)).catch(() => undefined);
     await within(sent, ACKNOWLEDGE_MS);

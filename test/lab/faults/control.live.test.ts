@@ -221,7 +221,8 @@ test("a new node counts toward the quorum once it has caught up and votes", asyn
       thaw: nobody,
       setFaults: nothing,
     };
-    const report = async () => ({ id, incarnation: `disk of ${id}`, voters, commitIndex: 7 }) as unknown as NodeReport;
+    const log = { role: "leader", term: 1, voters, outgoing: [], lastIndex: 7, commitIndex: 7 };
+    const report = async () => ({ id, incarnation: `disk of ${id}`, ...log }) as unknown as NodeReport;
     return { ...does, running: true, dismissals: 0, isDismissed: false, report };
   };
   const cluster = { nodeIds, leader: "n1", node, replace: nobody };

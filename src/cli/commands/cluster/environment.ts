@@ -26,8 +26,8 @@ export const clusterEnvironment = (): ClusterCommandEnvironment => ({
     return Object.assign(cluster, {
       lab: cluster,
       async chaos(chaosOptions: ChaosOptions) {
-        const { runChaos } = await import("../../../lab/chaos/run-chaos.ts");
-        return runChaos(cluster, chaosOptions);
+        const { runChaosQuietly } = await import("../../../lab/chaos/run-chaos.ts");
+        return runChaosQuietly(cluster, chaosOptions);
       },
       async keyValue(callTimeoutMs: number) {
         const { connectKv } = await import("../../../lib/client/session/connect.ts");

@@ -13,6 +13,7 @@ import { faultText } from "../../faults/write-fault.ts";
 import type { DataFolder } from "../data-folder.ts";
 import type { ClusterEvent } from "../events.ts";
 import type { CheckedOptions } from "../options.ts";
+import { isPromoted } from "../promotion.ts";
 import { notOurBroker } from "./check-fault.ts";
 import type { FaultListener } from "./fault-list.ts";
 import { flipBit } from "./flip-bit.ts";
@@ -64,8 +65,8 @@ export interface FaultyCluster extends FaultListener {
   loseDisk(id: NodeId): Promise<void>;
   replace(id: NodeId): Promise<void>;
   /**
-   * Returns whether the node is a voter and has reached the leader's commitIndex. Returns false if either node does not
-   * respond in time.
+   * Returns whether the node is a voter in the committed final configuration, and has reached the leader's commitIndex.
+   * Returns false if either node does not respond in time.
    */
   hasCaughtUp(id: NodeId): Promise<boolean>;
   /** The node must be down. */
@@ -138,8 +139,7 @@ export const faultyCluster = (
 
 /** The leader reports first, so that the node is compared with a commitIndex that it has had time to reach. */
 async function caughtUp(leader: Pick<NodeHandle, "report">, node: Pick<NodeHandle, "report">): Promise<boolean> {
-  const { voters, commitIndex } = await leader.report();
+  const { commitIndex } = await leader.report();
   const report = await node.report();
-  const isVoter = voters.some(({ id, incarnation }) => id === report.id && incarnation === report.incarnation);
-  return isVoter && report.commitIndex >= commitIndex;
+  return report.commitIndex >= commitIndex && isPromoted(leader, report, performance.now() + REPORT_MS);
 }
