@@ -151,6 +151,7 @@ export const failover: Bench = {
   cases: Object.keys(CASES),
   // Processes take no faults, and the other cases that are left out have timeouts of their own.
   casesWithSetting: Object.keys(CASES).filter((name) => name !== "kill" && !name.startsWith("timeout-")),
+  casesOnPlainServer: PROBED_CASES,
   sync: "fdatasync of each batch on every node",
   hasTable: true,
   hasHistogram: FAILOVER_CHART.shows,
@@ -196,7 +197,7 @@ async function benchFailover(run: BenchRun): Promise<void> {
     for (const name of options.cases) {
       const one = CASES[name];
       if (one === undefined || signal.aborted) return;
-      if (name.startsWith("crash-503") && (await findNatsServer()) === null)
+      if (PROBED_CASES.includes(name) && (await findNatsServer()) === null)
         run.note(benchText("noNatsServer", { name }));
       else
         await runCase(run, one, (trial) => {

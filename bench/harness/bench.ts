@@ -46,6 +46,8 @@ export interface Bench extends BenchDefaults {
     estimateMs(options: BenchOptions): number;
   };
   readonly simulation?: BenchSimulation;
+  /** The cases that ignore `--broker`, and start a nats-server with its default configuration. */
+  readonly casesOnPlainServer?: readonly string[];
   /** Describes what has been synced to disk when an operation counts as done. */
   readonly sync: string;
   /** Prints the distributions as a table, instead of a line for each. */

@@ -12,7 +12,7 @@ import { tuneGarbageCollection } from "../../src/lab/cluster/memory.ts";
 import { wrapReport } from "../../src/lab/console/wrap.ts";
 import { type BenchRequest, benchRequestOf } from "./arguments.ts";
 import type { Bench, BenchRun } from "./bench.ts";
-import { comparisonText } from "./comparison-report.ts";
+import { comparedSummaryOf, comparisonText } from "./comparison-report.ts";
 import { OWNERS } from "./flags.ts";
 import { benchText, benchTranslatorFor } from "./messages.ts";
 import { ProgressLine } from "./progress.ts";
@@ -89,11 +89,11 @@ export async function measureAndReport(
   clearClusterVariables();
   tuneGarbageCollection(Math.max(...options.nodes));
   const { result, error } = await measure(run, task, signal);
-  if (run.json) emit(benchSummaryOf(result));
+  const hasBaseline = against !== null && earlier !== null;
+  if (run.json) emit(hasBaseline ? comparedSummaryOf(against, result, earlier) : benchSummaryOf(result));
   else print(output, result, bench);
   const prose = run.json ? run.stderr : run.stdout;
-  if (against !== null && earlier !== null)
-    prose.write(`${comparisonText(output.translate, against, result, earlier, bench)}\n`);
+  if (hasBaseline) prose.write(`${comparisonText(output.translate, against, result, earlier, bench)}\n`);
   // An empty result must not overwrite the files of an earlier run.
   const isWritten =
     out === null || result.cases.length === 0 || (await writeFiles(output, { folder: out, against }, result, bench));

@@ -1,14 +1,47 @@
-/** Prints the comparison that `--against` asks for. */
+/** Reports the comparison that `--against` asks for, as text and as JSON. */
 import { printable } from "../../src/i18n/text-width.ts";
 import { wrapReport } from "../../src/lab/console/wrap.ts";
 import type { Bench } from "./bench.ts";
 import { type Comparison, compareCases, type FigureChange } from "./compare.ts";
-import { changedFlags, counterpartOf } from "./counterpart.ts";
+import { changedFlags, counterpartOf, type FlagChange } from "./counterpart.ts";
 import type { BenchTranslate } from "./messages.ts";
-import type { Recorded } from "./record.ts";
+import { plainCase, type Recorded } from "./record.ts";
+import { benchSummaryOf } from "./report.ts";
 import { type EarlierResult, parseResult, type ResultFile, resultText } from "./result-file.ts";
-import type { BenchSummary } from "./summary.ts";
+import type { BenchSummary, Case } from "./summary.ts";
 import { caseTable, supportsPercentile } from "./table.ts";
+
+/** The output of `--json` with `--against`. JSON has null for a ratio that is not finite. */
+export interface ComparedSummary extends BenchSummary {
+  readonly against: Pick<EarlierResult, "date" | "release" | "interrupted"> & {
+    readonly file: string;
+    readonly changedFlags: readonly FlagChange[];
+  };
+  readonly cases: readonly (Case & { readonly against: CaseChanges | null })[];
+}
+
+type CaseChanges = Readonly<Record<"p50" | "p99", FigureChange>> | { readonly rate: FigureChange };
+
+/** The options of both runs are compared as their files describe them. */
+const asInFile = (result: ResultFile): EarlierResult => parseResult(resultText({ ...result, cases: [] }));
+
+/** A ratio to zero has no value that could be compared. */
+const isComparable = (one: Recorded): boolean => !("rate" in one) || Number.isFinite(one.rate);
+
+export function comparedSummaryOf(file: string, result: ResultFile, earlier: EarlierResult): ComparedSummary {
+  const now = asInFile(result);
+  const { date, release, interrupted } = earlier;
+  const changesOf = (one: Recorded): CaseChanges | null => {
+    const comparison = compareCases(one, isComparable(one) ? counterpartOf(one, now, earlier) : undefined);
+    if (comparison.type === "missing") return null;
+    return comparison.type === "rate" ? { rate: comparison.rate } : { p50: comparison.p50, p99: comparison.p99 };
+  };
+  return {
+    ...benchSummaryOf(result),
+    against: { file, date, release, interrupted, changedFlags: changedFlags(now, earlier) },
+    cases: result.cases.map((one) => ({ ...plainCase(one), against: changesOf(one) })),
+  };
+}
 
 export function comparisonText(
   translate: BenchTranslate,
@@ -17,10 +50,8 @@ export function comparisonText(
   earlier: EarlierResult,
   { hasTable }: Bench,
 ): string {
-  // The options of both runs are seen as their files describe them.
-  const now = parseResult(resultText({ ...result, cases: [] }));
-  // A ratio to zero has no value that could be compared.
-  const cases = result.cases.filter((one) => !("rate" in one) || Number.isFinite(one.rate));
+  const now = asInFile(result);
+  const cases = result.cases.filter(isComparable);
   const heading = wrapReport(headingLines(translate, file, now, earlier).map(printable).join("\n"));
   if (!hasTable) {
     const lineOf = (one: Recorded): string =>
@@ -32,17 +63,29 @@ export function comparisonText(
   return `${heading}\n${wrapReport(caseTable(translate, { ...result, cases }, { head, cellsOf }).join("\n"))}`;
 }
 
-const hostOf = ({ cpu, node }: Pick<BenchSummary, "cpu" | "node">): string => `${cpu}, node ${node}`;
-
 function headingLines(translate: BenchTranslate, file: string, now: EarlierResult, earlier: EarlierResult): string[] {
   const changes = changedFlags(now, earlier).map((change) => `  ${translate("against.flag", { ...change })}`);
-  const hosts = { before: hostOf(earlier), now: hostOf(now) };
   return [
     translate("against.head", { file, date: earlier.date }),
     ...(earlier.interrupted ? [translate("against.interrupted")] : []),
-    ...(hosts.before === hosts.now ? [] : [translate("against.otherMachine", hosts)]),
+    ...releaseLines(translate, now, earlier),
+    ...hostLines(translate, now, earlier),
     ...(changes.length === 0 ? [] : [translate("against.otherFlags"), ...changes]),
   ];
+}
+
+/** A release may change what a case measures. */
+function releaseLines(translate: BenchTranslate, now: EarlierResult, { release: before }: EarlierResult): string[] {
+  if (before === null) return [translate("against.noRelease")];
+  return before === now.release ? [] : [translate("against.otherRelease", { before, now: String(now.release) })];
+}
+
+function hostLines(translate: BenchTranslate, now: EarlierResult, earlier: EarlierResult): string[] {
+  // Simulated figures are the same on every host.
+  if (now.options.simulated === true && earlier.options.simulated === true) return [];
+  const hostOf = ({ cores, cpu, node }: EarlierResult): string => translate("against.host", { cores, cpu, node });
+  const hosts = { before: hostOf(earlier), now: hostOf(now) };
+  return hosts.before === hosts.now ? [] : [translate("against.otherMachine", hosts)];
 }
 
 /** A figure that was 0 has no ratio. */

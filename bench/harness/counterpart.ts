@@ -63,13 +63,17 @@ export function counterpartOf(one: Recorded, now: EarlierResult, earlier: Earlie
   return found.length === 1 ? found[0] : undefined;
 }
 
-/** Removes the flags from the name of a case. If `commit` or `scale` measured a list of sizes, the size stays. */
+/**
+ * Removes the flags and the host's number of cores from the name of a case. If `commit` or `scale` measured a list of
+ * sizes, the size stays.
+ */
 function measurementOf(name: string, { bench, options, varied }: EarlierResult): string {
   const isList = (option: unknown): boolean => Array.isArray(option) && option.length > 1;
   // With flags, `election` restarts the nodes of one process, which cannot be compared with its cold start.
   const withoutFlags = name.replace(/, --[^:]*/, bench === "election" ? ", restart" : "");
   const patterns = [
     /, (embedded|nats-server|simulated)(?=[,:]|$)/,
+    /\d+ (?=cores busy)/,
     ...(isList(options.nodes) && varied.length === 0 ? [] : [/(, )?\b\d+ nodes/]),
     ...(isList(options.valueBytes) ? [] : [/, \d+ B\b/]),
   ];

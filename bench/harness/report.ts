@@ -17,7 +17,7 @@ import { resultCsv } from "./csv.ts";
 import { heartbeatNotes, sweepPicture } from "./latency-picture.ts";
 import { type BenchTranslate, benchTranslatorFor, translateTerm } from "./messages.ts";
 import { plainCase, type Recorded } from "./record.ts";
-import { type EarlierResult, parseResult, type ResultFile, resultText } from "./result-file.ts";
+import { type EarlierResult, NoResultFileError, parseResult, type ResultFile, resultText } from "./result-file.ts";
 import { commonFlagsOf, withDefaults } from "./setting.ts";
 import { type BenchSummary, lineOf } from "./summary.ts";
 import { failedSettingText } from "./sweep.ts";
@@ -44,7 +44,7 @@ export function print({ out, translate }: BenchOutput, result: ResultFile, bench
   if (result.interrupted) out.write(`${translate("interrupted")}\n`);
   if (result.cases.length === 0) out.write(`${translate("nothing")}\n`);
   const { cases, options } = result;
-  const conditions = [...conditionLines(translate, result), ...caveatLines(translate, options, bench)];
+  const conditions = [...conditionLines(translate, result, bench), ...caveatLines(translate, options, bench)];
   if (!hasTable || cases.length === 0) {
     out.write(`${[...cases.map(lineOf), ...conditions].join("\n")}\n`);
     return;
@@ -60,7 +60,7 @@ export function print({ out, translate }: BenchOutput, result: ResultFile, bench
 }
 
 /** Says where the figures were measured, which values were really used, and which settings have failed. */
-function conditionLines(translate: BenchTranslate, result: ResultFile): string[] {
+function conditionLines(translate: BenchTranslate, result: ResultFile, bench: Bench): string[] {
   const { options, cores, cpu, node } = result;
   const sync = translateTerm(translate, result.sync);
   const loads = { loadBefore: result.loadBefore.toFixed(2), load: result.load.toFixed(2) };
@@ -69,11 +69,15 @@ function conditionLines(translate: BenchTranslate, result: ResultFile): string[]
     : translate("circumstances", { ...loads, cores, cpu, node, sync });
   if (options.setting === undefined && options.sweep === undefined) return [where];
   const settings = valuesOfRun(options);
-  const flags = [...commonFlagsOf(settings), ...(options.simulated ? [] : [`--broker ${options.broker}`])].join(" ");
+  const plainCases = options.cases.filter((name) => bench.casesOnPlainServer?.includes(name));
+  const isAllPlain = plainCases.length > 0 && plainCases.length === options.cases.length;
+  const broker = options.simulated || isAllPlain ? [] : [`--broker ${options.broker}`];
+  const flags = [...commonFlagsOf(settings), ...broker].join(" ");
   const used = flags === "" ? [] : [translate(options.sweep === undefined ? "used.one" : "used.all", { flags })];
+  const plain = plainCases.length === 0 ? [] : [translate("used.plainServer", { cases: plainCases.join(",") })];
   const failed = (result.failed ?? []).map((failure) => failedSettingText(failure)(translate.language));
   const capped = cappedHeartbeatNote(timingTranslator(translate.language), settings.map(withDefaults));
-  return [where, ...used, ...capped, ...failed];
+  return [where, ...used, ...plain, ...capped, ...failed];
 }
 
 /** Says which given flags hardly affect the figures, and why combinations were skipped. Each reason stands once. */
@@ -102,7 +106,11 @@ export function readEarlier({ err, translate }: BenchOutput, file: string, bench
     if (earlier.bench === bench) return earlier;
     err.write(`${translate("against.otherBench", { file, found: earlier.bench, bench })}\n`);
   } catch (error) {
-    err.write(`${translate("against.unreadable", { file, reason: unreadableReason(error) })}\n`);
+    const problem =
+      error instanceof NoResultFileError
+        ? translate("against.noResultFile", { file, bench })
+        : translate("against.unreadable", { file, reason: unreadableReason(error) });
+    err.write(`${problem}\n`);
   }
   return null;
 }
@@ -182,7 +190,7 @@ function chartOf(translate: BenchTranslate, result: ResultFile, bench: Bench): s
     ...trials,
     ...(result.interrupted ? [translate("interrupted")] : []),
     ...(options.sweep === undefined ? [] : heartbeatNotes(options.sweep, translate)),
-    ...conditionLines(translate, result),
+    ...conditionLines(translate, result, bench),
     ...caveatLines(translate, options, bench),
   ];
   return drawSvg(picture, translate, notes);

@@ -2,7 +2,7 @@
  * The result file of a benchmark, `NAME.json`, in format 1.
  *
  *     { "format": 1, "bench", "date" (ISO 8601), "options", "loadBefore", "load", "cores", "cpu",
- *       "node", "sync", "interrupted",
+ *       "release", "node", "sync", "interrupted",
  *       "cases": [{ "name", "unit", "better", "n", "p50", "p90", "p99", "max", "mean", "samples": [...] }
  *                 | { "name", "unit", "better", "rate" }],
  *       each with "place": { "line", "x" } if it is a point on a curve }
@@ -31,13 +31,18 @@ export interface ResultFile extends Omit<BenchSummary, "cases"> {
 }
 
 /** An earlier version may have had other options. */
-export interface EarlierResult extends Omit<ResultFile, "options"> {
+export interface EarlierResult extends Omit<ResultFile, "options" | "release"> {
+  /** Null in the files of version 0.13 and older. */
+  readonly release: string | null;
   readonly options: Readonly<Partial<Record<keyof BenchOptions, unknown>>>;
   /** Every size and setting that `options` name. */
   readonly settings: readonly SettingValues[];
   /** The flags that a sweep has varied. */
   readonly varied: readonly SweptFlag[];
 }
+
+/** The text is JSON of another kind, such as the output of `--json`. */
+export class NoResultFileError extends TypeError {}
 
 const rounded = (value: number): number => Math.round(value * 1000) / 1000;
 
@@ -47,6 +52,7 @@ export const resultText = (result: ResultFile): string =>
 /** @throws Error that describes what is wrong with the text. */
 export function parseResult(text: string): EarlierResult {
   const value = plainObject(JSON.parse(text), "the file");
+  if (value.format === undefined) throw new NoResultFileError("the format is undefined");
   if (value.format !== FORMAT) throw new TypeError(`the format is ${JSON.stringify(value.format)}, not ${FORMAT}`);
   if (!Array.isArray(value.cases)) throw new TypeError("there are no cases");
   const options = plainObject(value.options ?? {}, "options");
@@ -60,6 +66,7 @@ export function parseResult(text: string): EarlierResult {
     load: number(value, "load"),
     cores: number(value, "cores"),
     cpu: string(value, "cpu"),
+    release: value.release === undefined ? null : string(value, "release"),
     node: string(value, "node"),
     sync: string(value, "sync"),
     interrupted: value.interrupted === true,

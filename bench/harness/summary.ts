@@ -1,6 +1,7 @@
 /** The summary of a benchmark: the statistics of each case, and the conditions under which they were measured. */
 
 import { availableParallelism, cpus } from "node:os";
+import { VERSION } from "../../src/cli/framework/version.ts";
 import { Samples } from "./samples.ts";
 import type { SettingValues } from "./setting.ts";
 
@@ -46,6 +47,8 @@ export interface BenchSummary {
   readonly loadBefore: number;
   readonly load: number;
   readonly sync: string;
+  /** The version of graft-ts. */
+  readonly release: string;
   readonly node: string;
   readonly cpu: string;
   readonly cores: number;
@@ -91,8 +94,9 @@ function samplesOf(values: ArrayLike<number>): Samples {
 
 export const rateOf = (name: string, unit: string, rate: number): Rate => ({ name, rate: rounded(rate), unit });
 
-/** Describes the Node.js version and the host's processors. */
-export const machineInfo = (): Pick<BenchSummary, "node" | "cpu" | "cores"> => ({
+/** Describes the versions of graft-ts and Node.js, and the host's processors. */
+export const machineInfo = (): Pick<BenchSummary, "release" | "node" | "cpu" | "cores"> => ({
+  release: VERSION,
   node: process.version,
   cpu: `${cpus().length} x ${cpus()[0]?.model ?? "unknown"}`,
   cores: availableParallelism(),

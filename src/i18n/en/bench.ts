@@ -11,7 +11,15 @@ export const BENCH_EN = {
   "usage.notSimulated": "--{option} cannot be combined with --simulated, which starts no server or process.",
   "against.unreadable": "--against {file}: {reason}",
   "against.otherBench": "--against {file} holds results of {found}, not of {bench}",
-  "against.otherMachine": "the earlier run used another host or version ({before}; now {now}): compare with care",
+  "against.noResultFile":
+    "--against {file} is not a file that --out has written. Run the baseline with --out DIR, and pass DIR/{bench}.json. The output of --json cannot be compared, because it has no samples.",
+  "against.otherMachine":
+    "the earlier run used another host or version of Node.js ({before}; now {now}): compare with care",
+  "against.host": "{cores} {cores|core|cores}, {cpu}, node {node}",
+  "against.otherRelease":
+    "the earlier run used graft-ts {before}, and this one {now}; a release may change what is measured: compare with care",
+  "against.noRelease":
+    "the earlier run does not name its release, so it used graft-ts 0.13 or older; a release may change what is measured: compare with care",
   "against.interrupted": "the earlier run was interrupted, so its results are incomplete: compare with care",
   "against.head": "compared with {file} ({date}):",
   "against.spread": "{name}: p50 {median}, p99 {tail}",
@@ -91,6 +99,7 @@ export const BENCH_EN = {
   "measuring.left": "measuring, about {span} left; Ctrl-C prints the results so far",
   "used.one": "The run used {flags}.",
   "used.all": "All settings used {flags}.",
+  "used.plainServer": "In --case {cases}, the broker is always a plain nats-server.",
   "sweep.plan":
     "Measuring {count} settings in {rounds} {rounds|round|rounds}, which takes about {span} on an idle host.",
   "sweep.failed": "The setting {flags} has failed, so its results are incomplete: {reason}",
@@ -161,7 +170,7 @@ export const BENCH_EN = {
   "help.broker": "the NATS server to start",
   "help.out": "write NAME.json, NAME.csv and the chart NAME.svg to this folder",
   "help.simulated": "run the trials of failover in the simulator, 200 by default",
-  "help.against": "compare with the JSON file of an earlier run",
+  "help.against": "compare with a NAME.json of --out; a worse result does not change the exit code",
   "help.election-timeout": "the range of election timeouts; 1000 means 1000-2000",
   "help.heartbeat": "the interval; a fifth of a timeout below 300 ms",
   "help.lang": "the language of the messages (default: from the environment)",

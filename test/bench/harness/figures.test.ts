@@ -34,7 +34,7 @@ function resultOf(times = 1): ResultFile {
   record.rate("puts", "/s", 1234.5678 / times, { better: "more" });
   for (const trial of upTo(40)) record.share("split", trial % 8 === 0, {});
   for (const changes of [2, 3]) record.count("changes", "changes", changes, {});
-  const host = { loadBefore: 0.25, load: 1.5, cores: 4, cpu: "4 x a processor", node: "v20.0.0" };
+  const host = { loadBefore: 0.25, load: 1.5, cores: 4, cpu: "4 x a processor", node: "v20.0.0", release: "1.2.3" };
   const { options } = requestOf("transfer");
   return {
     format: FORMAT,

@@ -28,6 +28,7 @@ function result(): ResultFile {
     load: 0.2,
     cores: 2,
     cpu: "2 x a processor",
+    release: "1.2.3",
     node: "v20.20.2",
     sync: "fdatasync",
     interrupted: false,
@@ -64,6 +65,7 @@ describe("the result file of a run", () => {
       changed({ cases: [{ name: "x", unit: "% of trials", better: "less", rate: 101 }] }),
       "not from 0 to 100",
     ],
+    ["a release that is no string", changed({ release: 14 }), "release is not a string"],
     ["a number that is none", changed({ load: "high" }), "load is not a number"],
     [
       "a direction that is none",

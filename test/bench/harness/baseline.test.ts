@@ -1,0 +1,121 @@
+/** Tests what `--against` says about its baseline, and what a script can read. The trials are fakes that take no time. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { failover } from "../../../bench/elections/failover.ts";
+import type { BenchRun } from "../../../bench/harness/bench.ts";
+import { VERSION } from "../../../src/cli/framework/version.ts";
+import { runBenches } from "../request.ts";
+
+let folder = "";
+let file = "";
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), "graft-bench-test-"));
+  file = join(folder, "failover.json");
+});
+afterEach(() => rmSync(folder, { recursive: true }));
+
+type Measure = (record: BenchRun["record"]) => void;
+
+const waits =
+  (times: number, name = "wait"): Measure =>
+  (record) =>
+    record.spread(name, "ms").addAll([10, 11, 12, 13].map((ms) => times * ms));
+
+/** The output has single spaces for all white space. */
+async function bench(args: readonly string[], measure = waits(1)) {
+  const run = async ({ record }: Pick<BenchRun, "record">): Promise<void> => measure(record);
+  const simulation = { ...failover.simulation, run: (_: unknown, [part]: BenchRun[]) => run(part) };
+  const result = await runBenches(["failover", ...args], { failover: { ...failover, run, simulation } as never });
+  return { ...result, out: result.out.replace(/\s+/g, " ") };
+}
+
+async function writeBaseline(changes: object = {}, args: readonly string[] = [], measure = waits(1)): Promise<void> {
+  await bench([...args, "--out", folder], measure);
+  writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, "utf8")), ...changes }));
+}
+
+describe("the JSON of a comparison", () => {
+  test("has the ratio and the verdict of each case, and the exit code stays 0 although a case is worse", async () => {
+    const measure =
+      (times: number): Measure =>
+      (record) => {
+        waits(times)(record);
+        record.rate("puts", "/s", 100 * times, { better: "more" });
+        record.count("changes", "changes", times - 1, {});
+        waits(1, `only in run ${times}`)(record);
+      };
+    await writeBaseline({}, [], measure(1));
+    const { code, out } = await bench(["--against", file, "--json"], measure(4));
+    expect(code).toBe(0);
+    expect(JSON.parse(out).cases.map(({ name, against }) => [name, against])).toEqual([
+      ["wait", { p50: { ratio: 4, verdict: "worse" }, p99: { ratio: 4, verdict: "tooFew" } }],
+      ["puts", { rate: { ratio: 4, verdict: "better" } }],
+      ["changes", { rate: { ratio: null, verdict: "worse" } }],
+      ["only in run 4", null],
+    ]);
+  });
+
+  test("describes the baseline, and otherwise equals the JSON of a run without one", async () => {
+    await writeBaseline({ release: "0.1.0", date: "2026-01-02", interrupted: true });
+    const plain = JSON.parse((await bench(["--nodes", "5", "--json"])).out);
+    const { against, cases, ...rest } = JSON.parse((await bench(["--nodes", "5", "--against", file, "--json"])).out);
+    const changedFlags = [{ flag: "nodes", before: "3", now: "5" }];
+    expect(against).toEqual({ file, date: "2026-01-02", release: "0.1.0", interrupted: true, changedFlags });
+    const { load, loadBefore } = plain;
+    expect({ ...rest, load, loadBefore, cases: cases.map(({ against: _, ...one }) => one) }).toEqual(plain);
+  });
+});
+
+describe("the text of a comparison", () => {
+  test("has no warning if the baseline comes from the same release and host", async () => {
+    await writeBaseline();
+    expect(JSON.parse(readFileSync(file, "utf8")).release).toBe(VERSION);
+    expect((await bench(["--against", file])).out).not.toContain("compare with care");
+  });
+
+  test.each([
+    ["another release", { release: "0.1.0" }, `used graft-ts 0.1.0, and this one ${VERSION}`],
+    ["no release", { release: undefined }, "does not name its release"],
+    ["another number of cores", { cores: 999 }, "another host or version of Node.js (999 cores, "],
+  ])("warns of a baseline with %s, and still compares", async (_, changes, warning) => {
+    await writeBaseline(changes);
+    const { out } = await bench(["--against", file]);
+    expect(out).toContain(warning);
+    expect(out).toContain("1.00 times");
+  });
+
+  test("warns of another host unless both runs were simulated", async () => {
+    await writeBaseline({ cores: 999 }, ["--simulated"]);
+    expect((await bench(["--against", file, "--simulated"])).out).not.toContain("another host");
+    expect((await bench(["--against", file])).out).toContain("another host");
+  });
+
+  test("compares the heartbeats of busy hosts with different numbers of cores, but not with those of an idle host", async () => {
+    const gaps = (times: number, load: string): Measure => waits(times, `gap between heartbeats, ${load}, 3 nodes`);
+    await writeBaseline({}, [], gaps(1, "16 cores busy"));
+    expect((await bench(["--against", file], gaps(3, "2 cores busy"))).out).toContain("3.00 times");
+    expect((await bench(["--against", file], gaps(3, "idle machine"))).out).toContain("not in the earlier run");
+  });
+});
+
+test.each(["en", "zh"])(
+  "the output of --json is refused as a baseline, with the advice to use --out (%s)",
+  async (lang) => {
+    writeFileSync(file, (await bench(["--json"])).out);
+    const { code, out, err } = await bench(["--against", file, "--lang", lang]);
+    expect([code, out]).toEqual([2, ""]);
+    expect(err).toMatch(/--out DIR.*DIR\/failover\.json.*--json/);
+  },
+);
+
+test.each([
+  ["crash", true, null],
+  ["crash-503,crash-503-idle", false, "crash-503,crash-503-idle"],
+  ["crash,crash-503", true, "crash-503"],
+])("a run of --case %s names the brokers that it has used", async (cases, isEmbedded, onPlainServer) => {
+  const { out } = await bench(["--case", cases, "--election-timeout", "1000"]);
+  expect(out.includes("--broker embedded")).toBe(isEmbedded);
+  expect(/In --case (\S+), the broker is always a plain nats-server/.exec(out)?.[1] ?? null).toBe(onPlainServer);
+});
