@@ -212,6 +212,7 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   run.print(
     `\n${translate("simulated", { duration: formatSpan(durationMs) })}\n${timingTable(translate, rows, highlights)}\n`,
   );
+  run.print(`${translate("failoverColumns")}\n`);
   run.signal.throwIfAborted();
   const skipped = sweep.settings.filter((setting) => resultOf(setting) === null);
   if (skipped.length > 0) run.print(`${translate("skipped", { count: skipped.length })}\n`);
