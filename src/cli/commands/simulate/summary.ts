@@ -16,7 +16,7 @@ export interface Summary {
   readonly traceHash: string;
   readonly events: number;
   readonly operations: number;
-  /** The longest time that a cluster needed to recover after the faults ended. */
+  /** The longest wait, after the faults had ended, until a cluster served again. */
   readonly longestOutageMs: number;
   /** The elapsed real time. */
   readonly seconds: number;

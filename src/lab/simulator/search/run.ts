@@ -107,8 +107,8 @@ export async function runWorkloads(
   faults.main.calm();
   onPlan?.(faults.drawn, setup.voters);
 
-  const outageMs = await checkLiveness(deps, workloads, (kind) => faults.count(kind));
-  const recoveryMs = Math.max(outageMs, await finish(environment, workloads));
+  const recoveryMs = await checkLiveness(deps, workloads, (kind) => faults.count(kind));
+  await finish(environment, workloads);
   await runDrills(environment, setup, setup.drills);
   for (const node of cluster.nodes) node.reportLease();
   return { operations: workloads.reduce((sum, one) => sum + one.operations, 0), recoveryMs, faults: faults.counts };
@@ -127,21 +127,18 @@ async function awaitFounding(environment: SimulatedEnvironment, faults: Faults, 
   cluster.endFounding();
 }
 
-/** Resolves to the time that the cluster and the workloads took to settle. */
-async function finish(environment: SimulatedEnvironment, workloads: readonly Workload[]): Promise<number> {
-  const { cluster, loop, trace } = environment;
-  const stoppedAtMs = loop.nowMs;
+/** Stops the workloads, waits until they and the cluster have settled, and runs the last checks. */
+async function finish(environment: SimulatedEnvironment, workloads: readonly Workload[]): Promise<void> {
+  const { cluster, trace } = environment;
   const missing = (): string | null =>
     workloads.reduce<string | null>((found, one) => found ?? one.unfinished(), null) ?? cluster.unsettled();
   trace.write("the workloads stop");
   for (const workload of workloads) workload.stop();
   await environment.pass(CALM_MS_MAX, () => missing() === null);
   const problem = missing();
-  const tookMs = loop.nowMs - stoppedAtMs;
   for (const workload of workloads) workload.check?.();
   if (problem !== null) environment.report("liveness", `${problem} after ${CALM_MS_MAX} ms of calm`);
   if (environment.violations.length === 0) await compareStates(environment);
-  return tookMs;
 }
 
 /** Snapshots, restarts and replays must have given all voters the same sessions, keys, leases and queues. */

@@ -24,7 +24,7 @@ export interface Verdict {
   readonly simulatedMs: number;
   readonly events: number;
   readonly operations: number;
-  /** The time from the end of the faults until the cluster had recovered. */
+  /** The longest wait, after the faults had ended, until the cluster served the bystander again. */
   readonly recoveryMs: number;
   readonly faults: Readonly<Record<string, number>>;
   readonly traceHash: string;
