@@ -122,6 +122,38 @@ test("the time limit of a freeze allows for no repeated PreVote, because a froze
   expect(what).not.toContain("a repeated PreVote");
 });
 
+/** Syncs may take 4 s here, so the drill `stepIn` draws an interval of four to eight minutes. */
+const SLOW_SITE: Setup = {
+  ...SITE,
+  syncMs: [0.1, 4000],
+  timing: { ...SITE.timing, electionTimeoutMinMs: 20_000, electionTimeoutMaxMs: 40_000, heartbeatMs: 5000 },
+};
+
+async function slowEnvironment(): Promise<SimulatedEnvironment> {
+  const site = { ...SLOW_SITE, syncMs: SITE.syncMs };
+  const environment = new SimulatedEnvironment(site, new Rng(`drill ${SEED}`), null);
+  await environment.awaitFormation(environment.cluster.form(SITE.voters, SITE.leaseMs));
+  return environment;
+}
+
+test("the drill of a frozen replica waits for a tick whose interval is longer than three minutes", async () => {
+  const environment = await slowEnvironment();
+  await runDrills(environment, SLOW_SITE, ["stepIn"]);
+  expect(environment.violations).toEqual([]);
+});
+
+test("a wait that is not measured allows three minutes beyond the times that the drill has drawn, and no more", async () => {
+  const drill = new Drill(await slowEnvironment(), SLOW_SITE, "wait");
+  const waitFor = (tookMs: number): Promise<void> => {
+    const endMs = drill.nowMs + tookMs;
+    return drill.until("a tick", () => drill.nowMs >= endMs, { "the interval": 200_000 });
+  };
+  await waitFor(379_999);
+  await expect(waitFor(380_001)).rejects.toThrow(
+    "a tick has not ended in 380000 ms (200000 ms for the interval, 180000 ms for any step)",
+  );
+});
+
 test("each operation that the simulator can time, such as a failover, is timed in at least a third of the seeds", () => {
   const drawn = Array.from({ length: 1500 }, (_, seed) => drawSetup({ seed, nodes: null }, new Rng(`${seed}`)).drills);
   expect(DRILL_NAMES.filter((name) => drawn.filter((all) => all.includes(name)).length < 500)).toEqual([]);

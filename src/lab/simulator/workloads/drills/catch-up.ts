@@ -1,21 +1,22 @@
 /** The drill of a follower that has missed entries. It catches up at about the speed of its link (docs/timing.md). */
 import { cutLink } from "../../environment/link-conditions.ts";
 import type { TimeBound } from "./bounds.ts";
-import type { Drill } from "./drill.ts";
+import { type Drill, PATIENCE_MS } from "./drill.ts";
 
 /** An entry, or a chunk of a snapshot, may travel in a message of its own. */
 const HEADER_BYTES = 400;
 const WINDOW_BYTES_MIN = 4096;
 const CHUNKS_PER_ROUND = 8;
 const RESEND_HEARTBEATS = 3;
+const PUTS_MAX = 40;
 
 /** The rounds that `amount` takes if the first one carries `first`, and each later one twice as much. */
 const doublingRounds = (amount: number, first: number): number =>
   amount <= 0 ? 0 : 1 + doublingRounds(amount - first, 2 * first);
 
 export async function laggingFollower(drill: Drill): Promise<void> {
-  const { environment, site, rng } = drill;
-  const { graft } = await drill.connect();
+  const { environment, site, steps, rng } = drill;
+  const { graft } = await drill.connect({ callTimeoutMs: Math.ceil(PATIENCE_MS + PUTS_MAX * steps.writeMs) });
   await drill.settle();
   const follower = rng.pick(drill.followers);
   const appliedIndex = (): number => follower.state?.appliedIndex ?? 0;
@@ -23,8 +24,9 @@ export async function laggingFollower(drill: Drill): Promise<void> {
   environment.conditions.begin(cut);
   // With tiny segments or chunks, large values would measure only those.
   const value = new Uint8Array(Math.min(site.sizes.segmentBytes, site.sizes.chunkBytes) > 100_000 ? 4000 : 100);
-  const puts = Array.from({ length: rng.between(2, 40) }, () => graft.kv.put(drill.name, value));
-  await drill.until("writing without a follower", drill.track(Promise.all(puts)));
+  const puts = Array.from({ length: rng.between(2, PUTS_MAX) }, () => graft.kv.put(drill.name, value));
+  const writes = { [`${puts.length} writes`]: puts.length * steps.writeMs };
+  await drill.until("writing without a follower", drill.track(Promise.all(puts)), writes);
   environment.conditions.end(cut);
   const { state } = drill.leader;
   const { lastIndex } = environment.checkers.ledger;

@@ -11,8 +11,8 @@ import type { SimulatedNode } from "../../environment/node.ts";
 import { SimulatedProcess } from "../../environment/process.ts";
 import { boundText, type DrillSite, msText, type StepTimes, stepTimesOf, type TimeBound, totalMs } from "./bounds.ts";
 
-/** The limit of the steps that are not measured. */
-const PATIENCE_MS = 180_000;
+/** The limit of a step that is not measured, besides the times that the drill has drawn for it. */
+export const PATIENCE_MS = 180_000;
 
 export interface DrillClient {
   readonly graft: Graft;
@@ -121,10 +121,11 @@ export class Drill {
     return this.#pass(forMs, () => false);
   }
 
-  /** Waits for a step that is not measured. */
-  async until(what: string, isDone: Condition): Promise<void> {
-    await this.#pass(PATIENCE_MS, isDone);
-    if (!isDone()) throw new Error(`${what} has not ended in ${PATIENCE_MS} ms`);
+  /** Waits for a step that is not measured. `drawn` holds the parts of it whose length the drill has drawn. */
+  async until(what: string, isDone: Condition, drawn: TimeBound = {}): Promise<void> {
+    const limit = { ...drawn, "any step": PATIENCE_MS };
+    await this.#pass(totalMs(limit), isDone);
+    if (!isDone()) throw new Error(`${what} has not ended in ${boundText(limit)}`);
   }
 
   /** Waits for a promised time, which counts from `fromMs`. A bound that is a function may grow meanwhile. */

@@ -30,7 +30,7 @@ export async function shardMove(drill: Drill): Promise<void> {
   const newcomer = await drill.connect();
   await drill.settle();
   join(newcomer);
-  await drill.until("the drain of a shard", () => returned > 0);
+  await drill.until("the drain of a shard", () => returned > 0, { "the return of its work": returnMs });
   const bound = {
     "the new owner's watch of the plan": clientMs + readMs,
     "its request for the claim": writeMs,

@@ -79,7 +79,7 @@ export async function stepIn(drill: Drill): Promise<void> {
   await drill.sleep(creationMs(drill) + PROVEN_MS + PUBLISH_MS);
   await drill.settle();
   const before = dueTimes.length;
-  await drill.until("a tick of two replicas", () => dueTimes.length > before);
+  await drill.until("a tick of two replicas", () => dueTimes.length > before, { "the interval": everyMs });
   // Just before the next tick, neither replica has the claim or is asking for it.
   const lastDueMs = dueTimes.at(-1) ?? 0;
   await drill.sleep(Math.max(0, lastDueMs + 0.95 * everyMs - drill.nowMs));
