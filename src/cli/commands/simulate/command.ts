@@ -1,5 +1,5 @@
 /**
- * `npm run simulate`: runs a campaign of seeded simulations, or traces one seed.
+ * `graft simulate`: runs a campaign of seeded simulations, or traces one seed.
  *
  * A failure prints its seed, the violations, and the command that replays it. The exit code is 0 if every seed passed,
  * 1 for a violation, 2 for wrong usage, and 130 if the campaign was stopped early.
@@ -7,7 +7,7 @@
 
 import { writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
-import { type Translate, translatorFor } from "../../../i18n/messages.ts";
+import type { Translate } from "../../../i18n/messages.ts";
 import { SEEDS_MAX } from "../../../lab/simulator/application/options.ts";
 import { PROFILE_NAMES } from "../../../lab/simulator/faults/profiles.ts";
 import { runCampaign, type SeedsTask } from "../../../lab/simulator/search/campaign.ts";
@@ -212,8 +212,8 @@ async function traceOne(
 export function seedFailureText(
   { seed, violations, traceHash }: Verdict,
   requested: Pick<SeedsTask, "nodes" | "profile"> & Partial<Pick<Recipe, "skip" | "faultMs">>,
-  translate: Translate = translatorFor("en"),
-  program?: string,
+  translate: Translate,
+  program: string,
 ): string {
   const found = violations.map((violation) => `  ${violationText(translate, violation)}`);
   const { skip = [], faultMs = null } = requested;

@@ -1,5 +1,5 @@
 /**
- * `npm run simulate -- --model`: checks every state that an election among three servers can reach within `--depth`
+ * `graft simulate --model`: checks every state that an election among three servers can reach within `--depth`
  * events.
  *
  * The exit code is 0 if all states up to that depth were checked and none violates an invariant. It is 1 for a

@@ -1,5 +1,5 @@
 /**
- * `npm run simulate -- --replay FILE`: replays the recording of a node and compares each step.
+ * `graft simulate --replay FILE`: replays the recording of a node and compares each step.
  *
  * The exit code is 0 if the replay is identical, bit for bit, and 1 if it differs. It is 2 for wrong usage or an
  * unreadable recording.

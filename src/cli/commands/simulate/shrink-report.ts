@@ -3,7 +3,7 @@
  * includes the command that replays the shrunk run, and that exact run has been executed.
  */
 
-import { type Translate, translatorFor } from "../../../i18n/messages.ts";
+import type { Translate } from "../../../i18n/messages.ts";
 import {
   rangesText,
   replayCommand,
@@ -17,7 +17,7 @@ export interface ShrinkReportEnvironment {
   readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
   readonly translate: Translate;
   /** How the replay command calls the simulator. */
-  readonly program?: string;
+  readonly program: string;
   readonly writeFile: (path: string, text: string) => Promise<void>;
   readonly isStopped: () => boolean;
 }
@@ -53,8 +53,8 @@ export const violationText = (
 
 export function shrunkText(
   { recipe, verdict, faults, voters, faultsBefore, runs }: Shrunk,
-  translate: Translate = translatorFor("en"),
-  program?: string,
+  translate: Translate,
+  program: string,
 ): string {
   const left = faults.map(({ number, atMs, kind }) => `    ${atMs.toFixed(3)} ms: ${kind} (${number})`);
   const found = verdict.violations.map((violation) => `    ${violationText(translate, violation)}`);
@@ -73,7 +73,7 @@ const TIMED = /^(\S+) (.*)$/;
 export const shrunkJson = (
   { recipe, verdict, faults, voters }: Shrunk,
   lines: readonly string[],
-  program?: string,
+  program: string,
 ): object => ({
   seed: recipe.seed,
   nodes: voters,

@@ -1,5 +1,5 @@
 /**
- * `npm run simulate -- --sum FILE ...`: adds up the `--json` summaries of campaigns, so that a large campaign can be
+ * `graft simulate --sum FILE ...`: adds up the `--json` summaries of campaigns, so that a large campaign can be
  * split into several runs. Only the last line of each file is read. The exit code is that of one campaign over all the
  * seeds.
  */

@@ -206,7 +206,8 @@ export const seedOptions = ({ seed, nodes, profile = null }: Pick<Recipe, "seed"
     ...(profile === null ? [] : [`--faults ${profile}`]),
   ].join(" ");
 
-export const replayCommand = ({ skip, faultMs, ...run }: Recipe, program = "npm run simulate --"): string =>
+/** `program` is how the user has called the simulator, which differs between a checkout and an installed package. */
+export const replayCommand = ({ skip, faultMs, ...run }: Recipe, program: string): string =>
   [
     `${program} ${seedOptions(run)}`,
     ...(skip.length === 0 ? [] : [`--skip ${rangesText(skip)}`]),

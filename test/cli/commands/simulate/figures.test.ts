@@ -6,6 +6,7 @@ import { shrunkText } from "../../../../src/cli/commands/simulate/shrink-report.
 import { summaryOf, summaryText, summed } from "../../../../src/cli/commands/simulate/summary.ts";
 import { runCommand } from "../../../../src/cli/framework/command.ts";
 import * as realProcess from "../../../../src/cli/framework/this-process.ts";
+import { translatorFor } from "../../../../src/i18n/messages.ts";
 import { storyLine } from "../../../../src/lab/simulator/application/story.ts";
 import * as campaigns from "../../../../src/lab/simulator/search/campaign.ts";
 import { decodeRecording } from "../../../../src/lib/operations/diagnostics/recorder/recording.ts";
@@ -96,14 +97,18 @@ test("a replay shows the time from the first step of the recording to the last, 
 });
 
 test("a shrunk run shows its length, and the times of its faults and violations, in ms", () => {
-  const text = shrunkText({
-    recipe: { seed: 1, nodes: null, profile: null, skip: [], faultMs: null },
-    verdict: { simulatedMs: 4321, violations: [{ checker: "oneLeader", atMs: 2500.5, what: "two" }] },
-    faults: [{ number: 1, atMs: 1200.25, kind: "kill" }],
-    voters: 3,
-    faultsBefore: 9,
-    runs: 5,
-  } as never);
+  const text = shrunkText(
+    {
+      recipe: { seed: 1, nodes: null, profile: null, skip: [], faultMs: null },
+      verdict: { simulatedMs: 4321, violations: [{ checker: "oneLeader", atMs: 2500.5, what: "two" }] },
+      faults: [{ number: 1, atMs: 1200.25, kind: "kill" }],
+      voters: 3,
+      faultsBefore: 9,
+      runs: 5,
+    } as never,
+    translatorFor("en"),
+    "graft simulate",
+  );
   expect(text.match(/[\d.]+ ms/g)).toEqual(["4321 ms", "1200.250 ms", "2500.500 ms"]);
 });
 

@@ -1,7 +1,8 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { CAMPAIGN_COMMAND } from "../../../../src/cli/commands/simulate/command.ts";
+import { runCommand } from "../../../../src/cli/framework/command.ts";
 import * as campaigns from "../../../../src/lab/simulator/search/campaign.ts";
 import * as runs from "../../../../src/lab/simulator/search/run.ts";
-import { runSimulateCommand } from "../../commands.ts";
 import { FakeStream } from "../../fake-environment.ts";
 
 afterEach(() => void vi.restoreAllMocks());
@@ -10,7 +11,7 @@ const PLAN = Array.from({ length: 16 }, (_, at) => ({ number: at + 1, atMs: 100 
 const FAILED = { seed: 7, simulatedMs: 9, traceHash: "ab", violations: [{ checker: "leases", atMs: 1, what: "two" }] };
 
 /** Every run fails, so the second one halves the faults, and further runs remove them all. */
-async function shrinkUntil(stopAfterRuns: number) {
+async function shrinkUntil(stopAfterRuns: number, program = CAMPAIGN_COMMAND.name) {
   vi.spyOn(campaigns, "runCampaign").mockResolvedValue({ ...FAILED, seeds: 1, faults: {}, failed: FAILED } as never);
   const simulate = vi.spyOn(runs, "simulate").mockImplementation(async ({ plan = PLAN, onPlan }) => {
     onPlan?.(plan as never, 3);
@@ -18,7 +19,8 @@ async function shrinkUntil(stopAfterRuns: number) {
   });
   const files = new Map<string, string>();
   const stderr = new FakeStream();
-  const code = await runSimulateCommand({
+  const environment = {
+    env: {},
     args: ["--seed", "5", "--nodes", "3", "--json"],
     stdout: new FakeStream(),
     stderr,
@@ -27,7 +29,8 @@ async function shrinkUntil(stopAfterRuns: number) {
     cores: 1,
     writeFile: async (path, text) => void files.set(path, text),
     isStopped: () => simulate.mock.calls.length >= stopAfterRuns,
-  });
+  };
+  const code = await runCommand(CAMPAIGN_COMMAND, environment as never, program);
   return { code, text: stderr.text, saved: JSON.parse(files.get("seed-7.json") ?? "") };
 }
 
@@ -45,3 +48,12 @@ test("without a stop request, the shrinking runs to its end", async () => {
   expect([code, saved.skip]).toEqual([1, "1-16"]);
   expect(text).not.toContain("stopped");
 });
+
+test.each(["graft simulate", "npm run simulate --"])(
+  "every replay command of `%s` begins with that name",
+  async (program) => {
+    const { text, saved } = await shrinkUntil(Number.POSITIVE_INFINITY, program);
+    const commands = [...text.split("\n").filter((line) => line.endsWith("--trace trace.txt")), saved.replay];
+    expect(commands.map((command) => command.split(" --seed ")[0].trim())).toEqual([program, program, program]);
+  },
+);

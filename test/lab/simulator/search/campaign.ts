@@ -2,6 +2,8 @@
 import { availableParallelism } from "node:os";
 import { afterAll, expect } from "vitest";
 import { seedFailureText } from "../../../../src/cli/commands/simulate/command.ts";
+import { SIMULATE_PROGRAM } from "../../../../src/cli/commands/simulate/program.ts";
+import { translatorFor } from "../../../../src/i18n/messages.ts";
 import type { SeedsTask } from "../../../../src/lab/simulator/search/campaign.ts";
 import { simulationPool } from "../../../../src/lab/simulator/search/pool.ts";
 import type { Verdict } from "../../../../src/lab/simulator/search/run.ts";
@@ -20,7 +22,8 @@ export function seedPlayer(): (profile: string | null, count: number, from?: num
     const tasks = Array.from({ length: count }, (_, at) => ({ from: from + at, count: 1, nodes: null, profile }));
     const verdicts = (await Promise.all(tasks.map((task) => pool.run(task)))).flat();
     const failed = verdicts.find(({ violations }) => violations.length > 0);
-    if (failed !== undefined) expect.fail(seedFailureText(failed, { nodes: null, profile }));
+    if (failed !== undefined)
+      expect.fail(seedFailureText(failed, { nodes: null, profile }, translatorFor("en"), SIMULATE_PROGRAM));
     expect(verdicts).toHaveLength(count);
     return verdicts;
   };

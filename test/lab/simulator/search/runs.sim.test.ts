@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { seedFailureText } from "../../../../src/cli/commands/simulate/command.ts";
 import { parseSummary } from "../../../../src/cli/commands/simulate/summary.ts";
+import { translatorFor } from "../../../../src/i18n/messages.ts";
 import { PROFILES } from "../../../../src/lab/simulator/faults/profiles.ts";
 import { simulate } from "../../../../src/lab/simulator/search/run.ts";
 import { runSimulateCommand } from "../../../cli/commands.ts";
@@ -189,7 +190,7 @@ describe("the simulate command", () => {
       faults: {},
       traceHash: "ab",
     };
-    const text = seedFailureText(verdict, { nodes: 5, profile: "clocks" });
+    const text = seedFailureText(verdict, { nodes: 5, profile: "clocks" }, translatorFor("en"), "npm run simulate --");
     expect(text).toMatch(/^seed 42 fails/);
     expect(text).toContain("npm run simulate -- --seed 42 --nodes 5 --faults clocks");
   });

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { shrunkJson, shrunkText } from "../../../../src/cli/commands/simulate/shrink-report.ts";
+import { translatorFor } from "../../../../src/i18n/messages.ts";
 import type { RecordedFault } from "../../../../src/lab/simulator/faults/random-faults.ts";
 import { type SimulationOptions, simulate, type Verdict } from "../../../../src/lab/simulator/search/run.ts";
 import {
@@ -107,12 +108,14 @@ describe("shrinking a failing run", () => {
     expect(shrunk?.recipe).toMatchObject({ seed: 42, nodes: 4, faultMs: 1_801 });
     expect(shrunk?.voters).toBe(4);
     if (shrunk === null) throw new Error("it fails");
-    expect(replayCommand(shrunk.recipe)).toBe(
+    expect(replayCommand(shrunk.recipe, "npm run simulate --")).toBe(
       "npm run simulate -- --seed 42 --nodes 4 --skip 1-6,8-17,19-23 --fault-ms 1801 --trace trace.txt",
     );
     expect((await runRecipe(shrunk.recipe, run)).violations).toHaveLength(1);
-    expect(shrunkText(shrunk)).toMatch(/4 nodes, 2 of 23 faults, 9 ms\n {4}700\.000 ms: kill \(7\)\n/);
-    expect(shrunkJson(shrunk, ["1.000 something"])).toMatchObject({
+    expect(shrunkText(shrunk, translatorFor("en"), "graft simulate")).toMatch(
+      /4 nodes, 2 of 23 faults, 9 ms\n {4}700\.000 ms: kill \(7\)\n/,
+    );
+    expect(shrunkJson(shrunk, ["1.000 something"], "graft simulate")).toMatchObject({
       faults: [{ number: 7 }, { number: 18 }],
       trace: [{ atMs: 1, what: "something" }],
     });
