@@ -1,4 +1,4 @@
-/** Tests what `--against` says about its baseline, and what a script can read. The trials are fakes that take no time. */
+/** Tests what `--against` says about its baseline, and what a script can read. The trials are fakes. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -65,7 +65,7 @@ describe("the benchmark command", () => {
       interrupted: false,
     });
     expect(Object.keys(JSON.parse(out)).sort()).toEqual(
-      ["bench", "cases", "cores", "cpu", "interrupted", "load", "loadBefore", "node", "sync"].sort(),
+      ["bench", "cases", "cores", "cpu", "interrupted", "load", "loadBefore", "node", "release", "sync"].sort(),
     );
   });
 
