@@ -17,6 +17,7 @@ import { checkedText } from "../kv/kv-arguments.ts";
 import type { BatcherDeps } from "../kv/write-batcher.ts";
 import { ClientLog } from "../monitor/client-log.ts";
 import { errorText, WARNINGS } from "../monitor/log-text.ts";
+import type { JobLabel } from "../monitor/monitor.ts";
 
 /** The value of every job's claim. It distinguishes these claims from those of 0.4.0 replicas, whose value is empty. */
 const CLAIM_VALUE = new TextEncoder().encode("2");
@@ -152,24 +153,26 @@ export class JobRun<Given> extends JobTask {
   readonly work: (given: Given) => unknown;
   readonly drainMs: number;
   readonly onError: JobOptions<Given>["onError"];
+  readonly #label: JobLabel;
 
-  constructor(deps: JobDeps, labels: object, work: (given: Given) => unknown, options: JobOptions<Given> | undefined) {
+  constructor(deps: JobDeps, label: JobLabel, work: (given: Given) => unknown, options: JobOptions<Given> | undefined) {
     checkFunction("work", work);
     const { signal, onError, ...given } = checkedOptions("options", options, ["signal", "drainMs", "onError"]);
     if (onError !== undefined) checkFunction("onError", onError);
     const drainMs = checkedDrainMs(given.drainMs);
     deps.context.closing.throwIfAborted();
-    super(deps, labels, checkedSignal(signal));
+    super(deps, label, checkedSignal(signal));
     deps.context.monitor.hasEndlessCall = true;
     this.work = work;
     this.drainMs = drainMs;
     this.onError = onError;
+    this.#label = label;
   }
 
   workFailed(error: unknown, given: Given, values: object): void {
     const { onError } = this;
     if (onError === undefined) return this.log("error", { ...values, err: error }, "the work of a job has failed");
-    this.deps.context.monitor.simulator.onHandledError?.(error);
+    this.deps.context.monitor.simulator.onHandledError?.(error, this.#label);
     new Promise((resolve) => resolve(onError(error, given))).catch(this.deps.context.monitor.onListenerError);
   }
 
