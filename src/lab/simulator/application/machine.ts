@@ -1,12 +1,10 @@
 /** Runs a user's typed state machine on the nodes, and compares their states and results after each command. */
 import { crc32 } from "node:zlib";
 import type { MachineDefinition } from "../../../lib/store/machine/definition.ts";
+import { REPLAYED_AFTER_MS } from "../../../lib/store/machine/later-date.ts";
 import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
 import type { RunRecord } from "./record.ts";
 import { ReplicaProcess } from "./replica.ts";
-
-/** A node may replay a command at any later time. This offset changes every field of a date. */
-const REPLAYED_AFTER_MS = Date.UTC(1971, 1, 2, 1, 1, 1, 1);
 
 export function installComparedMachine(definition: MachineDefinition, record: RunRecord): void {
   const { scope, host } = new ReplicaProcess("stateMachine", record);

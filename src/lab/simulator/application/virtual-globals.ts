@@ -11,6 +11,7 @@ import timerPromises from "node:timers/promises";
 import * as realGlobals from "../../../lib/platform/bundled-globals.ts";
 import { "AbortSignal.timeout" as timeoutSignal } from "../../../lib/platform/bundled-globals.ts";
 import * as realPromises from "../../../lib/platform/bundled-timer-promises.ts";
+import { replaceProperty } from "../../../lib/platform/replace-property.ts";
 import type { Rng } from "../../rng.ts";
 import type { Host } from "../environment/host.ts";
 
@@ -75,7 +76,7 @@ const replacements = (outside: AsyncResource): Replacement[] => [
 export function replaceGlobals(callerOf: () => VirtualProcess | undefined, outside: AsyncResource): (() => void)[] {
   const restorers = replacements(outside).map((replacement) => replace(replacement, callerOf));
   syncBuiltinESMExports();
-  return [define(Date.prototype, "constructor", Date), ...restorers.reverse(), syncBuiltinESMExports];
+  return [replaceProperty(Date.prototype, "constructor", Date), ...restorers.reverse(), syncBuiltinESMExports];
 }
 
 function replace([object, name, virtual]: Replacement, callerOf: () => VirtualProcess | undefined): () => void {
@@ -89,15 +90,5 @@ function replace([object, name, virtual]: Replacement, callerOf: () => VirtualPr
   }
   // This keeps `Date.parse`, `instanceof Date` and `promisify(setTimeout)` working.
   Object.setPrototypeOf(replaced, real).prototype = real.prototype;
-  return define(object, name, Object.defineProperty(replaced, "name", { value: real.name }));
-}
-
-function define(object: object, name: string, value: unknown): () => void {
-  const descriptor = Object.getOwnPropertyDescriptor(object, name);
-  Object.defineProperty(object, name, { value, configurable: true, writable: true });
-  return () => {
-    if (Reflect.get(object, name) !== value) return;
-    if (descriptor === undefined) Reflect.deleteProperty(object, name);
-    else Object.defineProperty(object, name, descriptor);
-  };
+  return replaceProperty(object, name, Object.defineProperty(replaced, "name", { value: real.name }));
 }

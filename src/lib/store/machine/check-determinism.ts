@@ -4,6 +4,7 @@ import { setTimeout } from "../../platform/timers.ts";
 import { type CommandInput, isMachineDefinition, type MachineDefinition } from "./definition.ts";
 import { decodeMachineResult, encodeCall, valueIn } from "./format.ts";
 import { JSON_ALLOWED, NotJson } from "./json.ts";
+import { atLaterDate } from "./later-date.ts";
 import type { TypedMachine as Machine } from "./typed-machine.ts";
 
 /** One command of a log: its name, followed by its input if it has one. */
@@ -19,13 +20,14 @@ export interface DeterminismReport<State> {
   readonly results: readonly unknown[];
 }
 
-/** The second run waits this long, so that a handler that reads the clock gets another time. */
+/** The second run waits this long, so that a clock that is not moved, such as a copy of `Date.now`, changes too. */
 const CLOCK_STEP_MS = 2;
 
 /**
  * Applies `log` twice and compares the states and the results after each command. The second run restores a snapshot
- * before each command, as a node does that restarts there. This reveals handlers that use the clock, random numbers or
- * variables outside the state, if `log` reaches that code.
+ * before each command, as a node does that restarts there, and its `Date` is about 16 months ahead. This reveals
+ * handlers that use the clock, random numbers or variables outside the state, if `log` reaches that code. It does not
+ * reveal a dependence on the host, such as on its time zone.
  * @throws GraftError NOT_DETERMINISTIC, which names the first command and the first place that differ; INVALID_OPTION
  * @example
  * const { state } = await checkDeterminism(definition, [
@@ -50,11 +52,11 @@ export async function checkDeterminism<Definition extends MachineDefinition>(
   }));
   await new Promise((resolve) => setTimeout(resolve, CLOCK_STEP_MS));
 
-  const restored = new TypedMachine(definition);
+  const restored = atLaterDate(() => new TypedMachine(definition));
   compare("initial", "state", initial, restored.state);
   for (const [index, { name, bytes, result, state }] of steps.entries()) {
     await restored.restore(restored.snapshot());
-    const secondResult = applied(restored, bytes, index);
+    const secondResult = atLaterDate(() => applied(restored, bytes, index));
     compare(`log[${index}] (${name})`, "state", state, restored.state);
     compare(`log[${index}] (${name})`, "result", comparable(result), comparable(secondResult));
   }

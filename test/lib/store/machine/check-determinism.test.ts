@@ -1,6 +1,7 @@
-import { expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { checkDeterminism } from "../../../../src/lib/store/machine/check-determinism.ts";
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
+import { REPLAYED_AFTER_MS } from "../../../../src/lib/store/machine/later-date.ts";
 
 let outside = 0;
 
@@ -51,6 +52,76 @@ test.each([
 test("checkDeterminism detects a random initial state", async () => {
   const random = defineMachine({ initial: () => ({ id: Math.random() }), commands: {} });
   await expect(checkDeterminism(random, [])).rejects.toMatchObject({ values: { step: "initial", path: "state.id" } });
+});
+
+describe.each(["real", "fake"])("under %s timers, checkDeterminism", (timers) => {
+  function check(read: () => unknown, initial: () => object = () => ({})) {
+    if (timers === "fake") vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    return checkDeterminism(defineMachine({ initial, commands: { read } }), [["read"]]);
+  }
+  const expiresAt = Date.now() + 86_400_000;
+
+  test.each<[string, () => unknown]>([
+    ["Unix seconds", () => Math.floor(Date.now() / 1000)],
+    ["today's date", () => new Date().toISOString().slice(0, 10)],
+    ["the year in Date()", () => Date().split(" ")[3]],
+    ["a comparison with an expiry time", () => Date.now() < expiresAt],
+  ])("detects a handler and an initial state that use %s", async (_, read) => {
+    await expect(check(read)).rejects.toMatchObject({ code: "NOT_DETERMINISTIC", values: { path: "result" } });
+    const initial = () => ({ at: read() });
+    await expect(check(() => 1, initial)).rejects.toMatchObject({ values: { step: "initial", path: "state.at" } });
+  });
+
+  test("passes a handler that only logs the time, and computes with given dates", async () => {
+    const logged: number[] = [];
+    const { results } = await check(() => {
+      logged.push(Date.now());
+      class Day extends Date {}
+      const dates = [new Date(5), new Date(2020, 1, 2), new Day("2020-01-02"), new Date(undefined as never)];
+      const classes = [dates[0] instanceof Date, dates[2] instanceof Day];
+      return [dates.map(Number).join(), Date.UTC(2020, 1), Date.parse("2020-01-02"), classes];
+    });
+    expect([results[0]?.[3], logged[1] - logged[0] >= REPLAYED_AFTER_MS]).toEqual([[true, true], true]);
+  });
+
+  test("shows the later date to no other code, even if a handler keeps it or initial throws", async () => {
+    const seen: number[] = [];
+    let kept = Date;
+    const checked = check(() => {
+      kept = Date;
+      void Promise.resolve().then(() => seen.push(Date.now()));
+    });
+    const globals = () => [Date, Date.now, Date.prototype.constructor];
+    const before = globals();
+    await checked;
+    let calls = 0;
+    const initial = () => (++calls === 2 ? JSON.parse("") : {});
+    await expect(checkDeterminism(defineMachine({ initial, commands: {} }), [])).rejects.toThrow(SyntaxError);
+    expect(globals()).toEqual(before);
+    expect(Math.max(...seen, new kept().getTime())).toBeLessThan(expiresAt);
+  });
+});
+
+test("checkDeterminism detects a copy of Date.now that is read to the millisecond", async () => {
+  const { now } = Date;
+  const copied = defineMachine({ initial: () => ({}), commands: { read: () => now() } });
+  await expect(checkDeterminism(copied, [["read"]])).rejects.toMatchObject({ code: "NOT_DETERMINISTIC" });
+});
+
+test("checkDeterminism passes a handler that recognizes a date by its constructor", async () => {
+  const cloning = defineMachine({ initial: () => ({}), commands: { read: () => new Date(5).constructor === Date } });
+  expect((await checkDeterminism(cloning, [["read"]])).results).toEqual([true]);
+});
+
+test("the date of the second run differs in every field, at any hour of a cycle of leap years", () => {
+  const fieldsOf = (date: Date) => [...date.toISOString().split(/\D/, 7), date.getUTCDay()];
+  const alike: string[] = [];
+  for (let ms = Date.UTC(2026, 0); ms < Date.UTC(2030, 0); ms += 3_599_999) {
+    const later = fieldsOf(new Date(ms + REPLAYED_AFTER_MS));
+    if (fieldsOf(new Date(ms)).some((field, at) => field === later[at])) alike.push(new Date(ms).toISOString());
+  }
+  expect(alike).toEqual([]);
 });
 
 test.each<[unknown, unknown, string]>([
