@@ -110,6 +110,8 @@ export const APPLICATION_EN = {
   crashes: "Replicas crashed {crashes} {crashes|time|times} ({causes}). If that is not intended, catch these errors.",
   searchStopped:
     "The search for fakes that lack a service stopped at {methods}, where there was too much data, so it may have missed some. Run once with less data to find them.",
+  noLateRequests:
+    "A request to {methods} cannot arrive late if one of its arguments cannot be copied, such as a callback or an instance of a class. To test late requests there, pass plain data to the service.",
   warning: "Warning: {warning}",
   "warning.noTick": 'The work of {work} never ran. Pass startAt: "{startAt}" to reach its next tick.',
   "warning.neverRan": "The work of {work} never ran. Raise forMs if it needs more time to begin.",
@@ -120,6 +122,10 @@ export const APPLICATION_EN = {
     "No fault struck the work of {work}. Raise seeds, or allow more kinds in faults. Work that never waits cannot be struck, so wrap its fakes with service.",
   "warning.nothingStruck":
     "No fault struck in any seed. Raise seeds, or allow more kinds in faults. The kind service strikes only the calls of a fake that is wrapped with service.",
+  "warning.idle":
+    "No replica called its client or a service in any seed, so the work may never have begun. If it waits for a timer or a time of day, raise forMs, shorten the wait, or pass startAt. Wrap each fake with service.",
+  "warning.hiddenAssertion":
+    "An assertion failed in the work of {work}, but its error went to onError, so the seed passed. Let onError throw it again, or throw another kind of error if you expect this failure. The assertion: {error}",
   "warning.unwrappedFake":
     "A replica got an object from {source} that is no service, so no fault strikes its async method {method}. Wrap it inside the fake: {line}. If the real method makes no remote call, let it return a promise without declaring it async.",
   "warning.wokenDead":

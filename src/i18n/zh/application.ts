@@ -105,6 +105,8 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   crashes: "实例崩溃了 {crashes} 次（{causes}）。如果这不是有意的，请捕获这些错误。",
   searchStopped:
     "由于数据太多，对未用 service 包装的替身的查找在 {methods} 处中止，可能有遗漏。请减少数据量再运行一次，以便查全。",
+  noLateRequests:
+    "对 {methods} 的请求只要带有无法复制的参数（如回调或类的实例），就不会迟到。要在这里测试迟到的请求，请向服务传入普通数据。",
   warning: "警告：{warning}",
   "warning.noTick": '“{work}”的工作从未运行。传入 startAt: "{startAt}" 即可覆盖它的下一个触发点。',
   "warning.neverRan": "“{work}”的工作从未运行。如果它需要更长时间才能开始，请调大 forMs。",
@@ -114,6 +116,10 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
     "“{work}”的工作从未遭遇故障。请调大 seeds，或在 faults 中允许更多类别。从不等待的工作不会遭遇故障，请用 service 包装它的替身。",
   "warning.nothingStruck":
     "所有种子都没有发生故障。请调大 seeds，或在 faults 中允许更多类别。service 类别只作用于用 service 包装过的替身的调用。",
+  "warning.idle":
+    "在所有种子中，实例都没有调用过客户端或服务，工作可能根本没有开始。如果它在等待定时器或某个时刻，请调大 forMs、缩短等待时间，或传入 startAt。每个替身都要用 service 包装。",
+  "warning.hiddenAssertion":
+    "“{work}”的工作中有断言失败，但错误交给了 onError，所以种子仍然通过。请在 onError 里重新抛出它；如果这种失败在预料之中，请改为抛出其他类型的错误。失败的断言：{error}",
   "warning.unwrappedFake":
     "实例从 {source} 得到的对象不是服务，所以它的 async 方法 {method} 不会遭遇故障。请在替身里包装它：{line}。如果真实的方法并不发起远程调用，就让它返回 Promise，但不要声明为 async。",
   "warning.wokenDead":

@@ -1,4 +1,5 @@
 /** Sorts an application's errors into those that a fault explains and those that show a mistake. */
+import { stripVTControlCharacters } from "node:util";
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import { aggregatedErrorsOf, isGraftError, propertyOf, reasonOf, textPropertyOf } from "../../../lib/errors.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
@@ -7,6 +8,7 @@ import { isExplainedByFaults } from "../../workload/activity.ts";
 const INTERRUPTIONS = /^(Abort|Timeout|Cancel|Cancell?ed)Error$/;
 const PROGRAMMING_ERRORS = /^(Type|Reference|Range|Syntax)Error$/;
 const CAUSE_DEPTH_MAX = 8;
+const ERROR_LENGTH_MAX = 400;
 
 const nameOf = (error: unknown): string | undefined => textPropertyOf(error, "name");
 
@@ -14,6 +16,10 @@ export const errorNameOf = (error: unknown): string => (isGraftError(error) ? er
 
 export const errorTextOf = (error: unknown): string =>
   nameOf(error) === undefined ? reasonOf(error) : `${errorNameOf(error)}: ${reasonOf(error)}`;
+
+/** Returns an error's message as one short line. That of a failed assertion often holds a colored diff. */
+export const errorLineOf = (message: string): string =>
+  stripVTControlCharacters(message).replace(/\s+/g, " ").trim().slice(0, ERROR_LENGTH_MAX);
 
 /** Whether the error, or the one that it wraps, says that a call was cut short. */
 export function isInterruption(error: unknown, depth = 0): boolean {
@@ -27,6 +33,14 @@ export function isInterruption(error: unknown, depth = 0): boolean {
 /** Jest's failed expectations have no name of their own. */
 export const isAssertion = (error: unknown): boolean =>
   nameOf(error) === "AssertionError" || propertyOf(error, "matcherResult") !== undefined;
+
+/** Returns the failed assertion that the error is or wraps, or undefined. */
+export function assertionIn(error: unknown, depth = 0): unknown {
+  if (isAssertion(error)) return error;
+  if (error === undefined || depth > CAUSE_DEPTH_MAX) return undefined;
+  const wrapped = [propertyOf(error, "cause"), ...aggregatedErrorsOf(error)];
+  return wrapped.map((one) => assertionIn(one, depth + 1)).find((found) => found !== undefined);
+}
 
 /** Whether the application may have made the error in order to give up, as a retry loop or a circuit breaker does. */
 export const mayBeGivingUp = (error: unknown): boolean =>

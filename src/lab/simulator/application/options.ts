@@ -163,13 +163,21 @@ export interface SimulateReport {
   readonly work: readonly SimulatedWork[];
   /** The services that the application has created, up to 10,000 names. */
   readonly services: readonly SimulatedCalls[];
-  /** Names the work that never ran or was never struck, and the fakes that lack a `service`, each with the remedy. */
+  /**
+   * Names what was not checked, each with the remedy: work that never ran or was never struck, replicas that made no
+   * call, fakes that lack a `service`, and failed assertions that went to `onError`.
+   */
   readonly warnings: readonly string[];
   /**
    * The methods, such as `db.insert`, whose values used up the budget of the search for fakes that lack a `service`.
    * `warnings` may then miss such a fake. The field is absent if the search never stopped.
    */
   readonly searchStoppedAt?: readonly string[];
+  /**
+   * The methods, such as `db.transaction`, that got an argument that cannot be copied, such as a callback or an
+   * instance of a class. Such a request is lost instead of arriving late. The field is absent if there is no such method.
+   */
+  readonly noLateRequestsAt?: readonly string[];
 }
 
 const SIMULATED_FAULTS: readonly SimulatedFault[] = ["kill", "freeze", "cut", "deploy", "nodes", "nats", "service"];

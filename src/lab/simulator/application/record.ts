@@ -6,6 +6,7 @@ import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { LockKind } from "../../../lib/wire/store-messages.ts";
 import type { Rng } from "../../rng.ts";
 import type { SimulatedEnvironment } from "../environment/environment.ts";
+import { assertionIn } from "./blame.ts";
 import { digestOf } from "./digest.ts";
 import type { SimulateSettings } from "./options.ts";
 import { type CallOutcome, type FailureReason, isFaultEvent, type StoryEvent } from "./story.ts";
@@ -45,6 +46,8 @@ export class RunRecord {
   failure: RunFailure | null = null;
   /** True from the last stop of the replicas on. */
   isEnding = false;
+  /** When `check` returned, or null. */
+  checkedAtMs: number | null = null;
   /** The event that marks where the record became full. */
   #full: StoryEvent | null = null;
   /** What the first call of `connect` has named. */
@@ -65,6 +68,14 @@ export class RunRecord {
 
   get wallMs(): number {
     return Math.floor(this.settings.startAt + this.nowMs);
+  }
+
+  /**
+   * True once time has passed since `check` returned. The run then goes on only for the assertions that `check` has not
+   * awaited, so what else the application does must change neither the verdict nor the report.
+   */
+  get isAfterCheck(): boolean {
+    return this.checkedAtMs !== null && this.nowMs > this.checkedAtMs;
   }
 
   /** Returns the generator for the next process of that name. */
@@ -90,7 +101,7 @@ export class RunRecord {
 
   /** Returns the event, or null if the story is over or has no room for it. */
   tell(who: string, type: StoryEvent["type"], { text = "", ...details }: Partial<StoryEvent> = {}): StoryEvent | null {
-    if (this.failure !== null) return null;
+    if (this.failure !== null || (this.isAfterCheck && type !== "fails")) return null;
     if (this.events.length >= EVENTS_MAX && !ALWAYS_KEPT.includes(type) && !isFaultEvent({ type, ...details })) {
       this.#countOmitted();
       return null;
@@ -125,9 +136,9 @@ export class RunRecord {
     event.outcome = { ...kind, text: shown, digest: digestOf(value), afterMs: this.nowMs - event.atMs };
   }
 
-  /** Ends the run. */
+  /** Ends the run, unless the failure no longer counts. */
   fail(reason: FailureReason, who: string, details: Partial<RunFailure> = {}): void {
-    if (this.failure !== null) return;
+    if (this.failure !== null || (this.isAfterCheck && !countsAfterCheck(who, details.cause))) return;
     this.tell(who, "fails", { holding: details.holding ?? [] });
     this.failure = { reason, who, ...details };
     this.environment.report("application", reason);
@@ -167,3 +178,10 @@ export class RunRecord {
         );
   }
 }
+
+/**
+ * The nodes may still be applying what `check` has written, so their failures count. The assertion of a fake does not,
+ * because a fake that watches the replicas would only notice that they have stopped.
+ */
+const countsAfterCheck = (who: string, cause: unknown): boolean =>
+  who === "check" ? assertionIn(cause) !== undefined : who === "cluster" || who === "stateMachine";

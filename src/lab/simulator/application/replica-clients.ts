@@ -6,17 +6,19 @@ import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import { Graft, type GraftOverDeps, graftDepsOver } from "../../../lib/client/graft.ts";
 import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
+import type { JobName } from "../../../lib/client/monitor/monitor.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient } from "../../../lib/client/session/session-client.ts";
 import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.ts";
+import { reasonOf } from "../../../lib/errors.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import type { SimulatedLink } from "../environment/link.ts";
 import type { SimulatedProcess } from "../environment/process.ts";
-import { errorNameOf, errorTextOf, isMistakeDespiteAbort } from "./blame.ts";
+import { assertionIn, errorLineOf, errorNameOf, errorTextOf, isMistakeDespiteAbort } from "./blame.ts";
 import { WRITE_STEP } from "./moments.ts";
 import type { RunRecord } from "./record.ts";
 import { scopeOf } from "./sandbox.ts";
 import { type CallOutcome, claimLabel, inspectedText, type StoryEvent } from "./story.ts";
-import { ALL_LOCKS, rowOfWork, type WorkName, workIdOf, workUnder } from "./tally.ts";
+import { ALL_LOCKS, addHiddenAssertions, rowOfWork, type WorkName, workIdOf, workUnder } from "./tally.ts";
 
 /** What the clients need of their process. */
 export interface ClientOwner extends SimulatedProcess {
@@ -81,7 +83,7 @@ export class ReplicaClients {
       onClaim: (request, isValid) => this.#onClaim(request, isValid, options.releaseOnDisconnect === true),
       onWork: (claim) => this.#onWork(workUnder(claim)),
       isHalted: () => this.#record.failure !== null || !this.#owner.isAlive,
-      onHandledError: (error) => this.#owner.tell("jobFails", { text: errorTextOf(error) }),
+      onHandledError: (error, job) => this.#onHandledError(error, job),
       onDroppedError: (cause, signal) => {
         if (this.#owner.isAlive && isMistakeDespiteAbort(cause, signal)) this.#record.fail("error", name, { cause });
       },
@@ -96,6 +98,9 @@ export class ReplicaClients {
 
   onCall(call: TracedCall, hasEnded: boolean): void {
     const { operation, target = "", result, error } = call;
+    // The setup has no client, so a call in it comes from a replica's listener. An idle replica calls `close` too.
+    const isOfReplica = this.#owner.isReplica || this.#owner.name === "setup";
+    if (isOfReplica && !hasEnded && operation !== "close") this.#record.tally.calls += 1;
     const kind = WORK_KINDS[operation];
     if (kind !== undefined && this.#owner.isReplica)
       rowOfWork(this.#record.tally, kind === "locks" ? ALL_LOCKS : { kind, name: String(target) });
@@ -109,6 +114,15 @@ export class ReplicaClients {
     if (hasCode(error, "UNCERTAIN")) this.#record.tally.uncertainWrites += 1;
     if (isWrite) this.#pendingWrites += hasEnded ? -1 : 1;
     if (hasEnded) this.#owner.reach(`has the answer to ${operation}`);
+  }
+
+  #onHandledError(error: unknown, job: JobName): void {
+    this.#owner.tell("jobFails", { text: errorTextOf(error) });
+    const assertion = assertionIn(error);
+    if (assertion === undefined || !this.#owner.isAlive || this.#record.isAfterCheck) return;
+    const work: WorkName =
+      "schedule" in job ? { kind: "schedule", name: job.schedule } : { kind: "shards", name: job.shards };
+    addHiddenAssertions(this.#record.tally, [{ ...work, error: errorLineOf(reasonOf(assertion)) }]);
   }
 
   #tellResult(write: TracedCall): void {

@@ -175,12 +175,14 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
   onEscape(reason: keyof typeof ESCAPES): void {
     this.#record.fail(reason, this.name, { cause: errorHere(ESCAPES[reason]) });
     if (reason !== "endlessLoop") return;
+    // A loop that retries a call ends only with the run or with its process.
+    if (this.#record.isAfterCheck) this.host.die();
     this.#stop.abort();
     for (const { signal } of this.clients.all.flatMap(({ jobs }) => jobs)) signal.abort(() => this.#stop.signal.reason);
   }
 
   onResume(): void {
-    if (this.#record.environment.loop.events <= this.#lastEvent) return;
+    if (this.#record.environment.loop.events <= this.#lastEvent || this.#record.isAfterCheck) return;
     this.#lastEvent = Number.POSITIVE_INFINITY; // Each process is reported once.
     this.#record.tally.wokenDead += 1;
     this.#record.tell(this.name, "wokenDead");

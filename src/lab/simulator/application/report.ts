@@ -1,10 +1,10 @@
-/** Turns the tally of a search into its report, with a warning for each work that no fault has reached. */
+/** Turns the tally of a search into its report, with a warning for each thing that the pass has not checked. */
 import type { Language } from "../../../i18n/language.ts";
 import { clipText, printable, tableLines } from "../../../i18n/text-width.ts";
 import { type FaultWindow, hasFaults, type SimulateReport } from "./options.ts";
 import { applicationTranslator } from "./story.ts";
 import { AFTER_STEP_MS } from "./survey.ts";
-import type { Tally, UnwrappedFake, WorkName, WorkTally } from "./tally.ts";
+import type { HiddenAssertion, Tally, UnwrappedFake, WorkName, WorkTally } from "./tally.ts";
 
 /** The table and the warnings each print at most this many lines. The report itself has all of them. */
 const LINES_MAX = 20;
@@ -15,14 +15,7 @@ const LEAD_MS_MIN = 2000;
 const LEAD_MS_MAX = 10_000;
 
 export function reportOfTally(tally: Tally, window: FaultWindow, language: Language): SimulateReport {
-  const { seeds, faults, lostClaims, uncertainWrites, wokenDead, crashes } = tally;
-  const work = [...tally.work.values()];
-  const warnings = work.filter(({ struck }) => struck === 0).map((row) => warningFor(row, window, language));
-  // An application without claims has no rows that could say so.
-  if (work.length === 0 && faults === 0 && hasFaults(window))
-    warnings.push(applicationTranslator(language)("warning.nothingStruck"));
-  warnings.unshift(...Array.from(tally.unwrappedFakes.values(), (fake) => unwrappedWarning(fake, language)));
-  if (wokenDead > 0) warnings.unshift(applicationTranslator(language)("warning.wokenDead", { count: wokenDead }));
+  const { seeds, faults, lostClaims, uncertainWrites, crashes } = tally;
   return {
     seeds,
     faults,
@@ -30,11 +23,26 @@ export function reportOfTally(tally: Tally, window: FaultWindow, language: Langu
     uncertainWrites,
     crashes: [...crashes.values()].reduce((sum, count) => sum + count, 0),
     crashCauses: Object.fromEntries(crashes),
-    work: work.map(({ kind, name, runs, struck }) => ({ kind, name, runs, struck })),
+    work: Array.from(tally.work.values(), ({ kind, name, runs, struck }) => ({ kind, name, runs, struck })),
     services: Array.from(tally.services.values(), (row) => ({ ...row })),
-    warnings,
+    warnings: warningsOf(tally, window, language),
     ...(tally.searchStoppedAt.size > 0 && { searchStoppedAt: [...tally.searchStoppedAt] }),
+    ...(tally.noLateRequestsAt.size > 0 && { noLateRequestsAt: [...tally.noLateRequestsAt] }),
   };
+}
+
+/** The gravest come first, because only the first lines are printed. */
+function warningsOf(tally: Tally, window: FaultWindow, language: Language): string[] {
+  const translate = applicationTranslator(language);
+  const { seeds, faults, calls, wokenDead, work } = tally;
+  const warnings = Array.from(tally.hiddenAssertions.values(), (assertion) => hiddenWarning(assertion, language));
+  if (wokenDead > 0) warnings.push(translate("warning.wokenDead", { count: wokenDead }));
+  for (const fake of tally.unwrappedFakes.values()) warnings.push(unwrappedWarning(fake, language));
+  for (const row of work.values()) if (row.struck === 0) warnings.push(warningFor(row, window, language));
+  // An application without claims has no rows that could say so.
+  if (seeds > 0 && calls === 0) warnings.push(translate("warning.idle"));
+  if (work.size === 0 && faults === 0 && hasFaults(window)) warnings.push(translate("warning.nothingStruck"));
+  return warnings;
 }
 
 /** Returns the lines that the command prints for a pass, apart from the warnings. What was struck least comes first. */
@@ -58,11 +66,10 @@ export function passLines(report: SimulateReport, language: Language): string[] 
     const causes = Object.entries(report.crashCauses).map(([cause, count]) => `${cause} ${count}`);
     lines.push("", printable(translate("crashes", { crashes, causes: causes.join(", ") })));
   }
-  if (report.searchStoppedAt !== undefined) {
-    const methods = report.searchStoppedAt.slice(0, METHODS_NAMED_MAX).map(nameLabel);
-    if (report.searchStoppedAt.length > methods.length) methods.push("…");
-    lines.push("", translate("searchStopped", { methods: methods.join(", ") }));
-  }
+  if (report.noLateRequestsAt !== undefined)
+    lines.push("", translate("noLateRequests", { methods: methodsLabel(report.noLateRequestsAt) }));
+  if (report.searchStoppedAt !== undefined)
+    lines.push("", translate("searchStopped", { methods: methodsLabel(report.searchStoppedAt) }));
   return lines;
 }
 
@@ -73,11 +80,19 @@ export function firstLines(lines: readonly string[], language: Language): string
 
 const nameLabel = (name: string): string => clipText(printable(name), NAME_COLUMNS_MAX);
 
+function methodsLabel(methods: readonly string[]): string {
+  const named = methods.slice(0, METHODS_NAMED_MAX).map(nameLabel);
+  return (methods.length > named.length ? [...named, "…"] : named).join(", ");
+}
+
 const workLabel = ({ kind, name }: WorkName, language: Language): string =>
   applicationTranslator(language)(`work.${kind}`, { name: nameLabel(name) });
 
 const unwrappedWarning = ({ source, method, line }: UnwrappedFake, language: Language): string =>
   printable(applicationTranslator(language)("warning.unwrappedFake", { source, method, line }));
+
+const hiddenWarning = ({ error, ...work }: HiddenAssertion, language: Language): string =>
+  printable(applicationTranslator(language)("warning.hiddenAssertion", { work: workLabel(work, language), error }));
 
 function warningFor(row: WorkTally, { forMs, faults }: FaultWindow, language: Language): string {
   const translate = applicationTranslator(language);

@@ -1,8 +1,8 @@
 /** Searches the seeds of an application for a failure, and reduces that failure to the faults that it needs. */
-import { stripVTControlCharacters } from "node:util";
 import { GraftError, propertyOf, reasonOf, textPropertyOf } from "../../../lib/errors.ts";
 import { emitWarning } from "../../../lib/platform/stderr.ts";
 import { fewerFaults } from "../search/shrink.ts";
+import { errorLineOf } from "./blame.ts";
 import { withCrashTotals } from "./crash-totals.ts";
 import { drawApplicationFaults } from "./fault-plan.ts";
 import type { ApplicationFault } from "./faults.ts";
@@ -13,7 +13,7 @@ import type { RunFailure, RunRecord } from "./record.ts";
 import { firstLines, reportOfTally } from "./report.ts";
 import { type FailedSeed, failureStory, type StoryEvent } from "./story.ts";
 import { type Survey, surveyApplication } from "./survey.ts";
-import { addToTally, emptyTally, type Tally } from "./tally.ts";
+import { addHiddenAssertions, addToTally, emptyTally, type Tally } from "./tally.ts";
 import { runApplication } from "./workload.ts";
 
 export interface SeedOutcome {
@@ -25,7 +25,6 @@ export interface SeedOutcome {
 /** The first seed, one in this many after it, and every seed that fails are run twice. */
 const REPEAT_EVERY = 10;
 const SHRINK_RUNS_MAX = 40;
-const ERROR_LENGTH_MAX = 400;
 
 export async function searchSeeds(create: CreateApplication, options?: SimulateOptions): Promise<SimulateReport> {
   const survey = await surveyApplication(simulateSettings(create, options));
@@ -62,7 +61,9 @@ async function runSeed(survey: Survey, seed: number): Promise<SeedOutcome> {
   const plan = drawApplicationFaults(seed, survey);
   const outcome = await tryPlan(settings, seed, plan);
   if (outcome.failed !== null || seed !== settings.seed || plan.length === 0) return outcome;
-  return { ...(await tryPlan(settings, seed, [])), tally: outcome.tally };
+  const withoutFaults = await tryPlan(settings, seed, []);
+  addHiddenAssertions(outcome.tally, withoutFaults.tally.hiddenAssertions.values());
+  return { ...withoutFaults, tally: outcome.tally };
 }
 
 async function tryPlan(settings: SimulateSettings, seed: number, plan: ApplicationFault[]): Promise<SeedOutcome> {
@@ -143,7 +144,6 @@ function withWokenDead(failure: RunFailure, events: readonly StoryEvent[]): RunF
 
 function failedOutcome(seed: number, tally: Tally, failure: RunFailure, story: Partial<FailedSeed> = {}): SeedOutcome {
   const { reason, who, cause, detail } = failure;
-  const text = stripVTControlCharacters(detail ?? reasonOf(cause ?? ""));
-  const error = text.replace(/\s+/g, " ").trim().slice(0, ERROR_LENGTH_MAX);
+  const error = errorLineOf(detail ?? reasonOf(cause ?? ""));
   return { tally, cause, failed: { seed, reason, who, error, events: [], ...story } };
 }

@@ -13,8 +13,10 @@ import { neverSettled } from "../../../lib/client/simulation-seam.ts";
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import { errorNameOf, errorTextOf, isAssertion } from "./blame.ts";
 import { type AnyFunction, Callbacks, servedCall } from "./callbacks.ts";
+import { remember } from "./copies.ts";
+import { LateRequests } from "./late-requests.ts";
 import type { OutgoingCall, ServiceState } from "./moments.ts";
-import { isObject, isPlainData, prototypesOf, remember } from "./objects.ts";
+import { isObject, prototypesOf } from "./objects.ts";
 import type { ServiceOptions, SimulatedService } from "./options.ts";
 import type { RunRecord } from "./record.ts";
 import { ReplicaProcess } from "./replica.ts";
@@ -59,6 +61,7 @@ export class Services {
   readonly #setup: ReplicaProcess;
   readonly #network: ServiceNetwork;
   readonly #callbacks: Callbacks;
+  readonly #lateRequests: LateRequests;
   /** By name. Fakes that share a name, such as the connections of a pool, are down together. */
   readonly #states = new Map<string, ServiceState>();
   readonly #services = new WeakSet<object>();
@@ -68,6 +71,7 @@ export class Services {
     this.#setup = setup;
     this.#network = new ServiceNetwork(record.environment);
     this.#callbacks = new Callbacks(record, this.#network, this.unwrapped);
+    this.#lateRequests = new LateRequests(record.tally);
   }
 
   /** @throws GraftError INVALID_OPTION */
@@ -106,12 +110,14 @@ export class Services {
     if (caller === null) return endpoint.invoke(given);
     if (!caller.isAlive) return neverSettled();
     service.tally.calls += 1;
+    this.#record.tally.calls += 1;
     for (const value of given) this.unwrapped.onSent(value, method);
     const text = `${method}(${argumentsText(given)})`;
     const digest = this.#record.digestOf(given);
     const { args, invoke } = this.#withStandIns(caller, endpoint, given);
     return new Promise((resolve, reject) => {
       const call: ServiceCall = { ...endpoint, caller, text, digest, args, invoke, resolve, reject };
+      this.#lateRequests.onRequest(call);
       caller.reach(`calls ${method}`, call);
       // A fault for this moment strikes first. A freeze then holds the request back, as it does in a real process that
       // has already checked its signal, whereas a kill does not.
@@ -139,7 +145,8 @@ export class Services {
     const { service, fault } = call;
     if (this.#record.nowMs < service.downUntilMs) this.#sendIntoOutage(call);
     else if (fault === undefined || fault.type === "replyLost") this.#sendInTime(call);
-    else if (fault.type === "requestLate" && mayBeLate(call)) this.#sendLate(call, fault.afterTimeoutMs);
+    else if (fault.type === "requestLate" && this.#lateRequests.mayBeLate(call))
+      this.#sendLate(call, fault.afterTimeoutMs);
     else this.#timeOut(call, "requestLost");
   }
 
@@ -224,12 +231,6 @@ export class Services {
     reject(error);
   }
 }
-
-/**
- * A late request needs a true copy of its arguments. That also rules out a callback, such as the body of a transaction,
- * which no real client runs after its timeout.
- */
-const mayBeLate = ({ lateRequests, args }: ServiceCall): boolean => lateRequests && isPlainData(args);
 
 /** Returns null if the running code belongs to the test or to a fake. */
 function callingReplica(): ReplicaProcess | null {

@@ -31,9 +31,16 @@ export interface UnwrappedFake {
   readonly line: string;
 }
 
+/** A failed assertion of a schedule or a shard that went to its `onError`, and so did not fail the seed. */
+export interface HiddenAssertion extends WorkName {
+  readonly error: string;
+}
+
 export interface Tally {
   seeds: number;
   faults: number;
+  /** The calls that the replicas have made, of their clients and of services. */
+  calls: number;
   lostClaims: number;
   uncertainWrites: number;
   /** The number of dead replicas whose code has run again. */
@@ -48,6 +55,10 @@ export interface Tally {
   readonly unwrappedFakes: Map<string, UnwrappedFake>;
   /** The methods at which the search for unwrapped fakes has used up a budget. */
   readonly searchStoppedAt: Set<string>;
+  /** The methods with an argument that rules out a late request. */
+  readonly noLateRequestsAt: Set<string>;
+  /** The first one of each work, by its id. */
+  readonly hiddenAssertions: Map<string, HiddenAssertion>;
 }
 
 /** Names may be random, and each seed would then add its own. */
@@ -58,6 +69,7 @@ export const ALL_LOCKS: WorkName = { kind: "locks", name: "" };
 export const emptyTally = (): Tally => ({
   seeds: 0,
   faults: 0,
+  calls: 0,
   lostClaims: 0,
   uncertainWrites: 0,
   wokenDead: 0,
@@ -66,6 +78,8 @@ export const emptyTally = (): Tally => ({
   services: new Map(),
   unwrappedFakes: new Map(),
   searchStoppedAt: new Set(),
+  noLateRequestsAt: new Set(),
+  hiddenAssertions: new Map(),
 });
 
 export const workIdOf = ({ kind, name }: WorkName): string => `${kind} ${name}`;
@@ -104,8 +118,15 @@ export function addUnwrappedFakes({ unwrappedFakes }: Tally, fakes: Iterable<Unw
     if (!unwrappedFakes.has(fake.source) && unwrappedFakes.size < NAMES_MAX) unwrappedFakes.set(fake.source, fake);
 }
 
-export function addSearchStops({ searchStoppedAt }: Tally, methods: Iterable<string>): void {
-  for (const method of methods) if (searchStoppedAt.size < NAMES_MAX) searchStoppedAt.add(method);
+export function addMethods(listed: Set<string>, methods: Iterable<string>): void {
+  for (const method of methods) if (listed.size < NAMES_MAX) listed.add(method);
+}
+
+export function addHiddenAssertions({ hiddenAssertions }: Tally, added: Iterable<HiddenAssertion>): void {
+  for (const assertion of added) {
+    const id = workIdOf(assertion);
+    if (!hiddenAssertions.has(id) && hiddenAssertions.size < NAMES_MAX) hiddenAssertions.set(id, assertion);
+  }
 }
 
 /** Counts one fault for each work that any of its victims is running. */
@@ -121,7 +142,8 @@ export function countCrashes({ crashes }: Tally, cause: string, count = 1): void
 }
 
 export function addToTally(sum: Tally, added: Tally): void {
-  for (const key of ["seeds", "faults", "lostClaims", "uncertainWrites", "wokenDead"] as const) sum[key] += added[key];
+  for (const key of ["seeds", "faults", "calls", "lostClaims", "uncertainWrites", "wokenDead"] as const)
+    sum[key] += added[key];
   for (const [cause, count] of added.crashes) countCrashes(sum, cause, count);
   for (const work of added.work.values()) {
     const row = rowOfWork(sum, work);
@@ -136,5 +158,7 @@ export function addToTally(sum: Tally, added: Tally): void {
     row.struck += struck;
   }
   addUnwrappedFakes(sum, added.unwrappedFakes.values());
-  addSearchStops(sum, added.searchStoppedAt);
+  addMethods(sum.searchStoppedAt, added.searchStoppedAt);
+  addMethods(sum.noLateRequestsAt, added.noLateRequestsAt);
+  addHiddenAssertions(sum, added.hiddenAssertions.values());
 }

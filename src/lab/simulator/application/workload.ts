@@ -25,7 +25,7 @@ import { Replicas } from "./replicas.ts";
 import { inSandbox } from "./sandbox.ts";
 import { SERVICE_TIMEOUT_MS } from "./service-network.ts";
 import { Services } from "./services.ts";
-import { addSearchStops, addUnwrappedFakes, type WorkTally } from "./tally.ts";
+import { addMethods, addUnwrappedFakes, type WorkTally } from "./tally.ts";
 
 /** What the project's own tests can add to an application. */
 export interface ScriptedApplication extends SimulatedApplication {
@@ -67,6 +67,8 @@ const SETUP: Partial<Setup> = {
 
 /** The virtual time within which the function that creates the application, and `check`, must return. */
 const TEST_MS_MAX = 600_000;
+/** A run goes on for this long after `check` has returned, for the assertions that it has not awaited. */
+const AFTER_CHECK_MS = 5000;
 
 /** The runs of concurrent tests take turns, because each replaces globals. */
 let previousRun: Promise<unknown> = Promise.resolve();
@@ -123,7 +125,10 @@ function runOnCluster(
     }
     const progress = new ProgressChecker(() => environment.loop.nowMs);
     const unlink = onAbort(settings.signal, end);
-    await inSandbox(environment.loop, () => runWorkloads({ environment, setup, rng, progress }, [workload]));
+    await inSandbox(environment.loop, async () => {
+      await runWorkloads({ environment, setup, rng, progress }, [workload]);
+      if (record.checkedAtMs !== null) await environment.pass(record.checkedAtMs + AFTER_CHECK_MS - record.nowMs);
+    });
     unlink();
     // While it is enabled, every promise of the test's process is slower.
     servedCall.disable();
@@ -164,12 +169,13 @@ async function playSeed(record: RunRecord, plan: ApplicationFault[]): Promise<vo
   await replicas.stopAll();
   await record.waitWhile(SERVICE_TIMEOUT_MS, () => services.pendingCalls > 0);
   addUnwrappedFakes(record.tally, services.unwrapped.all);
-  addSearchStops(record.tally, services.unwrapped.stoppedAt);
+  addMethods(record.tally.searchStoppedAt, services.unwrapped.stoppedAt);
   while (environment.cluster.leader === null) await environment.sleep(100);
   await inTest(record, new ReplicaProcess("check", record), async ({ graft, log }) => {
     await noteNextTicks(record, graft);
     if ((await application.check?.({ graft, log })) === false) throw new Error("check has returned false");
   });
+  if (application.check !== undefined) record.checkedAtMs = record.nowMs;
 }
 
 /**

@@ -5,6 +5,7 @@ import { type SimulateOptions, simulate } from "../../../../src/index.ts";
 import type { ApplicationFault } from "../../../../src/lab/simulator/application/faults.ts";
 import { ANY_CALL } from "../../../../src/lab/simulator/application/moments.ts";
 import { simulateSettings } from "../../../../src/lab/simulator/application/options.ts";
+import { passLines } from "../../../../src/lab/simulator/application/report.ts";
 import { failureStory } from "../../../../src/lab/simulator/application/story.ts";
 import { runApplication } from "../../../../src/lab/simulator/application/workload.ts";
 
@@ -74,6 +75,25 @@ describe("a request to a fake service that is delayed past its timeout", () => {
     expect(received[1]).toBe(handle);
   });
 
+  test.each<[string, (signal: AbortSignal) => unknown, (argument) => unknown]>([
+    ["as an argument", (signal) => signal, (argument) => argument],
+    ["in its options", (signal) => ({ signal }), ({ signal }) => signal],
+    ["deep inside", (signal) => [new Map([["http", { signal }]])], ([byName]) => byName.get("http").signal],
+  ])("arrives with the very signal of a lock that it has %s", async (_, wrap, unwrap) => {
+    const signals: unknown[] = [];
+    const create = ({ service }) => {
+      const bank = service("bank", { pay: (argument) => signals.push(unwrap(argument)) });
+      const pay = ({ signal }) => {
+        signals.push(signal);
+        return bank.pay(wrap(signal)).catch(() => {});
+      };
+      return { replica: ({ graft }) => graft.locks.request("a", pay) };
+    };
+    const record = await play(create, [late]);
+    expect([eventsOf(record, "arrivesLate").length, record.tally.noLateRequestsAt.size]).toEqual([1, 0]);
+    expect(signals[1]).toBe(signals[0]);
+  });
+
   test.each([
     ["an instance of a class", new (class Invoice {})()],
     ["hidden state", new URLSearchParams("id=1")],
@@ -82,13 +102,16 @@ describe("a request to a fake service that is delayed past its timeout", () => {
     ["a getter", Object.defineProperty({}, "id", { enumerable: true, get: () => 1 })],
     ["a property that is not enumerable", Object.defineProperty({}, "id", { value: 1 })],
     ["a symbol as a key", { [Symbol("or")]: 1 }],
-  ])("is dropped if its argument cannot be copied (%s)", async (_, argument) => {
+    ["an AbortController", new AbortController()],
+    ["an instance at the end of a long batch", [...Array(5000).keys(), new URL("db://a")]],
+  ])("is dropped, and its method is listed, if its argument cannot be copied (%s)", async (_, argument) => {
     const create = ({ service }) => {
       const db = service("db", { write() {} });
       return { replica: () => db.write(argument).catch(() => {}) };
     };
     const record = await play(create, [late]);
     expect([eventsOf(record, "arrivesLate").length, eventsOf(record, "requestLost").length]).toEqual([0, 1]);
+    expect([...record.tally.noLateRequestsAt]).toEqual(["db.write"]);
   });
 
   test.each([
@@ -249,4 +272,20 @@ test("the report counts the calls and the faults of each service, and does not w
       { name: "idle", calls: 0, struck: 0 },
     ],
   });
+});
+
+test("the report lists the methods whose arguments rule out late requests, even if no fault has struck them", async () => {
+  const reportOf = (argument) =>
+    simulate(
+      ({ service }) => {
+        const db = service("db", { get() {}, find() {} });
+        const connection = service("connection", { find() {} }, { lateRequests: false });
+        return { replica: () => Promise.all([db.get("a"), db.find(argument), connection.find(argument)]) };
+      },
+      { seeds: 2, replicas: 1, forMs: 0, calmMs: 1000 },
+    );
+  const report = await reportOf({ where: () => true });
+  expect(report).toMatchObject({ noLateRequestsAt: ["db.find"], warnings: [] });
+  for (const language of ["en", "zh"] as const) expect(passLines(report, language).at(-1)).toContain("db.find");
+  expect(await reportOf({ id: 1 })).not.toHaveProperty("noLateRequestsAt");
 });

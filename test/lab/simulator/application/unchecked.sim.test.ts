@@ -1,0 +1,175 @@
+/** A pass has checked what it says: a false assertion fails the seed, and what was not checked gets a warning. */
+import assert from "node:assert/strict";
+import { EventEmitter, once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, test } from "vitest";
+import { connect, defineMachine, type SimulateOptions, simulate } from "../../../../src/index.ts";
+import { simulateSettings } from "../../../../src/lab/simulator/application/options.ts";
+import { reportOfTally } from "../../../../src/lab/simulator/application/report.ts";
+import { emptyTally } from "../../../../src/lab/simulator/application/tally.ts";
+import { runApplication } from "../../../../src/lab/simulator/application/workload.ts";
+
+const BRIEF: SimulateOptions = { seeds: 1, replicas: 1, forMs: 0, calmMs: 1500 };
+const run = (create, options?: SimulateOptions) => simulate(create, { ...BRIEF, ...options });
+const write = ({ graft }) => graft.kv.put("a", "open");
+const connectToShop = () => connect({ cluster: "shop", connection: {} as never });
+
+describe("an application whose replicas make no call", () => {
+  const IDLE = [expect.stringMatching(/^No replica called its client or a service.*raise forMs/)];
+
+  test("gets a warning, although it closes its client and its check makes calls", async () => {
+    const create = ({ service }) => {
+      const bank = service("bank", { pay() {} });
+      return {
+        async replica({ graft, signal }) {
+          await sleep(300_000, null, { signal }).finally(() => graft.close());
+          await bank.pay();
+        },
+        check: ({ graft }) => Promise.all([graft.kv.get("a"), bank.pay()]),
+      };
+    };
+    expect((await run(create)).warnings).toEqual(IDLE);
+  });
+
+  test.each([
+    ["reads a key", ({ graft }) => graft.kv.get("a")],
+    ["pings the cluster", ({ graft }) => graft.ping()],
+    ["watches a key", ({ graft, signal }) => graft.kv.watch({ prefix: "a", signal }).next()],
+    ["uses a client that it has connected", async () => (await connectToShop()).kv.get("a")],
+    ["calls a service", (_, bank) => bank.pay()],
+    ["uses its client in the listener of a fake", ({ graft }, _, queue) => queue.on("job", () => write({ graft }))],
+  ])("gets no warning once a replica %s", async (_, use) => {
+    const create = ({ service }) => {
+      const bank = service("bank", { pay() {} });
+      const queue = new EventEmitter();
+      setTimeout(() => queue.emit("job"), 100);
+      return { replica: (context) => use(context, bank, queue) };
+    };
+    expect((await run(create)).warnings).toEqual([]);
+  });
+
+  test("gets no warning if the search was stopped before its first seed", () => {
+    expect(reportOfTally(emptyTally(), { forMs: 0, faults: [] }, "en").warnings).toEqual([]);
+  });
+});
+
+describe.each([
+  ["schedule report", (graft) => graft.schedule("report", { everyMs: 500 })],
+  ["shards mail", (graft) => graft.shards("mail", 2)],
+])("an error that the work of %s passes to onError", (label, jobOf) => {
+  const runJob = (work, onError = (_: unknown) => {}, options?: SimulateOptions) =>
+    run(() => ({ replica: ({ graft, signal }) => jobOf(graft).run(work, { signal, onError }) }), options);
+  const hiddenIn = ({ warnings }) => warnings.filter((warning) => warning.includes("onError"));
+  const failed = new assert.AssertionError({ message: "sent\n\u001b[31mtwice\u001b[39m" });
+
+  test.each([
+    ["is", failed],
+    ["wraps", new Error("gave up", { cause: new AggregateError([new Error("down"), failed]) })],
+  ])("gets one warning for all seeds if it %s a failed assertion", async (_, error) => {
+    const report = await runJob(() => Promise.reject(error), undefined, { seeds: 2 });
+    expect(hiddenIn(report)).toEqual([
+      expect.stringMatching(`^An assertion failed in the work of ${label},.*sent twice$`),
+    ]);
+  });
+
+  test("gets no warning if it is of another kind", async () => {
+    expect(hiddenIn(await runJob(() => Promise.reject(new Error("the mailer is down"))))).toEqual([]);
+  });
+
+  test("fails the seed if onError throws it again, as the warning advises", async () => {
+    const rethrow = (error) => Promise.reject(error);
+    await expect(runJob(() => Promise.reject(failed), rethrow)).rejects.toMatchObject({ cause: failed });
+  });
+});
+
+test("an assertion that onError hides only in the first seed's run without faults gets a warning too", async () => {
+  let hasFaults = true;
+  let runs = 0;
+  const create = () => {
+    // The survey and two runs with faults come first.
+    hasFaults = ++runs <= 3;
+    const work = ({ signal }) => (hasFaults ? once(signal, "abort") : assert.fail("no fault"));
+    return { replica: ({ graft, signal }) => graft.shards("mail", 1).run(work, { signal, onError() {} }) };
+  };
+  const { warnings } = await run(create, { forMs: 2000, faults: ["freeze"] });
+  expect(warnings[0]).toMatch(/onError.*no fault$/);
+});
+
+describe("after check has returned", () => {
+  const runCheck = (check, options?: SimulateOptions) => run(() => ({ replica: write, check }), options);
+  const later = (ms: number, work: () => unknown) => void sleep(ms).then(work);
+  const FAILED = { code: "SIMULATION_FAILED", values: { process: "check" } };
+
+  test.each([
+    ["after a read", ({ graft }) => void graft.kv.get("a").then((entry) => expect(entry.string()).toBe("paid"))],
+    ["after 4.9 s", () => later(4900, () => assert.fail("late"))],
+    ["in a timer", () => void setTimeout(() => assert.fail("late"), 1000)],
+    ["inside another error", () => later(1000, () => Promise.any([(async () => assert.fail("late"))()]))],
+    [
+      "after another error",
+      () => {
+        later(1000, () => Promise.reject(new Error("ignored")));
+        later(2000, () => assert.fail("late"));
+      },
+    ],
+  ])("an assertion that fails %s fails the seed", async (_, check) => {
+    await expect(runCheck(check)).rejects.toMatchObject(FAILED);
+  });
+
+  test("any error that is thrown before time passes fails the seed", async () => {
+    await expect(runCheck(() => void Promise.reject(new Error("not paid")))).rejects.toMatchObject(FAILED);
+  });
+
+  test.each([
+    ["an assertion fails after more than 5 s", () => later(5100, () => assert.fail("too late"))],
+    ["an assertion holds", ({ graft }) => void graft.kv.get("a").then((entry) => assert.ok(entry))],
+    ["another error is thrown", ({ graft }) => void graft.kv.get("a").then(() => Promise.reject(new TypeError("a")))],
+    ["a call stays open", ({ graft }) => void graft.election("a").run(({ signal }) => once(signal, "abort"))],
+    ["its code does not repeat", ({ log }) => later(1000 + (Number(process.hrtime()[1]) % 1000), () => log("a"))],
+    [
+      "a loop retries the calls of a closed client",
+      async ({ graft }) => {
+        await graft.close();
+        later(1000, async () => {
+          for (;;) await graft.kv.get("a").catch(() => {});
+        });
+      },
+    ],
+  ])("the seed passes without a warning if %s", async (_, check) => {
+    expect((await runCheck(check)).warnings).toEqual([]);
+  });
+
+  test("a fake that asserts in a timer that the replicas are alive does not fail the seed", async () => {
+    const create = ({ service }) => {
+      let beatMs = Date.now();
+      const monitor = service("monitor", { beat: () => (beatMs = Date.now()) });
+      setInterval(() => assert.ok(Date.now() - beatMs < 3000), 100);
+      return {
+        async replica({ signal }) {
+          while (!signal.aborted) await monitor.beat();
+        },
+        check() {},
+      };
+    };
+    expect((await run(create)).warnings).toEqual([]);
+  });
+
+  test("a fake that wakes a dead replica causes no warning", async () => {
+    const create = () => {
+      const queue = new EventEmitter();
+      return {
+        replica: (context) => Promise.all([write(context), once(queue, "job", { signal: context.signal })]),
+        script: ({ replicas }) => sleep(100).then(() => replicas.killAll()),
+        check: () => later(1000, () => queue.emit("job")),
+      };
+    };
+    const { tally, failure } = await runApplication(simulateSettings(create, BRIEF), 1, []);
+    expect([tally.wokenDead, failure]).toEqual([0, null]);
+  });
+
+  test("nodes that diverge still fail the seed", async () => {
+    const stateMachine = defineMachine({ initial: () => ({}), commands: { now: () => Date.now() } });
+    const check = ({ graft }) => later(1000, () => graft.machine().commands.now());
+    await expect(runCheck(check, { stateMachine })).rejects.toMatchObject({ values: { reason: "diverges" } });
+  });
+});
