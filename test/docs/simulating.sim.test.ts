@@ -1,5 +1,6 @@
 /** Runs the programs of the guide to `simulate`, and the recipes of its reference. */
 import { spawnSync } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
@@ -49,6 +50,24 @@ describe("the example tests of the simulation guide", () => {
     const { status, stdout } = await run(blockWith("// report.test.mjs").replace("retries: 5", "retries: 1"));
     expect([status, stdout]).toEqual([1, expect.stringContaining("passes an error to onError: TimeoutError")]);
   });
+});
+
+test("the guide's replica fills the store once, however often the replicas start", async () => {
+  const replicaWith = new Function("sellTea", `${blockWith("async function replica(")}\nreturn replica;`);
+  const sellOut = ({ kv }) =>
+    kv.transact({
+      expect: [{ key: "stock/tea", value: "5" }],
+      write: [
+        { put: "stock/tea", value: "0" },
+        { put: `sale/${randomUUID()}`, value: "5" },
+      ],
+    });
+  const create = () => ({
+    replica: replicaWith(sellOut),
+    check: async ({ graft }) => expect(await graft.kv.count({ prefix: "sale/" })).toBe(1),
+  });
+  const { faults, warnings } = await simulate(create, { seeds: 4, forMs: 3000, faults: ["kill", "deploy"] });
+  expect([faults > 0, warnings]).toEqual([true, []]);
 });
 
 const rows = Array.from({ length: 250 }, (_, row) => row);
