@@ -39,8 +39,9 @@ function warningsOf(tally: Tally, window: FaultWindow, language: Language): stri
   if (wokenDead > 0) warnings.push(translate("warning.wokenDead", { count: wokenDead }));
   for (const fake of tally.unwrappedFakes.values()) warnings.push(unwrappedWarning(fake, language));
   for (const row of work.values()) if (row.struck === 0) warnings.push(warningFor(row, window, language));
+  // A warning about a fake already explains why no call was seen.
+  if (seeds > 0 && calls === 0 && warnings.length === 0) warnings.push(translate("warning.idle"));
   // An application without claims has no rows that could say so.
-  if (seeds > 0 && calls === 0) warnings.push(translate("warning.idle"));
   if (work.size === 0 && faults === 0 && hasFaults(window)) warnings.push(translate("warning.nothingStruck"));
   return warnings;
 }

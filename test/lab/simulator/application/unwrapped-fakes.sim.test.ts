@@ -103,7 +103,7 @@ describe("the simulator does not warn of a missing service() call when a replica
       () => ({ get: () => new Connection() }),
       async (sdk, service) => service("db", await sdk.get()),
     ],
-    ["a member that only the check reads", () => ({ forCheck: new Connection() }), () => {}],
+    ["a member that only the check reads", () => ({ forCheck: new Connection(), get() {} }), get],
     ["its own object that comes back", () => ({ save: (entity) => entity }), (sdk) => sdk.save(new Connection())],
     [
       "its own object that it has sent deep inside a batch",
