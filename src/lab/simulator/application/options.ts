@@ -175,7 +175,8 @@ export interface SimulateReport {
   readonly searchStoppedAt?: readonly string[];
   /**
    * The methods, such as `db.transaction`, that got an argument that cannot be copied, such as a callback or an
-   * instance of a class. Such a request is lost instead of arriving late. The field is absent if there is no such method.
+   * instance of a class. Such a request is lost instead of arriving late. The field is absent if there is no such
+   * method.
    */
   readonly noLateRequestsAt?: readonly string[];
 }

@@ -6,7 +6,7 @@ import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import { Graft, type GraftOverDeps, graftDepsOver } from "../../../lib/client/graft.ts";
 import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
-import type { JobName } from "../../../lib/client/monitor/monitor.ts";
+import type { JobLabel } from "../../../lib/client/monitor/monitor.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient } from "../../../lib/client/session/session-client.ts";
 import type { ClaimRequest } from "../../../lib/client/versions/claim-commands.ts";
 import { reasonOf } from "../../../lib/errors.ts";
@@ -116,7 +116,7 @@ export class ReplicaClients {
     if (hasEnded) this.#owner.reach(`has the answer to ${operation}`);
   }
 
-  #onHandledError(error: unknown, job: JobName): void {
+  #onHandledError(error: unknown, job: JobLabel): void {
     this.#owner.tell("jobFails", { text: errorTextOf(error) });
     const assertion = assertionIn(error);
     if (assertion === undefined || !this.#owner.isAlive || this.#record.isAfterCheck) return;
