@@ -48,6 +48,5 @@ for (const { name, text } of LIVE_SCENARIOS.filter(({ name }) => name !== LEADER
     const scenario = steadyScenario(parseScenario(text));
     const endTurn = await turnToStart();
     const options = { nats: null, broker: "nats-server", seed: SEED, onStatement: endTurn } as const;
-    const { failure } = await playLive(scenario, options).finally(endTurn);
-    expect(failure).toBeNull();
+    expect(await playLive(scenario, options).finally(endTurn)).toMatchObject({ failure: null, warnings: [] });
   });

@@ -50,7 +50,7 @@ export const SCENARIO_EN = {
   "scenario.passedLive": "{file}: passed; {statements} {statements|statement|statements}, {seconds} s, {lease}",
   "scenario.withLease": "lease {leaseMs} ms",
   "scenario.withoutLease": "no lease",
-  "scenario.unfit": "{file}:{line}: only the simulator can do this (npm run simulate -- --scenario {file}): {text}",
+  "scenario.unfit": "{file}:{line}: only the simulator can do this (graft simulate --scenario {file}): {text}",
   "scenario.failed": "{file}:{line}: failed after {seconds} s: {text}",
   "scenario.failed.notTrue": "The condition was false.",
   "scenario.failed.notInTime": "The condition did not become true within {seconds} s.",
@@ -64,6 +64,25 @@ export const SCENARIO_EN = {
   "scenario.failed.noSuchNode": "There is no {node} now.",
   "scenario.failed.refused": "This cannot be done: {reason}.",
   "scenario.failed.onlySimulated": "Only the simulator can do this.",
+  "scenario.warning": "Warning: {warning}",
+  "scenario.unchecked": "{file}:{line}: {text}: {reason}",
+  "scenario.unchecked.unknownNode":
+    '{node} is not in the cluster, and no line adds it. Name another node, raise the number in "cluster of", or write "add {node}".',
+  "scenario.unchecked.ignoredValue":
+    'The value was not compared, because the read did not have to succeed. Remove the value, or remove "begin", "try" or "fails".',
+  "scenario.unchecked.notOneByOne": 'After "begin", all writes are sent at once. Remove "begin" or "one by one".',
+  "scenario.unchecked.overdue":
+    'This was checked {seconds} s late, because earlier lines had used up its time. Name a later time, or start an earlier request with "begin".',
+  "scenario.unchecked.usedUp":
+    'This did not wait, because "after" counts from the start of the previous line, which took {seconds} s. To wait from the end of that line, put "wait" with a time on a line of its own.',
+  "scenario.unchecked.silent":
+    "The last {seconds} s were not checked, because the cluster did not answer. Check the lock while the cluster has a leader.",
+  "scenario.unchecked.nothingWritten":
+    "No write had been acknowledged, so nothing was checked. Write a key before this line.",
+  "scenario.unchecked.noFollowers":
+    '"followers" meant no node, because it includes only running nodes. Name the nodes, or write "all".',
+  "scenario.unchecked.noTerm":
+    "No node was running, so the current term was not known. Move this line to where a node runs.",
   "scenario.answer.done": "success",
   "scenario.answer.refused": "{code}, definitely not executed",
   "scenario.answer.unknown": "{code}, may have been executed",

@@ -48,7 +48,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.passedLive": "{file}：通过；{statements} 条语句，用时 {seconds} 秒，{lease}",
   "scenario.withLease": "租约 {leaseMs} 毫秒",
   "scenario.withoutLease": "无租约",
-  "scenario.unfit": "{file}:{line}：这一行只有模拟器做得到（npm run simulate -- --scenario {file}）：{text}",
+  "scenario.unfit": "{file}:{line}：这一行只有模拟器做得到（graft simulate --scenario {file}）：{text}",
   "scenario.failed": "{file}:{line}：第 {seconds} 秒失败：{text}",
   "scenario.failed.notTrue": "这一条此刻不成立。",
   "scenario.failed.notInTime": "等了 {seconds} 秒，这一条仍不成立。",
@@ -62,6 +62,21 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.failed.noSuchNode": "此刻没有 {node}。",
   "scenario.failed.refused": "做不到：{reason}。",
   "scenario.failed.onlySimulated": "只有模拟器能做这件事。",
+  "scenario.warning": "警告：{warning}",
+  "scenario.unchecked": "{file}:{line}：{text}：{reason}",
+  "scenario.unchecked.unknownNode":
+    "集群里没有 {node}，也没有哪一行添加它。请改用别的节点、调大 cluster of 的节点数，或加上 add {node}。",
+  "scenario.unchecked.ignoredValue":
+    "这次读取不要求成功，所以没有比较读到的值。请去掉这个值，或去掉 begin、try 或 fails。",
+  "scenario.unchecked.notOneByOne": "加了 begin 之后，所有写入会同时发出。请去掉 begin 或 one by one。",
+  "scenario.unchecked.overdue":
+    "前面的行用完了这一行的时间，所以检查晚了 {seconds} 秒。请改用更晚的时间，或给前面的请求加上 begin。",
+  "scenario.unchecked.usedUp":
+    "after 从上一行开始时算起，而上一行用了 {seconds} 秒，所以这一行没有等待。要从上一行结束时算起，请另起一行写 wait 加时长。",
+  "scenario.unchecked.silent": "集群没有答复，所以最后 {seconds} 秒没有得到检查。请在集群有领导者时检查这把锁。",
+  "scenario.unchecked.nothingWritten": "此前没有任何写入得到确认，所以什么也没有检查。请在这一行之前写入一个键。",
+  "scenario.unchecked.noFollowers": "followers 只包括正在运行的节点，而此刻一个也没有。请写出节点的名字，或改用 all。",
+  "scenario.unchecked.noTerm": "此刻没有节点在运行，所以无从得知当前任期。请把这一行移到有节点运行的位置。",
   "scenario.answer.done": "成功",
   "scenario.answer.refused": "{code}，肯定没有执行",
   "scenario.answer.unknown": "{code}，可能已经执行",

@@ -1,5 +1,5 @@
 /**
- * Formats the parse errors and failures of scenarios. Each message gives the location first, and then what was expected
+ * Formats the parse errors, failures and warnings of scenarios. Each message gives the location first, and then what was expected
  * there.
  */
 
@@ -12,6 +12,7 @@ import type { ClientView } from "../scenario/clients/named-client.ts";
 import type { ExpectedToken, SyntaxProblem } from "../scenario/language/cursor.ts";
 import { STATEMENT_KEYWORDS } from "../scenario/language/parse.ts";
 import type { ActualState, ScenarioFailure } from "../scenario/play.ts";
+import type { ScenarioWarning } from "../scenario/warnings.ts";
 
 const EXPECTED_MAX = 12;
 const shown = (text: string): string => clipText(printable(text), 300);
@@ -68,6 +69,27 @@ export function failureText(translate: Translate, file: string, failure: Scenari
   const { line, text, atMs } = failure;
   const head = translate("scenario.failed", { file, line, seconds: seconds(atMs), text: shown(text) });
   return [head, ...reasonLines(translate, failure).map((one) => `  ${one}`)].join("\n");
+}
+
+/** Returns one line, which says what was not checked and what to change. */
+export function warningText(translate: Translate, file: string, warning: ScenarioWarning): string {
+  const where = { file: printable(file), line: warning.line, text: shown(warning.text) };
+  return translate("scenario.unchecked", { ...where, reason: uncheckedText(translate, warning) });
+}
+
+function uncheckedText(translate: Translate, warning: ScenarioWarning): string {
+  switch (warning.type) {
+    case "unknownNode":
+      return translate("scenario.unchecked.unknownNode", { node: warning.node });
+    case "overdue":
+      return translate("scenario.unchecked.overdue", { seconds: seconds(warning.lateMs) });
+    case "silent":
+      return translate("scenario.unchecked.silent", { seconds: seconds(warning.silentMs) });
+    case "usedUp":
+      return translate("scenario.unchecked.usedUp", { seconds: seconds(warning.tookMs) });
+    default:
+      return translate(`scenario.unchecked.${warning.type}`);
+  }
 }
 
 function reasonLines(translate: Translate, failure: ScenarioFailure): string[] {

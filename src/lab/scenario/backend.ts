@@ -25,7 +25,7 @@ export interface ScenarioNode {
   readonly hasLease: boolean;
   /** The error code with which the node stopped or refused to start, or null. */
   readonly stopCode: string | null;
-  /** The committed membership of the node's current incarnation. */
+  /** The committed membership of the node's current incarnation. Both sides of a joint configuration are voters. */
   readonly membership: "voter" | "learner" | "none";
   /** Whether the node belongs to another cluster of the same name. */
   readonly isRival?: boolean;
@@ -42,7 +42,7 @@ export interface ScenarioNode {
   readonly boundTo: string | null;
 }
 
-/** A vote granted to another node. A candidate's vote for itself is not sent, and so not listed. */
+/** A vote that a node has granted to another node, or has cast for itself as a candidate. */
 export interface GrantedVote {
   readonly voter: string;
   readonly candidate: string;
@@ -114,6 +114,8 @@ export interface Backend {
    * @throws UnsupportedAction if the backend cannot inject the fault
    */
   fault(fault: Fault<string>, forMs?: number): Promise<void>;
+  /** Returns the keys for which a client of `clients N` has had a write acknowledged. */
+  loadKeys(): readonly string[];
   /** Starts the processes of named clients. The caller ends them. */
   readonly clientHost: ClientHost;
   /** The violations that the checkers have found so far. */

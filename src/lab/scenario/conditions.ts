@@ -30,6 +30,12 @@ export class UnresolvedName extends Error {
 export const leaderOf = ({ nodes }: ClusterView): ScenarioNode | undefined =>
   nodes.filter(({ role, isRival }) => role === "leader" && isRival !== true).sort((a, b) => b.term - a.term)[0];
 
+/** Returns the highest term of the running nodes, or null if none runs. */
+export function highestTerm({ nodes }: ClusterView): number | null {
+  const running = nodes.filter(({ isRunning, isRival }) => isRunning && isRival !== true);
+  return running.length === 0 ? null : Math.max(...running.map(({ term }) => term));
+}
+
 /** A condition about the nodes. `clients/named-clients.ts` evaluates the others. */
 export type ClusterCondition = Exclude<ScenarioCondition, { readonly type: "ofClients" }>;
 
@@ -44,19 +50,23 @@ export function holds(condition: ClusterCondition, view: ClusterView, bindings: 
 
 function isTrue(condition: ClusterCondition, view: ClusterView, bindings: Bindings): boolean {
   const nodeOf = (name: string): ScenarioNode => found(view, bindings.node(name));
+  const reporter = reporterOf(condition);
+  if (reporter !== null && !nodeOf(reporter).isRunning) return false;
   switch (condition.type) {
     case "led":
       return (leaderOf(view) !== undefined) === condition.is;
     case "leader":
       return isLeader(view, bindings.node(condition.node), condition.compare);
-    case "term":
-      return compares(termOf(condition.node, view, nodeOf), condition.compare, bindings.term(condition.term));
+    case "term": {
+      const term = condition.node === null ? highestTerm(view) : nodeOf(condition.node).term;
+      return term !== null && compares(term, condition.compare, bindings.term(condition.term));
+    }
     case "role":
       return plays(nodeOf(condition.node), condition.role) === condition.is;
     case "applied":
       return condition.node === null ? allApplied(view) : hasApplied(view, nodeOf(condition.node));
     case "commit":
-      return hasCommitted(nodeOf(condition.node), condition.compare, condition.index);
+      return compares(nodeOf(condition.node).commitIndex, condition.compare, condition.index);
     case "entry":
       return hasEntry(nodeOf(condition.node), condition, view, bindings);
     case "stopped":
@@ -82,6 +92,24 @@ function isTrue(condition: ClusterCondition, view: ClusterView, bindings: Bindin
   }
 }
 
+/**
+ * Returns the node whose own state the condition reads, or null. The state of a node that is down cannot be read, so
+ * such a condition is then false, and so is its opposite.
+ */
+function reporterOf(condition: ClusterCondition): string | null {
+  switch (condition.type) {
+    case "term":
+    case "applied":
+    case "commit":
+    case "entry":
+    case "snapshot":
+    case "crossed":
+      return condition.node;
+    default:
+      return null;
+  }
+}
+
 function found({ nodes }: ClusterView, id: string): ScenarioNode {
   const node = nodes.find((one) => one.id === id);
   if (node === undefined) throw new UnresolvedName(id);
@@ -92,14 +120,6 @@ function found({ nodes }: ClusterView, id: string): ScenarioNode {
 function isLeader(view: ClusterView, id: string, compare: "=" | "!="): boolean {
   const leader = leaderOf(view);
   return leader !== undefined && (leader.id === id) === (compare === "=");
-}
-
-function termOf(name: string | null, { nodes }: ClusterView, nodeOf: (name: string) => ScenarioNode): number {
-  if (name !== null) return nodeOf(name).term;
-  return Math.max(
-    0,
-    ...nodes.filter(({ isRunning, isRival }) => isRunning && isRival !== true).map(({ term }) => term),
-  );
 }
 
 const COMPARISONS: Readonly<Record<Compare, (a: number, b: number) => boolean>> = {
@@ -131,26 +151,25 @@ function plays({ isRunning, role }: ScenarioNode, wanted: ScenarioRole): boolean
 const isForming = ({ boundTo, waitsFor }: ScenarioNode, how: "bound" | "waits", other: string): boolean =>
   how === "bound" ? boundTo === other : waitsFor.includes(other);
 
-const hasApplied = ({ committedIndex }: ClusterView, { isRunning, appliedIndex }: ScenarioNode): boolean =>
-  isRunning && appliedIndex >= committedIndex;
+const hasApplied = ({ committedIndex }: ClusterView, { appliedIndex }: ScenarioNode): boolean =>
+  appliedIndex >= committedIndex;
 
-const hasCommitted = ({ isRunning, commitIndex }: ScenarioNode, compare: Compare, index: number): boolean =>
-  isRunning && compares(commitIndex, compare, index);
-
-/** The log of a node that is down cannot be read, so both `has entry` and `has no entry` are false. */
+/** A log begins at index 1, although index 0 has a term. */
 function hasEntry(
-  { id, isRunning }: ScenarioNode,
+  { id }: ScenarioNode,
   { index, term, is }: Extract<ScenarioCondition, { type: "entry" }>,
   view: ClusterView,
   bindings: Bindings,
 ): boolean {
   const actual = view.termAt?.(id, index) ?? null;
-  const isThere = actual !== null && (term === null || actual === bindings.term(term));
-  return isRunning && isThere === is;
+  const isThere = index > 0 && actual !== null && (term === null || actual === bindings.term(term));
+  return isThere === is;
 }
 
 function allApplied(view: ClusterView): boolean {
-  const voters = view.nodes.filter(({ isRunning, membership }) => isRunning && membership === "voter");
+  const voters = view.nodes.filter(
+    ({ isRunning, isRival, membership }) => isRunning && isRival !== true && membership === "voter",
+  );
   return voters.length > 0 && voters.every((node) => hasApplied(view, node));
 }
 

@@ -3,7 +3,8 @@
  *
  * The play ends at the first line that fails or the first violation that a checker finds. The failure names the line,
  * the expectation and the actual state. A violation in a long history of named clients may be found some lines later,
- * and still names its own line. A scenario that the backend cannot play is refused before it starts.
+ * and still names its own line. A scenario that the backend cannot play is refused before it starts. A line that passes
+ * without having checked what it says gets a warning.
  */
 
 import type { OnLongSearch } from "../checkers/linearizability.ts";
@@ -21,10 +22,20 @@ import {
 import { LineChecks } from "./clients/line-checks.ts";
 import type { ClientView } from "./clients/named-client.ts";
 import { NamedClients } from "./clients/named-clients.ts";
-import { type Bindings, type ClusterCondition, holds, leaderOf, UnresolvedName } from "./conditions.ts";
+import { type Bindings, type ClusterCondition, highestTerm, holds, leaderOf, UnresolvedName } from "./conditions.ts";
 import type { ClientOperation } from "./language/client-syntax.ts";
-import type { Action, NodeName, Operate, Scenario, ScenarioCondition, Statement, Unfit } from "./language/syntax.ts";
+import type {
+  Action,
+  NodeName,
+  Operate,
+  Scenario,
+  ScenarioCondition,
+  SourceLine,
+  Statement,
+} from "./language/syntax.ts";
 import { type NodeRoster, oneIn, resolvedFault, severalIn } from "./resolve.ts";
+import { Timeline } from "./timeline.ts";
+import { type ScenarioWarning, type Unchecked, warningsOfText } from "./warnings.ts";
 import { WriteHistory } from "./write-history.ts";
 
 export interface ActualState {
@@ -63,6 +74,13 @@ export type ScenarioFailure = {
   | { readonly type: "onlySimulated" }
 );
 
+export interface ScenarioResult {
+  /** null if the scenario passed. */
+  readonly failure: ScenarioFailure | null;
+  /** In the order of their lines. Warnings are about a pass, so a scenario that failed has none. */
+  readonly warnings: readonly ScenarioWarning[];
+}
+
 type Problem = ScenarioFailure extends infer One
   ? One extends ScenarioFailure
     ? Omit<One, "line" | "text" | "atMs">
@@ -90,27 +108,27 @@ export interface PlayHandlers {
 }
 
 /** Returns the first line that this kind of backend cannot play, or null. */
-export const unfitFor = (kind: Backend["kind"], { simulatorOnly }: Scenario): Unfit | null =>
+export const unfitFor = (kind: Backend["kind"], { simulatorOnly }: Scenario): SourceLine | null =>
   kind === "simulator" ? null : simulatorOnly;
 
-/** Returns null if the scenario passed. */
-export async function play(
-  scenario: Scenario,
-  backend: Backend,
-  handlers: PlayHandlers = {},
-): Promise<ScenarioFailure | null> {
+export async function play(scenario: Scenario, backend: Backend, handlers: PlayHandlers = {}): Promise<ScenarioResult> {
   const unfit = unfitFor(backend.kind, scenario);
-  if (unfit !== null) return { line: unfit.line, text: unfit.text, atMs: 0, type: "onlySimulated" };
+  if (unfit !== null) return failedWith({ line: unfit.line, text: unfit.text, atMs: 0, type: "onlySimulated" });
   await backend.begin(scenario.cluster, scenario.nodes);
   const clients = new NamedClients(backend);
-  const failure = await new Play(backend, clients, handlers).run(scenario.statements).catch(async (error: unknown) => {
+  const player = new Play(backend, clients, handlers);
+  const ofLines = await player.run(scenario.statements).catch(async (error: unknown) => {
     await clients.end();
     throw error;
   });
   const ofClients = await clients.end();
   await backend.end(clients.keys);
-  return failure ?? foundAtTheEnd(scenario, backend, ofClients);
+  const failure = ofLines ?? foundAtTheEnd(scenario, backend, ofClients);
+  if (failure !== null) return failedWith(failure);
+  return { failure, warnings: [...warningsOfText(scenario), ...player.warnings].sort((a, b) => a.line - b.line) };
 }
+
+export const failedWith = (failure: ScenarioFailure): ScenarioResult => ({ failure, warnings: [] });
 
 function foundAtTheEnd(
   { statements }: Scenario,
@@ -127,29 +145,37 @@ interface ConditionTest {
   /** False while the condition still needs an answer of the cluster. */
   isReady(): boolean;
   holds(view: ClusterView): boolean;
+  /** The age of the answer that `holds` relies on. */
+  silentMs?(): number;
 }
 
 class Play {
+  readonly warnings: ScenarioWarning[] = [];
   readonly #backend: Backend;
   readonly #clients: NamedClients;
   readonly #handlers: PlayHandlers;
   readonly #nodes = new Map<string, string>();
   readonly #terms = new Map<string, number>();
   readonly #writes = new WriteHistory();
-  #lastMs = 0;
+  readonly #timeline: Timeline;
+  /** What the current line has left unchecked. */
+  #unchecked: Unchecked[] = [];
   #manyWritten = 0;
 
   constructor(backend: Backend, clients: NamedClients, handlers: PlayHandlers) {
     this.#clients = clients;
     this.#backend = backend;
     this.#handlers = handlers;
+    this.#timeline = new Timeline(backend);
   }
 
   async run(statements: readonly Statement[]): Promise<ScenarioFailure | null> {
     const checks = new LineChecks<Pick<ScenarioFailure, "line" | "text" | "atMs">>(this.#clients);
     for (const statement of statements) {
       const problem = await this.#performed(statement);
-      const where = { line: statement.line, text: statement.text, atMs: this.#backend.nowMs };
+      const { line, text } = statement;
+      for (const unchecked of this.#unchecked) this.warnings.push({ line, text, ...unchecked });
+      const where = { line, text, atMs: this.#backend.nowMs };
       // A checker's finding precedes the problem of its line, unless that is itself a finding.
       if (problem?.type !== "found") checks.lineEnded(where);
       const isLast = problem !== null || statement === statements.at(-1);
@@ -168,7 +194,8 @@ class Play {
     let problem: Problem | null = null;
     try {
       this.#handlers.onNext?.(statement);
-      await this.#awaitDue(statement);
+      const lateness = await this.#timeline.begin(statement);
+      this.#unchecked = lateness === null ? [] : [lateness];
       this.#handlers.onStatement?.(statement, this.#backend.nowMs);
       if (this.#backend.refresh !== undefined) await this.#backend.refresh();
       await this.#perform(statement.action);
@@ -176,14 +203,8 @@ class Play {
       problem = problemOf(error);
     }
     const first = this.#backend.found[0] ?? (await this.#clients.settle())[0];
+    this.#timeline.end(statement);
     return first === undefined ? problem : { type: "found", ...first };
-  }
-
-  async #awaitDue({ due }: Statement): Promise<void> {
-    const { nowMs } = this.#backend;
-    const atMs = due === null ? nowMs : due.type === "at" ? due.ms : this.#lastMs + due.ms;
-    if (atMs > nowMs) await this.#pass(atMs - nowMs);
-    this.#lastMs = Math.max(atMs, this.#backend.nowMs);
   }
 
   async #pass(forMs: number): Promise<void> {
@@ -217,8 +238,10 @@ class Play {
 
   #give(name: string, value: NodeName | "term"): void {
     const view = this.#backend.currentView();
-    if (value === "term") this.#terms.set(name, Math.max(0, ...view.nodes.map(({ term }) => term)));
-    else this.#nodes.set(name, this.#node(value, view));
+    if (value !== "term") return void this.#nodes.set(name, this.#node(value, view));
+    const term = highestTerm(view);
+    if (term === null) this.#unchecked.push({ type: "noTerm" });
+    this.#terms.set(name, term ?? Math.max(0, ...view.nodes.map((node) => node.term)));
   }
 
   /** Calls `use` with a test of the condition. The test is valid until `use` has settled. */
@@ -245,6 +268,8 @@ class Play {
     if (!isBroken(this.#backend.currentView()) && forMs !== null) await this.#backend.until(isBroken, forMs);
     const [actual] = broken;
     if (actual !== undefined) throw new Failed({ type: "notTrue", ...actual });
+    const silentMs = test.silentMs?.() ?? 0;
+    if (silentMs > SILENT_MS_MAX) this.#unchecked.push({ type: "silent", silentMs });
   }
 
   #actual({ nodes }: ClusterView): ActualState {
@@ -257,14 +282,19 @@ class Play {
     const view = backend.currentView();
     // A node that has not been added yet can be partitioned off, but no other fault applies to it.
     const roster = rosterOf(named.type === "partition" ? view : withoutReserve(view));
-    const idsOf = (name: NodeName): readonly string[] => severalIn(roster, name) ?? [this.#node(name, view)];
+    const idsOf = (name: NodeName): readonly string[] => {
+      const ids = severalIn(roster, name) ?? [this.#node(name, view)];
+      if (name === "followers" && ids.length === 0) this.#unchecked.push({ type: "noFollowers" });
+      return ids;
+    };
     const fault = resolvedFault(named, (name) => this.#node(name, view), idsOf);
     await backend.fault(fault, forMs);
     if (fault.type === "restart") await backend.until((now) => areBack(now, fault.nodes), RESTART_MS);
   }
 
-  async #operate({ operation, how, code, withinMs }: Operate): Promise<void> {
-    if (operation.type === "writeMany") return this.#writeMany(operation, how, withinMs);
+  async #operate(action: Operate): Promise<void> {
+    const { operation, how, withinMs } = action;
+    if (operation.type === "writeMany") return this.#writeMany(operation, action);
     // After `begin` or `try`, a request goes on although the scenario has stopped waiting.
     const limit = operation.type === "remove" && (how === "must" || how === "fail") ? { timeoutMs: withinMs } : {};
     const pending =
@@ -273,30 +303,30 @@ class Play {
         : this.#send({ ...this.#resolved(operation), ...limit });
     if (how === "begin") return;
     const answer = await this.#answerOf([pending], withinMs).then(([first = null]) => first);
-    if (how === "try") return;
-    if (how === "fail") return failed(answer, code, withinMs);
-    if (answer?.type !== "done") throw new Failed({ type: "answer", withinMs, answer });
+    checkAnswers([answer], action);
+    if (how !== "must" || answer?.type !== "done") return;
     if (operation.type === "read" && operation.value !== undefined && operation.value !== answer.value)
       throw new Failed({ type: "value", key: operation.key, expected: [operation.value], value: answer.value });
   }
 
-  /** Each write uses a new key. */
+  /** Each write uses a new key. With `one by one`, each write has the whole time limit, and a later answer is ignored. */
   async #writeMany(
     { count, bytes, on, oneByOne }: Extract<Operate["operation"], { type: "writeMany" }>,
-    how: Operate["how"],
-    withinMs: number,
+    action: Operate,
   ): Promise<void> {
+    const { how, withinMs } = action;
     const node = on === null ? null : this.#node(on, this.#backend.currentView());
     const pending: { readonly answer: ScenarioAnswer | null }[] = [];
+    const inTime: (ScenarioAnswer | null)[] = [];
     for (let written = 0; written < count; written++) {
       pending.push(this.#writeNext(bytes, node));
-      if (oneByOne && how !== "begin") await this.#answerOf(pending.slice(-1), withinMs);
+      if (!oneByOne || how === "begin") continue;
+      inTime.push(...(await this.#answerOf(pending.slice(-1), withinMs)));
+      if (how === "must") checkAnswers(inTime.slice(-1), action);
     }
     if (how === "begin") return;
     const answers = await this.#answerOf(pending, withinMs);
-    const bad = answers.find((answer) => answer?.type !== "done");
-    if (bad !== undefined && how === "must") throw new Failed({ type: "answer", withinMs, answer: bad });
-    if (bad === undefined && how === "fail") throw new Failed({ type: "noFailure", code: null, answer: DONE });
+    checkAnswers(oneByOne ? inTime : answers, action);
   }
 
   #writeNext(bytes: number, on: string | null): { readonly answer: ScenarioAnswer | null } {
@@ -365,15 +395,21 @@ class Play {
     return { ...operation, node: this.#node(operation.node, view) };
   }
 
-  /** Checks that no acknowledged write was lost. */
+  /**
+   * Checks that no acknowledged write was lost. The clients of `clients N` may still be writing, so their keys need
+   * only an answer here. The reads join the backend's history, whose check of linearizability judges their values.
+   */
   async #audit(): Promise<void> {
-    const keys = this.#writes.keys();
+    const ofLoad = new Set(this.#backend.loadKeys());
+    const keys = [...new Set([...this.#writes.keys(), ...ofLoad])];
+    if (keys.length === 0) this.#unchecked.push({ type: "nothingWritten" });
     const pending = keys.map((key) => this.#send({ type: "read", key, from: null, isStale: false }));
     const answers = await this.#answerOf(pending, AUDIT_MS);
     const allowed = this.#writes.allowed();
     for (const [at, key] of keys.entries()) {
       const answer = answers[at] ?? null;
       if (answer?.type !== "done") throw new Failed({ type: "answer", withinMs: AUDIT_MS, answer });
+      if (ofLoad.has(key)) continue;
       const expected = allowed.get(key) ?? [];
       if (!expected.includes(answer.value)) throw new Failed({ type: "value", key, expected, value: answer.value });
     }
@@ -417,16 +453,24 @@ const areBack = ({ nodes }: ClusterView, ids: readonly string[]): boolean =>
     .every(({ isRunning, stopCode, waitsFor }) => isRunning || stopCode !== null || waitsFor.length > 0);
 
 const QUERY_MS = 10_000;
+/** An `expect ... for` that ends with an older answer gets a warning. */
+const SILENT_MS_MAX = 1_000;
 const AUDIT_MS = 30_000;
 const RESTART_MS = 10_000;
 
-function failed(answer: ScenarioAnswer | null, code: string | null, withinMs: number): void {
-  if (answer === null) {
-    if (code !== null) throw new Failed({ type: "answer", withinMs, answer, code });
-    return;
-  }
-  const isRight = answer.type !== "done" && (code === null || answer.code === code);
-  if (!isRight) throw new Failed({ type: "noFailure", code, answer });
+/**
+ * Checks the answers to the requests of one line, where null is a missing answer. The line succeeds if all of them do.
+ * A missing answer is a failure, but has no code.
+ * @throws Failed
+ */
+function checkAnswers(answers: readonly (ScenarioAnswer | null)[], { how, code, withinMs }: Operate): void {
+  const failures = answers.filter((answer) => answer?.type !== "done");
+  const [answer] = failures;
+  if (how === "must" && answer !== undefined) throw new Failed({ type: "answer", withinMs, answer });
+  if (how !== "fail") return;
+  if (answer === undefined) throw new Failed({ type: "noFailure", code, answer: answers[0] ?? DONE });
+  if (code === null || failures.some((one) => one?.code === code)) return;
+  throw new Failed(answer === null ? { type: "answer", withinMs, answer, code } : { type: "noFailure", code, answer });
 }
 
 function problemOf(error: unknown): Problem {

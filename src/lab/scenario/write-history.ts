@@ -1,9 +1,12 @@
 /** Records a scenario's writes, to compute the values that each key may hold (see `checkers/last-values.ts`). */
 
 import { groupedBy } from "../checkers/coordination/events.ts";
-import { KvHistory, type KvOutcome } from "../checkers/history.ts";
+import { KvHistory, type KvOperation, type KvOutcome } from "../checkers/history.ts";
 import { lastValues } from "../checkers/last-values.ts";
 import type { ScenarioAnswer } from "./backend.ts";
+
+/** The name under which a backend's history records the scenario's own requests. */
+export const SCENARIO_CLIENT = "scenario";
 
 export class WriteHistory {
   readonly #history = new KvHistory();
@@ -13,7 +16,7 @@ export class WriteHistory {
   /** Records the start of a write, or of a delete if `value` is null. Call the result with the answer. */
   begin(key: string, value: string | null, nowMs: number): (answer: ScenarioAnswer, nowMs: number) => void {
     const id = this.#history.begin(
-      "scenario",
+      SCENARIO_CLIENT,
       key,
       value === null ? { type: "delete" } : { type: "put", value },
       nowMs,
@@ -40,8 +43,7 @@ export class WriteHistory {
 
   /** Returns the keys that have an acknowledged write. */
   keys(): string[] {
-    const acknowledged = this.#history.operations().filter(({ outcome }) => outcome.type === "done");
-    return [...new Set(acknowledged.map(({ key }) => key))];
+    return acknowledgedKeys(this.#history.operations());
   }
 
   /** Returns, for each key, the values that a read may return. */
@@ -49,6 +51,15 @@ export class WriteHistory {
     const byKey = groupedBy(this.#history.operations(), ({ key }) => key);
     return new Map(Array.from(byKey, ([key, operations]) => [key, [...lastValues(operations)]]));
   }
+}
+
+/** Returns the keys for which a client of `clients N` has had a write acknowledged, given a backend's history. */
+export const loadKeysIn = (history: KvHistory): string[] =>
+  acknowledgedKeys(history.operations().filter(({ client }) => client !== SCENARIO_CLIENT));
+
+function acknowledgedKeys(operations: readonly KvOperation[]): string[] {
+  const acknowledged = operations.filter(({ outcome }) => outcome.type === "done");
+  return [...new Set(acknowledged.map(({ key }) => key))];
 }
 
 const outcomeOf = (answer: ScenarioAnswer): KvOutcome =>

@@ -36,7 +36,7 @@ describe.each(LESSONS)("the lesson %s", (name) => {
 
   test("passes with its own seed, and runs the same whether or not a replay is recorded", async () => {
     const { scenario, verdict, replay } = await record(text);
-    expect(verdict.failure).toBeNull();
+    expect(verdict).toMatchObject({ failure: null, warnings: [] });
     expect(verdict).toEqual(await simulateScenario(scenario, { seed: scenario.cluster.seed }));
     expect(replay.steps.map(({ caption }) => caption)).toEqual(captions.map((caption) => caption.text));
   });

@@ -118,7 +118,8 @@ describe("a scenario with named clients", () => {
     async (file) => {
       const text = readFileSync(new URL(`../../../docs/${file}`, import.meta.url), "utf8");
       const example = [...text.matchAll(/^```\n([\s\S]*?)^```$/gm)].find(([block]) => block.includes("client alice"));
-      expect((await simulateScenario(parseScenario(example?.[1] ?? ""), { seed: 1 })).failure).toBeNull();
+      const verdict = await simulateScenario(parseScenario(example?.[1] ?? ""), { seed: 1 });
+      expect(verdict).toMatchObject({ failure: null, warnings: [] });
     },
   );
 });

@@ -80,13 +80,17 @@ class FakeBackend implements Backend {
     this.done.push(`${this.nowMs} ${JSON.stringify(fault)}`);
   }
 
+  loadKeys(): readonly string[] {
+    return [];
+  }
+
   async end(): Promise<void> {
     this.done.push("end");
   }
 }
 
 const outcomeOf = async (text: string, backend = new FakeBackend()): Promise<string> => {
-  const failure = await play(parseScenario(`cluster of 3\n${text}`), backend);
+  const { failure } = await play(parseScenario(`cluster of 3\n${text}`), backend);
   return failure === null ? "passed" : failureText(translatorFor("en"), "story", failure);
 };
 

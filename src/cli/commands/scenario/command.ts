@@ -3,7 +3,7 @@
  *
  * All files are parsed and checked against the backend before the first one is played. The exit code is 0 if every
  * scenario passed, and 1 if one failed or no cluster could be started. It is 2 if a file or an option is invalid, in
- * which case nothing was played.
+ * which case nothing was played. Warnings do not change it.
  */
 
 import { writeFile } from "node:fs/promises";
@@ -12,11 +12,11 @@ import { failureExitCode, failureMessage } from "../../../i18n/error-message.ts"
 import type { Translate } from "../../../i18n/messages.ts";
 import { clipText, printable, printableJson } from "../../../i18n/text-width.ts";
 import { SEED_MAX } from "../../../lab/console/prompt-command.ts";
-import { failureText, parseProblemText } from "../../../lab/console/scenario-text.ts";
+import { failureText, parseProblemText, warningText } from "../../../lab/console/scenario-text.ts";
 import { ParseError } from "../../../lab/scenario/language/cursor.ts";
 import { parseScenario } from "../../../lab/scenario/language/parse.ts";
 import type { Scenario, Statement } from "../../../lab/scenario/language/syntax.ts";
-import { type ScenarioFailure, unfitFor } from "../../../lab/scenario/play.ts";
+import { type ScenarioResult, unfitFor } from "../../../lab/scenario/play.ts";
 import { type ErrorCode, isGraftError } from "../../../lib/errors.ts";
 import { readTextFile, unreadableReason } from "../../../lib/platform/text-file.ts";
 import { fileName, optionalFlag, wholeNumber } from "../../args/arguments.ts";
@@ -31,10 +31,10 @@ import { type ClusterServers, natsSourceOf } from "../cluster/arguments.ts";
 import { SIMULATE_PROGRAM, simulatorBeside } from "../simulate/program.ts";
 import type { ReplayCollector } from "./replays.ts";
 
-export type BackendVerdict = {
-  readonly seed: number;
-  readonly failure: ScenarioFailure | null;
-} & ({ readonly simulatedMs: number; readonly traceHash: string } | { readonly elapsedMs: number });
+export type BackendVerdict = ScenarioResult & { readonly seed: number } & (
+    | { readonly simulatedMs: number; readonly traceHash: string }
+    | { readonly elapsedMs: number }
+  );
 
 export interface ScenarioCommandEnvironment extends CommandEnvironment {
   readonly readFile: (path: string) => Promise<string>;
@@ -238,12 +238,15 @@ async function playOne(
   const options = { nats, broker, seed, onStatement, onLongSearch, ...(trace === null ? {} : { onLine }) };
   const verdict = await (collector?.play(file, text, scenario, options) ?? environment.play(scenario, options));
   if (trace !== null) await save(environment, run, trace, `${lines.join("\n")}\n`);
-  const { failure, seed: _, ...measured } = verdict;
+  const { failure, seed: _, warnings: unchecked, ...measured } = verdict;
+  const warnings = unchecked.map((warning) => warningText(translate, file, warning));
   const statements = scenario.statements.length;
   const { leaseMs } = scenario.cluster;
   const lease = leaseMs === 0 ? translate("scenario.withoutLease") : translate("scenario.withLease", { leaseMs });
-  if (json) stdout.write(`${printableJson({ scenario: file, seed, failure, statements, leaseMs, ...measured })}\n`);
+  const result = { scenario: file, seed, failure, warnings, statements, leaseMs, ...measured };
+  if (json) stdout.write(`${printableJson(result)}\n`);
   else if (failure === null) stdout.write(`${passedText(translate, file, { statements, lease }, verdict)}\n`);
+  if (!json) for (const warning of warnings) stderr.write(`${translate("scenario.warning", { warning })}\n`);
   const replay = trace === null && backend === "simulator" ? replayText(run, seed, file) : "";
   if (failure !== null) stderr.write(`${failureText(translate, file, failure)}\n  (${lease})\n${replay}`);
   return failure === null;

@@ -4,10 +4,12 @@ import type { WatchBatch } from "../../../lib/client/watch/watch.ts";
 import { isGraftError } from "../../../lib/errors.ts";
 import { onAbort } from "../../../lib/platform/signals.ts";
 import { outcomeOfError } from "../../workload/client-call.ts";
-import type { ClaimWork, HeldClaim, RecordedClient } from "../../workload/clients/recorded-client.ts";
+import type { ClaimWork, HeldClaim, KeyValue, RecordedClient } from "../../workload/clients/recorded-client.ts";
 import { DONE, refusedAnswer, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import type { ClientCall, ExpectedChange } from "../language/client-syntax.ts";
 import { answerOf } from "../node-call.ts";
+
+export const CALL_TIMEOUT_MS = 9_000;
 
 /** A request for a lock, or a campaign. */
 interface ClaimRequest {
@@ -33,6 +35,8 @@ export class NamedClient {
   readonly #requests = new Map<string, ClaimRequest>();
   readonly #claims = new Map<string, LatestClaim>();
   readonly #watched = new Map<string, string>();
+  /** The prefixes whose present state a watch has delivered. */
+  readonly #prefixes = new Set<string>();
   readonly #seen = new Set<string>();
   #isKilled = false;
 
@@ -61,8 +65,10 @@ export class NamedClient {
     return this.#seen.has(seenKey(key, change));
   }
 
-  watchedValue(key: string): string | null {
-    return this.#watched.get(key) ?? null;
+  /** A client knows nothing of a key that it does not watch, not even that the key is absent. */
+  sees({ key, value }: KeyValue): boolean {
+    const isWatched = [...this.#prefixes].some((prefix) => key.startsWith(prefix));
+    return isWatched && (this.#watched.get(key) ?? null) === value;
   }
 
   kill(): Promise<void> {
@@ -102,12 +108,8 @@ export class NamedClient {
         });
       case "campaign":
         return this.#claim(call.claim, answer, (signal, work) => recorded.campaign(call.claim, signal, work));
-      case "giveUp": {
-        const request = this.#requests.get(call.claim);
-        request?.giveUp.abort();
-        await request?.over;
-        return answer(DONE);
-      }
+      case "giveUp":
+        return answer(await this.#giveUp(call.claim));
       case "put": {
         const options = call.ttlMs === null ? { ephemeral: call.isEphemeral } : { ttlMs: call.ttlMs };
         await recorded.put(call.key, call.value, options, this.#heldClaim(call.under));
@@ -147,6 +149,19 @@ export class NamedClient {
     answer(refusedAnswer("ABORTED"));
   }
 
+  /**
+   * A release never rejects. If the cluster does not answer, it resolves when its call times out, and goes on in the
+   * background. Only its duration shows that.
+   */
+  async #giveUp(name: string): Promise<ScenarioAnswer> {
+    const { clock } = this.recorded.process;
+    const deadlineMs = clock.nowMs() + CALL_TIMEOUT_MS;
+    const request = this.#requests.get(name);
+    request?.giveUp.abort();
+    await request?.over;
+    return clock.nowMs() < deadlineMs ? DONE : { type: "unknown", code: "UNCERTAIN" };
+  }
+
   #heldClaim(name: string | null): HeldClaim | null {
     return name === null ? null : (this.#claims.get(name)?.held ?? null);
   }
@@ -154,6 +169,7 @@ export class NamedClient {
   #apply(prefix: string, batch: WatchBatch): void {
     const watched = this.#watched;
     if (batch.type === "reset") {
+      this.#prefixes.add(prefix);
       for (const key of watched.keys()) if (key.startsWith(prefix)) watched.delete(key);
       for (const entry of batch.entries) watched.set(entry.key, entry.string());
       return;

@@ -12,9 +12,8 @@ import { Recorder } from "../../workload/clients/recorder.ts";
 import { type Backend, type Finding, INTERRUPTION_MS, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "../language/client-syntax.ts";
 import type { CheckedHistory } from "./line-checks.ts";
-import { type ClientView, NamedClient } from "./named-client.ts";
+import { CALL_TIMEOUT_MS, type ClientView, NamedClient } from "./named-client.ts";
 
-const CALL_TIMEOUT_MS = 9_000;
 const QUERY_GAP_MS = 10;
 /** News that is not stamped within this time is checked after a later line. */
 const STAMP_MS = 100;
@@ -26,6 +25,8 @@ export interface ClientProbe {
   /** False until the cluster has answered, if the condition needs its answer. */
   isReady(): boolean;
   holds(): boolean;
+  /** The time since the cluster last answered, or 0 if the condition needs no answer. */
+  silentMs(): number;
   stop(): void;
 }
 
@@ -123,9 +124,14 @@ export class NamedClients implements CheckedHistory {
   async probe(condition: ClientCondition): Promise<ClientProbe> {
     if (condition.type === "unclaimed") return this.#queueProbe(condition.claim, (lock) => lock === null);
     const client = this.#client(condition.client);
-    const known = (holds: () => boolean): ClientProbe => ({ isReady: () => true, holds, stop: () => undefined });
+    const known = (holds: () => boolean): ClientProbe => ({
+      isReady: () => true,
+      holds,
+      silentMs: () => 0,
+      stop: () => undefined,
+    });
     if (condition.type === "saw") return known(() => client.saw(condition.key, condition.change));
-    if (condition.type === "sees") return known(() => client.watchedValue(condition.key) === condition.value);
+    if (condition.type === "sees") return known(() => client.sees(condition));
     const { claim, state, is } = condition;
     if (state !== "waits") return known(() => (state === "holds" ? client.holds(claim) : client.hasLost(claim)) === is);
     return this.#queueProbe(claim, (lock) => isWaiting(condition.client, lock) === is);
@@ -138,10 +144,12 @@ export class NamedClients implements CheckedHistory {
     const clients = [...this.#clients.values()].map(({ recorded }) => recorded);
     const stopped = new AbortController();
     let latest: boolean | null = null;
+    let answeredMs = this.#backend.nowMs;
     const poll = async (): Promise<void> => {
       while (!stopped.signal.aborted) {
         try {
           latest = test(await observer.queue(lock, clients));
+          answeredMs = this.#backend.nowMs;
         } catch (error) {
           outcomeOfError(error, this.#onBug);
         }
@@ -149,7 +157,12 @@ export class NamedClients implements CheckedHistory {
       }
     };
     void poll();
-    return { isReady: () => latest !== null, holds: () => latest === true, stop: () => stopped.abort() };
+    return {
+      isReady: () => latest !== null,
+      holds: () => latest === true,
+      silentMs: () => this.#backend.nowMs - answeredMs,
+      stop: () => stopped.abort(),
+    };
   }
 
   async #connect(options: Omit<RecordedClientOptions, "callTimeoutMs">): Promise<RecordedClient> {

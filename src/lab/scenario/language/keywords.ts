@@ -25,6 +25,8 @@ export class Names {
   highest = 0;
   /** The highest number of a node that is in the cluster, or has been added to it. */
   highestMember = 0;
+  /** The node ids that have been seen since the set was last cleared. */
+  readonly mentioned = new Set<NodeName>();
   /** What `write N keys` has written so far. */
   readonly bulk = { keys: 0, bytes: 0 };
 
@@ -79,8 +81,10 @@ export class Names {
   }
 
   isNode(name: string): boolean {
-    if (NODE_ID.test(name)) this.highest = Math.max(this.highest, Number(name.slice(1)));
-    return NODE_ID.test(name) || this.#nodes.has(name) || name === "leader" || name === "follower";
+    if (!NODE_ID.test(name)) return this.#nodes.has(name) || name === "leader" || name === "follower";
+    this.highest = Math.max(this.highest, Number(name.slice(1)));
+    this.mentioned.add(name);
+    return true;
   }
 }
 

@@ -23,7 +23,7 @@ import { needClusterOptions } from "./parse-cluster.ts";
 import { needCondition } from "./parse-condition.ts";
 import { FAULT_KEYWORDS, takeFault, takeFaultEnding } from "./parse-fault.ts";
 import { OPERATION_KEYWORDS, takeOperate } from "./parse-operation.ts";
-import type { Action, Scenario, ScenarioCluster, ScenarioCondition, Statement, Unfit } from "./syntax.ts";
+import type { Action, Mention, Scenario, ScenarioCluster, ScenarioCondition, SourceLine, Statement } from "./syntax.ts";
 
 const WAIT_MS = 10_000;
 
@@ -49,8 +49,9 @@ export const STATEMENT_KEYWORDS: readonly string[] = [
 export function parseScenario(text: string): Scenario {
   const names = new Names();
   const statements: Statement[] = [];
+  const mentions: Mention[] = [];
   let cluster: ScenarioCluster | null = null;
-  let firstUnfit: Unfit | null = null;
+  let firstUnfit: SourceLine | null = null;
   const lines = text.replace(/^\uFEFF/, "").split(/\r\n?|\n/);
   for (const [at, line] of lines.entries()) {
     const cursor = new TokenCursor(line, at + 1);
@@ -61,10 +62,12 @@ export function parseScenario(text: string): Scenario {
       if (cluster.isSelfFormed) firstUnfit = { line: at + 1, text: line.trim() };
     } else statements.push(needStatement(cursor, names));
     cursor.end();
+    for (const node of names.mentioned) mentions.push({ line: at + 1, text: line.trim(), node });
+    names.mentioned.clear();
   }
   if (cluster === null) return new TokenCursor("", lines.length).fail("clusterFirst");
   const simulatorOnly = firstUnfit ?? statements.find(({ only }) => only !== null) ?? null;
-  return { cluster, statements, simulatorOnly, nodes: Math.max(cluster.size, names.highest) };
+  return { cluster, statements, simulatorOnly, nodes: Math.max(cluster.size, names.highest), mentions };
 }
 
 function needCluster(cursor: TokenCursor, names: Names): ScenarioCluster {

@@ -18,8 +18,8 @@ export interface Statement {
   readonly line: number;
   readonly text: string;
   /**
-   * When the statement is due, counted from the start of the scenario ("at") or the previous statement ("after"). null
-   * means immediately.
+   * When the statement is due, counted from the start of the scenario ("at") or the start of the previous statement
+   * ("after"). null means immediately.
    */
   readonly due: { readonly type: "at" | "after"; readonly ms: number } | null;
   readonly action: Action;
@@ -27,16 +27,19 @@ export interface Statement {
   readonly only: "simulator" | null;
 }
 
-/** A line that a backend cannot play. */
-export type Unfit = Pick<Statement, "line" | "text">;
+export type SourceLine = Pick<Statement, "line" | "text">;
+
+/** A line that names a node by its id. */
+export type Mention = SourceLine & { readonly node: NodeName };
 
 export interface Scenario {
   readonly cluster: ScenarioCluster;
   /** The first line that only the simulator can play, or null. */
-  readonly simulatorOnly: Unfit | null;
+  readonly simulatorOnly: SourceLine | null;
   readonly statements: readonly Statement[];
   /** The highest node number in the scenario. Nodes beyond the cluster's size are available to be added. */
   readonly nodes: number;
+  readonly mentions: readonly Mention[];
 }
 
 export interface ScenarioCluster {

@@ -8,6 +8,7 @@
 import { randomBytes } from "node:crypto";
 import type { NatsAccess } from "../../../lib/nats/security.ts";
 import type { NodeSizes } from "../../../lib/node/environment.ts";
+import { within } from "../../../lib/platform/deadline.ts";
 import { KvHistory } from "../../checkers/history.ts";
 import { linearizabilityViolation } from "../../checkers/linearizability.ts";
 import { type SentinelWatch, watchCluster } from "../../checkers/sentinel/watch.ts";
@@ -20,7 +21,8 @@ import { Rng } from "../../rng.ts";
 import type { ClientHost } from "../../workload/clients/process.ts";
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../backend.ts";
 import type { Scenario, ScenarioCluster } from "../language/syntax.ts";
-import { type PlayHandlers, play, type ScenarioFailure } from "../play.ts";
+import { type PlayHandlers, play, type ScenarioResult } from "../play.ts";
+import { loadKeysIn } from "../write-history.ts";
 import { LiveClients } from "./clients.ts";
 import { LiveFaults } from "./faults.ts";
 import { LiveRequests } from "./requests.ts";
@@ -34,10 +36,8 @@ export interface LiveOptions extends PlayHandlers {
   readonly seed: number;
 }
 
-export interface LiveVerdict {
+export interface LiveVerdict extends ScenarioResult {
   readonly seed: number;
-  /** null if the scenario passed. */
-  readonly failure: ScenarioFailure | null;
   readonly elapsedMs: number;
 }
 
@@ -45,8 +45,8 @@ export interface LiveVerdict {
 export async function playLive(scenario: Scenario, options: LiveOptions): Promise<LiveVerdict> {
   const backend = new LiveBackend(options);
   try {
-    const failure = await play(scenario, backend, options);
-    return { seed: options.seed, failure, elapsedMs: backend.nowMs };
+    const result = await play(scenario, backend, options);
+    return { seed: options.seed, ...result, elapsedMs: backend.nowMs };
   } finally {
     await backend.end();
   }
@@ -130,7 +130,8 @@ class LiveBackend implements Backend {
 
   async until(check: (view: ClusterView) => boolean, withinMs: number): Promise<boolean> {
     const deadlineMs = this.nowMs + withinMs;
-    await this.refresh();
+    // A node that hangs holds up the refresh, which must not extend the time limit.
+    await within(this.refresh(), withinMs);
     for (;;) {
       if (check(this.currentView())) return true;
       const leftMs = deadlineMs - this.nowMs;
@@ -148,6 +149,10 @@ class LiveBackend implements Backend {
   async fault(fault: Fault<string>, forMs?: number): Promise<void> {
     await this.#playing.faults.perform(fault, forMs);
     await this.refresh();
+  }
+
+  loadKeys(): readonly string[] {
+    return loadKeysIn(this.#history);
   }
 
   async end(uncheckedKeys: ReadonlySet<string> = new Set()): Promise<void> {

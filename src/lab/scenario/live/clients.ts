@@ -15,6 +15,7 @@ import { callKv, outcomeOfError } from "../../workload/client-call.ts";
 import type { ClientHost } from "../../workload/clients/process.ts";
 import { type Finding, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import { answerOf, callNode, type NodeRequester } from "../node-call.ts";
+import { SCENARIO_CLIENT } from "../write-history.ts";
 import { LiveClientProcess } from "./client-process.ts";
 
 export interface LiveClientsOptions {
@@ -68,7 +69,7 @@ export class LiveClients {
   async perform(key: string, call: Call, node: NodeRequester | null, isStale: boolean): Promise<ScenarioAnswer> {
     const { client } = this.#scenarioConnection;
     const perform = node === null ? () => callKv(client, key, call) : () => callNode(node, key, call, isStale);
-    return answerOf(await this.#noted("scenario", key, call, isStale, perform));
+    return answerOf(await this.#noted(SCENARIO_CLIENT, key, call, isStale, perform));
   }
 
   readonly host: ClientHost = {

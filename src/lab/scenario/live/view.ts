@@ -12,6 +12,7 @@ import type { NodeReport } from "../../../lib/raft/driver/report.ts";
 import { LeaseWatch } from "../../checkers/lease-watch.ts";
 import type { ClusterEvent } from "../../cluster/events.ts";
 import type { ClusterView, Finding, GrantedVote, ScenarioNode } from "../backend.ts";
+import { CommittedMembers } from "./members.ts";
 
 /** The subset of a node that the view needs. */
 export interface SeenNode {
@@ -45,6 +46,7 @@ export class LiveView {
   readonly #onChange: () => void;
   readonly #observedNodes = new Map<NodeId, ObservedNode>();
   readonly #votes = new Map<string, GrantedVote>();
+  readonly #members = new CommittedMembers();
   readonly #leases = new LeaseWatch((what) => this.found.push({ checker: "leases", what }));
   #committedIndex: Index = 0;
   #timer: NodeJS.Timeout | null = null;
@@ -138,25 +140,18 @@ export class LiveView {
       hasLease: isRunning && node?.isLeader() === true,
       isReserve: node === undefined,
       stopCode,
-      membership: this.#membershipOf(id),
+      membership: this.#members.membershipOf(id, report?.incarnation),
       isCrossed: (report?.traffic.otherCluster ?? 0) > 0,
       waitsFor: [],
       boundTo: null,
     };
   }
 
-  /** Uses the report of the node with the highest term, and prefers a leader. */
-  #membershipOf(id: NodeId): ScenarioNode["membership"] {
-    const rank = ({ isRunning, role, term }: ObservedNode): number =>
-      isRunning ? 2 * term + (role === "leader" ? 1 : 0) : -1;
-    const [knowing] = [...this.#observedNodes.values()]
-      .filter(({ report }) => report !== null)
-      .sort((a, b) => rank(b) - rank(a));
-    const incarnation = this.report(id)?.incarnation;
-    const isSuch = (one: { readonly id: NodeId; readonly incarnation: string }): boolean =>
-      one.id === id && (incarnation === undefined || one.incarnation === incarnation);
-    if (knowing?.report?.voters.some(isSuch)) return "voter";
-    return knowing?.report?.learners.some(isSuch) ? "learner" : "none";
+  /** Returns the report of the running node with the highest term. It prefers a leader, and then the longest log. */
+  #bestInformed(): NodeReport | undefined {
+    const reports = [...this.#observedNodes.values()].flatMap(({ isRunning, report }) => (isRunning && report) || []);
+    const rank = ({ role, term }: NodeReport): number => 2 * term + (role === "leader" ? 1 : 0);
+    return reports.sort((a, b) => rank(b) - rank(a) || b.lastIndex - a.lastIndex)[0];
   }
 
   #observed(node: NodeId): ObservedNode {
@@ -196,6 +191,7 @@ export class LiveView {
   #setRole(node: NodeId, role: RoleName, term: Term): void {
     const observed = this.#observed(node);
     Object.assign(observed, { role, term, eventCount: observed.eventCount + 1 });
+    if (role === "candidate" || role === "leader") this.#noteVote(node, node, term);
   }
 
   async #refreshNode(node: SeenNode): Promise<void> {
@@ -216,9 +212,14 @@ export class LiveView {
     this.#onChange();
   }
 
-  #learn({ id, term, votedFor, commitIndex }: NodeReport): void {
+  #learn(report: NodeReport): void {
+    const { id, term, votedFor, commitIndex } = report;
     this.#committedIndex = Math.max(this.#committedIndex, commitIndex);
-    if (votedFor !== null && votedFor.id !== id)
-      this.#votes.set(`${id} ${term}`, { voter: id, candidate: votedFor.id, term });
+    this.#members.learn(this.#bestInformed() ?? report, this.#committedIndex);
+    if (votedFor !== null) this.#noteVote(id, votedFor.id, term);
+  }
+
+  #noteVote(voter: NodeId, candidate: NodeId, term: Term): void {
+    this.#votes.set(`${voter} ${candidate} ${term}`, { voter, candidate, term });
   }
 }

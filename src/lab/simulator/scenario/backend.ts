@@ -6,8 +6,9 @@
 import type { Fault } from "../../faults/fault.ts";
 import type { Backend, ClusterView, Finding, ScenarioAnswer, ScenarioRequest } from "../../scenario/backend.ts";
 import type { Scenario } from "../../scenario/language/syntax.ts";
-import { type PlayHandlers, play, type ScenarioFailure } from "../../scenario/play.ts";
+import { failedWith, type PlayHandlers, play, type ScenarioFailure, type ScenarioResult } from "../../scenario/play.ts";
 import { dispatchRequest } from "../../scenario/requests.ts";
+import { loadKeysIn } from "../../scenario/write-history.ts";
 import type { ClientHost } from "../../workload/clients/process.ts";
 import { forbidNondeterminism } from "../environment/determinism-guard.ts";
 import { scenarioClientHost } from "./clients.ts";
@@ -23,10 +24,8 @@ export interface ScenarioOptions extends PlayHandlers {
   readonly observer?: ScenarioObserver;
 }
 
-export interface ScenarioVerdict {
+export interface ScenarioVerdict extends ScenarioResult {
   readonly seed: number;
-  /** null if the scenario passed. */
-  readonly failure: ScenarioFailure | null;
   readonly simulatedMs: number;
   readonly events: number;
   readonly traceHash: string;
@@ -37,8 +36,9 @@ export async function simulateScenario(scenario: Scenario, options: ScenarioOpti
   const guard = forbidNondeterminism();
   try {
     const backend = new SimulatedBackend(scenario, options);
-    const failure = await play(scenario, backend, options);
-    return { seed: options.seed, failure: failure ?? reached(guard.caught, scenario), ...backend.measured() };
+    const played = await play(scenario, backend, options);
+    const failure = played.failure ?? reached(guard.caught, scenario);
+    return { seed: options.seed, ...(failure === null ? played : failedWith(failure)), ...backend.measured() };
   } finally {
     guard.lift();
   }
@@ -108,6 +108,10 @@ class SimulatedBackend implements Backend {
   async fault(fault: Fault<string>, forMs?: number): Promise<void> {
     this.#observer?.fault(fault, forMs ?? null);
     await this.#faults.perform(fault, forMs);
+  }
+
+  loadKeys(): readonly string[] {
+    return loadKeysIn(this.#environment.history);
   }
 
   async end(uncheckedKeys: ReadonlySet<string>): Promise<void> {

@@ -4,13 +4,14 @@
  */
 
 import { termAt } from "../../../lib/raft/core/log.ts";
+import type { Message } from "../../../lib/raft/core/message.ts";
 import { BATCH_ENTRIES_MAX, TRAILING_ENTRIES } from "../../../lib/raft/core/state.ts";
 import { DEFAULT_TIMING, FEATURE_LEVEL_MAX } from "../../../lib/raft/core/types.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../../../lib/raft/driver/snapshots/snapshot-manager.ts";
 import type { FormationWait } from "../../../lib/wire/formation-types.ts";
 import { KvHistory } from "../../checkers/history.ts";
 import { Rng } from "../../rng.ts";
-import type { ClusterView, GrantedVote, ScenarioNode } from "../../scenario/backend.ts";
+import type { ClusterView, ScenarioNode } from "../../scenario/backend.ts";
 import type { ScenarioCluster } from "../../scenario/language/syntax.ts";
 import { Checkers, type Violation } from "../environment/checkers.ts";
 import { SimulatedCluster } from "../environment/cluster.ts";
@@ -18,6 +19,7 @@ import { CLUSTER_NAME, SimulatedEnvironment, type Site } from "../environment/en
 import { MessageInterceptor } from "../environment/message-interceptor.ts";
 import { SimulatedNode } from "../environment/node.ts";
 import type { ScenarioObserver } from "./observer.ts";
+import { VoteHistory } from "./votes.ts";
 
 export { CLUSTER_NAME };
 
@@ -61,7 +63,7 @@ export class ScenarioEnvironment extends SimulatedEnvironment {
   readonly options: ScenarioCluster;
   readonly #copies: SimulatedNode[] = [];
   readonly #rivals: { readonly cluster: SimulatedCluster; readonly checkers: Checkers }[] = [];
-  readonly #votes: GrantedVote[] = [];
+  readonly #votes = new VoteHistory();
 
   /** Creates nodes up to number `nodes`. `onLine` receives every line of the trace. */
   constructor(
@@ -77,13 +79,12 @@ export class ScenarioEnvironment extends SimulatedEnvironment {
     this.interceptor.onHold = (message, to, isHeld) => observer?.hold(message, to, isHeld);
     observer?.begin(() => this.loop.nowMs);
     this.intercept = (transit) => this.interceptor.intercept(transit);
-    this.onSend = ({ name: voter }, { to, term, body }) => {
-      if (body.type === "voteResponse" && body.granted && to !== null) this.#votes.push({ voter, candidate: to, term });
-    };
+    this.onSend = (node, message) => this.#votes.sent(node, message, this.cluster.nodes);
     this.loop.afterEvent = () => {
       this.cluster.check();
       for (const copy of this.#copies) copy.check();
       for (const rival of this.#rivals) rival.cluster.check();
+      for (const node of this.nodes) this.#votes.observe(node);
     };
   }
 
@@ -126,9 +127,10 @@ export class ScenarioEnvironment extends SimulatedEnvironment {
   async addRival(names: readonly string[]): Promise<void> {
     const { loop, options } = this;
     const checkers = new Checkers(() => loop.nowMs, this.surroundings.timing);
-    const surroundings = { ...this.surroundings, checkers, onSend: () => undefined };
+    const onSend = (node: SimulatedNode, message: Message): void => this.#votes.sent(node, message, cluster.nodes);
+    const surroundings = { ...this.surroundings, checkers, onSend };
     const ids = names.map((_, at) => `n${at + 1}`);
-    const cluster = new SimulatedCluster(
+    const cluster: SimulatedCluster = new SimulatedCluster(
       ids,
       this.rng.fork("rival"),
       surroundings,
@@ -154,7 +156,7 @@ export class ScenarioEnvironment extends SimulatedEnvironment {
         return nodes;
       },
       committedIndex: this.checkers.ledger.lastIndex,
-      votes: this.#votes,
+      votes: this.#votes.votes,
       held: this.interceptor.held,
       termAt: (name, index) => {
         const log = this.node(name)?.state?.log;
@@ -188,8 +190,9 @@ export class ScenarioEnvironment extends SimulatedEnvironment {
   }
 
   #membershipOf(node: SimulatedNode): ScenarioNode["membership"] {
-    const { voters, learners } = this.cluster.configuration();
-    if (node.isAmong(voters)) return "voter";
+    const cluster = this.#rivals.find((rival) => rival.cluster.nodes.includes(node))?.cluster ?? this.cluster;
+    const { voters, outgoing, learners } = cluster.configuration();
+    if (node.isAmong(voters) || node.isAmong(outgoing)) return "voter";
     return node.isAmong(learners) ? "learner" : "none";
   }
 }

@@ -10,6 +10,7 @@ import type { Call, KvOutcome } from "../../checkers/history.ts";
 import { DONE, refusedAnswer, type ScenarioAnswer } from "../../scenario/backend.ts";
 import { answerOf, callNode, type NodeRequester } from "../../scenario/node-call.ts";
 import type { RequestTarget } from "../../scenario/requests.ts";
+import { SCENARIO_CLIENT } from "../../scenario/write-history.ts";
 import { callKv, outcomeOfError } from "../../workload/client-call.ts";
 import type { SimulatedNode } from "../environment/node.ts";
 import { SimulatedProcess } from "../environment/process.ts";
@@ -35,7 +36,7 @@ export class ScenarioRequests implements RequestTarget {
 
   async call(key: string, call: Call, at: string | null, isStale: boolean): Promise<ScenarioAnswer> {
     const { history, loop } = this.#environment;
-    const id = history.begin("scenario", key, call, loop.nowMs, isStale);
+    const id = history.begin(SCENARIO_CLIENT, key, call, loop.nowMs, isStale);
     const outcome = at === null ? await this.#overNats(key, call) : await this.#atNode(at, key, call, isStale);
     history.end(id, outcome, loop.nowMs);
     return answerOf(outcome);

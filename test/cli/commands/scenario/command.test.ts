@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { BackendVerdict } from "../../../../src/cli/commands/scenario/command.ts";
 import type { Scenario } from "../../../../src/lab/scenario/language/syntax.ts";
+import { simulateScenario } from "../../../../src/lab/simulator/scenario/backend.ts";
 import { type ErrorCode, GraftError } from "../../../../src/lib/errors.ts";
 import { runScenarioCommand } from "../../commands.ts";
 
@@ -34,7 +35,7 @@ function setup(args: readonly string[], failure: BackendVerdict["failure"] = nul
         played.push({ scenario, seed });
         onLine?.("0.000 n1 starts");
         for (const statement of scenario.statements) onStatement?.(statement, 1_500);
-        return { seed, failure, simulatedMs: 1_234, traceHash: "ab" };
+        return { seed, failure, warnings: [], simulatedMs: 1_234, traceHash: "ab" };
       },
     });
   return { out, errors, written, played, run };
@@ -83,7 +84,7 @@ describe("npm run simulate -- --scenario", () => {
       writeFile: async () => undefined,
       play: async (_, { seed, onLongSearch }: Options) => {
         onLongSearch?.("load-3");
-        return { seed, failure: null, simulatedMs: 1, traceHash: "ab" };
+        return { seed, failure: null, warnings: [], simulatedMs: 1, traceHash: "ab" };
       },
     });
     expect(errors).toEqual([expect.stringMatching(/^good.scenario: still checking whether the operations on load-3 /)]);
@@ -96,6 +97,31 @@ describe("npm run simulate -- --scenario", () => {
     expect(JSON.parse(out.at(-1))).toMatchObject({ scenarios: 2, failures: 0, html: "out.html" });
     const replays = JSON.parse(/id="replays">(.*?)<\/script>/.exec(written.get("out.html"))[1]);
     expect(replays.map(({ name }) => name)).toEqual(["seeded", "seeded-2"]);
+  });
+
+  test.each([
+    ["en", /^Warning: (slip\.scenario:3: crash n5: n5 is not in the cluster, .*)\n$/],
+    ["zh", /^警告：(slip\.scenario:3：crash n5：集群里没有 n5，.*)\n$/],
+  ])("prints a warning in the language %s, lists it in the JSON, and exits with 0", async (language, expected) => {
+    const outputOf = async (...options: string[]) => {
+      const output = { stdout: "", stderr: "" };
+      const code = await runScenarioCommand({
+        args: ["--scenario", "slip.scenario", "--lang", language, ...options],
+        backend: "simulator",
+        env: {},
+        stdout: { write: (text) => (output.stdout += text) },
+        stderr: { write: (text) => (output.stderr += text), isTTY: false },
+        readFile: async () => "cluster of 3\nwait leader\ncrash n5\n",
+        writeFile: async () => undefined,
+        play: simulateScenario,
+      });
+      expect(code).toBe(0);
+      return output;
+    };
+    const { stderr } = await outputOf();
+    expect(stderr).toMatch(expected);
+    const [result] = (await outputOf("--json")).stdout.split("\n");
+    expect(JSON.parse(result)).toMatchObject({ failure: null, warnings: [expected.exec(stderr)[1]] });
   });
 
   test("--html refuses to overwrite the scenario", async () => {
@@ -157,6 +183,7 @@ describe("npm run simulate -- --scenario", () => {
       scenario: "good.scenario",
       seed: 1,
       failure: FAILURE,
+      warnings: [],
       statements: 2,
       leaseMs: 450,
       simulatedMs: 1_234,
@@ -207,7 +234,7 @@ describe("graft-cluster --scenario", () => {
         play: async (_, { nats, broker, seed }) => {
           if (failure instanceof GraftError) throw failure;
           places.push({ nats, broker });
-          return { seed, failure, elapsedMs: 2_345 };
+          return { seed, failure, warnings: [], elapsedMs: 2_345 };
         },
       });
     return { out, errors, places, run };
@@ -235,6 +262,7 @@ describe("graft-cluster --scenario", () => {
       const { run, errors, places } = live(["--scenario", "good.scenario", "--scenario", file]);
       expect(await run()).toBe(2);
       expect(errors.join("")).toMatch(message);
+      expect(errors.join("")).toContain(`(graft simulate --scenario ${file})`);
       expect(places).toEqual([]);
     },
   );

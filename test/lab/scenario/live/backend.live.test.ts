@@ -4,20 +4,20 @@ import { parseScenario } from "../../../../src/lab/scenario/language/parse.ts";
 import { playLive } from "../../../../src/lab/scenario/live/backend.ts";
 import { steadyScenario } from "../../../support/steady-scenario.ts";
 
-/** Plays a scenario, checks that its reported time lies within the time of the call, and returns its failure. */
+/** Plays a scenario, checks that its reported time lies within the time of the call, and returns its result. */
 async function play(text: string) {
   const beganMs = performance.now();
   const statementsMs: number[] = [];
   const onStatement = (): void => void statementsMs.push(performance.now());
   const options = { nats: null, broker: "embedded", seed: 1, onStatement } as const;
-  const { failure, elapsedMs } = await playLive(steadyScenario(parseScenario(text)), options);
+  const { failure, warnings, elapsedMs } = await playLive(steadyScenario(parseScenario(text)), options);
   expect(elapsedMs).toBeGreaterThanOrEqual(Math.max(...statementsMs) - statementsMs[0]);
   expect(elapsedMs).toBeLessThanOrEqual(performance.now() - beganMs);
-  return failure;
+  return { failure, warnings };
 }
 
 test("requests, faults and expectations act on the nodes that a live scenario names", async () => {
-  const failure = await play(`
+  const result = await play(`
     cluster of 3, election timeout 4s..5s, lease 1s, keep 0 entries
     wait leader
     wait all applied
@@ -54,7 +54,7 @@ test("requests, faults and expectations act on the nodes that a live scenario na
     wait old not member
     expect no acknowledged write lost
   `);
-  expect(failure).toBeNull();
+  expect(result).toEqual({ failure: null, warnings: [] });
 });
 
 test("a named client of a live scenario passes on its lock, and a false expectation fails its line", async () => {
@@ -71,5 +71,23 @@ test("a named client of a live scenario passes on its lock, and a false expectat
     "bob writes state = paid under invoice",
     "expect read state = open",
   ];
-  expect(await play(lines.join("\n"))).toMatchObject({ line: lines.length });
+  expect(await play(lines.join("\n"))).toMatchObject({ failure: { line: lines.length } });
+});
+
+test.each([
+  "cluster of 1; wait leader; expect no vote from n1 in term 1",
+  "cluster of 1; wait leader; crash n1; expect n1 term >= 0",
+  "cluster of 3; wait leader; wait all applied; crash followers; begin remove n1; wait n1 not member within 250ms",
+  "cluster of 1; wait leader; clients 3; wait n1 commit >= 20; wipe all; expect no acknowledged write lost",
+])("a false assertion fails on a live cluster: %s", async (text) => {
+  const lines = text.split("; ");
+  expect(await play(lines.join("\n"))).toMatchObject({ failure: { line: lines.length } });
+});
+
+test("a live scenario warns of a node that never exists, and of an expectation whose time is used up", async () => {
+  const { warnings } = await play("cluster of 1\nexpect n5 down\nwait 20ms\nafter 10ms expect n1 running");
+  expect(warnings).toMatchObject([
+    { line: 2, type: "unknownNode" },
+    { line: 4, type: "usedUp" },
+  ]);
 });

@@ -11,10 +11,12 @@ const reportOf = (id: string): NodeReport =>
     id,
     incarnation: `of-${id}`,
     voters,
+    outgoing: [],
     learners: [],
     term: 1,
     votedFor: null,
     role: "follower",
+    lastIndex: 9,
     commitIndex: 9,
     appliedIndex: 9,
     snapshotIndex: 0,
@@ -90,4 +92,29 @@ test("a scenario's view of the cluster sends no second status request to a follo
   const { view, requests } = viewWithPendingReport("follower");
   await view.refresh();
   expect(requests).toHaveLength(1);
+});
+
+test("a candidate's vote for itself is seen, even if no report shows it", () => {
+  expect(viewWithPendingReport("leader").view.view().votes).toEqual([{ voter: "n1", candidate: "n1", term: 1 }]);
+});
+
+test("a change of the members is shown only once it is committed, and an outgoing voter is still a voter", async () => {
+  let report = reportOf("n1");
+  const node = { id: "n1", isLeader: () => true, report: async () => report };
+  const view = new LiveView(
+    () => [node],
+    ["n2"],
+    () => undefined,
+  );
+  const membershipAfter = async (change: Partial<NodeReport>) => {
+    report = { ...report, ...change };
+    await view.refresh();
+    return view.view().nodes[1].membership;
+  };
+  view.handle({ type: "nodeStarted", node: "n1" });
+  await expect.poll(() => view.report("n1")).not.toBeNull();
+  expect(await membershipAfter({ voters: voters.slice(0, 1), outgoing: voters, lastIndex: 10 })).toBe("voter");
+  expect(await membershipAfter({ commitIndex: 10 })).toBe("voter");
+  expect(await membershipAfter({ outgoing: [], lastIndex: 11 })).toBe("voter");
+  expect(await membershipAfter({ commitIndex: 11 })).toBe("none");
 });

@@ -20,7 +20,7 @@ const sampleOf = (names: readonly string[]): string[] => names.filter((_, at) =>
 
 test(`${LEADER_FLAP} passes`, async () => {
   const scenario = parseScenario(readFileSync(`${folder}/${LEADER_FLAP}`, "utf8"));
-  expect((await simulateScenario(scenario, { seed: 1 })).failure).toBeNull();
+  expect(await simulateScenario(scenario, { seed: 1 })).toMatchObject({ failure: null, warnings: [] });
 });
 
 test("scenarios pass with other seeds, which vary the timing of messages and disks", {
@@ -30,8 +30,8 @@ test("scenarios pass with other seeds, which vary the timing of messages and dis
   for (const file of sampleOf(readdirSync(folder).filter((name) => name.endsWith(".scenario")))) {
     const scenario = parseScenario(readFileSync(`${folder}/${file}`, "utf8"));
     for (let seed = 2; seed < repeats(3, 6); seed++) {
-      const { failure } = await simulateScenario(scenario, { seed });
-      if (failure !== null) failures.push({ file, seed, failure });
+      const { failure, warnings } = await simulateScenario(scenario, { seed });
+      if (failure !== null || warnings.length > 0) failures.push({ file, seed, failure, warnings });
     }
   }
   expect(failures).toEqual([]);

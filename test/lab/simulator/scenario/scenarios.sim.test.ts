@@ -6,7 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
 import { translatorFor } from "../../../../src/i18n/messages.ts";
-import { failureText } from "../../../../src/lab/console/scenario-text.ts";
+import { failureText, warningText } from "../../../../src/lab/console/scenario-text.ts";
 import { parseScenario, STATEMENT_KEYWORDS } from "../../../../src/lab/scenario/language/parse.ts";
 import { simulateScenario } from "../../../../src/lab/simulator/scenario/backend.ts";
 import { LEADER_FLAP } from "../../../long/scenario-files.ts";
@@ -17,12 +17,13 @@ const files = readdirSync(folder).filter((name) => name.endsWith(".scenario"));
 const textOf = (file: string): string => readFileSync(`${folder}/${file}`, "utf8");
 
 const outcome = async (file: string, seed: number): Promise<string> => {
-  const { failure } = await simulateScenario(parseScenario(textOf(file)), { seed });
-  return failure === null ? "passed" : failureText(translatorFor("en"), file, failure);
+  const { failure, warnings } = await simulateScenario(parseScenario(textOf(file)), { seed });
+  if (failure !== null) return failureText(translatorFor("en"), file, failure);
+  return ["passed", ...warnings.map((warning) => warningText(translatorFor("en"), file, warning))].join("\n");
 };
 
 describe("each scenario", () => {
-  test.each(files.filter((file) => file !== LEADER_FLAP))("%s passes", async (file) => {
+  test.each(files.filter((file) => file !== LEADER_FLAP))("%s passes without a warning", async (file) => {
     expect(await outcome(file, 1)).toBe("passed");
   });
 
@@ -56,15 +57,26 @@ describe("a scenario depends on its faults", () => {
     const harmless = parseScenario(lines.filter((line) => !isFault(line)).join("\n"));
     expect((await simulateScenario(harmless, { seed: 1 })).failure).not.toBeNull();
   });
+
+  test.each([
+    ["paper-slow-follower.scenario", "disk f slow", "disk followers slow", "one by one"],
+    ["paper-rolling-restart.scenario", "stop n2", "stop n2 n3", "write without-n2"],
+  ])("%s fails when its fault strikes a majority", async (file, fault, ofMajority, claim) => {
+    const scenario = parseScenario(textOf(file).replace(fault, ofMajority));
+    expect((await simulateScenario(scenario, { seed: 1 })).failure?.text).toContain(claim);
+  });
 });
 
 describe.each(["docs/reference/scenarios.md", "docs/zh/reference/scenarios.md"])("the reference page %s", (path) => {
   const text = readFileSync(`${root}${path}`, "utf8");
 
-  test("has an example scenario that passes", async () => {
-    const [, example = ""] = /^```\n([\s\S]*?)^```$/m.exec(text) ?? [];
-    const { failure } = await simulateScenario(parseScenario(example), { seed: 1 });
-    expect(failure).toBeNull();
+  test("has example scenarios that pass without a warning", async () => {
+    const examples = Array.from(text.matchAll(/^```\n([\s\S]*?)^```$/gm), ([, example]) => parseScenario(example));
+    expect(examples.length).toBeGreaterThan(2);
+    for (const example of examples) {
+      const verdict = await simulateScenario(example, { seed: example.cluster.seed ?? 1 });
+      expect(verdict).toMatchObject({ failure: null, warnings: [] });
+    }
   });
 
   test("names every keyword that can begin a statement", () => {

@@ -1,0 +1,102 @@
+/** A line that passes without having checked what it says gets a warning, and a correct line gets none. */
+import { expect, test } from "vitest";
+import { translatorFor } from "../../../src/i18n/messages.ts";
+import { warningText } from "../../../src/lab/console/scenario-text.ts";
+import { parseScenario } from "../../../src/lab/scenario/language/parse.ts";
+import type { Unchecked } from "../../../src/lab/scenario/warnings.ts";
+import { simulateScenario } from "../../../src/lab/simulator/scenario/backend.ts";
+
+function play(lines: string) {
+  const text = lines.startsWith("cluster") ? lines : `cluster of 3; wait leader; ${lines}`;
+  return simulateScenario(parseScenario(text.replaceAll("; ", "\n")), { seed: 1 });
+}
+
+const QUEUE = "client a; client b; a locks x; begin b locks x; wait b waits for x";
+
+/** The last line of each gets the warning. */
+const UNCHECKED: Record<Unchecked["type"], readonly string[]> = {
+  unknownNode: [
+    "crash n5",
+    "crash n5 for 1s",
+    "restart n5",
+    "pause n5 for 1s",
+    "isolate n5",
+    "partition n1 n5",
+    "cut n1 <> n5",
+    "block any to n5",
+    "disk n5 full",
+    "let x be n5",
+    "expect n5 down",
+    "expect leader != n5",
+    "expect no vote from n1 for n5 in term 1",
+    "write k = v on n5 fails",
+    "transfer n5 fails",
+    "add n5; crash n4",
+    "transfer n5 fails with UNKNOWN_NODE; crash n5",
+    "cluster of 3, priority n5 1",
+  ],
+  ignoredValue: ["try read k = v", "begin read k = nothing", "crash all; read k from n1 = v fails"],
+  notOneByOne: ["begin write 3 keys one by one"],
+  overdue: [
+    "at 2s pause leader for 5s; write k = v; at 2100ms expect leader",
+    "wait 3s; at 2s wait leader within 1s",
+    "wait 3s; at 2s expect read k = nothing",
+    "wait 3s; at 2s read k = nothing",
+    "write k = v; wait 3s; at 2s expect no acknowledged write lost",
+    "at 3s heal; at 1s heal; at 2s expect leader",
+  ],
+  usedUp: ["wait 1500ms; after 1500ms expect leader", "pause leader; write k = v; after 100ms expect leader"],
+  // The expiry of the lease of c is the next write, and stops all nodes.
+  silent: [`${QUEUE}; client c, ttl 1s; c locks y; crash c; disk all fails fsync; expect b waits for x for 5s`],
+  nothingWritten: [
+    "expect no acknowledged write lost",
+    "crash all; try write k = v; expect no acknowledged write lost",
+  ],
+  noFollowers: ["crash followers; restart followers", "cluster of 1; wait leader; pause followers"],
+  noTerm: ["crash all; let t be term"],
+};
+
+test.each(Object.entries(UNCHECKED).flatMap(([type, all]) => all.map((lines) => [type, lines])))(
+  "the warning %s is given for: %s",
+  async (type, lines) => {
+    const { failure, warnings } = await play(lines);
+    const text = lines.split("; ").at(-1);
+    expect({ failure, warnings }).toMatchObject({ failure: null, warnings: [{ type, text }] });
+    for (const language of ["en", "zh"] as const)
+      expect(warningText(translatorFor(language), "file", warnings[0])).toMatch(/^file:\d+[^{}\n]+$/);
+  },
+);
+
+test.each([
+  "partition n4; heal; add n4; expect n4 member",
+  "add; expect n4 voter",
+  "let x be n4; add x; crash n4",
+  "transfer n9 fails with UNKNOWN_NODE",
+  "cluster of 3, formed by themselves; crash n4",
+  "try read k; begin write 3 keys; try write 3 keys one by one",
+  "at 2s crash follower; at 2s expect leader; at 2s expect leader for 100ms; at 2100ms expect leader",
+  "wait 1s; after 1500ms expect leader",
+  "write k = v; after 0ms expect read k = v",
+  "wait 3s; at 2s crash follower; at 2s write k = v",
+  `${QUEUE}; crash leader; expect b waits for x for 2s`,
+  "clients 3; wait 500ms; expect no acknowledged write lost; expect no acknowledged write lost",
+  'write "load-1" = mine; clients 3; wait 1s; expect no acknowledged write lost',
+  'put note this fails; expect read note = "this fails"',
+  "crash followers; write k = v fails within 1s",
+  "crash n1; write 3 keys on n1 fails with NODE_STOPPED",
+  "disk all slow 100ms; write 10 keys one by one within 500ms",
+  'client a; a watches "k"; expect a sees key = nothing',
+  "cluster of 1; wait leader; expect n1 votes n1 in term 1",
+  "client a; a locks x; crash leader; a unlocks x",
+])("a correct scenario passes without a warning: %s", async (lines) => {
+  expect(await play(lines)).toMatchObject({ failure: null, warnings: [] });
+});
+
+test("an unknown node gets one warning, and the warnings are in the order of their lines", async () => {
+  const { warnings } = await play("expect no acknowledged write lost; crash n5; expect n5 down; crash n6");
+  expect(warnings.map(({ line }) => line)).toEqual([3, 4, 6]);
+});
+
+test("a scenario that fails has no warnings", async () => {
+  expect(await play("crash n5; expect no leader")).toMatchObject({ failure: { line: 4 }, warnings: [] });
+});
