@@ -63,7 +63,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.failed.refused": "做不到：{reason}。",
   "scenario.failed.onlySimulated": "只有模拟器能做这件事。",
   "scenario.warning": "警告：{warning}",
-  "scenario.unchecked": "{file}:{line}：{text}：{reason}",
+  "scenario.unchecked": "{file}:{line}：语句 {text}：{reason}",
   "scenario.unchecked.unknownNode":
     "集群里没有 {node}，也没有哪一行添加它。请改用别的节点、调大 cluster of 的节点数，或加上 add {node}。",
   "scenario.unchecked.ignoredValue":

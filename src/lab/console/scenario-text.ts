@@ -1,6 +1,6 @@
 /**
- * Formats the parse errors, failures and warnings of scenarios. Each message gives the location first, and then what was expected
- * there.
+ * Formats the parse errors, failures and warnings of scenarios. Each message gives the location first, and then what
+ * was expected there.
  */
 
 import type { Translate } from "../../i18n/messages.ts";

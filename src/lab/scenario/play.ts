@@ -309,7 +309,7 @@ class Play {
       throw new Failed({ type: "value", key: operation.key, expected: [operation.value], value: answer.value });
   }
 
-  /** Each write uses a new key. With `one by one`, each write has the whole time limit, and a later answer is ignored. */
+  /** Each write uses a new key. With `one by one`, each has the whole time limit, and a late answer is ignored. */
   async #writeMany(
     { count, bytes, on, oneByOne }: Extract<Operate["operation"], { type: "writeMany" }>,
     action: Operate,

@@ -75,7 +75,7 @@ export const FALSE_CONDITIONS: readonly string[] = [
   `${LEARNER}; n4 not member`,
   `${RIVAL}; r1 not member`,
   // Only the joint configuration is committed.
-  "begin remove n3; wait n1 commit 2; hold any; n3 not member",
+  "begin remove n3; wait n1 commit 3; hold any; n3 not member",
 
   "n1 votes n2 in term 1",
   "n1 votes n1 in term 2",

@@ -9,7 +9,7 @@ import { DONE, refusedAnswer, type ScenarioAnswer, UnsupportedAction } from "../
 import type { ClientCall, ExpectedChange } from "../language/client-syntax.ts";
 import { answerOf } from "../node-call.ts";
 
-export const CALL_TIMEOUT_MS = 9_000;
+export const NAMED_CALL_TIMEOUT_MS = 9_000;
 
 /** A request for a lock, or a campaign. */
 interface ClaimRequest {
@@ -155,7 +155,7 @@ export class NamedClient {
    */
   async #giveUp(name: string): Promise<ScenarioAnswer> {
     const { clock } = this.recorded.process;
-    const deadlineMs = clock.nowMs() + CALL_TIMEOUT_MS;
+    const deadlineMs = clock.nowMs() + NAMED_CALL_TIMEOUT_MS;
     const request = this.#requests.get(name);
     request?.giveUp.abort();
     await request?.over;

@@ -12,7 +12,7 @@ import { Recorder } from "../../workload/clients/recorder.ts";
 import { type Backend, type Finding, INTERRUPTION_MS, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
 import type { ClientCondition, ClientFaultStep, ClientOperation, ClientStart } from "../language/client-syntax.ts";
 import type { CheckedHistory } from "./line-checks.ts";
-import { CALL_TIMEOUT_MS, type ClientView, NamedClient } from "./named-client.ts";
+import { type ClientView, NAMED_CALL_TIMEOUT_MS, NamedClient } from "./named-client.ts";
 
 const QUERY_GAP_MS = 10;
 /** News that is not stamped within this time is checked after a later line. */
@@ -169,7 +169,7 @@ export class NamedClients implements CheckedHistory {
     const { clientHost, nowMs } = this.#backend;
     this.#recorder ??= new Recorder(clientHost.clock, clientHost.clock.nowMs() - nowMs);
     const process = await clientHost.start(options.name);
-    return new RecordedClient(process, this.#recorder, { ...options, callTimeoutMs: CALL_TIMEOUT_MS });
+    return new RecordedClient(process, this.#recorder, { ...options, callTimeoutMs: NAMED_CALL_TIMEOUT_MS });
   }
 
   #client(name: string): NamedClient {

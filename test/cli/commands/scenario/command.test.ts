@@ -101,7 +101,7 @@ describe("npm run simulate -- --scenario", () => {
 
   test.each([
     ["en", /^Warning: (slip\.scenario:3: crash n5: n5 is not in the cluster, .*)\n$/],
-    ["zh", /^警告：(slip\.scenario:3：crash n5：集群里没有 n5，.*)\n$/],
+    ["zh", /^警告：(slip\.scenario:3：语句 crash n5：集群里没有 n5，.*)\n$/],
   ])("prints a warning in the language %s, lists it in the JSON, and exits with 0", async (language, expected) => {
     const outputOf = async (...options: string[]) => {
       const output = { stdout: "", stderr: "" };
