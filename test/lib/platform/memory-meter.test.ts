@@ -3,6 +3,7 @@ import { getHeapSpaceStatistics } from "node:v8";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { cgroupLimitBytes } from "../../../src/lib/platform/cgroup-limit.ts";
 import { oldSpaceLimit, openMemoryMeter } from "../../../src/lib/platform/memory-meter.ts";
+import { ProcessMemory } from "../../../src/lib/platform/process-memory.ts";
 
 const MIB = 2 ** 20;
 
@@ -64,4 +65,26 @@ test.each<[string, string, Record<string, string>]>([
 
 test("a process without cgroups has no limit", () => {
   expect(cgroupLimitBytes(() => "")).toBe(Number.POSITIVE_INFINITY);
+});
+
+test("the limit of cgroup v1 is found if the memory controller shares its hierarchy with others", () => {
+  const files = {
+    "/proc/self/cgroup": "12:cpuset,memory,hugetlb:/app\n",
+    "/sys/fs/cgroup/memory/app/memory.limit_in_bytes": "3000\n",
+  };
+  expect(cgroupLimitBytes((path) => files[path] ?? "")).toBe(3000);
+});
+
+test("the meter takes the limit of the heap from NODE_OPTIONS", () => {
+  vi.stubEnv("NODE_OPTIONS", "--max-old-space-size=48");
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const meter = openMemoryMeter(() => {}, { warn: () => {} } as never, 700 * MIB);
+  onTestFinished(() => meter.close());
+  expect(meter.read().heapLimitBytes).toBe(48 * MIB);
+});
+
+test("the limit of the process is not looked up for each reading, and a changed limit is found later", () => {
+  const limits = [1000, 2000];
+  const memory = new ProcessMemory(() => limits.shift() ?? 0, { warn: () => {} });
+  expect([0, 1, 3_600_000].map((nowMs) => memory.read(nowMs).residentLimitBytes)).toEqual([1000, 1000, 2000]);
 });

@@ -109,3 +109,28 @@ test("a timer's callback does not run in the AsyncLocalStorage context of a call
   storage.run("other", () => shared.at(0, () => {}));
   expect(await context).toBeUndefined();
 });
+
+/** Returns a shared timer that has fired once, so that it tells the timers of the next 250 ms from the later ones. */
+function startAndFire() {
+  const started = start();
+  started.at("first", 10);
+  vi.advanceTimersByTime(10);
+  started.fired.length = 0;
+  return started;
+}
+
+test("a short and a long timer both fire on time after a third one is cancelled", () => {
+  const { at, fired } = startAndFire();
+  at("long", 1000);
+  at("short", 20);
+  at("cancelled", 30).cancel();
+  vi.advanceTimersByTime(2000);
+  expect(fired).toEqual(["short@30", "long@1011"]);
+});
+
+test("a timer with an earlier deadline replaces the Node.js timer, and does not add a second one", () => {
+  const { at } = start();
+  at("late", 40);
+  at("soon", 10);
+  expect(vi.getTimerCount()).toBe(1);
+});

@@ -20,3 +20,10 @@ test("the meter reports the first field as the time that the thread ran, and the
   onTestFinished(() => meter.close());
   expect(use).toEqual({ ranMs: 7185.25, waitedMs: 42.5 });
 });
+
+test("the meter reports the time of this thread exactly if the host has schedstat, and nothing once it is closed", () => {
+  const meter = openThreadMeter();
+  expect(meter.read() !== null).toBe(fs.existsSync("/proc/thread-self/schedstat"));
+  meter.close();
+  expect(meter.read()).toBeNull();
+});
