@@ -67,7 +67,7 @@ const snippetsIn = (...languages: string[]) =>
       .map(({ code }, position) => [`${page.replaceAll("/", "-")}-${position + 1}.ts`, code] as const),
   );
 
-/** Compiles the snippets and the wrong one with the configuration `base` and the options on top, and returns the errors. */
+/** Compiles the snippets and the wrong one, with `options` on top of the configuration `base`. Returns the errors. */
 function errorsOf(snippets: readonly (readonly [string, string])[], base: string, options: object): string[] {
   const folder = temporaryFolder();
   const globals = [

@@ -96,7 +96,7 @@ test.each([
 test.each(PROMPT_COMMANDS)(
   "a scenario file accepts the prompt command $example, unless that command only makes sense on a terminal",
   ({ keyword, example }) => {
-    if (["status", "why", "show", "log", "chaos", "help", "quit"].includes(keyword))
+    if (["status", "why", "show", "log", "keys", "chaos", "help", "quit"].includes(keyword))
       expect(() => actionsOf(example)).toThrow();
     else expect(actionsOf(example)).toHaveLength(1);
   },
