@@ -20,6 +20,25 @@ export interface DeterminismReport<State> {
   readonly results: readonly unknown[];
 }
 
+interface EncodedCommand {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+interface Check {
+  readonly create: () => Machine;
+  readonly commands: readonly EncodedCommand[];
+}
+
+/** The state at the beginning of a run, and the outcome of each command. */
+interface Run {
+  readonly initial: unknown;
+  readonly steps: readonly (EncodedCommand & { readonly result: Uint8Array; readonly state: unknown })[];
+}
+
+/** Makes each synchronous call of the user's code, with the clock of one run. */
+type Enter = <T>(work: () => T) => T;
+
 /** The second run waits this long, so that a clock that is not moved, such as a copy of `Date.now`, changes too. */
 const CLOCK_STEP_MS = 2;
 
@@ -42,25 +61,52 @@ export async function checkDeterminism<Definition extends MachineDefinition>(
   if (!isMachineDefinition(definition)) throw invalidOption("definition", definition, "the result of defineMachine");
   const commands = encodeLog(definition, log);
   const { TypedMachine } = await import("./typed-machine.ts");
+  const check: Check = { create: () => new TypedMachine(definition), commands };
 
-  const replayed = new TypedMachine(definition);
-  const initial = replayed.state;
+  const first = runOnce(check, (work) => work());
+  await new Promise((resolve) => setTimeout(resolve, CLOCK_STEP_MS));
+  const difference = await differenceFrom(first, check, atLaterDate);
+  if (difference !== null && !(await isCausedByReplacedDate(first, check))) throw difference;
+  const { state } = first.steps.at(-1) ?? { state: first.initial };
+  return { state: structuredClone(state) as never, results: first.steps.map(outcomeOf) };
+}
+
+function runOnce({ create, commands }: Check, enter: Enter): Run {
+  const machine = enter(create);
+  const initial = machine.state;
   const steps = commands.map((command, index) => ({
     ...command,
-    result: applied(replayed, command.bytes, index),
-    state: replayed.state,
+    result: enter(() => applied(machine, command.bytes, index)),
+    state: machine.state,
   }));
-  await new Promise((resolve) => setTimeout(resolve, CLOCK_STEP_MS));
+  return { initial, steps };
+}
 
-  const restored = atLaterDate(() => new TypedMachine(definition));
-  compare("initial", "state", initial, restored.state);
+/** Repeats a run, and restores a snapshot before each command. Returns the error for the first difference, or null. */
+async function differenceFrom({ initial, steps }: Run, { create }: Check, enter: Enter): Promise<GraftError | null> {
+  const machine = enter(create);
+  let difference = differenceIn("initial", "state", initial, machine.state);
   for (const [index, { name, bytes, result, state }] of steps.entries()) {
-    await restored.restore(restored.snapshot());
-    const secondResult = atLaterDate(() => applied(restored, bytes, index));
-    compare(`log[${index}] (${name})`, "state", state, restored.state);
-    compare(`log[${index}] (${name})`, "result", comparable(result), comparable(secondResult));
+    if (difference !== null) break;
+    await machine.restore(machine.snapshot());
+    const secondResult = enter(() => applied(machine, bytes, index));
+    const step = `log[${index}] (${name})`;
+    difference =
+      differenceIn(step, "state", state, machine.state) ??
+      differenceIn(step, "result", comparable(result), comparable(secondResult));
   }
-  return { state: structuredClone(replayed.state) as never, results: steps.map(outcomeOf) };
+  return difference;
+}
+
+/**
+ * A library that has kept `Date`, such as one that clones values by their constructor, does not recognize its
+ * replacement. The handler is then deterministic if it repeats with the real `Date`, and if with the replacement it
+ * gives the same at both times.
+ */
+async function isCausedByReplacedDate(first: Run, check: Check): Promise<boolean> {
+  if ((await differenceFrom(first, check, (work) => work())) !== null) return false;
+  const unmoved = runOnce(check, (work) => atLaterDate(work, 0));
+  return (await differenceFrom(unmoved, check, atLaterDate)) === null;
 }
 
 /** Applies a command. If that throws, fails with APPLY_FAILED, the code with which a node would stop. */
@@ -87,7 +133,7 @@ function comparable(bytes: Uint8Array): unknown {
   return result?.ok === true ? result.value : result;
 }
 
-function encodeLog({ commands }: MachineDefinition, log: unknown): { name: string; bytes: Uint8Array }[] {
+function encodeLog({ commands }: MachineDefinition, log: unknown): EncodedCommand[] {
   if (!Array.isArray(log)) throw invalidOption("log", log, "an array of [name, input]");
   return Array.from(log, (entry: unknown, index) => {
     if (!Array.isArray(entry)) throw invalidOption(`log[${index}]`, entry, "[name, input]");
@@ -102,10 +148,10 @@ function encodeLog({ commands }: MachineDefinition, log: unknown): { name: strin
   });
 }
 
-function compare(step: string, name: string, first: unknown, second: unknown): void {
+function differenceIn(step: string, name: string, first: unknown, second: unknown): GraftError | null {
   const path = firstDifference(name, first, second);
-  if (path === null) return;
-  throw new GraftError("NOT_DETERMINISTIC", `two runs of one log differ in ${path} after ${step}`, { step, path });
+  if (path === null) return null;
+  return new GraftError("NOT_DETERMINISTIC", `two runs of one log differ in ${path} after ${step}`, { step, path });
 }
 
 /**

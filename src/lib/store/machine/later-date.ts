@@ -15,10 +15,10 @@ export const REPLAYED_AFTER_MS = Date.UTC(1971, 4, 18, 7, 23, 29, 443);
 let aheadMs = 0;
 
 /**
- * Calls `work` while `Date.now()`, and `Date` without arguments, are ahead by `REPLAYED_AFTER_MS`. It builds on the
- * `Date` that is installed, which may be the fake of a test runner.
+ * Calls `work` while `Date.now()`, and `Date` without arguments, are ahead by `byMs`. It builds on the `Date` that is
+ * installed, which may be the fake of a test runner.
  */
-export function atLaterDate<T>(work: () => T): T {
+export function atLaterDate<T>(work: () => T, byMs: number = REPLAYED_AFTER_MS): T {
   const installed = globalThis.Date;
   // Under `--frozen-intrinsics`, the clock cannot be replaced.
   if (Object.isFrozen(installed)) return work();
@@ -35,7 +35,7 @@ export function atLaterDate<T>(work: () => T): T {
   // A test such as `value.constructor === Date` must give the same answer as outside.
   if (installed.prototype.constructor === installed)
     restorers.push(replaceProperty(installed.prototype, "constructor", later));
-  aheadMs = REPLAYED_AFTER_MS;
+  aheadMs = byMs;
   try {
     return work();
   } finally {

@@ -114,6 +114,28 @@ test("checkDeterminism passes a handler that recognizes a date by its constructo
   expect((await checkDeterminism(cloning, [["read"]])).results).toEqual([true]);
 });
 
+describe("a handler that recognizes a date by a copy of Date, as libraries for cloning do,", () => {
+  const KINDS = new Map<unknown, string>([[Date, "date"]]);
+  const kindOf = (value: object) => KINDS.get(value.constructor) ?? "object";
+  const checkWith = (read: () => unknown) =>
+    checkDeterminism(defineMachine({ initial: () => ({}), commands: { read: () => [kindOf(new Date(5)), read()] } }), [
+      ["read"],
+    ]);
+
+  test("passes, with the results that a node would give", async () => {
+    expect((await checkWith(() => 1)).results).toEqual([["date", 1]]);
+  });
+
+  test("is rejected if it also reads the year", async () => {
+    await expect(checkWith(() => new Date().getFullYear())).rejects.toMatchObject({ code: "NOT_DETERMINISTIC" });
+  });
+
+  test("is rejected if it also reads a variable that only its first call changes", async () => {
+    let calls = 0;
+    await expect(checkWith(() => ++calls === 1)).rejects.toMatchObject({ code: "NOT_DETERMINISTIC" });
+  });
+});
+
 test("the date of the second run differs in every field, at any hour of a cycle of leap years", () => {
   const fieldsOf = (date: Date) => [...date.toISOString().split(/\D/, 7), date.getUTCDay()];
   const alike: string[] = [];
