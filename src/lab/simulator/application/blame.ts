@@ -32,7 +32,12 @@ export function isInterruption(error: unknown, depth = 0): boolean {
 
 /** Jest's failed expectations have no name of their own. */
 export const isAssertion = (error: unknown): boolean =>
-  nameOf(error) === "AssertionError" || propertyOf(error, "matcherResult") !== undefined;
+  nameOf(error) === "AssertionError" ||
+  propertyOf(error, "matcherResult") !== undefined ||
+  // Vitest throws this for the matchers of `expect.extend`.
+  nameOf(propertyOf(error, "constructor")) === "JestExtendError";
+
+export const isProgrammingError = (error: unknown): boolean => PROGRAMMING_ERRORS.test(nameOf(error) ?? "");
 
 /** Returns the failed assertion that the error is or wraps, or undefined. */
 export function assertionIn(error: unknown, depth = 0): unknown {
@@ -44,7 +49,7 @@ export function assertionIn(error: unknown, depth = 0): unknown {
 
 /** Whether the application may have made the error in order to give up, as a retry loop or a circuit breaker does. */
 export const mayBeGivingUp = (error: unknown): boolean =>
-  !(isAssertion(error) || isGraftError(error) || PROGRAMMING_ERRORS.test(nameOf(error) ?? ""));
+  !(isAssertion(error) || isGraftError(error) || isProgrammingError(error));
 
 /**
  * Whether an error that the client drops, because the work's claim is lost or the work is stopping, should fail the

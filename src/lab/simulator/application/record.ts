@@ -6,7 +6,7 @@ import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { LockKind } from "../../../lib/wire/store-messages.ts";
 import type { Rng } from "../../rng.ts";
 import type { SimulatedEnvironment } from "../environment/environment.ts";
-import { assertionIn } from "./blame.ts";
+import { assertionIn, errorLineOf, errorTextOf, isProgrammingError } from "./blame.ts";
 import { digestOf } from "./digest.ts";
 import type { SimulateSettings } from "./options.ts";
 import { type CallOutcome, type FailureReason, isFaultEvent, type StoryEvent } from "./story.ts";
@@ -72,7 +72,7 @@ export class RunRecord {
 
   /**
    * True once time has passed since `check` returned. The run then goes on only for the assertions that `check` has not
-   * awaited, so what else the application does must change neither the verdict nor the report.
+   * awaited, so what else the application does must not change the verdict.
    */
   get isAfterCheck(): boolean {
     return this.checkedAtMs !== null && this.nowMs > this.checkedAtMs;
@@ -138,7 +138,13 @@ export class RunRecord {
 
   /** Ends the run, unless the failure no longer counts. */
   fail(reason: FailureReason, who: string, details: Partial<RunFailure> = {}): void {
-    if (this.failure !== null || (this.isAfterCheck && !countsAfterCheck(who, details.cause))) return;
+    if (this.failure !== null) return;
+    if (this.isAfterCheck && !countsAfterCheck(who, details.cause)) {
+      // Such an error may have come before an assertion, as when a key that should exist is null.
+      if (who === "check" && isProgrammingError(details.cause))
+        this.tally.errorAfterCheck ??= errorLineOf(errorTextOf(details.cause));
+      return;
+    }
     this.tell(who, "fails", { holding: details.holding ?? [] });
     this.failure = { reason, who, ...details };
     this.environment.report("application", reason);

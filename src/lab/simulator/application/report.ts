@@ -34,8 +34,9 @@ export function reportOfTally(tally: Tally, window: FaultWindow, language: Langu
 /** The gravest come first, because only the first lines are printed. */
 function warningsOf(tally: Tally, window: FaultWindow, language: Language): string[] {
   const translate = applicationTranslator(language);
-  const { seeds, faults, calls, wokenDead, work } = tally;
+  const { seeds, faults, calls, wokenDead, work, errorAfterCheck } = tally;
   const warnings = Array.from(tally.hiddenAssertions.values(), (assertion) => hiddenWarning(assertion, language));
+  if (errorAfterCheck !== null) warnings.push(printable(translate("warning.afterCheck", { error: errorAfterCheck })));
   if (wokenDead > 0) warnings.push(translate("warning.wokenDead", { count: wokenDead }));
   for (const fake of tally.unwrappedFakes.values()) warnings.push(unwrappedWarning(fake, language));
   for (const row of work.values()) if (row.struck === 0) warnings.push(warningFor(row, window, language));

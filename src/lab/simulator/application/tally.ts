@@ -59,6 +59,8 @@ export interface Tally {
   readonly noLateRequestsAt: Set<string>;
   /** The first one of each work, by its id. */
   readonly hiddenAssertions: Map<string, HiddenAssertion>;
+  /** The first programming error in code that `check` has not awaited, or null. */
+  errorAfterCheck: string | null;
 }
 
 /** Names may be random, and each seed would then add its own. */
@@ -80,6 +82,7 @@ export const emptyTally = (): Tally => ({
   searchStoppedAt: new Set(),
   noLateRequestsAt: new Set(),
   hiddenAssertions: new Map(),
+  errorAfterCheck: null,
 });
 
 export const workIdOf = ({ kind, name }: WorkName): string => `${kind} ${name}`;
@@ -161,4 +164,5 @@ export function addToTally(sum: Tally, added: Tally): void {
   addMethods(sum.searchStoppedAt, added.searchStoppedAt);
   addMethods(sum.noLateRequestsAt, added.noLateRequestsAt);
   addHiddenAssertions(sum, added.hiddenAssertions.values());
+  sum.errorAfterCheck ??= added.errorAfterCheck;
 }

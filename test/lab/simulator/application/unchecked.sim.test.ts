@@ -9,6 +9,8 @@ import { reportOfTally } from "../../../../src/lab/simulator/application/report.
 import { emptyTally } from "../../../../src/lab/simulator/application/tally.ts";
 import { runApplication } from "../../../../src/lab/simulator/application/workload.ts";
 
+expect.extend({ toBePaid: (state) => ({ pass: state === "paid", message: () => "not paid" }) });
+
 const BRIEF: SimulateOptions = { seeds: 1, replicas: 1, forMs: 0, calmMs: 1500 };
 const run = (create, options?: SimulateOptions) => simulate(create, { ...BRIEF, ...options });
 const write = ({ graft }) => graft.kv.put("a", "open");
@@ -103,6 +105,7 @@ describe("after check has returned", () => {
   test.each([
     ["after a read", ({ graft }) => void graft.kv.get("a").then((entry) => expect(entry.string()).toBe("paid"))],
     ["after 4.9 s", () => later(4900, () => assert.fail("late"))],
+    ["in a matcher of expect.extend", () => later(1000, () => expect("open").toBePaid())],
     ["in a timer", () => void setTimeout(() => assert.fail("late"), 1000)],
     ["inside another error", () => later(1000, () => Promise.any([(async () => assert.fail("late"))()]))],
     [
@@ -116,6 +119,12 @@ describe("after check has returned", () => {
     await expect(runCheck(check)).rejects.toMatchObject(FAILED);
   });
 
+  test("a TypeError that comes before an assertion gets one warning for all seeds", async () => {
+    const check = ({ graft }) => void graft.kv.get("missing").then((entry) => assert.equal(entry.string(), "paid"));
+    const { warnings } = await runCheck(check, { seeds: 2 });
+    expect(warnings).toEqual([expect.stringMatching(/^Code that check has not awaited.*TypeError: .*null/)]);
+  });
+
   test("any error that is thrown before time passes fails the seed", async () => {
     await expect(runCheck(() => void Promise.reject(new Error("not paid")))).rejects.toMatchObject(FAILED);
   });
@@ -123,7 +132,7 @@ describe("after check has returned", () => {
   test.each([
     ["an assertion fails after more than 5 s", () => later(5100, () => assert.fail("too late"))],
     ["an assertion holds", ({ graft }) => void graft.kv.get("a").then((entry) => assert.ok(entry))],
-    ["another error is thrown", ({ graft }) => void graft.kv.get("a").then(() => Promise.reject(new TypeError("a")))],
+    ["another error is thrown", ({ graft }) => void graft.kv.get("a").then(() => Promise.reject(new Error("a")))],
     ["a call stays open", ({ graft }) => void graft.election("a").run(({ signal }) => once(signal, "abort"))],
     ["its code does not repeat", ({ log }) => later(1000 + (Number(process.hrtime()[1]) % 1000), () => log("a"))],
     [
