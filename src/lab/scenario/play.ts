@@ -395,6 +395,19 @@ class Play {
     return { ...operation, node: this.#node(operation.node, view) };
   }
 
+  /** Returns the last answer for each key. A read that fails is repeated, because an outage may end in time. */
+  async #readAll(keys: readonly string[]): Promise<Map<string, ScenarioAnswer | null>> {
+    const deadlineMs = this.#backend.nowMs + AUDIT_MS;
+    const answers = new Map<string, ScenarioAnswer | null>();
+    for (let unread = keys; ; await this.#pass(AUDIT_RETRY_MS)) {
+      const pending = unread.map((key) => this.#send({ type: "read", key, from: null, isStale: false }));
+      const latest = await this.#answerOf(pending, Math.max(0, deadlineMs - this.#backend.nowMs));
+      for (const [at, key] of unread.entries()) answers.set(key, latest[at] ?? answers.get(key) ?? null);
+      unread = unread.filter((key) => answers.get(key)?.type !== "done");
+      if (unread.length === 0 || this.#backend.nowMs + AUDIT_RETRY_MS >= deadlineMs) return answers;
+    }
+  }
+
   /**
    * Checks that no acknowledged write was lost. The clients of `clients N` may still be writing, so their keys need
    * only an answer here. The reads join the backend's history, whose check of linearizability judges their values.
@@ -403,11 +416,9 @@ class Play {
     const ofLoad = new Set(this.#backend.loadKeys());
     const keys = [...new Set([...this.#writes.keys(), ...ofLoad])];
     if (keys.length === 0) this.#unchecked.push({ type: "nothingWritten" });
-    const pending = keys.map((key) => this.#send({ type: "read", key, from: null, isStale: false }));
-    const answers = await this.#answerOf(pending, AUDIT_MS);
+    const answers = await this.#readAll(keys);
     const allowed = this.#writes.allowed();
-    for (const [at, key] of keys.entries()) {
-      const answer = answers[at] ?? null;
+    for (const [key, answer] of answers) {
       if (answer?.type !== "done") throw new Failed({ type: "answer", withinMs: AUDIT_MS, answer });
       if (ofLoad.has(key)) continue;
       const expected = allowed.get(key) ?? [];
@@ -456,6 +467,7 @@ const QUERY_MS = 10_000;
 /** An `expect ... for` that ends with an older answer gets a warning. */
 const SILENT_MS_MAX = 1_000;
 const AUDIT_MS = 30_000;
+const AUDIT_RETRY_MS = 500;
 const RESTART_MS = 10_000;
 
 /**

@@ -171,6 +171,8 @@ export const FALSE_STATEMENTS: readonly string[] = [
   "crash n1 for 2s; expect n1 running within 1s",
   `${LOCKED}; client c, ttl 1s; c locks y; crash c; begin b locks y; wait b waits for y; expect b waits for y for 5s`,
 
+  "client a, ttl 60s; a locks x; crash all; try a unlocks x; a unlocks x",
+  "client a, ttl 60s; a locks x; crash all; begin a unlocks x; wait 2s; a unlocks x",
   "write k = v; crash all; expect no acknowledged write lost",
   "client a; a writes k = v; crash all; expect no acknowledged write lost",
   "clients 3; wait 500ms; clients stop; wipe all; expect no acknowledged write lost",

@@ -88,6 +88,9 @@ test.each([
   'client a; a watches "k"; expect a sees key = nothing',
   "cluster of 1; wait leader; expect n1 votes n1 in term 1",
   "client a; a locks x; crash leader; a unlocks x",
+  "client a, ttl 60s; a locks x; crash all for 12s; a unlocks x within 30s; expect no holder of x",
+  "client a, ttl 60s; a locks x; crash all; a unlocks x fails; restart all; a unlocks x; expect no holder of x",
+  "clients 2; wait 300ms; crash followers for 12s; expect no acknowledged write lost",
 ])("a correct scenario passes without a warning: %s", async (lines) => {
   expect(await play(lines)).toMatchObject({ failure: null, warnings: [] });
 });

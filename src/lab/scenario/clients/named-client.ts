@@ -1,7 +1,8 @@
 /** One named client of a scenario. It performs the calls of its lines, and remembers what it has been told. */
 
+import { persist } from "../../../lib/client/calls/store-access.ts";
 import type { WatchBatch } from "../../../lib/client/watch/watch.ts";
-import { isGraftError } from "../../../lib/errors.ts";
+import { GraftError, isGraftError } from "../../../lib/errors.ts";
 import { onAbort } from "../../../lib/platform/signals.ts";
 import { outcomeOfError } from "../../workload/client-call.ts";
 import type { ClaimWork, HeldClaim, KeyValue, RecordedClient } from "../../workload/clients/recorded-client.ts";
@@ -33,12 +34,14 @@ export class NamedClient {
   readonly recorded: RecordedClient;
   readonly #onBug: (error: unknown) => void;
   readonly #requests = new Map<string, ClaimRequest>();
+  /** The release of the latest request for each claim, if the client has given it up. */
+  readonly #releases = new Map<string, Promise<void>>();
   readonly #claims = new Map<string, LatestClaim>();
   readonly #watched = new Map<string, string>();
   /** The prefixes whose present state a watch has delivered. */
   readonly #prefixes = new Set<string>();
   readonly #seen = new Set<string>();
-  #isKilled = false;
+  readonly #killed = new AbortController();
 
   /** `onBug` receives an exception that is not a GraftError. */
   constructor(recorded: RecordedClient, onBug: (error: unknown) => void) {
@@ -54,7 +57,7 @@ export class NamedClient {
   }
 
   holds(claim: string): boolean {
-    return !this.#isKilled && this.#claims.get(claim)?.state === "held";
+    return !this.#killed.signal.aborted && this.#claims.get(claim)?.state === "held";
   }
 
   hasLost(claim: string): boolean {
@@ -72,7 +75,7 @@ export class NamedClient {
   }
 
   kill(): Promise<void> {
-    this.#isKilled = true;
+    this.#killed.abort(new GraftError("CLIENT_CLOSED", `${this.recorded.name} has crashed`));
     return this.recorded.kill();
   }
 
@@ -109,7 +112,8 @@ export class NamedClient {
       case "campaign":
         return this.#claim(call.claim, answer, (signal, work) => recorded.campaign(call.claim, signal, work));
       case "giveUp":
-        return answer(await this.#giveUp(call.claim));
+        await this.#giveUp(call.claim);
+        return answer(DONE);
       case "put": {
         const options = call.ttlMs === null ? { ephemeral: call.isEphemeral } : { ttlMs: call.ttlMs };
         await recorded.put(call.key, call.value, options, this.#heldClaim(call.under));
@@ -133,6 +137,7 @@ export class NamedClient {
     answer: (answer: ScenarioAnswer) => void,
     request: (signal: AbortSignal, work: ClaimWork) => Promise<void>,
   ): Promise<void> {
+    this.#releases.delete(name);
     const giveUp = new AbortController();
     const work: ClaimWork = async (held) => {
       const latest: LatestClaim = { held, state: "held" };
@@ -149,17 +154,24 @@ export class NamedClient {
     answer(refusedAnswer("ABORTED"));
   }
 
+  /** Resolves once the claim is released. A repeated call waits for the same release. */
+  async #giveUp(name: string): Promise<void> {
+    const request = this.#requests.get(name);
+    if (request?.giveUp.signal.aborted === false) this.#releases.set(name, this.#release(name, request));
+    await this.#releases.get(name);
+  }
+
   /**
    * A release never rejects. If the cluster does not answer, it resolves when its call times out, and goes on in the
-   * background. Only its duration shows that.
+   * background. Only its duration shows that. A query then tells when it is done, because it follows the release.
    */
-  async #giveUp(name: string): Promise<ScenarioAnswer> {
-    const { clock } = this.recorded.process;
-    const deadlineMs = clock.nowMs() + NAMED_CALL_TIMEOUT_MS;
-    const request = this.#requests.get(name);
-    request?.giveUp.abort();
-    await request?.over;
-    return clock.nowMs() < deadlineMs ? DONE : { type: "unknown", code: "UNCERTAIN" };
+  async #release(name: string, { giveUp, over }: ClaimRequest): Promise<void> {
+    const { graft, process } = this.recorded;
+    const deadlineMs = process.clock.nowMs() + NAMED_CALL_TIMEOUT_MS;
+    giveUp.abort();
+    await over;
+    if (process.clock.nowMs() < deadlineMs) return;
+    await persist(() => graft.locks.query({ prefix: name }), process.clock, this.#killed.signal);
   }
 
   #heldClaim(name: string | null): HeldClaim | null {
