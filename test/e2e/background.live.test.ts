@@ -1,5 +1,6 @@
-/** The built `graft cluster` as a job of a shell, on a real terminal. */
+/** The built `graft cluster` and `graft status --watch` as jobs of a shell, on a real terminal. */
 import { spawn } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { withoutSequences } from "../cli/fake-terminal.ts";
 import { freePort } from "../support/free-port.ts";
@@ -51,7 +52,8 @@ async function startJob(suffix: string) {
     type("quit\r");
     await expect.poll(() => isRunning(pid)).toBe(false);
   };
-  return { pid, type, shows, expectToServe, expectPromptAfterFg };
+  const numberAfter = (label: string): number => Number(new RegExp(`${label}(\\d+)`).exec(screen)?.[1]);
+  return { pid, port, type, shows, numberAfter, expectToServe, expectPromptAfterFg };
 }
 
 describe.skipIf(!hasTerminal)("graft cluster as a shell job (skipped without `script`)", { timeout: 90_000 }, () => {
@@ -85,3 +87,19 @@ describe.skipIf(!hasTerminal)("graft cluster as a shell job (skipped without `sc
     await job.shows("code=0");
   });
 });
+
+test.skipIf(!hasTerminal)(
+  "a SIGTSTP for status --watch alone does not stop the script that has started it (skipped without `script`)",
+  async () => {
+    const job = await startJob("&");
+    const watch = `${process.execPath} ${GRAFT} status --watch --nats 127.0.0.1:${job.port}`;
+    job.type(`sh -c '${watch} & echo script=$$ watch=$!; wait'\n`);
+    await job.shows(/watch=\d+\s[\s\S]*ready/);
+    const [scriptPid, watchPid] = ["script=", "watch="].map(job.numberAfter);
+    onTestFinished(() => void process.kill(watchPid, "SIGKILL"));
+    const stateOf = (pid: number) => readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1];
+    process.kill(watchPid, "SIGTSTP");
+    await expect.poll(() => stateOf(watchPid)).toMatch(/^T/);
+    expect(stateOf(scriptPid)).toMatch(/^S/);
+  },
+);

@@ -157,9 +157,14 @@ export async function exitWith(exitCode: number): Promise<never> {
  * Does what a terminal does for Ctrl-Z: stops the whole foreground process group, including npm and its shell, so that
  * the user's shell returns. If there is no shell to return to, the kernel discards the signal.
  */
-export function suspendGroup(): void {
+export const suspendGroup = (): void => suspend(0);
+
+/** Takes the default action of a SIGTSTP that a listener has caught. It may have been meant for this process alone. */
+export const suspendSelf = (): void => suspend(process.pid);
+
+function suspend(pid: number): void {
   const listeners = process.listeners("SIGTSTP");
   process.removeAllListeners("SIGTSTP");
-  process.kill(0, "SIGTSTP");
+  process.kill(pid, "SIGTSTP");
   for (const listener of listeners) process.on("SIGTSTP", listener);
 }

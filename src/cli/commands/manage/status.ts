@@ -16,7 +16,7 @@ import { switchFlag } from "../../args/flags.ts";
 import type { JobEnvironment, WallClockSource } from "../../environment.ts";
 import { type ExitCode, reportFailure } from "../../framework/command.ts";
 import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
-import { suspendGroup, thisProcess } from "../../framework/this-process.ts";
+import { suspendSelf, thisProcess } from "../../framework/this-process.ts";
 import { isInBackground } from "../../inherited/background.ts";
 import { fitLines } from "../../terminal/fit-lines.ts";
 import { canMoveCursor } from "../../terminal/guarded-output.ts";
@@ -67,7 +67,7 @@ export const STATUS_COMMAND = defineCommand<StatusSettings, StatusEnvironment>({
   processEnvironment: () => ({
     ...thisProcess,
     isInBackground,
-    suspend: suspendGroup,
+    suspend: suspendSelf,
     async connect({ nats: servers, security, name: cluster, timeoutMs }) {
       const channel = await openOperatorChannel({ ...security, servers, cluster, name: "graft-status" });
       return { status: () => requestStatusWithJobs(channel, timeoutMs), close: () => channel.close() };
@@ -77,9 +77,9 @@ export const STATUS_COMMAND = defineCommand<StatusSettings, StatusEnvironment>({
 
 const exitCodeOf = ({ state }: ClusterStatus): ExitCode => (state === "healthy" ? 0 : 3);
 
-/** A pipe gets whole numbers, however long they are. */
+/** A pipe and a dumb terminal get whole numbers, however long they are. */
 const linesOf = ({ language, stdout }: CommandRun, status: ClusterStatus): string[] =>
-  statusLines(status, language, stdout.isTTY ? terminalSize(stdout).columns : Number.POSITIVE_INFINITY);
+  statusLines(status, language, canMoveCursor(stdout) ? terminalSize(stdout).columns : Number.POSITIVE_INFINITY);
 
 async function showOnce(run: CommandRun, source: StatusSource): Promise<ExitCode> {
   const status = await source.status();

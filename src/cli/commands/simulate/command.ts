@@ -21,6 +21,7 @@ import type { CommandEnvironment } from "../../environment.ts";
 import type { ExitCode } from "../../framework/command.ts";
 import { type CommandRun, defineCommand, type TypedCommand } from "../../framework/define-command.ts";
 import { stopSignal, thisProcess } from "../../framework/this-process.ts";
+import { canMoveCursor } from "../../terminal/guarded-output.ts";
 import {
   numberFlag,
   optionalNumber,
@@ -164,14 +165,14 @@ async function runAll(
     threads: threads ?? cores,
     isTimeOver: () => isStopped() || nowMs() >= untilMs,
     onProgress: (done, simulatedMs) => {
-      if (!stderr.isTTY) return;
+      if (!canMoveCursor(stderr)) return;
       const spentMs = nowMs() - startedMs;
       const fraction = Math.min(1, Math.max(done / seeds, limitMs === null ? 0 : spentMs / limitMs));
       const rates = { seeds: done, rate: perSecond(done, spentMs), hours: hours(simulatedMs) };
       stderr.write(`\r${bar(fraction)} ${translate("simulate.progress", rates)}`);
     },
   });
-  if (stderr.isTTY) stderr.write("\n");
+  if (canMoveCursor(stderr)) stderr.write("\n");
   const { failed } = campaign;
   if (failed !== null) {
     stderr.write(`${seedFailureText(failed, settings, translate, program)}\n`);

@@ -12,9 +12,11 @@ import {
   seedOptions,
   shrink,
 } from "../../../lab/simulator/search/shrink.ts";
+import type { Output } from "../../environment.ts";
+import { canMoveCursor } from "../../terminal/guarded-output.ts";
 
 export interface ShrinkReportEnvironment {
-  readonly stderr: { write(text: string): unknown; readonly isTTY?: boolean };
+  readonly stderr: Output;
   readonly translate: Translate;
   /** How the replay command calls the simulator. */
   readonly program: string;
@@ -31,11 +33,11 @@ export async function shrinkAndReport(
   failing: { readonly seed: number; readonly nodes: number | null; readonly profile?: string | null },
 ): Promise<void> {
   const onRun = (runs: number): void => {
-    if (stderr.isTTY === true) stderr.write(`\r  ${translate("shrink.progress", { runs })}`);
+    if (canMoveCursor(stderr)) stderr.write(`\r  ${translate("shrink.progress", { runs })}`);
   };
   const run = { ...failing, profile: failing.profile ?? null };
   const shrunk = await shrink(run, { runsMax: RUNS_MAX, isStopped, onRun });
-  if (stderr.isTTY === true) stderr.write("\n");
+  if (canMoveCursor(stderr)) stderr.write("\n");
   if (shrunk === null) return void stderr.write(`  ${translate("shrink.notReproduced")}\n`);
   if (isStopped()) stderr.write(`  ${translate("shrink.stopped", { options: `${seedOptions(run)} --seeds 1` })}\n`);
   const lines: string[] = [];

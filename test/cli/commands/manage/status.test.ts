@@ -57,6 +57,7 @@ test("a restored cluster's table has the last digits if it is too wide for the t
   const terminal = { terminal: { columns: 80, rows: 24 } };
   expect(await leaderRow(terminal, joining)).toMatch(/ …3014 +…012032 /);
   expect(await leaderRow(terminal, level)).toMatch(/ 1799075533014 +1799075533012032 /);
+  expect(await leaderRow({ ...terminal, env: { TERM: "dumb" } }, joining)).toMatch(/ 1799075533014 /);
   expect(await leaderRow({}, joining)).toMatch(/ 1799075533014 +1799075533012032 /);
 });
 

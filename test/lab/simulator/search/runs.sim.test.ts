@@ -127,6 +127,13 @@ describe("the simulate command", () => {
     expect(requested.out.join("")).toMatch(/seeds a second: .* times real time, .* times on each core/);
   });
 
+  test("draws no progress bar on a dumb terminal", async () => {
+    const requested = setup("--seeds", "1", "--threads", "1");
+    const stderr = { ...requested.stderr, isTTY: true };
+    expect(await runSimulateCommand({ ...requested, stderr, env: { TERM: "dumb" } })).toBe(0);
+    expect(requested.errors).toEqual([]);
+  });
+
   test("writes a trace of one seed", async () => {
     const requested = setup("--seed", "3", "--trace", "t.txt");
     expect(await runSimulateCommand(requested)).toBe(0);
