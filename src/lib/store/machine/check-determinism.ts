@@ -39,6 +39,12 @@ interface Run {
 /** Makes each synchronous call of the user's code, with the clock of one run. */
 type Enter = <T>(work: () => T) => T;
 
+const withRealDate: Enter = (work) => work();
+const withUnmovedDate: Enter = (work) => atLaterDate(work, 0);
+
+/** A handler that flips a coin could pass one round of `isCausedByReplacedDate` by chance. */
+const CONFIRMING_ROUNDS = 3;
+
 /** The second run waits this long, so that a clock that is not moved, such as a copy of `Date.now`, changes too. */
 const CLOCK_STEP_MS = 2;
 
@@ -63,7 +69,7 @@ export async function checkDeterminism<Definition extends MachineDefinition>(
   const { TypedMachine } = await import("./typed-machine.ts");
   const check: Check = { create: () => new TypedMachine(definition), commands };
 
-  const first = runOnce(check, (work) => work());
+  const first = runOnce(check, withRealDate);
   await new Promise((resolve) => setTimeout(resolve, CLOCK_STEP_MS));
   const difference = await differenceFrom(first, check, atLaterDate);
   if (difference !== null && !(await isCausedByReplacedDate(first, check))) throw difference;
@@ -100,13 +106,17 @@ async function differenceFrom({ initial, steps }: Run, { create }: Check, enter:
 
 /**
  * A library that has kept `Date`, such as one that clones values by their constructor, does not recognize its
- * replacement. The handler is then deterministic if it repeats with the real `Date`, and if with the replacement it
- * gives the same at both times.
+ * replacement. That is the cause of a difference if the run repeats with the real `Date`, differs with a replacement
+ * that tells the true time, and does not change when the time of the replacement is moved.
  */
 async function isCausedByReplacedDate(first: Run, check: Check): Promise<boolean> {
-  if ((await differenceFrom(first, check, (work) => work())) !== null) return false;
-  const unmoved = runOnce(check, (work) => atLaterDate(work, 0));
-  return (await differenceFrom(unmoved, check, atLaterDate)) === null;
+  const repeats = async (run: Run, enter: Enter): Promise<boolean> =>
+    (await differenceFrom(run, check, enter)) === null;
+  for (let round = 0; round < CONFIRMING_ROUNDS; round++) {
+    if (!(await repeats(first, withRealDate)) || (await repeats(first, withUnmovedDate))) return false;
+    if (!(await repeats(runOnce(check, withUnmovedDate), atLaterDate))) return false;
+  }
+  return true;
 }
 
 /** Applies a command. If that throws, fails with APPLY_FAILED, the code with which a node would stop. */

@@ -136,6 +136,15 @@ describe("a handler that recognizes a date by a copy of Date, as libraries for c
   });
 });
 
+test.each([
+  ["with the real Date and with its replacement", "HT HH"],
+  ["as if the replaced Date were the cause, but only once", "HT HTTT T"],
+])("a handler that has flipped a coin differently is rejected although its next flips agree %s", async (_, sides) => {
+  const flips = [...sides.replaceAll(" ", "")];
+  const coin = defineMachine({ initial: () => ({}), commands: { flip: () => flips.shift() ?? "H" } });
+  await expect(checkDeterminism(coin, [["flip"]])).rejects.toMatchObject({ code: "NOT_DETERMINISTIC" });
+});
+
 test("the date of the second run differs in every field, at any hour of a cycle of leap years", () => {
   const fieldsOf = (date: Date) => [...date.toISOString().split(/\D/, 7), date.getUTCDay()];
   const alike: string[] = [];
