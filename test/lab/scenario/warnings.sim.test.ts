@@ -90,6 +90,8 @@ test.each([
   "client a; a locks x; crash leader; a unlocks x",
   "client a, ttl 60s; a locks x; crash all for 12s; a unlocks x within 30s; expect no holder of x",
   "client a, ttl 60s; a locks x; crash all; a unlocks x fails; restart all; a unlocks x; expect no holder of x",
+  "client a, ttl 60s; a locks x; disconnect a for 12s; a unlocks x within 30s; expect no holder of x",
+  "client a, ttl 60s; client b; a campaigns for x; begin b campaigns for x; disconnect a for 12s; a resigns from x within 30s; crash a; wait b holds x within 1s",
   "clients 2; wait 300ms; crash followers for 12s; expect no acknowledged write lost",
 ])("a correct scenario passes without a warning: %s", async (lines) => {
   expect(await play(lines)).toMatchObject({ failure: null, warnings: [] });

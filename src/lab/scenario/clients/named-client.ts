@@ -3,7 +3,7 @@
 import { persist } from "../../../lib/client/calls/store-access.ts";
 import type { WatchBatch } from "../../../lib/client/watch/watch.ts";
 import { GraftError, isGraftError } from "../../../lib/errors.ts";
-import { onAbort } from "../../../lib/platform/signals.ts";
+import { abortablePause, onAbort } from "../../../lib/platform/signals.ts";
 import { outcomeOfError } from "../../workload/client-call.ts";
 import type { ClaimWork, HeldClaim, KeyValue, RecordedClient } from "../../workload/clients/recorded-client.ts";
 import { DONE, refusedAnswer, type ScenarioAnswer, UnsupportedAction } from "../backend.ts";
@@ -11,6 +11,7 @@ import type { ClientCall, ExpectedChange } from "../language/client-syntax.ts";
 import { answerOf } from "../node-call.ts";
 
 export const NAMED_CALL_TIMEOUT_MS = 9_000;
+const RELEASE_POLL_MS = 50;
 
 /** A request for a lock, or a campaign. */
 interface ClaimRequest {
@@ -163,15 +164,24 @@ export class NamedClient {
 
   /**
    * A release never rejects. If the cluster does not answer, it resolves when its call times out, and goes on in the
-   * background. Only its duration shows that. A query then tells when it is done, because it follows the release.
+   * background. Only its duration shows that. The cluster is then asked until it no longer lists the claim, or until
+   * the client requests the claim again.
    */
   async #release(name: string, { giveUp, over }: ClaimRequest): Promise<void> {
-    const { graft, process } = this.recorded;
-    const deadlineMs = process.clock.nowMs() + NAMED_CALL_TIMEOUT_MS;
+    const { clock } = this.recorded.process;
+    const { signal } = this.#killed;
+    const deadlineMs = clock.nowMs() + NAMED_CALL_TIMEOUT_MS;
     giveUp.abort();
     await over;
-    if (process.clock.nowMs() < deadlineMs) return;
-    await persist(() => graft.locks.query({ prefix: name }), process.clock, this.#killed.signal);
+    if (clock.nowMs() < deadlineMs) return;
+    while (!this.#requests.has(name) && (await persist(() => this.#isListedAsHolder(name), clock, signal)))
+      await abortablePause(clock, RELEASE_POLL_MS, signal);
+  }
+
+  async #isListedAsHolder(claim: string): Promise<boolean> {
+    const { graft, name } = this.recorded;
+    const queues = await Promise.all([graft.locks.queues("lock", claim), graft.locks.queues("election", claim)]);
+    return queues.flat().some((queue) => queue.name === claim && queue.holders.some(({ client }) => client === name));
   }
 
   #heldClaim(name: string | null): HeldClaim | null {
