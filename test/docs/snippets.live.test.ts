@@ -40,7 +40,9 @@ const VARIABLES = {
 /** These names stand for the reader's own code. */
 const PLACEHOLDERS =
   `applyAll callVendor charge db handle listener migrate nextJob nextMail onLeaderChange pay refreshCache replaceAll
-  route send sendInvoices sendMails sendNextInvoice sendNextMail sendReport serve showLeaderBadge sweep`.split(/\s+/);
+  route sellTea send sendInvoices sendMails sendNextInvoice sendNextMail sendReport serve showLeaderBadge sweep`.split(
+    /\s+/,
+  );
 
 /** The examples of the API reference name these types without importing them. */
 const TYPES = ["NatsSource", "NodeHandle", "PositionHooks", "Timing"];

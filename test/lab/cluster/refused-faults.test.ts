@@ -47,7 +47,7 @@ test("the refusal of an isolation does not count the isolated node as the one th
   const shortage = shortageOf({ nodes: ["n1", "n2", "n3"], running: ["n1", "n3"], faults: [ISOLATE] });
   expect(shortage && breaksQuorum(ISOLATE, shortage)).toMatchObject({
     code: "FAULT_BREAKS_QUORUM",
-    message: "isolate n1 would leave no two nodes working together, where the quorum is 2: refused unless forced",
+    message: "isolate n1 would leave no two nodes working together, where 2 are needed: refused unless forced",
     values: { fault: "isolate n1", left: "n3", needed: 2 },
   });
 });

@@ -11,7 +11,8 @@ export function breaksQuorum(fault: Fault<NodeId>, shortage: QuorumShortage): Gr
   const count = together.length;
   const left = count === 0 ? "no node" : together.join(", ");
   const [reason, remains] = remainderOf(shortage);
-  const message = `${what} would leave ${remains}, where the quorum is ${needed}: refused unless forced`;
+  const need = `${needed} ${needed === 1 ? "is" : "are"} needed`;
+  const message = `${what} would leave ${remains}, where ${need}: refused unless forced`;
   return new GraftError("FAULT_BREAKS_QUORUM", message, { fault: what, left, needed, count, reason });
 }
 
