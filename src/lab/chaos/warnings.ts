@@ -6,7 +6,7 @@ const WARNINGS = ["chaos.noFault", "chaos.noOperation"] as const;
 const english = translatorFor("en");
 
 export interface ChaosActivity {
-  /** Whether any fault was in effect before the recovery, whoever injected it. */
+  /** Whether any fault was in effect before the recovery, including one that the user injected. */
   readonly hadFault: boolean;
   readonly clients: number;
   readonly operations: number;

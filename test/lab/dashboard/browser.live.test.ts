@@ -2,12 +2,12 @@
  * Uses every control and every guided demo (a "story") of the dashboard in Chromium, and compares what the page shows
  * with the cluster's API. Each test has its own cluster and its own page.
  */
+
 import { once } from "node:events";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { CHROMIUM, launchChromium } from "../../../scripts/chromium.mjs";
 import { startDashboardCluster } from "../../../scripts/dashboard-cluster.mjs";
-import { openDashboard } from "../../../src/lab/dashboard/server.ts";
 import { connect } from "../../../src/lib/client/connect.ts";
 import type { Graft } from "../../../src/lib/client/graft.ts";
 import { connectOperator } from "../../../src/lib/operations/manage/operator.ts";
@@ -17,6 +17,7 @@ import { Running } from "../../e2e/run-cluster.ts";
 import { storedRun, storedState } from "../../lib/operations/jobs/records.ts";
 import { STEADY_FACTOR, STEADY_FLAGS } from "../../support/live-cluster.ts";
 import { expectAccessible } from "./accessibility.ts";
+import { serveGreeting } from "./scripted-page.ts";
 
 const MARKUP = '<img src=x onerror="document.title=1">';
 
@@ -464,18 +465,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
     });
 
     test("the page reports a wrong secret in its URL and a silent server, and connects when the URL is corrected", async () => {
-      const ignore = (): void => {};
-      const server = await openDashboard({
-        port: 0,
-        language: "en",
-        labels: {},
-        onWatched: ignore,
-        onTraced: ignore,
-        onCommand: ignore,
-        onAction: ignore,
-        greeting: () => [{ type: "trace", nowMs: 1, records: [], entries: [] }],
-      });
-      onTestFinished(() => server.close());
+      const server = await serveGreeting(() => [{ type: "trace", nowMs: 1, records: [], entries: [] }]);
       const other = await open(`${server.url}0`);
       await shows("#notices", other).toContain("lacks its secret");
       await other.evaluate(`location.href = "${server.url}"`);

@@ -48,8 +48,12 @@ export const leadership = (term: number, fields: object) => ({
   ...fields,
 });
 
-/** Returns the address of a server that runs until the test ends. */
-export async function serveMessages(messages: readonly object[]): Promise<string> {
+/** Returns the address of a server that sends the description of a cluster, and then the messages. */
+export const serveMessages = async (messages: readonly object[]): Promise<string> =>
+  (await serveGreeting(() => [ABOUT, trace(), ...messages] as PageMessage[])).url;
+
+/** Returns a server that runs until the test ends. */
+export async function serveGreeting(greeting: () => PageMessage[]) {
   const ignore = (): void => {};
   const server = await openDashboard({
     port: 0,
@@ -59,8 +63,8 @@ export async function serveMessages(messages: readonly object[]): Promise<string
     onTraced: ignore,
     onCommand: ignore,
     onAction: ignore,
-    greeting: () => [ABOUT, trace(), ...messages] as PageMessage[],
+    greeting,
   });
   onTestFinished(() => server.close());
-  return server.url;
+  return server;
 }
