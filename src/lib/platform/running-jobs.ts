@@ -7,6 +7,7 @@
 import { reasonOf } from "../errors.ts";
 import { awaitersAmong, type FrameName, newFrameName } from "./call-chain.ts";
 import { emitWarning } from "./stderr.ts";
+import { thrownText } from "./thrown-text.ts";
 
 export interface RunningJob {
   readonly frame: FrameName;
@@ -38,4 +39,4 @@ export async function closedForCaller(closed: Promise<void>, jobs: readonly Runn
  * `the schedule "report"`.
  */
 export const workFailure = (claim: string, cause: unknown): Error =>
-  Object.assign(new DOMException(`the work of ${claim} threw: ${reasonOf(cause)}`, "AbortError"), { cause });
+  Object.assign(new DOMException(`the work of ${claim} threw: ${thrownText(cause)}`, "AbortError"), { cause });

@@ -1,7 +1,8 @@
 /** Sorts an application's errors into those that a fault explains and those that show a mistake. */
 import { stripVTControlCharacters } from "node:util";
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
-import { aggregatedErrorsOf, isGraftError, propertyOf, reasonOf, textPropertyOf } from "../../../lib/errors.ts";
+import { aggregatedErrorsOf, isGraftError, propertyOf, textPropertyOf } from "../../../lib/errors.ts";
+import { thrownText } from "../../../lib/platform/thrown-text.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
 
 /** The names with which Node and HTTP libraries reject a call that was aborted or has timed out. */
@@ -15,7 +16,7 @@ const nameOf = (error: unknown): string | undefined => textPropertyOf(error, "na
 export const errorNameOf = (error: unknown): string => (isGraftError(error) ? error.code : String(nameOf(error)));
 
 export const errorTextOf = (error: unknown): string =>
-  nameOf(error) === undefined ? reasonOf(error) : `${errorNameOf(error)}: ${reasonOf(error)}`;
+  nameOf(error) === undefined ? thrownText(error) : `${errorNameOf(error)}: ${thrownText(error)}`;
 
 /** Returns an error's message as one short line. That of a failed assertion often holds a colored diff. */
 export const errorLineOf = (message: string): string =>

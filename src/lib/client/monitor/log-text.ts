@@ -1,6 +1,7 @@
 /** Turns errors and log lines into plain text, for records and for an application that has no logger. */
 import { aggregatedErrorsOf, isInstanceOf, propertyOf, reasonOf, textPropertyOf } from "../../errors.ts";
 import { emitWarning } from "../../platform/stderr.ts";
+import { thrownText } from "../../platform/thrown-text.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 
 const ERROR_CHARACTERS_MAX = 500;
@@ -15,15 +16,12 @@ export function errorText(error: unknown): string {
   for (const link of chain)
     for (const next of [propertyOf(link, "cause"), ...aggregatedErrorsOf(link)])
       if (next !== undefined && next !== null && chain.size <= CAUSES_MAX) chain.add(next);
-  const messages = [...chain].map(messageOf).filter((message) => message !== "");
+  const messages = [...chain].map(thrownText).filter((message) => message !== "");
   const whole = messages.join(": ");
   if (whole.length <= ERROR_CHARACTERS_MAX) return whole;
   const share = (ERROR_CHARACTERS_MAX + 2) / messages.length - 2;
   return messages.map((message) => message.slice(0, share)).join(": ");
 }
-
-/** Some libraries throw a plain object with a `message`. */
-const messageOf = (thrown: unknown): string => textPropertyOf(thrown, "message") ?? reasonOf(thrown);
 
 /** Makes one line of the arguments of a logger. The `reason` beside an error only repeats its text, and is left out. */
 export function logText({ err, ...values }: { readonly err?: unknown }, message: string): string {

@@ -28,6 +28,18 @@ test.each([
   expect(lines.map((line) => JSON.parse(line))).toMatchObject([{ cluster: "zy", reason, message: "failed" }]);
 });
 
+test.each([
+  ["an object without a message", { status: 503, body: "busy" }, "{ status: 503, body: 'busy' }"],
+  [
+    "an object that holds a request",
+    { status: 401, request: { token: "s3cret" } },
+    "{ status: 401, request: [Object] }",
+  ],
+  ["a list of objects", [{ field: "name" }], "[ { field: 'name' } ]"],
+  ["an error whose cause has no message", new Error("down", { cause: { status: 503 } }), "down: { status: 503 }"],
+  ["an object with a text of its own", { toString: () => "HTTP 503" }, "HTTP 503"],
+])("the text of %s says what was thrown", (_, thrown, text) => expect(errorText(thrown)).toBe(text));
+
 test("pino prints the same err as when the application logs the error itself", () => {
   const lines: { err: unknown }[] = [];
   const logger = pino({}, { write: (line) => void lines.push(JSON.parse(line)) });
