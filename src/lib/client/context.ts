@@ -4,6 +4,7 @@ import { clientClosed } from "../errors.ts";
 import type { Latch } from "../platform/latch.ts";
 import { onAbort, sharedController } from "../platform/signals.ts";
 import type { Clock } from "../raft/ports/clock.ts";
+import { FinishingWork } from "./calls/finishing-work.ts";
 import { StoreAccess } from "./calls/store-access.ts";
 import { ClientLease } from "./claims/lease.ts";
 import { LeaseTtl, type TtlSettings } from "./claims/lease-ttl.ts";
@@ -31,6 +32,7 @@ export class ClientContext {
   readonly reader: Pick<KvClient, "get" | "list">;
   readonly clock: Clock;
   readonly monitor: ClientMonitor;
+  readonly finishing: FinishingWork;
   readonly tracer: CallTracer;
   readonly versions: VersionAdapter;
   /**
@@ -57,7 +59,8 @@ export class ClientContext {
   ) {
     this.cluster = settings.cluster;
     this.monitor = settings.monitor;
-    this.tracer = new CallTracer(settings.cluster, settings.monitor, clock);
+    this.finishing = new FinishingWork(this.closing);
+    this.tracer = new CallTracer(settings.cluster, settings.monitor, clock, this.finishing);
     const store = new StoreAccess(client, clock, () => this.monitor.receivesPushes);
     this.store = store;
     this.reader = new KvClient(storeClientOf(client));

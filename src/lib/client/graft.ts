@@ -127,8 +127,8 @@ export class Graft {
   /**
    * Lets one of all callers run `work` for this name. The others wait until it is complete, and get `ran: false`. If
    * the work throws or its process dies, the next caller runs it, so it runs at least once.
-   * @throws what `work` throws; GraftError LOCK_LOST if the claim was lost before the completion was recorded; the
-   * errors of `locks.request`
+   * @throws what `work` throws; GraftError LOCK_LOST if the claim was lost before the completion was recorded;
+   * CLIENT_CLOSED if `close` has interrupted the work; the errors of `locks.request`
    * @example
    * const { ran } = await graft.once("report/2026-12-26", sendReport, { keepMs: 86_400_000 });
    */
@@ -226,8 +226,9 @@ export class Graft {
 
   /**
    * Ends all waiting, aborts all work but ticks and `once`, waits for the work (at most `drainMs`, by default 10 s),
-   * releases all claims and ephemeral keys at once, and closes the connection. Work that awaits this keeps its claim,
-   * and continues when all other work has returned. May be called more than once.
+   * releases all claims and ephemeral keys at once, and closes the connection. A tick or a `once` that awaits something
+   * which this ends or refuses is aborted too, and runs again. Work that awaits this keeps its claim, and continues
+   * when all other work has returned. May be called more than once.
    * @throws GraftError INVALID_OPTION, and the client stays open
    * @example
    * for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());

@@ -1,6 +1,6 @@
 /**
  * Finds out which running work waits for the current code. A drain needs that, because work that awaits `close()` would
- * otherwise wait for itself.
+ * otherwise wait for itself, and because work that awaits a call which `close` ends must not count as complete.
  *
  * The answer comes from the engine's asynchronous stack trace, which lists the functions that have called or await
  * the current one. AsyncLocalStorage answers another question: it also names the work in every listener, timer and
@@ -42,6 +42,13 @@ export async function awaitersAmong<Work extends { readonly frame: FrameName }>(
   await null;
   // An async function that has returned a promise needs one more microtask to attach itself to that promise.
   await null;
+  return callersAmong(all);
+}
+
+/** Returns those of `running` that have called the current function, or that await its caller. */
+export function callersAmong<Work extends { readonly frame: FrameName }>(running: Iterable<Work>): Work[] {
+  const all = [...running];
+  if (all.length === 0) return all;
   const names = new Set(stackTrace().match(new RegExp(`${PREFIX}\\d+`, "g")));
   return all.filter(({ frame }) => names.has(frame));
 }

@@ -80,7 +80,7 @@ export class Election {
       const value = new Uint8Array(checkedValue(given.value ?? "", CLAIM_VALUE_BYTES_MAX));
       const drainMs = checkedDrainMs(given.drainMs);
       const request = { kind: LockKind.ELECTION, name: this.name, value };
-      const { store, clock, closing } = this.#context;
+      const { store, clock, closing, finishing } = this.#context;
       closing.throwIfAborted();
       this.#context.monitor.hasEndlessCall = true;
       const { signal: stop, unlink } = linkSignals(checkedSignal(given.signal), closing);
@@ -103,6 +103,7 @@ export class Election {
           }
           if (clock.nowMs() < nextMs) await abortablePause(clock, nextMs - clock.nowMs(), stop);
         }
+        if (finishing.isAbortedByClose(stop)) await finishing.interruptAwaiters();
       } finally {
         unlink();
       }
@@ -122,7 +123,8 @@ export class Election {
 
   async *#observe(left: AbortSignal, options?: CallOptions): AsyncGenerator<ElectionLeader | null, void> {
     const given = checkedOptions("options", options, ["signal"]);
-    const { signal, unlink } = linkSignals(checkedSignal(given.signal), this.#context.closing, left);
+    const { closing, finishing } = this.#context;
+    const { signal, unlink } = linkSignals(checkedSignal(given.signal), closing, left);
     this.#context.monitor.hasEndlessCall = true;
     try {
       for await (const leader of leadersOf(this.name, this.#context.store, signal))
@@ -133,6 +135,7 @@ export class Election {
         };
     } catch (error) {
       if (!signal.aborted) throw error;
+      if (finishing.isAbortedByClose(signal)) await finishing.interruptAwaiters();
     } finally {
       unlink();
     }

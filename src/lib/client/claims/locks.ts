@@ -16,7 +16,7 @@ import {
   type LockRequest,
   modeOfLimit,
 } from "./lock-arguments.ts";
-import type { Grant, WorkRunner } from "./work.ts";
+import type { Grant, RunningWork, WorkRunner } from "./work.ts";
 
 /** What the callback of `Locks.request` receives. */
 export interface LockGrant extends Grant {
@@ -105,11 +105,13 @@ export class Locks {
       const work = callback as CallbackIfAvailable<T>;
       const claim = await acquire(this.#context, request.claim, this.#context.closing, request.signal);
       if (claim === null) return work(null);
+      const running = this.#start(claim, request, work);
       let result: T;
       try {
-        result = await this.#run(claim, request, work);
+        result = await running.result;
       } finally {
         await claim.release();
+        if (running.mayHaveStoppedEarly) await this.#context.finishing.interruptAwaiters();
       }
       if (claim.loss !== null) throw claim.loss;
       return result;
@@ -139,13 +141,15 @@ export class Locks {
           new Promise((finish) => {
             const release = (): Promise<void> =>
               this.#context.tracer.call("locks.release", name, async () => {
+                // No work awaits a held lock, so the work that has used it is known only at its release.
+                if (running.mayHaveStoppedEarly) this.#context.finishing.interruptCallers();
                 finish();
                 await claim.release();
                 Object.assign(grant, { wasLost: claim.loss !== null });
               });
             handOver(Object.assign(grant, { release, [Symbol.asyncDispose]: release }));
           });
-        void this.#run(claim, request, holdUntilReleased);
+        const running = this.#start(claim, request, holdUntilReleased);
       });
     });
   }
@@ -185,9 +189,9 @@ export class Locks {
     return all;
   }
 
-  #run<T>(claim: ClientClaim, { names, mode, drainMs }: LockRequest, work: Callback<T>): Promise<T> {
+  #start<T>(claim: ClientClaim, { names, mode, drainMs }: LockRequest, work: Callback<T>): RunningWork<T> {
     const options = { stop: this.#context.closing, drainMs };
-    return this.#runner.start(claim, (grant) => work(Object.assign(grant, { names, mode })), options).result;
+    return this.#runner.start(claim, (grant) => work(Object.assign(grant, { names, mode })), options);
   }
 }
 

@@ -1,4 +1,5 @@
 /** Lets one of all replicas run the work for a name. It is a lock whose holder records that the work is complete. */
+import { type GraftError, reasonError } from "../../errors.ts";
 import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import { checkedClaimName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../calls/arguments.ts";
@@ -31,13 +32,22 @@ export async function once(
   const keepMs = checkedWhole("keepMs", given.keepMs ?? KEEP_MS, 1, KEY_TTL_MS_MAX);
   const claim = await acquire(context, request, context.closing, checkedSignal(given.signal));
   if (claim === null) return { ran: false };
+  const complete = (): Promise<void> => claim.complete(keepMs);
+  // The work is left to finish, because work that returned early at a drain would be taken for complete.
+  const running = runner.start(claim, work, { stop: context.closing, drainMs, finishing: context.finishing, complete });
+  let thrown: ErrorOptions | undefined;
   try {
-    const complete = (): Promise<void> => claim.complete(keepMs);
-    // Work that returned early because of a drain would be taken for complete.
-    await runner.start(claim, work, { stop: context.closing, drainMs, letFinish: true, complete }).result;
-    return { ran: true };
+    await running.result;
+    if (!running.isInterrupted) return { ran: true };
   } catch (error) {
-    await claim.release();
-    throw error;
+    thrown = { cause: error };
+    if (running.isInterrupted) context.monitor.simulator.onDroppedError?.(error, running.signal.signal, false);
   }
+  await claim.release();
+  throw running.isInterrupted ? interrupted(name, thrown) : thrown?.cause;
+}
+
+function interrupted(name: string, options: ErrorOptions | undefined): GraftError {
+  const reason = `the client was closed before the work of ${name} was complete, so the next caller runs it again`;
+  return reasonError("CLIENT_CLOSED", reason, options);
 }

@@ -10,6 +10,7 @@ import { onAbort } from "../../platform/signals.ts";
 import { WAIT_MS_MAX } from "../../raft/core/types.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import { checkedWhole } from "../calls/arguments.ts";
+import type { FinishingWork, InterruptibleWork } from "../calls/finishing-work.ts";
 import type { Kv } from "../kv/kv.ts";
 import type { ClientClaim } from "./claim.ts";
 import { LazyAbort } from "./lazy-abort.ts";
@@ -26,7 +27,8 @@ export interface Grant {
   readonly name: string;
   /**
    * Aborts when the work should stop: the claim is lost, the work has thrown, the client is closing, or the election's
-   * own signal has aborted. The work of a `once` is left to finish while the client closes.
+   * own signal has aborted. The work of a `once` is left to finish while the client closes, unless `close` ends or
+   * refuses something that it awaits.
    */
   readonly signal: AbortSignal;
   /** Aborts, with LOCK_LOST, only when the claim is really gone. That happens before another client is granted it. */
@@ -46,9 +48,12 @@ export interface WorkOptions {
   /** Begins a drain. */
   readonly stop: AbortSignal;
   readonly drainMs: number;
-  /** A drain does not abort the work's signal, but only waits for the work. */
-  readonly letFinish?: boolean;
-  /** Called when the work has returned without an error. A drain waits for it as for the work. */
+  /** Given for work that is left to finish. A drain then does not abort its signal, but only waits for it. */
+  readonly finishing?: FinishingWork;
+  /**
+   * Called when the work has returned without an error, unless it was interrupted. A drain waits for it as for the
+   * work.
+   */
   readonly complete?: () => Promise<void>;
 }
 
@@ -118,7 +123,7 @@ export class WorkRunner {
   }
 }
 
-export class RunningWork<T> implements RunningJob {
+export class RunningWork<T> implements RunningJob, InterruptibleWork {
   readonly frame = newFrameName();
   readonly claim: ClientClaim;
   /** Stands for the signal that the work receives. */
@@ -129,11 +134,15 @@ export class RunningWork<T> implements RunningJob {
   mayKnowOfLoss = false;
   /** True if the work has thrown before it was asked to stop. */
   hasFailed = false;
+  /** True if `close` has ended or refused something that the work awaited, although the work was left to finish. */
+  isInterrupted = false;
   readonly #runner: WorkRunner;
   readonly #drained = new Latch();
   readonly #yielded = new Latch();
   #kv: Kv | undefined;
   #timer: Timer | undefined;
+  #hasReadSignal = false;
+  #wasAskedToStop = false;
 
   constructor(runner: WorkRunner, claim: ClientClaim, work: GrantedWork<T>, options: WorkOptions) {
     this.#runner = runner;
@@ -151,8 +160,18 @@ export class RunningWork<T> implements RunningJob {
     return this.#yielded.opened;
   }
 
+  /** Whether a drain has aborted the signal, and the work has read that signal. */
+  get mayHaveStoppedEarly(): boolean {
+    return this.#wasAskedToStop && this.#hasReadSignal;
+  }
+
   onYield(): void {
     this.#yielded.open();
+  }
+
+  interrupt(reason: unknown): void {
+    this.isInterrupted = true;
+    this.signal.abort(() => reason);
   }
 
   /** Stops waiting for the work after `drainMs` from now, instead of any earlier limit. */
@@ -164,28 +183,32 @@ export class RunningWork<T> implements RunningJob {
 
   read(part: LazyPart): Grant[LazyPart] {
     this.mayKnowOfLoss = true;
+    if (part === "signal") this.#hasReadSignal = true;
     if (part !== "kv") return (part === "lost" ? this.claim.lost : this.signal).signal;
     this.#kv ??= this.#runner.fencedKv(this.claim);
     return this.#kv;
   }
 
-  async #run(work: GrantedWork<T>, { stop, drainMs, letFinish, complete }: WorkOptions): Promise<T> {
+  async #run(work: GrantedWork<T>, { stop, drainMs, finishing, complete }: WorkOptions): Promise<T> {
     const { name, lost, token: fencingToken } = this.claim;
     const grant = Object.defineProperty({ name, fencingToken }, SOURCE, { value: this });
     // Work that outlasts its drain must still learn that it loses its claim, so the signals stay
     // linked until it returns.
     const unlinkLost = lost.forwardTo(this.signal);
     const unlinkStop = onAbort(stop, (reason) => {
-      if (!letFinish) this.signal.abort(() => reason);
+      this.#wasAskedToStop = finishing === undefined;
+      if (this.#wasAskedToStop) this.signal.abort(() => reason);
       if (this.#runner.running.has(this)) this.limitDrain(drainMs);
     });
+    // Work that outlasts its drain can still complete while other work keeps the client open.
+    finishing?.running.add(this);
     const onSettled = this.#runner.onWork?.(this.claim);
     let hasReturned = false;
     try {
       const value = await callInFrame(this.frame, () => work(Object.defineProperties(grant, LAZY_PARTS) as Grant));
       hasReturned = true;
       unlinkLost();
-      if (complete !== undefined) await complete();
+      if (complete !== undefined && !this.isInterrupted) await complete();
       return value;
     } catch (error) {
       this.hasFailed = !this.signal.aborted;
@@ -194,6 +217,7 @@ export class RunningWork<T> implements RunningJob {
     } finally {
       unlinkLost();
       unlinkStop();
+      finishing?.running.delete(this);
       onSettled?.();
       this.#endDrain();
     }

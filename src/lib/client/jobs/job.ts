@@ -169,6 +169,13 @@ export class JobRun<Given> extends JobTask {
     this.#label = label;
   }
 
+  /** `run` resolves when the client closes, which a tick or a `once` that awaits it must not take for success. */
+  override async untilDrained(drain: () => unknown): Promise<void> {
+    const { finishing } = this.deps.context;
+    await super.untilDrained(drain);
+    if (finishing.isAbortedByClose(this.stop)) await finishing.interruptAwaiters();
+  }
+
   workFailed(error: unknown, given: Given, values: object): void {
     const { onError } = this;
     if (onError === undefined) return this.log("error", { ...values, err: error }, "the work of a job has failed");

@@ -59,7 +59,8 @@ export class TickRun {
 
   async perform(): Promise<Ending> {
     const { deps, stop, drainMs } = this.#job;
-    this.#work = deps.runner.start(this.#claim, (grant) => this.#call(grant), { stop, drainMs, letFinish: true });
+    const { finishing } = deps.context;
+    this.#work = deps.runner.start(this.#claim, (grant) => this.#call(grant), { stop, drainMs, finishing });
     this.#watchOver();
     await Promise.race([this.#work.result, this.#work.drained]).finally(() => {
       for (const timer of this.#timers) timer.cancel();
@@ -95,6 +96,7 @@ export class TickRun {
    * signal aborts, because the work may have left tasks running.
    */
   get #mayBeAtWork(): boolean {
+    if (this.#work?.isInterrupted) return false;
     return this.#ending === undefined || (this.#hasThrown && this.#work?.signal.aborted === false);
   }
 
@@ -110,7 +112,8 @@ export class TickRun {
     let abortIfThrown = (): void => {};
     try {
       await call();
-      const mayBeIncomplete = this.#claim.lost.aborted && this.#work?.mayKnowOfLoss !== false;
+      const mayKnowOfLoss = this.#claim.lost.aborted && this.#work?.mayKnowOfLoss !== false;
+      const mayBeIncomplete = mayKnowOfLoss || this.#work?.isInterrupted;
       this.#ending ??= mayBeIncomplete ? this.#interruption() : { type: "succeeded", error: null };
     } catch (error) {
       if (this.#work?.signal.aborted || (stop.aborted && !onError)) this.#job.workDropped(error, tick);
@@ -131,7 +134,8 @@ export class TickRun {
     if (asksForRepeat) return SHUT_DOWN;
     const { stop, onError } = this.#job;
     if (!stop.aborted) return this.#failure(error);
-    if (onError !== undefined) this.#failure(error);
+    // An error that follows an interruption is its effect, and must not raise an alert at each deployment.
+    if (onError !== undefined && !this.#work?.isInterrupted) this.#failure(error);
     return { ...SHUT_DOWN, error: errorText(new Error(SHUT_DOWN.error, { cause: error })) };
   }
 
