@@ -10,19 +10,27 @@ groups:
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.job }} has no leader, so it serves no writes, reads or locks."
+          summary: "Prometheus finds no leader of {{ $labels.job }}. Without one, it serves no writes, reads or locks. graft status asks the nodes through NATS."
+
+      # An old member that is refused after a restore sends one frame. That frame leaves the range before `for` is over.
+      - alert: GraftForeignCluster
+        expr: max by (job) (rate(graft_foreign_frames_total[2m])) > 0
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: "Nodes of another cluster use the name and the NATS of {{ $labels.job }}. If both clusters have a leader, both may accept writes and grant the same locks. graft status shows more."
 
       - alert: GraftReplicaDiverged
         expr: min by (job, member) (graft_diverged_index)
         labels: { severity: critical }
         annotations:
-          summary: 'The replica of {{ $labels.member }} differs from the others since entry {{ printf "%.0f" $value }}.'
+          summary: 'The replica of {{ $labels.member }} differs from the others since entry {{ printf "%.0f" $value }}. Check that all nodes run with the same --state-machine, and that its code is deterministic.'
 
       - alert: GraftDiskFull
         expr: max by (job, member) (graft_alarm{type="diskFull"}) == 1
         labels: { severity: critical }
         annotations:
-          summary: "The disk of {{ $labels.member }} is full."
+          summary: "The disk of {{ $labels.member }} is full, or the node can open no more files. Check its free space, and its limit of open files."
 
       - alert: GraftMemoryAlarm
         expr: max by (job, member) (graft_alarm{type="memory"}) == 1
@@ -41,14 +49,14 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "The syncs of {{ $labels.member }} keep taking more than 100 ms."
+          summary: "The syncs of {{ $labels.member }} keep taking more than 100 ms. Its disk is slow, or it is short of CPU. Check the CPU load and limit of the node, and the latency of its volume."
 
       - alert: GraftLeaseTooShort
         expr: max by (job, member) (graft_alarm{type="leaseTooShort"}) == 1
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "The round trip of {{ $labels.member }} is too long for its lease. graft status gives timeouts that work."
+          summary: "The round trip of {{ $labels.member }} is too long for its lease. Check that leader's own link to NATS first. If the links of all nodes are slow, graft status gives timeouts that work."
 
       - alert: GraftCommandsQueued
         expr: max by (job, member) (graft_alarm{type="commandsQueued"}) == 1
@@ -69,7 +77,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} is down or hangs."
+          summary: "{{ $labels.instance }} is down or hangs, or Prometheus cannot reach it. graft status asks it through NATS."
 
       # GraftNodeDown cannot see a node that has no target, such as a pod that finds no host.
       - alert: GraftMemberMissing
@@ -107,6 +115,18 @@ groups:
         annotations:
           summary: "The namespace {{ $labels.ns }} of {{ $labels.job }} uses {{ humanizePercentage $value }} of its limit storeBytes."
 
+      # Only the leader counts watchers, and a watch leaves the count while it is answered or the leader changes. The ranges bridge those gaps.
+      # A node that is not ready may have old counts.
+      - alert: GraftNamespaceNearLimit
+        expr: >-
+          max by (job, ns, limit) (
+            max_over_time(graft_namespace_limit_used[1m]) / graft_namespace_limit and on (job, instance) max_over_time(graft_ready[1m]) == 1
+          ) > 0.8
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "The namespace {{ $labels.ns }} of {{ $labels.job }} uses {{ humanizePercentage $value }} of its limit {{ $labels.limit }}. Look for a leak before you raise it. graft limits show --namespace {{ $labels.ns }} gives the figures."
+
       - alert: GraftLowMemory
         expr: graft_memory_budget_ratio >= 0.8
         for: 5m
@@ -119,7 +139,7 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "One in 100 writes to the log of {{ $labels.instance }} takes more than 100 ms."
+          summary: "One in 100 writes to the log of {{ $labels.instance }} takes more than 100 ms. Its disk is slow, or it is short of CPU. Check the CPU load and limit of the node, and the latency of its volume."
 
       - alert: GraftSlowEventLoop
         expr: histogram_quantile(0.99, rate(graft_event_loop_delay_seconds_bucket[5m])) > 0.1
@@ -143,7 +163,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ if $labels.ns }}The schedule {{ $labels.schedule }} in {{ $labels.ns }} has failed{{ else }}Further schedules have failed{{ end }}. graft schedules shows more."
+          summary: "{{ if $labels.ns }}The schedule {{ $labels.schedule }} in {{ $labels.ns }} has failed. graft schedules --namespace {{ $labels.ns }} shows more.{{ else }}Further schedules have failed. Run graft schedules --namespace NAME for each namespace.{{ end }}"
 
       - alert: GraftScheduleOverdue
         expr: >-
@@ -153,7 +173,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ if $labels.ns }}The schedule {{ $labels.schedule }} in {{ $labels.ns }} is overdue{{ else }}Further schedules are overdue{{ end }}. graft schedules shows more."
+          summary: "{{ if $labels.ns }}The schedule {{ $labels.schedule }} in {{ $labels.ns }} is overdue. graft schedules --namespace {{ $labels.ns }} shows more.{{ else }}Further schedules are overdue. Run graft schedules --namespace NAME for each namespace.{{ end }}"
 
       - alert: GraftShardsUnserved
         expr: >-
@@ -163,7 +183,7 @@ groups:
         keep_firing_for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ if $labels.ns }}Shards of {{ or $labels.shard_group $labels.group }} in {{ $labels.ns }} have no owner{{ else }}Further shards have no owner{{ end }}. graft shards shows more."
+          summary: "{{ if $labels.ns }}Shards of {{ or $labels.shard_group $labels.group }} in {{ $labels.ns }} have no owner. graft shards --namespace {{ $labels.ns }} shows more.{{ else }}Further shards have no owner. Run graft shards --namespace NAME for each namespace.{{ end }}"
 
       # The gauges cover nodes of version 0.5, which have no counter.
       - alert: GraftShardsFailing
@@ -177,7 +197,7 @@ groups:
         keep_firing_for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "{{ if $labels.ns }}Shards of {{ or $labels.shard_group $labels.group }} in {{ $labels.ns }} keep failing{{ else }}Further shards keep failing{{ end }}. graft shards shows more."
+          summary: "{{ if $labels.ns }}Shards of {{ or $labels.shard_group $labels.group }} in {{ $labels.ns }} keep failing. graft shards --namespace {{ $labels.ns }} shows more.{{ else }}Further shards keep failing. Run graft shards --namespace NAME for each namespace.{{ end }}"
 
       # A deployment that kills its processes loses each replica once. `increase` would count again what a restarted node replays from its log.
       - alert: GraftShardOwnersDying

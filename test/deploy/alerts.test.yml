@@ -83,7 +83,8 @@ tests:
         eval_time: 1m
         exp_alerts:
           - exp_labels: { job: graft, member: n3, severity: critical }
-            exp_annotations: { summary: The replica of n3 differs from the others since entry 12345678. }
+            exp_annotations:
+              summary: The replica of n3 differs from the others since entry 12345678. Check that all nodes run with the same --state-machine, and that its code is deterministic.
       - alertname: GraftLowMemory
         eval_time: 10m
         exp_alerts:
@@ -174,6 +175,93 @@ tests:
         exp_samples:
           - { value: 1, labels: '{alertname="GraftNodeDown",instance="a"}' }
 
+  - name: frames of another cluster raise one alert when they keep coming, however slowly, and it ends after they stop
+    interval: 30s
+    input_series:
+      - { series: 'graft_foreign_frames_total{job="graft",instance="a"}', values: 0+300x20 6000x10 }
+      - { series: 'graft_foreign_frames_total{job="graft",instance="b"}', values: 0+300x20 6000x10 }
+      - { series: 'graft_foreign_frames_total{job="graft-slow",instance="a"}', values: 0 1 1 2 2 3 3 4 4 5 5 6 6 7x17 }
+    alert_rule_test:
+      - { alertname: GraftForeignCluster, eval_time: 5m, exp_alerts: [] }
+      - alertname: GraftForeignCluster
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: { job: graft, severity: critical }
+            exp_annotations:
+              summary: Nodes of another cluster use the name and the NATS of graft. If both clusters have a leader, both may accept writes and grant the same locks. graft status shows more.
+      - { alertname: GraftForeignCluster, eval_time: 13m, exp_alerts: [] }
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - { value: 1, labels: '{alertname="GraftForeignCluster",job="graft"}' }
+          - { value: 1, labels: '{alertname="GraftForeignCluster",job="graft-slow"}' }
+
+  - name: frames of another cluster raise the alert although Prometheus scrapes only once a minute
+    interval: 1m
+    input_series:
+      - { series: 'graft_foreign_frames_total{job="graft",instance="a"}', values: 0+600x10 }
+    promql_expr_test:
+      - { expr: 'count(ALERTS{alertstate="firing"})', eval_time: 7m, exp_samples: [{ value: 1, labels: "{}" }] }
+
+  - name: the single frames of two old members that are refused after a restore raise nothing, nor does a counter's reset
+    interval: 30s
+    input_series:
+      - { series: 'graft_foreign_frames_total{job="graft",instance="a"}', values: 0x4 1x3 2x31 }
+      - { series: 'graft_foreign_frames_total{job="graft",instance="b"}', values: 0x4 1x3 2x10 stale 0x19 }
+    promql_expr_test:
+      - { expr: 'count_over_time(ALERTS{alertstate="firing"}[20m])', eval_time: 20m, exp_samples: [] }
+
+  - name: each limit of a namespace that stays above 80% raises its own alert, also in default
+    interval: 30s
+    input_series:
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x20 }
+      - { series: 'graft_namespace_limit_used{job="graft",instance="a",ns="default",limit="leases"}', values: 81x20 }
+      - { series: 'graft_namespace_limit{job="graft",instance="a",ns="default",limit="leases"}', values: 100x20 }
+      - { series: 'graft_namespace_limit_used{job="graft",instance="a",ns="shop",limit="leases"}', values: 8x20 }
+      - { series: 'graft_namespace_limit{job="graft",instance="a",ns="shop",limit="leases"}', values: 10x20 }
+      - { series: 'graft_namespace_limit_used{job="graft",instance="a",ns="shop",limit="holders"}', values: 30x20 }
+      - { series: 'graft_namespace_limit{job="graft",instance="a",ns="shop",limit="holders"}', values: 20x20 }
+      - { series: 'graft_namespace_limit_used{job="graft",instance="a",ns="shop",limit="waiters"}', values: 40x20 }
+      - { series: 'graft_namespace_limit{job="graft",instance="a",ns="shop",limit="waiters"}', values: 40x20 }
+    promql_expr_test:
+      - expr: count by (alertname, ns, limit) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - { value: 1, labels: '{alertname="GraftNamespaceNearLimit",ns="default",limit="leases"}' }
+          - { value: 1, labels: '{alertname="GraftNamespaceNearLimit",ns="shop",limit="holders"}' }
+          - { value: 1, labels: '{alertname="GraftNamespaceNearLimit",ns="shop",limit="waiters"}' }
+
+  - name: watchers at their limit raise the alert across a leader change, and it ends when the limit is raised
+    interval: 30s
+    input_series:
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x4 0 1x14 }
+      - { series: 'graft_ready{job="graft",instance="b"}', values: 1x4 0 1x14 }
+      - { series: 'graft_namespace_limit_used{job="graft",instance="a",ns="shop",limit="watchers"}', values: 500x4 0x15 }
+      - { series: 'graft_namespace_limit_used{job="graft",instance="b",ns="shop",limit="watchers"}', values: 0x5 500x14 }
+      - { series: 'graft_namespace_limit{job="graft",instance="a",ns="shop",limit="watchers"}', values: 500x14 1000x5 }
+      - { series: 'graft_namespace_limit{job="graft",instance="b",ns="shop",limit="watchers"}', values: 500x14 1000x5 }
+    alert_rule_test:
+      - alertname: GraftNamespaceNearLimit
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: { job: graft, ns: shop, limit: watchers, severity: warning }
+            exp_annotations:
+              summary: The namespace shop of graft uses 100% of its limit watchers. Look for a leak before you raise it. graft limits show --namespace shop gives the figures.
+      - { alertname: GraftNamespaceNearLimit, eval_time: 8m, exp_alerts: [] }
+
+  - name: a short burst of waiters raises nothing, nor do the old counts of a node that is cut off
+    interval: 30s
+    input_series:
+      - { series: 'graft_ready{job="graft",instance="a"}', values: 1x30 }
+      - { series: 'graft_ready{job="graft",instance="b"}', values: 1x3 0x26 }
+      - { series: 'graft_namespace_limit_used{job="graft",instance="a",ns="shop",limit="waiters"}', values: 0 100x4 0x24 }
+      - { series: 'graft_namespace_limit_used{job="graft",instance="b",ns="shop",limit="waiters"}', values: 0 100x29 }
+      - { series: 'graft_namespace_limit{job="graft",instance="a",ns="shop",limit="waiters"}', values: 100x30 }
+      - { series: 'graft_namespace_limit{job="graft",instance="b",ns="shop",limit="waiters"}', values: 100x30 }
+    promql_expr_test:
+      - { expr: 'count_over_time(ALERTS{alertstate="firing"}[15m])', eval_time: 15m, exp_samples: [] }
+
   - name: a restart that resets the counter of leader changes raises nothing
     interval: 30s
     input_series:
@@ -203,22 +291,22 @@ tests:
         eval_time: 4m
         exp_alerts:
           - exp_labels: { job: graft, ns: shop, schedule: report, severity: warning }
-            exp_annotations: { summary: The schedule report in shop has failed. graft schedules shows more. }
+            exp_annotations: { summary: The schedule report in shop has failed. graft schedules --namespace shop shows more. }
       - alertname: GraftScheduleOverdue
         eval_time: 4m
         exp_alerts:
           - exp_labels: { job: graft, ns: shop, schedule: report, severity: warning }
-            exp_annotations: { summary: The schedule report in shop is overdue. graft schedules shows more. }
+            exp_annotations: { summary: The schedule report in shop is overdue. graft schedules --namespace shop shows more. }
       - alertname: GraftShardsUnserved
         eval_time: 4m
         exp_alerts:
           - exp_labels: { job: graft, ns: shop, group: mail, severity: warning }
-            exp_annotations: { summary: Shards of mail in shop have no owner. graft shards shows more. }
+            exp_annotations: { summary: Shards of mail in shop have no owner. graft shards --namespace shop shows more. }
       - alertname: GraftShardsFailing
         eval_time: 4m
         exp_alerts:
           - exp_labels: { job: graft, ns: shop, group: mail, severity: warning }
-            exp_annotations: { summary: Shards of mail in shop keep failing. graft shards shows more. }
+            exp_annotations: { summary: Shards of mail in shop keep failing. graft shards --namespace shop shows more. }
     promql_expr_test:
       - { expr: 'ALERTS{alertname=~"GraftS.*",alertname!="GraftShardsFailing"}', eval_time: 19m, exp_samples: [] }
       - { expr: 'ALERTS{alertname=~"GraftS.*"}', eval_time: 35m, exp_samples: [] }
@@ -240,7 +328,7 @@ tests:
         eval_time: 4m
         exp_alerts:
           - exp_labels: { job: graft, severity: warning }
-            exp_annotations: { summary: Further schedules are overdue. graft schedules shows more. }
+            exp_annotations: { summary: Further schedules are overdue. Run graft schedules --namespace NAME for each namespace. }
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 4m

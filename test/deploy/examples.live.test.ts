@@ -75,6 +75,20 @@ test("every Prometheus alert rule has a test case in which it fires, and a row i
   }
 });
 
+test.each(["docs", "docs/zh"])("%s/reference/monitoring.md links every alert to a remedy", (folder) => {
+  const alerts = readFileSync(example("alerts.yml"), "utf8").match(/(?<=- alert: )\w+/g);
+  const page = readFileSync(example(`../../${folder}/reference/monitoring.md`), "utf8");
+  const linked = [...page.matchAll(/^\| `(Graft\w+)` \|[^|]+\|[^|]*\]\([^|]+\|$/gm)].map(([, alert]) => alert);
+  expect(linked).toEqual(alerts);
+});
+
+test("an alert that advises a command for one namespace gives it with --namespace", () => {
+  const rules = readFileSync(example("alerts.yml"), "utf8");
+  const commands = rules.match(/graft (limits \w+|locks|schedules|shards) \S+/g) ?? [];
+  expect(commands.length).toBeGreaterThan(4);
+  expect(commands.filter((command) => !command.endsWith(" --namespace"))).toEqual([]);
+});
+
 for (const [what, tool, ...args] of [
   ["the configuration and the rules", "promtool", "check", "config", example("prometheus.yml")],
   ["the cases of the rules", "promtool", "test", "rules", join(import.meta.dirname, "alerts.test.yml")],

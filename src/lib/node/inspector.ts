@@ -17,6 +17,7 @@ import type {
   NotReadyReason,
   StoreUsage,
 } from "../operations/operator/node-status.ts";
+import { type LimitUse, limitUseOf } from "../operations/probes/limit-use.ts";
 import type { NodeSample } from "../operations/probes/sample.ts";
 import { termAt } from "../raft/core/log.ts";
 import { allMembers, isVoter } from "../raft/core/quorum.ts";
@@ -86,7 +87,21 @@ export class NodeInspector {
     const applyLag = this.running === null ? 0 : applyLagOf(this.running.state);
     const watchers = this.coordinator?.watcherCount ?? 0;
     const clientLoad = this.listener?.load() ?? null;
-    return { ...this.metrics.read(), status: this.status(), applyLag, watchers, clientLoad, jobs: this.jobs.latest() };
+    return {
+      ...this.metrics.read(),
+      status: this.status(),
+      applyLag,
+      watchers,
+      limitUse: this.#limitUse(),
+      clientLoad,
+      jobs: this.jobs.latest(),
+    };
+  }
+
+  #limitUse(): LimitUse[] {
+    const namespaces = this.#deps.store.namespaces.all();
+    const all = limitUseOf(namespaces, (namespace) => this.coordinator?.watcherCountIn(namespace) ?? 0);
+    return all.slice(0, REPORTED_NAMESPACES_MAX);
   }
 
   status(): NodeStatus {
@@ -163,7 +178,7 @@ function ownAlarms(
   if (diskFull) alarms.push({ type: "diskFull", node: id, message: `the disk of ${id} is full`, values: {} });
   for (const { name: namespace, bytes, quotaBytes } of fullest) {
     if (quotaBytes === 0 || bytes < QUOTA_ALARM_SHARE * quotaBytes) continue;
-    const message = `the namespace ${namespace} holds ${bytes} bytes, and its limit storeBytes is ${quotaBytes}: delete keys, or raise it with graft limits set`;
+    const message = `the namespace ${namespace} holds ${bytes} bytes, and its limit storeBytes is ${quotaBytes}: delete keys, or raise it with graft limits set --namespace ${namespace} storeBytes=SIZE`;
     alarms.push({ type: "quota", node: null, message, values: { bytes, quotaBytes, namespace } });
   }
   if (count > 1 && refusedSubject !== null) {

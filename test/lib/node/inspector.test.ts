@@ -1,6 +1,7 @@
 /** Compares the figures that a node computes for its status and its metrics with known values. */
 import { expect, test } from "vitest";
 import { NodeInspector } from "../../../src/lib/node/inspector.ts";
+import type { StoreCoordinator } from "../../../src/lib/node/server/coordinator/coordinator.ts";
 import { formatMetrics } from "../../../src/lib/operations/probes/prometheus.ts";
 import { initialState } from "../../../src/lib/raft/core/state.ts";
 import { configurationOfVoters, DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
@@ -31,16 +32,20 @@ test.each([
   expect(metrics.split("\n")).toContain(`graft_apply_lag_entries ${lag}`);
 });
 
-/** Returns the status of namespaces that each hold one value. A quota of 0 means no limit. */
-function statusOfNamespaces(sizes: [name: string, valueBytes: number, quotaBytes: number][]) {
+type Sizes = [name: string, valueBytes: number, quotaBytes: number][];
+
+/** Returns a store whose namespaces each hold one value. A quota of 0 means no limit. */
+function storeOf(sizes: Sizes): Store {
   const store = new Store();
   for (const [at, [name, valueBytes, storeBytes]] of sizes.entries()) {
     const namespace = store.namespaces.add(name, at + 1);
     namespace.state.keys.set("key", new Uint8Array(valueBytes), 1);
     namespace.state.setLimits({ ...namespace.limits, storeBytes });
   }
-  return inspectorOf(store).status().namespaces;
+  return store;
 }
+
+const statusOfNamespaces = (sizes: Sizes) => inspectorOf(storeOf(sizes)).status().namespaces;
 
 test("the fullest namespaces are ordered by the share of their quota that they use, and then by their size", () => {
   const { fullest } = statusOfNamespaces([
@@ -57,4 +62,30 @@ test("the fullest namespaces are ordered by the share of their quota that they u
 test("a status counts all namespaces, and lists the 50 fullest", () => {
   const { count, fullest } = statusOfNamespaces(Array.from({ length: 60 }, (_, at) => [`ns${at}`, 100 * at, 10_000]));
   expect([count, fullest.length, fullest[0].name, fullest.at(-1).name]).toEqual([61, 50, "ns59", "ns10"]);
+});
+
+test("the 50 namespaces whose limits are reported are those nearest to one, although they hold the least data", () => {
+  const store = storeOf(Array.from({ length: 60 }, (_, at) => [`ns${at}`, 6000 - 100 * at, 10_000]));
+  const small = store.namespaces.get("ns59");
+  small.state.setLimits({ ...small.limits, watchers: 10 });
+  const watchers: Record<string, number> = { ns58: 500, ns59: 9 };
+  const inspector = inspectorOf(store);
+  inspector.coordinator = { watcherCountIn: ({ name }) => watchers[name] ?? 0 } as StoreCoordinator;
+  const { limitUse } = inspector.sample();
+  expect(limitUse).toHaveLength(50);
+  expect(limitUse.slice(0, 2)).toMatchObject([
+    { namespace: "ns59", used: { watchers: 9 }, allowed: { watchers: 10 } },
+    { namespace: "ns58", used: { watchers: 500 }, allowed: { watchers: 10_000 } },
+  ]);
+});
+
+test("the alarm quota advises a command that changes the full namespace, and not default", () => {
+  const configuration = configurationOfVoters([self]);
+  const hardState = { term: 1, votedFor: null };
+  const state = initialState({ self, configuration, hardState, entries: [], timing: DEFAULT_TIMING, seed: 1 });
+  const inspector = inspectorOf(storeOf([["shop", 9500, 10_000]]));
+  inspector.running = { state, report: () => reportOf("n2"), memory: () => null };
+  expect(inspector.status().alarms).toMatchObject([
+    { type: "quota", message: expect.stringContaining("graft limits set --namespace shop storeBytes=") },
+  ]);
 });

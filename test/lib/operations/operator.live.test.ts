@@ -164,6 +164,30 @@ test("locks(), clients() and the metrics show the holders and waiters of a names
   );
 });
 
+test("the metrics give the use and the limit of a namespace's leases, holders, waiters and watchers", async () => {
+  await operator.createNamespace("busy", { leases: 10, holders: 20, waiters: 30, watchers: 40 });
+  const graft = await client({ namespace: "busy" });
+  await hold(graft, "a");
+  await hold(graft, "b");
+  for (let n = 0; n < 3; n += 1) graft.locks.request("a", () => undefined).catch(() => undefined);
+  const watch = async (prefix: string): Promise<void> => {
+    for await (const _ of graft.kv.watch({ prefix }));
+  };
+  for (let n = 0; n < 4; n += 1) watch(`${n}/`).catch(() => undefined);
+  await expect
+    .poll(async () => (await node.metrics()).match(/^graft_namespace_limit\w*\{ns="busy".*/gm))
+    .toEqual([
+      'graft_namespace_limit{ns="busy",limit="leases"} 10',
+      'graft_namespace_limit{ns="busy",limit="holders"} 20',
+      'graft_namespace_limit{ns="busy",limit="waiters"} 30',
+      'graft_namespace_limit{ns="busy",limit="watchers"} 40',
+      'graft_namespace_limit_used{ns="busy",limit="leases"} 1',
+      'graft_namespace_limit_used{ns="busy",limit="holders"} 2',
+      'graft_namespace_limit_used{ns="busy",limit="waiters"} 3',
+      'graft_namespace_limit_used{ns="busy",limit="watchers"} 4',
+    ]);
+});
+
 async function scrape(): Promise<(name: string) => number> {
   const text = await node.metrics();
   return (name) => Number(new RegExp(`^graft_${name} (.+)$`, "m").exec(text)?.[1]);

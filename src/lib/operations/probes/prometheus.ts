@@ -17,6 +17,7 @@ import {
   type NamespacesStatus,
   type StoreUsage,
 } from "../operator/node-status.ts";
+import { COUNTED_LIMITS, type LimitUse } from "./limit-use.ts";
 import type { Health, NodeSample } from "./sample.ts";
 
 interface Series {
@@ -39,7 +40,11 @@ export function formatMetrics(health: Health, sample: NodeSample | null): Promis
     ...(sample === null ? [] : nodeMetrics(sample)),
     ...(sample === null || report === null
       ? []
-      : [...raftMetrics(report, sample), ...storeMetrics(sample.status.store, sample)]),
+      : [
+          ...raftMetrics(report, sample),
+          ...storeMetrics(sample.status.store, sample),
+          ...limitMetrics(sample.limitUse),
+        ]),
     ...(report !== null && sample?.status.namespaces ? namespaceMetrics(sample.status.namespaces) : []),
     ...(report !== null && sample?.jobs ? jobMetrics(sample.jobs) : []),
     ...(sample?.clientLoad ? clientMetrics(sample.clientLoad) : []),
@@ -120,6 +125,11 @@ function raftMetrics(report: NodeReport, { applyLag }: NodeSample): Metric[] {
     gauge("disk_bytes", "The size of the log and the snapshots on disk.", report.logBytes),
     gauge("nats_connected", "Whether the node is connected to NATS.", report.connected),
     counter("nats_reconnects_total", "Times that the node has reconnected to NATS.", report.traffic.reconnects),
+    counter(
+      "foreign_frames_total",
+      "Frames that the node has dropped because they came from another cluster of the same name.",
+      report.traffic.otherCluster,
+    ),
   ];
 }
 
@@ -147,6 +157,17 @@ function namespaceMetrics({ count, fullest }: NamespacesStatus): Metric[] {
     gauge("namespace_leases", "Clients of the namespace that have a lease.", ofFullest("leases")),
     gauge("namespace_locks_held", "Claims of the namespace that hold.", ofFullest("holders")),
     gauge("namespace_lock_waiters", "Claims of the namespace that wait.", ofFullest("waiters")),
+  ];
+}
+
+function limitMetrics(namespaces: readonly LimitUse[]): Metric[] {
+  const ofLimits = (field: "used" | "allowed"): Series[] =>
+    namespaces.flatMap((use) =>
+      COUNTED_LIMITS.map((limit) => ({ labels: { ns: use.namespace, limit }, value: use[field][limit] })),
+    );
+  return [
+    gauge("namespace_limit", "The namespace's limit on leases, holders, waiters or watchers.", ofLimits("allowed")),
+    gauge("namespace_limit_used", "How much of that limit is in use. Only the leader has watchers.", ofLimits("used")),
   ];
 }
 

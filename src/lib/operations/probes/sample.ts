@@ -7,6 +7,7 @@ import type { ClientLoad } from "../client-load.ts";
 import type { MetricValues } from "../diagnostics/metrics/node-metrics.ts";
 import type { JobsReport } from "../jobs/report.ts";
 import type { NodeStatus, NotReadyReason } from "../operator/node-status.ts";
+import type { LimitUse } from "./limit-use.ts";
 
 export interface NodeSample extends MetricValues {
   readonly status: NodeStatus;
@@ -14,6 +15,8 @@ export interface NodeSample extends MetricValues {
   readonly applyLag: number;
   /** The watches and election observers that wait on this node. Only a leader has any. */
   readonly watchers: number;
+  /** The namespaces that are nearest to a limit on leases, claims or watches. */
+  readonly limitUse: readonly LimitUse[];
   /** Null until the node belongs to a cluster. */
   readonly clientLoad: ClientLoad | null;
   /** Null until the first survey has ended. */

@@ -16,6 +16,7 @@ const sampleOf = (status: Partial<NodeStatus> = {}, metrics = new NodeMetrics({ 
   status: statusOf("n2", {}, { memory: MEMORY, ...status }),
   applyLag: 4,
   watchers: 0,
+  limitUse: [],
   jobs: {
     atMs: 0,
     totals: { schedules: 0, failed: 0, overdue: 0, paused: 0, shards: 0, unserved: 0, failing: 0 },

@@ -19,7 +19,7 @@ const REPORT: Partial<NodeReport> = {
   commitIndex: 13,
   appliedIndex: 12,
   logBytes: 15,
-  traffic: { ...reportOf("n1").traffic, reconnects: 16 },
+  traffic: { ...reportOf("n1").traffic, reconnects: 16, otherCluster: 17 },
 };
 
 const BOUNDS = "0.00025 0.0005 0.001 0.0025 0.005 0.01 0.025 0.05 0.1 0.25 0.5 1 2.5 5 10 +Inf".split(" ");
@@ -58,6 +58,13 @@ const sampleWith = (report: Partial<NodeReport> = {}): NodeSample => ({
   eventLoopDelay: histogramOf(6, 5700),
   applyLag: 58,
   watchers: 59,
+  limitUse: [
+    {
+      namespace: "bank",
+      used: { leases: 101, holders: 102, waiters: 103, watchers: 104 },
+      allowed: { leases: 111, holders: 112, waiters: 113, watchers: 114 },
+    },
+  ],
   clientLoad: {
     queued: { commands: 61, reads: 62, claims: 63 },
     refused: 65,
@@ -100,6 +107,12 @@ const sampleWith = (report: Partial<NodeReport> = {}): NodeSample => ({
 type Series = Record<string, number>;
 
 const ofShop = (value: number): Series => ({ '{ns="shop"}': value });
+const ofLimits = (leases: number, holders: number, waiters: number, watchers: number): Series => ({
+  '{ns="bank",limit="leases"}': leases,
+  '{ns="bank",limit="holders"}': holders,
+  '{ns="bank",limit="waiters"}': waiters,
+  '{ns="bank",limit="watchers"}': watchers,
+});
 const ofClient = (value: number): Series => ({ '{client="inbox"}': value });
 const ofGroup = (value: number): Series => ({ '{ns="shop",group="mail",shard_group="mail"}': value });
 const ofSchedules = (value: number): Series => ({
@@ -143,6 +156,7 @@ const METRICS: readonly (readonly [name: string, type: string, value: number | S
   ["disk_bytes", "gauge", 15],
   ["nats_connected", "gauge", 1],
   ["nats_reconnects_total", "counter", 16],
+  ["foreign_frames_total", "counter", 17],
   ["keys", "gauge", 21],
   ["store_bytes", "gauge", 22],
   ["store_quota_bytes", "gauge", 23],
@@ -157,6 +171,8 @@ const METRICS: readonly (readonly [name: string, type: string, value: number | S
   ["namespace_leases", "gauge", ofShop(34)],
   ["namespace_locks_held", "gauge", ofShop(35)],
   ["namespace_lock_waiters", "gauge", ofShop(36)],
+  ["namespace_limit", "gauge", ofLimits(111, 112, 113, 114)],
+  ["namespace_limit_used", "gauge", ofLimits(101, 102, 103, 104)],
   ["schedules", "gauge", 71],
   ["schedules_failed", "gauge", 72],
   ["schedules_overdue", "gauge", 73],
