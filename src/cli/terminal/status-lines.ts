@@ -13,90 +13,57 @@ import { whySentence } from "../../i18n/why-sentence.ts";
 import {
   type ClusterStatus,
   isNonMember,
+  judgeAlone,
   latestAnswer,
   type MemberStatus,
 } from "../../lib/operations/operator/cluster-status.ts";
 import type { NodeStatus, StoreUsage } from "../../lib/operations/operator/node-status.ts";
 import { MEMORY_ALARM_LEVEL, MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
 import { formatSize } from "../args/limit-values.ts";
+import { clustersById, conflictLines, hasRival, otherClusterLines } from "./status-clusters.ts";
+import { isOnlyRunning, memberLines, verdictOf } from "./status-verdict.ts";
 
 const COLUMNS = ["node", "role", "term", "applied", "lag", "version", "disk", "state"] as const;
-const LACKS = ["down", "dataLost", "cannotStore"] as const;
 /** `graft namespaces` shows the rest. */
 const NAMESPACES_MAX = 5;
 
 /** `columns` is the width of the terminal, if the lines go to one. */
 export function statusLines(status: ClusterStatus, language: Language, columns = Number.POSITIVE_INFINITY): string[] {
-  const { nodes } = status;
-  const table = nodes.length === 0 ? [] : nodeTable(nodes, language, columns);
-  const verdict = [...verdictOf(status, language), ...strangerLines(status, language)];
-  const sections = [verdict, table, notesOf(status, language)].filter((lines) => lines.length > 0);
+  const sections = hasRival(status) ? rivalSections(status, language, columns) : sectionsOf(status, language, columns);
   // The notes quote text that came over the network.
-  return sections.flatMap((lines, at) => (at === 0 ? lines : ["", ...lines])).map(printable);
+  return sections
+    .filter((lines) => lines.length > 0)
+    .flatMap((lines, at) => (at === 0 ? lines : ["", ...lines]))
+    .map(printable);
+}
+
+function sectionsOf(status: ClusterStatus, language: Language, columns: number): string[][] {
+  const verdict = [verdictOf, otherClusterLines, memberLines].flatMap((linesOf) => linesOf(status, language));
+  return [verdict, nodeTable(status.nodes, language, columns), notesOf(status, language)];
+}
+
+/** Describes all clusters alike, each with a table and notes of its own. */
+function rivalSections(status: ClusterStatus, language: Language, columns: number): string[][] {
+  const translate = statusTranslator(language);
+  const clusterIds = [...clustersById(status).map(({ clusterId }) => clusterId), null];
+  const sections = clusterIds.map((clusterId) => {
+    const alone = judgeAlone(status, clusterId);
+    if (alone.nodes.length === 0) return [];
+    const heading = clusterId === null ? translate("clusters.none") : translate("clusters.heading", { clusterId });
+    const table = nodeTable(alone.nodes, language, columns);
+    return [heading, ...table, ...memberLines(alone, language), ...notesOf(alone, language)];
+  });
+  return [conflictLines(status, language), ...sections];
 }
 
 /** Shortens terms and indexes only if the table is otherwise too wide. */
 function nodeTable(nodes: readonly MemberStatus[], language: Language, columns: number): string[] {
+  if (nodes.length === 0) return [];
   const header = COLUMNS.map((column) => statusTranslator(language)(`column.${column}`));
   const linesWith = (numbers: NumberFormat): string[] =>
     tableLines([header, ...nodes.map((node) => cellsOf(node, language, numbers))]);
   const whole = linesWith(WHOLE_NUMBERS);
   return whole.every((line) => textWidth(line) < columns) ? whole : linesWith(SHORT_NUMBERS);
-}
-
-/** If nothing can be committed, the verdict also names the missing voters and the way out. */
-function verdictOf(status: ClusterStatus, language: Language): string[] {
-  const { cluster, state, leader, term, missingQuorum } = status;
-  const translate = statusTranslator(language);
-  const joiners = joinersAlone(status);
-  if (joiners.length > 0) {
-    const advice = status.nodes.some(hearsOtherKey) ? "joiners.keyAdvice" : "joiners.advice";
-    return [translate("joiners.alone", { cluster, nodes: joiners.join(", ") }), translate(advice)];
-  }
-  if (state === "noQuorum" && status.nodes.every(isOnlyRunning))
-    return [translate("state.unknown", { cluster }), translate("state.unknownAdvice")];
-  const values = { cluster, leader: leader ?? "", term: term ?? "" };
-  if (missingQuorum === undefined) return [translate(`state.${state}`, values)];
-  const lacks = LACKS.filter((lack) => missingQuorum[lack].length > 0);
-  const lines = lacks.map((lack) => translate(`missing.${lack}`, { nodes: missingQuorum[lack].join(", ") }));
-  if (missingQuorum.stalled.length > 0)
-    return [translate("missing.stalled", { cluster, nodes: missingQuorum.stalled.join(", ") }), ...lines];
-  if (missingQuorum.isChangeStuck)
-    return [translate("missing.stuckChange", values), ...lines, translate("missing.stuckChangeAdvice")];
-  const verdict = lacks.every((lack) => lack === "down") ? "state.noQuorum" : "missing.majority";
-  return [translate(verdict, values), ...lines, translate("missing.majorityAdvice")];
-}
-
-/** Whether the node has answered only as a micro service, and no leader has said anything about it. */
-const isOnlyRunning = ({ detail, problem, term }: MemberStatus): boolean =>
-  detail === null && problem === "noLeader" && term === null;
-
-/** Returns the ids of the nodes that answer if they all only join, so that no cluster will form. */
-function joinersAlone({ state, nodes }: ClusterStatus): string[] {
-  const answering = nodes.filter(({ detail }) => detail !== null);
-  const areAllJoining = answering.every(({ detail }) => detail?.waitingFor?.type === "admission");
-  return state === "forming" && areAllJoining ? answering.map(({ id }) => id) : [];
-}
-
-/** The sender of such messages may be a member that runs, so a restore would be the wrong advice. */
-const hearsOtherKey = ({ detail }: MemberStatus): boolean =>
-  detail?.waitingFor?.type === "admission" && detail.waitingFor.keyMismatch !== undefined;
-
-/** Without a quorum it is not known which nodes are the stray ones, so the operator is not told to stop any. */
-function strangerLines({ state, clusterId, nodes, otherClusters = [] }: ClusterStatus, language: Language): string[] {
-  const translate = statusTranslator(language);
-  const hasQuorum = state !== "noQuorum";
-  const lines = otherClusters.map((other) =>
-    translate(hasQuorum && !other.hasQuorum ? "stranger.cluster" : "stranger.undecided", {
-      clusterId: clusterId ?? "",
-      otherId: other.clusterId,
-      nodes: other.nodes.join(", "),
-    }),
-  );
-  // A leader that removes itself is no member either, and steps down by itself.
-  const former = nodes.filter(({ problem, role }) => problem === "notMember" && role !== "leader");
-  if (!hasQuorum || former.length === 0) return lines;
-  return [...lines, translate("stranger.former", { nodes: former.map(({ id }) => id).join(", ") })];
 }
 
 function cellsOf(node: MemberStatus, language: Language, numbers: NumberFormat): string[] {

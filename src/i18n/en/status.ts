@@ -44,10 +44,33 @@ export const STATUS_EN = {
   "missing.stuckChangeAdvice":
     'If that is impossible, use graft rescue: see "A change of members is stuck" in docs/recovery.md.',
 
+  "unreached.leader":
+    "The leader of the cluster {cluster} does not answer through this NATS server. {leader} leads term {term}, according to {nodes}.",
+  "unreached.advice":
+    "Unless {leader} has only just failed, check the routes between the NATS servers, and that all have the same configuration. To compare, ask through each server alone with --nats.",
+
+  lastQuorum:
+    "One more failure would stop the writes, because {nodes} {count|is|are} out. Bring {count|it|them} back before you stop or replace another node.",
+  "cutOff.nats":
+    "{node} has no leader, although other members have one. If that lasts, check its connection to NATS, and the routes and the configuration of its NATS server.",
+  "cutOff.keyOrNats":
+    "{node} has no leader, although other members have one. It has dropped messages since its start, so it may have another cluster key, or none: compare its --cluster-key-file with theirs. If they match, check its connection to NATS, and the routes and the configuration of its NATS server.",
+
+  "clusters.several": "{count} clusters answer under the name {cluster}, and a client may reach any of them.",
+  "clusters.one": "  {clusterId}: voters {voters}; {leadership}; longest uptime {time}",
+  "clusters.leads": "{leader} leads term {term}",
+  "clusters.noLeader": "no leader",
+  "clusters.noQuorum": "no quorum",
+  "clusters.advice":
+    "Each may have accepted writes and granted the same locks. Find out which one belongs here. Stop the other nodes, and keep their data folders, which may hold the only copy of some writes.",
+  "clusters.described": "The rest of this status describes {clusterId}.",
+  "clusters.restored":
+    "The rest of this status describes {clusterId}, because it was restored or rescued, and so replaces {others} unless it is a stray copy.",
+  "clusters.heading": "Cluster {clusterId}:",
+  "clusters.none": "In no cluster yet:",
+
   "stranger.cluster":
     "Left over from another cluster of this name ({otherId}), which has no quorum: {nodes}. Stop each such process, and keep it from starting again. Members with the same ids must keep running.",
-  "stranger.undecided":
-    "Two clusters answer under this name. This status describes {clusterId}, and the other one, {otherId}, runs on {nodes}. Stop the one that you do not want, because clients may write to either.",
   "stranger.former":
     "Running on the data folder of a removed or replaced member: {nodes}. Stop each such process, and keep it from starting again. Members with the same ids must keep running.",
 
@@ -96,15 +119,15 @@ export const STATUS_EN = {
   alarm: "ALARM: {text}",
   "alarm.diskFull": "the disk of {node} is full. Free some space there.",
   "alarm.diskSlow":
-    "the disk of {node} is slow: a sync has taken {time}. Check whether its volume is throttled or shared.",
+    "the disk of {node} is slow, or the node is short of CPU: a sync has taken {time}. If its event loop is late too (graft_event_loop_delay_seconds), give it more CPU. Otherwise check whether its volume is throttled or shared.",
   "alarm.diskHung":
-    "the disk of {node} hangs: a sync has not ended within {time}. Repair its volume, or replace the node.",
+    "the disk of {node} hangs: a sync has not ended within {time}. First start any voters that are down. Then repair its volume, or replace the node.",
   "alarm.leaseTooShort":
-    "the leader's lease of {lease} keeps lapsing, because a majority takes {time} to answer {node}. Restart the nodes one at a time with: {flags}",
+    "the leader's lease of {lease} keeps lapsing, because a majority takes {time} to answer {node}. Check the connection of {node} to NATS and its CPU, and try another leader with graft members lead. If that one is as slow, restart the nodes one at a time with: {flags}",
   "alarm.readsQueued":
     "reads wait {time} for their turn on {node}, because its connection or its CPU cannot keep up. graft clients shows the clients' load.",
   "alarm.commandsQueued":
-    "commands wait {time} for their turn on {node}, because the clients send more than the cluster commits. graft clients shows their load.",
+    "commands wait {time} for their turn on {node}, because the clients send more than the cluster commits. graft clients shows their load. If that is as usual, look for a slow disk, connection or state machine, or a lack of CPU.",
   "alarm.quota":
     "the namespace {namespace} has nearly reached its quota. Delete keys, or run: graft limits set --namespace {namespace} storeBytes=SIZE",
   "alarm.permissions":
@@ -112,5 +135,5 @@ export const STATUS_EN = {
   "alarm.memory":
     "{node} is short of memory, so the store refuses to grow. Delete keys, or give the nodes more memory.",
   "alarm.diverged":
-    "the state of {node} differs from that of {others}, first seen at entry {index}. The usual causes are a handler that a deployment has changed, and a state machine that is not deterministic.",
+    'the state of {node} differs from that of {others}, first seen at entry {index}. The usual causes are a node that was started without its --state-machine, a handler that a deployment has changed, and a state machine that is not deterministic. See "Nodes have diverged" in docs/recovery.md.',
 } as const;

@@ -36,10 +36,32 @@ export const STATUS_ZH = {
   "missing.majorityAdvice": "如果多数派已永久丢失，请使用 graft rescue，见 docs/zh/recovery.md 的“用幸存节点抢救”。",
   "missing.stuckChangeAdvice": "如果无法做到，请使用 graft rescue，见 docs/zh/recovery.md 的“成员变更卡住了”。",
 
+  "unreached.leader":
+    "通过这台 NATS 服务器得不到集群 {cluster} 的领导者的应答。据 {nodes} 报告，{leader} 是任期 {term} 的领导者。",
+  "unreached.advice":
+    "除非 {leader} 刚刚发生故障，否则请检查 NATS 服务器之间的路由，以及各服务器的配置是否一致。可以用 --nats 逐台查询，对比结果。",
+
+  lastQuorum: "{nodes} 目前不可用，再有一个节点故障，写入就会停止。在停止或替换其他节点之前，请先恢复 {nodes}。",
+  "cutOff.nats":
+    "其他成员有领导者，{node} 却没有。如果一直如此，请检查它与 NATS 的连接，以及它所连 NATS 服务器的路由和配置。",
+  "cutOff.keyOrNats":
+    "其他成员有领导者，{node} 却没有。它启动以来丢弃过消息，可能是集群密钥不同或没有配置密钥：请对比它与其他成员的 --cluster-key-file。如果一致，请检查它与 NATS 的连接，以及它所连 NATS 服务器的路由和配置。",
+
+  "clusters.several": "有 {count} 个集群以 {cluster} 这个名称应答，客户端可能访问到其中任何一个。",
+  "clusters.one": "  {clusterId}：投票成员 {voters}；{leadership}；节点最长已运行 {time}",
+  "clusters.leads": "{leader} 是任期 {term} 的领导者",
+  "clusters.noLeader": "没有领导者",
+  "clusters.noQuorum": "没有多数派",
+  "clusters.advice":
+    "每个集群都可能已经接受了写入，并授予了同一把锁。请查明哪个集群才该在这里运行，然后停止其余节点，并保留它们的数据目录：有些写入可能只存在于其中。",
+  "clusters.described": "本状态的其余内容描述的是 {clusterId}。",
+  "clusters.restored":
+    "本状态的其余内容描述的是 {clusterId}：它是恢复或抢救出来的，只要不是误启动的副本，就取代了 {others}。",
+  "clusters.heading": "集群 {clusterId}：",
+  "clusters.none": "尚未加入任何集群：",
+
   "stranger.cluster":
     "以下节点是另一个同名集群（{otherId}）遗留的，该集群已没有多数派：{nodes}。请停止这些进程，并防止它们再次启动。id 相同的成员应继续运行。",
-  "stranger.undecided":
-    "有两个集群以此名称应答。这里显示的是 {clusterId} 的状态；另一个集群 {otherId} 运行在 {nodes} 上。客户端可能写入其中任何一个，请停止不需要的那个。",
   "stranger.former":
     "以下节点运行在已被移除或替换的成员的数据目录上：{nodes}。请停止这些进程，并防止它们再次启动。id 相同的成员应继续运行。",
 
@@ -85,17 +107,19 @@ export const STATUS_ZH = {
   "memory.unguarded": "特性级别低于 {level} 时，没有机制能防止该节点耗尽内存。",
   alarm: "告警：{text}",
   "alarm.diskFull": "{node} 的磁盘已满。请释放该节点的磁盘空间。",
-  "alarm.diskSlow": "{node} 的磁盘很慢：一次同步已耗时 {time}。请检查它的存储卷是否被限流或与其他程序共用。",
-  "alarm.diskHung": "{node} 的磁盘卡死：一次同步过了 {time} 仍未结束。请修复它的存储卷，或替换该节点。",
+  "alarm.diskSlow":
+    "{node} 的磁盘很慢，或者该节点的 CPU 不足：一次同步已耗时 {time}。如果它的事件循环也有延迟（graft_event_loop_delay_seconds），请给它更多 CPU；否则请检查它的存储卷是否被限流或与其他程序共用。",
+  "alarm.diskHung":
+    "{node} 的磁盘卡死：一次同步过了 {time} 仍未结束。请先启动已停止的投票成员，再修复它的存储卷或替换该节点。",
   "alarm.leaseTooShort":
-    "多数节点要 {time} 才能应答 {node}，导致领导者 {lease} 的租约反复失效。请用以下参数逐个重启节点：{flags}",
+    "多数节点要 {time} 才能应答 {node}，导致领导者 {lease} 的租约反复失效。请检查 {node} 与 NATS 的连接和它的 CPU，并用 graft members lead 换一个领导者试试。如果新领导者同样慢，再用以下参数逐个重启节点：{flags}",
   "alarm.readsQueued": "{node} 的链路或 CPU 跟不上，读取要排队 {time}。可用 graft clients 查看各客户端的负载。",
   "alarm.commandsQueued":
-    "客户端的写入超过了集群的提交能力，命令在 {node} 上要排队 {time}。可用 graft clients 查看各客户端的负载。",
+    "客户端的写入超过了集群的提交能力，命令在 {node} 上要排队 {time}。可用 graft clients 查看各客户端的负载。如果负载与平时相同，请检查磁盘、连接或状态机是否变慢，以及 CPU 是否不足。",
   "alarm.quota":
     "命名空间 {namespace} 即将达到配额。请删除一些键，或运行：graft limits set --namespace {namespace} storeBytes=SIZE",
   "alarm.permissions": "已有命名空间，但其客户端无法访问领导者。请更新 NATS 服务器的配置。",
   "alarm.memory": "{node} 内存不足，存储已拒绝增长。请删除一些键，或给节点更多内存。",
   "alarm.diverged":
-    "{node} 的状态与 {others} 不一致，最早发现于第 {index} 条日志。常见原因是某次部署改动了处理函数，或者状态机不是确定性的。",
+    "{node} 的状态与 {others} 不一致，最早发现于第 {index} 条日志。常见原因有：节点启动时漏掉了 --state-machine，某次部署改动了处理函数，或者状态机不是确定性的。请看 docs/zh/recovery.md 的“节点出现分歧”。",
 } as const;

@@ -111,14 +111,21 @@ function roundTripMsMax(state: ServerState): number {
   return leaseMs === 0 ? Number.POSITIVE_INFINITY : leaseMs - leaseMarginMs(leaseMs) - heartbeatIntervalMs(state);
 }
 
+/** A sync is timed on the Raft thread, so its time includes each wait of the process for a core. */
 function diskAlarm({ self: { id } }: ServerState, syncMs: number): Alarm {
   const about = { node: id, values: { syncMs } };
-  return syncMs > HUNG_SYNC_MS
-    ? { type: "diskHung", ...about, message: `the disk of ${id} hangs: a sync has not ended within ${syncMs} ms` }
-    : { type: "diskSlow", ...about, message: `the disk of ${id} is slow: a sync has taken ${syncMs} ms` };
+  if (syncMs > HUNG_SYNC_MS)
+    return { type: "diskHung", ...about, message: `the disk of ${id} hangs: a sync has not ended within ${syncMs} ms` };
+  const finding = `the disk of ${id} is slow, or the node is short of CPU: a sync has taken ${syncMs} ms`;
+  const advice = "If graft_event_loop_delay_seconds is high too, check its CPU, and otherwise its volume";
+  return { type: "diskSlow", ...about, message: `${finding}. ${advice}` };
 }
 
-/** The advised lease holds a heartbeat interval and two round trips, and the timeouts leave half as much again. */
+/**
+ * The leader cannot tell whether it is slow itself or all links are, and longer timeouts would keep a slow leader in
+ * office. So they come last. The advised lease holds a heartbeat interval and two round trips, and the timeouts leave
+ * half as much again.
+ */
 function leaseAlarm(state: ServerState, roundTripMs: number): Alarm {
   const { timing, self } = state;
   const roundedUp = (ms: number): number => Math.ceil(ms / 50) * 50;
@@ -129,7 +136,7 @@ function leaseAlarm(state: ServerState, roundTripMs: number): Alarm {
   return {
     type: "leaseTooShort",
     node: self.id,
-    message: `the lease of ${leaseMs} ms keeps lapsing, because a majority takes ${roundTripMs} ms to answer the leader ${self.id}: give every node leaseMs ${advisedLeaseMs} and election timeouts of ${advisedTimeoutMinMs} to ${advisedTimeoutMaxMs} ms`,
+    message: `the lease of ${leaseMs} ms keeps lapsing, because a majority takes ${roundTripMs} ms to answer the leader ${self.id}: check its connection to NATS and its CPU, and try another leader with graft members lead. If that one is as slow, give every node leaseMs ${advisedLeaseMs} and election timeouts of ${advisedTimeoutMinMs} to ${advisedTimeoutMaxMs} ms`,
     values: { roundTripMs, leaseMs, advisedLeaseMs, advisedTimeoutMinMs, advisedTimeoutMaxMs },
   };
 }

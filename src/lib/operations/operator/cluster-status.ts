@@ -81,8 +81,10 @@ export function judgeCluster(name: string, answers: Answers): ClusterStatus {
   const [cluster, ...otherClusters] = clustersIn(statuses);
   const newest = cluster?.newest ?? null;
   const own = statuses.filter((status) => !isFromStranger(status, newest));
+  // The list of members has no cluster id, so it is of no use if the leader of another cluster may have sent it.
+  const isListOwn = !otherClusters.some((other) => other.hasQuorum || other.newest.role === "leader");
   // A deposed leader may not know yet that its term is over.
-  const members = (answers.members?.term ?? 0) >= (newest?.term ?? 0) ? answers.members : null;
+  const members = isListOwn && (answers.members?.term ?? 0) >= (newest?.term ?? 0) ? answers.members : null;
   const listed = members?.members ?? [];
   const leader = listed.find(({ role }) => role === "leader")?.id ?? (newest?.role === "leader" ? newest.id : null);
   const ids = new Set([...memberIds(newest), ...listed.map(({ id }) => id), ...versions.keys()]);
@@ -116,10 +118,21 @@ export function judgeCluster(name: string, answers: Answers): ClusterStatus {
     leader,
     term,
     nodes,
-    ...(otherClusters.length > 0 && { otherClusters: otherClusters.map(({ newest: _, ...other }) => other) }),
+    ...(otherClusters.length > 0 && { otherClusters: otherClusters.map(publicPartOf) }),
     alarms,
     lastLeaderChange,
   };
+}
+
+const publicPartOf = ({ clusterId, nodes, hasQuorum }: OtherCluster): OtherCluster => ({ clusterId, nodes, hasQuorum });
+
+export const answersIn = ({ nodes }: ClusterStatus): NodeStatus[] => nodes.flatMap(({ detail }) => detail ?? []);
+
+/** Judges one of several clusters as if only its nodes had answered. With null, it takes the nodes of no cluster. */
+export function judgeAlone(status: ClusterStatus, clusterId: string | null): ClusterStatus {
+  const statuses = answersIn(status).filter(({ report }) => (report?.clusterId ?? null) === clusterId);
+  const alone = judgeCluster(status.cluster, { statuses, versions: new Map(), members: null, hasSubscribers: true });
+  return clusterId === status.clusterId && status.jobs !== undefined ? { ...alone, jobs: status.jobs } : alone;
 }
 
 /** Whether the node runs, and is no member of the cluster that the status describes. */
@@ -132,9 +145,13 @@ export function latestAnswer({ nodes }: ClusterStatus): NodeStatus | null {
   return members.sort((a, b) => (a.lag ?? 0) - (b.lag ?? 0))[0]?.detail ?? null;
 }
 
-/** Returns true if the members are known and all of them have answered. */
+/** Returns true if the members are known and all of them have answered, also those of other clusters with a quorum. */
 export function isComplete(statuses: readonly NodeStatus[]): boolean {
-  const newest = clustersIn(statuses)[0]?.newest ?? null;
+  const awaited = clustersIn(statuses).filter(({ hasQuorum }, at) => at === 0 || hasQuorum);
+  return awaited.length > 0 && awaited.every(({ newest }) => haveAllAnswered(statuses, newest));
+}
+
+function haveAllAnswered(statuses: readonly NodeStatus[], newest: NodeReport): boolean {
   const answered = idsOf(statuses.filter((status) => !isFromStranger(status, newest)));
   const ids = memberIds(newest);
   return ids.length > 0 && ids.every((id) => answered.includes(id));

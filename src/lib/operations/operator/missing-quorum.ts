@@ -53,7 +53,8 @@ export function missingQuorum(
   };
 }
 
-const isBroken = ({ type }: Alarm): boolean => type === "diskFull" || type === "diskHung";
+export const cannotStore = ({ alarms }: NodeStatus): boolean =>
+  alarms.some(({ type }) => type === "diskFull" || type === "diskHung");
 
 const isStalled = ({ type, values }: Alarm): boolean => type === "diskSlow" && Number(values.syncMs) > STALLED_SYNC_MS;
 
@@ -62,7 +63,7 @@ function lackOf(voter: Member, statuses: readonly NodeStatus[]): Lack | null {
   const answers = statuses.filter(({ id }) => id === voter.id);
   const own = answers.find(({ report }) => report !== null && sameMember(report, voter));
   if (own === undefined) return answers.some(hasEmptyFolder) ? "dataLost" : null;
-  if (own.alarms.some(isBroken)) return "cannotStore";
+  if (cannotStore(own)) return "cannotStore";
   return own.alarms.some(isStalled) ? "stalled" : null;
 }
 

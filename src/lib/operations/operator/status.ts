@@ -10,6 +10,7 @@ import type { GraftError } from "../../errors.ts";
 import type { LinkFrame } from "../../nats/link.ts";
 import { members as membersSubject } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
+import { hostNowMs } from "../../platform/timers.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { MembersReport } from "../../raft/ports/members.ts";
 import { objectIn } from "../../wire/json.ts";
@@ -66,6 +67,7 @@ export async function requestStatusWithJobs(
 /** Leaves out the jobs, which take a second request. */
 export async function requestStatus(channel: OperatorChannel, timeoutMs = STATUS_TIMEOUT_MS): Promise<ClusterStatus> {
   const halfMs = Math.min(timeoutMs, TIMEOUT_MS_MAX) / 2;
+  const endsAtMs = hostNowMs() + 2 * halfMs;
   const round = new StatusRound(channel);
   try {
     await round.wait(() => isComplete(round.statuses) || !round.hasSubscribers, halfMs);
@@ -73,7 +75,10 @@ export async function requestStatus(channel: OperatorChannel, timeoutMs = STATUS
       round.askOlderNodes();
       await round.wait(() => isComplete(round.statuses) || round.isUnheard, halfMs);
     }
+    const wasComplete = isComplete(round.statuses);
     await round.wait(() => false, GRACE_MS);
+    // If the first node of another cluster has answered only now, its other members would be taken for down.
+    if (wasComplete) await round.wait(() => isComplete(round.statuses), endsAtMs - hostNowMs());
     return judgeCluster(channel.cluster, round);
   } finally {
     round.end();

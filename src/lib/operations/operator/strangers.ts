@@ -18,9 +18,11 @@ export interface OtherCluster {
   readonly hasQuorum: boolean;
 }
 
-interface AnsweringCluster extends OtherCluster {
+export interface AnsweringCluster extends OtherCluster {
   /** The report that names the cluster's members, term and leader. */
   readonly newest: NodeReport;
+  /** The longest uptime of the nodes that answered. */
+  readonly uptimeMs: number;
 }
 
 export const membersIn = ({ voters, outgoing, learners }: NodeReport): Member[] => [
@@ -60,6 +62,7 @@ function clusterOf(statuses: readonly NodeStatus[]): AnsweringCluster | null {
     // A ready node shows a quorum before the answers of the other voters have arrived.
     hasQuorum: answersAsQuorum || statuses.some(({ notReady }) => notReady === null),
     newest,
+    uptimeMs: Math.max(...reports.map(({ uptimeMs }) => uptimeMs)),
   };
 }
 

@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { STATUS_COMMAND } from "../../../../src/cli/commands/manage/status.ts";
 import { parseListenAddress } from "../../../../src/cli/commands/node/listen-address.ts";
 import { runCommand } from "../../../../src/cli/framework/command.ts";
+import { alarmText } from "../../../../src/i18n/status-messages.ts";
 import { natsRefused, natsUnreachable } from "../../../../src/lib/nats/errors.ts";
 import type { ClusterStatus } from "../../../../src/lib/operations/operator/cluster-status.ts";
 import { judged, statusOf } from "../../../lib/operations/operator/statuses.ts";
@@ -31,6 +32,7 @@ test("the table shows every member, and the exit code is 3 unless the cluster is
   expect(await exitCode).toBe(3);
   expect(fake.stdout.text.split("\n")).toEqual([
     "The cluster graft has a leader and a majority, but needs attention. n1 leads term 2.",
+    "One more failure would stop the writes, because n3 is out. Bring it back before you stop or replace another node.",
     "",
     "node  role      term  applied  lag  version  disk  state",
     "n1    leader    2     10       0    0.2.0    2.0K  ready",
@@ -38,7 +40,7 @@ test("the table shows every member, and the exit code is 3 unless the cluster is
     "n3    -         -     -        -    -        -     no answer",
     "",
     "Store: size 900B of 1GiB, keys 3, leases 1, locks held 2",
-    "ALARM: the disk of n2 is slow: a sync has taken 200 ms. Check whether its volume is throttled or shared.",
+    "ALARM: the disk of n2 is slow, or the node is short of CPU: a sync has taken 200 ms. If its event loop is late too (graft_event_loop_delay_seconds), give it more CPU. Otherwise check whether its volume is throttled or shared.",
     "",
   ]);
   expect(await start({}, healthyAt(10)).exitCode).toBe(0);
@@ -138,7 +140,7 @@ test("when its output is a pipe, status --watch prints the status only when it c
 });
 
 test("status --watch on a terminal breaks lines between words, and at exit shows the cursor and prints the last status", async () => {
-  const { fake, exitCode } = start({ args: ["--watch"], terminal: { columns: 30, rows: 24 } }, DEGRADED, healthyAt(10));
+  const { fake, exitCode } = start({ args: ["--watch"], terminal: { columns: 30, rows: 40 } }, DEGRADED, healthyAt(10));
   await fake.settle();
   const terminal = new FakeTerminal(30);
   terminal.write(fake.stdout.take());
@@ -155,7 +157,8 @@ test.each([
   ["en", "5 more lines do not fit."],
   ["zh", "还有 5 行显示不下"],
 ])("status --watch says how many lines a low window hides, in the language %s", async (language, note) => {
-  const { fake } = start({ args: ["--watch", "--lang", language], terminal: { columns: 100, rows: 7 } }, DEGRADED);
+  const slow = judged([statusOf("n1"), statusOf("n2", {}, { alarms }), statusOf("n3")]);
+  const { fake } = start({ args: ["--watch", "--lang", language], terminal: { columns: 100, rows: 7 } }, slow);
   await fake.settle();
   expect(fake.stdout.text.trimEnd().split("\n").slice(4, 6)).toEqual([
     expect.stringMatching(/^n1 /),
@@ -213,7 +216,7 @@ test("--listen takes a host and a port", () => {
 });
 
 test.each([
-  ["diskSlow", { syncMs: 800 }, "the disk of n1 is slow: a sync has taken 800 ms"],
+  ["diskSlow", { syncMs: 800 }, "the disk of n1 is slow, or the node is short of CPU: a sync has taken 800 ms"],
   ["diskHung", { syncMs: 30_000 }, "the disk of n1 hangs"],
   ["commandsQueued", { waitMs: 2_500 }, "commands wait 2.5 s for their turn on n1"],
   ["readsQueued", { waitMs: 2_500 }, "reads wait 2.5 s for their turn on n1"],
@@ -227,6 +230,16 @@ test.each([
   const { fake, exitCode } = start({}, judged([slow, statusOf("n2"), statusOf("n3")]));
   expect(await exitCode).toBe(3);
   expect(fake.stdout.text).toContain(text);
+});
+
+test.each([
+  ["leaseTooShort", /n1.*NATS.*CPU.*graft members lead.*--election-timeout/],
+  ["diverged", /--state-machine/],
+  ["diskSlow", /CPU.*graft_event_loop_delay_seconds/],
+  ["diskHung", /start any voters that are down.*replace the node|先启动已停止的投票成员.*替换该节点/],
+] as const)("the alarm %s names its other causes and the harmless steps first, in both languages", (type, pattern) => {
+  for (const language of ["en", "zh"] as const)
+    expect(alarmText({ type, node: "n1", message: "", values: {} }, language)).toMatch(pattern);
 });
 
 test("as a background job, status --watch prints plain lines, and returns to its live table after fg", async () => {

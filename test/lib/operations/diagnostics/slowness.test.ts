@@ -37,7 +37,7 @@ test("a slow disk raises a diskSlow alarm, which is logged once and ends when th
   expect(run(10_000, { syncMs: 430 })).toMatchObject([{ type: "diskSlow", node: "a", values: { syncMs: 430 } }]);
   expect(run(4_000)).toEqual([]);
   expect(logged).toEqual([
-    "warn: the disk of a is slow: a sync has taken 430 ms",
+    expect.stringMatching(/^warn: the disk of a is slow, or the node is short of CPU: a sync has taken 430 ms/),
     "info: the alarm diskSlow has ended",
   ]);
 });
@@ -73,6 +73,12 @@ test("a round trip that is too slow for the leader's lease raises an alarm, whic
   expect(monitored().run(5_000, { roundTripMs: 200 })).toMatchObject([{ type: "leaseTooShort", values }]);
   expect(monitored(500).run(5_000, { roundTripMs: 200 })).toEqual([]);
   expect(monitored(0).run(5_000, { roundTripMs: 200 })).toEqual([]);
+});
+
+test("the log of a lease that is too short names the leader's connection and another leader before the timeouts", () => {
+  const { run, logged } = monitored();
+  run(5_000, { roundTripMs: 200 });
+  expect(logged).toEqual([expect.stringMatching(/connection to NATS.*graft members lead.*election timeouts of 750/)]);
 });
 
 test("commands that queue for seconds raise an alarm", () => {

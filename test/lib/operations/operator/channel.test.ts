@@ -8,7 +8,7 @@ import { encodeStatus } from "../../../../src/lib/operations/operator/node-statu
 import { requestStatus } from "../../../../src/lib/operations/operator/status.ts";
 import { realClock } from "../../../../src/lib/platform/real-clock.ts";
 import { MemoryNats } from "../../../support/memory-nats.ts";
-import { statusOf } from "./statuses.ts";
+import { membersOf, statusOf } from "./statuses.ts";
 
 const PATIENCE_MS = 60_000;
 const EMPTY = new Uint8Array();
@@ -64,4 +64,18 @@ test("a status request that loses its own connection fails with NATS_UNREACHABLE
   const status = requestStatus(channel, PATIENCE_MS);
   link.flap();
   await expect(status).rejects.toMatchObject({ code: "NATS_UNREACHABLE" });
+});
+
+test("if a stray node answers first and a second cluster just after it, the status waits for that cluster's other members", async () => {
+  const stray = statusOf("n9", { clusterId: "22", role: "leader", term: 9, voters: membersOf("n9") });
+  const { channel } = channelTo(["n9"], {
+    status: (_, reply) => {
+      reply(encodeStatus(stray));
+      // This timer is due before the wait for late answers ends, and the later ones after it.
+      setTimeout(() => reply(encodeStatus(statusOf("n1"))), 5);
+      for (const id of ["n2", "n3"]) setTimeout(() => reply(encodeStatus(statusOf(id))), 200);
+    },
+  });
+  const { otherClusters } = await requestStatus(channel, PATIENCE_MS);
+  expect(otherClusters).toEqual([{ clusterId: "11", nodes: ["n1", "n2", "n3"], hasQuorum: true }]);
 });

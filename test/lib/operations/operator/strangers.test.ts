@@ -85,7 +85,7 @@ describe("when nodes of two clusters with the same name answer, the cluster stat
   ])("warns of the conflict, but does not say which cluster to stop, if %s", (_, statuses, clusterId) => {
     const status = judged(statuses);
     expect(status.clusterId).toBe(clusterId);
-    expect(textOf(status)).toMatch(/Two clusters answer under this name. This status describes (11|earlier), and/);
+    expect(textOf(status)).toMatch(/^2 clusters answer under the name graft.*\n {2}11: .*\n {2}earlier: /m);
     expect(textOf(status)).not.toContain("Stop each");
   });
 });
@@ -97,6 +97,76 @@ test("when a restored cluster without a quorum runs beside the original cluster,
   expect(status).toMatchObject({ clusterId, state: "noQuorum", otherClusters: [{ clusterId: "11", hasQuorum: true }] });
   expect(textOf(status)).not.toContain("Stop each");
   expect(sourcesIn(status).map(({ detail }) => detail.report.clusterId)).toEqual([clusterId]);
+});
+
+describe("when a stray node leads a cluster of its own beside a healthy cluster, the cluster status", () => {
+  const strayOf = (term, more = {}) =>
+    statusOf(
+      "n1",
+      { clusterId: "22", incarnation: "new", voters: votersOf("new", ["n1"]), term, uptimeMs: 5000 },
+      more,
+    );
+  const real = ["n1", "n2", "n3"].map((id, at) => statusOf(id, { uptimeMs: (at + 1) * 3_600_000 }));
+
+  test.each([1, 9])("describes both clusters alike if the stray's term is %i", (term) => {
+    const lines = statusLines(judged([strayOf(term), ...real]), "en");
+    expect(lines.map((line) => line.replace(/(?<=\S) +/g, " "))).toEqual([
+      "2 clusters answer under the name graft, and a client may reach any of them.",
+      "  11: voters n1, n2, n3; n1 leads term 2; longest uptime 3 h 00 m",
+      `  22: voters n1; n1 leads term ${term}; longest uptime 5.0 s`,
+      expect.stringMatching(/accepted writes and granted the same locks.*keep their data folders/),
+      "",
+      "Cluster 11:",
+      "node role term applied lag version disk state",
+      "n1 leader 2 10 0 0.2.0 2.0K ready",
+      "n2 follower 2 10 0 0.2.0 2.0K ready",
+      "n3 follower 2 10 0 0.2.0 2.0K ready",
+      expect.stringMatching(/^Store: /),
+      "",
+      "Cluster 22:",
+      "node role term applied lag version disk state",
+      `n1 leader ${term} 10 0 0.2.0 2.0K ready`,
+      expect.stringMatching(/^Store: /),
+    ]);
+  });
+
+  test("shows each cluster's own alarms and missing members, and the nodes that are in no cluster", () => {
+    const alarms = [{ type: "diskSlow", node: "n2", message: "", values: { syncMs: 200 } }];
+    const joiner = statusOf("n4", {}, { report: null, notReady: "forming" });
+    const text = textOf(judged([strayOf(9), n1, statusOf("n2", {}, { alarms }), joiner]));
+    const [, first, second, rest] = text.split("\n\n");
+    expect(first).toMatch(/^Cluster 11:.*n3 .*no answer.*ALARM: the disk of n2/s);
+    expect(second).not.toMatch(/no answer|ALARM/);
+    expect(rest).toMatch(/^In no cluster yet:.*n4 .*waiting to form or join/s);
+  });
+
+  test("keeps the fields of its JSON", () => {
+    const { state, otherClusters } = judged([strayOf(1), ...real]);
+    expect([state, otherClusters]).toEqual(["degraded", [{ clusterId: "22", nodes: ["n1"], hasQuorum: true }]]);
+  });
+
+  test("takes neither the leader, the term nor a member from the stray's list of members", () => {
+    const stray = ofEarlierCluster("n9", { role: "leader", voters: votersOf("old", ["n9"]), term: 2, lastIndex: 1 });
+    const members = { cluster: "graft", term: 2, members: [{ id: "n9", role: "leader", silentMs: 0, behind: 0 }] };
+    const status = judged([n1, n2, stray], { members });
+    expect(status).toMatchObject({ clusterId: "11", leader: "n1" });
+    expect(rows(status)).toEqual(["n1 ready", "n2 ready", "n3 down", "n9 otherCluster"]);
+  });
+
+  test("awaits the members of both clusters, but not those of a cluster without a quorum", () => {
+    expect([isComplete([strayOf(9), n2]), isComplete([strayOf(9), ...real])]).toEqual([false, true]);
+    expect(isComplete([...real, ofEarlierCluster("n3")])).toBe(true);
+  });
+});
+
+test("when a restored cluster and the original one both have a quorum, the status describes the restored one, and does not say which cluster to stop", () => {
+  const term = 1_800_000_000_000;
+  const clusterId = successorId("11", term, "1".repeat(32));
+  const restored = statusOf("n1", { clusterId, term, voters: votersOf("00", ["n1"]) });
+  const text = textOf(judged([n1, n2, n3, restored]));
+  expect(text).toContain(`describes ${clusterId}, because it was restored or rescued, and so replaces 11`);
+  expect(text).toMatch(/^ {2}11: voters n1, n2, n3; n1 leads term 2/m);
+  expect(text).not.toContain("Stop each");
 });
 
 test("a new learner that has not yet stored the entry that added it is shown as catching up, and not as a non-member", () => {

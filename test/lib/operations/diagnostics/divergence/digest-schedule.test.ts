@@ -71,7 +71,9 @@ describe("a state that differs under a slow, steady load", () => {
     cluster.commit(BUY);
     await load({ everyMs: 400, forMs: 8_000 });
     expect(named()).toEqual(["n3", "n3", "n3"]);
-    expect(errors).toEqual([expect.stringMatching(/a handler that a deployment has changed.*not deterministic/)]);
+    expect(errors).toEqual([
+      expect.stringMatching(/--state-machine.*a handler that a deployment has changed.*not deterministic/),
+    ]);
   });
 
   test.each([

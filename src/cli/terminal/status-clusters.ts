@@ -1,0 +1,58 @@
+/** The lines of `graft status` about other clusters of the same name. */
+import { formatSpan } from "../../i18n/format.ts";
+import type { Language } from "../../i18n/language.ts";
+import { statusTranslator } from "../../i18n/status-messages.ts";
+import { answersIn, type ClusterStatus } from "../../lib/operations/operator/cluster-status.ts";
+import { type AnsweringCluster, clustersIn, type OtherCluster } from "../../lib/operations/operator/strangers.ts";
+import { supersedes } from "../../lib/wire/lineage.ts";
+
+/**
+ * Whether another cluster has a quorum, and the described one was not restored from it. Nothing then shows which one is
+ * the stray. The term does not, because each restart of a single node raises it.
+ */
+export const hasRival = ({ clusterId, otherClusters = [] }: ClusterStatus): boolean =>
+  otherClusters.some((other) => other.hasQuorum && !supersedes(clusterId ?? "", other.clusterId));
+
+/** Sorts the clusters by id, so that their order favours none. */
+export const clustersById = (status: ClusterStatus): AnsweringCluster[] =>
+  clustersIn(answersIn(status)).sort((a, b) => a.clusterId.localeCompare(b.clusterId, "en"));
+
+/** Gives each cluster a line, and says what to do about them. */
+export function conflictLines(status: ClusterStatus, language: Language): string[] {
+  const translate = statusTranslator(language);
+  const clusters = clustersById(status);
+  const lines = clusters.map(({ clusterId, hasQuorum, newest, uptimeMs }) => {
+    const { voters, leader, term } = newest;
+    const leadership = leader === null ? translate("clusters.noLeader") : translate("clusters.leads", { leader, term });
+    return translate("clusters.one", {
+      clusterId,
+      voters: voters.map(({ id }) => id).join(", "),
+      leadership: hasQuorum ? leadership : translate("clusters.noQuorum"),
+      time: formatSpan(uptimeMs),
+    });
+  });
+  const count = clusters.length;
+  return [translate("clusters.several", { count, cluster: status.cluster }), ...lines, translate("clusters.advice")];
+}
+
+/**
+ * For a status without a rival. Without a quorum it is not known which nodes are the stray ones, so the operator is not
+ * told to stop any.
+ */
+export function otherClusterLines(status: ClusterStatus, language: Language): string[] {
+  const { state, otherClusters = [] } = status;
+  const translate = statusTranslator(language);
+  const clusterId = status.clusterId ?? "";
+  const hasQuorum = state !== "noQuorum";
+  const isLeftOver = (other: OtherCluster): boolean => hasQuorum && !other.hasQuorum;
+  if (otherClusters.every(isLeftOver))
+    return otherClusters.map((other) =>
+      translate("stranger.cluster", { otherId: other.clusterId, nodes: other.nodes.join(", ") }),
+    );
+  const replaced = otherClusters.map((other) => other.clusterId).filter((otherId) => supersedes(clusterId, otherId));
+  const described =
+    replaced.length === 0
+      ? translate("clusters.described", { clusterId })
+      : translate("clusters.restored", { clusterId, others: replaced.join(", ") });
+  return [...conflictLines(status, language), described];
+}

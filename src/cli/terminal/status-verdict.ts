@@ -1,0 +1,66 @@
+/** The first lines of `graft status`: the state of the cluster, what is wrong with its members, and the next step. */
+import type { Language } from "../../i18n/language.ts";
+import { statusTranslator } from "../../i18n/status-messages.ts";
+import type { ClusterStatus, MemberStatus } from "../../lib/operations/operator/cluster-status.ts";
+import { cutOffMembers, unreachedLeader, votersOutAtLastQuorum } from "../../lib/operations/operator/findings.ts";
+
+const LACKS = ["down", "dataLost", "cannotStore"] as const;
+
+/** If nothing can be committed, the verdict also names the missing voters and the way out. */
+export function verdictOf(status: ClusterStatus, language: Language): string[] {
+  const { cluster, state, leader, term, missingQuorum } = status;
+  const translate = statusTranslator(language);
+  const joiners = joinersAlone(status);
+  if (joiners.length > 0) {
+    const advice = status.nodes.some(hearsOtherKey) ? "joiners.keyAdvice" : "joiners.advice";
+    return [translate("joiners.alone", { cluster, nodes: joiners.join(", ") }), translate(advice)];
+  }
+  if (state === "noQuorum" && status.nodes.every(isOnlyRunning))
+    return [translate("state.unknown", { cluster }), translate("state.unknownAdvice")];
+  const values = { cluster, leader: leader ?? "", term: term ?? "" };
+  const unreached = unreachedLeader(status);
+  if (unreached !== null) {
+    const about = { ...values, leader: unreached.leader, nodes: unreached.followers.join(", ") };
+    return [translate("unreached.leader", about), translate("unreached.advice", about)];
+  }
+  if (missingQuorum === undefined) return [translate(`state.${state}`, values)];
+  const lacks = LACKS.filter((lack) => missingQuorum[lack].length > 0);
+  const lines = lacks.map((lack) => translate(`missing.${lack}`, { nodes: missingQuorum[lack].join(", ") }));
+  if (missingQuorum.stalled.length > 0)
+    return [translate("missing.stalled", { cluster, nodes: missingQuorum.stalled.join(", ") }), ...lines];
+  if (missingQuorum.isChangeStuck)
+    return [translate("missing.stuckChange", values), ...lines, translate("missing.stuckChangeAdvice")];
+  const verdict = lacks.every((lack) => lack === "down") ? "state.noQuorum" : "missing.majority";
+  return [translate(verdict, values), ...lines, translate("missing.majorityAdvice")];
+}
+
+/** Whether the node has answered only as a micro service, and no leader has said anything about it. */
+export const isOnlyRunning = ({ detail, problem, term }: MemberStatus): boolean =>
+  detail === null && problem === "noLeader" && term === null;
+
+/** Returns the ids of the nodes that answer if they all only join, so that no cluster will form. */
+function joinersAlone({ state, nodes }: ClusterStatus): string[] {
+  const answering = nodes.filter(({ detail }) => detail !== null);
+  const areAllJoining = answering.every(({ detail }) => detail?.waitingFor?.type === "admission");
+  return state === "forming" && areAllJoining ? answering.map(({ id }) => id) : [];
+}
+
+/** The sender of such messages may be a member that runs, so a restore would be the wrong advice. */
+const hearsOtherKey = ({ detail }: MemberStatus): boolean =>
+  detail?.waitingFor?.type === "admission" && detail.waitingFor.keyMismatch !== undefined;
+
+/** Names the members that are out or cut off, and the former members that still run. */
+export function memberLines(status: ClusterStatus, language: Language): string[] {
+  const translate = statusTranslator(language);
+  const lines: string[] = [];
+  const out = votersOutAtLastQuorum(status);
+  if (out.length > 0) lines.push(translate("lastQuorum", { count: out.length, nodes: out.join(", ") }));
+  for (const { id, mayHaveOtherKey } of cutOffMembers(status))
+    lines.push(translate(mayHaveOtherKey ? "cutOff.keyOrNats" : "cutOff.nats", { node: id }));
+  // A leader that removes itself is no member either, and steps down by itself.
+  const former = status.nodes.filter(({ problem, role }) => problem === "notMember" && role !== "leader");
+  // Without a quorum it is not known which nodes are the former members.
+  if (former.length > 0 && status.state !== "noQuorum")
+    lines.push(translate("stranger.former", { nodes: former.map(({ id }) => id).join(", ") }));
+  return lines;
+}

@@ -1,0 +1,62 @@
+/** Reads from the status of a cluster what its `state` does not say. These findings change no state or exit code. */
+
+import { sidesWithoutMajority } from "../../raft/core/quorum.ts";
+import { type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
+import { answersIn, type ClusterStatus, isNonMember, type MemberStatus } from "./cluster-status.ts";
+import { cannotStore } from "./missing-quorum.ts";
+import { clustersIn } from "./strangers.ts";
+
+/** A leader that has not answered, and the followers that are in touch with it. */
+export interface UnreachedLeader {
+  readonly leader: NodeId;
+  readonly followers: readonly NodeId[];
+}
+
+/** A member that has no leader, although other members have one. */
+export interface CutOffMember {
+  readonly id: NodeId;
+  /** The counts of dropped messages never fall, so they make the cluster key a candidate, and prove nothing. */
+  readonly mayHaveOtherKey: boolean;
+}
+
+const hasLeader = ({ problem }: MemberStatus): boolean => problem === null || problem === "catchingUp";
+
+/** The leader may have failed a moment ago, or the NATS server that was asked may have no route to the leader's. */
+export function unreachedLeader(status: ClusterStatus): UnreachedLeader | null {
+  if (status.leader !== null) return null;
+  const followers = status.nodes.filter((node) => hasLeader(node) && node.term === status.term);
+  const [leader] = followers.flatMap(({ detail }) => detail?.report?.leader ?? []);
+  const hasAnswered = status.nodes.some((node) => node.id === leader && node.detail !== null && !isNonMember(node));
+  return leader === undefined || hasAnswered ? null : { leader, followers: followers.map(({ id }) => id) };
+}
+
+export function cutOffMembers({ nodes }: ClusterStatus): CutOffMember[] {
+  const led = nodes.filter(hasLeader);
+  if (led.length === 0) return [];
+  const haveOthersDropped = led.some(({ detail }) => (detail?.report?.traffic.unauthenticated ?? 0) > 0);
+  return nodes.flatMap(({ id, problem, detail }) => {
+    if (problem !== "noLeader" || !detail?.report) return [];
+    const { unauthenticated, malformed } = detail.report.traffic;
+    // A node without a key counts signed messages as malformed.
+    return { id, mayHaveOtherKey: unauthenticated > 0 || (malformed > 0 && haveOthersDropped) };
+  });
+}
+
+/** Returns the voters that are out, if the other voters are a quorum that cannot lose one more. */
+export function votersOutAtLastQuorum(status: ClusterStatus): NodeId[] {
+  const newest = clustersIn(answersIn(status))[0]?.newest;
+  if (newest === undefined) return [];
+  const works = (voter: Member): boolean => status.nodes.some((node) => worksAs(node, voter));
+  if (sidesWithoutMajority(newest, works).length > 0) return [];
+  const short = [...newest.voters, ...newest.outgoing].flatMap((next) =>
+    sidesWithoutMajority(newest, (voter) => works(voter) && !sameMember(voter, next)).flat(),
+  );
+  return [...new Set(short.filter((voter) => !works(voter)).map(({ id }) => id))];
+}
+
+/** A node that sends no status, as version 0.1 does, is known only by its id. */
+function worksAs(node: MemberStatus, voter: Member): boolean {
+  const { id, detail } = node;
+  if (id !== voter.id || !hasLeader(node)) return false;
+  return detail === null || (detail.report !== null && sameMember(detail.report, voter) && !cannotStore(detail));
+}
