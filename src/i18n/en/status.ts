@@ -52,9 +52,9 @@ export const STATUS_EN = {
   lastQuorum:
     "One more failure would stop the writes, because {nodes} {count|is|are} out. Bring {count|it|them} back before you stop or replace another node.",
   "cutOff.nats":
-    "{node} has no leader, although other members have one. If that lasts, check its connection to NATS, and the routes and the configuration of its NATS server.",
+    "{node} is not in touch with the leader, although other members are. If that lasts, check its connection to NATS, and the routes and the configuration of its NATS server.",
   "cutOff.keyOrNats":
-    "{node} has no leader, although other members have one. It has dropped messages since its start, so it may have another cluster key, or none: compare its --cluster-key-file with theirs. If they match, check its connection to NATS, and the routes and the configuration of its NATS server.",
+    "{node} is not in touch with the leader, although other members are. It has dropped messages since its start, so it may have another cluster key, or none: compare its --cluster-key-file with theirs. If they match, check its connection to NATS, and the routes and the configuration of its NATS server.",
 
   "clusters.several": "{count} clusters answer under the name {cluster}, and a client may reach any of them.",
   "clusters.one": "  {clusterId}: voters {voters}; {leadership}; longest uptime {time}",

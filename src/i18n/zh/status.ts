@@ -43,9 +43,9 @@ export const STATUS_ZH = {
 
   lastQuorum: "{nodes} 目前不可用，再有一个节点故障，写入就会停止。在停止或替换其他节点之前，请先恢复 {nodes}。",
   "cutOff.nats":
-    "其他成员有领导者，{node} 却没有。如果一直如此，请检查它与 NATS 的连接，以及它所连 NATS 服务器的路由和配置。",
+    "其他成员能联系上领导者，{node} 却联系不上。如果一直如此，请检查它与 NATS 的连接，以及它所连 NATS 服务器的路由和配置。",
   "cutOff.keyOrNats":
-    "其他成员有领导者，{node} 却没有。它启动以来丢弃过消息，可能是集群密钥不同或没有配置密钥：请对比它与其他成员的 --cluster-key-file。如果一致，请检查它与 NATS 的连接，以及它所连 NATS 服务器的路由和配置。",
+    "其他成员能联系上领导者，{node} 却联系不上。它启动以来丢弃过消息，可能是集群密钥不同或没有配置密钥：请对比它与其他成员的 --cluster-key-file。如果一致，请检查它与 NATS 的连接，以及它所连 NATS 服务器的路由和配置。",
 
   "clusters.several": "有 {count} 个集群以 {cluster} 这个名称应答，客户端可能访问到其中任何一个。",
   "clusters.one": "  {clusterId}：投票成员 {voters}；{leadership}；节点最长已运行 {time}",

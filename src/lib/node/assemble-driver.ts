@@ -72,7 +72,7 @@ export function assembleDriver(
   const randomHex = (): string => environment.randomHex();
   const boot = randomHex();
   const bus = createEventBus({ link: node.link, clusterName, nodeId, log: warningsOf(node.options) });
-  const recorderDeps = leaderChangeDeps(node, boot, bus);
+  const recorderDeps = leaderChangeDeps(node, clusterId, boot, bus);
   let coordinator: StoreCoordinator | null = null;
   const viewer = createViewer({
     state,
@@ -203,11 +203,17 @@ function divergenceMonitor(
   return monitor;
 }
 
-function leaderChangeDeps(node: NodeParts, boot: string, bus: EventBus): LeaderChangeDeps | undefined {
+function leaderChangeDeps(
+  node: NodeParts,
+  clusterId: string,
+  boot: string,
+  bus: EventBus,
+): LeaderChangeDeps | undefined {
   const { log, observer } = node.options;
   const meter = node.environment.openThreadMeter?.();
   if (meter === undefined) return undefined;
   return {
+    clusterId,
     bus,
     meter,
     boot,

@@ -18,7 +18,7 @@ describe("if the leader does not answer", () => {
     (_, statuses, state) => {
       const text = textOf(statuses);
       expect(text).toMatch(/^The leader .* through this NATS server\. n1 leads term 2, according to n2\.\n.*routes/);
-      expect(text).not.toMatch(/graft has no|cannot accept writes|rescue/);
+      expect(text).not.toMatch(/has no (leader|quorum)|cannot accept writes|rescue/);
       expect(textOf(statuses, "zh")).toContain("路由");
       expect(judged(statuses).state).toBe(state);
     },
@@ -43,7 +43,9 @@ describe("the cluster key", () => {
     ["has dropped messages for their signature", [n1, n2, leaderless("n3", dropping({ unauthenticated: 40 }))]],
     ["has no key, while the others have one", [wary, n2, leaderless("n3", dropping({ malformed: 40 }))]],
   ])("is named as a candidate for the only member without a leader, if it %s", (_, statuses) => {
-    expect(textOf(statuses)).toMatch(/^n3 has no leader, although .* may have another cluster key.*routes/m);
+    expect(textOf(statuses)).toMatch(
+      /^n3 is not in touch with the leader, although .* may have another cluster key.*routes/m,
+    );
     expect(textOf(statuses, "zh")).toMatch(/n3.*集群密钥/);
   });
 
@@ -58,7 +60,9 @@ describe("the cluster key", () => {
 });
 
 test("the only member without a leader gets a line about its connection and its NATS server", () => {
-  expect(textOf([n1, n2, leaderless("n3")])).toMatch(/^n3 has no leader, although .* NATS.*routes.*configuration/m);
+  expect(textOf([n1, n2, leaderless("n3")])).toMatch(
+    /^n3 is not in touch with the leader, although .* NATS.*routes.*configuration/m,
+  );
 });
 
 describe("the warning that one more failure would stop the writes", () => {

@@ -49,6 +49,7 @@ const EMIT_AFTER_MS = 25;
 type Announcement = Extract<Effect, { type: "announce" }>;
 
 export interface LeaderChangeDeps {
+  readonly clusterId: string;
   readonly bus: EventBus;
   readonly meter: ThreadMeter;
   /** A random id that is new for each start of the node. */
@@ -372,12 +373,15 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
   }
 
   #publish(observation: Observation): void {
+    const { bus, clusterId } = this.#deps;
     // "testimony" is the name of an observation on the wire, which other versions and subscribers rely on.
-    if (!this.#deps.bus.emit({ type: "testimony", testimony: observation })) this.#undelivered.push(observation);
+    if (!bus.emit({ type: "testimony", clusterId, testimony: observation })) this.#undelivered.push(observation);
   }
 
   #handleEvent(from: NodeId, event: unknown): void {
     if (from === this.#id || typeof event !== "object" || event === null || !("testimony" in event)) return;
+    // Another cluster of this name uses the same subjects. Nodes up to version 0.14 send no cluster id.
+    if ("clusterId" in event && event.clusterId !== this.#deps.clusterId) return;
     const observation = parseObservation(from, event.testimony);
     if (observation !== null) this.#history.handle(observation);
   }

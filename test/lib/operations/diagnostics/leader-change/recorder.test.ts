@@ -17,6 +17,8 @@ class Environment {
   readonly clock = new VirtualClock();
   readonly latest = new Map<NodeId, Why>();
   isNatsThere = true;
+  /** Changes each event on its way. */
+  inTransit = (event: object): object => event;
   readonly #listeners: ((from: string, event: unknown) => void)[] = [];
   readonly nodes = ["n1", "n2", "n3"].map((id) => ({ id, recorder: this.#recorder(id), status: FRESH }));
 
@@ -51,7 +53,7 @@ class Environment {
     const bus = {
       listen: (listener: (from: string, event: unknown) => void) => void this.#listeners.push(listener),
       emit: (event: object) => {
-        if (this.isNatsThere) for (const listener of this.#listeners) listener(id, event);
+        if (this.isNatsThere) for (const listener of this.#listeners) listener(id, this.inTransit(event));
         return this.isNatsThere;
       },
       echo: () => Promise.resolve(),
@@ -61,6 +63,7 @@ class Environment {
     const configuration = configurationOfVoters([self]);
     const state = initialState({ self, configuration, hardState, timing: DEFAULT_TIMING, seed: 1 });
     const deps = {
+      clusterId: "11",
       bus,
       meter: { read: () => null, close: () => undefined },
       boot: `b-${id}`,
@@ -125,4 +128,19 @@ test("the record of a leader change includes the time that the old leader spent 
     blamed: ["n1"],
     evidence: { load: { overMs: 500, clientsMs: 400, collectingMs: 120, memoryPercent: 95 } },
   });
+});
+
+test.each([
+  ["of its own cluster is recorded", (event) => event, "n1"],
+  ["without a cluster id, as older nodes send it, is recorded", ({ clusterId: _, ...event }) => event, "n1"],
+  [
+    "of another cluster of the same name is ignored",
+    (event) => ({ ...event, clusterId: event.clusterId && "22" }),
+    undefined,
+  ],
+])("a leader change that a node learns from an observation %s", (_, inTransit, leader) => {
+  const environment = new Environment();
+  environment.inTransit = inTransit;
+  environment.handle("n1", 1, "electionWon", { type: "wake" });
+  expect(environment.latest.get("n2")?.leader).toBe(leader);
 });
