@@ -68,14 +68,15 @@ test("a status request that loses its own connection fails with NATS_UNREACHABLE
 
 test("if a stray node answers first and a second cluster just after it, the status waits for that cluster's other members", async () => {
   const stray = statusOf("n9", { clusterId: "22", role: "leader", term: 9, voters: membersOf("n9") });
-  const { channel } = channelTo(["n9"], {
-    status: (_, reply) => {
-      reply(encodeStatus(stray));
-      // This timer is due before the wait for late answers ends, and the later ones after it.
-      setTimeout(() => reply(encodeStatus(statusOf("n1"))), 5);
-      for (const id of ["n2", "n3"]) setTimeout(() => reply(encodeStatus(statusOf(id))), 200);
-    },
-  });
+  const { channel } = channelTo([]);
+  // The timers deliver the answers themselves, so a stall cannot change their order with the wait for late answers.
+  channel.send = (_verb, _to, _bytes, { onReply }) => {
+    const answer = (status) => onReply({ bytes: encodeStatus(status), isNoResponders: false });
+    answer(stray);
+    setTimeout(answer, 1, statusOf("n1"));
+    for (const id of ["n2", "n3"]) setTimeout(answer, 100, statusOf(id));
+    return () => undefined;
+  };
   const { otherClusters } = await requestStatus(channel, PATIENCE_MS);
   expect(otherClusters).toEqual([{ clusterId: "11", nodes: ["n1", "n2", "n3"], hasQuorum: true }]);
 });
