@@ -111,7 +111,8 @@ export async function openWithMachineCheck<Node>(
   open: () => Promise<Node>,
 ): Promise<Node> {
   const found = markedKind((name) => existsSync(join(folder, name)));
-  if (found !== null && found !== kind) throw wrongKind(folder, kind, found);
+  if (found !== null && found !== kind)
+    throw found === "store" ? machineAddedLater(folder, kind) : wrongKind(folder, kind, found);
   const node = await open();
   try {
     for (const marker of MARKERS[kind])
@@ -127,6 +128,15 @@ export function wrongKind(folder: string, given: MachineKind, found: MachineKind
     return invalidOption("stateMachine", "given", `none: ${folder} was written by the key-value store`);
   const names = { store: "none", bytes: "a state machine of bytes", typed: "a typed state machine" };
   return invalidOption("stateMachine", names[given], `the module with which ${folder} was written`);
+}
+
+/** The folder does not show whether only this node was started without the state machine, or the whole cluster. */
+function machineAddedLater(folder: string, given: MachineKind): GraftError {
+  const { message, values } = wrongKind(folder, given, "store");
+  const advice =
+    "A state machine cannot be added later. If the other nodes run it, start this node with `join: true` on an empty folder. " +
+    "Otherwise start a new cluster of another name on empty folders, or leave the option out.";
+  return new GraftError("INVALID_OPTION", `${message} ${advice}`, { ...values, folder, reason: "machineAddedLater" });
 }
 
 /**

@@ -5,6 +5,7 @@ import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { expect, test } from "vitest";
+import { failureMessage } from "../../../src/i18n/error-message.ts";
 import { loadMachine, machineUrl, openWithMachineCheck } from "../../../src/lib/node/state-machine-module.ts";
 import { testFolder } from "../../support/live-cluster.ts";
 
@@ -23,6 +24,19 @@ test.each(KINDS)("a data folder opens only with the kind of state machine that w
   expect([opened, await readdir(folder)]).toEqual([1, before]);
   expect(await openWithMachineCheck(folder, kind, open)).toBe(2);
 });
+
+test.each(["bytes", "typed"] as const)(
+  "a folder that has held only the store refuses a state machine (%s), and names both ways to get one",
+  async (kind) => {
+    const folder = await testFolder();
+    await openWithMachineCheck(folder, "store", async () => {});
+    const error = await openWithMachineCheck(folder, kind, async () => {}).catch((failure: unknown) => failure);
+    expect(error).toMatchObject(INVALID);
+    expect(String(error)).toMatch(/other nodes.*`join: true` on an empty folder.*new cluster of another name/);
+    expect(failureMessage("en", error)).toMatch(/other nodes.*--join on an empty folder.*new cluster.*--name/);
+    expect(failureMessage("zh", error)).toMatch(/其他节点.*--join.*--name.*新集群/);
+  },
+);
 
 test("a folder that fails to open is not marked with a kind of state machine", async () => {
   const folder = await testFolder();

@@ -12,6 +12,7 @@
  */
 import { GraftError, isRecord } from "../../errors.ts";
 import { isKnownOrLater, isText, oneOf, optional, shaped } from "../../wire/json-checks.ts";
+import { decodeStoreResult, RefusalCode } from "../../wire/store-messages.ts";
 import { isHandlerName, NAME_CHARACTERS_MAX } from "./definition.ts";
 import { canonicalOrAbsent, type Json, NotJson } from "./json.ts";
 
@@ -112,6 +113,15 @@ export function decodeMachineResult(bytes: Uint8Array): MachineResult | null {
   return isAccepted(result) || isRejected(result) ? result : null;
 }
 
+const NO_MACHINE =
+  "the node that answered has no state machine: every node needs the option stateMachine (--state-machine FILE) from its first start";
+const OTHER_MACHINE =
+  "the node that answered has no state machine that was made with defineMachine: check its option stateMachine (--state-machine FILE)";
+
+/** A node without a state machine passes the call to the built-in store, which refuses it. */
+const isRefusalOfStore = (bytes: Uint8Array): boolean =>
+  decodeStoreResult(bytes)?.refusal?.code === RefusalCode.INVALID;
+
 /**
  * Returns the value in a handler's encoded result.
  * @throws GraftError MACHINE_REJECTED
@@ -119,8 +129,8 @@ export function decodeMachineResult(bytes: Uint8Array): MachineResult | null {
 export function valueIn(kind: CallKind, handler: string, bytes: Uint8Array): unknown {
   const result = decodeMachineResult(bytes);
   if (result === null) {
-    const reason = "the cluster's state machine was not made with defineMachine";
-    // The other kind of state machine has executed the command's bytes with unknown effect, so a command is UNCERTAIN.
+    const reason = isRefusalOfStore(bytes) ? NO_MACHINE : OTHER_MACHINE;
+    // Something else has executed the command's bytes with unknown effect, so a command is UNCERTAIN.
     throw new GraftError(kind === "command" ? "UNCERTAIN" : "INVALID_REQUEST", reason, { reason });
   }
   if (result.ok) return result.value;

@@ -229,6 +229,7 @@ function outcomeIn(session: Session, sequence: number): ClientResponse {
 }
 
 function machineMissing(): GraftError {
-  const reason = "it holds the data of a state machine, and this node was started without one";
+  const reason =
+    "it holds the data of a state machine, and this node was started without the option stateMachine (--state-machine FILE)";
   return new GraftError("SNAPSHOT_UNREADABLE", `the snapshot cannot be restored: ${reason}`, { reason });
 }
