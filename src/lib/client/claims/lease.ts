@@ -84,6 +84,7 @@ export class ClientLease {
   #disconnectedMs = Number.NEGATIVE_INFINITY;
   #wasValid = false;
   #validSinceMs = 0;
+  #notedClockJumpMs = 0;
   #endedBy: LossReason | null = null;
   #renewalTimer: Timer | null = null;
   #validityTimer: Timer | null = null;
@@ -122,6 +123,19 @@ export class ClientLease {
    */
   get lacksAnswer(): boolean {
     return !this.isValid && this.#remainingMsAfter(this.#requested) > 0;
+  }
+
+  /**
+   * How far the wall clock has jumped ahead, if that was the main cause of the last lapse, and otherwise 0. A step of
+   * the clock and a suspension of the host look alike.
+   */
+  get clockJumpMs(): number {
+    const isNewLapse = this.#wasValid && !this.isValid;
+    if (!isNewLapse) return this.#notedClockJumpMs;
+    const { nowMs, wallMs } = this.#now();
+    const elapsedMs = nowMs - this.#renewed.nowMs;
+    const jumpMs = wallMs - this.#renewed.wallMs - elapsedMs;
+    return jumpMs > elapsedMs ? Math.round(jumpMs) : 0;
   }
 
   get hasEnded(): boolean {
@@ -309,6 +323,7 @@ export class ClientLease {
   #notifyOfValidity(): void {
     this.#postponed = null;
     if (this.#wasValid === this.isValid) return;
+    this.#notedClockJumpMs = this.clockJumpMs;
     this.#wasValid = this.isValid;
     this.#validSinceMs = this.#clock.nowMs();
     this.#notify();
