@@ -21,7 +21,13 @@ export interface OperatingError {
  */
 export function operatingErrorMessage(language: Language, { code, message, values }: OperatingError): string {
   const shortage = code === "FAULT_BREAKS_QUORUM" ? { shortage: quorumClause(translatorFor(language), values) } : {};
-  const allValues = { ...owners(language, values), ...shortage, ...values, ...optionAsFlag(code, values) };
+  const allValues = {
+    ...owners(language, values),
+    ...shortage,
+    ...leak(language, values),
+    ...values,
+    ...optionAsFlag(code, values),
+  };
   const printed = Object.fromEntries(Object.entries(allValues).map(([key, value]) => [key, printable(String(value))]));
   const catalog = CATALOGS[language];
   const key = keyOf(code, values);
@@ -49,6 +55,7 @@ const FLAG_OF_OPTION: Readonly<Record<string, string>> = {
   "user, token": "--user, --token",
   "nkeyFile, credsFile": "--nkey, --creds",
   inboxPrefix: "--inbox-prefix",
+  stateMachine: "--state-machine",
   clusterKeyFile: "--cluster-key-file",
   "timing.electionTimeoutMinMs": "--election-timeout",
 };
@@ -71,11 +78,25 @@ function owners(language: Language, values: ErrorValues): ErrorValues {
   return { expected: owner(expectedNodeId, expectedClusterName), found: owner(foundNodeId, foundClusterName) };
 }
 
+/** For a limit that is usually reached through a leak, what to look for. */
+const LEAKS = new Map<unknown, Extract<MessageKey, `leak.${string}`>>([
+  ["leases", "leak.leases"],
+  ["holders", "leak.holders"],
+  ["waiters", "leak.waiters"],
+  ["watchers", "leak.watchers"],
+]);
+
+function leak(language: Language, { limit }: ErrorValues): ErrorValues {
+  const key = LEAKS.get(limit);
+  return key === undefined ? {} : { leak: translatorFor(language)(key) };
+}
+
 /** The errors whose message and advice depend on their `reason`, keyed by code and reason. */
 const BY_REASON = new Map<string, MessageKey>([
   ["NATS_UNREACHABLE slowLogin", "error.slowLogin"],
   ["INVALID_OPTION externalBroker", "refusedFault.externalBroker"],
   ["INVALID_OPTION noClusterKey", "refusedFault.corruptionNeedsKey"],
+  ["INVALID_OPTION machineAddedLater", "error.machineAddedLater"],
   ["TIMED_OUT noHeir", "error.noSuccessor"],
   ["TIMED_OUT notTakenOver", "error.notTakenOver"],
   ["TIMED_OUT heirIsSilent", "error.successorSilent"],
@@ -123,6 +144,7 @@ function keyOf(code: ErrorCode, values: ErrorValues): MessageKey {
   if (code === "LIMIT_EXCEEDED" && limit === "memory") return "error.memoryAlarm";
   if (code === "INVALID_VALUE" && counter !== undefined) return "error.notACounter";
   if (code === "LIMIT_EXCEEDED" && limit === "namespaces") return "error.tooManyNamespaces";
+  if (code === "LIMIT_EXCEEDED" && LEAKS.has(limit)) return "error.leak";
   if (code === "NO_LEADER" && namespace !== undefined) return "error.namespaceUnserved";
   if (code === "BROKER_FAILED" && thread !== undefined) return "error.threadFailed";
   if (code === "NODE_STOPPED" && reason !== undefined) return "error.nodeCrashed";

@@ -86,14 +86,14 @@ export type ErrorCode =
   | "DATA_FOLDER_UNREADABLE"
   /**
    * The data folder, or a file of its log, was deleted, replaced or unmounted while the node ran. The node has
-   * stopped, because a restart would not find what it writes. Mount the volume again and restart, or let the node
-   * `join` with an empty folder.
+   * stopped, because a restart would not find what it writes. Mount the volume again and restart. If the data is
+   * gone, recover as from LOG_DAMAGED.
    */
   | "DATA_FOLDER_LOST"
   /**
    * The snapshot, or the log before its end, is damaged, and the node must not vote with the remaining data. Nothing
-   * was changed. Move the folder aside and let the node `join` as a new incarnation, which catches up as a learner
-   * before it votes.
+   * was changed. If the other members can form a majority, move the folder aside and let the node `join`. Otherwise,
+   * as in a cluster of one node, restore a backup or rescue another member.
    */
   | "LOG_DAMAGED"
   /**
@@ -205,9 +205,9 @@ export type ErrorCode =
    */
   | "INVALID_VALUE"
   /**
-   * The request would exceed the limit `values.limit` of the built-in store. Nothing was changed. Use less, or raise
-   * the limit with `graft limits set`. The limit `memory` means that the memory alarm is raised: delete keys, or
-   * give the nodes more memory.
+   * The request would exceed the limit `values.limit` of the built-in store. Nothing was changed. Look for a leak, use
+   * less, or raise the limit with `graft limits set` in the namespace `values.namespace`. The limit `memory` means that
+   * the memory alarm is raised: delete keys, or give the nodes more memory.
    */
   | "LIMIT_EXCEEDED"
   /**
@@ -263,8 +263,8 @@ export type ErrorCode =
   /** The client was closed before or during the call. Nothing was executed. Open a new client. */
   | "CLIENT_CLOSED"
   /**
-   * The cluster had no leader for the whole wait. Nothing was executed. Check that a majority is running and connected,
-   * then try again.
+   * No leader answered for the whole wait. Nothing was executed. Check the cluster's name, that a majority is running,
+   * and the routes between the NATS servers. Then try again.
    */
   | "NO_LEADER"
   /**
@@ -378,13 +378,36 @@ export function invalidValue(key: string, why: string, details: ErrorValues = {}
   );
 }
 
-export function limitExceeded(limit: string, value: number, allowed: number): GraftError {
-  const message =
-    limit === "memory"
-      ? `A node is short of memory, so the store cannot grow by ${value} bytes. Delete keys, or give the nodes more memory.`
-      : `The limit ${limit} allows ${allowed}, and the request needs ${value}.${limit === "namespaces" ? "" : " The operator can raise it with graft limits set."}`;
-  return new GraftError("LIMIT_EXCEEDED", message, { limit, value, allowed });
+/** The limits that an application usually reaches through a leak, and what to look for. */
+const LEAKS = new Map([
+  ["leases", "clients that are never closed"],
+  ["holders", "locks that are never released"],
+  ["waiters", "requests that pile up behind a holder that is stuck"],
+  ["watchers", "watches, mirrors or observers that are never closed"],
+]);
+
+/** `namespace` is the one whose limit was reached. A limit of the whole cluster has none, and cannot be raised. */
+export function limitExceeded(limit: string, value: number, allowed: number, namespace?: string): GraftError {
+  const values = { limit, value, allowed };
+  if (limit === "memory") {
+    const message = `A node is short of memory, so the store cannot grow by ${value} bytes. Delete keys, or give the nodes more memory.`;
+    return new GraftError("LIMIT_EXCEEDED", message, values);
+  }
+  const excess = `The limit ${limit} allows ${allowed}, and the request needs ${value}.`;
+  if (namespace === undefined) return new GraftError("LIMIT_EXCEEDED", excess, values);
+  return new GraftError("LIMIT_EXCEEDED", `${excess} ${limitAdvice(limit, namespace)}`, { ...values, namespace });
 }
+
+function limitAdvice(limit: string, namespace: string): string {
+  const command = `graft limits set --namespace ${namespace} ${limit}=VALUE`;
+  const leak = LEAKS.get(limit);
+  if (leak === undefined) return `The operator can raise it with: ${command}`;
+  return `First look for a leak in the namespace ${namespace}, such as ${leak}. If there is none, the operator can raise the limit with: ${command}`;
+}
+
+/** A client that gets no answer cannot tell these causes apart, so its NO_LEADER names all of them. */
+export const NO_LEADER_CAUSES =
+  "The cluster may be down or have another name, or a route between the NATS servers may be missing. Run graft status through each NATS server to tell which";
 
 /** An error message shows at most this many characters of a value. */
 const SHOWN_CHARACTERS_MAX = 400;

@@ -208,7 +208,7 @@ export const EN = {
     "the output cannot be written: {message}. The node keeps running, and lines are dropped until writing works again.",
   "node.noReader": "the output has no reader any more, so the node has stopped.",
   "node.tooManyVoters":
-    "warning: with this node the cluster will have {voters} {voters|voter|voters}, and more than 7 are not recommended. A stopped node counts towards the majority until it is removed, so run graft-members remove ID for each node before you scale down.",
+    "warning: with this node the cluster will have {voters} {voters|voter|voters}, and more than 7 are not recommended. A stopped node counts towards the majority until it is removed, so run graft-members remove ID --name {cluster} for each node before you scale down.",
   "line.followsLeader": "{leader} leads term {term}",
   "output.watchBehind": "the watch ended while it waited for a slow reader, so the latest changes may be missing.",
   "output.cut": "the output is incomplete, because it was not read in time after the signal.",
@@ -266,7 +266,7 @@ export const EN = {
     "Exit codes: 0 success, 1 failure, 2 wrong usage or a bad file, 3 key not found or revision conflict.",
 
   "members.howToJoin":
-    "a node adds itself: start it on an empty folder with graft node --data DIR --join. If NATS has permissions, first give its id a user with graft nats-config --nodes.",
+    "a node adds itself: start it on an empty folder with graft node --data DIR --join, and with the --name and other options of the members. If NATS has permissions, first give its id a user with graft nats-config --from FILE --nodes IDS, where FILE is the present configuration and IDS names all nodes.",
   "members.help.intro": "Shows and changes the members of a running cluster.",
   "members.help.command.list": "show the members and their state",
   "members.help.command.remove": "remove a member permanently",
@@ -351,11 +351,11 @@ export const EN = {
     "the data folder {folder} belongs to {found}, not to {expected}; nothing was changed. Use the id and the cluster name that it belongs to, or another folder.",
   "error.DATA_FOLDER_UNREADABLE": "the data folder {folder} cannot be used: {reason}.",
   "error.DATA_FOLDER_LOST":
-    "{file} was deleted, replaced or unmounted while the node was running, so the node has stopped. If the volume was unmounted, mount it and restart the node. If the data is gone, start the node on an empty folder with --join while the others run.",
+    "{file} was deleted, replaced or unmounted while the node was running, so the node has stopped. If the volume was unmounted, mount it and restart the node. If the data is gone, the node needs a copy. If the other members can form a majority, start the node with --join on an empty folder while they run. A cluster of one node has no other copy: restore a backup with graft restore. If a majority is lost for good, use graft rescue on a member that has its data.",
   "folderLost.temporary":
     "{file} was deleted or replaced, probably because the system cleans old files out of its temporary folder. Without --data, the cluster keeps its data in the temporary folder {temporaryFolder}. Start it with --data DIR if it should run for days.",
   "error.LOG_DAMAGED":
-    "{file} is damaged at byte {offset}, so the node cannot vote safely. Nothing was changed. To recover, move the node's folder away and start the node with --join while the others run. If one program runs the whole cluster, restart that program or replace the node (cluster.replace). The node rejoins as a learner with a new incarnation, and votes once it has caught up.",
+    "{file} is damaged at byte {offset}, so the node cannot vote safely. Nothing was changed; keep the folder until the cluster has recovered. If the other members can form a majority, start the node with --join on an empty folder while they run. If one program runs them all, move the node's folder away and restart that program, or replace the node (cluster.replace). A cluster of one node has no other copy: restore a backup with graft restore. If a majority is lost for good, use graft rescue on a member that has its data.",
   "error.NATS_LOST": "the connection to NATS was lost ({reason}); the node stays a follower until it reconnects.",
   "error.NATS_CLOSED":
     "the NATS connection to {servers} that was passed in is permanently closed; the node or client that used it has stopped.",
@@ -380,6 +380,8 @@ export const EN = {
   "error.UNKNOWN_NODE": "there is no node {node} in this cluster.",
   "error.NOT_A_VOTER": "{node} is a learner, which cannot lead: it votes once it has caught up. Nothing was changed.",
   "error.MACHINE_UNUSABLE": "the state machine {file} cannot be used: {reason}.",
+  "error.machineAddedLater":
+    "{folder} was written without a state machine, and one cannot be added later; nothing was changed. If the other nodes run the state machine, start this node with --join on an empty folder. Otherwise start a new cluster with another --name on empty folders, or leave out --state-machine.",
   "error.MACHINE_REJECTED": "the state machine rejected {handler} ({reason}); nothing was changed.",
   "error.SIMULATION_FAILED": "The simulation of the application fails with seed {seed}.",
   "error.NOT_DETERMINISTIC":
@@ -429,7 +431,8 @@ export const EN = {
     "The claim on {name} is over, and another client may hold it. The cluster's data was rolled back.",
   "error.UNKNOWN_NAMESPACE":
     "The namespace {namespace} does not exist, or is being deleted. Check the name, or create it.",
-  "error.NAMESPACE_EXISTS": "The namespace {namespace} exists with other limits. Change them with graft limits set.",
+  "error.NAMESPACE_EXISTS":
+    "The namespace {namespace} exists with other limits. Change them with: graft limits set --namespace {namespace} LIMIT=VALUE",
   "error.namespaceDeleting":
     "The namespace {namespace} is still being deleted. Try again when graft namespaces no longer lists it.",
   "error.LEASE_EXPIRED": "The client's lease had ended, so nothing was changed. Try again.",
@@ -439,7 +442,13 @@ export const EN = {
   "error.memoryAlarm":
     "A node is short of memory, so the store cannot grow by {value} {value|byte|bytes}. Nothing was changed. Delete keys, or give the nodes more memory; graft status names the node.",
   "error.LIMIT_EXCEEDED":
-    "The limit {limit} allows {allowed}, and the request needs {value}. Nothing was changed. The operator can raise it with graft limits set.",
+    "The limit {limit} allows {allowed}, and the request needs {value}. Nothing was changed. The operator can raise it with: graft limits set --namespace {namespace} {limit}=VALUE",
+  "error.leak":
+    "The limit {limit} allows {allowed}, and the request needs {value}. Nothing was changed. First look for a leak in the namespace {namespace}, such as {leak}. If there is none, the operator can raise the limit with: graft limits set --namespace {namespace} {limit}=VALUE",
+  "leak.leases": "clients that are never closed",
+  "leak.holders": "locks that are never released",
+  "leak.waiters": "requests that pile up behind a holder that is stuck",
+  "leak.watchers": "watches, mirrors or observers that are never closed",
   "error.tooManyNamespaces": "A cluster has at most {allowed} namespaces besides default. Nothing was changed.",
   "error.FEATURE_NOT_ENABLED":
     "These nodes do not support the request yet: {nodes}. Upgrade them, or bring them back if they do not answer. ({reason})",
@@ -447,8 +456,9 @@ export const EN = {
     "the outcome is not known: the command may have been executed, or may still be executed later ({reason}).",
   "error.CLIENT_CLOSED": "the client was closed; nothing was executed.",
   "error.namespaceUnserved":
-    "no leader serves the namespace {namespace}; nothing was executed. The cluster may be down or have another name, its leader may run version 0.2 or older, or NATS may not let it subscribe. graft status says which.",
-  "error.NO_LEADER": "the cluster has no leader; nothing was executed. Is it running under this name?",
+    "no leader serves the namespace {namespace} through this NATS server; nothing was executed. The cluster may be down or have another name, or a route between the NATS servers may be missing. Run graft status through each NATS server to tell which. If all show a leader, it runs version 0.2 or older, or NATS does not let it subscribe.",
+  "error.NO_LEADER":
+    "the cluster has no leader that answers through this NATS server; nothing was executed. The cluster may be down or have another name, or a route between the NATS servers may be missing. Run graft status through each NATS server to tell which.",
   "error.INVALID_REQUEST": "the cluster did not understand the request ({reason}); nothing was executed.",
   "error.SNAPSHOT_UNREADABLE": "a snapshot cannot be read ({reason}); nothing was changed.",
   "error.NOT_RECORDING": "{node} is not recording; start it with --record.",

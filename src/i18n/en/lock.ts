@@ -34,7 +34,7 @@ export const LOCK_EN = {
   sharedWithLimit: "--shared cannot be combined with --limit or GRAFT_LIMIT.",
   needsProcessGroups: "this command needs process groups, which Windows does not have; use WSL.",
   garbledVariable: "the variable {variable} is not UTF-8, so the program gets U+FFFD in place of its invalid bytes.",
-  waiting: "waiting for {name}; graft locks shows who holds it.",
+  waiting: "waiting for {name}; graft locks --namespace {namespace} shows who holds it.",
   busy: "the lock {name} was not granted in time; the program was not run.",
   notStarted: "the program {program} cannot be started ({reason}).",
   notSuspended: 'Ctrl-Z is ignored: {program} keeps running, even if the shell says "Stopped".',

@@ -27,6 +27,8 @@ export const MANAGE_EN = {
   "limits.example": "more space and shorter leases",
   "limits.exit": "Exit codes: 0 success, 1 failure, 2 wrong usage.",
   "limits.done": "The namespace {namespace} now has {values}.",
+  "limits.belowUse":
+    "warning: {name}={value} is below the present use of the namespace {namespace}, which is {used}. Nothing is deleted, but requests that need more are refused from now on.",
   unknownLimit: 'there is no limit "{name}"; try {names}.',
   repeatedLimit: "the limit {name} is given twice.",
   badLimit: 'the limit {name} cannot be "{value}"; allowed: {from} to {to}.',

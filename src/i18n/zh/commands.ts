@@ -193,7 +193,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "node.outputCut": "无法写入输出：{message}。节点继续运行，这期间的输出行会缺失。",
   "node.noReader": "已经没有程序在读取输出，节点因此停止。",
   "node.tooManyVoters":
-    "警告：该节点加入后，集群将有 {voters} 个投票成员，而建议不超过 7 个。已停止的节点在被移除之前仍计入多数派所需的总数，所以缩容之前，请先对每个要下线的节点执行 graft-members remove ID。",
+    "警告：该节点加入后，集群将有 {voters} 个投票成员，而建议不超过 7 个。已停止的节点在被移除之前仍计入多数派所需的总数，所以缩容之前，请先对每个要下线的节点执行 graft-members remove ID --name {cluster}。",
   "line.followsLeader": "{leader} 是任期 {term} 的领导者",
   "output.watchBehind": "监听结束时仍在等待较慢的读取方，因此可能缺少最近的变更。",
   "output.cut": "收到信号后输出未被及时读取，因此输出不完整。",
@@ -249,7 +249,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
     "-- 之后的每个词都是参数，即使以短横线开头。\n退出码：0 成功，1 失败，2 用法或文件有误，3 未找到或版本冲突。",
 
   "members.howToJoin":
-    "节点是自行加入的：请用 graft node --data DIR --join 在空目录上启动它。如果 NATS 设置了权限，请先用 graft nats-config --nodes 为它的 id 添加用户。",
+    "节点是自行加入的：请用 graft node --data DIR --join 在空目录上启动它，--name 等选项要与现有成员一致。如果 NATS 设置了权限，请先用 graft nats-config --from FILE --nodes IDS 为它的 id 添加用户，其中 FILE 是现有的配置，IDS 要列出所有节点。",
   "members.help.intro": "查看和变更运行中集群的成员。",
   "members.help.command.list": "列出成员及其状况",
   "members.help.command.remove": "永久移除一个成员",
@@ -332,11 +332,11 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
     "数据目录 {folder} 属于 {found}，而不是 {expected}；其中内容未作任何改动。请使用该目录原来的节点编号和集群名称，或换一个目录。",
   "error.DATA_FOLDER_UNREADABLE": "数据目录 {folder} 无法使用：{reason}。",
   "error.DATA_FOLDER_LOST":
-    "{file} 在节点运行期间被删除、替换或卸载，节点已停止。如果只是存储卷被卸载，请重新挂载后再启动节点；如果数据已经丢失，请在其余节点运行时，用空目录加上 --join 启动它。",
+    "{file} 在节点运行期间被删除、替换或卸载，节点已停止。如果只是存储卷被卸载，请重新挂载后再启动节点。如果数据已经丢失，节点就需要一份副本：如果其余成员能构成多数派，请在它们运行时，用空目录加上 --join 启动该节点。单节点集群没有其他副本，请用 graft restore 从备份恢复。如果多数成员已永久丢失，请在数据完好的成员上运行 graft rescue。",
   "folderLost.temporary":
     "{file} 已被删除或替换，很可能是系统清理了临时目录中的旧文件。未指定 --data 时，集群把数据放在临时目录 {temporaryFolder} 中。如果要连续运行多日，请用 --data DIR 启动。",
   "error.LOG_DAMAGED":
-    "文件 {file} 在第 {offset} 字节处损坏，节点不能凭残缺的数据投票；文件未作任何改动。恢复办法：移走该节点的数据目录，在其余节点运行时加上 --join 重新启动它；如果整个集群运行在一个程序里，则重新启动那个程序，或替换该节点（cluster.replace）。它会以新的化身作为学习者加入，追上日志后才投票。",
+    "文件 {file} 在第 {offset} 字节处损坏，节点不能凭残缺的数据投票。文件未作任何改动，集群恢复之前请保留该目录。如果其余成员能构成多数派，请在它们运行时，用空目录加上 --join 启动该节点；如果它们都运行在一个程序里，则移走该节点的目录并重启那个程序，或替换该节点（cluster.replace）。单节点集群没有其他副本，请用 graft restore 从备份恢复。如果多数成员已永久丢失，请在数据完好的成员上运行 graft rescue。",
   "error.NATS_LOST": "与 NATS 的连接已断开（{reason}）；恢复之前，节点只作跟随者。",
   "error.NATS_CLOSED": "传入的 NATS 连接（{servers}）已彻底关闭，使用它的节点或客户端已停止工作。",
   "error.STATE_MISSING":
@@ -358,6 +358,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.UNKNOWN_NODE": "集群中没有节点 {node}。",
   "error.NOT_A_VOTER": "{node} 是学习者，追上日志、有了投票权之后才能担任领导者；未作任何改动。",
   "error.MACHINE_UNUSABLE": "状态机 {file} 无法使用：{reason}。",
+  "error.machineAddedLater":
+    "{folder} 是在没有状态机的情况下写入的，而状态机不能事后添加；未作任何改动。如果其他节点运行着该状态机，请用空目录加上 --join 启动本节点。否则请换一个 --name，在空目录上启动新集群，或者去掉 --state-machine。",
   "error.MACHINE_REJECTED": "状态机拒绝了 {handler}（{reason}）；未作任何改动。",
   "error.SIMULATION_FAILED": "应用的模拟在种子 {seed} 上失败。",
   "error.NOT_DETERMINISTIC": "状态机不是确定性的：同一份日志执行两次，{step} 之后 {path} 不一致。",
@@ -395,7 +397,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "lockLost.namespaceDeleted": "已不再持有 {name}，它可能已被其他客户端获得。它所在的命名空间已被删除。",
   "lockLost.rolledBack": "已不再持有 {name}，它可能已被其他客户端获得。集群的数据已被回滚。",
   "error.UNKNOWN_NAMESPACE": "命名空间 {namespace} 不存在，或正在删除。请核对名称，或先创建它。",
-  "error.NAMESPACE_EXISTS": "命名空间 {namespace} 已存在，且限额不同。请用 graft limits set 修改。",
+  "error.NAMESPACE_EXISTS":
+    "命名空间 {namespace} 已存在，且限额不同。请用这条命令修改：graft limits set --namespace {namespace} LIMIT=VALUE",
   "error.namespaceDeleting": "命名空间 {namespace} 仍在删除中。请等 graft namespaces 不再列出它之后重试。",
   "error.LEASE_EXPIRED": "客户端的租约已经结束，未做任何更改。请重试。",
   "error.INVALID_VALUE": "{key} 的值无效（{reason}）。未作任何改动。",
@@ -403,15 +406,22 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.memoryAlarm":
     "有节点内存不足，存储无法再增加 {value} 字节。未做任何更改。请删除一些键，或给节点更多内存；用 graft status 可以查看是哪个节点。",
   "error.LIMIT_EXCEEDED":
-    "限额 {limit} 为 {allowed}，而该请求需要 {value}。未做任何更改。运维人员可以用 graft limits set 调高它。",
+    "限额 {limit} 为 {allowed}，而该请求需要 {value}。未做任何更改。运维人员可以用这条命令调高它：graft limits set --namespace {namespace} {limit}=VALUE",
+  "error.leak":
+    "限额 {limit} 为 {allowed}，而该请求需要 {value}。未做任何更改。请先排查命名空间 {namespace} 中是否有泄漏，例如{leak}。如果没有，运维人员可以用这条命令调高限额：graft limits set --namespace {namespace} {limit}=VALUE",
+  "leak.leases": "从不关闭的客户端",
+  "leak.holders": "从不释放的锁",
+  "leak.waiters": "因持有者卡住而不断堆积的请求",
+  "leak.watchers": "从不关闭的监听、镜像或观察者",
   "error.tooManyNamespaces": "除 default 外，一个集群最多有 {allowed} 个命名空间。未做任何更改。",
   "error.FEATURE_NOT_ENABLED":
     "以下节点尚不支持该请求：{nodes}。请先升级这些节点；如果它们没有响应，请先让它们恢复。（{reason}）",
   "error.UNCERTAIN": "结果未知：命令可能已经执行，也可能稍后才会执行（{reason}）。",
   "error.CLIENT_CLOSED": "客户端已关闭，命令没有执行。",
   "error.namespaceUnserved":
-    "没有领导者为命名空间 {namespace} 提供服务，命令没有执行。可能是集群未运行或名称不对、领导者仍是 0.2 或更早的版本，或者 NATS 不允许它订阅；可用 graft status 查明原因。",
-  "error.NO_LEADER": "集群目前没有领导者，命令没有执行；请确认该名称的集群正在运行。",
+    "没有领导者通过这台 NATS 服务器为命名空间 {namespace} 提供服务，命令没有执行。可能是集群未运行或名称不对，也可能是 NATS 服务器之间的路由断了；分别通过每台 NATS 服务器运行 graft status 即可区分。如果每台都显示有领导者，则是领导者仍为 0.2 或更早的版本，或者 NATS 不允许它订阅。",
+  "error.NO_LEADER":
+    "没有领导者通过这台 NATS 服务器应答，命令没有执行。可能是集群未运行或名称不对，也可能是 NATS 服务器之间的路由断了；分别通过每台 NATS 服务器运行 graft status 即可区分。",
   "error.INVALID_REQUEST": "集群无法理解该请求（{reason}），命令没有执行。",
   "error.SNAPSHOT_UNREADABLE": "无法读取快照（{reason}）；未作任何改动。",
   "error.NOT_RECORDING": "{node} 没有保留运行记录；请用 --record 启动。",

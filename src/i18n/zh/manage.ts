@@ -25,6 +25,8 @@ export const MANAGE_ZH = {
   "limits.example": "增加空间并缩短租约",
   "limits.exit": "退出码：0 成功，1 失败，2 用法错误。",
   "limits.done": "命名空间 {namespace} 的限额已设为 {values}。",
+  "limits.belowUse":
+    "警告：{name}={value} 低于命名空间 {namespace} 的当前用量 {used}。已有内容不会被删除，但从现在起，会增加用量的请求都将被拒绝。",
   unknownLimit: "没有名为“{name}”的限额；可以试试 {names}。",
   repeatedLimit: "限额 {name} 出现了两次。",
   badLimit: "限额 {name} 不能是“{value}”，应为 {from} 到 {to}。",

@@ -2,6 +2,7 @@
  * The client side of a `RaftNode`. Its commands and reads go to the leader over NATS in a session of their own, like
  * those of any other client. The first call opens the connection.
  */
+
 import { secureRandom, warnOfShortTtl } from "../client/connect.ts";
 import { Graft } from "../client/graft.ts";
 import { SessionActivity } from "../client/session/activity.ts";
@@ -15,6 +16,7 @@ import { realClock } from "../platform/real-clock.ts";
 import type { NodeId } from "../raft/core/types.ts";
 import type { Consistency } from "../raft/ports/client-listener.ts";
 import type { Logger } from "../raft/ports/log.ts";
+import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import { checkedBytes, proposalOf } from "../wire/client-codec.ts";
 import type { NatsConnection } from "./environment.ts";
 
@@ -85,6 +87,7 @@ export class NodeClient {
 
   #openGraft(): Graft {
     const client: ProposalClient = {
+      namespace: DEFAULT_NAMESPACE,
       execute: (command) => this.propose(command),
       query: async (query, consistency, options) => (await this.#commands()).query(query, consistency, options),
       submit: async (proposal, target, signal) => (await this.#commands()).submit(proposal, target, signal),

@@ -59,10 +59,15 @@ export async function onDisk<T>(work: Promise<T>): Promise<T> {
   }
 }
 
+/** A damaged or missing folder cannot say how many members the cluster has, so the advice covers each case. */
+const RECOVERY =
+  "If the other members can form a majority, start the node with `join: true` on an empty folder while they run (in a cluster of `startCluster`, use `replace`). " +
+  "A cluster of one node has no other copy: restore a backup with `graft restore`. " +
+  "If a majority is lost for good, use `graft rescue` on a member that has its data";
+
 export function logDamaged(file: string, offset: number): GraftError {
-  const advice =
-    "the other nodes hold its data, so move the folder away, and start the node with `join: true` (in a cluster of `startCluster`, use `replace`)";
-  return new GraftError("LOG_DAMAGED", `${file} is damaged at byte ${offset}; ${advice}`, { file, offset });
+  const message = `${file} is damaged at byte ${offset}; keep the folder until the cluster has recovered. ${RECOVERY}`;
+  return new GraftError("LOG_DAMAGED", message, { file, offset });
 }
 
 export function otherVersion(folder: string, file: string, what: string): GraftError {
@@ -75,7 +80,7 @@ export const folderUnreadable = (folder: string, cause: unknown): GraftError =>
 
 /** `file` is the path that no longer leads to what the node opened: the folder itself, or a file in it. */
 export function folderLost(folder: string, file: string): GraftError {
-  const advice = "restart the node once its data is back, or let it join with an empty folder";
+  const advice = `restart the node once its data is back. If the data is gone, the node needs a copy. ${RECOVERY}`;
   const message = `${file} was deleted, replaced or unmounted while the node was running; ${advice}`;
   return new GraftError("DATA_FOLDER_LOST", message, { folder, file });
 }

@@ -111,6 +111,34 @@ test(
   }),
 );
 
+test.for(["default", "shop"])(
+  "in the namespace %s, NO_LEADER of a call and of the client's state names the routes between the NATS servers",
+  (namespace) =>
+    simulated(async (sim) => {
+      const client = sim.client({ namespace });
+      const causes: unknown[] = [];
+      client.on("state", ({ cause }) => causes.push(cause));
+      sim.stopAll();
+      const error = await client.kv.get("k").catch((failure: unknown) => failure);
+      const expected = { code: "NO_LEADER", message: expect.stringMatching(/route.*graft status through each/) };
+      expect(error).toMatchObject(expected);
+      await sim.until(() => causes.length > 0);
+      expect(causes.at(-1)).toMatchObject(expected);
+    })(),
+);
+
+test.for(["default", "shop"])("a lock beyond a limit of the namespace %s is refused with its name", (namespace) =>
+  simulated(async (sim) => {
+    await create(sim, "shop");
+    await operate(sim, { setNamespaceLimits: { namespace, limits: [{ name: "holders", value: 1 }] } });
+    const { locks } = sim.client({ namespace });
+    await expect(locks.request("a", () => locks.request("b", () => {}))).rejects.toMatchObject({
+      values: { limit: "holders", namespace },
+      message: expect.stringContaining(`graft limits set --namespace ${namespace} holders=`),
+    });
+  })(),
+);
+
 test(
   "when a namespace is deleted, a lock holder in it loses the lock at its next lease renewal, and a waiter is refused",
   simulated(async (sim) => {

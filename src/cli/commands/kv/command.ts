@@ -51,9 +51,9 @@ class KvTask {
 
   /** Files are read and checked before the command connects. */
   async perform(): Promise<ExitCode> {
-    const { request } = this.#settings;
+    const { request, namespace } = this.#settings;
     if (request.type === "import")
-      return new KvImport(this.#run, this.#environment, request).perform((use) => this.#connected(use));
+      return new KvImport(this.#run, this.#environment, request, namespace).perform((use) => this.#connected(use));
     const value = "value" in request ? await this.#read(request.value) : new Uint8Array();
     return value === null ? 2 : this.#connected(({ client }) => this.#call(client, request, value));
   }

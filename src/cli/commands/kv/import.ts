@@ -38,13 +38,15 @@ export class KvImport {
   readonly #run: CommandRun;
   readonly #environment: KvCommandEnvironment;
   readonly #request: ImportRequest;
+  readonly #namespace: string;
   readonly #progress: ProgressBar;
   #hasWritten = false;
 
-  constructor(run: CommandRun, environment: KvCommandEnvironment, request: ImportRequest) {
+  constructor(run: CommandRun, environment: KvCommandEnvironment, request: ImportRequest, namespace: string) {
     this.#run = run;
     this.#environment = environment;
     this.#request = request;
+    this.#namespace = namespace;
     this.#progress = new ProgressBar(run.stderr, environment.nowMs);
   }
 
@@ -123,13 +125,13 @@ export class KvImport {
     let needed = limits.usedBytes + totals.bytes;
     if (needed <= allowed) return;
     // Keys that are replaced free their space. They are read only if that can make the file fit.
-    if (totals.bytes > allowed) throw limitExceeded("storeBytes", totals.bytes, limits.storeBytes);
+    if (totals.bytes > allowed) throw limitExceeded("storeBytes", totals.bytes, limits.storeBytes, this.#namespace);
     for await (const batch of this.#batches(input, totals, "measuring")) {
       for (const old of await Promise.all(batch.map(({ key }) => client.get(key, "linearizable"))))
         needed -= old === null ? 0 : sizeOf(old);
       if (needed <= allowed) return;
     }
-    throw limitExceeded("storeBytes", needed, limits.storeBytes);
+    throw limitExceeded("storeBytes", needed, limits.storeBytes, this.#namespace);
   }
 
   async #write(client: KvStore, input: Input, totals: Totals): Promise<ExitCode> {

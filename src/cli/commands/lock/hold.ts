@@ -86,12 +86,13 @@ class Wait {
   readonly #cancels: (() => void)[];
   wasInterrupted = false;
 
-  constructor(run: CommandRun, { claim, waitMs }: HoldSettings) {
+  constructor(run: CommandRun, { claim, namespace, waitMs }: HoldSettings) {
     const interrupt = (): void => {
       this.wasInterrupted = true;
       this.#controller.abort();
     };
-    const notice = (): void => run.printError(lockTranslator(run.language)("waiting", { name: printable(claim) }));
+    const notice = (): void =>
+      run.printError(lockTranslator(run.language)("waiting", { name: printable(claim), namespace }));
     this.#cancels = (["SIGINT", "SIGTERM", "SIGHUP"] as const).map((signal) => thisProcess.onSignal(signal, interrupt));
     if (run.stderr.isTTY) this.#cancels.push(thisProcess.timers.after(NOTICE_AFTER_MS, notice));
     if (waitMs) this.#cancels.push(thisProcess.timers.after(waitMs, () => this.#controller.abort()));

@@ -48,7 +48,7 @@ export const LIMITS_COMMAND = defineCommand({
       run.print(described(run, found).join("\n"));
       return 0;
     }
-    await set(run, target, changes);
+    warnOfExcess(run, namespace, changes, await set(run, target, changes));
     run.emitJson("set", { namespace, limits: changes });
     const values = Object.entries(changes).map(([name, value]) => `${name}=${formatLimitValue(name, value)}`);
     run.print(translate("limits.done", { namespace, values: values.join(" ") }));
@@ -67,16 +67,36 @@ const ofClient = ({ usedBytes, ...limits }: StoreLimits & { readonly usedBytes: 
   used: { storeBytes: usedBytes },
 });
 
-/** A client of `default` may change the store's limits there, also below feature level 3. */
-function set(run: CommandRun, target: StoreTarget, changes: Values): Promise<void> {
-  const byOperator = async (operator: Operator): Promise<void> => {
+/**
+ * Changes the limits, and returns their use as far as it is known. A client of `default` may change the store's limits
+ * there, also below feature level 3.
+ */
+function set(run: CommandRun, target: StoreTarget, changes: Values): Promise<Values> {
+  const byOperator = async (operator: Operator): Promise<Values> => {
     await operator.setLimits(target.namespace, changes);
+    // The limits have been changed, so a failure here only costs the warning.
+    const found = await limitsAndUse(operator, target.namespace).catch(() => null);
     if (changes.storeBytes !== undefined) await warnOfCapacity(run, operator);
+    return found?.used ?? {};
   };
   if (target.namespace !== DEFAULT_NAMESPACE || !Object.keys(changes).every(isLimitName))
     return asOperator(target, byOperator);
-  return asOperatorOrClient(target, byOperator, async (graft) => void (await graft.limits.set(changes)));
+  return asOperatorOrClient(target, byOperator, async (graft) => ofClient(await graft.limits.set(changes)).used);
 }
+
+/** Only the store's limits refuse requests. Beyond the others, the oldest sessions and changes are dropped. */
+function warnOfExcess(run: CommandRun, namespace: string, changes: Values, used: Values): void {
+  const translate = manageTranslator(run.language);
+  for (const name of LIMIT_NAMES.filter(isLimitName)) {
+    const limit = changes[name];
+    const use = used[name];
+    if (limit === undefined || limit === 0 || use === undefined || use <= limit) continue;
+    const values = { namespace, name, value: formatLimitValue(name, limit), used: formatUse(name, use) };
+    run.printError(translate("limits.belowUse", values));
+  }
+}
+
+const formatUse = (name: string, use: number): string => (name.endsWith("Bytes") ? formatSize(use) : String(use));
 
 function described({ language }: CommandRun, { limits, used }: LimitsAndUse): string[] {
   const translate = manageTranslator(language);
@@ -84,7 +104,7 @@ function described({ language }: CommandRun, { limits, used }: LimitsAndUse): st
     const value = limits[name];
     const use = used[name];
     if (value === undefined) return [];
-    const shownUse = use === undefined ? "" : name.endsWith("Bytes") ? formatSize(use) : String(use);
+    const shownUse = use === undefined ? "" : formatUse(name, use);
     return [[name, value === 0 ? translate("noLimit") : formatLimitValue(name, value), shownUse]];
   });
   return tableLines([[translate("column.limit"), translate("column.value"), translate("column.used")], ...rows]);

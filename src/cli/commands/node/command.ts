@@ -260,7 +260,8 @@ class NodeRun {
     this.#report("waiting", { for: type, ...values }, (translate) => waitSentence(translate, on, this.#settings.name));
     if (on.type !== "admission" || on.tooManyVoters === undefined || this.#hasWarnedOfVoters) return;
     this.#hasWarnedOfVoters = true;
-    this.#printError(translatorFor(this.#language)("node.tooManyVoters", { voters: on.tooManyVoters }));
+    const warning = { voters: on.tooManyVoters, cluster: this.#settings.name };
+    this.#printError(translatorFor(this.#language)("node.tooManyVoters", warning));
   }
 
   /** A node that joins or restarts is not given the size of its cluster, so it is asked. Its events wait meanwhile. */

@@ -15,6 +15,7 @@ import {
 } from "../session/session-client.ts";
 
 export class ClosableClient implements ProposalClient {
+  readonly namespace: string;
   readonly #client: ProposalClient;
   readonly #clock: Clock;
   readonly #timing: ClusterTiming;
@@ -26,6 +27,7 @@ export class ClosableClient implements ProposalClient {
   #closedBy: Error | null = null;
 
   constructor(client: ProposalClient, clock: Clock, timing: ClusterTiming) {
+    this.namespace = client.namespace;
     this.#client = client;
     this.#clock = clock;
     this.#timing = timing;

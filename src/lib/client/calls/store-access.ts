@@ -145,7 +145,7 @@ export class StoreAccess {
     const target = hasExtendedBody(bytes) ? "extended" : "store";
     const encoded = hooks && new EncodedHooks(hooks);
     const { result } = await this.#client.submit(ownProposalOf(bytes, encoded), target, signal);
-    return checkedResult(encoded?.result ?? decodeStoreResult(result), "UNCERTAIN", name);
+    return this.#checked(encoded?.result ?? decodeStoreResult(result), "UNCERTAIN", name);
   }
 
   async query(query: StoreQuery, options?: StoreQueryOptions): Promise<QueryResult> {
@@ -153,7 +153,7 @@ export class StoreAccess {
     try {
       const { result, index: revision } = await this.#client.queryStore(encodeStoreQuery(query), options);
       this.#outage = null;
-      return Object.assign(checkedResult(decodeStoreResult(result), "INVALID_REQUEST", ""), { revision, sentAtMs });
+      return Object.assign(this.#checked(decodeStoreResult(result), "INVALID_REQUEST", ""), { revision, sentAtMs });
     } catch (error) {
       if (isTemporary(error) && options?.signal?.aborted !== true) this.#outage = error;
       throw error;
@@ -213,22 +213,22 @@ export class StoreAccess {
   pauseBeforeRetry(signal: AbortSignal): Promise<void> {
     return abortablePause(this.#clock, RETRY_MS, signal);
   }
+
+  #checked(result: Result | null, ifGarbled: ErrorCode, name: string): Result {
+    if (result === null) throw reasonError(ifGarbled, "the answer is not a result of the built-in store");
+    if (result.refusal !== null) throw errorOf(result.refusal, name, this.#client.namespace);
+    return result;
+  }
 }
 
-function checkedResult(result: Result | null, ifGarbled: ErrorCode, name: string): Result {
-  if (result === null) throw reasonError(ifGarbled, "the answer is not a result of the built-in store");
-  if (result.refusal !== null) throw errorOf(result.refusal, name);
-  return result;
-}
-
-function errorOf({ code, name, value, allowed }: Decoded<StoreRefusal>, lock: string): GraftError {
+function errorOf({ code, name, value, allowed }: Decoded<StoreRefusal>, lock: string, namespace: string): GraftError {
   switch (code) {
     case RefusalCode.LEASE_EXPIRED:
       return new GraftError("LEASE_EXPIRED", "the client's lease has ended", name === "" ? {} : { reason: name });
     case RefusalCode.LOCK_LOST:
       return lockLost(lock, "ended");
     case RefusalCode.LIMIT_EXCEEDED:
-      return limitExceeded(name, Number(value), Number(allowed));
+      return limitExceeded(name, Number(value), Number(allowed), namespace);
     case RefusalCode.NOT_A_COUNTER:
       return invalidValue(name, `${JSON.stringify(value)} is not a whole number from -(2^53 - 1) to 2^53 - 1`, {
         counter: value,

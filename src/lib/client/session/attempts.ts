@@ -6,7 +6,7 @@
  * whatever later attempts are refused for.
  */
 
-import { type ErrorCode, GraftError, reasonOf } from "../../errors.ts";
+import { type ErrorCode, GraftError, NO_LEADER_CAUSES, reasonOf } from "../../errors.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { type ClientResponse, MISSED_REQUEST } from "../../raft/ports/client-listener.ts";
@@ -182,17 +182,9 @@ const failing = (code: ErrorCode, reason: string, inDoubt: boolean, final = fals
 export const NOT_SENT = failing("TIMED_OUT", "the time was up before it could be sent", false);
 const GARBLED = failing("TIMED_OUT", "the answer was not understood", true);
 
-const NO_RESPONDERS = failing("NO_LEADER", "nobody leads the cluster", false);
-/**
- * The "no responders" failure in a namespace. The client cannot tell whether there is no leader, or a leader that does
- * not subscribe to the namespace's subjects.
- */
+const NO_RESPONDERS = failing("NO_LEADER", "no leader is reachable through this NATS server", false);
 const unserved = (namespace: string): Failure =>
-  failing(
-    "NO_LEADER",
-    `nobody serves the namespace ${namespace}: the cluster has no leader, its leader runs version 0.2 or older, or NATS does not let it subscribe`,
-    false,
-  );
+  failing("NO_LEADER", `no leader serves the namespace ${namespace} through this NATS server`, false);
 export const NO_ANSWER = failing("TIMED_OUT", "no answer in time", true);
 /** A new leader has announced that it listens, so the retry needs no backoff. */
 const LEADER_CHANGED = failing("TIMED_OUT", "the leader changed before it answered", true);
@@ -275,9 +267,16 @@ export function errorOf(
   const lacking = { ...(nodes === undefined ? {} : { nodes }), ...(command === undefined ? {} : { command }) };
   const scope = (code === "UNKNOWN_NAMESPACE" || code === "NO_LEADER") && namespace !== undefined ? { namespace } : {};
   const refused = failure.refusal === undefined ? {} : { refusal: failure.refusal };
-  const last = new GraftError(code, reason, { reason, ...named, ...lacking, ...scope, ...refused });
+  const message = code === "NO_LEADER" ? `${reason}. ${noLeaderCauses(namespace)}` : reason;
+  const last = new GraftError(code, message, { reason, ...named, ...lacking, ...scope, ...refused });
   return inDoubt ? uncertain(reason, named, { cause: last }) : last;
 }
+
+/** In a namespace, a leader that does not subscribe to the namespace's subjects looks like no leader. */
+const noLeaderCauses = (namespace: string | undefined): string =>
+  namespace === undefined
+    ? NO_LEADER_CAUSES
+    : `${NO_LEADER_CAUSES}. If all show a leader, it runs version 0.2 or older, or NATS does not let it subscribe`;
 
 /** Returns what a call rejects with when `signal` aborts. `failure` is that of its last attempt. */
 export function abortError(deps: AttemptDeps, signal: AbortSignal, failure: Failure, inDoubt: boolean): unknown {

@@ -7,7 +7,7 @@
  * to refuse the subject and the inbox before a change is sent, and a later refusal leaves the outcome open.
  */
 
-import { clientClosed, type ErrorCode, GraftError, invalidOption } from "../../errors.ts";
+import { clientClosed, type ErrorCode, GraftError, invalidOption, NO_LEADER_CAUSES } from "../../errors.ts";
 import { natsRefused } from "../../nats/errors.ts";
 import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { trySubject } from "../../nats/refusals.ts";
@@ -291,7 +291,7 @@ const LAST_ATTEMPT = {
 const noLeader = (cluster: string, attempt: keyof typeof LAST_ATTEMPT): GraftError =>
   new GraftError(
     "NO_LEADER",
-    `the cluster ${cluster} has no leader, or its leader does not accept administration requests: ${LAST_ATTEMPT[attempt]}`,
+    `the cluster ${cluster} has no leader, or its leader does not accept administration requests: ${LAST_ATTEMPT[attempt]}. ${NO_LEADER_CAUSES}`,
     {
       reason: "no answer",
       cluster,

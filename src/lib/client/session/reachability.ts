@@ -8,7 +8,7 @@
  * when attempts have failed for `GRACE_MS`, when a call has timed out on such attempts, or when the client's lease has
  * lapsed because its renewals got no answer.
  */
-import { GraftError } from "../../errors.ts";
+import { GraftError, NO_LEADER_CAUSES } from "../../errors.ts";
 import type { NatsLink } from "../../nats/link.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 
@@ -132,7 +132,7 @@ export class Reachability {
   #lackLeader(reason: string): void {
     const cluster = this.#cluster;
     const advice = this.hasEverAnswered ? "" : ". It has never answered this client, so check its name";
-    const message = `the cluster ${cluster} has no leader that answers: ${reason}${advice}`;
+    const message = `the cluster ${cluster} has no leader that answers: ${reason}${advice}. ${NO_LEADER_CAUSES}`;
     this.#leaderProblem ??= new GraftError("NO_LEADER", message, { reason, cluster });
     this.onChange();
   }

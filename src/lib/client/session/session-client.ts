@@ -6,6 +6,7 @@
  */
 
 import { type Consistency, type Target, WINDOW_MAX } from "../../raft/ports/client-listener.ts";
+import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { copiedQuery, ownProposalOf, proposalOf } from "../../wire/client-codec.ts";
 import { priorityOf } from "../../wire/priority.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
@@ -67,6 +68,8 @@ export interface StoreQueryOptions {
 
 /** A client that reaches both the state machine and the built-in store. */
 export interface ProposalClient extends CommandClient {
+  /** The namespace that the requests to the store reach. */
+  readonly namespace: string;
   /** Works like `execute`, for a command that is already copied. The default target is the state machine. */
   submit(proposal: ClientProposal, target?: Target, signal?: AbortSignal): Promise<Outcome>;
   /** Runs a query on the built-in store. The bytes of `query` must not change afterwards. */
@@ -83,12 +86,14 @@ export const storeClientOf = (client: ProposalClient): CommandClient => ({
 export const CALL_TIMEOUT_MS = 5_000;
 
 export class SessionClient implements ProposalClient {
+  readonly namespace: string;
   readonly #deps: SessionClientDeps;
   readonly #fallback: Fallback;
   readonly #pipeline: Pipeline;
   readonly #reads: ReadQueue;
 
   constructor(deps: SessionClientDeps) {
+    this.namespace = deps.transport.namespace ?? DEFAULT_NAMESPACE;
     this.#deps = deps;
     this.#fallback = new Fallback(deps);
     this.#pipeline = new Pipeline(deps, this.#fallback, {

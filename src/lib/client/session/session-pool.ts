@@ -4,6 +4,7 @@
  * order. This serves the option `concurrency`, which is needed only below feature level 2.
  */
 import type { Consistency, Target } from "../../raft/ports/client-listener.ts";
+import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { proposalOf } from "../../wire/client-codec.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
 import { type CallOptions, onlySignalIn } from "./arguments.ts";
@@ -22,6 +23,7 @@ interface Slot {
 }
 
 export class SessionPool implements ProposalClient {
+  readonly namespace: string;
   readonly #deps: SessionClientDeps;
   readonly #sessionsMax: number;
   /** Sessions are opened on demand, because each costs a log entry and a place in the cluster's session table. */
@@ -29,6 +31,7 @@ export class SessionPool implements ProposalClient {
 
   /** `sessionsMax` must be at least 1. */
   constructor(deps: SessionClientDeps, sessionsMax: number) {
+    this.namespace = deps.transport.namespace ?? DEFAULT_NAMESPACE;
     this.#deps = deps;
     this.#sessionsMax = sessionsMax;
   }

@@ -8,7 +8,7 @@
  * concurrent changes.
  */
 
-import { clientClosed, GraftError, isGraftError } from "../../errors.ts";
+import { clientClosed, GraftError, isGraftError, NO_LEADER_CAUSES } from "../../errors.ts";
 import type { LinkFrame } from "../../nats/link.ts";
 import { subjectChecker } from "../../nats/refusals.ts";
 import { operatorRequest } from "../../nats/subjects.ts";
@@ -179,7 +179,10 @@ const notSupported = (nodes: NodeId, reason: string): GraftError =>
   new GraftError("FEATURE_NOT_ENABLED", `${nodes} does not support the request: ${reason}`, { nodes, reason });
 
 const noLeader = (cluster: string, reason: string): GraftError =>
-  new GraftError("NO_LEADER", `no leader of the cluster ${cluster} answers: ${reason}`, { cluster, reason });
+  new GraftError("NO_LEADER", `no leader of the cluster ${cluster} answers: ${reason}. ${NO_LEADER_CAUSES}`, {
+    cluster,
+    reason,
+  });
 
 function uncertain(cause: GraftError): GraftError {
   const reason = cause.message;

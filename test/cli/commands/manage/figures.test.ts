@@ -11,6 +11,7 @@ import { SCHEDULES_COMMAND } from "../../../../src/cli/commands/schedule/list.ts
 import { type CliCommand, runCommand } from "../../../../src/cli/framework/command.ts";
 import * as clients from "../../../../src/lib/client/connect.ts";
 import { SCHEDULES_PREFIX } from "../../../../src/lib/client/jobs/schedules/state.ts";
+import { GraftError } from "../../../../src/lib/errors.ts";
 import * as operators from "../../../../src/lib/operations/manage/operator.ts";
 import { storedState } from "../../../lib/operations/jobs/records.ts";
 import { FakeStream } from "../../fake-environment.ts";
@@ -88,6 +89,28 @@ test("graft limits shows each limit and its use in the unit of its name", async 
   expect(await run(LIMITS_COMMAND, "show", { namespace: async () => SHOP })).toEqual(
     expect.arrayContaining(["storeBytes|256MiB|1.5MiB", "historyBytes|8MiB|2.5KiB", "leaseTtlMs|10m", "leases|1000|6"]),
   );
+});
+
+test.each([
+  ["storeBytes=1MiB holders=4", ["storeBytes=1MiB 1.5MiB", "holders=4 5"]],
+  ["leases=5 waiters=3 watchers=2", ["leases=5 6", "waiters=3 4", "watchers=2 3"]],
+  ["storeBytes=0 holders=5 leaseTtlMs=1s", []],
+])("graft limits set %s warns of exactly the limits that are below their present use", async (changes, expected) => {
+  const fake = { setLimits: async () => {}, namespace: async () => SHOP, capacity: async () => null };
+  const lines = await run(LIMITS_COMMAND, `set --namespace shop ${changes}`, fake);
+  const warnings = lines.join("\n").matchAll(/warning: (\S+) is below .* shop, which is (\S+)\. /g);
+  expect([...warnings].map(([, limit, used]) => `${limit} ${used}`)).toEqual(expected);
+});
+
+test("graft limits set also warns a user who is only a client", async () => {
+  const setLimits = () => Promise.reject(new GraftError("NATS_REFUSED", "not the operator"));
+  const limits = { set: async () => ({ storeBytes: MIB, usedBytes: 2 * MIB }) };
+  expect((await run(LIMITS_COMMAND, "set storeBytes=1MiB", { setLimits, limits }))[0]).toMatch(/warning.* 2MiB/);
+});
+
+test("graft limits set succeeds although the use cannot be read after the change", async () => {
+  const fake = { setLimits: async () => {}, namespace: () => Promise.reject(new GraftError("NO_LEADER", "none")) };
+  expect((await run(LIMITS_COMMAND, "set holders=1", fake))[0]).toBe("The namespace default now has holders=1.");
 });
 
 test("graft locks shows the age of each claim, and how long a restored cluster still grants nothing", async () => {

@@ -131,8 +131,8 @@ describe("graft-node", () => {
   });
 
   test.each([
-    ["en", /^graft-node: warning: .* 8 voters.*graft-members remove/],
-    ["zh", /^graft-node: 警告.* 8 个投票成员.*graft-members remove/],
+    ["en", /^graft-node: warning: .* 8 voters.*graft-members remove ID --name \w/],
+    ["zh", /^graft-node: 警告.* 8 个投票成员.*graft-members remove ID --name \w/],
   ])("warns once on stderr, in %s, when its join makes more than seven voters", async (language, warning) => {
     const environment = new FakeEnvironment("--data", "d", "--join", "--json", "--lang", language);
     environment.waits = [undefined, 8, 9].map((tooManyVoters) => ({
