@@ -80,7 +80,7 @@ test("a client from connectMembers that finds no leader names the cluster in its
   onTestFinished(close);
   await expect(client.list()).rejects.toMatchObject({
     code: "NO_LEADER",
-    message: expect.stringMatching(/cluster biling .*: (no node takes the request|no answer in time)$/),
+    message: expect.stringMatching(/cluster biling .*: (no node takes the request|no answer in time)\. .*route/),
     values: { cluster: "biling" },
   });
 });

@@ -27,6 +27,10 @@ export const DEFAULT_NAMESPACE = "default";
 export const unknownNamespace = (name: string): ClientResponse =>
   failureResponse("UNKNOWN_NAMESPACE", `the namespace ${name} does not exist, or is being deleted`);
 
+/** Why a node that has only the built-in store cannot answer a call for the user's state machine. */
+export const NO_STATE_MACHINE =
+  "the node that answered has no state machine: every node needs the option stateMachine (--state-machine FILE) from its first start";
+
 /** The limits for the sessions of one namespace. */
 export interface SessionLimits {
   readonly sessions: number;

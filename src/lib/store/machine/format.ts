@@ -11,8 +11,9 @@
  * Invariant: what counts as a command never changes. Otherwise nodes of two versions would apply one log differently.
  */
 import { GraftError, isRecord } from "../../errors.ts";
+import { NO_STATE_MACHINE } from "../../raft/ports/store.ts";
 import { isKnownOrLater, isText, oneOf, optional, shaped } from "../../wire/json-checks.ts";
-import { decodeStoreResult, RefusalCode } from "../../wire/store-messages.ts";
+import { decodeResult } from "../keys/format.ts";
 import { isHandlerName, NAME_CHARACTERS_MAX } from "./definition.ts";
 import { canonicalOrAbsent, type Json, NotJson } from "./json.ts";
 
@@ -113,14 +114,8 @@ export function decodeMachineResult(bytes: Uint8Array): MachineResult | null {
   return isAccepted(result) || isRejected(result) ? result : null;
 }
 
-const NO_MACHINE =
-  "the node that answered has no state machine: every node needs the option stateMachine (--state-machine FILE) from its first start";
 const OTHER_MACHINE =
   "the node that answered has no state machine that was made with defineMachine: check its option stateMachine (--state-machine FILE)";
-
-/** A node without a state machine passes the call to the built-in store, which refuses it. */
-const isRefusalOfStore = (bytes: Uint8Array): boolean =>
-  decodeStoreResult(bytes)?.refusal?.code === RefusalCode.INVALID;
 
 /**
  * Returns the value in a handler's encoded result.
@@ -129,8 +124,9 @@ const isRefusalOfStore = (bytes: Uint8Array): boolean =>
 export function valueIn(kind: CallKind, handler: string, bytes: Uint8Array): unknown {
   const result = decodeMachineResult(bytes);
   if (result === null) {
-    const reason = isRefusalOfStore(bytes) ? NO_MACHINE : OTHER_MACHINE;
-    // Something else has executed the command's bytes with unknown effect, so a command is UNCERTAIN.
+    // A node without a state machine passes a command to the key-value store, which does not understand it.
+    const reason = decodeResult(bytes)?.type === "invalid" ? NO_STATE_MACHINE : OTHER_MACHINE;
+    // Another kind of state machine may have executed the bytes with unknown effect, so a command is UNCERTAIN.
     throw new GraftError(kind === "command" ? "UNCERTAIN" : "INVALID_REQUEST", reason, { reason });
   }
   if (result.ok) return result.value;

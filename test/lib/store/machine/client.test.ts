@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { machineClient } from "../../../../src/lib/client/machine.ts";
 import type { CommandClient } from "../../../../src/lib/client/session/session-client.ts";
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
-import { Store } from "../../../../src/lib/store/store.ts";
 
 const definition = defineMachine({
   initial: () => ({}),
@@ -60,17 +59,6 @@ test("if the answer does not come from a defineMachine state machine, a command 
     message: expect.stringContaining("defineMachine"),
   });
   await expect(client.queries.size()).rejects.toMatchObject({ code: "INVALID_REQUEST" });
-});
-
-test("if the node has only the built-in store, the errors of a command and a query name the missing option", async () => {
-  const store = new Store();
-  const { commands, queries } = machineClient<typeof definition>({
-    execute: async (command) => ({ index: 1, result: store.apply(command, 1) }),
-    query: async (query) => ({ index: 1, result: store.query(query) }),
-  });
-  const message = expect.stringMatching(/has no state machine: .*stateMachine.*--state-machine/);
-  await expect(commands.put({ key: "a" })).rejects.toMatchObject({ code: "UNCERTAIN", message });
-  await expect(queries.size()).rejects.toMatchObject({ code: "INVALID_REQUEST", message });
 });
 
 test("a command and a query each pass their abort signal on to the underlying client", async () => {

@@ -14,11 +14,13 @@
  *
  * `session.ts` holds the rules of one session, and `session-table.ts` those of their expiry.
  */
-import { GraftError } from "../../../errors.ts";
+import { GraftError, reasonError } from "../../../errors.ts";
 import { type ClientRequest, type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
 import type { StateMachine } from "../../ports/state-machine.ts";
 import {
   DEFAULT_NAMESPACE,
+  isKvFormat,
+  NO_STATE_MACHINE,
   type ReplicatedStore,
   type SessionLimits,
   type StoreBacklog,
@@ -96,6 +98,7 @@ export class Sessions {
   }
 
   query(query: Uint8Array): Uint8Array {
+    if (!this.#hasOwnMachine && !isKvFormat(query)) throw reasonError("INVALID_REQUEST", NO_STATE_MACHINE);
     return this.#stateMachine.query(query);
   }
 
