@@ -31,6 +31,7 @@ const RENEWED: Outcome = { index: 0, result: new Uint8Array() };
 const concernsJobs = (request: Uint8Array): boolean => Buffer.from(request).includes(JOBS_PREFIX);
 
 export class FaultySession implements ProposalClient {
+  readonly namespace: string;
   /** The client ends its lease when these are told that the connection has ended. */
   readonly watchers: LinkWatcher[] = [];
   readonly #deps: FaultySessionDeps;
@@ -42,6 +43,7 @@ export class FaultySession implements ProposalClient {
   #paused: { readonly leaseId: string | null; readonly waiting: (() => void)[] } | null = null;
 
   constructor(deps: FaultySessionDeps) {
+    this.namespace = deps.inner.namespace;
     this.#deps = deps;
   }
 

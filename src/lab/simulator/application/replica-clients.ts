@@ -143,6 +143,7 @@ export class ReplicaClients {
       return client;
     };
     return {
+      namespace: client.namespace,
       execute: (...args) => writer().execute(...args),
       submit: (...args) => writer().submit(...args),
       query: (...args) => client.query(...args),

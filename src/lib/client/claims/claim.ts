@@ -156,6 +156,11 @@ export class ClientClaim {
     return "held";
   }
 
+  /** How far the wall clock has jumped ahead, if that made the claim's lease lapse, and otherwise 0. */
+  get clockJumpMs(): number {
+    return this.#lease.clockJumpMs;
+  }
+
   /** For how long the claim surely holds if no further renewal of its lease is acknowledged. */
   get remainingMs(): number {
     return this.lost.aborted ? 0 : this.#lease.remainingMs;

@@ -148,6 +148,11 @@ export class JobTask {
   }
 }
 
+const CLOCK_JUMPED =
+  "a job has lost its claim because the wall clock jumped ahead: it was set, or the host was suspended; check the host's time synchronization";
+const DID_NOT_RUN =
+  "a job has lost its claim because the event loop was blocked, or the process was paused or short of CPU; move synchronous work off the loop, check the host's load, or raise ttlMs";
+
 /** One call of `Schedule.run` or `Shards.run`, with its work and its checked options. */
 export class JobRun<Given> extends JobTask {
   readonly work: (given: Given) => unknown;
@@ -196,16 +201,16 @@ export class JobRun<Given> extends JobTask {
   }
 
   /**
-   * Logs a warning and returns true if the claim has lapsed without an outage since `sinceMs`. The likely cause is then
-   * a blocked event loop.
+   * Logs a warning and returns true if the claim has lapsed without an outage since `sinceMs`. The cause is then in
+   * this process: it did not run in time, or its wall clock jumped.
    */
   warnIfBlocked(claim: ClientClaim, sinceMs: number, values: object): boolean {
     const { context } = this.deps;
     const hasLapsed = claim.lost.aborted ? claim.loss?.values.reason === "notRenewed" : claim.remainingMs === 0;
     if (!hasLapsed || context.outageAtMs > sinceMs) return false;
-    const message =
-      "a job has lost its claim because the event loop was blocked; move synchronous work off the loop, or raise ttlMs";
-    this.log("warn", values, message);
+    const { clockJumpMs } = claim;
+    if (clockJumpMs > 0) this.log("warn", { ...values, clockJumpMs }, CLOCK_JUMPED);
+    else this.log("warn", values, DID_NOT_RUN);
     return true;
   }
 

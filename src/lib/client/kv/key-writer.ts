@@ -155,7 +155,10 @@ export class KeyWriter {
   #write(command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
     const key = textOf(command.key);
     if (this.#claim !== null) return this.#sendAsTransaction(key, command, signal);
-    const sent = this.#deps.client.submit(ownProposalOf(encodeCommand(command)), "store", signal).then(checkedResult);
+    const { client } = this.#deps;
+    const sent = client
+      .submit(ownProposalOf(encodeCommand(command)), "store", signal)
+      .then((outcome) => checkedResult(outcome, "UNCERTAIN", client.namespace));
     this.#deps.ephemeralKeys.noteWrite([key], sent, (result) => replacesKey(command, result));
     return sent;
   }

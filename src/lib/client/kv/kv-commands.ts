@@ -1,6 +1,7 @@
 /** Builds the commands of the key-value format from a caller's arguments, and reads their results. */
 import { invalidOption, limitExceeded, reasonError } from "../../errors.ts";
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
+import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { decodeResult, type Expectation, type KvCommand, type KvResult } from "../../store/keys/format.ts";
 import type { CallOptions } from "../session/arguments.ts";
 import { checkedExpectation, checkedKey, checkedValue, type Value } from "./kv-arguments.ts";
@@ -57,12 +58,16 @@ export const casOutcomeOf = (result: KvResult): CasOutcome =>
  */
 type GarbledCode = "UNCERTAIN" | "INVALID_REQUEST";
 
-export function checkedResult({ result }: { readonly result: Uint8Array }, code: GarbledCode = "UNCERTAIN"): KvResult {
+export function checkedResult(
+  { result }: { readonly result: Uint8Array },
+  code: GarbledCode = "UNCERTAIN",
+  namespace = DEFAULT_NAMESPACE,
+): KvResult {
   const decoded = decodeResult(result);
   if (decoded === null) throw reasonError(code, "the answer is not of the key-value format");
   if (decoded.type === "invalid") throw reasonError("INVALID_REQUEST", "the state machine does not know this command");
   if (decoded.type === "full")
-    throw limitExceeded(decoded.allowed === 0 ? "memory" : "storeBytes", decoded.bytes, decoded.allowed);
+    throw limitExceeded(decoded.allowed === 0 ? "memory" : "storeBytes", decoded.bytes, decoded.allowed, namespace);
   return decoded;
 }
 

@@ -103,7 +103,7 @@ interface EndMoment {
 export const CANCELLED = { type: "cancelled", error: "the run was cancelled" } as const;
 export const SHUT_DOWN = { type: "excused", error: "the run was interrupted by a shutdown" } as const;
 export const OUTAGE = { type: "excused", error: "the run was interrupted by an outage of the cluster" } as const;
-const GONE = "its runner died, was cut off, or blocked its event loop for longer than ttlMs";
+const GONE = "its runner died, was cut off, blocked its event loop for longer than ttlMs, or had its clock set ahead";
 export const RUNNER_GONE = { type: "interrupted", error: `the run was interrupted: ${GONE}` } as const;
 
 /**
