@@ -260,7 +260,10 @@ export type ErrorCode =
    * failure. Read the state to find out, or repeat the command only if that is harmless.
    */
   | "UNCERTAIN"
-  /** The client was closed before or during the call. Nothing was executed. Open a new client. */
+  /**
+   * The client was closed before or during the call. Nothing was executed, but the work of a `once` may have begun.
+   * Open a new client.
+   */
   | "CLIENT_CLOSED"
   /**
    * No leader answered for the whole wait. Nothing was executed. Check the cluster's name, that a majority is running,
