@@ -1,6 +1,9 @@
 /**
  * Checks that no call starves: while the cluster is sound, each call succeeds within a bound that follows
  * from the cluster's delays.
+ *
+ * Two known limits of the product add to the bound, but only for a call that has met them: a get that is refused behind
+ * a mass expiry, and a put that is refused while the leader offers leadership to a failed node.
  */
 import { groupedBy } from "./coordination/events.ts";
 
@@ -16,7 +19,14 @@ interface TimedCall {
   readonly startMs: number;
   /** Null until the call has succeeded. */
   tookMs: number | null;
+  /** When the leader refused the call as too late, and whether the call had waited behind an expiry. */
+  readonly refusals: { readonly atMs: number; readonly wasBehindExpiry: boolean }[];
 }
+
+/** The leader refuses a read that has waited this long. */
+const READ_WAIT_MS = 500;
+/** The longest pause of a client between two attempts. */
+const RETRY_PAUSE_MS = 500;
 
 export interface Delays {
   /** The time that the messages of one call take, and one sync. */
@@ -48,6 +58,10 @@ export class ProgressChecker {
   readonly #nowMs: () => number;
   #calls: TimedCall[] = [];
   #loss: string | null = null;
+  /** When the leader last worked on a mass expiry. */
+  #expiryAtMs = Number.NEGATIVE_INFINITY;
+  /** From the latest offer to a failed node until clients have retried the writes that it has held up. */
+  #offer = { fromMs: 0, untilMs: 0 };
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
@@ -55,7 +69,7 @@ export class ProgressChecker {
 
   /** Returns the function that records the success of the call. */
   begin(client: string, kind: TimedKind): () => void {
-    const call: TimedCall = { client, kind, startMs: this.#nowMs(), tookMs: null };
+    const call: TimedCall = { client, kind, startMs: this.#nowMs(), tookMs: null, refusals: [] };
     this.#calls.push(call);
     return () => {
       call.tookMs ??= this.#nowMs() - call.startMs;
@@ -64,6 +78,24 @@ export class ProgressChecker {
 
   lost(what: string): void {
     this.#loss = what;
+  }
+
+  leaderWorksOnExpiry(): void {
+    this.#expiryAtMs = this.#nowMs();
+  }
+
+  /** Records that the leader has refused the current get of `client` as too late. */
+  getRefusedAsLate(client: string): void {
+    const call = this.#calls.findLast((one) => one.client === client && one.kind === "get");
+    if (call === undefined || call.tookMs !== null) return;
+    const sentAtMs = call.refusals.at(-1)?.atMs ?? call.startMs;
+    call.refusals.push({ atMs: this.#nowMs(), wasBehindExpiry: this.#expiryAtMs > sentAtMs });
+  }
+
+  /** Records that the leader has begun a transfer to a failed node, and so refuses writes for `timeoutMs`. */
+  offeredToFailedNode(timeoutMs: number): void {
+    const fromMs = this.#nowMs();
+    this.#offer = { fromMs, untilMs: fromMs + timeoutMs + RETRY_PAUSE_MS };
   }
 
   /** Forgets all calls that have begun so far. */
@@ -89,10 +121,19 @@ export class ProgressChecker {
   /** Describes a call that has exceeded its bound or a lock that was lost, or returns null. */
   late(bounds: WaitBounds): string | null {
     const nowMs = this.#nowMs();
-    const late = this.#calls.find(({ kind, startMs, tookMs }) => (tookMs ?? nowMs - startMs) > bounds[kind].longest);
+    const limitMs = (call: TimedCall): number => bounds[call.kind].longest + this.#excusedMs(call);
+    const late = this.#calls.find((call) => (call.tookMs ?? nowMs - call.startMs) > limitMs(call));
     if (late === undefined) return this.#loss;
     const { client, kind, startMs } = late;
-    return `the ${kind} of ${client} at ${Math.round(startMs)} ms has not succeeded within ${Math.round(bounds[kind].longest)} ms`;
+    return `the ${kind} of ${client} at ${Math.round(startMs)} ms has not succeeded within ${Math.round(limitMs(late))} ms`;
+  }
+
+  /** Returns what the known limits add to the bound of `call`. */
+  #excusedMs({ kind, startMs, tookMs, refusals }: TimedCall): number {
+    if (kind === "get") return READ_WAIT_MS * refusals.filter(({ wasBehindExpiry }) => wasBehindExpiry).length;
+    if (kind !== "put") return 0;
+    const endMs = tookMs === null ? this.#nowMs() : startMs + tookMs;
+    return Math.max(0, Math.min(endMs, this.#offer.untilMs) - Math.max(startMs, this.#offer.fromMs));
   }
 
   /** Describes a client whose usual call is too slow, or returns null. */

@@ -58,6 +58,8 @@ export class Checkers {
   readonly durable = new DurableState();
   /** Listeners that are called whenever a node executes a command. */
   readonly onExecuted: ((executed: ExecutedCommand) => void)[] = [];
+  /** Listeners that are called whenever a node does a slice of its store's backlog, such as a part of an expiry. */
+  readonly onBacklogSlice: ((instance: string) => void)[] = [];
   readonly #lastChecked = new LastChecked();
   readonly #nowMs: () => number;
   readonly #quorumContact: QuorumContact;

@@ -37,6 +37,8 @@ export class SimulatedEnvironment {
   readonly lines = new Map<string, Line>();
   /** The number of frames that have arrived. */
   deliveries = 0;
+  /** Listeners that are called for each frame that arrives at the host `to`. */
+  readonly onDelivery: ((to: string, bytes: Uint8Array) => void)[] = [];
   onSend: NodeSurroundings["onSend"] = () => undefined;
   protected intercept: (transit: InTransit) => boolean = () => false;
   protected readonly surroundings: NodeSurroundings;
@@ -51,6 +53,7 @@ export class SimulatedEnvironment {
     const onDelivery = (from: string, to: string, bytes: Uint8Array): void => {
       this.deliveries += 1;
       trace.frame(from, to, bytes);
+      for (const listener of this.onDelivery) listener(to, bytes);
     };
     const intercept = (transit: InTransit): boolean => this.intercept(transit);
     this.broker = new SimulatedBroker({ loop, rng: rng.fork("broker"), conditions, lines, onDelivery, intercept });

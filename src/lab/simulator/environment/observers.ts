@@ -129,6 +129,7 @@ export class ObservedStore extends Store {
     const runSlice = (): void => {
       backlog.runSlice();
       this.#host.work(0, SLICE_STEPS);
+      for (const listener of this.#checkers.onBacklogSlice) listener(this.#instance);
     };
     return { ...backlog, runSlice };
   }

@@ -94,6 +94,7 @@ export function drawDegradation(seed: number, rng: Rng): Episode[] {
 interface RunningEpisode {
   /** Resolves when the episode's removal, if any, has had its answer or its time. */
   readonly operatorDone: Promise<void>;
+  readonly minority: FaultyMinority | null;
   /** Ends the episode's faults. Disks and links keep their speed until the next episode. */
   end(): void;
 }
@@ -122,8 +123,9 @@ export function beginEpisode(
     conditions.extraHopMs.set(node.id, (deps.setup.distanceMs + (slowPart === "link" ? ms : 0)) / 2);
     if (slowPart === "cpu") loop.after(rng.unit() * PERIOD_MS, () => throttle(node));
   }
-  const minority = episode.minority && new FaultyMinority(deps.environment, episode);
+  const minority = episode.minority ? new FaultyMinority(deps.environment, episode) : null;
   return {
+    minority,
     operatorDone: minority?.begin(deps.setup.timing.electionTimeoutMaxMs, () => isOver) ?? Promise.resolve(),
     end: () => {
       isOver = true;

@@ -34,6 +34,7 @@ export class FaultyMinority {
   readonly #environment: SimulatedEnvironment;
   readonly #plan: MinorityPlan;
   readonly #victims: SimulatedNode[] = [];
+  #failedAtMs = 0;
   #mayRepairEarly = true;
 
   constructor(environment: SimulatedEnvironment, plan: MinorityPlan) {
@@ -51,10 +52,16 @@ export class FaultyMinority {
     if (this.#plan.removal) await this.#removeVoter(1_000 + electionTimeoutMs);
   }
 
+  /** Returns how long ago the node `id` failed, or null if it does not belong to the faulty minority. */
+  failedForMs(id: string): number | null {
+    return this.#victims.some((node) => node.id === id) ? this.#environment.loop.nowMs - this.#failedAtMs : null;
+  }
+
   /** Prefers the nodes that are down already. */
   #fail(): void {
-    const { cluster, conditions, rng, trace } = this.#environment;
+    const { cluster, conditions, loop, rng, trace } = this.#environment;
     const { minority: fault, hitsLeader } = this.#plan;
+    this.#failedAtMs = loop.nowMs;
     const victims = this.#victims;
     const rank = (node: SimulatedNode): number => (hitsLeader && node.isLeader ? -1 : Number(node.isUp));
     for (const node of rng.shuffled(cluster.voters()).sort((a, b) => rank(a) - rank(b)))

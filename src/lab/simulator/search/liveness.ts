@@ -7,6 +7,7 @@ import { type WaitBounds, waitBounds } from "../../checkers/progress.ts";
 import { beginEpisode, delaysOf, type Episode, FULL_SPEED, settlingMs } from "../faults/episodes.ts";
 import { BYSTANDER } from "../workloads/bystander.ts";
 import type { Workload, WorkloadDeps } from "../workloads/workload.ts";
+import { FailedOffers, watchReadsBehindExpiry } from "./known-limits.ts";
 
 const POLL_MS = 50;
 /** Under load the check outlasts the period in which a flow window probes. */
@@ -24,16 +25,18 @@ export async function checkLiveness(
 ): Promise<number> {
   const { environment, setup } = deps;
   const liveness = new Liveness(deps, workloads);
+  if (setup.workloads.includes("massExpiry")) watchReadsBehindExpiry(deps);
   if (setup.workloads.includes("greedy")) count(`greedy ${setup.greedy.kind}`);
   for (const [at, episode] of setup.episodes.entries()) {
     environment.trace.write(`episode ${JSON.stringify(episode)}`);
     if (episode.slow !== "nothing") count(`slow ${episode.slow}`);
     if (episode.minority) count(`minority ${episode.minority}`);
-    const { operatorDone, end } = beginEpisode(deps, episode);
+    const { operatorDone, minority, end } = beginEpisode(deps, episode);
+    const offers = new FailedOffers(deps, episode, minority, POLL_MS);
     let isOver = false;
     const checking = episode.isSpike
       ? environment.sleep(200 + episode.ms)
-      : operatorDone.then(() => liveness.check(episode, setup.episodes[at - 1]));
+      : operatorDone.then(() => liveness.check(episode, offers, setup.episodes[at - 1]));
     void checking.then(() => {
       isOver = true;
     });
@@ -57,14 +60,14 @@ class Liveness {
     this.#loadMs = workloads.reduce((sum, { delayMs = 0 }) => sum + delayMs, 0);
   }
 
-  async check(episode: Episode, previous = FULL_SPEED): Promise<void> {
+  async check(episode: Episode, offers: FailedOffers, previous = FULL_SPEED): Promise<void> {
     const { environment, setup, progress } = this.#deps;
     const { cluster } = environment;
     const bounds = waitBounds({ ...delaysOf(setup, episode), loadMs: this.#loadMs });
     const termBefore = cluster.term;
     await environment.sleep(settlingMs(episode, previous));
     // Each node that returns may have a higher priority than the leader, or a new disk.
-    for (let changes = 0; !(await this.#measure(bounds, await this.#recover(bounds))); changes++)
+    for (let changes = 0; !(await this.#measure(bounds, offers, await this.#recover(bounds, offers))); changes++)
       if (changes >= setup.nodes) return environment.report("stable leader", "the leader keeps changing");
     if (setup.hasFaults) return;
     const slow = this.#loadMs === 0 ? progress.slow(bounds) : null;
@@ -85,13 +88,14 @@ class Liveness {
   }
 
   /** Waits until one leadership has served each kind of call, and resolves to that leadership. */
-  async #recover(bounds: WaitBounds): Promise<string> {
+  async #recover(bounds: WaitBounds, offers: FailedOffers): Promise<string> {
     const { environment, setup, progress } = this.#deps;
     // The last fault may last 16 election timeouts. Elections and the client's longest retry timeouts follow.
     const limitMs = Math.round(15_000 + 25 * setup.timing.electionTimeoutMaxMs + 5 * bounds.put.longest);
     for (let waitedMs = 0, leadership = ""; ; waitedMs += POLL_MS) {
       if (leadership !== this.#leadership) progress.restart(false);
       leadership = this.#leadership;
+      offers.poll();
       this.outageMs = Math.max(this.outageMs, waitedMs);
       const kind = progress.unserved(BYSTANDER);
       if (kind === null) return leadership;
@@ -108,7 +112,7 @@ class Liveness {
   }
 
   /** Resolves to false if `leadership` has ended first. */
-  async #measure(bounds: WaitBounds, leadership: string): Promise<boolean> {
+  async #measure(bounds: WaitBounds, offers: FailedOffers, leadership: string): Promise<boolean> {
     const { environment, progress } = this.#deps;
     const { loop } = environment;
     const fromMs = loop.nowMs;
@@ -119,6 +123,7 @@ class Liveness {
     while (loop.nowMs < untilMs || progress.isWaitingSince(untilMs)) {
       await environment.sleep(POLL_MS);
       if (leadership !== this.#leadership) return false;
+      offers.poll();
       // The last messages of a surge may still be queued when it ends.
       if (this.#surges === "running") untilMs = Math.max(untilMs, loop.nowMs + bounds.get.longest);
       const isStuck = this.#surges === "running" && loop.nowMs > fromMs + SURGE_MS_MAX;

@@ -74,7 +74,7 @@ export const CLAIMS_WITHOUT_ROOM_MAX = 16;
 export const CLAIMS_IN_A_ROW_MAX = 32;
 
 const TOO_MANY = failureResponse("OVERLOADED", "too many reads are waiting: try again later");
-const TOO_LATE = failureResponse("OVERLOADED", "the leader cannot keep up with the reads: try again later");
+export const TOO_LATE = failureResponse("OVERLOADED", "the leader cannot keep up with the reads: try again later");
 
 export type ClientRead = Extract<ClientRequest, { type: "read" }>;
 
