@@ -2,6 +2,8 @@
 export const SCENARIO_EN = {
   "scenario.parse": "{file}:{line}:{column}: expected {expected}, but found {found}.",
   "scenario.parseEnd": "{file}:{line}:{column}: expected {expected}, but the line ends here.",
+  "scenario.needsQuotes":
+    'Put a key, a value or a lock in double quotes, such as "config/color", unless it is a whole number or a word of ASCII letters, digits, _ and -.',
   "scenario.suggest": 'Did you mean "{suggestion}"?',
   "scenario.or": " or ",
   "scenario.expected.statement":

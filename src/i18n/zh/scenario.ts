@@ -4,6 +4,8 @@ import type { SCENARIO_EN } from "../en/scenario.ts";
 export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.parse": "{file}:{line}:{column}：此处应为 {expected}，实际却是 {found}。",
   "scenario.parseEnd": "{file}:{line}:{column}：此处应为 {expected}，但这一行到此为止。",
+  "scenario.needsQuotes":
+    '键、值或锁名如果不是整数，也不是由英文字母、数字、_ 和 - 组成的单词，就要加双引号，例如 "颜色"。',
   "scenario.suggest": "是不是想写“{suggestion}”？",
   "scenario.or": " 或 ",
   "scenario.expected.statement":

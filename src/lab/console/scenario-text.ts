@@ -34,7 +34,8 @@ export function parseProblemText(translate: Translate, file: string, problem: Sy
 export const markAt = (text: string, column: number): string =>
   `${" ".repeat(textWidth(printable(text.slice(0, column - 1))))}^`;
 
-export function suggestionText(translate: Translate, { found, expected }: SyntaxProblem): string {
+export function suggestionText(translate: Translate, { found, expected, needsQuotes }: SyntaxProblem): string {
+  if (needsQuotes) return ` ${translate("scenario.needsQuotes")}`;
   const isStatement = expected.some((one) => one.type === "kind" && one.kind === "statement");
   const literals = expected.flatMap((one) => (one.type === "literal" ? [one.text] : []));
   const isMessage = expected.some((one) => one.type === "kind" && one.kind === "messageKind");

@@ -3,14 +3,15 @@
  *
  * On a live host every line takes a little longer than planned. Such delays must not add up to a warning, so lateness
  * is measured on a second clock, the planned time. It advances by the times that the scenario names, and by the
- * duration of any other line only if that is more than a small delay.
+ * duration of any other line only if that is more than a small delay. The simulator has no such delays, so there every
+ * duration counts, except between lines with the same `at`: their author means them to run one after the other.
  */
 
 import type { Backend } from "./backend.ts";
 import type { Action, Statement } from "./language/syntax.ts";
 import type { Unchecked } from "./warnings.ts";
 
-const SMALL_DELAY_MS: Readonly<Record<Backend["kind"], number>> = { simulator: 0, live: 250 };
+const SMALL_DELAY_MS = 250;
 /** A smaller difference is a rounding error. */
 const PRECISION_MS = 0.001;
 
@@ -19,8 +20,8 @@ export class Timeline {
   /** When the latest line began. */
   #beganMs = 0;
   #plannedBeganMs = 0;
-  /** The planned duration of the latest line that has ended. */
-  #plannedTookMs = 0;
+  /** The latest line that has ended, and how long it took. */
+  #previous: { readonly statement: Statement; readonly tookMs: number } | null = null;
 
   constructor(backend: Pick<Backend, "kind" | "nowMs" | "until">) {
     this.#backend = backend;
@@ -32,22 +33,34 @@ export class Timeline {
     const dueMs = timeOf(due, this.#beganMs);
     if (dueMs > nowMs) await this.#backend.until(() => false, dueMs - nowMs);
     this.#beganMs = Math.max(dueMs, this.#backend.nowMs);
-    const warning = isExpectation(action) ? this.#lateness(due) : null;
-    this.#plannedBeganMs = Math.max(timeOf(due, this.#plannedBeganMs), this.#plannedBeganMs + this.#plannedTookMs);
+    const tookMs = this.#plannedTookMs(due);
+    const warning = isExpectation(action) ? this.#lateness(due, tookMs) : null;
+    this.#plannedBeganMs = Math.max(timeOf(due, this.#plannedBeganMs), this.#plannedBeganMs + tookMs);
     return warning;
   }
 
-  end({ action }: Statement): void {
-    const { kind, nowMs } = this.#backend;
-    const tookMs = nowMs - this.#beganMs;
-    if (action.type === "pass" || action.type === "expect") this.#plannedTookMs = action.forMs ?? 0;
-    else this.#plannedTookMs = tookMs > SMALL_DELAY_MS[kind] ? tookMs : 0;
+  end(statement: Statement): void {
+    this.#previous = { statement, tookMs: this.#backend.nowMs - this.#beganMs };
   }
 
-  /** An `at` that has just come is on time. An `after` that has just come would not wait at all, which is a mistake. */
-  #lateness(due: Statement["due"]): Unchecked | null {
+  /** Returns how much planned time the previous line has used up, for a next line that is `due`. */
+  #plannedTookMs(due: Statement["due"]): number {
+    if (this.#previous === null) return 0;
+    const { statement, tookMs } = this.#previous;
+    const { action } = statement;
+    if (action.type === "pass" || action.type === "expect") return action.forMs ?? 0;
+    const isSameTime = due?.type === "at" && statement.due?.type === "at" && due.ms === statement.due.ms;
+    const isTolerated = (this.#backend.kind === "live" || isSameTime) && tookMs <= SMALL_DELAY_MS;
+    return isTolerated ? 0 : tookMs;
+  }
+
+  /**
+   * Returns a warning if the previous line, which took `tookMs`, has used up the time of a line that is `due`. When the
+   * previous line ends exactly at that time, a line with `at` is still on time. A line with `after` gets the warning,
+   * because it was meant to wait and does not.
+   */
+  #lateness(due: Statement["due"], tookMs: number): Unchecked | null {
     if (due === null) return null;
-    const tookMs = this.#plannedTookMs;
     if (due.type === "after") return due.ms > 0 && tookMs > due.ms - PRECISION_MS ? { type: "usedUp", tookMs } : null;
     const lateMs = this.#plannedBeganMs + tookMs - due.ms;
     return lateMs > PRECISION_MS ? { type: "overdue", lateMs } : null;

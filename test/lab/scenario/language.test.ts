@@ -306,6 +306,27 @@ describe("a syntax error is reported with its line, its column and what was expe
   });
 });
 
+describe("a key, a value or a lock without quotes", () => {
+  test.each([
+    ["write 颜色 = blue", "颜色"],
+    ["write color = 蓝色", "蓝色"],
+    ["write config/color = blue", "config/color"],
+    ["write k = 1.5", "1.5"],
+    ["write k = 5s", "5s"],
+    ["expect read k = v蓝", "v蓝"],
+    ["client a\na locks 发票", "发票"],
+  ])("is refused with the advice to quote it, and is then accepted: %j", (line, text) => {
+    expect(errorText(`cluster of 3\n${line}`)).toContain("in double quotes");
+    expect(errorText(`cluster of 3\n${line}`, "zh")).toContain("加双引号");
+    expect(() => parseScenario(`cluster of 3\n${line.replace(text, `"${text}"`)}`)).not.toThrow();
+  });
+
+  test.each(["write k =", "write = v", "write k = v ?", "crash 节点", "write k = v\nwrite k = v"])(
+    "is not blamed for another mistake: %j",
+    (line) => expect(errorText(`cluster of 3\n${line}`)).not.toContain("quotes"),
+  );
+});
+
 describe("a number that is out of range is refused at its place, and the message states the limit", () => {
   test.each([
     ["\nwrite 999999999 keys", "story:2:7: expected at most 100000 keys"],

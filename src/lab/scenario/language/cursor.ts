@@ -47,7 +47,12 @@ export interface SyntaxProblem {
   readonly expected: readonly ExpectedToken[];
   /** The token that was found, or "" at the end of the line. */
   readonly found: string;
+  /** Set if the token is a key, a value or the name of a claim, or the end of one, that would be valid in quotes. */
+  readonly needsQuotes?: true;
 }
+
+/** The kinds of token that are free text if they are quoted. */
+const TEXT_KINDS: readonly ExpectedKind[] = ["key", "value", "claim"];
 
 export class ParseError extends Error {
   readonly problem: SyntaxProblem;
@@ -66,6 +71,8 @@ export class TokenCursor {
   #at = 0;
   /** The alternatives tried at the current position. */
   #expected: ExpectedToken[] = [];
+  /** The column right after the latest key, value or claim that had no quotes. */
+  #afterBareText: number | null = null;
 
   constructor(text: string, line: number) {
     this.text = text;
@@ -114,6 +121,7 @@ export class TokenCursor {
     this.expect(kind);
     const { next } = this;
     if (!types.includes(next.type)) return null;
+    if (TEXT_KINDS.includes(kind) && next.type !== "text") this.#afterBareText = next.column + next.written.length;
     this.#step();
     return next;
   }
@@ -163,7 +171,16 @@ export class TokenCursor {
    */
   fail(kind: ExpectedKind | null = null, { column, written }: Token = this.next): never {
     const expected = kind === null ? distinct(this.#expected) : [{ type: "kind", kind } as const];
-    throw new ParseError({ line: this.line, column, text: this.text, expected, found: written });
+    const problem = { line: this.line, column, text: this.text, expected, found: written };
+    throw new ParseError(kind === null && this.#needsQuotes ? { ...problem, needsQuotes: true } : problem);
+  }
+
+  /** A text such as `5s` is a token of the wrong type. One such as `a/b` is split into `a` and an unknown `/b`. */
+  get #needsQuotes(): boolean {
+    const { type, column } = this.next;
+    if (type === "unknown" && column === this.#afterBareText) return true;
+    const isTextExpected = this.#expected.some((one) => one.type === "kind" && TEXT_KINDS.includes(one.kind));
+    return isTextExpected && type !== "symbol" && type !== "end";
   }
 
   #step(): void {
