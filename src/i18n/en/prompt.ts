@@ -19,6 +19,7 @@ export const PROMPT_EN = {
   "prompt.simulatedOnly":
     "{keyword} needs virtual time, so it works in graft simulate --scenario FILE but not on a live cluster.",
   "prompt.noLocks": "To take a lock, run graft lock in another terminal.",
+  "prompt.noClear": "Earlier output cannot be cleared. Type help to see the commands.",
   "prompt.needsLink": "use the command link. For all links: {example}",
   "prompt.oneLink": "For one link: {example}",
   "prompt.needsSides": 'put "|" between the sides, and each node on one side only.',
@@ -57,6 +58,7 @@ export const PROMPT_EN = {
   "prompt.stillActive": "still active:",
   "prompt.noKeys": "there are no keys",
   "prompt.noKeysWith": 'no key begins with "{prefix}"',
+  "prompt.notPattern": "keys takes a prefix, not a pattern: type keys config/, or keys alone for all keys",
   "prompt.moreKeys": "more keys follow; narrow the list with keys PREFIX, or list all with graft kv list",
   "prompt.put": "{key} = {value}, revision {revision}",
   "prompt.got": "{key} = {value}, revision {revision}",
@@ -178,6 +180,7 @@ export const PROMPT_EN = {
   "prompt.anyNode": "any node",
 
   "prompt.help.head": "Type a command. Tab completes it, and the arrow keys recall earlier ones.",
+  "prompt.help.head.page": "Type a command, and press Enter.",
   "prompt.help.more": "more:",
   "prompt.help.foot":
     "leader, followers and all stand for nodes. A fault heals after its time, or\n" +
@@ -202,6 +205,7 @@ export const PROMPT_EN = {
   "prompt.help.chaos": "inject random faults, until chaos off",
   "prompt.help.help": "explain one command",
   "prompt.help.quit": "stop gracefully (or Ctrl-C, Ctrl-D)",
+  "prompt.help.quit.page": "stop the cluster gracefully",
   "prompt.help.isolate": "cut a node off from all others; clients still reach it",
   "prompt.help.cut": "drop all messages on a link: > one way, <> both ways",
   "prompt.help.block": "drop all messages of one kind",

@@ -19,6 +19,7 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "prompt.commands": "可用命令：{commands}",
   "prompt.simulatedOnly": "{keyword} 需要虚拟时间：模拟器可以（graft simulate --scenario 文件），真实集群做不到。",
   "prompt.noLocks": "要获取锁，请在另一个终端运行 graft lock。",
+  "prompt.noClear": "已有的输出无法清除。输入 help 可查看所有命令。",
   "prompt.needsLink": "请使用 link 命令。作用于所有链路：{example}",
   "prompt.oneLink": "只作用于一条链路：{example}",
   "prompt.needsSides": "请用“|”隔开分区的各方，每个节点只能属于一方。",
@@ -56,6 +57,7 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "prompt.stillActive": "仍在生效的故障：",
   "prompt.noKeys": "还没有任何键",
   "prompt.noKeysWith": "没有以“{prefix}”开头的键",
+  "prompt.notPattern": "keys 的参数是前缀，不支持通配符：例如 keys config/；只输入 keys 则列出所有键",
   "prompt.moreKeys": "后面还有更多键；可用“keys 前缀”缩小范围，或用 graft kv list 列出全部",
   "prompt.put": "{key} = {value}，版本 {revision}",
   "prompt.got": "{key} = {value}，版本 {revision}",
@@ -177,6 +179,7 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "prompt.anyNode": "任何节点",
 
   "prompt.help.head": "直接输入命令；Tab 键补全，上下键找回输入过的命令。",
+  "prompt.help.head.page": "输入命令后按回车键。",
   "prompt.help.more": "还有：",
   "prompt.help.foot":
     "leader、followers、all 代表相应的节点。故障到时自动解除，没有写时间的为 60 秒；\n" +
@@ -200,6 +203,7 @@ export const PROMPT_ZH: Readonly<Record<keyof typeof PROMPT_EN, string>> = {
   "prompt.help.chaos": "在负载下随机制造故障，直到 chaos off",
   "prompt.help.help": "查看某个命令的用法",
   "prompt.help.quit": "正常结束集群（也可按 Ctrl-C 或 Ctrl-D）",
+  "prompt.help.quit.page": "正常结束集群",
   "prompt.help.isolate": "把节点与其他节点隔开，客户端仍能访问它",
   "prompt.help.cut": "断开一条链路：> 单向，<> 双向",
   "prompt.help.block": "丢弃某一类消息",

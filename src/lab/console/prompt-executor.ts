@@ -90,7 +90,7 @@ export class PromptExecutor {
   }
 
   async #perform(command: PromptCommand): Promise<string[]> {
-    const { cluster, chaos, columns, quit } = this.#deps;
+    const { cluster, chaos, columns, quit, isOnPage } = this.#deps;
     const translate = this.#translate;
     switch (command.type) {
       case "status":
@@ -102,8 +102,8 @@ export class PromptExecutor {
         return this.#why(command.all);
       case "help":
         return command.about !== null && isPromptKeyword(command.about)
-          ? commandHelpLines(translate, command.about)
-          : promptHelpLines(translate, columns());
+          ? commandHelpLines(translate, command.about, isOnPage)
+          : promptHelpLines(translate, columns(), isOnPage);
       case "fault":
         return [await this.#fault(command)];
       case "heal":
@@ -268,8 +268,11 @@ export class PromptExecutor {
     const translate = this.#translate;
     const { client } = await this.#connected();
     const { items, next } = await client.listKeys({ prefix, limit: LISTED_KEYS_MAX });
-    if (items.length === 0)
-      return [prefix === "" ? translate("prompt.noKeys") : translate("prompt.noKeysWith", { prefix: shown(prefix) })];
+    if (items.length === 0 && prefix === "") return [translate("prompt.noKeys")];
+    if (items.length === 0) {
+      const advice = /[*?＊？]/u.test(prefix) ? [translate("prompt.notPattern")] : [];
+      return [translate("prompt.noKeysWith", { prefix: shown(prefix) }), ...advice];
+    }
     const keys = items.map(({ key }) => printable(key));
     return next === null ? keys : [...keys, translate("prompt.moreKeys")];
   }

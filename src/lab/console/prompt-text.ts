@@ -10,7 +10,7 @@ import type { PromptProblem } from "./prompt-command.ts";
 import {
   exampleOf,
   isPromptKeyword,
-  LOCK_WORDS,
+  MISSING_COMMANDS,
   PROMPT_COMMANDS,
   PROMPT_KEYWORDS,
   type PromptKeyword,
@@ -49,7 +49,8 @@ export function problemLines(translate: Translate, problem: PromptProblem, nodeI
 
 function unknownLines(translate: Translate, keyword: string): string[] {
   const sentence = translate("prompt.unknown", { keyword: typed(keyword) });
-  if (LOCK_WORDS.includes(keyword)) return [sentence, translate("prompt.noLocks")];
+  const advice = MISSING_COMMANDS.get(keyword);
+  if (advice !== undefined) return [sentence, translate(advice)];
   const suggestion = suggest(keyword, PROMPT_KEYWORDS, SYNONYMS);
   if (suggestion === null || !isPromptKeyword(suggestion))
     return [sentence, translate("prompt.commands", { commands: PROMPT_KEYWORDS.join(" ") })];
@@ -84,20 +85,26 @@ const possibleText = (translate: Translate, one: ExpectedToken, nodeIds: readonl
     ? translate("prompt.node", { nodes: [...nodeIds, "leader", "follower"].join(" ") })
     : oneExpected(translate, one);
 
-/** Returns the overview: a line for each common command, and then examples of the others, wrapped to `width`. */
-export function promptHelpLines(translate: Translate, width: number): string[] {
+/**
+ * Returns the overview: a line for each common command, and then examples of the others, wrapped to `width`. The box on
+ * the dashboard lacks the keys of a terminal, so with `isOnPage` the overview names none.
+ */
+export function promptHelpLines(translate: Translate, width: number, isOnPage = false): string[] {
   const main = PROMPT_COMMANDS.filter(({ isMain }) => isMain);
   const more = PROMPT_COMMANDS.filter(({ isMain }) => !isMain).map(({ example }) => example);
   const label = translate("prompt.help.more");
   return [
-    translate("prompt.help.head"),
-    ...columns(main.map(({ keyword, example }) => [example, translate(`prompt.help.${keyword}`)])),
+    translate(isOnPage ? "prompt.help.head.page" : "prompt.help.head"),
+    ...columns(main.map(({ keyword, example }) => [example, purposeOf(translate, keyword, isOnPage)])),
     ...wrapped(more, " · ", Math.max(20, width - textWidth(label) - 1)).map(
       (line, at) => `${at === 0 ? label : " ".repeat(textWidth(label))} ${line}`,
     ),
     ...translate("prompt.help.foot").split("\n"),
   ];
 }
+
+const purposeOf = (translate: Translate, keyword: PromptKeyword, isOnPage: boolean): string =>
+  translate(isOnPage && keyword === "quit" ? "prompt.help.quit.page" : `prompt.help.${keyword}`);
 
 function wrapped(items: readonly string[], between: string, width: number): string[] {
   const lines: string[] = [];
@@ -157,8 +164,8 @@ const FORMS: Readonly<Record<PromptKeyword, readonly string[]>> = {
 
 export const formsOf = (keyword: PromptKeyword): readonly string[] => FORMS[keyword];
 
-export const commandHelpLines = (translate: Translate, keyword: PromptKeyword): string[] => [
-  `${keyword}: ${translate(`prompt.help.${keyword}`)}`,
+export const commandHelpLines = (translate: Translate, keyword: PromptKeyword, isOnPage = false): string[] => [
+  `${keyword}: ${purposeOf(translate, keyword, isOnPage)}`,
   translate("prompt.help.forms"),
   ...FORMS[keyword].map((form) => `  ${form}`),
 ];

@@ -98,7 +98,6 @@ export const SYNONYMS: Readonly<Record<string, PromptKeyword>> = {
   info: "show",
   entries: "log",
   fix: "heal",
-  clear: "heal",
   recover: "heal",
   repair: "heal",
   reconnect: "heal",
@@ -108,5 +107,11 @@ export const SYNONYMS: Readonly<Record<string, PromptKeyword>> = {
   stepdown: "transfer",
 };
 
-/** The prompt has no command for these words, and their nearest spellings are unrelated faults. */
-export const LOCK_WORDS: readonly string[] = ["lock", "locks", "unlock"];
+/** The prompt has no command for these words, and their nearest spellings are unrelated. Each has its own advice. */
+export const MISSING_COMMANDS: ReadonlyMap<string, "prompt.noLocks" | "prompt.noClear"> = new Map([
+  ["lock", "prompt.noLocks"],
+  ["locks", "prompt.noLocks"],
+  ["unlock", "prompt.noLocks"],
+  ["clear", "prompt.noClear"],
+  ["cls", "prompt.noClear"],
+]);

@@ -178,6 +178,13 @@ describe("an invalid line is reported with its column and what was expected", ()
     ]);
   });
 
+  test.each(["clear", "cls"])("for `%s`, with no command that would change the cluster", (word) => {
+    expect(problemLines(translatorFor("en"), { type: "unknownCommand", column: 1, keyword: word }, NODES)).toEqual([
+      `there is no command "${word}".`,
+      "Earlier output cannot be cleared. Type help to see the commands.",
+    ]);
+  });
+
   test.each(LANGUAGES)("for a simulated fault, with a command that an installed package has, in %s", (language) => {
     expect(errorText("suspend n1 2s", language)).toContain("graft simulate --scenario");
   });
