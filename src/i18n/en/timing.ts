@@ -44,7 +44,7 @@ export const TIMING_EN = {
   simulated:
     "Simulated, each watched for up to {duration}.\nA failover lasts until another node leads. Times are in ms.",
   failoverColumns:
-    'The column "crash" assumes that NATS sends disconnect events, which a nats-server with its default configuration does not. Without them a crash takes longer: graft bench failover --case crash-503-idle measures it. For a lost host or region, read the column "pause".',
+    'The column "crash" assumes that NATS sends disconnect events, which a nats-server with its default configuration does not. For a lost host or region, read the column "pause". Without those events a crash takes longer, and this command measures how long:',
   "column.timeout": "election\ntimeout",
   "column.heartbeat": "heart-\nbeat",
   "column.lease": "\nlease",

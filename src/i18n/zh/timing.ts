@@ -43,7 +43,7 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   checking: "正在用工作线程验证",
   simulated: "模拟结果，每组最多观察 {duration}。故障转移计到另一个节点成为领导者为止，单位为毫秒。",
   failoverColumns:
-    "“崩溃后”一列假定 NATS 会发送断开事件，而默认配置的 nats-server 并不发送。没有这些事件时，崩溃后的故障转移会更慢，可用 graft bench failover --case crash-503-idle 测量。主机或整个区域失联时，请看“冻结后”一列。",
+    "“崩溃后”一列假定 NATS 会发送断开事件，而默认配置的 nats-server 并不发送。主机或整个区域失联时，请看“冻结后”一列。没有断开事件时，崩溃后的故障转移会更慢，可用这条命令测量：",
   "column.timeout": "选举\n超时",
   "column.heartbeat": "心跳\n间隔",
   "column.lease": "\n租约",

@@ -44,6 +44,7 @@ import { prepareOutFolder } from "./out-folder.ts";
 import {
   adviceLines,
   clientDefaultsOf,
+  crashCommandOf,
   type Highlights,
   liveVerdictOf,
   lossPercentOf,
@@ -212,7 +213,8 @@ async function runSweep(run: SweepRun, sweep: Sweep): Promise<number> {
   run.print(
     `\n${translate("simulated", { duration: formatSpan(durationMs) })}\n${timingTable(translate, rows, highlights)}\n`,
   );
-  run.print(`${translate("failoverColumns")}\n`);
+  run.print(translate("failoverColumns"));
+  run.printVerbatim(`  ${crashCommandOf(sweep.simulated, highlights)}\n`);
   run.signal.throwIfAborted();
   const skipped = sweep.settings.filter((setting) => resultOf(setting) === null);
   if (skipped.length > 0) run.print(`${translate("skipped", { count: skipped.length })}\n`);

@@ -134,17 +134,24 @@ export const lossPercentOf = ({ loss }: TimingConditions): number => Number((los
 
 type Network = Pick<TimingTask, "nodes" | "conditions">;
 
-/**
- * Returns the command that checks `setting` on live nodes. It spells out the conditions, because
- * they may have been measured.
- */
-function checkCommandOf({ nodes, conditions }: Network, setting: TimingSetting): string {
+/** A suggested command spells out the conditions, because they may have been measured. */
+function networkFlagsOf({ nodes, conditions }: Network): string {
   return [
-    `graft timing --clients-only --nodes ${nodes}`,
+    `--nodes ${nodes}`,
     ...(["rtt", "jitter", "sync", "pause"] as const).map((name) => `--${name} ${conditions[`${name}Ms`]}ms`),
     `--pause-every ${conditions.pauseEveryMs / 1000}s --loss ${lossPercentOf(conditions)}%`,
-    timingFlagsOf(setting),
   ].join(" ");
+}
+
+/** Returns the command that checks `setting` on live nodes. */
+const checkCommandOf = (network: Network, setting: TimingSetting): string =>
+  `graft timing --clients-only ${networkFlagsOf(network)} ${timingFlagsOf(setting)}`;
+
+/** Returns the command that measures a crash without disconnect events, with the recommended setting, if any. */
+export function crashCommandOf(network: Network, { recommended, recommendedForClients }: Highlights): string {
+  const result = recommended ?? recommendedForClients;
+  const command = `graft bench failover --case crash-503-idle ${networkFlagsOf(network)}`;
+  return result === null ? command : `${command} ${timingFlagsOf(result.setting)}`;
 }
 
 /** Returns the wrapped paragraphs that end the report. Its last line holds the flags of `recommended`. */

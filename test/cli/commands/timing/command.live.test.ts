@@ -58,7 +58,7 @@ test.each(["en", "zh"])(
     expect(
       Math.max(
         ...stdout
-          .replace(/graft timing .*/, "")
+          .replace(/graft (timing|bench) .*/g, "")
           .split("\n")
           .map(textWidth),
       ),

@@ -59,6 +59,7 @@ async function timing(line: string, ...more: string[]): Promise<string> {
 }
 
 const NETWORK = "--rtt 80ms --jitter 7ms --loss 2.5% --sync 20ms --pause 120ms --pause-every 45s";
+const FLAGS = "--nodes 3 --rtt 80ms --jitter 7ms --sync 20ms --pause 120ms --pause-every 45s --loss 2.5%";
 const SWEEP = `${NETWORK} --election-timeout 1s,2s --heartbeat 250 --duration 2m`;
 
 test.each([
@@ -78,7 +79,8 @@ test.each([
   ["the lease of the advice", "holds its lease 87.5% of the time"],
   ["the options", "electionTimeoutMinMs: 2000, electionTimeoutMaxMs: 4000, heartbeatMs: 250 }, leaseMs: 1200 }"],
   ["the flags", "For graft node: --election-timeout 2000ms-4000ms --heartbeat 250ms"],
-  ["the command that checks", "--rtt 80ms --jitter 7ms --sync 20ms --pause 120ms --pause-every 45s --loss 2.5% "],
+  ["the command that checks", `graft timing --clients-only ${FLAGS} --election-timeout 1000ms-2000ms`],
+  ["the command that measures a crash", `--case crash-503-idle ${FLAGS} --election-timeout 2000ms-4000ms`],
 ])("the report of graft timing shows the figures of %s", async (_, expected) => {
   expect(await timing(SWEEP)).toContain(expected);
 });
