@@ -1,8 +1,9 @@
 /**
  * Follows the committed configuration of a live cluster through the reports of its nodes.
  *
- * A report shows the latest configuration in the node's log, committed or not, and lacks its index. That index lies
- * beyond the log of the last report with other members, so a change is not committed until the commit index does too.
+ * When the members change, a report shows the new configuration as soon as it is in the node's log. The report does not
+ * say whether that entry is committed, or at which index it is. But the entry must come after the last index of the
+ * previous report, which still had the old members. So the old members count until the commit index passes that index.
  */
 import type { Index, Member, NodeId } from "../../../lib/raft/core/types.ts";
 import type { NodeReport } from "../../../lib/raft/driver/report.ts";

@@ -58,8 +58,9 @@ type KeptType<Method, Signature> = [keyof Method] extends [never]
  * A fake that `service` has wrapped. Each of its methods returns a promise, and one that already did keeps its type.
  */
 export type SimulatedService<Fake> = {
-  // A call takes the first signature that fits. The middle one holds even where the conditions stay open, as for a fake
-  // with a type parameter.
+  // Each method gets up to three signatures, and TypeScript uses the first that fits a call. If the fake has a type
+  // parameter, TypeScript cannot resolve the conditions of the first and the third. The second has no condition, so the
+  // method can still be called.
   [Key in keyof Fake]: Fake[Key] extends (...args: infer Args) => infer Result
     ? (ReturnsPromises<Result> extends true ? KeptType<Fake[Key], (...args: Args) => Result> : unknown) &
         ((...args: Args) => Promise<Awaited<Result>>) &
