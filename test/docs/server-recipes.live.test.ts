@@ -101,7 +101,7 @@ describe.each(SAMPLED_SERVERS)(
       "refuses the sentinel as the operator with the advice to add a user, and admits the manual's user",
       async () => {
         const keys = await testFolder();
-        const added = `users: [\n${codeAt("internals/verification.md#the-sentinel")}`;
+        const added = `users: [\n${codeAt("reference/test-clusters.md#the-sentinel")}`;
         const { url } = await start(withNewKeys(natsConfig().text, keys).replace("users: [", added));
         const sentinel = (...login: string[]) =>
           new GraftProcess(["cluster", "--sentinel", "--nats", url, "--duration", "100ms", ...login]).ended;
