@@ -21,6 +21,7 @@ export const RELEASES = {
   "0.11.0": { ...BUILD, commit: "ffc262c04fd2e28ff1a2b0fe0e762fd2a7a8b7d7" },
   "0.12.0": { ...BUILD, commit: "e0cb5cdca0b24595a6697745fed1047a58d02f35" },
   "0.13.0": { ...BUILD, commit: "768e994fa59c989a5cbad20e856c6ccbc03b6e56" },
+  "0.14.0": { ...BUILD, commit: "e40d448fa1e9827232ff81757dc23c9dd44caa54" },
 };
 
 /** Returns the version `first` and all later ones. */
