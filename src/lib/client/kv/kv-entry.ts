@@ -3,6 +3,8 @@
  * and prints as plain data.
  */
 
+import { invalidOption } from "../../errors.ts";
+
 /** Reads a value that was stored as text. */
 export interface ValueText {
   /** Returns the value, decoded as UTF-8. */
@@ -37,11 +39,18 @@ export interface EntryWithTtl extends KvEntry {
 
 export function withValueText<Data extends { readonly value: Uint8Array }>(data: Data): Data & ValueText {
   const { buffer, byteOffset, length } = data.value;
-  const string = (): string => Buffer.from(buffer, byteOffset, length).toString();
+  // JavaScript callers pass these arguments as they would to the `toString` of a Buffer.
+  const string = (encoding?: unknown, start?: number, end?: number): string =>
+    Buffer.from(buffer, byteOffset, length).toString(checkedEncoding(encoding ?? "utf8"), start, end);
   // A Uint8Array would otherwise appear in a template string as "104,105".
   Object.defineProperty(data.value, "toString", { value: string });
   Object.defineProperty(data, "string", { value: string });
   return Object.defineProperty(data, "json", { value: () => JSON.parse(string()) }) as Data & ValueText;
+}
+
+function checkedEncoding(encoding: unknown): BufferEncoding {
+  if (typeof encoding === "string" && Buffer.isEncoding(encoding)) return encoding;
+  throw invalidOption("encoding", encoding, 'an encoding of Buffer, such as "utf8", "base64" or "hex"');
 }
 
 export const entryOf = (key: string, revision: number, value: Uint8Array): StoredEntry =>
