@@ -186,6 +186,15 @@ describe.concurrent("graft schedule", () => {
   );
 
   test.for([
+    ["en", "Asia/Shanghai looks like a time zone; move it to --time-zone"],
+    ["zh", "Asia/Shanghai 像是时区；请改用 --time-zone 指定"],
+  ] as const)("names --time-zone, in the language %s, if --cron ends with a time zone", async ([language, advice]) => {
+    const flags = ["--cron", "0 5 * * * Asia/Shanghai", "--lang", language];
+    const { code, stderr } = await cluster.run("schedule", "bad", ...flags, "--", "true");
+    expect([code, stderr]).toEqual([2, expect.stringContaining(advice)]);
+  });
+
+  test.for([
     ["--cron nightly", "nightly"],
     ["--cron @daily --time-zone Mars", "Mars"],
     ["--cron @daily --every 1s", "either --cron or --every"],

@@ -38,6 +38,7 @@ export const SCHEDULE_EN = {
   "allowed.retries": "a whole number from 0 to 100",
 
   ...CRON_PROBLEMS,
+  "cron.strayZone": "{part} looks like a time zone; move it to --time-zone",
   "cron.zone": "its prefix needs an IANA time zone, such as Asia/Shanghai, and an interval takes no zone",
   badCron: '--cron cannot be "{cron}": {reason}.',
   cronOrEvery: "give either --cron or --every.",

@@ -39,6 +39,7 @@ export const SCHEDULE_ZH: Readonly<Record<keyof typeof SCHEDULE_EN, string>> = {
   "cron.fields": "需要 5 到 7 个字段，实际有 {part} 个",
   "cron.aws": "AWS 的 cron(...) 应有六个字段",
   "cron.command": "{part} 像是一条命令；这里只写时间",
+  "cron.strayZone": "{part} 像是时区；请改用 --time-zone 指定",
   "cron.interval": '无法识别其中的间隔；请写成 "@every 90s" 或 "rate(5 minutes)" 这样的形式',
   "cron.name": "{part} 不表示任何时间；请写 @hourly、@daily、@weekly、@monthly 或 @yearly",
   "cron.year": "最后一个字段是年份，只能写 *",

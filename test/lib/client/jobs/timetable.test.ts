@@ -144,6 +144,9 @@ test.each([
   [{ cron: "0 3 * * * backup.sh" }, "backup.sh looks like a command"],
   [{ cron: "0 3 * * * node x.js" }, "node looks like a command"],
   [{ cron: "@daily backup" }, "backup looks like a command"],
+  [{ cron: "0 3 * * * cat" }, "cat looks like a command"],
+  [{ cron: "0 3 * * * Scripts/Backup" }, "Scripts/Backup looks like a command"],
+  [{ cron: "0 3 * * * report Europe/Amsterdam" }, "report looks like a command"],
   [{ cron: "0 0 3 * * Monday" }, "SUN-SAT"],
   [{ cron: "0/90 * * * *" }, "an interval"],
   [{ cron: "70/5 * * * *" }, "0-59"],
@@ -152,6 +155,20 @@ test.each([
   [{ cron: "@every 1d", timeZone: "Asia/Tokyo" }, "an interval"],
 ])("the invalid timetable %o is refused with an error that says what is wrong", (times, cause) => {
   expect(() => timetableOf(times)).toThrow(cause);
+});
+
+test.each([
+  ["0 5 * * * Europe/Amsterdam", "Europe/Amsterdam"],
+  ["0 5 * * * Europe/Amsterdm", "Europe/Amsterdm"],
+  ["0 0 5 * * MON America/Argentina/Buenos_Aires", "America/Argentina/Buenos_Aires"],
+  ["0 5 * * * asia/shanghai", "asia/shanghai"],
+  ["0 5 * * * Singapore", "Singapore"],
+  ["0 5 * * * CET", "CET"],
+  ["0 5 * * * CRON_TZ=Asia/Tokyo", "Asia/Tokyo"],
+  ["@daily Asia/Shanghai", "Asia/Shanghai"],
+  ["cron(0 5 * * ? *) Asia/Shanghai", "Asia/Shanghai"],
+])("the cron expression %s ends with a time zone, and is refused with the advice to use timeZone", (cron, zone) => {
+  expect(() => timetableOf({ cron })).toThrow(`(${zone} looks like a time zone; move it to the option timeZone)`);
 });
 
 test.each([

@@ -6,6 +6,7 @@ import { invalidOption, reasonOf } from "../../../errors.ts";
 import { parseDurationMs } from "../../../platform/duration.ts";
 import { CronProblem, cronProblemOf } from "./problems.ts";
 import { type CronRule, isStrictPattern, isValidRule, tickAfter } from "./ticks.ts";
+import { resemblesZone } from "./time-zone.ts";
 
 type CronReading = Omit<CronRule, "timeZone"> & { readonly warnings: readonly string[] };
 
@@ -41,10 +42,9 @@ function readCron(expression: string): CronReading {
   const [, wrapped] = /^cron\((.*)\)$/.exec(expression.trim()) ?? [];
   const fields = (wrapped ?? expression).trim().split(/\s+/);
   if (/^\s*(?:@every|rate\()/.test(expression)) throw new CronProblem("cron.interval");
-  // Look for a command or a stray space first. Either shifts the fields, so any later message would blame the wrong
-  // field.
-  const command = fields.slice(fields[0]?.startsWith("@") ? 1 : 5).find(resemblesCommand);
-  if (command !== undefined) throw new CronProblem("cron.command", command);
+  // Look for a time zone, a command or a stray space first. Each shifts the fields, so any later message would blame
+  // the wrong field.
+  for (const field of fields.slice(fields[0]?.startsWith("@") ? 1 : 5)) refuseZoneOrCommand(field);
   if (fields.some((field) => /^,|,,|[,-]$/.test(field))) throw new CronProblem("cron.comma");
   if (wrapped !== undefined && fields.length !== 6) throw new CronProblem("cron.aws");
   if (wrapped !== undefined || (resemblesAws(fields) && !isStrictPattern(expression))) return readWithYear(fields);
@@ -54,9 +54,18 @@ function readCron(expression: string): CronReading {
   return { pattern: expression, isSundayOne: false, warnings: [...dialectWarnings(fields), ...dayWarnings(fields)] };
 }
 
-/** Whether a field looks like a shell command: a path, or a lower-case word that is not the name of a weekday. */
-const resemblesCommand = (field: string): boolean =>
-  /^[.~]*\/\D|[a-z]{2}/.test(field.replace(/(?:sun|mon|tue|wed|thu|fri|sat)(?:\w*day)?/gi, "0"));
+/**
+ * Checks a field that can only be a weekday or a year. A path, or a lower-case word that is neither a weekday nor a
+ * time zone, is taken for a shell command.
+ * @throws CronProblem
+ */
+function refuseZoneOrCommand(field: string): void {
+  const withoutWeekdays = field.replace(/(?:sun|mon|tue|wed|thu|fri|sat)(?:\w*day)?/gi, "0");
+  const zone = field.replace(/^(?:CRON_)?TZ=/, "");
+  // Looking up a zone is slow, so a field that has only weekdays is not looked up.
+  if (/[a-z]{2}/i.test(withoutWeekdays) && resemblesZone(zone)) throw new CronProblem("cron.strayZone", zone);
+  if (/^[.~]*\/\D|[a-z]{2}/.test(withoutWeekdays)) throw new CronProblem("cron.command", field);
+}
 
 /**
  * Whether six fields look like the dialect of AWS. Only a day field may be `?`, and AWS has no seconds, so its day

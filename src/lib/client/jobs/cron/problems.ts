@@ -8,6 +8,7 @@ export const CRON_PROBLEMS = {
   "cron.fields": "it needs 5 to 7 fields, and has {part}",
   "cron.aws": "cron(...) of AWS has six fields",
   "cron.command": "{part} looks like a command; give only the times",
+  "cron.strayZone": "{part} looks like a time zone; move it to the option timeZone",
   "cron.interval": 'its interval cannot be read; write one such as "@every 90s" or "rate(5 minutes)"',
   "cron.name": "{part} names no times; write @hourly, @daily, @weekly, @monthly or @yearly",
   "cron.year": "the last field is the year, which must be *",

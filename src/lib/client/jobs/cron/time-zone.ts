@@ -5,6 +5,9 @@ import { checkedText } from "../../kv/kv-arguments.ts";
 /** The three-letter zone names that have only one meaning, and so need no warning. */
 const CLEAR_NAMES = /^(?:UTC|UCT|GMT|PRC|ROC|ROK|CET|EET|MET|WET)$/i;
 
+/** The beginning of a name such as Asia/Shanghai. The rest may be misspelt. */
+const AREA = /^(?:Africa|America|Antarctica|Arctic|Asia|Atlantic|Australia|Etc|Europe|Indian|Pacific|US)\//i;
+
 /** A cache of resolved zone names, because resolving is slow. It holds only valid names, so its size is bounded. */
 const resolvedNames = new Map<string, string>([["UTC", "UTC"]]);
 
@@ -17,6 +20,21 @@ function resolved(timeZone: string): string {
     return name;
   } catch {
     throw invalidOption("timeZone", timeZone, 'an IANA time zone such as "Asia/Shanghai"');
+  }
+}
+
+/**
+ * Whether a word seems to be meant as a time zone. A name without an area must begin with a capital, because the
+ * runtime also accepts "cat".
+ */
+export function resemblesZone(word: string): boolean {
+  if (AREA.test(word)) return true;
+  if (!/^[A-Z]/.test(word)) return false;
+  try {
+    resolved(word);
+    return true;
+  } catch {
+    return false;
   }
 }
 
