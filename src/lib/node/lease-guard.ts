@@ -12,8 +12,8 @@ import { checkFunction } from "../client/calls/arguments.ts";
 import { GraftError } from "../errors.ts";
 import { awaitersAmong, callInFrame } from "../platform/call-chain.ts";
 import { within } from "../platform/deadline.ts";
-import { Latch } from "../platform/latch.ts";
 import { newRunningJob, type RunningJob, workFailure } from "../platform/running-jobs.ts";
+import { abortable, unlessAborted } from "../platform/signals.ts";
 import { clearTimeout, setImmediate, setTimeout } from "../platform/timers.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import { signalOf } from "./arguments.ts";
@@ -84,7 +84,11 @@ export class LeaseGuard {
   readonly #jobs = new Set<Job>();
   /** One controller for each `run()` loop. */
   readonly #loops = new Set<AbortController>();
-  readonly #abandoned = new Latch();
+  /**
+   * Aborted by `abandonWork`. Each `run()` waits for this, and a promise would keep the async context of every such
+   * caller until the node stops.
+   */
+  readonly #abandoned = new AbortController();
   #timer: NodeJS.Timeout | null = null;
   #isClosed = false;
   /** The last drain, set once the node is closing. No work starts after that. */
@@ -129,7 +133,8 @@ export class LeaseGuard {
     try {
       const repeating = this.#repeat(work, loop.signal);
       await Promise.race([repeating, ended]);
-      await within(Promise.race([repeating, this.#abandoned.opened]), this.#drainMs);
+      const abandoned = this.#abandoned.signal;
+      await within(unlessAborted(abortable(repeating, abandoned), abandoned), this.#drainMs);
     } finally {
       signal?.removeEventListener("abort", end);
       this.#loops.delete(loop);
@@ -201,7 +206,7 @@ export class LeaseGuard {
 
   /** Lets each `run()` end with the node, without waiting for its work to return. */
   abandonWork(): void {
-    this.#abandoned.open();
+    this.#abandoned.abort();
   }
 
   get #isEnding(): boolean {

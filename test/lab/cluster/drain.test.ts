@@ -3,8 +3,10 @@
  * before it hands over or stops. Also tests the `run()` loop. Time is virtual.
  */
 
-import { AsyncResource } from "node:async_hooks";
-import { beforeEach, describe, expect, test, vi } from "vitest";
+import { AsyncLocalStorage, AsyncResource } from "node:async_hooks";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
+import { beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { LeaseCell, newLeaseBuffer } from "../../../src/lib/node/lease-cell.ts";
 import { type Lead, LeaseGuard } from "../../../src/lib/node/lease-guard.ts";
@@ -203,6 +205,36 @@ describe("the run() loop", () => {
       expect([running.outcome, calls.length]).toEqual(["resolved", 1]);
     },
   );
+
+  test("resolves without waiting for its callback once the work is abandoned", async () => {
+    const { guard, work } = leader();
+    const running = watch(guard.run(work));
+    await settle();
+    guard.close();
+    await settle();
+    expect(running.outcome).toBe("pending");
+    guard.abandonWork();
+    await settle();
+    expect([running.outcome, vi.getTimerCount()]).toEqual(["resolved", 0]);
+  });
+
+  test("does not keep its caller's async context after it has ended, although the node stays open", async () => {
+    const { guard } = leader();
+    const storage = new AsyncLocalStorage<object>();
+    onTestFinished(() => storage.disable());
+    async function runOnce(): Promise<WeakRef<object>> {
+      const context = {};
+      const done = new AbortController();
+      await storage.run(context, () => guard.run(() => done.abort(), { signal: done.signal }));
+      return new WeakRef(context);
+    }
+    const contexts = [await runOnce(), await runOnce(), await runOnce()];
+    await settle();
+    setFlagsFromString("--expose-gc");
+    runInNewContext("gc")();
+    expect(contexts.map((context) => context.deref())).toEqual([undefined, undefined, undefined]);
+    expect(guard.isLeader()).toBe(true);
+  });
 
   test("does not resolve while its node is closing, but only once the node has stopped", async () => {
     const { guard, calls, work } = leader();
