@@ -1,7 +1,7 @@
 /**
  * Nothing outlives its owner. `lifetimes/table.mjs` has a row for each public call that opens something, and a cell for
  * each way in which that call can end early. A process of its own runs the cells of a row, and checks after each that
- * it would end by itself.
+ * no timer is left, and that it would end by itself.
  */
 import { execFile } from "node:child_process";
 import { mkdtemp, rm } from "node:fs/promises";

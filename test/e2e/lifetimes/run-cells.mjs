@@ -1,14 +1,14 @@
 // Usage: run-cells.mjs NATS_URL FOLDER CELLS. Runs cells of the table one after another, and prints the name of each
 // that has left nothing behind. The event `beforeExit` shows that the process would end by itself. What does not keep
 // a process alive, such as a folder's lock, is found in Node's diagnostic report.
-import { deepEqual } from "node:assert/strict";
+import { deepEqual, ok } from "node:assert/strict";
 import { once } from "node:events";
 import { mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import * as graft from "../../../dist/index.js";
 import { Scene } from "./scene.mjs";
-import { TABLE } from "./table.mjs";
+import { KILL_ROW, TABLE } from "./table.mjs";
 
 /** Every timeout and drain that a cell sets is much longer than this. */
 const STEP_MS_MAX = 40_000;
@@ -50,8 +50,12 @@ for (const [row, cell] of JSON.parse(cells)) {
   await step(`${name}: the end of the call`, () => TABLE[row][cell](scene));
   await step(`${name}: the end of the process`, async () => {
     scene.end();
-    // Node emits the event again only if the event loop has had work since, which a cell may not have given it.
+    // The timeout of an aborted login ends with its socket's event `close`, which Node emits between two turns. The
+    // turns also give the event loop work, without which Node does not emit `beforeExit` again.
     await nextTurn();
+    await nextTurn();
+    // A short timer that is left would only delay `beforeExit`, and so go unnoticed.
+    if (row !== KILL_ROW) ok(!process.getActiveResourcesInfo().includes("Timeout"), "a timer is left");
     await once(process, "beforeExit");
     // A proxy closes its sockets a moment after the call has closed its own.
     while (openSockets().length > 0) await sleep(20);

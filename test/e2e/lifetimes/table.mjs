@@ -13,6 +13,9 @@ const DENIED = "a user without permissions";
 export const GUARDED_CELLS = [REFUSED_LOGIN, DENIED];
 export const MUTE_USER = { user: "mute", pass: "secret" };
 
+/** `kill()` returns before the connections have closed, so only in this row may timers run on for a moment. */
+export const KILL_ROW = "what a cluster opens before kill()";
+
 const HOUR_MS = 3_600_000;
 const FIRST_REQUEST = /PUB /;
 const HALF_A_MACHINE = join(import.meta.dirname, "../machines/half.mjs");
@@ -77,6 +80,14 @@ function clientRow(open, request) {
 
 const connectWithSignal = (scene, nats) => scene.graft.connect({ ...clientOptions(scene, nats), signal: scene.signal });
 
+/** Leaves `client` with a lease to renew and a watch to follow, and its cluster with a TTL to count. */
+async function holdThings({ name }, client) {
+  await client.locks.acquire(name);
+  await client.kv.put(`${name}/ephemeral`, "", { ephemeral: true });
+  await client.kv.put(`${name}/expiring`, "", { ttlMs: HOUR_MS });
+  await client.kv.mirror({ prefix: name });
+}
+
 /** Without further options, the node waits for two others that never come. */
 const nodeOptions = (scene, nats, options) => ({
   cluster: { name: scene.name, size: 3 },
@@ -115,6 +126,12 @@ function nodeRow(thread) {
       await node.close();
       const servers = await scene.abortingAt(FIRST_REQUEST);
       await scene.isAborted(start(scene, { servers }, { dataDir, cluster: { name: scene.name } }));
+    },
+    async "a close while it leads, and its client holds a lock, keys and a mirror"(scene) {
+      const node = await startAlone(scene);
+      await holdThings(scene, node.client);
+      await node.lead(ignore);
+      await node.close();
     },
     async "a close while its client connects, and a call after it"(scene) {
       const proxy = await scene.proxy();
@@ -273,6 +290,11 @@ export const TABLE = {
     ...clientRow("connect", (client) => client.locks.request("lock", ignore)),
     ...abortCells(connectWithSignal),
     [DENIED]: (scene) => fails(connectWithSignal(scene, MUTE_USER), "NATS_REFUSED"),
+    async "a close while it holds a lock, keys and a mirror"(scene) {
+      const client = await scene.graft.connect({ ...clientOptions(scene), cluster: "running", logger: QUIET });
+      await holdThings(scene, client);
+      await client.close();
+    },
   },
   connectKv: clientRow("connectKv", ({ client }) => client.get("key")),
   connectClient: clientRow("connectClient", ({ client }) => client.query(new Uint8Array(1), "linearizable")),
@@ -314,7 +336,7 @@ export const TABLE = {
       await closing;
     },
   },
-  "what a cluster opens before kill()": {
+  [KILL_ROW]: {
     ...laterRow((cluster) => cluster.kill()),
     "work that never returns": killDuringWork(false),
     "work that a close() is draining": killDuringWork(true),
