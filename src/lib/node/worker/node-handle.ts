@@ -152,8 +152,8 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
   /**
    * Drains the `lead()` work, then hands leadership to `to` or to the best-placed voter. See
    * `RaftNode.transferLeadership`.
-   * @throws GraftError NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, NODE_STOPPED; TIMED_OUT if no node took over, in which
-   * case this node may still lead
+   * @throws GraftError INVALID_OPTION, NOT_LEADER, UNKNOWN_NODE, NOT_A_VOTER, NODE_STOPPED; TIMED_OUT if no node took
+   * over, in which case this node may still lead
    * @example await cluster.node(await cluster.waitForLeader()).transferLeadership();
    */
   async transferLeadership(to: NodeId | null = null): Promise<void> {
