@@ -445,6 +445,20 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows("#notices").not.toContain("quota");
     });
 
+    test("a projector at 150% shows the whole ring beside the explanation, and every tab fits its column", async () => {
+      await page.setViewportSize({ width: 853, height: 480 });
+      await page.evaluate(() => scrollTo(0, 0));
+      const [ring, side] = await Promise.all(["#ring", "#side"].map((id) => page.locator(id).boundingBox()));
+      expect(side.x).toBeGreaterThanOrEqual(ring.x + ring.width);
+      expect(ring.y + ring.height).toBeLessThanOrEqual(480);
+      for (const name of ["Store", "Charts", "Events", "Jobs", "Logs"]) {
+        await tab(name);
+        await count(`[aria-selected=true]:text("${name}")`).toBe(1);
+        const overflowPx = () => page.getByRole("tabpanel").evaluate((panel) => panel.scrollWidth - panel.clientWidth);
+        await expect.poll(overflowPx).toBe(0);
+      }
+    });
+
     test("the page fits a phone, remembers the language and the dark theme after a reload, and respects reduced motion", async () => {
       await click("Switch between light and dark");
       await click("中文");

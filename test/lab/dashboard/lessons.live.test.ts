@@ -18,6 +18,10 @@ const DESKTOP = { viewport: { width: 1280, height: 720 }, locale: "en-US" };
 /** The viewport that a browser's toolbars leave on a screen of 390 x 844. */
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 const WHOLE_SCREEN = { ...PHONE, viewport: { width: 390, height: 844 } };
+/** A screen of 1280 x 720 at 150%. */
+const PROJECTOR = { viewport: { width: 853, height: 480 } };
+/** The viewport that a browser's toolbars leave on a screen of 1920 x 1080 at 150%. */
+const LAPTOP = { viewport: { width: 1280, height: 600 } };
 const STILL = { reducedMotion: "reduce" } as const;
 
 /**
@@ -177,9 +181,23 @@ function fitsScreen(): boolean {
   const card = box("#step");
   const texts = document.querySelector("#step .texts");
   const isUncovered = logs.bottom <= card.top || logs.top >= card.bottom;
+  const isInCard = logs.bottom <= box("#logs-card").bottom;
   const isInside = Math.max(logs.bottom, card.bottom) <= innerHeight + 1;
   const isNarrow = document.documentElement.scrollWidth <= innerWidth;
-  return isUncovered && isInside && isNarrow && texts.scrollHeight <= texts.clientHeight + 1;
+  return isUncovered && isInCard && isInside && isNarrow && texts.scrollHeight <= texts.clientHeight + 1;
+}
+
+/** Runs in the page. Returns the second line of each entry that reaches below the inside of its cell. */
+function linesBelowTheirCells(): string[] {
+  const overhangPx = (line: Element): number => {
+    const cell = line.parentElement;
+    return (
+      line.getBoundingClientRect().bottom - (cell.getBoundingClientRect().top + cell.clientTop + cell.clientHeight)
+    );
+  };
+  return [...document.querySelectorAll("#logs .entry small")]
+    .filter((line) => overhangPx(line) > 1)
+    .map((line) => line.textContent);
 }
 
 /**
@@ -220,12 +238,15 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
     const shows = (page: Page, selector: string) => expect.poll(() => page.locator(selector).textContent());
 
     const tapNext = (page: Page) => page.locator("#next").tap();
+    const pressRight = (page: Page) => page.keyboard.press("ArrowRight");
 
     describe.each(Object.entries(PICTURES))("the lesson %s", (name, pictures) => {
       const { captions } = narrationOf(readFileSync(join(ROOT, `examples/lessons/${name}.scenario`), "utf8"));
 
       test.each([
-        ["in English on a desktop, by key", "en", DESKTOP, (page: Page) => page.keyboard.press("ArrowRight")],
+        ["in English on a desktop, by key", "en", DESKTOP, pressRight],
+        ["in English on a projector at 150%", "en", { ...PROJECTOR, locale: "en-US" }, pressRight],
+        ["in Chinese on a laptop at 150%", "zh", { ...LAPTOP, locale: "zh-CN" }, pressRight],
         ["in English on a phone, by button", "en", { ...PHONE, locale: "en-US" }, tapNext],
         ["in Chinese on a phone, by button", "zh", { ...PHONE, locale: "zh-CN" }, tapNext],
         ["in Chinese on a phone's whole screen", "zh", { ...WHOLE_SCREEN, locale: "zh-CN" }, tapNext],
@@ -238,11 +259,36 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
           await expect.poll(() => page.evaluate(fitsScreen)).toBe(true);
           seen.push(await page.evaluate(describePicture));
           expect(await page.evaluate(coveredTexts)).toEqual([]);
+          expect(await page.evaluate(linesBelowTheirCells)).toEqual([]);
           expect(await page.locator(".flights text[visibility=hidden]").allTextContents()).toEqual([]);
         }
         expect(seen).toEqual(pictures);
         expect(await page.locator("#step-ending").isHidden()).toBe(true);
       });
+    });
+
+    test.each([
+      ["a projector of 1024 x 768 at 150%", "beside", { viewport: { width: 683, height: 512 } }],
+      ["a projector that is a touch screen", "beside", { ...PROJECTOR, hasTouch: true }],
+      ["a window on a projector, which is as low as a phone", "beside", { viewport: { width: 853, height: 400 } }],
+      ["a phone on its side", "below", { ...PHONE, viewport: { width: 932, height: 430 } }],
+      ["an upright tablet", "below", { ...PHONE, viewport: { width: 768, height: 950 } }],
+    ])("on %s, the logs stand %s the ring", async (_, place, device) => {
+      const page = await open(LESSONS_FILE, "#figure-8/8", { ...device, ...STILL, locale: "zh-CN" });
+      const [ring, logs] = await Promise.all(["#ring", "#logs"].map((id) => page.locator(id).boundingBox()));
+      expect(logs.x >= ring.x + ring.width ? "beside" : "below").toBe(place);
+      if (place === "beside") await expect.poll(() => page.evaluate(fitsScreen)).toBe(true);
+    });
+
+    test("on a projector the list of messages covers neither the ring nor the caption", async () => {
+      const page = await open(LESSONS_FILE, "#figure-8/11", { ...PROJECTOR, ...STILL, locale: "en-US" });
+      const ring = await page.locator("#ring").boundingBox();
+      await page.getByRole("button", { name: /^Messages/ }).click();
+      const [list, caption] = await Promise.all(["#inspector", "#step"].map((id) => page.locator(id).boundingBox()));
+      expect(await page.locator("#ring").boundingBox()).toEqual(ring);
+      expect(list.x).toBeGreaterThanOrEqual(ring.x + ring.width);
+      expect(list.y + list.height).toBeLessThanOrEqual(caption.y);
+      await expectAccessible(page);
     });
 
     test.each(Object.entries(STATES))(
