@@ -367,7 +367,7 @@ export const PAGE_EN = {
   "story.election.4":
     "Each node has one vote in a term, and writes it to disk before it answers. With {majority} of {size} {size|vote|votes}, {leader} is the leader, and nobody else can be.",
   "story.election.5":
-    "{leader} appends an empty entry, and commits it once a majority has stored it. From now on, its heartbeats keep the others from starting an election.",
+    "{leader} appends an empty entry, the no-op, and commits it once a majority has stored it. From now on, its heartbeats keep the others from starting an election.",
   "story.crash": "Leader crash",
   "story.crash.1":
     "{old} leads term {oldTerm}. Each of its heartbeats refills the election timers, which are the arcs around the followers. Next, {old} will crash.",

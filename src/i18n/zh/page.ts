@@ -360,7 +360,7 @@ export const PAGE_ZH = {
   "story.election.3": "多数节点表示愿意，于是 {leader} 成为候选人：它开启任期 {term}，并投自己一票。",
   "story.election.4":
     "每个节点在一个任期里只有一票，而且先写入磁盘再应答。{leader} 得到 {size} 票中的 {majority} 票，成为领导者，别的节点不可能同时当选。",
-  "story.election.5": "{leader} 追加一个空条目，多数节点保存之后就将它提交。从此，它靠心跳让其他节点不再发起选举。",
+  "story.election.5": "{leader} 追加一个空操作，多数节点保存之后就将它提交。从此，它靠心跳让其他节点不再发起选举。",
   "story.crash": "领导者崩溃",
   "story.crash.1":
     "{old} 是任期 {oldTerm} 的领导者。它的每次心跳都会重置选举计时器，也就是跟随者周围的圆弧。下一步，{old} 将会崩溃。",

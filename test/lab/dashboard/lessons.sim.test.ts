@@ -61,6 +61,25 @@ describe.each(LESSONS)("the lesson %s", (name) => {
   });
 });
 
+test.each([
+  ["write", "log matching", "日志匹配"],
+  ["figure-8e", "election restriction", "选举限制"],
+  ["members", "joint consensus", "联合共识"],
+])("the lesson %s names the rule of %s as the glossary does, in both languages", (name, english, chinese) => {
+  const { captions } = narrationOf(read(`examples/lessons/${name}.scenario`));
+  expect(captions.find(({ text }) => text.en.includes(english))?.text.zh).toContain(chinese);
+  expect(read("docs/internals/glossary.md")).toContain(`| ${english} | ${chinese} |`);
+});
+
+test("in the lesson election, the woken leader ignores a vote request of a newer term by the rule that its caption cites", async () => {
+  const { transits, steps } = (await record(read("examples/lessons/election.scenario"))).replay;
+  const request = transits.find(({ message }) => message.kind === "voteRequest" && message.to === "n1");
+  expect(request).toMatchObject({ message: { fields: { term: 2 } }, decision: { reason: "protectsLeader", term: 1 } });
+  const { caption } = steps.findLast(({ fromMs }) => fromMs <= request.arrivedMs);
+  expect(caption.en).toMatch(/vote request of term 2.*§6/);
+  expect(caption.zh).toMatch(/任期 2 的投票请求.*§6/);
+});
+
 // The lessons block some pre-votes, so they would pass even if the election timer of the wrong node ran out first. This
 // test checks which timers run out.
 test.each([
