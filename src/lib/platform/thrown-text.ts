@@ -9,16 +9,25 @@ const SAYS_NOTHING = /\[object Object\]|^an object$/;
 
 /**
  * Returns the `message` of a thrown value. Some libraries throw a plain object without one, such as `{ status: 503 }`,
- * whose fields are then shown. It never throws.
+ * whose fields are then shown. Nested objects are left out, because they may hold a request with its secrets.
  */
-export function thrownText(thrown: unknown): string {
+export const thrownText = (thrown: unknown): string =>
+  textOr(thrown, (object) => inspect(object, { ...ONE_LINE, depth: Array.isArray(object) ? 1 : 0 }));
+
+/**
+ * Returns the `message` of an error's cause. Applications attach any context as a cause, such as the options of a
+ * login, so an object without a message shows only the names of its fields.
+ */
+export const causeText = (cause: unknown): string => textOr(cause, (object) => `{ ${Object.keys(object).join(", ")} }`);
+
+/** Never throws. */
+function textOr(thrown: unknown, describe: (object: object) => string): string {
   const message = textPropertyOf(thrown, "message");
   if (message !== undefined) return message;
   const text = reasonOf(thrown);
-  if (typeof thrown !== "object" || !SAYS_NOTHING.test(text)) return text;
+  if (typeof thrown !== "object" || thrown === null || !SAYS_NOTHING.test(text)) return text;
   try {
-    // Nested objects are left out, because they may hold a request with its secrets.
-    return inspect(thrown, { ...ONE_LINE, depth: Array.isArray(thrown) ? 1 : 0 });
+    return describe(thrown);
   } catch {
     return text;
   }

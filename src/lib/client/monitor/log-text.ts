@@ -1,7 +1,7 @@
 /** Turns errors and log lines into plain text, for records and for an application that has no logger. */
 import { aggregatedErrorsOf, isInstanceOf, propertyOf, reasonOf, textPropertyOf } from "../../errors.ts";
 import { emitWarning } from "../../platform/stderr.ts";
-import { thrownText } from "../../platform/thrown-text.ts";
+import { causeText, thrownText } from "../../platform/thrown-text.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 
 const ERROR_CHARACTERS_MAX = 500;
@@ -16,7 +16,8 @@ export function errorText(error: unknown): string {
   for (const link of chain)
     for (const next of [propertyOf(link, "cause"), ...aggregatedErrorsOf(link)])
       if (next !== undefined && next !== null && chain.size <= CAUSES_MAX) chain.add(next);
-  const messages = [...chain].map(thrownText).filter((message) => message !== "");
+  const [, ...causes] = chain;
+  const messages = [thrownText(error), ...causes.map(causeText)].filter((message) => message !== "");
   const whole = messages.join(": ");
   if (whole.length <= ERROR_CHARACTERS_MAX) return whole;
   const share = (ERROR_CHARACTERS_MAX + 2) / messages.length - 2;

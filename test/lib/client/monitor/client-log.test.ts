@@ -36,7 +36,7 @@ test.each([
     "{ status: 401, request: [Object] }",
   ],
   ["a list of objects", [{ field: "name" }], "[ { field: 'name' } ]"],
-  ["an error whose cause has no message", new Error("down", { cause: { status: 503 } }), "down: { status: 503 }"],
+  ["an error whose cause is a login", new Error("down", { cause: { user: "u", pass: "p" } }), "down: { user, pass }"],
   ["an object with a text of its own", { toString: () => "HTTP 503" }, "HTTP 503"],
 ])("the text of %s says what was thrown", (_, thrown, text) => expect(errorText(thrown)).toBe(text));
 
