@@ -30,28 +30,29 @@ export function callInFrame<T>(name: FrameName, work: () => T | Promise<T>): Pro
   return Object.defineProperty(frame, "name", { value: name })();
 }
 
-/**
- * Returns those of `running` that await the current function. A listener runs on the stack of the work that emits its
- * event, so the trace is taken only when that stack is gone. Give the result only one handler.
- */
+/** Returns those of `running` that await the current function. Give the result only one handler. */
 export async function awaitersAmong<Work extends { readonly frame: FrameName }>(
   running: Iterable<Work>,
 ): Promise<Work[]> {
   const all = [...running];
   if (all.length === 0) return all;
+  const frames = new Set(await awaitingFrames());
+  return all.filter(({ frame }) => frames.has(frame));
+}
+
+/**
+ * Returns the frames of the work that awaits the current function. A listener runs on the stack of the work that emits
+ * its event, so the trace is taken only when that stack is gone. Give the result only one handler.
+ */
+export async function awaitingFrames(): Promise<FrameName[]> {
   await null;
   // An async function that has returned a promise needs one more microtask to attach itself to that promise.
   await null;
-  return callersAmong(all);
+  return callingFrames();
 }
 
-/** Returns those of `running` that have called the current function, or that await its caller. */
-export function callersAmong<Work extends { readonly frame: FrameName }>(running: Iterable<Work>): Work[] {
-  const all = [...running];
-  if (all.length === 0) return all;
-  const names = new Set(stackTrace().match(new RegExp(`${PREFIX}\\d+`, "g")));
-  return all.filter(({ frame }) => names.has(frame));
-}
+/** Returns the frames of the work that has called the current function, or that awaits its caller. */
+export const callingFrames = (): FrameName[] => stackTrace().match(new RegExp(`${PREFIX}\\d+`, "g")) ?? [];
 
 /**
  * The application's settings could shorten the trace or rename its frames. `Reflect.set` does not

@@ -8,20 +8,22 @@
  *
  * The work is found on the stack trace (`call-chain.ts`), which is taken only while the client closes.
  */
-import { awaitersAmong, callersAmong, type FrameName } from "../../platform/call-chain.ts";
+import { awaitingFrames, callingFrames, type FrameName } from "../../platform/call-chain.ts";
+import { onAbort } from "../../platform/signals.ts";
 
 export interface InterruptibleWork {
-  readonly frame: FrameName;
   interrupt(reason: unknown): void;
 }
 
 export class FinishingWork {
-  /** The work that has neither settled nor been interrupted. */
-  readonly running = new Set<InterruptibleWork>();
+  /** The work that has neither settled nor been interrupted, by the name of its frame. */
+  readonly running = new Map<FrameName, InterruptibleWork>();
   readonly #closing: AbortSignal;
+  #hasCloseReturned = false;
 
   constructor(closing: AbortSignal) {
     this.#closing = closing;
+    onAbort(closing, () => void Promise.resolve().then(() => (this.#hasCloseReturned = true)));
   }
 
   /** Whether `signal` has aborted because the client closes, and not for a reason of the application. */
@@ -31,15 +33,22 @@ export class FinishingWork {
 
   /** Interrupts the work that awaits the current function. A call that `close` has ended must await this. */
   async interruptAwaiters(): Promise<void> {
-    if (this.#closing.aborted) this.#interrupt(await awaitersAmong(this.running));
+    if (this.#closing.aborted && this.running.size > 0) this.#interrupt(await awaitingFrames());
   }
 
-  /** Interrupts the work that has called the current function, even if it will not await the result. */
+  /**
+   * Interrupts the work that has called the current function, even if it will not await the result. If work calls
+   * `close` itself, the listeners of all signals run on its stack. What they call does not concern that work.
+   */
   interruptCallers(): void {
-    if (this.#closing.aborted) this.#interrupt(callersAmong(this.running));
+    if (this.#hasCloseReturned && this.running.size > 0) this.#interrupt(callingFrames());
   }
 
-  #interrupt(found: readonly InterruptibleWork[]): void {
-    for (const work of found) if (this.running.delete(work)) work.interrupt(this.#closing.reason);
+  #interrupt(frames: readonly FrameName[]): void {
+    for (const frame of frames) {
+      const work = this.running.get(frame);
+      this.running.delete(frame);
+      work?.interrupt(this.#closing.reason);
+    }
   }
 }

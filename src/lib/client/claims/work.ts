@@ -201,7 +201,7 @@ export class RunningWork<T> implements RunningJob, InterruptibleWork {
       if (this.#runner.running.has(this)) this.limitDrain(drainMs);
     });
     // Work that outlasts its drain can still complete while other work keeps the client open.
-    finishing?.running.add(this);
+    finishing?.running.set(this.frame, this);
     const onSettled = this.#runner.onWork?.(this.claim);
     let hasReturned = false;
     try {
@@ -217,7 +217,7 @@ export class RunningWork<T> implements RunningJob, InterruptibleWork {
     } finally {
       unlinkLost();
       unlinkStop();
-      finishing?.running.delete(this);
+      finishing?.running.delete(this.frame);
       onSettled?.();
       this.#endDrain();
     }

@@ -216,3 +216,13 @@ test(
     expect([await outcome, await sim.client().once("short", ignore)]).toEqual(["CLIENT_CLOSED", { ran: true }]);
   }),
 );
+
+test(
+  "a once that closes its client is complete, although a listener then releases another lock on its stack",
+  onOneNode(async (sim) => {
+    const client = sim.client();
+    const lock = await client.locks.acquire("other");
+    lock.signal.addEventListener("abort", () => void lock.release());
+    expect(await client.once("job", () => void client.close())).toEqual({ ran: true });
+  }),
+);
