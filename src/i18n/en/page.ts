@@ -281,6 +281,7 @@ export const PAGE_EN = {
   "timeline.title": "Timeline",
   "timeline.hint": "Click a term to see why it began. Drag the slider to go back.",
   "timeline.outage": "No writes",
+  "timeline.gap": "Not observed",
   "timeline.fault": "Fault",
   "timeline.span": "Time shown",
   "timeline.minutes": "{count} min",

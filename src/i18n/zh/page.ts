@@ -278,6 +278,7 @@ export const PAGE_ZH = {
   "timeline.title": "时间线",
   "timeline.hint": "点击任期可查看它的起因，拖动滑块可回到过去。",
   "timeline.outage": "写入中断",
+  "timeline.gap": "未观察",
   "timeline.fault": "故障",
   "timeline.span": "显示范围",
   "timeline.minutes": "{count} 分钟",
