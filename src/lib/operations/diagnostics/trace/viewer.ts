@@ -1,5 +1,6 @@
 /** Builds the views of a node's state, log and store that the dashboard shows. It runs only on request. */
 import { isUtf8 } from "node:buffer";
+import { JOBS_PREFIX } from "../../../client/jobs/records.ts";
 import type { Entry } from "../../../raft/core/entry.ts";
 import { type Log, lastPosition, termAt } from "../../../raft/core/log.ts";
 import { isVoter } from "../../../raft/core/quorum.ts";
@@ -8,7 +9,7 @@ import { decodeEnvelope } from "../../../raft/driver/apply/envelope.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import { isKvFormat } from "../../../raft/ports/store.ts";
 import type { EntryView, LockView, NodeView, StoreView, Viewer } from "../../../raft/ports/trace.ts";
-import { byteStringOf, textOf } from "../../../store/keys/bytes.ts";
+import { type ByteString, byteStringOf, textOf } from "../../../store/keys/bytes.ts";
 import { decodeCommand } from "../../../store/keys/format.ts";
 import type { StoredLease } from "../../../store/leases.ts";
 import type { Lock } from "../../../store/lock.ts";
@@ -120,6 +121,16 @@ function firstOf<Item>(items: Iterable<Item>, count: number): Item[] {
   return first;
 }
 
+/** Lists the records of jobs last. They sort before small letters, and would leave no room for the user's keys. */
+function firstKeys(keys: Namespace["state"]["keys"], prefix: ByteString) {
+  const listAfter = (after: string) => keys.list({ prefix, after, limit: KEYS_MAX, withValues: false }).items;
+  // Keys are UTF-8, so none has the byte 0xff.
+  const before = listAfter("").filter(({ key }) => key < JOBS_PREFIX);
+  const after = listAfter(`${JOBS_PREFIX}\xff`);
+  const ofJobs = listAfter(before.at(-1)?.key ?? "").filter(({ key }) => key.startsWith(JOBS_PREFIX));
+  return [...before, ...after, ...ofJobs].slice(0, KEYS_MAX);
+}
+
 function storeView(
   { store: { namespaces }, clock, leaseDeadlineMs }: ViewerDeps,
   prefix: string,
@@ -131,13 +142,12 @@ function storeView(
     .all()
     .map((each) => each.name)
     .sort();
-  const { items } = state.keys.list({ prefix: byteStringOf(prefix), after: "", limit: KEYS_MAX, withValues: false });
   const locks = firstOf(state.queues.from(LockKind.LOCK, ""), ROWS_MAX + 1);
   const leases = firstOf(state.leases.all(), ROWS_MAX + 1);
   return {
     ...(all.length > 1 && { namespace: { name, bytes: state.bytes, quotaBytes: state.limits.storeBytes, all } }),
     keyCount: state.keys.size,
-    keys: items.map(({ key, revision }) => {
+    keys: firstKeys(state.keys, byteStringOf(prefix)).map(({ key, revision }) => {
       const value = state.keys.get(key)?.value ?? new Uint8Array();
       return { key: clipped(textOf(key)), text: previewOf(value), bytes: value.length, revision };
     }),

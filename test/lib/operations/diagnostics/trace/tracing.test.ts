@@ -130,6 +130,18 @@ test("a trace's summary of a node shows where each term begins in the log, and a
   expect(viewer.store("b").keys).toMatchObject([{ text: null, bytes: 1 }]);
 });
 
+test("a trace lists the records of jobs after all other keys, and alone if the prefix selects them", () => {
+  const { store, viewer } = traced();
+  const runs = Array.from({ length: 60 }, (_, at) => `_graft/runs/a/${100 + at}`);
+  for (const key of ["Z", "_a", "_graft/键", "_graft0", "config", ...runs])
+    store.state.keys.set(byteStringOf(key), Uint8Array.of(), 1);
+  const listed = (prefix: string) => viewer.store(prefix).keys.map(({ key }) => key);
+  expect(listed("")).toEqual(["Z", "_a", "_graft0", "config", ...runs.slice(0, 46)]);
+  expect(listed("_g")).toEqual(["_graft0", ...runs.slice(0, 49)]);
+  expect(listed("_graft/runs/a/15")).toEqual(runs.slice(50));
+  expect([listed("c"), listed("Z")]).toEqual([["config"], ["Z"]]);
+});
+
 test("a trace's summary of a node shows the time left of its election timer, its lease and a client's lease", () => {
   const { state, store } = traced();
   Object.assign(state.role, { electionDeadlineMs: 1612 });
