@@ -6,40 +6,35 @@ import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
 import { whyCause } from "../../i18n/why-sentence.ts";
 import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
-import {
-  addDuration,
-  type Durations,
-  type Measurements,
-  noMeasurements,
-} from "../../lib/operations/diagnostics/trace/sampling.ts";
+import type { Measurements } from "../../lib/operations/diagnostics/trace/sampling.ts";
 import type { EntryView, TraceRecord } from "../../lib/raft/ports/trace.ts";
+import { GapFinder, touchesGap } from "./gaps.ts";
 import { DashboardHistory, electionIntervals } from "./history.ts";
 import {
   type About,
   type AlarmsMessage,
   type FaultMark,
+  type Gap,
+  type GapsMessage,
   type InBothLanguages,
   type JobsMessage,
   KEPT,
   type Leadership,
-  type MeanAndMax,
   type PageMessage,
   type Sample,
   type StoreMessage,
   type StoryMessage,
   setBounded,
 } from "./protocol.ts";
+import { SampleBuilder } from "./sample-builder.ts";
 
 /** How often the nodes' records are collected and sent. */
 export const FEED_PERIOD_MS = 100;
 
-const SAMPLE_MS = 1000;
 /** A page that connects receives the records of this recent time, and those of earlier elections. */
 const RECENT_MS = 10_000;
 const RECORDS_MAX = 4000;
 const ENTRIES_MAX = 200;
-/** No cluster commits this fast. An index that grows faster has skipped ahead in a restore. */
-const COMMITS_PER_SECOND_MAX = 1_000_000;
 
 export const inBothLanguages = <Value>(of: (language: Language) => Value): InBothLanguages<Value> => ({
   en: of("en"),
@@ -56,9 +51,9 @@ export class Feed {
   readonly #samples = new Map<number, Sample>();
   readonly #entries = new Map<string, EntryView>();
   readonly #latest = new Map<string, PageMessage>();
+  readonly #gapFinder = new GapFinder();
+  readonly #sampleBuilder = new SampleBuilder();
   #unsent: { records: TraceRecord[]; entries: EntryView[] } = { records: [], entries: [] };
-  #measurements = noMeasurements();
-  #sampled: { readonly atMs: number; readonly commit: number; readonly last: number } | null = null;
 
   constructor(send: (message: PageMessage) => void) {
     this.#send = send;
@@ -77,16 +72,24 @@ export class Feed {
     return [...this.#faults.values()];
   }
 
-  /** Returns the messages that bring a new page up to date. */
+  gapsUpTo(nowMs: number): readonly Gap[] {
+    return this.#gapFinder.upTo(nowMs);
+  }
+
+  /**
+   * Returns the messages that bring a new page up to date. The leaderships come first, because a page drops the old
+   * records that belong to no election that it knows.
+   */
   greeting(nowMs: number): PageMessage[] {
     this.flush(nowMs);
+    this.#sendGaps(nowMs);
     const records = this.history.between(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
     const trace = { type: "trace", nowMs, records, entries: [...this.#entries.values()] } as const;
-    return [trace, ...this.leaderships, ...this.faults, ...this.#samples.values(), ...this.#latest.values()];
+    return [...this.leaderships, trace, ...this.faults, ...this.#samples.values(), ...this.#latest.values()];
   }
 
   /** Sends a message that replaces the previous one of its type, unless the two are equal. */
-  set(message: About | AlarmsMessage | JobsMessage | StoreMessage | StoryMessage): void {
+  set(message: About | AlarmsMessage | GapsMessage | JobsMessage | StoreMessage | StoryMessage): void {
     if (JSON.stringify(message) === JSON.stringify(this.#latest.get(message.type))) return;
     this.#latest.set(message.type, message);
     this.#send(message);
@@ -103,10 +106,13 @@ export class Feed {
   }
 
   measure(measurements: Measurements): void {
-    for (const name of ["commit", "sync", "heartbeatGap"] as const) {
-      const { sumMs, count, maxMs } = measurements[name];
-      addDuration(this.#measurements[name], sumMs, count, maxMs);
-    }
+    this.#sampleBuilder.measure(measurements);
+  }
+
+  /** Notes that the cluster is observed now. A gap begins here unless the next call follows within `forMs`. */
+  observed(nowMs: number, forMs?: number): void {
+    if (this.#isInGap(nowMs)) this.restartSample(nowMs);
+    this.#gapFinder.observed(nowMs, forMs);
   }
 
   /** Sends the new records, and drops old ones. */
@@ -118,35 +124,20 @@ export class Feed {
 
   /** Flushes, and sends a sample once a second. Call this periodically while a page is connected. */
   tick(nowMs: number): void {
+    const hasNewViews = this.#unsent.records.some(({ view }) => view !== undefined);
+    this.#sendGaps(nowMs);
     this.flush(nowMs);
-    const before = this.#sampled;
-    if (before !== null && nowMs - before.atMs < SAMPLE_MS) return;
-    const views = this.history.nodesAt(nowMs).flatMap(({ view, isDown }) => (isDown || view === null ? [] : [view]));
-    const commit = Math.max(before?.commit ?? 0, ...views.map((view) => view.commit));
-    const leader = views.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term)[0];
-    const measured = this.#measurements;
-    this.#measurements = noMeasurements();
-    this.#sampled = views.length === 0 && before === null ? null : { atMs: nowMs, commit, last: leader?.last ?? 0 };
+    if (this.#isInGap(nowMs) || !this.#sampleBuilder.isDue(nowMs, hasNewViews)) return;
+    const sample = this.#sampleBuilder.next(nowMs, this.history.nodesAt(nowMs));
     this.#prune(nowMs);
-    if (before === null) return;
-    const commitsPerSecond = Math.round(((commit - before.commit) * 1000) / (nowMs - before.atMs));
-    if (commitsPerSecond > COMMITS_PER_SECOND_MAX) return;
-    const sample: Sample = {
-      type: "sample",
-      atMs: nowMs,
-      commitsPerSecond,
-      commit: meanAndMax(measured.commit),
-      sync: meanAndMax(measured.sync),
-      heartbeatGap: meanAndMax(measured.heartbeatGap),
-      isStalled: before.last > before.commit && commit === before.commit,
-    };
+    if (sample === null) return;
     setBounded(this.#samples, nowMs, sample, KEPT.samples);
     this.#send(sample);
   }
 
-  /** Begins a new sample. The views from before a time without pages are too old to compute a rate from. */
-  restartSample(): void {
-    this.#sampled = null;
+  /** Begins a new sample. The views from before a time without traces are too old to compute a rate from. */
+  restartSample(nowMs: number): void {
+    this.#sampleBuilder.restart(nowMs);
   }
 
   leaderElected(leader: string, term: number, atMs: number): void {
@@ -185,7 +176,8 @@ export class Feed {
     const endedMs = this.leaderships.findLast(({ term }) => term < why.term)?.untilMs ?? known.fromMs - askedMs;
     const silentFromMs = silenceMs === null ? endedMs - (quorumSilenceMs ?? 0) : known.fromMs - askedMs - silenceMs;
     // A leader that is seen to end within a heartbeat of its last message has worked until that end.
-    const hasWorkedToEnd = endedMs < known.fromMs && endedMs - silentFromMs < 2 * heartbeatMs;
+    const isEndSeen = endedMs < known.fromMs && !touchesGap(this.gapsUpTo(known.fromMs), [endedMs, known.fromMs]);
+    const hasWorkedToEnd = isEndSeen && endedMs - silentFromMs < 2 * heartbeatMs;
     const outageFromMs = Math.min(hasWorkedToEnd ? endedMs : silentFromMs, known.fromMs - askedMs);
     const cause = inBothLanguages((language) => whyCause(translatorFor(language), why));
     const steppedDown = reason && inBothLanguages((language) => translatorFor(language)(`cause.${reason}`));
@@ -204,6 +196,14 @@ export class Feed {
     if (mark !== undefined) this.fault({ ...mark, untilMs: atMs });
   }
 
+  #isInGap(nowMs: number): boolean {
+    return this.gapsUpTo(nowMs).at(-1)?.untilMs === null;
+  }
+
+  #sendGaps(nowMs: number): void {
+    this.set({ type: "gaps", gaps: this.gapsUpTo(nowMs) });
+  }
+
   #setLeadership(leadership: Leadership): void {
     this.#leaderships.set(leadership.term, leadership);
     const oldest = this.leaderships.find(({ term }) => term !== this.#firstTerm);
@@ -215,8 +215,3 @@ export class Feed {
     this.history.prune(nowMs - RECENT_MS, electionIntervals(this.leaderships), RECORDS_MAX);
   }
 }
-
-const rounded = (ms: number): number => Math.round(ms * 100) / 100;
-
-const meanAndMax = ({ count, sumMs, maxMs }: Durations): MeanAndMax =>
-  count === 0 ? null : [rounded(sumMs / count), rounded(maxMs)];

@@ -1,6 +1,7 @@
 /**
  * Feeds the dashboard from a cluster in this process. The supervisor's events arrive in any case. The nodes are traced
- * only while a page is connected, apart from one collection after the first election.
+ * only while a page is connected, apart from one collection after the first election. So a time without pages is
+ * missing in the charts, but is no gap in the timeline.
  */
 
 import { within } from "../../lib/platform/deadline.ts";
@@ -10,6 +11,7 @@ import type { ClusterEvent } from "../cluster/events.ts";
 import type { CancellableTimers } from "./cancellable-timers.ts";
 import { faultMark } from "./fault-mark.ts";
 import { FEED_PERIOD_MS, type Feed } from "./feed.ts";
+import { OBSERVED_FOR_MS } from "./gaps.ts";
 import type { FaultMark } from "./protocol.ts";
 import { sharedClockMs } from "./shared-clock.ts";
 
@@ -46,6 +48,7 @@ export class LabObserver {
     this.#feed = feed;
     this.#environment = environment;
     this.#originMs = sharedClockMs() - environment.nowMs();
+    feed.observed(0, Number.POSITIVE_INFINITY);
   }
 
   start(cluster: Cluster, timing: Timing): void {
@@ -79,7 +82,9 @@ export class LabObserver {
   setWatched(isWatched: boolean): void {
     this.#stopTicking?.();
     this.#stopTicking = isWatched ? this.#environment.timers.every(FEED_PERIOD_MS, () => this.#tick()) : null;
-    this.#feed.restartSample();
+    const nowMs = this.#environment.nowMs();
+    this.#feed.observed(nowMs, isWatched ? OBSERVED_FOR_MS : Number.POSITIVE_INFINITY);
+    this.#feed.restartSample(nowMs);
     if (isWatched) void this.collect();
     else this.#stopTracing();
   }
@@ -114,7 +119,9 @@ export class LabObserver {
   }
 
   #tick(): void {
-    this.#feed.tick(this.#environment.nowMs());
+    const nowMs = this.#environment.nowMs();
+    this.#feed.observed(nowMs);
+    this.#feed.tick(nowMs);
     this.#periods += 1;
     const cluster = this.#running?.cluster;
     const source = cluster?.leader ?? cluster?.nodeIds.find((id) => cluster.node(id).running) ?? null;

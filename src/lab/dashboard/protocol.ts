@@ -39,7 +39,7 @@ export interface Leadership {
   readonly fromMs: number;
   /** Null while the node leads. */
   readonly untilMs: number | null;
-  /** When the previous leader was last known to work. No write could commit from then until `fromMs`. */
+  /** When the previous leader was last known to work. Outside the gaps, no write could commit until `fromMs`. */
   readonly outageFromMs: number;
   readonly why: Why | null;
   readonly cause: InBothLanguages | null;
@@ -61,9 +61,24 @@ export interface FaultMark {
   readonly untilMs: number | null;
 }
 
+/** A time in which the dashboard has not observed the cluster. */
+export interface Gap {
+  readonly fromMs: number;
+  /** Null while the gap lasts. */
+  readonly untilMs: number | null;
+}
+
+export interface GapsMessage {
+  readonly type: "gaps";
+  /** Oldest first. */
+  readonly gaps: readonly Gap[];
+}
+
 /** The measurements of about one second. A value is null if nothing was measured. */
 export interface Sample {
   readonly type: "sample";
+  /** This is `atMs` of the previous sample, unless nothing was measured between the two. */
+  readonly fromMs: number;
   readonly atMs: number;
   readonly commitsPerSecond: number;
   readonly commit: MeanAndMax;
@@ -142,6 +157,7 @@ export type PageMessage =
   | TraceUpdate
   | Leadership
   | FaultMark
+  | GapsMessage
   | Sample
   | StoreMessage
   | AlarmsMessage
@@ -161,8 +177,8 @@ export type PageAction =
   | { readonly type: "jobs"; readonly filter: string }
   | { readonly type: "prefix"; readonly prefix: string };
 
-/** How many leaderships, faults, samples and entries the server and the page each keep. */
-export const KEPT = { leaderships: 64, faults: 128, samples: 300, entries: 2000 } as const;
+/** How many leaderships, faults, gaps, samples and entries the server and the page each keep. */
+export const KEPT = { leaderships: 64, faults: 128, gaps: 128, samples: 300, entries: 2000 } as const;
 
 /** Sets a key of `map`, and deletes the oldest key if there are then more than `sizeMax`. */
 export function setBounded<Key, Value>(map: Map<Key, Value>, key: Key, value: Value, sizeMax: number): void {

@@ -42,6 +42,7 @@ export class RemoteNodes {
   addTrace(reply: TraceReply, nowMs: number): void {
     const node = this.#node(reply.id);
     if (node === null) return;
+    this.#feed.observed(nowMs);
     const offsetMs = offsetOf(node, reply, nowMs);
     const records = reply.records.map((record) => ({ ...record, atMs: Math.min(nowMs, record.atMs + offsetMs) }));
     node.tracedAtMs = nowMs;
@@ -53,8 +54,14 @@ export class RemoteNodes {
     if (records.at(-1)?.view?.role === "leader") this.#forgetAllBut(reply.members, nowMs);
   }
 
+  /** Notes an answer that is no trace. It counts only if no node is traced, because it may be much rarer. */
+  observedWithoutTrace(nowMs: number): void {
+    if (this.storeSource(nowMs) === null) this.#feed.observed(nowMs, UNLISTED_MS);
+  }
+
   /** Shows the members that cannot be traced as their leader sees them. */
   addMembers({ members, term }: MembersReport, nowMs: number): void {
+    this.observedWithoutTrace(nowMs);
     const leader = members.find(({ role }) => role === "leader")?.id ?? null;
     for (const { id, role, behind, silentMs } of members) {
       const node = this.#node(id);

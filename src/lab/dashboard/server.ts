@@ -135,7 +135,7 @@ class DashboardServer implements Dashboard {
   trace(message: PageMessage): void {
     if (this.#tracing.size === 0) return;
     const line = lineOf(message);
-    for (const page of this.#tracing) if (message.type !== "trace" || !isFarBehind(page)) this.#write(page, line);
+    for (const page of this.#tracing) if (!isFarBehind(page) || !isRoutine(message)) this.#write(page, line);
   }
 
   async close(): Promise<void> {
@@ -234,6 +234,10 @@ class DashboardServer implements Dashboard {
 }
 
 const lineOf = (message: DashboardMessage): string => `${JSON.stringify(message)}\n`;
+
+/** A page that misses a key record would lose an election, or go on showing a node that is down. */
+const isRoutine = (message: PageMessage): boolean =>
+  message.type === "trace" && !message.records.some(({ isKey }) => isKey);
 
 const isFarBehind = (page: ServerResponse): boolean => page.writableLength > BACKLOG_BYTES_MAX / 2;
 

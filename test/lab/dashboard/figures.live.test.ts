@@ -9,6 +9,7 @@ import { leadership, serveMessages, trace, view } from "./scripted-page.ts";
 
 const sample = (atMs: number, fields: object = {}) => ({
   type: "sample",
+  fromMs: atMs - 1000,
   atMs,
   commitsPerSecond: 0,
   commit: null,
@@ -187,7 +188,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
       leadership(2, { outageFromMs: 555_000, fromMs: 561_000 }),
       { ...fault, fromMs: 552_000, untilMs: 570_000 },
       sample(585_000),
-      sample(588_000, { isStalled: true }),
+      sample(588_000, { fromMs: 585_000, isStalled: true }),
     );
     const places = (selector: string) => each(selector, ({ style }) => `${style.left} + ${style.width}`);
     const ticks = () => each(".ticks span", ({ textContent, style }) => `${textContent} at ${style.left}`);
@@ -214,7 +215,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
   test("the charts label their axes with the samples' times and values, and show the latest or the hovered sample", async () => {
     const first = { commitsPerSecond: 20, commit: [1.5, 2], sync: [0.2, 0.3], heartbeatGap: [50, 60] };
     const last = { commitsPerSecond: 400, commit: [4.5, 40], sync: [1.2, 4], heartbeatGap: [110, 400] };
-    await open(sample(60_000, first), sample(90_000, last));
+    await open({ ...trace(), nowMs: 90_000 }, sample(60_000, first), sample(90_000, last));
     await tab("Charts");
     const latest = ["400", "mean 4.5, max 40.0", "mean 1.2, max 4.0", "mean 110.0, max 400.0"];
     await texts("#charts figcaption span").toEqual(latest);
@@ -227,5 +228,46 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
     await each("#charts canvas", ends).toEqual([400, 40, 4, 400].map((top) => `1:00 to 1:30, 0 to ${top}`));
     await page.locator("[data-chart=commit] .u-over").hover({ position: { x: 2, y: 10 } });
     await texts("[data-chart=commit] figcaption span").toEqual(["mean 1.5, max 2.0"]);
+  });
+
+  test("a chart draws single writes as dots and no line across a gap, and shows no old sample as the present", async () => {
+    const idle = (fromMs: number) => Array.from({ length: 9 }, (_, at) => sample(fromMs + 1000 * at));
+    const write = (atMs: number) => sample(atMs, { commit: [2, 2] });
+    await open(...idle(30_000), write(39_000), ...idle(40_000), ...idle(70_000), write(79_000), ...idle(80_000));
+    await tab("Charts");
+    // The data are blue, and the axes are grey. This counts the separate runs of columns with a blue pixel.
+    const marks = (canvas) => {
+      const { data, width } = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height);
+      const columns = new Set<number>();
+      for (let at = 0; at < data.length; at += 4)
+        if (data[at + 3] > 100 && data[at + 2] - data[at] > 100) columns.add((at / 4) % width);
+      return [...columns].filter((column) => !columns.has(column - 1)).length;
+    };
+    await each("#charts canvas", marks).toEqual([2, 2, 0, 0]);
+    await texts("[data-chart=commits] figcaption span").toEqual(["no data"]);
+  });
+
+  test("a gap is labelled on the timeline and in the header, and has no band, outage, time without writes or logs", async () => {
+    const evidence = { campaign: "electionTimeout", askedMs: 12, silenceMs: null, stops: [], missedBy: [] };
+    const why = { previous: "n1", cause: "unknown", final: true, evidence };
+    const gaps = [
+      { fromMs: 55_000, untilMs: 85_000 },
+      { fromMs: 97_000, untilMs: null },
+    ];
+    await open(
+      trace([{ atMs: 55_000, node: "n1", view: view({}) }]),
+      leadership(1, { outageFromMs: 0, fromMs: 0, untilMs: 49_000 }),
+      leadership(2, { outageFromMs: 49_000, fromMs: 70_000, why }),
+      { type: "gaps", gaps },
+    );
+    const places = (selector: string) => each(selector, ({ style }) => `${style.left} + ${style.width}`);
+    await places(".gaps span").toEqual(["25% + 50%", "95% + 5%"]);
+    await texts(".gaps span").toEqual(["Not observed", ""]);
+    await places(".bands button").toEqual(["0% + 15%", "50% + 0%", "75% + 20%"]);
+    await places(".outages i").toEqual(["15% + 10%"]);
+    await texts("#why .chips li").toEqual(["Election took 12 ms"]);
+    await each("#summary", (summary) => summary.innerText).toEqual(["Not observed"]);
+    await slideTo(50);
+    await each("#logs", (table) => getComputedStyle(table).opacity).toEqual(["0.25"]);
   });
 });

@@ -11,6 +11,7 @@ import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sa
 test("a sample has the commits per second of its own interval, and the mean over all nodes' measurements", () => {
   const sent: PageMessage[] = [];
   const feed = new Feed((message) => sent.push(message));
+  feed.observed(0, Number.POSITIVE_INFINITY);
   const tickWith = (atMs: number, commit: number): void => {
     feed.record([{ atMs, node: "n1", view: { role: "leader", term: 1, commit, last: commit } as never }]);
     feed.tick(atMs);
@@ -31,6 +32,7 @@ test("a sample has the commits per second of its own interval, and the mean over
 test("the indexes that a restore skips are not counted as commits", () => {
   const sent: PageMessage[] = [];
   const feed = new Feed((message) => sent.push(message));
+  feed.observed(0, Number.POSITIVE_INFINITY);
   for (const [second, commit] of [100, 1_799_075_533_012_001, 1_799_075_533_012_021].entries()) {
     feed.record([
       { atMs: 1000 * second, node: "n1", view: { role: "leader", term: 1, commit, last: commit } as never },
@@ -46,6 +48,7 @@ test.each([
   ["stepped down without a quorum", { silenceMs: null, quorumSilenceMs: 1500 }, 8400, 6900],
 ])("the time without writes begins when the old leader last worked, if it %s", (_, silences, lostMs, outageFromMs) => {
   const feed = new Feed(() => {});
+  feed.observed(0, Number.POSITIVE_INFINITY);
   feed.leaderElected("n1", 1, 1000);
   if (lostMs !== null) feed.leaderLost("n1", lostMs);
   feed.leaderElected("n2", 2, 9000);

@@ -196,6 +196,7 @@ describe("the dashboard's history", () => {
   test("stays bounded on the server and in the page during an hour of elections and faults", () => {
     const model = new Model();
     const feed = new Feed((message) => model.apply(message));
+    feed.observed(0, Number.POSITIVE_INFINITY);
     const sizes: number[] = [];
     for (let term = 1; term <= 360; term += 1) {
       const atMs = term * 10_000;
@@ -224,7 +225,17 @@ describe("the dashboard's history", () => {
       KEPT.faults,
       KEPT.samples,
     ]);
-    expect(feed.leaderships[0]?.term).toBe(1);
+    expect([feed.leaderships[0]?.term, model.leaderships[0]?.term]).toEqual([1, 1]);
+  });
+
+  test("lets a page that opens ten minutes after an election replay that election", () => {
+    const feed = new Feed(() => {});
+    feed.record(ELECTION);
+    feed.leaderElected("n2", 2, 1002);
+    feed.record(["n2", "n3"].map((node) => ({ atMs: 400_000, node, view: view({ term: 2 }) })));
+    const model = new Model();
+    for (const message of feed.greeting(600_000)) model.apply(message);
+    expect(model.leaderships.map((one) => model.history.election(one))).toMatchObject([{ wonMs: 1002 }]);
   });
 });
 
@@ -270,6 +281,10 @@ describe("the dashboard's view of remote nodes", () => {
 test("the dashboard's table of logs skips ranges of indexes, so that the end of a far-behind log stays visible", () => {
   const views = [view({ last: 5 }), view({ last: 5000, base: 900 })];
   expect(columnsOf(views, 8)).toEqual([5, null, 900, 901, null, 4998, 4999, 5000]);
+});
+
+test("the dashboard's table of logs begins at index 1 if no log is known", () => {
+  expect(columnsOf([], 4)).toEqual([1, 2, 3, 4]);
 });
 
 test("the page's English and Chinese texts have the same keys and placeholders, and cover each step of each guided demo", () => {

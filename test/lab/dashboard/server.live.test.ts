@@ -3,6 +3,7 @@ import { request } from "node:http";
 import { gzipSync } from "node:zlib";
 import { expect, onTestFinished, test } from "vitest";
 import { type Dashboard, openDashboard } from "../../../src/lab/dashboard/server.ts";
+import type { TraceRecord } from "../../../src/lib/raft/ports/trace.ts";
 
 async function served(port = 0) {
   const watched: boolean[] = [];
@@ -197,6 +198,20 @@ test("the server collects traces only while a client asks for them, and sends th
   expect(await plain).toEqual([{ type: "line" }]);
   expect(await tracing).toMatchObject([{ text: "greeting" }, { text: "live" }, { type: "line" }]);
   await expect.poll(() => all.traced).toEqual([true, false]);
+});
+
+test("a page that has fallen far behind skips routine traces, but gets those with a key record", async () => {
+  const all = await served();
+  const lines = linesOf(all, 4, "stream?trace");
+  await expect.poll(() => all.traced).toEqual([true]);
+  const trace = (nowMs: number, records: TraceRecord[]) =>
+    all.dashboard.trace({ type: "trace", nowMs, records, entries: [] });
+  // The response is not flushed before the next turn of the event loop, so all of this text is still unread.
+  all.dashboard.trace({ type: "answer", ok: true, text: "x".repeat(3 * 1024 * 1024) });
+  trace(1, [{ atMs: 1, node: "n1" }]);
+  trace(2, [{ atMs: 2, node: "n1", status: "down", isKey: true }]);
+  all.dashboard.broadcast({ type: "line" });
+  expect((await lines).slice(2)).toMatchObject([{ nowMs: 2 }, { type: "line" }]);
 });
 
 test("the page is under 150 KB compressed, and may load nothing from another origin", async () => {

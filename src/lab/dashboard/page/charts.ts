@@ -1,6 +1,7 @@
 /** Charts the last minutes of commits, commit latency, sync time and heartbeat gaps with uPlot. */
 import uPlot from "uplot";
 import type { Sample } from "../protocol.ts";
+import { type ChartPoint, lonePositions, pointsOf } from "./chart-points.ts";
 import type { Context, View } from "./context.ts";
 import { html, label, setText } from "./dom.ts";
 import { clockTime, t } from "./text.ts";
@@ -9,12 +10,16 @@ const NAMES = ["commits", "commit", "sync", "heartbeatGap"] as const;
 type Name = (typeof NAMES)[number];
 
 const SPAN_MIN_S = 30;
+/** The latest sample stands for the present for this long. */
+const CURRENT_MS = 3000;
 
-const valuesOf = (name: Name, sample: Sample): readonly [mean: number | null, max: number | null] =>
-  name === "commits" ? [sample.commitsPerSecond, null] : (sample[name] ?? [null, null]);
+function valuesOf(name: Name, sample: Sample | null): readonly [mean: number | null, max: number | null] {
+  if (sample === null) return [null, null];
+  return name === "commits" ? [sample.commitsPerSecond, null] : (sample[name] ?? [null, null]);
+}
 
-function summaryOf(name: Name, sample: Sample | undefined): string {
-  const [mean, max] = sample === undefined ? [null, null] : valuesOf(name, sample);
+function summaryOf(name: Name, sample: Sample | null): string {
+  const [mean, max] = valuesOf(name, sample);
   if (mean === null) return t("charts.none");
   return max === null ? String(mean) : t("charts.values", { mean: mean.toFixed(1), max: max.toFixed(1) });
 }
@@ -25,6 +30,7 @@ function optionsFor(element: HTMLElement, onCursor: () => void): uPlot.Options {
   const line = { stroke: () => style.outlineColor, width: 1 };
   const axis = { stroke: () => style.color, font: `11px ${style.fontFamily}`, grid: line, ticks: { show: false } };
   const stroke = () => style.caretColor;
+  const filter = (plot: uPlot, series: number) => lonePositions(Array.from(plot.data[series] ?? []));
   return {
     width: element.clientWidth,
     height: element.clientHeight,
@@ -49,8 +55,8 @@ function optionsFor(element: HTMLElement, onCursor: () => void): uPlot.Options {
     ],
     series: [
       {},
-      { stroke, width: 2, points: { size: 3, fill: stroke } },
-      { stroke, width: 1, dash: [3, 3], points: { show: false } },
+      { stroke, width: 2, points: { show: false, filter, size: 6, fill: stroke } },
+      { stroke, width: 1, dash: [3, 3], points: { show: false, filter, size: 6, fill: "transparent" } },
     ],
   };
 }
@@ -61,19 +67,27 @@ function chart(name: Name) {
   const caption = html("figcaption", {}, html("b", {}, label(`charts.${name}`)), summary);
   let plot: uPlot | null = null;
   let drawn: readonly Sample[] = [];
+  let points: readonly ChartPoint[] = [];
+  let current: Sample | null = null;
   let colour = "";
-  const summarize = () => setText(summary, summaryOf(name, drawn[plot?.cursor.idx ?? drawn.length - 1]));
 
-  function show(samples: readonly Sample[]): void {
+  function summarize(): void {
+    const hovered = points[plot?.cursor.idx ?? -1];
+    setText(summary, summaryOf(name, hovered === undefined ? current : hovered.sample));
+  }
+
+  function show(samples: readonly Sample[], nowMs: number): void {
     const { clientWidth: width, clientHeight: height } = canvas;
     plot ??= new uPlot(optionsFor(canvas, summarize), [[], [], []], canvas);
     if (plot.width !== width || plot.height !== height) plot.setSize({ width, height });
     const { color } = getComputedStyle(canvas);
     if (samples !== drawn || color !== colour) {
-      const series = (at: 0 | 1) => samples.map((sample) => valuesOf(name, sample)[at]);
-      plot.setData([samples.map(({ atMs }) => atMs / 1000), series(0), series(1)]);
+      points = pointsOf(samples);
+      const series = (at: 0 | 1) => points.map(({ sample }) => valuesOf(name, sample)[at]);
+      plot.setData([points.map(({ atMs }) => atMs / 1000), series(0), series(1)]);
     }
     drawn = samples;
+    current = samples.findLast(({ atMs }) => nowMs - atMs < CURRENT_MS) ?? null;
     colour = color;
     summarize();
   }
@@ -87,7 +101,7 @@ export function chartsView({ model }: Context): View {
   return {
     element: html("div", { id: "charts" }, grid, html("p", { class: "note" }, label("charts.note"))),
     show() {
-      for (const { show } of charts) show(model.samples);
+      for (const { show } of charts) show(model.samples, model.latestMs);
     },
   };
 }

@@ -76,6 +76,11 @@ export function headerView({ model }: Context, stories: Element): View {
       const { id, view } = shownLeaderOf(nodes) ?? {};
       setText(name, about.name);
       if (document.title !== `${about.name} · graft-ts`) document.title = `${about.name} · graft-ts`;
+      set(running, { hidden: !model.isObserving });
+      if (!model.isObserving) {
+        set(summary, { class: "unhealthy" });
+        return setText(leader, t("timeline.gap"));
+      }
       set(summary, { class: id === undefined || model.alarms.length > 0 ? "unhealthy" : null });
       setText(leader, id && view ? t("header.leads", { leader: id, term: view.term }) : t("header.noLeader"));
       setText(

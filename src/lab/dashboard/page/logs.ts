@@ -43,8 +43,8 @@ const COLUMNS_MIN = 4;
  */
 export function columnsOf(views: readonly NodeView[], count: number): (number | null)[] {
   const ends = views.map(({ last }) => last);
-  const shortest = Math.min(...ends);
   const longest = Math.max(count, ...ends);
+  const shortest = Math.min(longest, ...ends);
   const bases = views.flatMap(({ base }) => (base > shortest && base < longest ? [base, base + 1] : []));
   const indexes = new Set<number>();
   const columns = () =>

@@ -6,6 +6,7 @@ import {
   type AlarmsMessage,
   type EventLine,
   type FaultMark,
+  type Gap,
   type JobsMessage,
   KEPT,
   type Leadership,
@@ -26,6 +27,8 @@ const BUSY_SAMPLES = 5;
 const LINES_MAX = 300;
 /** Records are collected ten times a second, so the present is shown this much later. */
 const LIVE_DELAY_MS = 200;
+/** While the cluster is traced, every running node has a record within this time. */
+const RECORDED_WITHIN_MS = 1500;
 
 export type LinkState = "ok" | "faulty" | "cut";
 
@@ -36,6 +39,7 @@ export class Model {
   story: StoryMessage | null = null;
   alarms: AlarmsMessage["alarms"] = [];
   jobs: JobsMessage | null = null;
+  gaps: readonly Gap[] = [];
   samples: Sample[] = [];
   /** The lines of the event log, by a number that counts them. */
   readonly lines = new Map<number, EventLine>();
@@ -68,6 +72,11 @@ export class Model {
     return Math.max(0, this.#serverMs + sinceMs - LIVE_DELAY_MS);
   }
 
+  /** Whether the server observes the cluster at present. */
+  get isObserving(): boolean {
+    return this.gaps.at(-1)?.untilMs !== null;
+  }
+
   get isBusy(): boolean {
     return this.samples.slice(-BUSY_SAMPLES).some(({ commitsPerSecond }) => commitsPerSecond > BUSY_COMMITS_PER_SECOND);
   }
@@ -78,9 +87,10 @@ export class Model {
     if (message.type === "alarms") this.alarms = message.alarms;
     if (message.type === "jobs") this.jobs = message;
     if (message.type === "story") this.story = message;
+    if (message.type === "gaps") this.gaps = message.gaps;
     if (message.type === "sample") this.samples = [...this.samples, message].slice(-KEPT.samples);
     if (message.type === "line") setBounded(this.lines, ++this.#lineCount, message, LINES_MAX);
-    if (message.type === "leadership") setBounded(this.#leaderships, message.term, message, KEPT.leaderships);
+    if (message.type === "leadership") this.#setLeadership(message);
     if (message.type === "fault") this.#setFault(message);
     if (message.type !== "trace") return;
     this.#serverMs = message.nowMs;
@@ -94,8 +104,19 @@ export class Model {
     return this.#entries.get(`${term}.${index}`);
   }
 
+  isRecordedAt(atMs: number): boolean {
+    return this.history.between(atMs - RECORDED_WITHIN_MS, atMs).length > 0;
+  }
+
   faultsAt(atMs: number): FaultMark[] {
     return this.faults.filter((fault) => isActiveAt(fault, atMs));
+  }
+
+  /** The first leadership is kept for the story of the first election. */
+  #setLeadership(leadership: Leadership): void {
+    this.#leaderships.set(leadership.term, leadership);
+    const [, oldest] = this.leaderships;
+    if (this.#leaderships.size > KEPT.leaderships && oldest !== undefined) this.#leaderships.delete(oldest.term);
   }
 
   #setFault(mark: FaultMark): void {

@@ -54,10 +54,11 @@ export function panelsView(context: Context): View {
       const totals = model.jobs?.view?.totals;
       const count = totals ? totals.failed + totals.overdue + totals.unserved + totals.failing : 0;
       setText(set(problems, { hidden: count === 0 }), String(count));
+      const isRecorded = moment.isLive || model.isRecordedAt(moment.atMs);
       for (const { name, view, tab, panel } of panels) {
         const isShown = name === choice.panel;
         set(tab, { "aria-selected": String(isShown), tabindex: isShown ? 0 : -1 });
-        set(panel, { hidden: !isShown });
+        set(panel, { hidden: !isShown, class: name === "logs" && !isRecorded ? "unknown" : null });
         if (isShown) view.show(moment);
       }
     },

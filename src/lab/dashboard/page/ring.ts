@@ -12,9 +12,6 @@ import { ringNodes } from "./ring-nodes.ts";
 import type { MessageFlight } from "./schedule.ts";
 import { exactSeconds, seconds, t } from "./text.ts";
 
-/** While the cluster is traced, every running node has a record within this time. */
-const RECORDED_WITHIN_MS = 1500;
-
 function legend(): HTMLElement {
   return html(
     "ul",
@@ -85,7 +82,7 @@ export function ringView(context: Context): View & { animate(moment: Moment, isS
       );
       for (const layer of [drawing, motion]) set(layer, { viewBox: layout.viewBox });
       const takesCommands = model.about?.takesCommands === true;
-      const isRecorded = isLive || model.history.between(atMs - RECORDED_WITHIN_MS, atMs).length > 0;
+      const isRecorded = isLive || model.isRecordedAt(atMs);
       links.show(moment, layout, takesCommands);
       nodes.show(moment, layout, { active: player.step?.node ?? null, isAttached: model.about?.isAttached === true });
       menu.show(moment);

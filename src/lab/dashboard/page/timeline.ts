@@ -1,30 +1,22 @@
-/** The timeline: leaders and terms as bands, faults as marks, outages shaded, and a slider that goes back in time. */
+/**
+ * The timeline: leaders and terms as bands, faults as marks, outages shaded, gaps left empty, and a slider that goes
+ * back in time.
+ */
 import type { TimeRange } from "../history.ts";
 import type { FaultMark } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
 import { button, html, KeyedChildren, label, named, rebuild, set, setText, termClass } from "./dom.ts";
-import type { Model } from "./model.ts";
 import { shortTerm } from "./short-numbers.ts";
 import { clockTime, seconds, t } from "./text.ts";
+import { bandsOf, outagesOf } from "./timeline-ranges.ts";
 
 const SPANS_MINUTES = [1, 5, Number.POSITIVE_INFINITY];
 const TICKS_S = [1, 2, 5, 10, 15, 30, 60, 120, 300, 900, 1800, 3600, 14_400, 86_400, 604_800];
 const TICK_PX = 90;
 const FAULT_LANES = 2;
 const SLIDER_STEPS = 2000;
-
-/** Returns the intervals in which no write could commit: between two leaders, or under a leader that is stuck. */
-function outagesOf(model: Model): TimeRange[] {
-  const { leaderships, samples, latestMs } = model;
-  const endedMs = leaderships.at(-1)?.untilMs ?? null;
-  return [
-    ...leaderships.slice(1).map(({ outageFromMs, fromMs }): TimeRange => [outageFromMs, fromMs]),
-    ...samples.flatMap(({ isStalled, atMs }, at): TimeRange[] =>
-      isStalled ? [[samples[at - 1]?.atMs ?? atMs, atMs]] : [],
-    ),
-    ...(endedMs === null ? [] : [[endedMs, latestMs] as const]),
-  ];
-}
+/** A narrower gap has no room for its label, which the legend has too. */
+const GAP_LABEL_PX = 90;
 
 /** Puts each fault in the lane that has been free for the longest time. */
 function inLanes(faults: readonly FaultMark[]): (FaultMark & { readonly lane: number })[] {
@@ -51,12 +43,14 @@ export function timelineView({ model, player, choice }: Context): View {
     const element = html("div", { class: name });
     return { element, children: new KeyedChildren(element, (key) => ({ element: create(key) })) };
   };
-  const bands = layer("bands", (term) =>
-    button({ "data-term": term }, () => {
+  const bands = layer("bands", (key) => {
+    const [term] = key.split(" ");
+    return button({ "data-term": Number(term) }, () => {
       choice.term = Number(term);
       document.getElementById("why")?.scrollIntoView({ block: "nearest" });
-    }),
-  );
+    });
+  });
+  const gaps = layer("gaps", () => html("span"));
   const faults = layer("faults", () => html("span"));
   const outages = layer("outages", () => html("i"));
   const ticks = layer("ticks", () => html("span"));
@@ -71,6 +65,7 @@ export function timelineView({ model, player, choice }: Context): View {
     "div",
     { class: "track" },
     ticks.element,
+    gaps.element,
     outages.element,
     bands.element,
     faults.element,
@@ -79,11 +74,13 @@ export function timelineView({ model, player, choice }: Context): View {
   new ResizeObserver(([entry]) => {
     widthPx = entry?.contentRect.width ?? 0;
   }).observe(track);
+  const gapLegend = html("li", { hidden: true }, html("i", { class: "swatch gap" }), label("timeline.gap"));
   const legend = html(
     "ul",
     { class: "legend" },
     html("li", {}, html("i", { class: "swatch outage" }), label("timeline.outage")),
     html("li", {}, html("i", { class: "swatch fault" }), label("timeline.fault")),
+    gapLegend,
   );
   const title = html("h2", { id: "timeline-title" }, label("timeline.title"));
   const head = html(
@@ -105,6 +102,19 @@ export function timelineView({ model, player, choice }: Context): View {
       place(element, atMs, atMs);
       setText(element, clockTime(atMs));
     });
+  }
+
+  function showGaps(): void {
+    const visible = model.gaps.filter(isVisible);
+    set(gapLegend, { hidden: visible.length === 0 });
+    gaps.children.update(
+      visible.map((gap) => [String(gap.fromMs), gap] as const),
+      ({ element }, { fromMs, untilMs }) => {
+        const gapPx = (widthPx * (percentOf(untilMs ?? range[1]) - percentOf(fromMs))) / 100;
+        place(set(element, { title: t("timeline.gap") }), fromMs, untilMs);
+        setText(element, gapPx < GAP_LABEL_PX ? "" : t("timeline.gap"));
+      },
+    );
   }
 
   return {
@@ -130,8 +140,11 @@ export function timelineView({ model, player, choice }: Context): View {
       const isHeld = !isLive && document.activeElement === slider;
       if (!isHeld) range = [Math.max(0, model.latestMs - minutes * 60_000), Math.max(1, model.latestMs)];
       showTicks();
+      showGaps();
       bands.children.update(
-        model.leaderships.filter(isVisible).map((one) => [String(one.term), one] as const),
+        bandsOf(model)
+          .filter(isVisible)
+          .map((band) => [`${band.term} ${band.fromMs}`, band] as const),
         ({ element }, { leader, term, fromMs, untilMs }) => {
           const title = t("timeline.band", { leader, term });
           place(

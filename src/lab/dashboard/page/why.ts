@@ -1,7 +1,8 @@
 /** Explains one leader change: its cause, why the winner campaigned, who voted for it, and the evidence. */
 import { formatSpan } from "../../../i18n/format.ts";
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
-import type { Leadership } from "../protocol.ts";
+import { touchesGap } from "../gaps.ts";
+import type { Gap, Leadership } from "../protocol.ts";
 import { ballotsOf, type ShownBallot } from "./ballots.ts";
 import type { Context, View } from "./context.ts";
 import { button, type Child, html, icon, label, named, rebuild, set, setText } from "./dom.ts";
@@ -24,14 +25,21 @@ function campaignOf({ why, leader }: Leadership): string | null {
   return t(`why.campaign.${isNamed ? campaign : "other"}`, { leader });
 }
 
-function evidenceOf({ why, steppedDown, fromMs, outageFromMs }: Leadership): string[] {
+/** Returns how long no write could commit, or null if neither the dashboard nor the new leader has measured that. */
+function outageMsOf({ why, fromMs, outageFromMs }: Leadership, gaps: readonly Gap[]): number | null {
+  if (why === null || why.previous === null) return null;
+  const isMeasured = why.evidence.silenceMs !== null || !touchesGap(gaps, [outageFromMs, fromMs]);
+  return isMeasured ? fromMs - outageFromMs : null;
+}
+
+function evidenceOf({ why, steppedDown }: Leadership, outageMs: number | null): string[] {
   if (why === null) return [];
   const { askedMs, silenceMs, stops, diskOwesMs, missedBy } = why.evidence;
   const timed = (key: `why.${"asked" | "outage" | "silence" | "stall" | "disk"}`, ms: number | null) =>
     ms === null ? [] : [t(key, { time: formatSpan(ms) })];
   return [
     ...timed("why.asked", askedMs),
-    ...timed("why.outage", why.previous === null ? null : fromMs - outageFromMs),
+    ...timed("why.outage", outageMs),
     ...timed("why.silence", silenceMs),
     ...(steppedDown === null ? [] : [t("why.steppedDown", { cause: steppedDown[language] })]),
     ...timed("why.stall", stops.length === 0 ? null : Math.max(...stops.map((stall) => stall.forMs))),
@@ -119,10 +127,11 @@ export function whyView({ model, player, choice }: Context): View {
         leadership === undefined ? t("why.none") : t("why.title", { leader: leadership.leader, term: leadership.term }),
       );
       const ballots = leadership && moments && ballotsOf(model.history, leadership, moments);
-      rebuild(body, [leadership, ballots], () => {
+      const outageMs = leadership === undefined ? null : outageMsOf(leadership, model.gaps);
+      rebuild(body, [leadership, ballots, outageMs], () => {
         if (leadership === undefined) return [];
         const campaign = campaignOf(leadership);
-        const evidence = evidenceOf(leadership).map((text) => html("li", {}, text));
+        const evidence = evidenceOf(leadership, outageMs).map((text) => html("li", {}, text));
         return [
           ...row("why.cause", causeOf(leadership)),
           ...(campaign === null ? [] : row("why.campaign", campaign)),

@@ -1,0 +1,142 @@
+/** The observer of `graft dashboard` with one page, on virtual time. Three scripted nodes commit at a steady rate. */
+import { onTestFinished, vi } from "vitest";
+import { FEED_PERIOD_MS } from "../../../src/lab/dashboard/feed.ts";
+import { Model } from "../../../src/lab/dashboard/page/model.ts";
+import { RemoteObserver } from "../../../src/lab/dashboard/remote-observer.ts";
+import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
+import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
+import { view } from "./scripted-page.ts";
+
+export const COMMITS_PER_SECOND = 20;
+
+const MEMBERS = ["n1", "n2", "n3"];
+const HEALTH = {
+  stops: [],
+  diskOwesMs: null,
+  syncMaxMs: 1,
+  natsLostAtMs: null,
+  reconnects: 0,
+  connected: true,
+  diskFull: false,
+};
+
+const json = (value: object): Buffer => Buffer.from(JSON.stringify(value));
+
+export function scriptedCluster() {
+  const state = { nowMs: 0, leader: "n1", term: 1, running: MEMBERS, connection: "up" as "up" | "down" | "silent" };
+  const wallMs = (): number => 1_800_000_000_000 + state.nowMs;
+  const wallClock = vi.spyOn(Date, "now").mockImplementation(wallMs);
+  onTestFinished(() => wallClock.mockRestore());
+  const ticks = new Set<() => void>();
+  /** The events that the dashboard has not read yet. */
+  const events: object[] = [];
+  let onEvent = (_: object): void => {};
+  let isPageOpen = false;
+  let model = new Model();
+
+  function traceOf(id: string): Buffer {
+    const { nowMs, leader, term } = state;
+    const commit = (nowMs * COMMITS_PER_SECOND) / 1000;
+    const fields = { role: id === leader ? "leader" : "follower", leader, term, commit, last: commit };
+    return json({
+      type: "trace",
+      id,
+      sentAtMs: nowMs,
+      nowMs,
+      members: MEMBERS,
+      timing: DEFAULT_TIMING,
+      prefix: "",
+      records: [{ atMs: nowMs, node: id, view: view(fields) }],
+      entries: [],
+      measurements: noMeasurements(),
+      store: null,
+    });
+  }
+
+  const channel = {
+    cluster: "c",
+    link: {
+      get isUp() {
+        return state.connection !== "down";
+      },
+      newInbox: () => "inbox",
+      subscribe(_subject: string, onFrame: typeof onEvent) {
+        onEvent = onFrame;
+      },
+    },
+    newInbox: () => "inbox",
+    sendTo: () => () => {},
+    send(verb: string, _to: null, _bytes: Uint8Array, { onReply, onError }) {
+      if (verb !== "trace") onError(new Error("only traces are scripted"));
+      else if (state.connection === "up") {
+        for (const id of state.running) onReply({ bytes: traceOf(id), isNoResponders: false });
+        if (state.running.length === 0) onReply({ bytes: new Uint8Array(), isNoResponders: true });
+      }
+      return () => {};
+    },
+  };
+
+  function every(periodMs: number, callback: () => void): () => void {
+    if (periodMs === FEED_PERIOD_MS) ticks.add(callback);
+    return () => void ticks.delete(callback);
+  }
+
+  const environment = { nowMs: () => state.nowMs, timers: { every, after: every } };
+  const pages = { trace: (message) => isPageOpen && model.apply(message), broadcast: () => {} };
+  const observer = new RemoteObserver(channel as never, environment, pages, "en");
+
+  function readEvents(): void {
+    for (const event of events.splice(0)) onEvent(event);
+  }
+
+  function openPage(): void {
+    model = new Model();
+    for (const message of observer.feed.greeting(state.nowMs)) model.apply(message);
+    isPageOpen = true;
+    observer.setWatched(true);
+  }
+  openPage();
+
+  return {
+    state,
+    readEvents,
+    openPage,
+    get model() {
+      return model;
+    },
+    closePage(): void {
+      isPageOpen = false;
+      observer.setWatched(false);
+    },
+    /** Lets time pass while the dashboard's timers fire and it reads its connection. */
+    run(forMs: number): void {
+      for (const untilMs = state.nowMs + forMs; state.nowMs < untilMs; ) {
+        state.nowMs += FEED_PERIOD_MS;
+        for (const tick of ticks) tick();
+        if (state.connection === "up") readEvents();
+      }
+    },
+    /** Lets time pass while the dashboard's process does nothing. */
+    sleep(forMs: number): void {
+      state.nowMs += forMs;
+    },
+    /** n1 stops. n2 campaigns 40 ms after the last message of n1, and wins 10 ms later. */
+    replaceLeader(): void {
+      Object.assign(state, { leader: "n2", term: 2, running: ["n2", "n3"] });
+      const testimony = {
+        type: "leads",
+        node: "n2",
+        boot: "b",
+        atMs: wallMs(),
+        term: 2,
+        campaign: "timeoutNow",
+        previous: { node: "n1", term: 1 },
+        silenceMs: 40,
+        hint: null,
+        askedMs: 10,
+        health: HEALTH,
+      };
+      events.push({ subject: "graft.c.events.n2", bytes: json({ testimony }) });
+    },
+  };
+}
