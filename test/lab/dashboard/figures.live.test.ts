@@ -252,7 +252,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
     const why = { previous: "n1", cause: "unknown", final: true, evidence };
     const gaps = [
       { fromMs: 55_000, untilMs: 85_000 },
-      { fromMs: 97_000, untilMs: null },
+      { fromMs: 94_000, untilMs: null },
     ];
     await open(
       trace([{ atMs: 55_000, node: "n1", view: view({}) }]),
@@ -261,9 +261,10 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
       { type: "gaps", gaps },
     );
     const places = (selector: string) => each(selector, ({ style }) => `${style.left} + ${style.width}`);
-    await places(".gaps span").toEqual(["25% + 50%", "95% + 5%"]);
-    await texts(".gaps span").toEqual(["Not observed", ""]);
-    await places(".bands button").toEqual(["0% + 15%", "50% + 0%", "75% + 20%"]);
+    await places(".gaps span").toEqual(["25% + 50%", "90% + 10%"]);
+    // The mark of the election would cover the first label.
+    await texts(".gaps span").toEqual(["", "Not observed"]);
+    await places(".bands button").toEqual(["0% + 15%", "50% + 0%", "75% + 15%"]);
     await places(".outages i").toEqual(["15% + 10%"]);
     await texts("#why .chips li").toEqual(["Election took 12 ms"]);
     await each("#summary", (summary) => summary.innerText).toEqual(["Not observed"]);

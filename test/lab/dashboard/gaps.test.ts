@@ -104,19 +104,29 @@ test("nodes are not shown as silent because the command was suspended", () => {
   expect(cluster.model.history.nodesAt(25_100).map(({ isDown }) => isDown)).toEqual([false, false, false]);
 });
 
+test("the live view stays at the last observed moment while the connection is lost, so that no lease seems to end", () => {
+  const cluster = scriptedCluster();
+  cluster.run(5000);
+  cluster.state.connection = "down";
+  cluster.run(5000);
+  expect(cluster.model.liveMs).toBe(5000);
+});
+
 test("an outage is hatched while NATS reports that all nodes are gone, up to the moment when the page is closed", () => {
   const cluster = scriptedCluster();
   cluster.run(5000);
   cluster.state.running = [];
+  // Timers are late, so no answer arrives exactly one second after the last trace.
+  cluster.sleep(50);
   cluster.run(5000);
-  expect(outagesOf(cluster.model)).toEqual([[5000, 10_000]]);
+  expect(outagesOf(cluster.model)).toEqual([[5000, 10_050]]);
   cluster.closePage();
   cluster.run(10_000);
   cluster.openPage();
   cluster.run(5000);
   expect(outagesOf(cluster.model)).toEqual([
-    [5000, 10_000],
-    [20_100, 25_000],
+    [5000, 10_050],
+    [20_150, 25_050],
   ]);
 });
 
@@ -148,6 +158,15 @@ describe("the first samples after a gap", () => {
     }
     return { model, feed, tick };
   }
+
+  test("do not count from a view that was recorded before the gap", () => {
+    const { model, feed, tick } = sampled();
+    feed.record([{ atMs: 5000, node: "n1", view: { role: "leader", term: 1, last: 80, commit: 80 } as never }]);
+    feed.tick(20_000);
+    tick(21_000, "n1", { role: "leader", commit: 900 });
+    tick(22_000, "n1", { role: "leader", commit: 916 });
+    expect(ratesOf(model)).toEqual(new Set([16]));
+  });
 
   test("do not count from the index of a follower that is far behind", () => {
     const { model, tick } = sampled();

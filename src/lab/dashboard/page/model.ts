@@ -66,8 +66,10 @@ export class Model {
     return this.#serverMs;
   }
 
-  /** The moment that the live view shows. It stands still if the stream does. */
+  /** The moment that the live view shows. It stands still if the stream does, and during a gap. */
   get liveMs(): number {
+    const gap = this.gaps.at(-1);
+    if (gap?.untilMs === null) return gap.fromMs;
     const sinceMs = Math.min(LIVE_DELAY_MS, performance.now() - this.#receivedAtMs);
     return Math.max(0, this.#serverMs + sinceMs - LIVE_DELAY_MS);
   }

@@ -15,7 +15,7 @@ const TICKS_S = [1, 2, 5, 10, 15, 30, 60, 120, 300, 900, 1800, 3600, 14_400, 86_
 const TICK_PX = 90;
 const FAULT_LANES = 2;
 const SLIDER_STEPS = 2000;
-/** A narrower gap has no room for its label, which the legend has too. */
+/** A narrower gap has no room for its label, and neither has one with the mark of an election. */
 const GAP_LABEL_PX = 90;
 
 /** Puts each fault in the lane that has been free for the longest time. */
@@ -111,8 +111,9 @@ export function timelineView({ model, player, choice }: Context): View {
       visible.map((gap) => [String(gap.fromMs), gap] as const),
       ({ element }, { fromMs, untilMs }) => {
         const gapPx = (widthPx * (percentOf(untilMs ?? range[1]) - percentOf(fromMs))) / 100;
+        const hasMark = model.leaderships.some((one) => one.fromMs > fromMs && one.fromMs < (untilMs ?? range[1]));
         place(set(element, { title: t("timeline.gap") }), fromMs, untilMs);
-        setText(element, gapPx < GAP_LABEL_PX ? "" : t("timeline.gap"));
+        setText(element, gapPx < GAP_LABEL_PX || hasMark ? "" : t("timeline.gap"));
       },
     );
   }
