@@ -14,12 +14,12 @@ import {
   type About,
   type AlarmsMessage,
   type FaultMark,
-  type Gap,
   type GapsMessage,
   type InBothLanguages,
   type JobsMessage,
   KEPT,
   type Leadership,
+  type ObservationGap,
   type PageMessage,
   type Sample,
   type StoreMessage,
@@ -72,7 +72,7 @@ export class Feed {
     return [...this.#faults.values()];
   }
 
-  gapsUpTo(nowMs: number): readonly Gap[] {
+  gapsUpTo(nowMs: number): readonly ObservationGap[] {
     return this.#gapFinder.upTo(nowMs);
   }
 

@@ -3,7 +3,7 @@
  * answer arrived. The server finds these gaps, and the page leaves them empty.
  */
 import type { TimeRange } from "./history.ts";
-import { type Gap, KEPT } from "./protocol.ts";
+import { KEPT, type ObservationGap } from "./protocol.ts";
 
 /** An observation is made ten times a second, so a gap begins if there is none for this long. */
 export const OBSERVED_FOR_MS = 1000;
@@ -14,7 +14,7 @@ export const OBSERVED_FOR_MS = 1000;
 const EDGE_MS = 500;
 
 export class GapFinder {
-  #ended: Gap[] = [];
+  #ended: ObservationGap[] = [];
   #observedAtMs = 0;
   #validUntilMs = 0;
 
@@ -26,22 +26,22 @@ export class GapFinder {
   }
 
   /** Returns the gaps up to `nowMs`, oldest first. */
-  upTo(nowMs: number): readonly Gap[] {
+  upTo(nowMs: number): readonly ObservationGap[] {
     return nowMs > this.#validUntilMs ? [...this.#ended, { fromMs: this.#observedAtMs, untilMs: null }] : this.#ended;
   }
 
   /** If there are too many gaps, the two oldest become one. Dropping a gap would make its time look observed. */
-  #add(gap: Gap): void {
+  #add(gap: ObservationGap): void {
     const all = [...this.#ended, gap];
     const [first = gap, second = gap, ...later] = all;
     this.#ended = all.length > KEPT.gaps ? [{ fromMs: first.fromMs, untilMs: second.untilMs }, ...later] : all;
   }
 }
 
-const endOf = ({ untilMs }: Gap): number => untilMs ?? Number.POSITIVE_INFINITY;
+const endOf = ({ untilMs }: ObservationGap): number => untilMs ?? Number.POSITIVE_INFINITY;
 
 /** Returns the parts of a range that lie in no gap. */
-export function observedParts(gaps: readonly Gap[], [fromMs, untilMs]: TimeRange): TimeRange[] {
+export function observedParts(gaps: readonly ObservationGap[], [fromMs, untilMs]: TimeRange): TimeRange[] {
   const parts: TimeRange[] = [];
   let startMs = fromMs;
   for (const gap of gaps) {
@@ -53,9 +53,9 @@ export function observedParts(gaps: readonly Gap[], [fromMs, untilMs]: TimeRange
 }
 
 /** Whether a part of the range lies in a gap or at its edge. */
-export const touchesGap = (gaps: readonly Gap[], [fromMs, untilMs]: TimeRange): boolean =>
+export const touchesGap = (gaps: readonly ObservationGap[], [fromMs, untilMs]: TimeRange): boolean =>
   gaps.some((gap) => gap.fromMs - EDGE_MS <= untilMs && fromMs <= endOf(gap) + EDGE_MS);
 
 /** Whether all of the range lies in one gap or at its edges. */
-export const liesInGap = (gaps: readonly Gap[], [fromMs, untilMs]: TimeRange): boolean =>
+export const liesInGap = (gaps: readonly ObservationGap[], [fromMs, untilMs]: TimeRange): boolean =>
   gaps.some((gap) => gap.fromMs - EDGE_MS <= fromMs && untilMs <= endOf(gap) + EDGE_MS);

@@ -62,7 +62,7 @@ export interface FaultMark {
 }
 
 /** A time in which the dashboard has not observed the cluster. */
-export interface Gap {
+export interface ObservationGap {
   readonly fromMs: number;
   /** Null while the gap lasts. */
   readonly untilMs: number | null;
@@ -71,7 +71,7 @@ export interface Gap {
 export interface GapsMessage {
   readonly type: "gaps";
   /** Oldest first. */
-  readonly gaps: readonly Gap[];
+  readonly gaps: readonly ObservationGap[];
 }
 
 /** The measurements of about one second. A value is null if nothing was measured. */

@@ -6,10 +6,10 @@ import {
   type AlarmsMessage,
   type EventLine,
   type FaultMark,
-  type Gap,
   type JobsMessage,
   KEPT,
   type Leadership,
+  type ObservationGap,
   type PageMessage,
   type Sample,
   type StoreMessage,
@@ -39,7 +39,7 @@ export class Model {
   story: StoryMessage | null = null;
   alarms: AlarmsMessage["alarms"] = [];
   jobs: JobsMessage | null = null;
-  gaps: readonly Gap[] = [];
+  gaps: readonly ObservationGap[] = [];
   samples: Sample[] = [];
   /** The lines of the event log, by a number that counts them. */
   readonly lines = new Map<number, EventLine>();

@@ -2,7 +2,7 @@
 import { formatSpan } from "../../../i18n/format.ts";
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
 import { touchesGap } from "../gaps.ts";
-import type { Gap, Leadership } from "../protocol.ts";
+import type { Leadership, ObservationGap } from "../protocol.ts";
 import { ballotsOf, type ShownBallot } from "./ballots.ts";
 import type { Context, View } from "./context.ts";
 import { button, type Child, html, icon, label, named, rebuild, set, setText } from "./dom.ts";
@@ -26,7 +26,7 @@ function campaignOf({ why, leader }: Leadership): string | null {
 }
 
 /** Returns how long no write could commit, or null if neither the dashboard nor the new leader has measured that. */
-function outageMsOf({ why, fromMs, outageFromMs }: Leadership, gaps: readonly Gap[]): number | null {
+function outageMsOf({ why, fromMs, outageFromMs }: Leadership, gaps: readonly ObservationGap[]): number | null {
   if (why === null || why.previous === null) return null;
   const isMeasured = why.evidence.silenceMs !== null || !touchesGap(gaps, [outageFromMs, fromMs]);
   return isMeasured ? fromMs - outageFromMs : null;
