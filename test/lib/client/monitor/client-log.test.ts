@@ -35,7 +35,9 @@ test.each([
     { status: 401, request: { token: "s3cret" } },
     "{ status: 401, request: [Object] }",
   ],
-  ["a list of objects", [{ field: "name" }], "[ { field: 'name' } ]"],
+  ["a list of objects", ["disk full", { field: "name" }], "disk full, { field: 'name' }"],
+  ["an object that holds an error", { status: 503, error: new Error("down") }, "{ status: 503, error: down }"],
+  ["an error whose cause is a list", new Error("bad", { cause: ["full", { path: "y" }] }), "bad: full, { path }"],
   ["an error whose cause is a login", new Error("down", { cause: { user: "u", pass: "p" } }), "down: { user, pass }"],
   ["an object with a text of its own", { toString: () => "HTTP 503" }, "HTTP 503"],
 ])("the text of %s says what was thrown", (_, thrown, text) => expect(errorText(thrown)).toBe(text));
