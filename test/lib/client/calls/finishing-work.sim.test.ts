@@ -226,3 +226,15 @@ test(
     expect(await client.once("job", () => void client.close())).toEqual({ ran: true });
   }),
 );
+
+test(
+  "an interrupted tick that is then cancelled is recorded as cancelled, and does not run again",
+  onOneNode(async (sim) => {
+    const { lastRun } = await closeDuring(sim, "tick", async (client) => {
+      await toTheEnd(client.kv.watch());
+      await sim.client().schedule("job").cancel();
+      await sim.sleep(3000);
+    });
+    expect(lastRun).toMatchObject({ interrupted: false, error: "the run was cancelled" });
+  }),
+);

@@ -96,7 +96,6 @@ export class TickRun {
    * signal aborts, because the work may have left tasks running.
    */
   get #mayBeAtWork(): boolean {
-    if (this.#work?.isInterrupted) return false;
     return this.#ending === undefined || (this.#hasThrown && this.#work?.signal.aborted === false);
   }
 
@@ -174,6 +173,8 @@ export class TickRun {
   }
 
   #timeOut(timeoutMs: number): void {
+    // The interruption came first, and the tick must run again.
+    if (this.#work?.isInterrupted) return;
     const reason = `the run has exceeded its time limit of ${timeoutMs} ms`;
     const error = new GraftError("TIMED_OUT", reason, { reason, timeoutMs });
     this.#halt(this.#ending ?? this.#failure(error), error);
