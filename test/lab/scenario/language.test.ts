@@ -321,9 +321,16 @@ describe("a key, a value or a lock without quotes", () => {
     expect(() => parseScenario(`cluster of 3\n${line.replace(text, `"${text}"`)}`)).not.toThrow();
   });
 
-  test.each(["write k =", "write = v", "write k = v ?", "crash 节点", "write k = v\nwrite k = v"])(
-    "is not blamed for another mistake: %j",
-    (line) => expect(errorText(`cluster of 3\n${line}`)).not.toContain("quotes"),
+  test.each([
+    "write k =",
+    "write = v",
+    "write k = v ?",
+    "write k: v",
+    "write k = v;",
+    "crash 节点",
+    "write k = v\nwrite k = v",
+  ])("is not blamed for another mistake: %j", (line) =>
+    expect(errorText(`cluster of 3\n${line}`)).not.toContain("quotes"),
   );
 });
 

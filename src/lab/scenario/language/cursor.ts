@@ -175,10 +175,13 @@ export class TokenCursor {
     throw new ParseError(kind === null && this.#needsQuotes ? { ...problem, needsQuotes: true } : problem);
   }
 
-  /** A text such as `5s` is a token of the wrong type. One such as `a/b` is split into `a` and an unknown `/b`. */
+  /**
+   * A text such as `5s` is a token of the wrong type. One such as `a/b` is split into `a` and an unknown `/b`. A lone
+   * punctuation mark, as in `v;`, is more likely a habit from another language.
+   */
   get #needsQuotes(): boolean {
-    const { type, column } = this.next;
-    if (type === "unknown" && column === this.#afterBareText) return true;
+    const { type, column, written } = this.next;
+    if (type === "unknown" && column === this.#afterBareText) return !/^[:;.]$/.test(written);
     const isTextExpected = this.#expected.some((one) => one.type === "kind" && TEXT_KINDS.includes(one.kind));
     return isTextExpected && type !== "symbol" && type !== "end";
   }
