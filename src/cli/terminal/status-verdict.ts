@@ -2,7 +2,13 @@
 import type { Language } from "../../i18n/language.ts";
 import { statusTranslator } from "../../i18n/status-messages.ts";
 import type { ClusterStatus, MemberStatus } from "../../lib/operations/operator/cluster-status.ts";
-import { cutOffMembers, unreachedLeader, votersOutAtLastQuorum } from "../../lib/operations/operator/findings.ts";
+import {
+  cutOffMembers,
+  hasWorkingQuorum,
+  unreachedFollowers,
+  unreachedLeader,
+  votersOutAtLastQuorum,
+} from "../../lib/operations/operator/findings.ts";
 
 const LACKS = ["down", "dataLost", "cannotStore"] as const;
 
@@ -21,9 +27,13 @@ export function verdictOf(status: ClusterStatus, language: Language): string[] {
   const unreached = unreachedLeader(status);
   if (unreached !== null) {
     const about = { ...values, leader: unreached.leader, nodes: unreached.followers.join(", ") };
-    return [translate("unreached.leader", about), translate("unreached.advice", about)];
+    const lines = [translate("unreached.leader", about), translate("unreached.advice", about)];
+    if (state !== "noQuorum") return lines;
+    const silent = status.nodes.filter(({ problem }) => problem === "down").map(({ id }) => id);
+    return [...lines, translate("unreached.noQuorum", { nodes: silent.join(", ") })];
   }
   if (missingQuorum === undefined) return [translate(`state.${state}`, values)];
+  if (unreachedFollowers(status).length > 0 && hasWorkingQuorum(status)) return [translate("state.degraded", values)];
   const lacks = LACKS.filter((lack) => missingQuorum[lack].length > 0);
   const lines = lacks.map((lack) => translate(`missing.${lack}`, { nodes: missingQuorum[lack].join(", ") }));
   if (missingQuorum.stalled.length > 0)
@@ -49,10 +59,13 @@ function joinersAlone({ state, nodes }: ClusterStatus): string[] {
 const hearsOtherKey = ({ detail }: MemberStatus): boolean =>
   detail?.waitingFor?.type === "admission" && detail.waitingFor.keyMismatch !== undefined;
 
-/** Names the members that are out or cut off, and the former members that still run. */
+/** Names the members that are unreached, out or cut off, and the former members that still run. */
 export function memberLines(status: ClusterStatus, language: Language): string[] {
   const translate = statusTranslator(language);
   const lines: string[] = [];
+  const unreached = unreachedFollowers(status);
+  if (unreached.length > 0)
+    lines.push(translate("unreached.followers", { count: unreached.length, nodes: unreached.join(", ") }));
   const out = votersOutAtLastQuorum(status);
   if (out.length > 0) lines.push(translate("lastQuorum", { count: out.length, nodes: out.join(", ") }));
   for (const { id, mayHaveOtherKey } of cutOffMembers(status))

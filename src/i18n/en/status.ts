@@ -48,6 +48,10 @@ export const STATUS_EN = {
     "The leader of the cluster {cluster} does not answer through this NATS server. {leader} leads term {term}, according to {nodes}.",
   "unreached.advice":
     "Unless {leader} has only just failed, check the routes between the NATS servers, and that all have the same configuration. To compare, ask through each server alone with --nats.",
+  "unreached.noQuorum":
+    "If the nodes that do not answer ({nodes}) are really down, there is no quorum, and writes have stopped.",
+  "unreached.followers":
+    "The leader hears from {nodes}, but no answer comes through this NATS server. Unless {count|that node has|those nodes have} only just started, check the routes between the NATS servers, and that all have the same configuration.",
 
   lastQuorum:
     "One more failure would stop the writes, because {nodes} {count|is|are} out. Bring {count|it|them} back before you stop or replace another node.",
@@ -70,7 +74,7 @@ export const STATUS_EN = {
   "clusters.none": "In no cluster yet:",
 
   "stranger.cluster":
-    "Left over from another cluster of this name ({otherId}), which has no quorum: {nodes}. Stop each such process, and keep it from starting again. Members with the same ids must keep running.",
+    "Left over from another cluster of this name ({otherId}), which has no quorum: {nodes}. Stop each such process, keep it from starting again, and keep its data folder. Members with the same ids must keep running. But first make sure that the cluster below is not the stray, beside a real one whose other voters are down.",
   "stranger.former":
     "Running on the data folder of a removed or replaced member: {nodes}. Stop each such process, and keep it from starting again. Members with the same ids must keep running.",
 

@@ -40,6 +40,9 @@ export const STATUS_ZH = {
     "通过这台 NATS 服务器得不到集群 {cluster} 的领导者的应答。据 {nodes} 报告，{leader} 是任期 {term} 的领导者。",
   "unreached.advice":
     "除非 {leader} 刚刚发生故障，否则请检查 NATS 服务器之间的路由，以及各服务器的配置是否一致。可以用 --nats 逐台查询，对比结果。",
+  "unreached.noQuorum": "如果没有应答的节点（{nodes}）确实已经宕机，集群就没有多数派，写入已经停止。",
+  "unreached.followers":
+    "领导者能收到 {nodes} 的消息，但通过这台 NATS 服务器得不到应答。除非节点刚刚启动，否则请检查 NATS 服务器之间的路由，以及各服务器的配置是否一致。",
 
   lastQuorum: "{nodes} 目前不可用，再有一个节点故障，写入就会停止。在停止或替换其他节点之前，请先恢复 {nodes}。",
   "cutOff.nats":
@@ -61,7 +64,7 @@ export const STATUS_ZH = {
   "clusters.none": "尚未加入任何集群：",
 
   "stranger.cluster":
-    "以下节点是另一个同名集群（{otherId}）遗留的，该集群已没有多数派：{nodes}。请停止这些进程，并防止它们再次启动。id 相同的成员应继续运行。",
+    "以下节点是另一个同名集群（{otherId}）遗留的，该集群已没有多数派：{nodes}。请停止这些进程，防止它们再次启动，并保留其数据目录。id 相同的成员应继续运行。但请先排除另一种情况：下面的集群才是误入的，而真正的集群只是其他投票成员宕机了。",
   "stranger.former":
     "以下节点运行在已被移除或替换的成员的数据目录上：{nodes}。请停止这些进程，并防止它们再次启动。id 相同的成员应继续运行。",
 

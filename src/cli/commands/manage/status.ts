@@ -9,7 +9,7 @@ import { statusTranslator } from "../../../i18n/status-messages.ts";
 import { isGraftError } from "../../../lib/errors.ts";
 import { openOperatorChannel } from "../../../lib/operations/operator/channel.ts";
 import type { ClusterStatus } from "../../../lib/operations/operator/cluster-status.ts";
-import { cutOffMembers } from "../../../lib/operations/operator/findings.ts";
+import { cutOffMembers, unreachedFollowers } from "../../../lib/operations/operator/findings.ts";
 import { requestStatusWithJobs } from "../../../lib/operations/operator/status.ts";
 import { abortable, unlessAborted } from "../../../lib/platform/signals.ts";
 import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
@@ -162,6 +162,7 @@ async function nextRound(run: CommandRun, source: StatusSource): Promise<Round> 
       roles,
       status.otherClusters,
       cutOffMembers(status),
+      unreachedFollowers(status),
       nodes.map(isShortOfMemory),
       nodes.map(({ detail }) => detail?.waitingFor),
       nodes.map(({ detail }) => detail?.namespaces?.refusedSubject),

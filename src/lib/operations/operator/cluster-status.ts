@@ -41,6 +41,8 @@ export interface MemberStatus {
   readonly version: string | null;
   /** The node's own answer. Null if the node is down, runs version 0.1, or may not receive the operator's requests. */
   readonly detail: NodeStatus | null;
+  /** Present if the node did not answer, although the leader has heard from it meanwhile. */
+  readonly isHeardByLeader?: true;
 }
 
 export interface ClusterStatus {
@@ -67,6 +69,8 @@ export interface Answers {
   readonly versions: ReadonlyMap<NodeId, string>;
   /** The leader's list of members, if it was requested and received. */
   readonly members: MembersReport | null;
+  /** How long the nodes had been given to answer when that list was requested. */
+  readonly waitedMs?: number;
   /** False if the server said that nobody subscribes to the operator's requests. */
   readonly hasSubscribers: boolean;
 }
@@ -94,7 +98,7 @@ export function judgeCluster(name: string, answers: Answers): ClusterStatus {
   const isMember = (id: NodeId): boolean => [...memberIds(newest), ...idsOf(listed)].includes(id);
   const others = [...ids]
     .filter((id) => !idsOf(isMember(id) ? own : statuses).includes(id))
-    .map((id) => listedNode(id, versionOf(id), members));
+    .map((id) => listedNode(id, versionOf(id), members, answers.waitedMs ?? 0));
   const nodes = [...answered, ...others].sort(
     (a, b) => a.id.localeCompare(b.id, "en", { numeric: true }) || Number(isNonMember(a)) - Number(isNonMember(b)),
   );
@@ -186,10 +190,13 @@ function answeredNode(detail: NodeStatus, newest: NodeReport | null): MemberStat
  * Describes a node that did not answer `status`. It runs if it answered as a service, or if it
  * sent the list of members.
  */
-function listedNode(id: NodeId, version: string | null, members: MembersReport | null): MemberStatus {
+function listedNode(id: NodeId, version: string | null, members: MembersReport | null, waitedMs: number): MemberStatus {
   const member = members?.members.find((each) => each.id === id);
   const unknown = { id, role: null, term: null, appliedIndex: null, lag: null, version, detail: null };
-  if (version === null && member?.role !== "leader") return { ...unknown, problem: "down" };
+  if (version === null && member?.role !== "leader") {
+    const isHeard = member !== undefined && member.behind !== null && member.silentMs < waitedMs;
+    return { ...unknown, problem: "down", ...(isHeard && { isHeardByLeader: true }) };
+  }
   if (members === null) return { ...unknown, problem: "noLeader" };
   if (member === undefined) return { ...unknown, problem: "notMember" };
   const { role, appliedIndex = null, behind: lag } = member;

@@ -2,6 +2,7 @@
 
 import { sidesWithoutMajority } from "../../raft/core/quorum.ts";
 import { type Member, type NodeId, sameMember } from "../../raft/core/types.ts";
+import type { NodeReport } from "../../raft/driver/report.ts";
 import { answersIn, type ClusterStatus, isNonMember, type MemberStatus } from "./cluster-status.ts";
 import { cannotStore } from "./missing-quorum.ts";
 import { clustersIn } from "./strangers.ts";
@@ -30,8 +31,27 @@ export function unreachedLeader(status: ClusterStatus): UnreachedLeader | null {
   return leader === undefined || hasAnswered ? null : { leader, followers: followers.map(({ id }) => id) };
 }
 
-export function cutOffMembers({ nodes }: ClusterStatus): CutOffMember[] {
-  const led = nodes.filter(hasLeader);
+/**
+ * Returns the members that have answered with a leader, if that leader is confirmed. The list of members comes later
+ * than the nodes' own answers. After an election between the two, those answers say nothing about the new term.
+ */
+const ledMembers = ({ leader, term, nodes }: ClusterStatus): MemberStatus[] =>
+  leader === null ? [] : nodes.filter((node) => node.detail !== null && node.term === term && hasLeader(node));
+
+/** Returns the members that work, although this NATS server brings no answer from them. */
+export const unreachedFollowers = ({ nodes }: ClusterStatus): NodeId[] =>
+  nodes.filter(({ isHeardByLeader }) => isHeardByLeader).map(({ id }) => id);
+
+/** Whether a quorum of the voters works, including those that only the leader hears. */
+export function hasWorkingQuorum(status: ClusterStatus): boolean {
+  const newest = newestReport(status);
+  if (newest === undefined || ledMembers(status).length === 0) return false;
+  return sidesWithoutMajority(newest, (voter) => works(status, voter)).length === 0;
+}
+
+export function cutOffMembers(status: ClusterStatus): CutOffMember[] {
+  const { nodes } = status;
+  const led = ledMembers(status);
   if (led.length === 0) return [];
   const haveOthersDropped = led.some(({ detail }) => (detail?.report?.traffic.unauthenticated ?? 0) > 0);
   return nodes.flatMap(({ id, problem, detail }) => {
@@ -44,19 +64,21 @@ export function cutOffMembers({ nodes }: ClusterStatus): CutOffMember[] {
 
 /** Returns the voters that are out, if the other voters are a quorum that cannot lose one more. */
 export function votersOutAtLastQuorum(status: ClusterStatus): NodeId[] {
-  const newest = clustersIn(answersIn(status))[0]?.newest;
-  if (newest === undefined) return [];
-  const works = (voter: Member): boolean => status.nodes.some((node) => worksAs(node, voter));
-  if (sidesWithoutMajority(newest, works).length > 0) return [];
+  const newest = newestReport(status);
+  if (newest === undefined || !hasWorkingQuorum(status)) return [];
   const short = [...newest.voters, ...newest.outgoing].flatMap((next) =>
-    sidesWithoutMajority(newest, (voter) => works(voter) && !sameMember(voter, next)).flat(),
+    sidesWithoutMajority(newest, (voter) => works(status, voter) && !sameMember(voter, next)).flat(),
   );
-  return [...new Set(short.filter((voter) => !works(voter)).map(({ id }) => id))];
+  return [...new Set(short.filter((voter) => !works(status, voter)).map(({ id }) => id))];
 }
+
+const newestReport = (status: ClusterStatus): NodeReport | undefined => clustersIn(answersIn(status))[0]?.newest;
+
+const works = ({ nodes }: ClusterStatus, voter: Member): boolean => nodes.some((node) => worksAs(node, voter));
 
 /** A node that sends no status, as version 0.1 does, is known only by its id. */
 function worksAs(node: MemberStatus, voter: Member): boolean {
   const { id, detail } = node;
-  if (id !== voter.id || !hasLeader(node)) return false;
+  if (id !== voter.id || !(hasLeader(node) || node.isHeardByLeader)) return false;
   return detail === null || (detail.report !== null && sameMember(detail.report, voter) && !cannotStore(detail));
 }

@@ -90,7 +90,9 @@ class StatusRound implements Answers {
   readonly statuses: NodeStatus[] = [];
   readonly versions = new Map<NodeId, string>();
   members: MembersReport | null = null;
+  waitedMs = 0;
   hasSubscribers = true;
+  readonly #startedMs = hostNowMs();
   readonly #channel: OperatorChannel;
   readonly #ends: (() => void)[] = [];
   /** The older requests that a node may still answer. */
@@ -120,6 +122,7 @@ class StatusRound implements Answers {
 
   askOlderNodes(): void {
     const { cluster } = this.#channel;
+    this.waitedMs = hostNowMs() - this.#startedMs;
     this.#askOlder(`$SRV.PING.graft-${cluster}`, (bytes) => {
       const { id, version } = objectIn(bytes) ?? {};
       if (isName(id) && typeof version === "string" && this.versions.size < ANSWERS_MAX) this.versions.set(id, version);

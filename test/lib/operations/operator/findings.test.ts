@@ -100,3 +100,58 @@ describe("the warning that one more failure would stop the writes", () => {
     expect(textOf(statuses)).not.toContain("One more failure");
   });
 });
+
+const listOf = (term, leader, silences) => ({
+  waitedMs: 1000,
+  members: {
+    cluster: "graft",
+    term,
+    members: Object.entries(silences).map(([id, silentMs]) => ({
+      id,
+      role: id === leader ? "leader" : "follower",
+      silentMs,
+      behind: 0,
+    })),
+  },
+});
+const textWith = (statuses, list) => statusLines(judged(statuses, list), "en").join("\n");
+
+describe("a follower that does not answer", () => {
+  test("is not called out if the leader has heard from it meanwhile, and the text names the routes", () => {
+    const text = textWith([n1, n2], listOf(2, "n1", { n1: 0, n2: 50, n3: 999 }));
+    expect(text).toMatch(/^The leader hears from n3, but no answer .* routes/m);
+    expect(text).not.toContain("One more failure");
+  });
+
+  test("is called out if the leader last heard from it before the command began", () => {
+    const text = textWith([n1, n2], listOf(2, "n1", { n1: 0, n2: 50, n3: 1000 }));
+    expect(text).toContain("because n3 is out");
+    expect(text).not.toContain("routes");
+  });
+
+  test("counts for the quorum in the text if the leader hears from it, and the state stays", () => {
+    const list = listOf(2, "n1", { n1: 0, n2: 9000, n3: 50 });
+    expect(textWith([n1], list)).toMatch(
+      /^The cluster graft has a leader and a majority.*\n.*n3.*\n.*because n2 is out/,
+    );
+    expect(judged([n1], list).state).toBe("noQuorum");
+  });
+});
+
+test("a leader that does not answer is not called out while its followers are in touch with it", () => {
+  expect(textOf([n2, n3])).not.toContain("One more failure");
+});
+
+test("if only one follower answers, the text names the silent nodes and says what their failure would mean", () => {
+  expect(textOf([n2])).toContain("If the nodes that do not answer (n1, n3) are really down, there is no quorum");
+});
+
+test.each([
+  ["the leader has just stepped down", () => textOf([leaderless("n1"), n2, n3])],
+  [
+    "a leader is elected while the command waits",
+    () => textWith([leaderless("n2"), leaderless("n3")], listOf(3, "n3", { n1: 0, n2: 0, n3: 0 })),
+  ],
+])("no member is called cut off or out if %s", (_, text) => {
+  expect(text()).not.toMatch(/is not in touch with the leader|One more failure/);
+});
