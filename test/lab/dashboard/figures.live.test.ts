@@ -247,6 +247,33 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
     await texts("[data-chart=commits] figcaption span").toEqual(["no data"]);
   });
 
+  const fiveLogs = () =>
+    trace([1, 2, 3, 4, 5].map((at) => ({ atMs: 90_000, node: `n${at}`, view: view({ last: 45 + (at % 3) }) })));
+
+  test("the cells after the end of a log are grey and not dimmed", async () => {
+    await open(fiveLogs());
+    const look = (cell) => `${getComputedStyle(cell).backgroundColor} ${getComputedStyle(cell).opacity}`;
+    await each("#logs .entry.empty", look).toContainEqual(expect.stringMatching(/^rgb\(.*\) 1$/));
+  });
+
+  test.each([
+    [720, 450],
+    [683, 384],
+  ])(
+    "in a window of %i x %i, the tabs show their whole content, and the ring keeps its size",
+    async (width, height) => {
+      await open(fiveLogs(), leadership(1, { outageFromMs: 0, fromMs: 50_000 }));
+      await page.setViewportSize({ width, height });
+      await each("#logs tbody tr", () => true).toHaveLength(5);
+      const ringPx = (await page.locator("#ring").boundingBox()).height;
+      for (const name of ["Logs", "Store", "Events", "Charts"]) {
+        await tab(name);
+        await each("[role=tabpanel]:not([hidden])", (panel) => panel.scrollHeight - panel.clientHeight).toEqual([0]);
+        await each("#ring", (ring) => ring.getBoundingClientRect().height).toEqual([ringPx]);
+      }
+    },
+  );
+
   test("a gap is labelled on the timeline and in the header, and has no band, outage, time without writes or logs", async () => {
     const evidence = { campaign: "electionTimeout", askedMs: 12, silenceMs: null, stops: [], missedBy: [] };
     const why = { previous: "n1", cause: "unknown", final: true, evidence };

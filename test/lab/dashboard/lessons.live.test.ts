@@ -280,6 +280,15 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       if (place === "beside") await expect.poll(() => page.evaluate(fitsScreen)).toBe(true);
     });
 
+    test("in a window of 683 x 384, the page does not scroll, and the button Messages is clear of the top node", async () => {
+      const device = { viewport: { width: 683, height: 384 }, ...STILL, locale: "en-US" };
+      const page = await open(LESSONS_FILE, "#figure-8/7", device);
+      const parts = ["#ring .node[data-node=n1]", "#inspect"];
+      const [node, button] = await Promise.all(parts.map((part) => page.locator(part).boundingBox()));
+      expect(button.x - (node.x + node.width)).toBeGreaterThanOrEqual(8);
+      expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(384);
+    });
+
     test("on a projector the list of messages covers neither the ring nor the caption", async () => {
       const page = await open(LESSONS_FILE, "#figure-8/11", { ...PROJECTOR, ...STILL, locale: "en-US" });
       const ring = await page.locator("#ring").boundingBox();
