@@ -105,8 +105,9 @@ export class Feed {
     }
   }
 
-  measure(measurements: Measurements): void {
-    this.#sampleBuilder.measure(measurements);
+  /** `awakeMs` is the time since the measuring node has last slept together with the dashboard, if it ever has. */
+  measure(measurements: Measurements, awakeMs = Number.POSITIVE_INFINITY): void {
+    this.#sampleBuilder.measure(measurements, awakeMs);
   }
 
   /** Notes that the cluster is observed now. A gap begins here unless the next call follows within `forMs`. */

@@ -128,6 +128,13 @@ export class LabObserver {
     this.#request(this.#periods % STORE_PERIODS === 1 ? source : null);
   }
 
+  /** The nodes run in this process, so they have slept in each of its gaps. */
+  #awakeMs(): number {
+    const nowMs = this.#environment.nowMs();
+    const gap = this.#feed.gapsUpTo(nowMs).at(-1);
+    return gap === undefined ? Number.POSITIVE_INFINITY : nowMs - (gap.untilMs ?? nowMs);
+  }
+
   #collectOnce(): void {
     if (this.#stopTicking !== null) return;
     this.#request(null);
@@ -162,7 +169,7 @@ export class LabObserver {
       .catch(() => null);
     if (trace === null) return;
     this.#feed.record(trace.records, trace.entries);
-    this.#feed.measure(trace.measurements);
+    this.#feed.measure(trace.measurements, this.#awakeMs());
     if (trace.store !== null) this.#feed.set({ type: "store", node, prefix, store: trace.store });
   }
 }

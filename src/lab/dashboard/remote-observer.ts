@@ -35,6 +35,8 @@ const MEMBERS_PERIODS = 10;
 const REPLY_MS = 2000;
 /** If two ticks are this far apart, the process was suspended or blocked, and has sent no requests meanwhile. */
 const LATE_TICK_MS = 500;
+/** NATS is pinged once no trace has arrived for this long, so that its answer comes before a gap would begin. */
+const PING_AFTER_MS = 300;
 const EMPTY = new Uint8Array();
 
 type Pages = Pick<Dashboard, "trace" | "broadcast">;
@@ -122,7 +124,27 @@ export class RemoteObserver {
       this.#nodes.addTrace(reply, atMs);
     });
     if (this.#periods % MEMBERS_PERIODS === 2) this.#askLeader();
+    if (this.#unansweredMs(nowMs) >= PING_AFTER_MS) this.#ping();
     this.#periods += 1;
+  }
+
+  #unansweredMs(nowMs: number): number {
+    return nowMs - Math.max(this.#tracedAtMs, this.#askingSinceMs);
+  }
+
+  /**
+   * Frozen nodes are as silent as a dead connection. If NATS answers a ping, it has read the requests before the ping,
+   * so the silence is that of the nodes, unless it has refused those requests.
+   */
+  #ping(): void {
+    const { nowMs } = this.#environment;
+    const untilMs = nowMs() + REPLY_MS;
+    const onAnswer = (): void => {
+      const isRefused = this.#refusedAtMs.has("trace") && this.#refusedAtMs.has("members");
+      if (!isRefused && nowMs() < untilMs) this.feed.observed(nowMs());
+    };
+    // A ping fails if the connection is lost, and then a gap begins.
+    this.#channel.link.flush().then(onAnswer, () => {});
   }
 
   /** Requests the list of members, and the cause of an election that the dashboard has not seen. */
@@ -179,7 +201,7 @@ export class RemoteObserver {
 
   #describe(nowMs: number, isUp: boolean): void {
     const isRefused = this.#refusedAtMs.has("trace");
-    const isUnanswered = nowMs - Math.max(this.#tracedAtMs, this.#askingSinceMs) > REPLY_MS;
+    const isUnanswered = this.#unansweredMs(nowMs) > REPLY_MS;
     const blindSpots: (BlindSpot | false)[] = [
       !isUp && "disconnected",
       isRefused ? "permission" : isUnanswered && "unanswered",

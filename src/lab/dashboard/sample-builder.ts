@@ -1,7 +1,7 @@
 /**
  * Turns the nodes' views and measurements into one sample a second, for the charts.
  *
- * Invariant: a sample uses nothing from before the latest `restart`, so it never sums up a time that was not observed.
+ * Invariant: a rate uses no view from before the latest `restart`, so it never sums up a time that was not observed.
  */
 import {
   addDuration,
@@ -13,6 +13,8 @@ import type { NodeAt } from "./history.ts";
 import type { MeanAndMax, Sample } from "./protocol.ts";
 
 const SAMPLE_MS = 1000;
+/** After a short break, such as a reload, the next sample takes over the durations. Later it would misplace them. */
+const CARRIED_OVER_MS = 3 * SAMPLE_MS;
 /** No cluster commits this fast. An index that grows faster has skipped ahead in a restore. */
 const COMMITS_PER_SECOND_MAX = 1_000_000;
 
@@ -28,19 +30,22 @@ interface Start {
 
 export class SampleBuilder {
   #sinceMs = 0;
+  #sampledAtMs = 0;
   #start: Start | null = null;
   #measurements = noMeasurements();
 
-  /** Forgets the current sample, and ignores the views from before `nowMs`. */
+  /** Forgets the start of the current sample, and ignores the views from before `nowMs`. */
   restart(nowMs: number): void {
     this.#sinceMs = nowMs;
     this.#start = null;
+    if (nowMs - this.#sampledAtMs > CARRIED_OVER_MS) this.#measurements = noMeasurements();
   }
 
-  measure(measurements: Measurements): void {
+  /** Adds a node's durations, except for those that are longer than the node has been awake. */
+  measure(measurements: Measurements, awakeMs: number): void {
     for (const name of ["commit", "sync", "heartbeatGap"] as const) {
       const { sumMs, count, maxMs } = measurements[name];
-      addDuration(this.#measurements[name], sumMs, count, maxMs);
+      if (maxMs <= awakeMs) addDuration(this.#measurements[name], sumMs, count, maxMs);
     }
   }
 
@@ -62,22 +67,22 @@ export class SampleBuilder {
     const leader = views.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term)[0];
     const hasCommitted = start !== null && commit > start.commit;
     const isCommitKnown = leader !== undefined || hasCommitted || start?.isCommitKnown === true;
-    const measured = this.#measurements;
-    this.#measurements = noMeasurements();
     if (views.length > 0 || start !== null)
       this.#start = { atMs: nowMs, commit, last: leader?.last ?? 0, isCommitKnown };
     if (start === null || (hasCommitted && !start.isCommitKnown)) return null;
     const commitsPerSecond = Math.round(((commit - start.commit) * 1000) / (nowMs - start.atMs));
     if (commitsPerSecond > COMMITS_PER_SECOND_MAX) return null;
-    const observedMs = nowMs - this.#sinceMs;
+    const measured = this.#measurements;
+    this.#measurements = noMeasurements();
+    this.#sampledAtMs = nowMs;
     return {
       type: "sample",
       fromMs: start.atMs,
       atMs: nowMs,
       commitsPerSecond,
-      commit: meanAndMax(measured.commit, observedMs),
-      sync: meanAndMax(measured.sync, observedMs),
-      heartbeatGap: meanAndMax(measured.heartbeatGap, observedMs),
+      commit: meanAndMax(measured.commit),
+      sync: meanAndMax(measured.sync),
+      heartbeatGap: meanAndMax(measured.heartbeatGap),
       isStalled: start.last > start.commit && !hasCommitted,
     };
   }
@@ -85,6 +90,5 @@ export class SampleBuilder {
 
 const rounded = (ms: number): number => Math.round(ms * 100) / 100;
 
-/** A duration that is longer than `observedMs` spans a gap, such as a time in which the nodes were suspended too. */
-const meanAndMax = ({ count, sumMs, maxMs }: Durations, observedMs: number): MeanAndMax =>
-  count === 0 || maxMs > observedMs ? null : [rounded(sumMs / count), rounded(maxMs)];
+const meanAndMax = ({ count, sumMs, maxMs }: Durations): MeanAndMax =>
+  count === 0 ? null : [rounded(sumMs / count), rounded(maxMs)];

@@ -9,7 +9,9 @@ import { Model } from "../../../src/lab/dashboard/page/model.ts";
 import { bandsOf, outagesOf } from "../../../src/lab/dashboard/page/timeline-ranges.ts";
 import { KEPT } from "../../../src/lab/dashboard/protocol.ts";
 import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
+import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { COMMITS_PER_SECOND, scriptedCluster } from "./scripted-cluster.ts";
+import { view } from "./scripted-page.ts";
 
 type Scripted = ReturnType<typeof scriptedCluster>;
 
@@ -130,20 +132,112 @@ test("an outage is hatched while NATS reports that all nodes are gone, up to the
   ]);
 });
 
-test("the timeline of `graft cluster` has a gap for a sleep, but none for a time without pages", () => {
-  let nowMs = 60_000;
-  let tick = (): void => {};
-  const every = (_: number, callback: () => void) => {
-    tick = callback;
-    return () => {};
-  };
-  const feed = new Feed(() => {});
-  const observer = new LabObserver(feed, { nowMs: () => nowMs, timers: { every, after: every } });
-  observer.setWatched(true);
-  nowMs = 80_000;
-  tick();
-  observer.setWatched(false);
-  expect(feed.gapsUpTo(200_000)).toEqual([{ fromMs: 60_000, untilMs: 80_000 }]);
+describe("if no node answers for 5 s", () => {
+  async function silentWith(fields: Partial<Scripted["state"]>): Promise<Model> {
+    const cluster = scriptedCluster();
+    cluster.run(5000);
+    Object.assign(cluster.state, fields);
+    await cluster.runWithPings(5000);
+    return cluster.model;
+  }
+
+  test("while NATS answers pings, the nodes are down and the outage is hatched", async () => {
+    const model = await silentWith({ isFrozen: true });
+    expect(model.history.nodesAt(model.liveMs).map(({ isDown }) => isDown)).toEqual([true, true, true]);
+    expect(outagesOf(model)).toEqual([[5000, 10_000]]);
+  });
+
+  test.each([
+    ["NATS answers no ping either", { connection: "silent" }],
+    ["NATS refuses the requests", { isRefused: true }],
+  ] as const)("and %s, that time is a gap", async (_, fields) => {
+    const model = await silentWith(fields);
+    expect(model.gaps.at(-1)).toEqual({ fromMs: 5000, untilMs: null });
+    expect(outagesOf(model)).toEqual([]);
+  });
+});
+
+describe("a write that took 4 s", () => {
+  const SLOW_WRITE = { ...noMeasurements(), commit: { count: 1, sumMs: 4000, maxMs: 4000 } };
+
+  /** The page is closed at 5.5 s, in the middle of a sample. */
+  function peaksOf(endsAtMs: number, closedMs: number) {
+    const cluster = scriptedCluster();
+    while (cluster.state.nowMs < 10_000 + closedMs) {
+      if (cluster.state.nowMs === 5500) {
+        cluster.closePage();
+        cluster.run(closedMs);
+        cluster.openPage();
+      }
+      if (cluster.state.nowMs === endsAtMs) cluster.state.measurements = SLOW_WRITE;
+      cluster.run(100);
+    }
+    return cluster.model.samples.flatMap(({ commit }) => commit?.[1] ?? []);
+  }
+
+  test.each([5300, 5700, 7000])("and ended at %i ms is charted although the page was reloaded at 5500 ms", (atMs) => {
+    expect(peaksOf(atMs, 200)).toEqual([4000]);
+  });
+
+  test("and ended just before a long gap is not charted after the gap", () => {
+    expect(peaksOf(5300, 20_000)).toEqual([]);
+  });
+});
+
+describe("`graft cluster`", () => {
+  /** Its page opens at 60 s. */
+  function lab() {
+    let nowMs = 60_000;
+    let tick = (): void => {};
+    let measurements = noMeasurements();
+    const every = (_: number, callback: () => void) => {
+      tick = callback;
+      return () => {};
+    };
+    const model = new Model();
+    const feed = new Feed((message) => model.apply(message));
+    const observer = new LabObserver(feed, { nowMs: () => nowMs, timers: { every, after: every } });
+    const records = () => [{ atMs: nowMs, node: "n1", view: view({ role: "leader" }) }];
+    const trace = async () => ({ records: records(), entries: [], measurements, store: null });
+    const node = () => ({ running: true, trace, stopTrace: () => {} });
+    observer.start({ nodeIds: ["n1"], node } as never, DEFAULT_TIMING);
+    observer.setWatched(true);
+    /** Lets a timer fire after `afterMs`. The node then reports a heartbeat gap of `gapMs`, if that is not 0. */
+    async function step(afterMs: number, gapMs = 0): Promise<void> {
+      await observer.collect();
+      nowMs += afterMs;
+      measurements = { ...noMeasurements(), heartbeatGap: { count: Math.sign(gapMs), sumMs: gapMs, maxMs: gapMs } };
+      tick();
+      await observer.collect();
+      measurements = noMeasurements();
+    }
+    async function peaks(): Promise<number[]> {
+      for (let count = 0; count < 6; count += 1) await step(500);
+      return model.samples.flatMap(({ heartbeatGap }) => heartbeatGap?.[1] ?? []);
+    }
+    return { feed, observer, step, peaks };
+  }
+
+  test("has a gap in its timeline for a sleep, but none for a time without pages", async () => {
+    const { feed, observer, step } = lab();
+    await step(20_000);
+    observer.setWatched(false);
+    expect(feed.gapsUpTo(200_000)).toEqual([{ fromMs: 60_000, untilMs: 80_000 }]);
+  });
+
+  test("leaves out a heartbeat gap that spans the sleep of the whole process, and charts a later one", async () => {
+    const { step, peaks } = lab();
+    await step(15_000);
+    await step(500, 15_400);
+    await step(500, 900);
+    expect(await peaks()).toEqual([900]);
+  });
+
+  test("charts a heartbeat gap that began before the page was opened", async () => {
+    const { step, peaks } = lab();
+    await step(500, 4000);
+    expect(await peaks()).toEqual([4000]);
+  });
 });
 
 describe("the first samples after a gap", () => {
@@ -174,14 +268,6 @@ describe("the first samples after a gap", () => {
     tick(21_000, "n1", { role: "leader", commit: 900 });
     tick(22_000, "n1", { role: "leader", commit: 916 });
     expect(ratesOf(model)).toEqual(new Set([16]));
-  });
-
-  test("leave out a heartbeat gap that spans the sleep of the whole process", () => {
-    const { model, feed, tick } = sampled();
-    tick(20_000, "n1", { role: "leader" });
-    feed.measure({ ...noMeasurements(), heartbeatGap: { count: 1, sumMs: 15_000, maxMs: 15_000 } });
-    tick(21_000, "n1", { role: "leader" });
-    expect(model.samples).toMatchObject([{ heartbeatGap: null }]);
   });
 
   test("are not made from the list of members, which has no indexes", () => {

@@ -23,7 +23,18 @@ const HEALTH = {
 const json = (value: object): Buffer => Buffer.from(JSON.stringify(value));
 
 export function scriptedCluster() {
-  const state = { nowMs: 0, leader: "n1", term: 1, running: MEMBERS, connection: "up" as "up" | "down" | "silent" };
+  const state = {
+    nowMs: 0,
+    leader: "n1",
+    term: 1,
+    running: MEMBERS,
+    /** Frozen nodes keep their subscriptions, so NATS does not report that nobody listens. */
+    isFrozen: false,
+    isRefused: false,
+    connection: "up" as "up" | "down" | "silent",
+    /** The next trace reports these. */
+    measurements: noMeasurements(),
+  };
   const wallMs = (): number => 1_800_000_000_000 + state.nowMs;
   const wallClock = vi.spyOn(Date, "now").mockImplementation(wallMs);
   onTestFinished(() => wallClock.mockRestore());
@@ -35,7 +46,8 @@ export function scriptedCluster() {
   let model = new Model();
 
   function traceOf(id: string): Buffer {
-    const { nowMs, leader, term } = state;
+    const { nowMs, leader, term, measurements } = state;
+    state.measurements = noMeasurements();
     const commit = (nowMs * COMMITS_PER_SECOND) / 1000;
     const fields = { role: id === leader ? "leader" : "follower", leader, term, commit, last: commit };
     return json({
@@ -48,7 +60,7 @@ export function scriptedCluster() {
       prefix: "",
       records: [{ atMs: nowMs, node: id, view: view(fields) }],
       entries: [],
-      measurements: noMeasurements(),
+      measurements,
       store: null,
     });
   }
@@ -60,15 +72,20 @@ export function scriptedCluster() {
         return state.connection !== "down";
       },
       newInbox: () => "inbox",
+      flush: () => (state.connection === "up" ? Promise.resolve() : new Promise(() => {})),
       subscribe(_subject: string, onFrame: typeof onEvent) {
         onEvent = onFrame;
       },
     },
     newInbox: () => "inbox",
-    sendTo: () => () => {},
+    sendTo(_subject: string, _inbox: string, _bytes: Uint8Array, { onError }) {
+      if (state.isRefused) onError({ code: "NATS_REFUSED" });
+      return () => {};
+    },
     send(verb: string, _to: null, _bytes: Uint8Array, { onReply, onError }) {
       if (verb !== "trace") onError(new Error("only traces are scripted"));
-      else if (state.connection === "up") {
+      else if (state.isRefused) onError({ code: "NATS_REFUSED" });
+      else if (state.connection === "up" && !state.isFrozen) {
         for (const id of state.running) onReply({ bytes: traceOf(id), isNoResponders: false });
         if (state.running.length === 0) onReply({ bytes: new Uint8Array(), isNoResponders: true });
       }
@@ -97,8 +114,18 @@ export function scriptedCluster() {
   }
   openPage();
 
+  /** Lets time pass while the dashboard's timers fire and it reads its connection. */
+  function run(forMs: number): void {
+    for (const untilMs = state.nowMs + forMs; state.nowMs < untilMs; ) {
+      state.nowMs += FEED_PERIOD_MS;
+      for (const tick of ticks) tick();
+      if (state.connection === "up") readEvents();
+    }
+  }
+
   return {
     state,
+    run,
     readEvents,
     openPage,
     get model() {
@@ -108,12 +135,11 @@ export function scriptedCluster() {
       isPageOpen = false;
       observer.setWatched(false);
     },
-    /** Lets time pass while the dashboard's timers fire and it reads its connection. */
-    run(forMs: number): void {
-      for (const untilMs = state.nowMs + forMs; state.nowMs < untilMs; ) {
-        state.nowMs += FEED_PERIOD_MS;
-        for (const tick of ticks) tick();
-        if (state.connection === "up") readEvents();
+    /** Works like `run`, and also lets the answer to each ping arrive, which is a promise. */
+    async runWithPings(forMs: number): Promise<void> {
+      for (let passedMs = 0; passedMs < forMs; passedMs += FEED_PERIOD_MS) {
+        run(FEED_PERIOD_MS);
+        await Promise.resolve();
       }
     },
     /** Lets time pass while the dashboard's process does nothing. */
