@@ -44,4 +44,6 @@ const saysNothing = (thrown: unknown): thrown is object =>
 
 /** A nested error shows its message, as a cause does. */
 const fieldText = (value: unknown): string =>
-  isObject(value) ? (textPropertyOf(value, "message") ?? "[Object]") : inspect(value);
+  isObject(value)
+    ? (textPropertyOf(value, "message") ?? "[Object]")
+    : inspect(value, { breakLength: Number.POSITIVE_INFINITY });

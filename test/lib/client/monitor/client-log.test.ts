@@ -35,6 +35,7 @@ test.each([
     { status: 401, request: { token: "s3cret" } },
     "{ status: 401, request: [Object] }",
   ],
+  ["an object with a page of text", { body: "line\n".repeat(20) }, `{ body: '${"line\\n".repeat(20)}' }`],
   ["a list of objects", ["disk full", { field: "name" }], "disk full, { field: 'name' }"],
   ["an object that holds an error", { status: 503, error: new Error("down") }, "{ status: 503, error: down }"],
   ["an error whose cause is a list", new Error("bad", { cause: ["full", { path: "y" }] }), "bad: full, { path }"],
