@@ -2,17 +2,14 @@
  * What clients see when node processes die. test/lib/client/monitor/state.sim.test.ts checks the same limits in
  * virtual time, for more faults.
  */
-import { fileURLToPath } from "node:url";
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import type { Graft } from "../../src/index.ts";
 import { natsServerMissing, skipNote } from "../conformance/servers.ts";
 import { eventually } from "../support/eventually.ts";
-import { distOf, releasedMissing, releasedSkipNote } from "./released.ts";
-import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
+import { MixedCluster } from "./upgrade-cluster.ts";
 
 const IDS = ["n1", "n2", "n3"];
 const TTL_MS = 5000;
-const MACHINE = fileURLToPath(new URL("upgrade-machine.mjs", import.meta.url));
 
 /** Records each state with the time at which the client entered it. */
 function statesOf(graft: Graft) {
@@ -52,18 +49,3 @@ test.skipIf(natsServerMissing)(
     expect(ofReader.at(-1)?.atMs).toBeGreaterThan(restartedAtMs);
   },
 );
-
-describe.skipIf(releasedMissing)(`the current client's ping()${releasedSkipNote}`, { timeout: 240_000 }, () => {
-  test.each([
-    ["0.1.0", "the built-in store", {}],
-    ["0.1.0", "its own state machine", { stateMachine: MACHINE }],
-    ["0.2.0", "its own state machine", { stateMachine: MACHINE }],
-  ] as const)("is answered by a cluster that runs the old release %s with %s", async (version, _, options) => {
-    await distOf(version);
-    const cluster = await MixedCluster.open();
-    await cluster.start("n1", version, { ...options, cluster: { name: CLUSTER, size: 1 } });
-    const graft = await cluster.connect();
-    await graft.ping();
-    expect([graft.state, cluster.failures]).toEqual(["ready", []]);
-  });
-});

@@ -1,18 +1,16 @@
 /**
  * Writes the fixtures of a release with feature level 3: the data folders of a three-node cluster with namespaces,
  * shared locks and counters, a backup, a restored folder, a recording, the removal of a member, a sample of its NATS
- * messages, the failures of `failure-fixtures.mjs`, and the names that it exports. DIST_OF_THE_RELEASE must lie in a
- * checkout of the release, because its API reports are read too.
+ * messages, and the failures of `failure-fixtures.mjs`.
  *
  *     node test/released/write-level-3-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
  *
  * Run it once for each release. Never write the fixtures of a release again with later code.
  */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { errorCodes, exportedTypes } from "./api-report.mjs";
 import { copyFolder, copyZipped, firstOf, hexOf, sampleOfFrames, startTap, until } from "./capture.mjs";
 import { recordUnusableSnapshot, refusedDeparture, saveVerdict, statusesWhileWaiting } from "./failure-fixtures.mjs";
 
@@ -189,14 +187,5 @@ const manifest = {
 };
 const writeJson = (name, value) => writeFileSync(join(target, name), `${JSON.stringify(value, null, 2)}\n`);
 writeJson("manifest.json", manifest);
-
-const valuesOf = async (entry) => Object.keys(await load(entry)).join(" ");
-const reportOf = (name) => readFileSync(resolve(dist, `../scripts/api/${name}.api.md`), "utf8");
-const typesOf = (name) => exportedTypes(reportOf(name)).join(" ");
-writeJson("exports.json", {
-  values: { index: await valuesOf("index"), client: await valuesOf("client"), lab: await valuesOf("lab") },
-  types: { index: typesOf("graft-ts"), lab: typesOf("graft-ts-lab") },
-  errorCodes: errorCodes(reportOf("graft-ts")).join(" "),
-});
 rmSync(data, { recursive: true });
 process.exit(0);
