@@ -42,13 +42,14 @@ export interface Configuration {
   readonly featureLevel?: number;
 }
 
-/**
- * The highest feature level that this code understands.
- *
- * Level 1 is the behaviour of version 0.1. Level 2 adds random client ids and changes of the lease duration. Level
- * 3 adds the memory alarm.
- */
+/** The highest feature level that this code understands. `extensions/feature-level.ts` lists the levels. */
 export const FEATURE_LEVEL_MAX = 3;
+
+/**
+ * The feature level that every supported release understands. A leader raises a cluster to it without asking the
+ * members. It does not follow FEATURE_LEVEL_MAX: a silent member may run the release before this one.
+ */
+export const FEATURE_LEVEL_FLOOR = 3;
 
 /** The feature level from which the lease duration can be changed. */
 export const LEASE_CHANGE_LEVEL = 2;
@@ -57,7 +58,7 @@ export const featureLevelOf = (configuration: Configuration): number => configur
 
 /** The cluster-wide settings that one server asks for. The leader changes a setting when the members agree. */
 export interface Preferences {
-  /** The highest feature level that the server agrees to, from 1 to FEATURE_LEVEL_MAX. */
+  /** The highest feature level that the server agrees to, from FEATURE_LEVEL_FLOOR to FEATURE_LEVEL_MAX. */
   readonly featureLevel: number;
   /** The lease duration that the server would like the cluster to have. */
   readonly leaseMs: number;

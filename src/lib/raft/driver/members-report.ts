@@ -30,7 +30,7 @@ function reportOfLeader(state: ServerState): MemberReport {
 
 function reportOf(state: ServerState, leader: Leader, member: Member, nowMs: number): MemberReport {
   const { id } = member;
-  const { answeredMs = nowMs, answeredRound = 0, matchIndex = 0, status } = leader.progress.get(id) ?? {};
+  const { answeredMs = nowMs, matchIndex = 0, status } = leader.progress.get(id) ?? {};
   const reachedIndex = status?.isReplaying === true ? Math.min(matchIndex, status.appliedIndex) : matchIndex;
   return {
     id,
@@ -38,7 +38,6 @@ function reportOf(state: ServerState, leader: Leader, member: Member, nowMs: num
     silentMs: Math.round(nowMs - answeredMs),
     behind: matchIndex === 0 ? null : lastPosition(state.log).index - reachedIndex,
     replaying: status?.isReplaying === true,
-    ...(status === undefined ? {} : { appliedIndex: status.appliedIndex }),
-    ...(answeredRound === 0 ? {} : { featureLevel: status?.featureLevel ?? 1 }),
+    ...(status === undefined ? {} : { appliedIndex: status.appliedIndex, featureLevel: status.featureLevel }),
   };
 }

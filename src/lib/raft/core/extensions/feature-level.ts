@@ -6,6 +6,9 @@
  * level that it agrees to. When all members, learners included, have reported a higher level, the leader appends a
  * configuration with that level.
  *
+ * Every member counts as agreeing to FEATURE_LEVEL_FLOOR, even if it is absent. A cluster is below that level only from
+ * its formation, or from the start on an old data folder, until its first leader has committed the raise.
+ *
  * Invariant: a node never stores or applies anything from a level that it does not understand, even if an old version
  * is started again after it has reported a higher level. Two more rules keep this. A leader marks its messages with the
  * level (`withFeatureLevel`), and an old node drops such messages. The storage marks a data folder in the same write
@@ -20,15 +23,19 @@
  */
 import { configurationAt } from "../log.ts";
 import type { Body, Message } from "../message.ts";
+import type { Progress } from "../progress.ts";
 import { configurationIn, type Leader, type ServerState } from "../state.ts";
-import { type Configuration, featureLevelOf } from "../types.ts";
+import { type Configuration, FEATURE_LEVEL_FLOOR, featureLevelOf } from "../types.ts";
+
+/** Returns the highest level that the leader may assume a member to understand. */
+export const agreedLevelOf = ({ status }: Progress): number => Math.max(FEATURE_LEVEL_FLOOR, status?.featureLevel ?? 0);
 
 /** Returns the configuration that raises the feature level, or null if the members do not all agree to a higher one. */
 export function raiseFeatureLevel(state: ServerState, leader: Leader): Configuration | null {
   const configuration = configurationIn(state);
   let { featureLevel } = state.preferences;
   if (featureLevel <= featureLevelOf(configuration)) return null;
-  for (const { status } of leader.progress.values()) featureLevel = Math.min(featureLevel, status?.featureLevel ?? 1);
+  for (const progress of leader.progress.values()) featureLevel = Math.min(featureLevel, agreedLevelOf(progress));
   return featureLevel > featureLevelOf(configuration) ? { ...configuration, featureLevel } : null;
 }
 
@@ -57,8 +64,8 @@ export function isFeatureLevelImminent(state: ServerState, level: number, nowMs:
   if (preferences.featureLevel < level) return false;
   if (role.name !== "leader") return true;
   const isWaiting = awaitsFirstResponses(state, role, nowMs);
-  return [...role.progress.values()].every(({ status, answeredRound }) =>
-    answeredRound === 0 ? isWaiting : (status?.featureLevel ?? 1) >= level,
+  return [...role.progress.values()].every(
+    (progress) => agreedLevelOf(progress) >= level || (isWaiting && progress.answeredRound === 0),
   );
 }
 

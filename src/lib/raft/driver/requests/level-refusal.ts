@@ -3,6 +3,7 @@
  * that hold the level back.
  */
 import {
+  agreedLevelOf,
   awaitsFirstResponses,
   enabledFeatureLevel,
   isFeatureLevelImminent,
@@ -19,7 +20,7 @@ export function levelRefusal(state: ServerState, level: number, nowMs: number): 
   // The refusal tells the operator which nodes to upgrade, so a new leader first hears from all of them.
   if (isFeatureLevelImminent(state, level, nowMs) || awaitsFirstResponses(state, role, nowMs))
     return levelUnsettled(null);
-  const behind = [...role.progress.values()].filter(({ status }) => (status?.featureLevel ?? 1) < level);
+  const behind = [...role.progress.values()].filter((progress) => agreedLevelOf(progress) < level);
   const ids = behind.map(({ member }) => member.id);
   if (preferences.featureLevel < level) ids.push(self.id);
   const nodes = ids.sort().join(", ");
