@@ -11,7 +11,7 @@ import { connect } from "../../../src/lib/client/connect.ts";
 import { connectMembers } from "../../../src/lib/client/session/connect.ts";
 import { connectNats } from "../../../src/lib/nats/connection.ts";
 import { connectOperator } from "../../../src/lib/operations/manage/operator.ts";
-import { clusterUnder, EXAMPLE, RELEASED } from "../../lib/operations/operator/cluster-under.ts";
+import { clusterUnder, EXAMPLE } from "../../lib/operations/operator/cluster-under.ts";
 import { GraftProcess } from "../../support/graft-cluster.ts";
 import { testFolder } from "../../support/live-cluster.ts";
 
@@ -62,11 +62,8 @@ describe.skipIf(executable === null)("on a server with permissions", { timeout: 
     });
   });
 
-  test.for([
-    ["a client cannot read the replies about members", EXAMPLE, false],
-    ["the members are still listed under the permissions of version 0.1, through _INBOX", RELEASED, true],
-  ] as const)("who can read the replies to `members list`: %s", async ([, configuration, isReadable]) => {
-    const { as } = await clusterUnder(configuration, executable);
+  test("a client cannot read the replies to `members list`", async () => {
+    const { as } = await clusterUnder(EXAMPLE, executable);
     const { cluster: _, ...login } = as("client");
     const link = await connectNats(login);
     onTestFinished(() => link.close());
@@ -79,6 +76,6 @@ describe.skipIf(executable === null)("on a server with permissions", { timeout: 
     await client.list();
     expect((await client.list()).members).toHaveLength(3);
     await link.flush();
-    expect(seen.some((text) => text.includes('"type":"members"'))).toBe(isReadable);
+    expect(seen.some((text) => text.includes('"type":"members"'))).toBe(false);
   });
 });

@@ -10,8 +10,8 @@
 import { clientClosed, type ErrorCode, GraftError, invalidOption, NO_LEADER_CAUSES } from "../../errors.ts";
 import { natsRefused } from "../../nats/errors.ts";
 import type { LinkFrame, NatsLink } from "../../nats/link.ts";
-import { trySubject } from "../../nats/refusals.ts";
-import { members } from "../../nats/subjects.ts";
+import { awaitRefusals, trySubject } from "../../nats/refusals.ts";
+import { members, operatorInbox } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { namingCluster } from "../../platform/timeouts.ts";
 import { hostNowMs, setTimeout } from "../../platform/timers.ts";
@@ -26,7 +26,6 @@ import {
   REMOVAL_TIMEOUT_MS_MAX,
 } from "../../wire/members-messages.ts";
 import { isName } from "../../wire/names.ts";
-import { MembersInbox } from "./members-inbox.ts";
 
 /** How long one attempt of `list` waits. A frozen leader never answers, and a retry can reach the next leader. */
 const LIST_WAIT_MS = 1000;
@@ -62,14 +61,12 @@ export interface MembersClientOptions {
 export class MembersClient {
   readonly #options: MembersClientOptions;
   readonly #calls = new Set<Call>();
-  readonly #inbox: MembersInbox;
   #isClosed = false;
 
   /** Use `connectMembers` instead. */
   constructor(options: MembersClientOptions) {
     this.#options = options;
     const { link, cluster } = options;
-    this.#inbox = new MembersInbox(link, cluster);
     link.watch({
       onPublicationRefused: (subject, reason) => {
         if (subject === members(cluster))
@@ -117,7 +114,6 @@ export class MembersClient {
   /** Rejects pending and later calls. The owner of the link calls this before closing the link. @internal */
   close(): void {
     this.#isClosed = true;
-    this.#inbox.close();
     for (const call of this.#calls) call.abandon(clientClosed());
   }
 
@@ -131,16 +127,17 @@ export class MembersClient {
     const { link, cluster } = this.#options;
     const timeoutMs = this.#timeoutOf(request);
     const call = new Call(request.type, hostNowMs() + timeoutMs);
-    const newInbox = await this.#inbox.choose(Math.min(LIST_WAIT_MS, timeoutMs / 4));
-    if (this.#isClosed) throw clientClosed();
-    const inbox = newInbox();
-    const answers = link.subscribe(
-      inbox,
-      (frame) => call.handleFrame(frame),
-      (reason) => call.abandon(natsRefused(link.servers, "an inbox", reason)),
-    );
+    let answers: { drain(): void } | undefined;
     this.#calls.add(call);
     try {
+      const newInbox = await this.#chooseInboxes(call);
+      if (this.#isClosed) throw clientClosed();
+      const inbox = newInbox();
+      answers = link.subscribe(
+        inbox,
+        (frame) => call.handleFrame(frame),
+        (reason) => call.abandon(natsRefused(link.servers, "an inbox", reason)),
+      );
       for (;;) {
         const isSent =
           (request.type === "list" || (await this.#mayChange(call))) &&
@@ -161,7 +158,31 @@ export class MembersClient {
       return namingCluster(cluster)(error);
     } finally {
       this.#calls.delete(call);
-      answers.drain();
+      answers?.drain();
+    }
+  }
+
+  /**
+   * Returns a function that creates the inboxes of one call. The replies go to the operator's inbox, because clients of
+   * the namespace `default` can read all of `_INBOX.>`. A connection that has an inbox prefix of its own keeps that
+   * prefix, unless NATS forbids it.
+   * @throws GraftError if the call has failed meanwhile
+   */
+  async #chooseInboxes(call: Call): Promise<() => string> {
+    const { link, cluster } = this.#options;
+    const ofLink = (): string => link.newInbox();
+    const ofOperator = (): string => operatorInbox(cluster, ofLink());
+    if (ofLink().startsWith("_INBOX.")) return ofOperator;
+    let isRefused = false;
+    const onRefused = (): void => {
+      isRefused = true;
+    };
+    const trial = link.subscribe(ofLink(), () => undefined, onRefused);
+    try {
+      await within(Promise.race([call.answered, awaitRefusals(link)]), Math.min(LIST_WAIT_MS, call.leftMs / 4));
+      return isRefused ? ofOperator : ofLink;
+    } finally {
+      trial.drain();
     }
   }
 

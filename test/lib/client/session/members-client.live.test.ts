@@ -9,7 +9,6 @@ import { connectMembers } from "../../../../src/lib/client/session/connect.ts";
 import { MembersClient } from "../../../../src/lib/client/session/members-client.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
-import type { LinkFrame } from "../../../../src/lib/nats/link.ts";
 import { MembersListener } from "../../../../src/lib/node/server/members-listener.ts";
 import type { MembersHost, MembersReport } from "../../../../src/lib/raft/ports/members.ts";
 import { FakeListener } from "../../raft/driver/fake-listener.ts";
@@ -192,20 +191,6 @@ test("a plain NATS request in JSON gets a JSON answer, and a malformed one gets 
   link.publish("graft.zy.members", Buffer.from('{"type":"remove","id":"n1"}'), "graft.zy.from.n1.all");
   expect(await request("")).toMatchObject({ type: "members" });
   expect(asked).toEqual(["remove n3"]);
-});
-
-test("concurrent calls share one test of the inbox", async () => {
-  const { link } = await node("n1");
-  let statusRequests = 0;
-  const onStatus = ({ reply }: LinkFrame): void => {
-    statusRequests += 1;
-    link.publish(reply, Buffer.from("{}"));
-  };
-  link.subscribe("graft.zy.operator.status", onStatus, () => undefined);
-  await link.flush();
-  const admin = await client(30_000);
-  await Promise.all(Array.from({ length: 100 }, () => admin.list()));
-  expect(statusRequests).toBe(1);
 });
 
 test.each(["UNKNOWN_NODE", "TIMED_OUT"] as const)(
