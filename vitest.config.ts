@@ -66,7 +66,8 @@ const ALONE = "test/long/{backup-cost,broker-load,live-scenarios,namespaces,why}
 
 /** The mutant runner sets this variable. Its runs share dist/, so they must not build. */
 const mutantEdits = process.env.GRAFT_MUTANT_EDITS;
-const globalSetup = mutantEdits === undefined ? ["test/support/build-first.ts"] : [];
+const unlessMutant = (setup: string): string[] => (mutantEdits === undefined ? [setup] : []);
+const globalSetup = unlessMutant("test/support/build-first.ts");
 
 /** Loading and compiling the sources takes longer than most files' tests do, so these files share their modules. */
 const sharedProcess = { isolate: false, setupFiles: ["test/support/restore-globals.ts"] };
@@ -94,6 +95,7 @@ const projectsOf = (mode: string): TestProjectInlineConfiguration["test"][] => [
   {
     ...sharedProcess,
     name: "quick-unit",
+    globalSetup: unlessMutant("test/support/generate-first.ts"),
     include: ["test/**/*.test.ts"],
     exclude: [SIMULATION, LIVE, RELEASE],
     testTimeout: mode === "soak" ? 1_200_000 : 120_000,

@@ -6,8 +6,10 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { referencePages } from "./api-reference.mjs";
 import { apiReports, rolledUpDeclarations } from "./declarations.mjs";
+import { updateGeneratedCode } from "./generated-code.mjs";
 import { ROOT } from "./project.mjs";
 
+await updateGeneratedCode();
 const reports = (await apiReports()).map(([name, text]) => [`scripts/api/${name}`, text]);
 
 for (const [name, text] of [...reports, ...referencePages(await rolledUpDeclarations())]) {

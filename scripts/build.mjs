@@ -1,36 +1,23 @@
-// Builds dist/.
-//   node scripts/build.mjs                 the whole package
-//   node scripts/build.mjs --bundles       only the ES modules and workers, which tests and commands need,
-//                                          unless they are up to date
-//   node scripts/build.mjs --proto         generates src/lib/wire/generated from proto/
-//   node scripts/build.mjs --check-proto   fails if the generated code is out of date
+// Generates src/lib/wire/generated from proto/ unless it is up to date, and builds dist/.
+//   node scripts/build.mjs             the whole package
+//   node scripts/build.mjs --bundles   only the ES modules and workers, which tests and commands need, unless they are
+//                                      up to date
+//   node scripts/build.mjs --proto     only the generated code
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { buildStamp } from "./build-stamp.mjs";
 import { bundleViolations } from "./bundle-rules.mjs";
 import { bundleClusterWorkers, bundleCommonJs, bundleModules, bundlePage, PACKAGE_ENTRIES } from "./bundles.mjs";
+import { updateGeneratedCode } from "./generated-code.mjs";
 import { LESSONS_PAGE, lessonsPage } from "./lessons.mjs";
 import { thirdPartyNotices } from "./notices.mjs";
-import { ROOT, readJson, withScratchFolder } from "./project.mjs";
+import { ROOT, readJson } from "./project.mjs";
 import { compactSourceMap } from "./source-maps.mjs";
 
 const DIST = join(ROOT, "dist");
-const GENERATED = join(ROOT, "src/lib/wire/generated");
 const CHUNK = /-[A-Z0-9]{8}\.js(\.map)?$/;
 
 const { version } = readJson(join(ROOT, "package.json"));
-
-/** Only these tasks load the generator. */
-const generateProto = async (folder) => (await import("./proto.mjs")).generateProto(folder);
-
-async function checkProto(folder) {
-  await generateProto(folder);
-  for (const name of readdirSync(folder)) {
-    if (readFileSync(join(folder, name), "utf8") === readFileSync(join(GENERATED, name), "utf8")) continue;
-    process.stderr.write(`src/lib/wire/generated/${name} does not match proto/. Run "npm run proto".\n`);
-    process.exitCode = 1;
-  }
-}
 
 /** A file of the build is [path in dist/, text]. */
 const filesOf = ({ outputFiles }) =>
@@ -97,6 +84,5 @@ async function build({ isWholePackage }) {
 }
 
 const [task] = process.argv.slice(2);
-if (task === "--proto") await generateProto(GENERATED);
-else if (task === "--check-proto") await withScratchFolder(checkProto);
-else await build({ isWholePackage: task !== "--bundles" });
+await updateGeneratedCode();
+if (task !== "--proto") await build({ isWholePackage: task !== "--bundles" });

@@ -11,6 +11,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { build } from "esbuild";
+import { updateGeneratedCode } from "./generated-code.mjs";
 import { ROOT, withScratchFolder } from "./project.mjs";
 import { RELEASES } from "./releases.mjs";
 
@@ -57,8 +58,9 @@ async function load(entry, outfile) {
 async function loadRelease(version, scratch) {
   const folder = join(scratch, version);
   mkdirSync(folder);
-  execFileSync("git", ["archive", "--output", join(folder, "src.tar"), RELEASES[version].commit, "src"], { cwd: ROOT });
-  execFileSync("tar", ["-xf", "src.tar"], { cwd: folder });
+  execFileSync("git", ["archive", "--output", join(folder, "sources.tar"), RELEASES[version].commit], { cwd: ROOT });
+  execFileSync("tar", ["-xf", "sources.tar"], { cwd: folder });
+  execFileSync(process.execPath, ["scripts/build.mjs", "--proto"], { cwd: folder });
   const { graftOver } = await load(join(folder, CLIENT), join(folder, "client.mjs"));
   return { version, graftOver };
 }
@@ -67,6 +69,7 @@ const { values, positionals } = parseOptions();
 const versions = checkedVersions(positionals);
 const seeds = checkedSeeds(values.seeds);
 
+await updateGeneratedCode();
 await withScratchFolder(async (scratch) => {
   const { STORIES, compare } = await load(join(ROOT, "test/comparison/compare.ts"), join(scratch, "compare.mjs"));
   const titles = Object.keys(STORIES).filter((title) => title.includes(values.story));

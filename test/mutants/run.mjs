@@ -3,6 +3,7 @@
 // or if its edits no longer apply. See docs/internals/verification.md.
 import { spawnSync } from "node:child_process";
 import { rmSync } from "node:fs";
+import { updateGeneratedCode } from "../../scripts/generated-code.mjs";
 import { withScratchFolder } from "../../scripts/project.mjs";
 import { MIXED, misfits, readCatalogue } from "./catalogue.mjs";
 import { Catchers } from "./catchers.mjs";
@@ -142,6 +143,7 @@ async function main(args) {
     print(`${mutants.length} mutants fit`);
     return 0;
   }
+  await updateGeneratedCode();
   return (await withScratchFolder((folder) => runInFolder(folder, mutants, options))) ? 0 : 1;
 }
 

@@ -1,1 +1,0 @@
-export { graft } from "./messages.js";
