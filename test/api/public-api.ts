@@ -76,7 +76,6 @@ const clientOptions = ({ servers, cluster }: Environment): Parameter[] => [
     callTimeoutMs: absent(number()),
     timeoutMs: absent(number()),
     pingIntervalMs: absent(number()),
-    concurrency: absent(number()),
   }),
 ];
 

@@ -76,7 +76,6 @@ beforeEach(async () => {
     Limits: client.limits,
     Graft: client,
     CommandClient: commands,
-    "CommandClient (concurrent)": (await kept(graft.connectClient({ ...access, concurrency: 2 }))).client,
     MembersClient: (await kept(graft.connectMembers(access))).client,
     Operator: await kept(graft.connectOperator(access)),
     ClientConnection: await kept(graft.connectKv(access)),

@@ -41,7 +41,7 @@ async function watching(server: string, options: Partial<SentinelWatchOptions> =
 }
 
 async function write(server: string, count: number): Promise<void> {
-  const requested = { servers: [server], name: "writer", cluster: "graft", concurrency: 32, callTimeoutMs: 20_000 };
+  const requested = { servers: [server], name: "writer", cluster: "graft", callTimeoutMs: 20_000 };
   const { client, close } = await connectKv(requested);
   await Promise.all(Array.from({ length: count }, (_, at) => client.put(`k${at % 7}`, Buffer.from(`${at}`))));
   await close();

@@ -62,33 +62,32 @@ function importsOtherCommand(from: string, to: string): boolean {
   return own !== other && !COMMAND_IMPORTS[own]?.includes(other);
 }
 
-/**
- * For each folder of the client, the feature folders (jobs, claims, kv, watch) that it may import. Any folder may
- * import the client's other folders.
- */
-const CLIENT_FOLDERS: Record<string, string[]> = {
-  jobs: ["jobs", "claims", "kv", "watch"],
-  // `claims` and `kv` may import each other: a lock's callback uses keys, and keys use fencing tokens and leases.
-  claims: ["claims", "kv", "watch"],
-  kv: ["claims", "kv", "watch"],
-  versions: ["claims", "watch"],
-  watch: ["watch"],
-  monitor: [],
-  calls: [],
-  session: [],
-};
+const CLIENT = "src/lib/client/";
+const CLIENT_LAYERS = [
+  "connect.ts",
+  "graft.ts",
+  "jobs",
+  "kv",
+  "claims",
+  "watch",
+  "limits.ts",
+  "machine.ts",
+  "ping.ts",
+  "context.ts",
+  "monitor",
+  "watch-stream",
+  "lease",
+  "calls",
+  "session",
+  "values",
+  "simulation-seam.ts",
+];
 
-/**
- * Any folder of the client may import these files, although they are in feature folders. They hold only plain values,
- * their validation, and the client of `connectKv`.
- */
-const CLIENT_BASICS = /\/(kv-arguments|kv-client|kv-entry|json-value|lease-ttl|lock-lost)\.ts$/;
+const clientLayerOf = (path: string) => CLIENT_LAYERS.indexOf(path.split("/")[3] ?? "");
 
-function breaksClientOrder(from: string, to: string): boolean {
-  const [own = "", other = ""] = [from, to].map((path) => /^src\/lib\/client\/(\w+)\//.exec(path)?.[1]);
-  const isFeature = CLIENT_FOLDERS.jobs?.includes(other) === true && !CLIENT_BASICS.test(to);
-  return own !== "" && isFeature && !CLIENT_FOLDERS[own]?.includes(other);
-}
+/** The work of a claim receives a fenced `Kv`, so this file names that type. */
+const isClientException = (from: string, to: string) =>
+  from === `${CLIENT}claims/work.ts` && to === `${CLIENT}kv/kv.ts`;
 
 /** Each rule returns true if `from` must not import the file `to`. */
 const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
@@ -116,7 +115,11 @@ const FILE_RULES: Record<string, (from: string, to: string) => boolean> = {
     within(from, ...lib("raft/ports/")) && !within(to, ...lib("raft/ports/", "raft/core/", "errors.ts")),
   "a client loads nothing of a node": (from, to) =>
     within(from, ...lib("client/", "store/keys/", "store/machine/")) && within(to, ...lib("raft/driver/", "storage/")),
-  "a folder of the client imports no feature above it": breaksClientOrder,
+  "a folder of the client imports only the folders below it": (from, to) =>
+    within(from, CLIENT) &&
+    within(to, CLIENT) &&
+    clientLayerOf(to) < clientLayerOf(from) &&
+    !isClientException(from, to),
   "only node/ assembles a node": (from, to) =>
     within(from, "src/lib/") && !within(from, ...lib("node/")) && within(to, ...lib("raft/driver/driver.ts")),
 };
@@ -179,8 +182,9 @@ describe("the source", () => {
     expect(violations(sources)).toEqual([]);
   });
 
-  test("has no folder in src/lib that is missing from the list of layers", () => {
+  test("has no folder in src/lib or src/lib/client that is missing from the lists of layers", () => {
     expect(sources.filter(({ path }) => within(path, "src/lib/") && layerOf(path) < 0)).toEqual([]);
+    expect(sources.filter(({ path }) => within(path, CLIENT) && clientLayerOf(path) < 0)).toEqual([]);
   });
 
   test("has no folder in src/lab or src/lab/simulator that is missing from the lists of layers", () => {
@@ -231,8 +235,9 @@ describe("the import checks", () => {
     ["src/lib/raft/ports/x.ts", 'export * from "../driver/inbox.ts";', "ports import only"],
     ["src/lib/raft/driver/x.ts", 'import {\n  x,\n} from "../../wire/codec.ts";', "only the folders below"],
     ["src/lib/store/x.ts", 'import "../client/graft.ts";', "only the folders below"],
-    ["src/lib/client/watch/x.ts", 'import "../claims/claim.ts";', "no feature above"],
-    ["src/lib/client/x.ts", 'import "../storage/wal.ts";', "a client loads nothing"],
+    ["src/lib/client/watch/x.ts", 'import "../claims/claim.ts";', "a folder of the client"],
+    ["src/lib/client/claims/x.ts", 'import type { Kv } from "../kv/kv.ts";', "a folder of the client"],
+    ["src/lib/client/connect.ts", 'import "../storage/wal.ts";', "a client loads nothing"],
     ["src/lib/operations/x.ts", 'import "../raft/driver/driver.ts";', "assemble"],
     ["src/cli/x.ts", 'import { connect } from "nats";', "nats belongs elsewhere"],
     ["src/lib/nats/x.ts", 'import "nats/lib/src/connect.js";', "only the adapter"],

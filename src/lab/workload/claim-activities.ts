@@ -4,10 +4,8 @@
  * although its signal has aborted.
  */
 
-import { hasCode } from "../../lib/client/calls/store-access.ts";
 import type { LockOptions } from "../../lib/client/claims/lock-arguments.ts";
 import type { Grant } from "../../lib/client/claims/work.ts";
-import { isLevelRefusal } from "../../lib/client/versions/refusals.ts";
 import { onAbort } from "../../lib/platform/signals.ts";
 import { SEMAPHORE_LIMIT_MAX } from "../../lib/store/limits.ts";
 import type { Rng } from "../rng.ts";
@@ -138,17 +136,11 @@ export const severalNames = locking((rng) => ({
   mode: rng.chance(0.3) ? "shared" : "exclusive",
 }));
 
-const anyLimit = locking((rng) => ({
+/** Callers disagree about a semaphore's limit. */
+export const mixedLimits = locking((rng) => ({
   names: ["pool"],
   limit: rng.chance(0.15) ? undefined : rng.pick([2, 2, 3, 3, 4]),
 }));
-
-/** Callers disagree about a semaphore's limit, which is refused until the cluster has reached feature level 3. */
-export const mixedLimits: CreateActivity = (deps) => {
-  const { step } = anyLimit(deps);
-  const isTooEarly = (error: Error): boolean => hasCode(error, "INVALID_OPTION") && isLevelRefusal(error.cause);
-  return { step: () => step().catch((error: Error) => (isTooEarly(error) ? false : Promise.reject(error))) };
-};
 
 /** Holds a lock from `locks.acquire` until `release`. */
 export const acquiring: CreateActivity = (deps) => ({

@@ -65,9 +65,8 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   readonly signal?: AbortSignal | undefined;
 }
 
-const { concurrency: _, ...CONNECTION_OPTIONS } = OPTIONS;
 const KNOWN = {
-  ...CONNECTION_OPTIONS,
+  ...OPTIONS,
   connection: true,
   namespace: true,
   ttlMs: true,

@@ -6,6 +6,7 @@ import { onAbort, sharedController } from "../platform/signals.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { FinishingWork } from "./calls/finishing-work.ts";
 import { StoreAccess } from "./calls/store-access.ts";
+import { ClaimWaits } from "./claims/claim-waits.ts";
 import { ClientLease } from "./claims/lease.ts";
 import { LeaseTtl, type TtlSettings } from "./claims/lease-ttl.ts";
 import type { LossReason } from "./claims/lock-lost.ts";
@@ -14,7 +15,7 @@ import { KvClient } from "./kv/kv-client.ts";
 import { CallTracer } from "./monitor/call-tracer.ts";
 import type { ClientMonitor } from "./monitor/monitor.ts";
 import { type ProposalClient, storeClientOf } from "./session/session-client.ts";
-import { VersionAdapter } from "./versions/adapter.ts";
+import { SharedReads } from "./watch/shared-read.ts";
 
 export interface LeaseSettings extends TtlSettings {
   /** The name under which others see the client. */
@@ -34,7 +35,8 @@ export class ClientContext {
   readonly monitor: ClientMonitor;
   readonly finishing: FinishingWork;
   readonly tracer: CallTracer;
-  readonly versions: VersionAdapter;
+  readonly sharedReads: SharedReads;
+  readonly claimWaits: ClaimWaits;
   /**
    * The requests and releases that the cluster has not answered yet. A read could overtake
    * them, so `locks.query` waits.
@@ -66,7 +68,8 @@ export class ClientContext {
     this.reader = new KvClient(storeClientOf(client));
     this.clock = clock;
     this.releases = new ReleaseRetries(store, this.closed);
-    this.versions = new VersionAdapter({ client, reader: this.reader, store, clock, randomId: () => this.randomId() });
+    this.sharedReads = new SharedReads({ store, clock, randomId: () => this.randomId() });
+    this.claimWaits = new ClaimWaits(store, clock);
     this.#random = random;
     this.#settings = settings;
     this.#ttl = new LeaseTtl(settings, this.monitor.timing, (values) => this.monitor.ttlTooShort(values));

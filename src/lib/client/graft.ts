@@ -292,7 +292,7 @@ export class Graft {
 }
 
 export interface GraftOverDeps
-  extends Omit<ClientDeps, "concurrency" | "activity" | "inbox">,
+  extends Omit<ClientDeps, "activity" | "inbox">,
     Pick<MonitorDeps, "logger" | "onUnnoticed" | "onShortTtl">,
     TtlSettings {
   readonly name?: string;

@@ -26,7 +26,7 @@ export async function ping(context: ClientContext, options?: PingOptions): Promi
   const { signal, unlink } = linkSignals(given, context.closing);
   const sinceMs = context.clock.nowMs();
   try {
-    await abortable(context.versions.reachMajority(signal), signal);
+    await abortable(context.store.reachMajority({ signal }), signal);
     reachability.answered(true);
   } catch (error) {
     if (error === given?.reason && Object(error).name === "TimeoutError") reachability.unansweredSince(sinceMs);
@@ -37,16 +37,12 @@ export async function ping(context: ClientContext, options?: PingOptions): Promi
 }
 
 /** Waits until a leader answers. Retries after a temporary error, and rejects with any other. */
-export async function untilReachable(
-  context: ClientContext,
-
-  signal: AbortSignal,
-): Promise<void> {
+export async function untilReachable(context: ClientContext, signal: AbortSignal): Promise<void> {
   let cause: unknown = "it has not answered";
   let timeoutMs = FIRST_READ_MS;
   const read = async (): Promise<void> => {
     try {
-      await context.versions.reachLeader({ signal, ...(timeoutMs < CALL_TIMEOUT_MS ? { timeoutMs } : {}) });
+      await context.store.reachMajority({ signal, ...(timeoutMs < CALL_TIMEOUT_MS ? { timeoutMs } : {}) });
     } catch (error) {
       if (!signal.aborted) cause = error;
       timeoutMs *= 2;

@@ -1,13 +1,12 @@
 /**
  * *Extended* commands and queries are those that need feature level 3. These tests check how they travel from a client
- * to the store, and how older clusters refuse them.
+ * to the store.
  */
 import { deepStrictEqual } from "node:assert";
 import { expect, test } from "vitest";
 import { CLUSTER_NAME } from "../../../src/lab/simulator/scenario/environment.ts";
 import { StoreAccess } from "../../../src/lib/client/calls/store-access.ts";
 import { commandsOver } from "../../../src/lib/client/session/connect.ts";
-import { extendedCall } from "../../../src/lib/client/versions/refusals.ts";
 import { decodeEnvelope, encodeEnvelope } from "../../../src/lib/raft/driver/apply/envelope.ts";
 import { ownProposalOf } from "../../../src/lib/wire/client-codec.ts";
 import { extendedCommands, loggedCommands, storeResults } from "../../../src/lib/wire/store-codec.ts";
@@ -45,16 +44,5 @@ test(
     const [first, second, third] = results.map((result) => result?.transaction);
     expect([second?.previous, third?.previous]).toEqual([[first?.revision], [second?.revision]]);
     await sim.expectEqualStates();
-  }),
-);
-
-test(
-  "a query that the leader does not know is refused with FEATURE_NOT_ENABLED and the name of the call",
-  simulated(async (sim) => {
-    await expect(extendedCall("kv.count", rawClient(sim).store.query({}))).rejects.toMatchObject({
-      code: "FEATURE_NOT_ENABLED",
-      message: expect.stringContaining("kv.count needs feature level 3"),
-      values: { call: "kv.count" },
-    });
   }),
 );

@@ -166,11 +166,11 @@ export type Client = ReturnType<Simulation["client"]>;
 
 /** Makes a test function that runs `body` on a new cluster. */
 export const simulated =
-  (body: (simulation: Simulation) => Promise<void>, cluster = "cluster of 3", seed = 1, featureLevel?: number) =>
+  (body: (simulation: Simulation) => Promise<void>, cluster = "cluster of 3", seed = 1) =>
   async () => {
     const simulation = new Simulation(cluster, seed);
     const { environment } = simulation;
-    await environment.form(featureLevel);
+    await environment.form();
     let isOver = false;
     const outcome = simulation.leader().then(() => body(simulation));
     outcome

@@ -227,26 +227,19 @@ describe("lock grants that the leader pushes to a waiting client", () => {
   );
 
   test(
-    "a client asks separately for each lock if the leader is too old to push, and uses pushes again after an upgrade",
+    "a client asks separately for each lock while NATS carries only one reply to a request, and uses pushes again afterwards",
     simulated(async (sim) => {
-      const { query } = StoreAccess.prototype;
-      const spy = vi.spyOn(StoreAccess.prototype, "query").mockImplementation(function (
-        this: StoreAccess,
-        given,
-        options,
-      ) {
-        const known = given.awaitClaim ? { awaitClaim: { ...given.awaitClaim, waiting: [] } } : given;
-        return query.call(this, known, { ...options, onPush: undefined });
-      });
-      onTestFinished(() => spy.mockRestore());
+      const spy = vi.spyOn(StoreAccess.prototype, "query");
+      const carriesMany = vi.spyOn(ReplyRoute.prototype, "carriesMany", "get").mockReturnValue(false);
+      onTestFinished(() => void vi.restoreAllMocks());
       const { waiter, a, b } = await contended(sim);
       const forA = hold(waiter, "a");
       const forB = hold(waiter, "b");
       await sim.sleep(1000);
       await a.release();
       await sim.until(() => forA.grant, 100);
-      expect(spy.mock.calls.filter(([{ awaitClaim }]) => awaitClaim)).toHaveLength(3);
-      spy.mockImplementation(query);
+      expect(spy.mock.calls.filter(([{ awaitClaim }]) => awaitClaim)).toHaveLength(2);
+      carriesMany.mockRestore();
       await sim.sleep(40_000);
       await b.release();
       await sim.until(() => forB.grant, 100);

@@ -29,8 +29,6 @@ export interface LiveClientsOptions {
 }
 
 const CALL_TIMEOUT_MS = 9_000;
-/** A scenario may begin many requests, and they must not queue behind each other. */
-const CONCURRENCY = 256;
 const LOAD_CALL_TIMEOUT_MS = 3_000;
 const LOAD_KEYS = 5;
 const THINK_MS = 100;
@@ -56,7 +54,7 @@ export class LiveClients {
   /** @throws GraftError NATS_UNREACHABLE, NATS_REFUSED */
   static async connect(options: LiveClientsOptions): Promise<LiveClients> {
     const { servers, security, cluster } = options;
-    const own = { ...security, servers, cluster, name: "scenario", concurrency: CONCURRENCY };
+    const own = { ...security, servers, cluster, name: "scenario" };
     const scenarioConnection = await connectKv({ ...own, callTimeoutMs: CALL_TIMEOUT_MS });
     return new LiveClients(
       options,

@@ -14,6 +14,8 @@ import {
 import { abortable, abortablePause } from "../../platform/signals.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { hasExtendedBody } from "../../raft/ports/store.ts";
+import { byteStringOf } from "../../store/keys/bytes.ts";
+import { encodeQuery } from "../../store/keys/format.ts";
 import { ownProposalOf } from "../../wire/client-codec.ts";
 import type { ProposalHooks } from "../../wire/proposal.ts";
 import {
@@ -42,6 +44,8 @@ export type QueryResult = Result & { readonly revision: number; readonly sentAtM
 export const HOLD_MS = 3000;
 /** The pause between two calls that failed, each after retries of its own. */
 const RETRY_MS = 100;
+
+const PROBE = encodeQuery({ type: "get", key: byteStringOf("-") });
 
 const TEMPORARY: readonly ErrorCode[] = [
   "NO_LEADER",
@@ -138,7 +142,7 @@ export class StoreAccess {
 
   /**
    * The command takes its place in the order of the client's commands before this returns. `name` is the lock that it
-   * concerns. A body of StoreCommand is sent as one, so that it also reaches a cluster at feature level 2.
+   * concerns. A body of StoreCommand is sent as one, which is the shorter form in the log.
    */
   async execute(command: ExtendedCommand, name = "", signal?: AbortSignal, hooks?: CommandHooks): Promise<Result> {
     const bytes = encodeStoreCommand(command);
@@ -160,6 +164,11 @@ export class StoreAccess {
     }
   }
 
+  /** Resolves when a majority has confirmed the leader. It reads a key, and ignores the result. */
+  async reachMajority(options: StoreQueryOptions): Promise<void> {
+    await this.#client.queryStore(PROBE, options);
+  }
+
   /**
    * Sends a query that is answered at once, and retries it after a temporary error. Rejects with any other error, such
    * as NATS_REFUSED, and with the reason of `signal` when that aborts.
@@ -168,19 +177,9 @@ export class StoreAccess {
     return this.persist(() => this.query(query, { signal }), signal);
   }
 
-  /**
-   * Sends a query that the leader may hold, and retries or rejects as `read` does. A watcher gives up its place at each
-   * answer, so one that `hadPlace` waits for a free place instead of failing.
-   */
-  async wait(query: StoreQuery, signal: AbortSignal, hadPlace = false): Promise<QueryResult> {
-    for (;;) {
-      try {
-        return await this.persist(() => this.query(query, { waitMs: HOLD_MS, signal }), signal);
-      } catch (error) {
-        if (!hadPlace || !hasCode(error, "LIMIT_EXCEEDED")) throw error;
-      }
-      await this.pauseBeforeRetry(signal);
-    }
+  /** Sends a query that the leader may hold, and retries or rejects as `read` does. */
+  wait(query: StoreQuery, signal: AbortSignal): Promise<QueryResult> {
+    return this.persist(() => this.query(query, { waitMs: HOLD_MS, signal }), signal);
   }
 
   /**

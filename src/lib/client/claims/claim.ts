@@ -20,7 +20,7 @@ import { nextTurn } from "../../raft/ports/clock.ts";
 import { ClaimState, type Fence, LockKind } from "../../wire/store-messages.ts";
 import { hasCode, isTemporary, type Result } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";
-import type { ClaimCommand, ClaimRequest } from "../versions/claim-commands.ts";
+import { type ClaimRequest, commandFor } from "./claim-request.ts";
 import { Ticket } from "./grant-order.ts";
 import type { ClaimNews } from "./grant-stream.ts";
 import { LazyAbort } from "./lazy-abort.ts";
@@ -94,10 +94,10 @@ export class ClientClaim {
   readonly #context: ClientContext;
   readonly #lease: ClientLease;
   readonly #id: number;
-  /** Stands for the latest request in the order of grants. */
-  #ticket: Ticket;
-  /** How many requests for the claim were executed or may still be. */
-  #requests = 0;
+  /** Stands for the request in the order of grants. */
+  readonly #ticket: Ticket;
+  /** True if the request for the claim has failed, and was certainly not executed. */
+  #isRequestVoid = false;
   /** True once the cluster surely has no such claim, although the lease had not ended. */
   #isGone = false;
   #released: Promise<void> | null = null;
@@ -125,10 +125,9 @@ export class ClientClaim {
 
   /** Every wait in here ends when the claim is given up, because that aborts `lost`. */
   async #request(request: ClaimRequest, onQueued: () => void): Promise<Outcome> {
-    const { versions } = this.#context;
     const lease = this.#lease;
     // Join the queue.
-    const queued = await versions.requestClaim(request, (command) => this.#sendRequest(command, request));
+    const queued = await this.#sendRequest(request);
     onQueued();
     if (this.lost.aborted) return "gone";
     this.isQueued = queued.claim?.state === ClaimState.WAITING;
@@ -136,7 +135,7 @@ export class ClientClaim {
     // Wait for the grant.
     let latest: ClaimNews = queued;
     while (latest.claim?.state === ClaimState.WAITING && !lease.hasEnded)
-      latest = await versions.claimWaits.next(lease, this.#id, latest, this.lost.signal);
+      latest = await this.#context.claimWaits.next(lease, this.#id, latest, this.lost.signal);
     const { claim: status } = latest;
     if (status?.state !== ClaimState.HELD) lease.grants.leave(this.#ticket);
     // A refusal takes this step too, so that its callback does not start before that of an earlier grant.
@@ -232,27 +231,23 @@ export class ClientClaim {
     }
   }
 
-  async #sendRequest(command: ClaimCommand, { ifAvailable }: ClaimRequest): Promise<Result> {
-    // A request that followed the release would leave a claim behind.
-    this.lost.throwIfAborted();
-    this.#requests += 1;
+  async #sendRequest(request: ClaimRequest): Promise<Result> {
     const { grants } = this.#lease;
     const ticket = this.#ticket;
     // A later release of the same lock would change the answer to `ifAvailable`, so it must not pass.
-    const keys = ifAvailable ? [this.#id, ...ticket.locks] : [this.#id];
+    const keys = request.ifAvailable ? [this.#id, ...ticket.locks] : [this.#id];
     const hooks = { order: { type: "request", keys }, onSend: () => grants.noteSent(ticket) } as const;
     try {
-      return await this.#lease.execute((lease) => command(lease, this.#id), hooks);
+      return await this.#lease.execute((lease) => commandFor(request, lease, this.#id), hooks);
     } catch (error) {
       grants.leave(ticket);
-      this.#ticket = new Ticket(ticket.locks);
-      if (!isUncertain(error)) this.#requests -= 1;
+      this.#isRequestVoid = !isUncertain(error);
       throw error;
     }
   }
 
   #tryRelease(): Promise<void> | void {
-    if (this.#requests === 0) this.#noteGone();
+    if (this.#isRequestVoid) this.#noteGone();
     else if (!this.#lease.hasEnded) return this.#sendRelease();
   }
 

@@ -69,7 +69,7 @@ export class Election {
    * client goes to the end of the queue. It keeps campaigning while NATS or the cluster is down, and resolves when
    * `options.signal` has aborted or the client is closed.
    * @throws what `work` throws while its signal is not aborted; GraftError INVALID_OPTION, LIMIT_EXCEEDED,
-   * FEATURE_NOT_ENABLED; NATS_REFUSED if NATS refuses a permission, even briefly
+   * NATS_REFUSED if NATS refuses a permission, even briefly
    * @example
    * await graft.election("mailer").run(({ signal }) => serve(signal), { signal: shutdown, value: "10.0.0.7:8080" });
    */

@@ -122,9 +122,7 @@ export class GrantStream {
       this.#waiters.get(claim)?.resolve(news);
       if (!this.#waiters.delete(claim)) request.early.set(claim, news);
     }
-    // A leader without these streams answers about the claim 0.
-    if (result.claim !== null || !this.#store.receivesPushes())
-      for (const { resolve } of this.#takeAll()) resolve(null);
+    if (!this.#store.receivesPushes()) for (const { resolve } of this.#takeAll()) resolve(null);
     request.firstVersion ||= leaseVersion;
     stopUnlessCovering(request);
   }

@@ -338,7 +338,7 @@ export class ClientLease {
 function endShownBy(error: unknown): LossReason | null {
   if (!isGraftError(error)) return null;
   if (error.code === "UNKNOWN_NAMESPACE") return "namespaceDeleted";
-  if (error.code !== "LEASE_EXPIRED" && error.code !== "FEATURE_NOT_ENABLED") return null;
+  if (error.code !== "LEASE_EXPIRED") return null;
   const { reason } = error.values;
   return reason === "evicted" || reason === "rolledBack" ? reason : "ended";
 }

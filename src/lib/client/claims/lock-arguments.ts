@@ -3,7 +3,7 @@ import { invalidOption } from "../../errors.ts";
 import { CLAIM_NAMES_MAX, SEMAPHORE_LIMIT_MAX } from "../../store/limits.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import { checkedClaimName, checkedFlag, checkedOptions, checkedSignal, checkedWhole } from "../calls/arguments.ts";
-import type { ClaimRequest } from "../versions/claim-commands.ts";
+import type { ClaimRequest } from "./claim-request.ts";
 import { checkedDrainMs } from "./work.ts";
 
 /**
@@ -40,7 +40,6 @@ export interface LockRequest {
 export const modeOfLimit = (limit: number): LockMode => (limit > 1 ? "shared" : "exclusive");
 
 export function checkedLockRequest(
-  call: string,
   given: string | readonly string[],
   givenOptions: LockOptions | undefined,
 ): LockRequest {
@@ -49,14 +48,12 @@ export function checkedLockRequest(
   const names = checkedLockNames(given);
   const [name, ...otherNames] = names;
   const limit = checkedLimit(options);
-  const feature = options.mode === "shared" ? 'mode "shared"' : names.length > 1 ? "several names" : null;
   const claim = {
     kind: LockKind.LOCK,
     name,
     otherNames,
     limit,
     ifAvailable: checkedFlag("ifAvailable", options.ifAvailable),
-    extendedCall: feature === null ? undefined : `${call} with ${feature}`,
   };
   return { claim, names, mode: modeOfLimit(limit ?? 1), signal: checkedSignal(options.signal), drainMs };
 }
@@ -76,7 +73,6 @@ function checkedLockNames(given: string | readonly string[]): [string, ...string
 function checkedLimit({ mode, limit }: LockOptions): number | undefined {
   if (mode !== undefined && mode !== "exclusive" && mode !== "shared")
     throw invalidOption("mode", mode, "exclusive, shared");
-  // Released versions take null for the default.
   if (limit === undefined || limit === null) return mode === "shared" ? SEMAPHORE_LIMIT_MAX : undefined;
   if (mode !== undefined) throw invalidOption("mode", mode, "either mode or limit, not both");
   return checkedWhole("limit", limit, 1, SEMAPHORE_LIMIT_MAX);

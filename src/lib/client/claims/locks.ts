@@ -78,10 +78,9 @@ export class Locks {
 
   /**
    * Waits for the lock, calls `callback`, releases the lock, and settles as the callback did. A lock is not
-   * reentrant. Up to 64 names can be given as a list, and are granted together. Such a list and the mode
-   * "shared" need feature level 3.
+   * reentrant. Up to 64 names can be given as a list, and are granted together.
    * @throws GraftError LOCK_LOST unless the lock is proven to have held until the callback returned; NO_LEADER or
-   * TIMED_OUT if the request could not be queued; INVALID_OPTION, LIMIT_EXCEEDED, FEATURE_NOT_ENABLED, CLIENT_CLOSED;
+   * TIMED_OUT if the request could not be queued; INVALID_OPTION, LIMIT_EXCEEDED, CLIENT_CLOSED;
    * the reason of `options.signal`
    * @example
    * await graft.locks.request("sweep", { ifAvailable: true }, async (lock) => {
@@ -100,7 +99,7 @@ export class Locks {
       const [given, callback] = typeof second === "function" ? [undefined, second] : [second, third];
       if (typeof second === "function" && third !== undefined)
         throw invalidOption("options", third, "the options before the callback");
-      const request = checkedLockRequest("locks.request", name, given);
+      const request = checkedLockRequest(name, given);
       checkFunction("callback", callback);
       const work = callback as CallbackIfAvailable<T>;
       const claim = await acquire(this.#context, request.claim, this.#context.closing, request.signal);
@@ -133,7 +132,7 @@ export class Locks {
   acquire(name: string | readonly string[], options: LockOptions): Promise<HeldLock | null>;
   acquire(name: string | readonly string[], options?: LockOptions): Promise<HeldLock | null> {
     return this.#context.tracer.call("locks.acquire", name, async () => {
-      const request = checkedLockRequest("locks.acquire", name, options);
+      const request = checkedLockRequest(name, options);
       const claim = await acquire(this.#context, request.claim, this.#context.closing, request.signal);
       if (claim === null) return null;
       return new Promise((handOver) => {

@@ -113,10 +113,7 @@ export class KeyWriter {
     const increment = { key, by, ttlMs: checkedTtlMs(ttlMs), fence: this.#claim?.fence() ?? null };
     const sent = this.#deps.context.store.execute({ increment }, this.#claim?.name, signal);
     this.#deps.ephemeralKeys.noteWrite([key], sent, () => true);
-    const { counter } = await this.#deps.context.versions.extendedCall(
-      "kv.increment",
-      this.#noticingLoss(sent, signal),
-    );
+    const { counter } = await this.#noticingLoss(sent, signal);
     return counter?.value ?? 0;
   }
 
@@ -148,7 +145,7 @@ export class KeyWriter {
     };
     const deleted = deleteInSteps(prefix, send, onProgress);
     ephemeralKeys.noteDeletion(prefix, deleted);
-    return await context.versions.extendedCall("kv.deletePrefix", deleted);
+    return await deleted;
   }
 
   /** Without a claim, a plain write is sent in the compact key-value format, which has no fence. */

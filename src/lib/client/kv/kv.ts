@@ -1,7 +1,4 @@
-/**
- * The key-value store of the coordination client. It adds to `KvClient` the calls that need feature
- * level 2 or 3, and fencing.
- */
+/** The key-value store of the coordination client. It adds lifetimes, transactions, watches and fencing to `KvClient`. */
 
 import type { Consistency } from "../../raft/ports/client-listener.ts";
 import type { Expectation } from "../../store/keys/format.ts";
@@ -26,7 +23,7 @@ import {
   type ListOptions,
   type ListPage,
 } from "./kv-client.ts";
-import type { EntryWithTtl, StoredEntry } from "./kv-entry.ts";
+import { type EntryWithTtl, entryOf, type StoredEntry } from "./kv-entry.ts";
 import type { KvTransaction, PutOptions, TransactOutcome } from "./transactions.ts";
 
 export type { IncrementOptions };
@@ -151,7 +148,7 @@ export class Kv extends KvClient {
 
   /**
    * Makes all writes if all conditions hold, and none otherwise. Readers and watchers see all of the writes or none.
-   * @throws GraftError INVALID_OPTION, TOO_LARGE, LIMIT_EXCEEDED, LEASE_EXPIRED, FEATURE_NOT_ENABLED;
+   * @throws GraftError INVALID_OPTION, TOO_LARGE, LIMIT_EXCEEDED, LEASE_EXPIRED;
    * UNCERTAIN if it may have run
    * @example
    * const { done } = await graft.kv.transact({
@@ -167,7 +164,7 @@ export class Kv extends KvClient {
    * Adds `by` to a counter, exactly once, and returns the new number. A counter is a whole number in decimal digits,
    * and an absent key counts as 0.
    * @throws GraftError INVALID_VALUE if the key holds no counter or the sum is no safe integer;
-   * FEATURE_NOT_ENABLED; UNCERTAIN
+   * UNCERTAIN
    * @example
    * const isAllowed = (await graft.kv.increment("rate/alice", 1, { ttlMs: 60_000 })) <= 100;
    */
@@ -193,7 +190,7 @@ export class Kv extends KvClient {
   /**
    * Deletes the keys that begin with `prefix`, and returns their number. It takes one step for every 1000 keys, so it
    * is not atomic. A key that is written after the first step stays.
-   * @throws GraftError INVALID_OPTION if `prefix` is empty; FEATURE_NOT_ENABLED; UNCERTAIN for any
+   * @throws GraftError INVALID_OPTION if `prefix` is empty; UNCERTAIN for any
    * failure after the first step
    * @example
    * const count = await graft.kv.deletePrefix("cache/");
@@ -204,27 +201,29 @@ export class Kv extends KvClient {
 
   /**
    * Returns the number of keys that begin with `prefix`. It is one read, however many there are.
-   * @throws GraftError FEATURE_NOT_ENABLED, and the errors of `get`
+   * @throws the errors of `get`
    * @example
    * const users = await graft.kv.count({ prefix: "users/" });
    */
   count(options?: CountOptions): Promise<number> {
-    const { tracer, store, versions } = this.#context;
+    const { tracer, store } = this.#context;
     return tracer.call("kv.count", options, async () => {
       const { prefix = "", ...rest } = checkedKvOptions("count", options, ["prefix", "consistency", "signal"]);
       checkedText("prefix", prefix);
       const counted = store.query({ countKeys: { prefix } }, checkedQueryOptions("count", rest));
-      return (await versions.extendedCall("kv.count", counted)).keyCount;
+      return (await counted).keyCount;
     });
   }
 
   /**
-   * Works like `get`, and adds what is left of the TTL. That is 0 or absent without one, or from an old leader.
+   * Works like `get`, and adds what is left of the TTL. That is 0 without one.
    * @internal
    */
   async getWithTtl(key: string, consistency: Consistency): Promise<EntryWithTtl | null> {
     checkedKey(key);
-    return await this.#context.versions.getWithTtl(key, consistency);
+    const { entry } = await this.#context.store.query({ get: { key } }, { consistency });
+    if (entry === null) return null;
+    return Object.assign(entryOf(key, entry.revision, entry.value), { ttlMs: entry.ttlMs, ephemeral: entry.ephemeral });
   }
 
   /** Works like `list`, and adds what ends each key. @internal */
@@ -233,8 +232,11 @@ export class Kv extends KvClient {
     after: string;
     consistency: Consistency;
   }): Promise<ListPage<EntryWithTtl>> {
-    checkedText("prefix", page.prefix);
-    return await this.#context.versions.listWithTtl(page.prefix, page.after, page.consistency);
+    const { prefix, after, consistency } = page;
+    checkedText("prefix", prefix);
+    const { keys, revision } = await this.#context.store.query({ listKeys: { prefix, after } }, { consistency });
+    const items = keys?.entries ?? [];
+    return { items, next: keys?.more ? (items.at(-1)?.key ?? null) : null, revision };
   }
 
   /**

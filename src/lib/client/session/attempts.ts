@@ -276,7 +276,7 @@ export function errorOf(
 const noLeaderCauses = (namespace: string | undefined): string =>
   namespace === undefined
     ? NO_LEADER_CAUSES
-    : `${NO_LEADER_CAUSES}. If all show a leader, it runs version 0.2 or older, or NATS does not let it subscribe`;
+    : `${NO_LEADER_CAUSES}. If all show a leader, NATS does not let it subscribe`;
 
 /** Returns what a call rejects with when `signal` aborts. `failure` is that of its last attempt. */
 export function abortError(deps: AttemptDeps, signal: AbortSignal, failure: Failure, inDoubt: boolean): unknown {

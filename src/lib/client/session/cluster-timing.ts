@@ -16,7 +16,7 @@ export class ClusterTiming {
   #electionTimeoutMaxMs = 0;
 
   /**
-   * The cluster's longest election timeout, or 0 until a leader has stated it. Nodes of version 0.4 or older never do.
+   * The cluster's longest election timeout, or 0 until a leader has stated it.
    */
   get electionTimeoutMaxMs(): number {
     return this.#electionTimeoutMaxMs;

@@ -30,9 +30,6 @@ import {
   type SessionClientDeps,
   storeClientOf,
 } from "./session-client.ts";
-import { SessionPool } from "./session-pool.ts";
-
-const CONCURRENCY_MAX = 1024;
 
 /** The options of `connectClient`, `connectKv` and `connectMembers`. */
 export interface ClientConnectionOptions extends NatsOptions {
@@ -44,13 +41,6 @@ export interface ClientConnectionOptions extends NatsOptions {
    * retried until it is answered.
    */
   readonly callTimeoutMs?: number | undefined;
-  /**
-   * How many commands may be in flight at once, from 1 to 1024. With a value above 1, concurrent calls may
-   * be executed in any order.
-   * @deprecated Leave it out. From feature level 2 on, up to 1024 commands are then in flight, and they
-   * keep the order of the calls.
-   */
-  readonly concurrency?: number;
 }
 
 export const OPTIONS: Readonly<Record<keyof ClientConnectionOptions, true>> = {
@@ -58,7 +48,6 @@ export const OPTIONS: Readonly<Record<keyof ClientConnectionOptions, true>> = {
   cluster: true,
   name: true,
   callTimeoutMs: true,
-  concurrency: true,
 };
 
 /** A client, and the function that closes its connection. */
@@ -71,7 +60,7 @@ export interface ClientConnection<Client> {
   close(): Promise<void>;
 }
 
-export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency"> {
+export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs"> {
   /** The client's namespace. If it is absent, the namespace `default` is used. */
   readonly namespace?: string;
   /** The prefix of the reply subjects, each of which adds one token. The default is a new inbox. */
@@ -125,9 +114,7 @@ const MEMBERS_TIMEOUT_MS = 10_000;
  * console.table((await client.list()).members);
  * await close();
  */
-export async function connectMembers(
-  options: Omit<ClientConnectionOptions, "concurrency">,
-): Promise<ClientConnection<MembersClient>> {
+export async function connectMembers(options: ClientConnectionOptions): Promise<ClientConnection<MembersClient>> {
   const { link, cluster, callTimeoutMs } = await openLink(options);
   const client = new MembersClient({
     link,
@@ -147,28 +134,21 @@ export async function connectMembers(
 async function openLink(options: ClientConnectionOptions): Promise<ClientDeps> {
   checkClientOptions(options);
   if (isRefusedBySimulation(realClock)) return neverSettled();
-  const { cluster, callTimeoutMs, concurrency, ...nats } = options;
-  const own = { cluster, link: await connectNats(nats), clock: realClock, random: Math.random };
-  return {
-    ...own,
-    ...(callTimeoutMs === undefined ? {} : { callTimeoutMs }),
-    ...(concurrency === undefined ? {} : { concurrency }),
-  };
+  const { cluster, callTimeoutMs, ...nats } = options;
+  return { cluster, callTimeoutMs, link: await connectNats(nats), clock: realClock, random: Math.random };
 }
 
 /** Checks types at run time too, for JavaScript callers. `connectNats` checks the options of the connection. */
 export function checkClientOptions(
-  options: Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs" | "concurrency">,
+  options: Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs">,
   known: Readonly<Record<string, true>> = OPTIONS,
 ): void {
   if (typeof options !== "object" || options === null || Array.isArray(options))
     throw invalidOption("options", typeName(options), "an object with servers and cluster");
-  const { cluster, callTimeoutMs = 1, concurrency = 1 } = options;
+  const { cluster, callTimeoutMs = 1 } = options;
   if (!isName(cluster)) throw invalidOption("cluster", cluster, "1 to 64 letters, digits, _ or -");
   if (typeof callTimeoutMs !== "number" || !(callTimeoutMs > 0))
     throw invalidOption("callTimeoutMs", callTimeoutMs, "ms, above 0");
-  if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
-    throw invalidOption("concurrency", concurrency, `1 to ${CONCURRENCY_MAX}`);
   if ("connection" in known && Reflect.get(options, "connection") !== undefined)
     for (const option of Object.keys(NATS_ACCESS_OPTIONS))
       if (option !== "servers" && Reflect.get(options, option) !== undefined)
@@ -191,7 +171,6 @@ export function commandsOver({
   clock,
   random,
   callTimeoutMs,
-  concurrency,
   activity,
 }: ClientDeps): ClientConnection<ProposalClient> {
   const subjects = { propose: proposals(cluster, namespace), read: reads(cluster, namespace) };
@@ -229,10 +208,8 @@ export function commandsOver({
     timing,
     ...(callTimeoutMs === undefined ? {} : { timeoutMs: callTimeoutMs }),
   };
-  const client =
-    concurrency === undefined ? new SessionClient(deps) : new SessionPool({ ...deps, window: 1 }, concurrency);
   return {
-    client,
+    client: new SessionClient(deps),
     async close() {
       requester.close();
       await link.close();

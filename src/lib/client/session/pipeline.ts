@@ -23,9 +23,8 @@ import { type ErrorCode, reasonOf } from "../../errors.ts";
 import type { Flight } from "../../platform/flow-window.ts";
 import { onAbort } from "../../platform/signals.ts";
 import { queueMicrotask } from "../../platform/timers.ts";
-import type { Target } from "../../raft/ports/client-listener.ts";
+import { type Target, WINDOW_MAX } from "../../raft/ports/client-listener.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
-import type { Fallback } from "../versions/session-fallback.ts";
 import {
   type AttemptDeps,
   type Attempts,
@@ -58,12 +57,6 @@ const SECOND_COMMAND_DELAY_MS_MAX = 500;
  */
 const BURST_MS_MIN = 250;
 const BURST_CHECK_CALLS = 1024;
-
-export interface PipelineOptions {
-  /** The most commands in flight. */
-  readonly commandsMax: number;
-  readonly timeoutMs: () => number;
-}
 
 interface Call extends Attempts, Queued<Call> {
   readonly target: Target;
@@ -108,8 +101,7 @@ interface Round {
 
 export class Pipeline {
   readonly #deps: AttemptDeps;
-  readonly #fallback: Fallback;
-  readonly #options: PipelineOptions;
+  readonly #timeoutMs: () => number;
   readonly #window: ClientWindow;
   readonly #budget: QueueBudget;
   readonly #queue = new CommandQueue<Call>();
@@ -131,10 +123,9 @@ export class Pipeline {
   #round: Round | null = null;
   #isRunning = false;
 
-  constructor(deps: AttemptDeps, fallback: Fallback, options: PipelineOptions) {
+  constructor(deps: AttemptDeps, timeoutMs: () => number) {
     this.#deps = deps;
-    this.#fallback = fallback;
-    this.#options = options;
+    this.#timeoutMs = timeoutMs;
     this.#window = new ClientWindow(deps);
     this.#budget = new QueueBudget(deps.activity);
     this.#answeredAtMs = deps.clock.nowMs();
@@ -153,7 +144,7 @@ export class Pipeline {
         stopListening: null,
         resolve,
         reject,
-        deadlineMs: this.#deps.clock.nowMs() + this.#options.timeoutMs(),
+        deadlineMs: this.#deps.clock.nowMs() + this.#timeoutMs(),
         count: 0,
         sequence: 0,
         inDoubt: false,
@@ -201,7 +192,7 @@ export class Pipeline {
     this.#isRunning = true;
     for (let call = this.#queue.first; call !== null; call = this.#queue.first) {
       if (this.#isOverdue(call)) this.#fail(call, call.failure);
-      else if (this.#session === null || this.#fallback.needsStoreCheck(call)) await this.#prepare(call);
+      else if (this.#session === null) await this.#openSession(call);
       else await this.#sendRound(this.#session);
     }
     this.#isRunning = false;
@@ -213,30 +204,24 @@ export class Pipeline {
    * Deadlines still never decrease along the queue.
    */
   #isOverdue(call: Call): boolean {
-    call.deadlineMs = Math.max(call.deadlineMs, this.#answeredAtMs + this.#options.timeoutMs());
+    call.deadlineMs = Math.max(call.deadlineMs, this.#answeredAtMs + this.#timeoutMs());
     return this.#deps.clock.nowMs() >= call.deadlineMs;
   }
 
   /**
-   * Makes the request that must precede `call`: it registers a session, or checks that the cluster has the built-in
-   * store. If that request fails, the call fails.
+   * Registers a session for `call`, which fails if the registration does. A registration whose outcome is unknown is
+   * simply repeated, because an unused session expires.
    */
-  async #prepare(call: Call): Promise<void> {
-    const { deadlineMs } = call;
+  async #openSession(call: Call): Promise<void> {
+    const { deadlineMs, signal } = call;
     try {
-      if (this.#session === null) this.#session = await this.#register(call);
-      else if (!(await this.#fallback.checkStore(call, deadlineMs))) this.#fail(call, call.failure);
+      const request = this.#deps.codec.encodeRequest({ type: "register" });
+      const { index } = await retry(this.#deps, request, { subject: "propose", deadlineMs, signal });
+      this.#session = { clientId: index, lastSequence: 0, answeredSequence: 0, expiry: null };
     } catch (error) {
       // If a burst has moved the deadline meanwhile, the request is made again.
       if (this.#isOverdue(call) || call.deadlineMs === deadlineMs) this.#reject(call, error);
     }
-  }
-
-  /** Opens a session. A registration whose outcome is unknown is simply repeated, because an unused session expires. */
-  async #register({ deadlineMs, signal }: Call): Promise<Session> {
-    const request = this.#deps.codec.encodeRequest({ type: "register" });
-    const { index } = await retry(this.#deps, request, { subject: "propose", deadlineMs, signal });
-    return { clientId: index, lastSequence: 0, answeredSequence: 0, expiry: null };
   }
 
   async #sendRound(session: Session): Promise<void> {
@@ -272,12 +257,11 @@ export class Pipeline {
   }
 
   #maySend(call: Call, { session, inFlight }: Round): boolean {
-    if (this.#isOverdue(call) || this.#fallback.needsStoreCheck(call)) return false;
+    if (this.#isOverdue(call)) return false;
     const oldest = this.#queue.first;
     if (call === oldest) return true;
     const sequence = call.sequence || session.lastSequence + 1;
-    const commandsMax = this.#fallback.isActive ? 1 : this.#options.commandsMax;
-    return sequence - (oldest?.sequence ?? 0) < commandsMax && (call.flight !== null || this.#hasRoom(inFlight));
+    return sequence - (oldest?.sequence ?? 0) < WINDOW_MAX && (call.flight !== null || this.#hasRoom(inFlight));
   }
 
   /**
@@ -303,10 +287,8 @@ export class Pipeline {
     const { session } = round;
     call.sequence ||= ++session.lastSequence;
     this.#queue.noteSent(call);
-    // The old form of a command, for feature level 1, carries no floor. So only the oldest call is sent in that form.
-    const isOldForm = this.#fallback.usesOldForm(call);
     const pipelining = { floor: this.#queue.first?.sequence ?? call.sequence, target: call.target };
-    const bytes = call.proposal.inSession(session.clientId, call.sequence, isOldForm ? undefined : pipelining);
+    const bytes = call.proposal.inSession(session.clientId, call.sequence, pipelining);
     if (call.announcements !== transport.leaderAnnouncements) this.#abandonFlight(call);
     call.announcements = transport.leaderAnnouncements;
     call.isInFlight = true;
@@ -333,7 +315,7 @@ export class Pipeline {
       this.#settle(call).resolve(answer);
     } else {
       if (answer !== NO_ANSWER) this.#abandonFlight(call);
-      if (answer !== undefined) this.#handleFailure(call, answer, round, isOldForm);
+      if (answer !== undefined) this.#handleFailure(call, answer, round);
     }
     call.isInFlight = false;
     if (call.signal?.aborted) this.#settle(call);
@@ -346,7 +328,7 @@ export class Pipeline {
     call.flight = null;
   }
 
-  #handleFailure(call: Call, failure: Failure, round: Round, isOldForm: boolean): void {
+  #handleFailure(call: Call, failure: Failure, round: Round): void {
     call.failure = failure;
     call.inDoubt ||= failure.inDoubt;
     if (failure !== OUT_OF_ORDER) this.#setbackCode = failure.code;
@@ -354,9 +336,8 @@ export class Pipeline {
     // in a row would otherwise use up their time.
     if (failure.code === "INVALID_REQUEST" && call === this.#queue.first) this.#answeredAtMs = this.#deps.clock.nowMs();
     if (failure.code === "SESSION_EXPIRED") round.session.expiry = failure;
-    else if (failure.final) {
-      if (isOldForm || !this.#fallback.activateFor(call)) return this.#fail(call, failure);
-    } else if (failure !== OUT_OF_ORDER) call.count += 1;
+    else if (failure.final) return this.#fail(call, failure);
+    else if (failure !== OUT_OF_ORDER) call.count += 1;
     round.hasFailed = true;
   }
 

@@ -5,13 +5,12 @@
  * their deadline.
  */
 
-import { type Consistency, type Target, WINDOW_MAX } from "../../raft/ports/client-listener.ts";
+import type { Consistency, Target } from "../../raft/ports/client-listener.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { copiedQuery, ownProposalOf, proposalOf } from "../../wire/client-codec.ts";
 import { priorityOf } from "../../wire/priority.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
 import { isRefusedBySimulation, neverSettled } from "../simulation-seam.ts";
-import { Fallback } from "../versions/session-fallback.ts";
 import { type CallOptions, checkedQueryOptions, onlySignalIn } from "./arguments.ts";
 import { type AttemptDeps, type Outcome, retry } from "./attempts.ts";
 import { machineUnavailable } from "./namespace.ts";
@@ -27,8 +26,6 @@ export interface SessionClientDeps extends AttemptDeps {
    * being answered.
    */
   readonly timeoutMs?: number;
-  /** The most commands in flight. The default is 1024. */
-  readonly window?: number;
 }
 
 /**
@@ -88,18 +85,13 @@ export const CALL_TIMEOUT_MS = 5_000;
 export class SessionClient implements ProposalClient {
   readonly namespace: string;
   readonly #deps: SessionClientDeps;
-  readonly #fallback: Fallback;
   readonly #pipeline: Pipeline;
   readonly #reads: ReadQueue;
 
   constructor(deps: SessionClientDeps) {
     this.namespace = deps.transport.namespace ?? DEFAULT_NAMESPACE;
     this.#deps = deps;
-    this.#fallback = new Fallback(deps);
-    this.#pipeline = new Pipeline(deps, this.#fallback, {
-      commandsMax: deps.window ?? WINDOW_MAX,
-      timeoutMs: () => this.#timeoutMs,
-    });
+    this.#pipeline = new Pipeline(deps, () => this.#timeoutMs);
     this.#reads = new ReadQueue(deps);
   }
 
@@ -142,11 +134,6 @@ export class SessionClient implements ProposalClient {
       const bytes = this.#deps.codec.encodeRequest(request);
       return await (onPush ? receiveStream(this.#deps, bytes, retries, onPush) : retry(this.#deps, bytes, retries));
     }
-    try {
-      return await this.#reads.read(request, timeoutMs, signal);
-    } catch (error) {
-      const oldForm = await this.#fallback.oldFormOf(request, error, timeoutMs, signal);
-      return await this.#reads.read(oldForm, timeoutMs, signal);
-    }
+    return await this.#reads.read(request, timeoutMs, signal);
   }
 }

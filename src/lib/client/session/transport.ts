@@ -49,8 +49,8 @@ export interface ClientTransport {
   /** Sends a request to the `read` subject of the transport's namespace. */
   read(bytes: Uint8Array, timeoutMs: number, options?: RequestOptions): Promise<Reply>;
   /**
-   * Pings the leader, and resolves with its estimate of the time for a commit, in ms. A leader before version 0.4 gives
-   * 0. Resolves with null if no leader answers.
+   * Pings the leader, and resolves with its estimate of the time for a commit, in ms. Resolves with null if no
+   * leader answers.
    */
   pingLeader?(): Promise<number | null>;
   /**

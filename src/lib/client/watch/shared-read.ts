@@ -19,7 +19,7 @@ import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.
 /** Every request repeats the prefixes, so more than this many characters of them get a further read. */
 const PREFIXES_LENGTH_MAX = 32 * 1024;
 
-export interface SharedReadDeps {
+interface SharedReadDeps {
   readonly store: StoreAccess;
   readonly clock: Clock;
   readonly randomId: () => string;
@@ -29,19 +29,16 @@ export interface SharedReadDeps {
 export class SharedReads {
   readonly #deps: SharedReadDeps;
   readonly #reads: SharedRead[] = [];
-  readonly #onRefused: () => void;
 
-  /** `onRefused` is called when the leader has refused a read for any reason but a limit. */
-  constructor(deps: SharedReadDeps, onRefused: () => void) {
+  constructor(deps: SharedReadDeps) {
     this.#deps = deps;
-    this.#onRefused = onRefused;
   }
 
   /** `hadPlace` says that the watch has waited on the leader before, so that the limit `watchers` does not end it. */
   subscribe(start: SubscriptionStart): WatchSubscription {
     let read = this.#reads.find((each) => each.hasRoomFor(start.prefix));
     if (read === undefined) {
-      read = new SharedRead(this.#deps, this.#onRefused);
+      read = new SharedRead(this.#deps);
       this.#reads.push(read);
     }
     return read.subscribe(start);
@@ -50,7 +47,6 @@ export class SharedReads {
 
 class SharedRead {
   readonly #deps: SharedReadDeps;
-  readonly #onRefused: () => void;
   readonly #id: string;
   /** The oldest first. */
   readonly #subscriptions = new Set<WatchSubscription>();
@@ -60,9 +56,8 @@ class SharedRead {
   #request: { readonly stop: AbortController; readonly isHeld: boolean } | null = null;
   #isRunning = false;
 
-  constructor(deps: SharedReadDeps, onRefused: () => void) {
+  constructor(deps: SharedReadDeps) {
     this.#deps = deps;
-    this.#onRefused = onRefused;
     this.#id = deps.randomId();
   }
 
@@ -130,15 +125,17 @@ class SharedRead {
     }
   }
 
-  /** At the limit `watchers`, the newest watches fail. Those that had a place keep asking for one. */
+  /**
+   * Ends the watches with the error. At the limit `watchers` only the newest ones fail, and those that had a place keep
+   * asking for one.
+   */
   async #handleRefusal(
     error: unknown,
     subscriptions: readonly WatchSubscription[],
     signal: AbortSignal,
   ): Promise<void> {
     if (!isGraftError(error) || error.code !== "LIMIT_EXCEEDED") {
-      this.#onRefused();
-      for (const subscription of subscriptions) subscription.end();
+      for (const subscription of subscriptions) subscription.end(error);
       return;
     }
     const excess = Number(error.values.value) - Number(error.values.allowed);

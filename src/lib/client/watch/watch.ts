@@ -17,7 +17,7 @@ import { checkedKvOptions, checkedSignal } from "../calls/arguments.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedText } from "../kv/kv-arguments.ts";
 import { entryOf, type StoredEntry, type ValueText, withValueText } from "../kv/kv-entry.ts";
-import type { PageTime, WatchPage } from "../versions/watch-reads.ts";
+import { currentAtMsWith, type PageTime, readPage, type WatchPage } from "./watch-page.ts";
 import { type KeySelection, type OnCurrent, type WatchSubscription, withOwnValue } from "./watch-subscription.ts";
 
 /** The options of `Kv.watch`. */
@@ -84,20 +84,28 @@ export async function* watch(
   let hadPlace = false;
   let after = given.after === undefined || given.after === null ? null : parseCursor(scope, given.after);
   const { signal, unlink } = linkSignals(checkedSignal(given.signal), left, context.closing);
-  const { watches } = context.versions;
   let previous: PageTime | null = null;
-  const request = (query: Watch): Promise<WatchPage> => watches.page(scope, query, previous, signal);
+  const request = (query: Watch): Promise<WatchPage> => readPage(context.store, scope, query, signal);
   context.monitor.hasEndlessCall = true;
   context.monitor.counts.watches += 1;
   try {
     for (;;) {
       const page = await request({ after });
       const isReset = page.reset || page.cursor === null;
-      const { batch, cursor, currentAtMs } = isReset ? await readReset(scope, page, request) : changesIn(scope, page);
+      const { batch, cursor, currentAtMs } = isReset
+        ? await readReset(scope, page, request)
+        : changesIn(scope, page, previous);
       previous = page.time;
       if (!page.moreChanges && cursor !== null) {
         // Subscribing before the consumer gets the batch lets watches that begin together receive the next change once.
-        const subscription = watches.subscribe({ prefix, isExact, cursor, currentAtMs, hadPlace, onCurrent });
+        const subscription = context.sharedReads.subscribe({
+          prefix,
+          isExact,
+          cursor,
+          currentAtMs,
+          hadPlace,
+          onCurrent,
+        });
         yield* follow(scope, isReset || page.changes.length > 0 ? batch : null, subscription, signal);
         ({ cursor: after, hadPlace } = subscription);
       } else {
@@ -177,10 +185,10 @@ const byKeyBytes = (entries: StoredEntry[]): StoredEntry[] =>
     .sort((a, b) => (a.bytes < b.bytes ? -1 : 1))
     .map(({ entry }) => entry);
 
-const changesIn = (scope: Scope, { changes, cursor, currentAtMs }: WatchPage): Step => ({
-  batch: batchOf(scope, changes.map(withOwnValue), cursor),
-  cursor,
-  currentAtMs: currentAtMs ?? Number.NEGATIVE_INFINITY,
+const changesIn = (scope: Scope, page: WatchPage, previous: PageTime | null): Step => ({
+  batch: batchOf(scope, page.changes.map(withOwnValue), page.cursor),
+  cursor: page.cursor,
+  currentAtMs: currentAtMsWith(page, previous),
 });
 
 const batchOf = (scope: Scope, changes: WatchPage["changes"], cursor: WatchPage["cursor"]): WatchBatch => ({

@@ -35,8 +35,6 @@ export interface ReplyHandlers {
   onError(error: GraftError): void;
 }
 
-const { concurrency: _, ...CONNECTION_OPTIONS } = OPTIONS;
-
 /**
  * Opens an operator's connection. `ownOptions` names the further options that the calling function accepts.
  * @throws GraftError INVALID_OPTION, NATS_UNREACHABLE, NATS_REFUSED; the reason of `signal`
@@ -46,7 +44,7 @@ export async function openOperatorChannel(
   ownOptions: Readonly<Record<string, true>> = {},
   signal?: AbortSignal,
 ): Promise<OperatorChannel> {
-  checkClientOptions(options, { ...CONNECTION_OPTIONS, connection: true, ...ownOptions });
+  checkClientOptions(options, { ...OPTIONS, connection: true, ...ownOptions });
   const { cluster, connection, callTimeoutMs: _timeout, name = "graft-operator", ...nats } = options;
   if (connection !== undefined && nats.servers !== undefined)
     throw invalidOption("servers", nats.servers, "either servers or connection");

@@ -1,7 +1,4 @@
-/**
- * Tests `locks.acquire`, locks on several names, and semaphores with different limits. The last tests use a cluster at
- * feature level 2, which supports neither shared locks, nor several names, nor different limits.
- */
+/** Tests `locks.acquire`, locks on several names, and semaphores with different limits. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import type { LockOptions } from "../../../../src/index.ts";
 import { StoreState } from "../../../../src/lib/store/state.ts";
@@ -213,69 +210,3 @@ test(
     expect(sim.now - startMs).toBeLessThan(1100);
   }),
 );
-
-describe("in an older cluster, at feature level 2", () => {
-  const atLevel2 = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 3", 1, 2);
-
-  test(
-    "shared locks and locks on several names are refused with FEATURE_NOT_ENABLED",
-    atLevel2(async (sim) => {
-      const { locks } = sim.client();
-      const refusal = (call: string) => ({ code: "FEATURE_NOT_ENABLED", values: { call } });
-      await expect(locks.acquire("a", { mode: "shared" })).rejects.toMatchObject(
-        refusal('locks.acquire with mode "shared"'),
-      );
-      await expect(locks.request(["a", "b"], () => {})).rejects.toMatchObject(
-        refusal("locks.request with several names"),
-      );
-      await locks.acquire(["a"], { mode: "exclusive" });
-      expect(await locks.query()).toMatchObject([{ name: "a", holders: [{ mode: "exclusive" }], waiterCount: 0 }]);
-    }),
-  );
-
-  test(
-    "a semaphore is granted in the order of the calls, and a request with a different limit is refused",
-    atLevel2(async (sim) => {
-      const client = sim.client();
-      await client.locks.request("warm", () => {});
-      const order: number[] = [];
-      const calls = [];
-      // Keep making requests while the cluster refuses the first ones, which use a command that needs feature level 3.
-      for (let at = 0; at < 40; at++) {
-        calls.push(client.locks.request("api", { limit: 1 }, () => order.push(at)));
-        await sim.sleep(0.1);
-      }
-      await Promise.all(calls);
-      expect(order).toEqual([...calls.keys()]);
-      await client.locks.acquire("api", { limit: 2 });
-      for (const caller of [client, sim.client()])
-        await expect(caller.locks.acquire("api", { limit: 3 })).rejects.toMatchObject({
-          code: "INVALID_OPTION",
-          message: expect.stringContaining("feature level 3"),
-          values: { option: "limit", value: "3" },
-        });
-    }),
-  );
-
-  test(
-    "a semaphore request falls back to the old lock command, even if the refusal of the new command is lost",
-    atLevel2(async (sim) => {
-      const client = sim.client({ ttlMs: 60_000 });
-      await client.locks.request("warm", () => {});
-      void sim.sleep(100).then(sim.cut(null, client.name));
-      expect(await client.locks.request("api", { limit: 2 }, ({ name }) => name)).toBe("api");
-    }),
-  );
-
-  test(
-    "a semaphore request that is aborted right after the call leaves nothing in the lock's queue",
-    atLevel2(async (sim) => {
-      const client = sim.client();
-      const controller = new AbortController();
-      const request = hold(client, "api", { limit: 2, signal: controller.signal });
-      controller.abort();
-      await sim.sleep(500);
-      expect([await request.outcome, await client.locks.query()]).toEqual(["AbortError", []]);
-    }),
-  );
-});

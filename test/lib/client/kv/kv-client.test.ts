@@ -1,7 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { KvClient } from "../../../../src/lib/client/kv/kv-client.ts";
 import { SessionClient, type SessionClientDeps } from "../../../../src/lib/client/session/session-client.ts";
-import { SessionPool } from "../../../../src/lib/client/session/session-pool.ts";
 import type { Reply } from "../../../../src/lib/client/session/transport.ts";
 import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";
 import { Sessions } from "../../../../src/lib/raft/driver/apply/sessions.ts";
@@ -54,11 +53,6 @@ class Cluster {
     const waiting = [...this.awaitLeader];
     this.awaitLeader.clear();
     for (const callback of waiting) callback();
-  }
-
-  /** Returns a client with a pool of at most `sessionsMax` sessions. */
-  pool(sessionsMax: number, timeoutMs = 5_000): KvClient {
-    return new KvClient(new SessionPool({ ...this.#deps(timeoutMs), window: 1 }, sessionsMax));
   }
 
   #deps(timeoutMs: number): SessionClientDeps {
@@ -197,25 +191,6 @@ describe("the client", () => {
     expect(items.map(({ key, value }) => [key, text(value)])).toEqual(["a", "b", "c"].map((key) => [key, key]));
   });
 
-  test("with a session pool, sends each write in an idle session, and opens no more sessions than the pool's size", async () => {
-    const cluster = new Cluster();
-    const client = cluster.pool(2);
-    await client.put("a", bytes("1"));
-    expect(cluster.sent).toEqual(["register", "1/1"]);
-    cluster.fates = ["lost"];
-    const late = client.put("a", bytes("2"));
-    await client.put("b", bytes("3"));
-    await client.put("b", bytes("4"));
-    const queued = [client.put("c", bytes("5")), client.put("d", bytes("6")), client.put("e", bytes("7"))];
-    await cluster.settled(Promise.all([late, ...queued]));
-    const clientIds = cluster.sent.flatMap((sent) => (sent === "register" ? [] : [sent.split("/")[0]]));
-    expect(cluster.sent.filter((sent) => sent === "register")).toHaveLength(2);
-    expect(new Set(clientIds).size).toBe(2);
-    // The lost write was sent again, and no other write used its session until it had succeeded.
-    expect(cluster.sent.filter((sent) => sent === "1/2")).toHaveLength(2);
-    expect(cluster.sent.indexOf("1/3")).toBeGreaterThan(cluster.sent.lastIndexOf("1/2"));
-  });
-
   test("resends a write to a new leader at once, with the same sequence number", async () => {
     const cluster = new Cluster();
     cluster.fates = ["done", "leaderChanged", "leaderChanged"];
@@ -326,11 +301,12 @@ describe("the error of a call that does not succeed", () => {
   test("is TIMED_OUT for a write that was queued behind another and never sent", async () => {
     const cluster = new Cluster();
     cluster.fates = ["done", ...always("lost")];
-    const client = cluster.pool(1, 2_500);
-    const both = Promise.allSettled([client.put("a", bytes("1")), client.put("b", bytes("2"))]);
-    const codes = (await cluster.settled(both)).map((one) => one.status === "rejected" && one.reason.code);
-    expect(codes).toEqual(["UNCERTAIN", "TIMED_OUT"]);
-    expect(cluster.sent).not.toContain("1/2");
+    const client = cluster.client(2_500);
+    // Two large writes fill the client's window.
+    const all = Promise.allSettled(["a", "b", "c"].map((key) => client.put(key, new Uint8Array(100_000))));
+    const codes = (await cluster.settled(all)).map((one) => one.status === "rejected" && one.reason.code);
+    expect(codes).toEqual(["UNCERTAIN", "UNCERTAIN", "TIMED_OUT"]);
+    expect(cluster.sent).not.toContain("1/3");
   });
 });
 

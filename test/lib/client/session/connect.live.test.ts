@@ -22,7 +22,6 @@ test.each<[string, object]>([
   ["a missing cluster name", { cluster: undefined }],
   ["a number in place of the servers", { servers: 4222 }],
   ["a duration with its unit", { callTimeoutMs: "5s" }],
-  ["a concurrency of 0", { concurrency: 0 }],
   ["an infinite timeoutMs", { timeoutMs: Number.POSITIVE_INFINITY }],
   ["a ping interval beyond the range of a timer", { pingIntervalMs: 2 ** 31 }],
   ["a cluster name that cannot be converted to a string", { cluster: Object.create(null) }],
@@ -66,7 +65,7 @@ test.each([{ tls: null }, { tls: false }, { user: null, token: null }])(
 test("an unknown option gets a warning", async () => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
-  await expect(connectKv({ ...options, timeout: 100, concurrency: 2, name: 7 } as never)).rejects.toThrow();
+  await expect(connectKv({ ...options, timeout: 100, callTimeoutMs: 2, name: 7 } as never)).rejects.toThrow();
   expect(warn.mock.calls).toMatchObject([[expect.stringMatching(/: timeout$/), { code: "GRAFT_UNKNOWN_OPTION" }]]);
 });
 

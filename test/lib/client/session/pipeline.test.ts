@@ -4,10 +4,9 @@ import { SessionActivity } from "../../../../src/lib/client/session/activity.ts"
 import { SessionClient, storeClientOf } from "../../../../src/lib/client/session/session-client.ts";
 import type { Reply } from "../../../../src/lib/client/session/transport.ts";
 import type { ClientErrorCode, ClientRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
-import { encodeCommand, encodeQuery, encodeResult } from "../../../../src/lib/store/keys/format.ts";
+import { encodeCommand } from "../../../../src/lib/store/keys/format.ts";
 import { ownProposalOf } from "../../../../src/lib/wire/client-codec.ts";
 import { createClientCodec } from "../../../../src/lib/wire/listener-codec.ts";
-import { storeCommands } from "../../../../src/lib/wire/store-codec.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 
 const codec = createClientCodec();
@@ -118,30 +117,7 @@ test("when the session expires, a command whose attempt went unanswered fails wi
   expect(sent.slice(3)).toEqual(["2/1 from 1", "2/2 from 1"]);
 });
 
-test("a client sends one command at a time to a leader of release 0.1, which lacks pipelining, and pipelines again after an upgrade", async () => {
-  let isOld = true;
-  const { sent, outcomes, execute } = rig((line) => (isOld && line.includes("from") ? UNKNOWN : ok()));
-  expect(await outcomes(execute(2), 1100)).toEqual(["ok", "ok"]);
-  isOld = false;
-  expect(await outcomes(execute(2), 0)).toEqual(["ok", "ok"]);
-  expect(sent).toEqual(["1/1 from 1", "1/2 from 1", "1/1", "1/2", "1/3 from 3", "1/4 from 3"]);
-});
-
-test("a leader of release 0.1 serves puts and gets, and a lease command fails with a FEATURE_NOT_ENABLED that names the leader", async () => {
-  const page = ok(1, encodeResult({ type: "page", more: false, items: [] }));
-  const { store, outcomes } = rig((line) => (/from|store/.test(line) ? UNKNOWN : page));
-  const revoke = store.execute(storeCommands.encode({ revokeLease: { id: "x" } }));
-  const get = store.query(encodeQuery({ type: "get", key: "a" }), "linearizable");
-  expect(await outcomes([store.execute(PUT), revoke, store.execute(PUT), get], 0)).toEqual([
-    "ok",
-    "FEATURE_NOT_ENABLED",
-    "ok",
-    "ok",
-  ]);
-  await expect(revoke).rejects.toMatchObject({ values: { nodes: "n2" } });
-});
-
-test("a leader of release 0.2 refuses commands that need feature level 3, and executes the client's other commands in order", async () => {
+test("a command that the leader does not know fails with a FEATURE_NOT_ENABLED that names the leader, and the others are executed in order", async () => {
   const executed: number[] = [];
   const { client, store, sent, outcomes } = rig((_, request) => {
     // Answers are immediate, so a client that resends forever would otherwise hang the test.
@@ -155,34 +131,8 @@ test("a leader of release 0.2 refuses commands that need feature level 3, and ex
   const extended = () => client.submit(ownProposalOf(PUT), "extended");
   const calls = [store.execute(PUT), extended(), store.execute(PUT), extended(), store.execute(PUT)];
   expect(await outcomes(calls, 0)).toEqual(["ok", "FEATURE_NOT_ENABLED", "ok", "FEATURE_NOT_ENABLED", "ok"]);
+  await expect(calls[1]).rejects.toMatchObject({ values: { nodes: "n2" } });
   expect(executed).toEqual([1, 3, 5]);
-});
-
-test("a put succeeds right after the cluster is upgraded, although the old leader refused earlier puts", async () => {
-  let isOld = true;
-  const { store, outcomes } = rig((line) => (isOld && line !== "read" ? UNKNOWN : ok(1, Buffer.from("{}"))));
-  expect(await outcomes([store.execute(PUT), store.execute(PUT)], 0)).toEqual(Array(2).fill("FEATURE_NOT_ENABLED"));
-  expect(await outcomes([store.execute(PUT)], 0)).toEqual(["FEATURE_NOT_ENABLED"]);
-  isOld = false;
-  expect(await outcomes([store.execute(PUT)], 0)).toEqual(["ok"]);
-});
-
-test.each([ok(1, Buffer.from("{}")), refusal("INVALID_REQUEST")])(
-  "a put to an old cluster that runs a custom state machine fails with FEATURE_NOT_ENABLED, and is not resent in the old format",
-  async (toQuery) => {
-    const { store, sent, outcomes } = rig((line) => (line === "read" ? toQuery : UNKNOWN));
-    expect(await outcomes([store.execute(PUT)], 0)).toEqual(["FEATURE_NOT_ENABLED"]);
-    expect(sent).toEqual(["1/1 from 1", "read"]);
-  },
-);
-
-test("after one custom command is refused with FEATURE_NOT_ENABLED, the client still sends several commands at a time", async () => {
-  const lacking = { code: "FEATURE_NOT_ENABLED", nodes: "n3", command: "double" } as const;
-  const bytes = codec.encodeResponse({ type: "error", ...lacking, message: "", mayHaveExecuted: false, leader: null });
-  const { sent, outcomes, execute } = rig((line) => (line.startsWith("1/1") ? { kind: "reply", bytes } : ok()));
-  expect(await outcomes(execute(1), 0)).toEqual(["FEATURE_NOT_ENABLED"]);
-  expect(await outcomes(execute(2), 0)).toEqual(["ok", "ok"]);
-  expect(sent).toEqual(["1/1 from 1", "1/2 from 2", "1/3 from 2"]);
 });
 
 test("when a synchronous loop takes 8 s to make thousands of calls, none of the calls times out", async () => {
