@@ -21,18 +21,7 @@ export type { ShardGrant } from "./lib/client/jobs/shards/worker.ts";
 export type { ScheduleTimes } from "./lib/client/jobs/timetable.ts";
 export type { DeletePrefixOptions } from "./lib/client/kv/delete-prefix.ts";
 export type { JsonBatch, JsonChange, JsonKv } from "./lib/client/kv/json-kv.ts";
-export type { InvalidEntry, JsonEntry } from "./lib/client/kv/json-value.ts";
 export type { CountOptions, IncrementOptions, Kv } from "./lib/client/kv/kv.ts";
-export {
-  type CasOutcome,
-  type DeleteOptions,
-  KvClient,
-  type KvKey,
-  type ListOptions,
-  type ListPage,
-  type Page,
-} from "./lib/client/kv/kv-client.ts";
-export type { KvEntry, StoredEntry } from "./lib/client/kv/kv-entry.ts";
 export type {
   KvCondition,
   KvTransaction,
@@ -53,8 +42,19 @@ export {
   connectKv,
   connectMembers,
 } from "./lib/client/session/connect.ts";
+export {
+  type CasOutcome,
+  type DeleteOptions,
+  KvClient,
+  type KvKey,
+  type ListOptions,
+  type ListPage,
+  type Page,
+} from "./lib/client/session/kv-client.ts";
 export type { MembersClient } from "./lib/client/session/members-client.ts";
 export type { CommandClient, Outcome } from "./lib/client/session/session-client.ts";
+export type { InvalidEntry, JsonEntry } from "./lib/client/values/json-value.ts";
+export type { KvEntry, StoredEntry } from "./lib/client/values/kv-entry.ts";
 export type { Mirror, MirrorChange, MirrorEvents, MirrorOptions } from "./lib/client/watch/mirror.ts";
 export type { KvChange, WatchBatch, WatchOptions } from "./lib/client/watch/watch.ts";
 export { type ErrorCode, type ErrorValues, GraftError, isGraftError } from "./lib/errors.ts";

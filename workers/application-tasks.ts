@@ -7,7 +7,7 @@ import type { FaultWindow } from "../src/lab/simulator/application/options.ts";
 import { type SimulateSettings, simulateSettings } from "../src/lab/simulator/application/options.ts";
 import { type SeedOutcome, trySeed } from "../src/lab/simulator/application/search.ts";
 import { type Survey, surveyApplication } from "../src/lab/simulator/application/survey.ts";
-import { checkFunction } from "../src/lib/client/calls/arguments.ts";
+import { checkFunction } from "../src/lib/client/values/arguments.ts";
 import { reasonOf, textPropertyOf } from "../src/lib/errors.ts";
 
 export interface ModuleTask {

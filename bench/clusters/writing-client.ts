@@ -4,8 +4,8 @@
  */
 
 import { setTimeout as pause } from "node:timers/promises";
-import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
+import type { KvClient } from "../../src/lib/client/session/kv-client.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
 import { atShare } from "../harness/summary.ts";
 import { CLUSTER } from "./program.ts";

@@ -2,7 +2,7 @@
  * Measures how soon the successor of a replica starts its work, with the client's default options. Each node and
  * each replica is a process.
  */
-import { LEASE_TTL_MS } from "../../src/lib/client/claims/lease-ttl.ts";
+import { LEASE_TTL_MS } from "../../src/lib/client/lease/lease-ttl.ts";
 import { sharedMs } from "../clusters/own-node.ts";
 import { ProcessCluster } from "../clusters/process-cluster.ts";
 import { pause, withDeadline } from "../clusters/trial.ts";

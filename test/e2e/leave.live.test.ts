@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
-import { KvClient } from "../../src/lib/client/kv/kv-client.ts";
+import { KvClient } from "../../src/lib/client/session/kv-client.ts";
 import type { RaftNode } from "../../src/lib/node/raft-node.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";
 import { QUICK, STEADY, testFolder } from "../support/live-cluster.ts";

@@ -5,8 +5,8 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../src/lab/cluster/events.ts";
-import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
 import { connectKv, connectMembers } from "../../src/lib/client/session/connect.ts";
+import type { KvClient } from "../../src/lib/client/session/kv-client.ts";
 import type { NodeId } from "../../src/lib/raft/core/types.ts";
 import { STEADY, settledLeader, testFolder } from "../support/live-cluster.ts";
 

@@ -8,7 +8,7 @@ import { connect } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { startCluster } from "../../src/lab/cluster/cluster.ts";
-import { KvClient } from "../../src/lib/client/kv/kv-client.ts";
+import { KvClient } from "../../src/lib/client/session/kv-client.ts";
 import { GraftError } from "../../src/lib/errors.ts";
 import { NodeClient } from "../../src/lib/node/node-client.ts";
 import { type NodeEngine, RaftNode } from "../../src/lib/node/raft-node.ts";

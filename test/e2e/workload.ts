@@ -4,7 +4,7 @@
  * acknowledged. That write replaces it, because a session's commands are executed in order.
  */
 
-import type { KvClient } from "../../src/lib/client/kv/kv-client.ts";
+import type { KvClient } from "../../src/lib/client/session/kv-client.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
 
 interface Known {

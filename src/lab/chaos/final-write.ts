@@ -2,8 +2,9 @@
  * Checks that a healed cluster accepts a write. No other check would notice a cluster that refuses all writes, because
  * its history is linearizable. The write is not part of the history or of `operations`.
  */
-import type { KvClient } from "../../lib/client/kv/kv-client.ts";
+
 import { connectKv } from "../../lib/client/session/connect.ts";
+import type { KvClient } from "../../lib/client/session/kv-client.ts";
 import { type ErrorCode, isGraftError, reasonOf } from "../../lib/errors.ts";
 import type { NatsAccess } from "../../lib/nats/security.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";

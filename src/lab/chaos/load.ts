@@ -3,8 +3,8 @@
  * is read back to check that acknowledged writes survived.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import type { KvClient } from "../../lib/client/kv/kv-client.ts";
 import { type ClientConnection, connectKv } from "../../lib/client/session/connect.ts";
+import type { KvClient } from "../../lib/client/session/kv-client.ts";
 import type { KvOperation, KvOutcome } from "../checkers/history.ts";
 import { callKv, outcomeOfError } from "../workload/client-call.ts";
 import { KvCalls } from "../workload/kv-calls.ts";

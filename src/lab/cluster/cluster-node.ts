@@ -5,9 +5,9 @@
  * milliseconds, or strings such as "500ms", "3s" and "2m".
  */
 
-import type { Value } from "../../lib/client/kv/kv-arguments.ts";
-import type { KvClient } from "../../lib/client/kv/kv-client.ts";
-import type { StoredEntry } from "../../lib/client/kv/kv-entry.ts";
+import type { KvClient } from "../../lib/client/session/kv-client.ts";
+import type { Value } from "../../lib/client/values/kv-arguments.ts";
+import type { StoredEntry } from "../../lib/client/values/kv-entry.ts";
 import { GraftError, invalidOption, isGraftError, isRecord } from "../../lib/errors.ts";
 import { NodeHandle, type NodeHooks } from "../../lib/node/worker/node-handle.ts";
 import type { NodeWorkerOptions } from "../../lib/node/worker/node-worker.ts";

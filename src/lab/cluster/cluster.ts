@@ -7,9 +7,9 @@
 
 import { join } from "node:path";
 import { LANGUAGES } from "../../i18n/language.ts";
-import { checkFunction } from "../../lib/client/calls/arguments.ts";
 import { type ConnectOptions, connectWith } from "../../lib/client/connect.ts";
 import { Graft, graftDepsOver } from "../../lib/client/graft.ts";
+import { checkFunction } from "../../lib/client/values/arguments.ts";
 import { GraftError, invalidOption, optionalOptions } from "../../lib/errors.ts";
 import type { NatsAccess } from "../../lib/nats/security.ts";
 import { preferencesOf } from "../../lib/node/options.ts";

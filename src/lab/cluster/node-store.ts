@@ -2,8 +2,9 @@
  * A key-value client that talks to one node only. It has no session and repeats nothing, so a test sees that node's
  * own answer.
  */
-import { KvClient } from "../../lib/client/kv/kv-client.ts";
+
 import { type Outcome, uncertain } from "../../lib/client/session/attempts.ts";
+import { KvClient } from "../../lib/client/session/kv-client.ts";
 import { GraftError, isGraftError } from "../../lib/errors.ts";
 import type { NodeId } from "../../lib/raft/core/types.ts";
 import type { ClientRequest, ClientResponse } from "../../lib/raft/ports/client-listener.ts";

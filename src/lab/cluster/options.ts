@@ -2,7 +2,7 @@
  * The options of `startCluster` and their checks. The options that a single node has too are checked by the library.
  */
 
-import { checkFunction } from "../../lib/client/calls/arguments.ts";
+import { checkFunction } from "../../lib/client/values/arguments.ts";
 import { isRecord } from "../../lib/errors.ts";
 import { warnOfUnknownNats } from "../../lib/nats/option-checks.ts";
 import type { NatsAccess } from "../../lib/nats/security.ts";

@@ -1,6 +1,6 @@
 /** The cluster as the console uses it. Tests substitute a fake. */
 
-import type { KvClient } from "../../lib/client/kv/kv-client.ts";
+import type { KvClient } from "../../lib/client/session/kv-client.ts";
 import type { ChaosOptions } from "../chaos/options.ts";
 import type { ChaosReport } from "../chaos/report.ts";
 import type { Cluster } from "../cluster/cluster.ts";

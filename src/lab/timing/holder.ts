@@ -1,6 +1,7 @@
 /** A client that holds a lock while the leader fails, and takes it again after each loss. */
-import { LEASE_TTL_MS } from "../../lib/client/claims/lease-ttl.ts";
+
 import type { Graft } from "../../lib/client/graft.ts";
+import { LEASE_TTL_MS } from "../../lib/client/lease/lease-ttl.ts";
 import { scaledToTimeout } from "../../lib/client/session/cluster-timing.ts";
 import type { TimingConditions, TimingSetting } from "./conditions.ts";
 

@@ -4,7 +4,7 @@
  * unknown.
  */
 
-import type { KvClient } from "../../lib/client/kv/kv-client.ts";
+import type { KvClient } from "../../lib/client/session/kv-client.ts";
 import { type ErrorCode, isGraftError } from "../../lib/errors.ts";
 import type { ClientResponse } from "../../lib/raft/ports/client-listener.ts";
 import { decodeResult } from "../../lib/store/keys/format.ts";

@@ -2,7 +2,7 @@
  * The activities that compare the results of their own calls: conditional writes and a mirror. They assume that the
  * store never goes back, so they do not suit a run with rollbacks or deletions of the namespace.
  */
-import type { StoredEntry } from "../../lib/client/kv/kv-entry.ts";
+import type { StoredEntry } from "../../lib/client/values/kv-entry.ts";
 import type { Mirror } from "../../lib/client/watch/mirror.ts";
 import { type ActivityDeps, type CreateActivity, failed } from "./activity.ts";
 import { BANK_PREFIX, checkSum } from "./key-activities.ts";

@@ -11,14 +11,14 @@ import { emitWarning } from "../platform/stderr.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
 import type { Logger } from "../raft/ports/log.ts";
 import { CLIENT_NAME_BYTES_MAX, LEASE_TTL_MS_MAX, LEASE_TTL_MS_MIN } from "../store/limits.ts";
-import { checkedFlag, checkedSignal, checkedWhole } from "./calls/arguments.ts";
 import { persist } from "./calls/store-access.ts";
 import { type Graft, type GraftOverDeps, graftOver } from "./graft.ts";
-import { checkedText } from "./kv/kv-arguments.ts";
 import { checkedLogger } from "./monitor/client-log.ts";
 import { checkClientOptions, OPTIONS } from "./session/connect.ts";
 import { checkedNamespace, checkInboxOwner } from "./session/namespace.ts";
 import { simulatedCaller } from "./simulation-seam.ts";
+import { checkedFlag, checkedSignal, checkedWhole } from "./values/arguments.ts";
+import { checkedText } from "./values/kv-arguments.ts";
 
 /** The options of `connect`. */
 export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {

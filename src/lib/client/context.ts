@@ -6,16 +6,16 @@ import { onAbort, sharedController } from "../platform/signals.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { FinishingWork } from "./calls/finishing-work.ts";
 import { StoreAccess } from "./calls/store-access.ts";
-import { ClaimWaits } from "./claims/claim-waits.ts";
-import { ClientLease } from "./claims/lease.ts";
-import { LeaseTtl, type TtlSettings } from "./claims/lease-ttl.ts";
-import type { LossReason } from "./claims/lock-lost.ts";
-import { ReleaseRetries } from "./claims/release-retries.ts";
-import { KvClient } from "./kv/kv-client.ts";
+import { ClaimWaits } from "./lease/claim-waits.ts";
+import { ClientLease } from "./lease/lease.ts";
+import { LeaseTtl, type TtlSettings } from "./lease/lease-ttl.ts";
+import { ReleaseRetries } from "./lease/release-retries.ts";
 import { CallTracer } from "./monitor/call-tracer.ts";
 import type { ClientMonitor } from "./monitor/monitor.ts";
+import { KvClient } from "./session/kv-client.ts";
 import { type ProposalClient, storeClientOf } from "./session/session-client.ts";
-import { SharedReads } from "./watch/shared-read.ts";
+import type { LossReason } from "./values/lock-lost.ts";
+import { SharedReads } from "./watch-stream/shared-read.ts";
 
 export interface LeaseSettings extends TtlSettings {
   /** The name under which others see the client. */

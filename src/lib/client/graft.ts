@@ -11,8 +11,6 @@ import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";
 import { ClosableClient } from "./calls/closable-client.ts";
 import { Election } from "./claims/election.ts";
-import type { LeaseClock } from "./claims/lease.ts";
-import type { TtlSettings } from "./claims/lease-ttl.ts";
 import { Locks } from "./claims/locks.ts";
 import { type OnceOptions, once } from "./claims/once.ts";
 import { checkedDrainMs, type GrantedWork, type RunningWork, type WorkObserver, WorkRunner } from "./claims/work.ts";
@@ -24,6 +22,8 @@ import { EphemeralKeys } from "./kv/ephemeral-keys.ts";
 import { KeyWriter } from "./kv/key-writer.ts";
 import { Kv } from "./kv/kv.ts";
 import { UpdateTurns } from "./kv/update-turns.ts";
+import type { LeaseClock } from "./lease/lease.ts";
+import type { TtlSettings } from "./lease/lease-ttl.ts";
 import { Limits } from "./limits.ts";
 import { type MachineClient, machineClient, type RejectionHook } from "./machine.ts";
 import {

@@ -1,11 +1,11 @@
 /** Reads and changes the limits of a cluster's built-in store. */
 
 import { DEFAULT_LIMITS, isLimitName, LIMIT_RANGES, limitList, type StoreLimits, withLimits } from "../store/limits.ts";
-import { checkedOptions, checkedWhole } from "./calls/arguments.ts";
 import { bindMethods } from "./calls/bind-methods.ts";
 import type { Result } from "./calls/store-access.ts";
 import type { ClientContext } from "./context.ts";
 import { type CallOptions, onlySignalIn } from "./session/arguments.ts";
+import { checkedOptions, checkedWhole } from "./values/arguments.ts";
 
 /**
  * The limits of the client's namespace. They are replicated, so a change applies to all clients of that namespace.

@@ -2,9 +2,9 @@
 
 import { abortable, linkSignals } from "../platform/signals.ts";
 import { explainTimeout } from "../platform/timeouts.ts";
-import { checkedOptions, checkedSignal } from "./calls/arguments.ts";
 import type { ClientContext } from "./context.ts";
 import { CALL_TIMEOUT_MS } from "./session/session-client.ts";
+import { checkedOptions, checkedSignal } from "./values/arguments.ts";
 
 /** The options of `Graft.ping`. */
 export interface PingOptions {

@@ -8,7 +8,7 @@
  * would starve this thread.
  */
 
-import { checkFunction } from "../client/calls/arguments.ts";
+import { checkFunction } from "../client/values/arguments.ts";
 import { GraftError } from "../errors.ts";
 import { awaitersAmong, callInFrame } from "../platform/call-chain.ts";
 import { within } from "../platform/deadline.ts";

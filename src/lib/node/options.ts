@@ -4,7 +4,7 @@
  */
 
 import { basename, resolve } from "node:path";
-import { checkFunction } from "../client/calls/arguments.ts";
+import { checkFunction } from "../client/values/arguments.ts";
 import { invalidOption, isRecord, shownValue } from "../errors.ts";
 import { hasEcho } from "../nats/clients.ts";
 import { warnOfUnknownNats } from "../nats/option-checks.ts";

@@ -7,9 +7,9 @@
  */
 
 import { resolve } from "node:path";
-import { checkFunction } from "../client/calls/arguments.ts";
 import type { Graft } from "../client/graft.ts";
 import type { Outcome } from "../client/session/session-client.ts";
+import { checkFunction } from "../client/values/arguments.ts";
 import { GraftError, invalidOption } from "../errors.ts";
 import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";

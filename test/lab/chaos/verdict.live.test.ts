@@ -7,7 +7,7 @@ import { type ChaosOptions, runChaos } from "../../../src/lab/chaos/run-chaos.ts
 import { type Cluster, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { LabWorker } from "../../../src/lab/cluster/lab-worker.ts";
 import { NO_FAULTS } from "../../../src/lab/faults/node-plan.ts";
-import { KvClient } from "../../../src/lib/client/kv/kv-client.ts";
+import { KvClient } from "../../../src/lib/client/session/kv-client.ts";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { STEADY } from "../../support/live-cluster.ts";
 

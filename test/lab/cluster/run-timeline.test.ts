@@ -1,7 +1,7 @@
 /** The timeline of a run stays short and readable, whatever the run repeats. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { RunTimeline } from "../../../src/lab/cluster/text/run-timeline.ts";
-import { lockLost } from "../../../src/lib/client/claims/lock-lost.ts";
+import { lockLost } from "../../../src/lib/client/values/lock-lost.ts";
 
 /** Returns the lines without their times. */
 const linesOf = (timeline: RunTimeline, count?: number): string[] =>

@@ -3,8 +3,8 @@
 import { onTestFinished } from "vitest";
 import { type Cluster, type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
-import type { KvClient } from "../../../src/lib/client/kv/kv-client.ts";
 import { connectKv } from "../../../src/lib/client/session/connect.ts";
+import type { KvClient } from "../../../src/lib/client/session/kv-client.ts";
 import type { NodeId } from "../../../src/lib/raft/core/types.ts";
 import type { NodeReport } from "../../../src/lib/raft/driver/report.ts";
 import { eventually } from "../../support/eventually.ts";

@@ -5,6 +5,7 @@
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { cutLink, type LinkRule } from "../../../src/lab/simulator/environment/link-conditions.ts";
 import { HOLD_MS, StoreAccess } from "../../../src/lib/client/calls/store-access.ts";
+import { ReplyRoute } from "../../../src/lib/client/session/reply-route.ts";
 import { CREDIT_BYTES } from "../../../src/lib/client/session/stream.ts";
 import { aborted, type Client, deferred, follow, hold, type Simulation, simulated } from "./simulated.ts";
 

@@ -8,10 +8,10 @@
 import { constants } from "node:os";
 import { printable } from "../../../i18n/text-width.ts";
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
-import { lockLost } from "../../../lib/client/claims/lock-lost.ts";
 import type { Grant } from "../../../lib/client/claims/work.ts";
 import { connectWith } from "../../../lib/client/connect.ts";
 import { type Graft, graftOver } from "../../../lib/client/graft.ts";
+import { lockLost } from "../../../lib/client/values/lock-lost.ts";
 import { abortable, linkSignals } from "../../../lib/platform/signals.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import { storeOptions } from "../../args/client-flags.ts";

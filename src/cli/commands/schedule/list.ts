@@ -13,8 +13,8 @@ import {
   scheduleStatusOf,
   undamaged,
 } from "../../../lib/client/jobs/schedules/state.ts";
-import type { StoredEntry } from "../../../lib/client/kv/kv-entry.ts";
 import { textsUnder } from "../../../lib/client/kv/texts.ts";
+import type { StoredEntry } from "../../../lib/client/values/kv-entry.ts";
 import { clientFlags, NAMESPACE_FLAG, storeOptions, storeTargetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
 import { reportFailure } from "../../framework/command.ts";

@@ -4,7 +4,7 @@ import { tableLines } from "../../../i18n/text-width.ts";
 import { wrapReport } from "../../../lab/console/wrap.ts";
 import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "../../../lab/timing/conditions.ts";
 import type { FailoverTimes, TimingResult, TimingTask } from "../../../lab/timing/measure.ts";
-import { LEASE_TTL_MS } from "../../../lib/client/claims/lease-ttl.ts";
+import { LEASE_TTL_MS } from "../../../lib/client/lease/lease-ttl.ts";
 import { scaledToTimeout } from "../../../lib/client/session/cluster-timing.ts";
 import { CALL_TIMEOUT_MS } from "../../../lib/client/session/session-client.ts";
 import { defaultLeaseMs } from "../../../lib/node/options.ts";

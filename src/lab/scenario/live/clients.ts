@@ -5,8 +5,8 @@
  */
 
 import { secureRandom } from "../../../lib/client/connect.ts";
-import type { KvClient } from "../../../lib/client/kv/kv-client.ts";
 import { type ClientConnection, connectKv } from "../../../lib/client/session/connect.ts";
+import type { KvClient } from "../../../lib/client/session/kv-client.ts";
 import { isGraftError } from "../../../lib/errors.ts";
 import type { NatsSecurity } from "../../../lib/nats/security.ts";
 import { realClock } from "../../../lib/platform/real-clock.ts";

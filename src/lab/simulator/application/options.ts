@@ -1,8 +1,8 @@
 /** The public types of `simulate`, and the checks of its options. */
 import { types } from "node:util";
-import { checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../../../lib/client/calls/arguments.ts";
 import { type ConnectOptions, checkedClientSettings } from "../../../lib/client/connect.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
+import { checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../../../lib/client/values/arguments.ts";
 import { invalidOption } from "../../../lib/errors.ts";
 import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
 import { isMachineDefinition, type MachineDefinition } from "../../../lib/store/machine/definition.ts";

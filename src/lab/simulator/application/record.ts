@@ -1,5 +1,5 @@
 /** What one run of an application leaves behind: its story, its tally and its first failure. */
-import type { ClaimRequest } from "../../../lib/client/claims/claim-request.ts";
+import type { ClaimRequest } from "../../../lib/client/values/claim-request.ts";
 import { invalidOption } from "../../../lib/errors.ts";
 import { WAIT_MS_MAX } from "../../../lib/raft/core/types.ts";
 import type { Clock } from "../../../lib/raft/ports/clock.ts";

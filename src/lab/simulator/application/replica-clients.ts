@@ -3,12 +3,12 @@
  * and the moments for faults.
  */
 import { hasCode } from "../../../lib/client/calls/store-access.ts";
-import type { ClaimRequest } from "../../../lib/client/claims/claim-request.ts";
 import { Graft, type GraftOverDeps, graftDepsOver } from "../../../lib/client/graft.ts";
 import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
 import type { JobLabel } from "../../../lib/client/monitor/monitor.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient } from "../../../lib/client/session/session-client.ts";
+import type { ClaimRequest } from "../../../lib/client/values/claim-request.ts";
 import { reasonOf } from "../../../lib/errors.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import type { SimulatedLink } from "../environment/link.ts";

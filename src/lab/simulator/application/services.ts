@@ -8,8 +8,8 @@
  * the death.
  */
 import { inspect } from "node:util";
-import { checkedOptions } from "../../../lib/client/calls/arguments.ts";
 import { neverSettled } from "../../../lib/client/simulation-seam.ts";
+import { checkedOptions } from "../../../lib/client/values/arguments.ts";
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import { errorNameOf, errorTextOf, isAssertion } from "./blame.ts";
 import { type AnyFunction, Callbacks, servedCall } from "./callbacks.ts";

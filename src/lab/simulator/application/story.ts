@@ -5,8 +5,8 @@ import type { Language } from "../../../i18n/language.ts";
 import { printable } from "../../../i18n/text-width.ts";
 import { createTranslator } from "../../../i18n/translator.ts";
 import { APPLICATION_ZH } from "../../../i18n/zh/application.ts";
-import type { ClaimRequest } from "../../../lib/client/claims/claim-request.ts";
 import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
+import type { ClaimRequest } from "../../../lib/client/values/claim-request.ts";
 
 export const applicationTranslator = createTranslator({ en: APPLICATION_EN, zh: APPLICATION_ZH });
 

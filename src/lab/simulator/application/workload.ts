@@ -2,8 +2,9 @@
  * A user's application as a workload of the simulator: faults, a calm time, the stop of the
  * replicas, and the user's check.
  */
-import { checkedOptions, checkFunction } from "../../../lib/client/calls/arguments.ts";
+
 import type { Graft } from "../../../lib/client/graft.ts";
+import { checkedOptions, checkFunction } from "../../../lib/client/values/arguments.ts";
 import { invalidOption, isRecord } from "../../../lib/errors.ts";
 import { onAbort } from "../../../lib/platform/signals.ts";
 import { TRAILING_ENTRIES } from "../../../lib/raft/core/state.ts";

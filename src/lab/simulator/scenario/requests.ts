@@ -3,8 +3,8 @@
  * them in the history for the checkers. A request to a node that dies meanwhile is never answered.
  */
 
-import type { KvClient } from "../../../lib/client/kv/kv-client.ts";
 import { type ClientConnection, kvOver } from "../../../lib/client/session/connect.ts";
+import type { KvClient } from "../../../lib/client/session/kv-client.ts";
 import { isGraftError } from "../../../lib/errors.ts";
 import type { Call, KvOutcome } from "../../checkers/history.ts";
 import { DONE, refusedAnswer, type ScenarioAnswer } from "../../scenario/backend.ts";

@@ -3,9 +3,9 @@
  * checker how long each takes.
  */
 
-import { LEASE_TTL_MS } from "../../../lib/client/claims/lease-ttl.ts";
 import { type Grant, remainingMsOf } from "../../../lib/client/claims/work.ts";
 import type { Graft } from "../../../lib/client/graft.ts";
+import { LEASE_TTL_MS } from "../../../lib/client/lease/lease-ttl.ts";
 import { onAbort } from "../../../lib/platform/signals.ts";
 import { waitBounds } from "../../checkers/progress.ts";
 import { CLIENT_HOST, delaysOf, FULL_SPEED, patientTimeoutMs } from "../faults/episodes.ts";

@@ -3,8 +3,8 @@
  * outcome in the history, exactly as the client saw it.
  */
 
-import type { KvClient } from "../../../lib/client/kv/kv-client.ts";
 import { type ClientConnection, kvOver } from "../../../lib/client/session/connect.ts";
+import type { KvClient } from "../../../lib/client/session/kv-client.ts";
 import { byteStringOf } from "../../../lib/store/keys/bytes.ts";
 import { encodeQuery } from "../../../lib/store/keys/format.ts";
 import { type Call, type KvHistory, type KvOutcome, operationText } from "../../checkers/history.ts";

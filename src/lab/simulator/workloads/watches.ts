@@ -4,7 +4,7 @@
  * for a series of `once` names.
  */
 import type { Graft } from "../../../lib/client/graft.ts";
-import type { StoredEntry } from "../../../lib/client/kv/kv-entry.ts";
+import type { StoredEntry } from "../../../lib/client/values/kv-entry.ts";
 import type { Rng } from "../../rng.ts";
 import { cutLink, type LinkRule } from "../environment/link-conditions.ts";
 import type { FaultTable, FaultTools } from "../faults/tools.ts";

@@ -29,9 +29,9 @@ import {
   type StoreRefusal,
   type StoreResult,
 } from "../../wire/store-messages.ts";
-import { lockLost } from "../claims/lock-lost.ts";
 import type { ProposalClient, StoreQueryOptions } from "../session/session-client.ts";
 import { NO_NEWS, type OnPush } from "../session/stream.ts";
+import { lockLost } from "../values/lock-lost.ts";
 
 export type Result = Decoded<StoreResult>;
 

@@ -20,12 +20,12 @@ import { nextTurn } from "../../raft/ports/clock.ts";
 import { ClaimState, type Fence, LockKind } from "../../wire/store-messages.ts";
 import { hasCode, isTemporary, type Result } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";
-import { type ClaimRequest, commandFor } from "./claim-request.ts";
-import { Ticket } from "./grant-order.ts";
-import type { ClaimNews } from "./grant-stream.ts";
+import { Ticket } from "../lease/grant-order.ts";
+import type { ClaimNews } from "../lease/grant-stream.ts";
+import type { ClientLease } from "../lease/lease.ts";
+import { type ClaimRequest, commandFor } from "../values/claim-request.ts";
+import { type LossReason, lockLost } from "../values/lock-lost.ts";
 import { LazyAbort } from "./lazy-abort.ts";
-import type { ClientLease } from "./lease.ts";
-import { type LossReason, lockLost } from "./lock-lost.ts";
 
 /**
  * "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the claim was

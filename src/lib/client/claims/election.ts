@@ -6,12 +6,12 @@
 import { abortablePause, linkSignals } from "../../platform/signals.ts";
 import { CLAIM_VALUE_BYTES_MAX } from "../../store/limits.ts";
 import { LockKind } from "../../wire/store-messages.ts";
-import { checkedClaimName, checkedOptions, checkedSignal, checkFunction } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
 import { isTemporary } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";
-import { checkedValue } from "../kv/kv-arguments.ts";
 import type { CallOptions } from "../session/arguments.ts";
+import { checkedClaimName, checkedOptions, checkedSignal, checkFunction } from "../values/arguments.ts";
+import { checkedValue } from "../values/kv-arguments.ts";
 import { leadersOf } from "../watch/leaders.ts";
 import { acquire, type ClientClaim } from "./claim.ts";
 import { checkedDrainMs, type GrantedWork, type WorkOptions, type WorkRunner } from "./work.ts";
@@ -68,7 +68,7 @@ export class Election {
    * Campaigns, and calls `work` each time this client is elected. When the work returns or the claim is lost, the
    * client goes to the end of the queue. It keeps campaigning while NATS or the cluster is down, and resolves when
    * `options.signal` has aborted or the client is closed.
-   * @throws what `work` throws while its signal is not aborted; GraftError INVALID_OPTION, LIMIT_EXCEEDED,
+   * @throws what `work` throws while its signal is not aborted; GraftError INVALID_OPTION, LIMIT_EXCEEDED;
    * NATS_REFUSED if NATS refuses a permission, even briefly
    * @example
    * await graft.election("mailer").run(({ signal }) => serve(signal), { signal: shutdown, value: "10.0.0.7:8080" });

@@ -2,8 +2,8 @@
 import { invalidOption } from "../../errors.ts";
 import { CLAIM_NAMES_MAX, SEMAPHORE_LIMIT_MAX } from "../../store/limits.ts";
 import { LockKind } from "../../wire/store-messages.ts";
-import { checkedClaimName, checkedFlag, checkedOptions, checkedSignal, checkedWhole } from "../calls/arguments.ts";
-import type { ClaimRequest } from "./claim-request.ts";
+import { checkedClaimName, checkedFlag, checkedOptions, checkedSignal, checkedWhole } from "../values/arguments.ts";
+import type { ClaimRequest } from "../values/claim-request.ts";
 import { checkedDrainMs } from "./work.ts";
 
 /**

@@ -3,11 +3,11 @@
 import { invalidOption } from "../../errors.ts";
 import { abortable } from "../../platform/signals.ts";
 import { type Decoded, type LockInfo, LockKind } from "../../wire/store-messages.ts";
-import { checkedOptions, checkFunction } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
 import type { ClientContext } from "../context.ts";
-import { checkedText } from "../kv/kv-arguments.ts";
 import { type CallOptions, signalIn } from "../session/arguments.ts";
+import { checkedOptions, checkFunction } from "../values/arguments.ts";
+import { checkedText } from "../values/kv-arguments.ts";
 import { acquire, type ClientClaim } from "./claim.ts";
 import {
   checkedLockRequest,

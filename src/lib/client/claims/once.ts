@@ -2,8 +2,8 @@
 import { type GraftError, reasonError } from "../../errors.ts";
 import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
 import { LockKind } from "../../wire/store-messages.ts";
-import { checkedClaimName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../calls/arguments.ts";
 import type { ClientContext } from "../context.ts";
+import { checkedClaimName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../values/arguments.ts";
 import { acquire } from "./claim.ts";
 import { checkedDrainMs, type GrantedWork, type WorkRunner } from "./work.ts";
 

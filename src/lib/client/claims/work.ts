@@ -9,9 +9,9 @@ import { type RunningJob, workFailure } from "../../platform/running-jobs.ts";
 import { onAbort } from "../../platform/signals.ts";
 import { WAIT_MS_MAX } from "../../raft/core/types.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
-import { checkedWhole } from "../calls/arguments.ts";
 import type { FinishingWork, InterruptibleWork } from "../calls/finishing-work.ts";
 import type { Kv } from "../kv/kv.ts";
+import { checkedWhole } from "../values/arguments.ts";
 import type { ClientClaim } from "./claim.ts";
 import { LazyAbort } from "./lazy-abort.ts";
 

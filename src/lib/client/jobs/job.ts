@@ -7,17 +7,17 @@ import { abortablePause, onAbort, sharedController, unlessAborted } from "../../
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
-import { checkedOptions, checkedSignal, checkFunction } from "../calls/arguments.ts";
 import { hasCode, isTemporary } from "../calls/store-access.ts";
 import { acquire, type ClientClaim } from "../claims/claim.ts";
 import type { Locks } from "../claims/locks.ts";
 import { checkedDrainMs, type Grant, type WorkRunner } from "../claims/work.ts";
 import type { Kv } from "../kv/kv.ts";
-import { checkedText } from "../kv/kv-arguments.ts";
 import type { BatcherDeps } from "../kv/write-batcher.ts";
 import { ClientLog } from "../monitor/client-log.ts";
 import { errorText, WARNINGS } from "../monitor/log-text.ts";
 import type { JobLabel } from "../monitor/monitor.ts";
+import { checkedOptions, checkedSignal, checkFunction } from "../values/arguments.ts";
+import { checkedText } from "../values/kv-arguments.ts";
 
 /** The value of every job's claim. It distinguishes these claims from those of 0.4.0 replicas, whose value is empty. */
 const CLAIM_VALUE = new TextEncoder().encode("2");

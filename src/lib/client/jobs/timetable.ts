@@ -2,8 +2,8 @@
 
 import { invalidOption } from "../../errors.ts";
 import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
-import { checkedWhole } from "../calls/arguments.ts";
-import { checkedText } from "../kv/kv-arguments.ts";
+import { checkedWhole } from "../values/arguments.ts";
+import { checkedText } from "../values/kv-arguments.ts";
 import { checkedRule, intervalMsOf, splitZone } from "./cron/dialects.ts";
 import { countTicks, tickAfter, tickBefore } from "./cron/ticks.ts";
 import { zoneWarnings } from "./cron/time-zone.ts";

@@ -10,8 +10,8 @@ import { abortablePause } from "../../platform/signals.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { ConditionKind, type Transaction } from "../../wire/store-messages.ts";
 import { hasCode, type Result } from "../calls/store-access.ts";
-import type { ClientLease } from "../claims/lease.ts";
 import type { ClientContext } from "../context.ts";
+import type { ClientLease } from "../lease/lease.ts";
 import type { CheckedWrite } from "./transactions.ts";
 
 /**

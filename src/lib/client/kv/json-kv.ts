@@ -6,18 +6,24 @@ import { isDeepStrictEqual } from "node:util";
 import { invalidOption } from "../../errors.ts";
 import { abortable } from "../../platform/signals.ts";
 import type { InputSchema } from "../../store/machine/definition.ts";
-import { checkedKvOptions, checkFunction } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
 import type { ClientContext } from "../context.ts";
 import { type CallOptions, type QueryOptions, signalIn } from "../session/arguments.ts";
+import type { DeleteOptions, ListOptions, ListPage } from "../session/kv-client.ts";
+import { checkedKvOptions, checkFunction } from "../values/arguments.ts";
+import {
+  type CheckedJson,
+  checkedInput,
+  type InvalidEntry,
+  type JsonEntry,
+  parsedEntry,
+} from "../values/json-value.ts";
+import { checkedText } from "../values/kv-arguments.ts";
+import type { StoredEntry } from "../values/kv-entry.ts";
 import { type Mirror, type MirrorBatch, type MirrorOptions, openMirror } from "../watch/mirror.ts";
 import { type KvChange, type WatchOptions, watch } from "../watch/watch.ts";
-import type { OnCurrent } from "../watch/watch-subscription.ts";
-import { type CheckedJson, checkedInput, type InvalidEntry, type JsonEntry, parsedEntry } from "./json-value.ts";
+import type { OnCurrent } from "../watch-stream/watch-subscription.ts";
 import type { KeyWriter } from "./key-writer.ts";
-import { checkedText } from "./kv-arguments.ts";
-import type { DeleteOptions, ListOptions, ListPage } from "./kv-client.ts";
-import type { StoredEntry } from "./kv-entry.ts";
 import { StrippedFields } from "./stripped-fields.ts";
 import type { PutOptions } from "./transactions.ts";
 

@@ -9,14 +9,9 @@ import type { Expectation, KvCommand, KvResult } from "../../store/keys/format.t
 import { encodeCommand } from "../../store/keys/format.ts";
 import { ownProposalOf } from "../../wire/client-codec.ts";
 import type { DeletePrefix } from "../../wire/store-messages.ts";
-import { checkedFlag, checkedKvOptions, checkedWhole, checkFunction } from "../calls/arguments.ts";
 import { hasCode, type Result } from "../calls/store-access.ts";
 import type { ClientClaim } from "../claims/claim.ts";
 import { type CallOptions, signalIn } from "../session/arguments.ts";
-import type { ProposalClient } from "../session/session-client.ts";
-import { type DeletePrefixOptions, deleteInSteps } from "./delete-prefix.ts";
-import type { EphemeralKeys } from "./ephemeral-keys.ts";
-import { checkedExpectation, checkedKey, type Value } from "./kv-arguments.ts";
 import {
   type CasOutcome,
   casOutcomeOf,
@@ -28,8 +23,13 @@ import {
   deletedRevision,
   putCommand,
   writtenRevision,
-} from "./kv-commands.ts";
-import type { StoredEntry } from "./kv-entry.ts";
+} from "../session/kv-commands.ts";
+import type { ProposalClient } from "../session/session-client.ts";
+import { checkedFlag, checkedKvOptions, checkedWhole, checkFunction } from "../values/arguments.ts";
+import { checkedExpectation, checkedKey, type Value } from "../values/kv-arguments.ts";
+import type { StoredEntry } from "../values/kv-entry.ts";
+import { type DeletePrefixOptions, deleteInSteps } from "./delete-prefix.ts";
+import type { EphemeralKeys } from "./ephemeral-keys.ts";
 import {
   type CheckedTransaction,
   checkedTransaction,

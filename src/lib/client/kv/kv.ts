@@ -3,18 +3,10 @@
 import type { Consistency } from "../../raft/ports/client-listener.ts";
 import type { Expectation } from "../../store/keys/format.ts";
 import type { InputSchema } from "../../store/machine/definition.ts";
-import { checkedKvOptions } from "../calls/arguments.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
 import type { ClientClaim } from "../claims/claim.ts";
 import type { ClientContext } from "../context.ts";
 import { type CallOptions, checkedQueryOptions, type QueryOptions } from "../session/arguments.ts";
-import { storeClientOf } from "../session/session-client.ts";
-import { type Mirror, type MirrorOptions, openMirror, storedBatches } from "../watch/mirror.ts";
-import { type WatchBatch, type WatchOptions, watch } from "../watch/watch.ts";
-import type { DeletePrefixOptions } from "./delete-prefix.ts";
-import { JsonKv } from "./json-kv.ts";
-import { type IncrementOptions, KeyWriter, type KvDeps } from "./key-writer.ts";
-import { checkedKey, checkedText, type Value } from "./kv-arguments.ts";
 import {
   type CasOutcome,
   type DeleteOptions,
@@ -22,8 +14,16 @@ import {
   type KvKey,
   type ListOptions,
   type ListPage,
-} from "./kv-client.ts";
-import { type EntryWithTtl, entryOf, type StoredEntry } from "./kv-entry.ts";
+} from "../session/kv-client.ts";
+import { storeClientOf } from "../session/session-client.ts";
+import { checkedKvOptions } from "../values/arguments.ts";
+import { checkedKey, checkedText, type Value } from "../values/kv-arguments.ts";
+import { type EntryWithTtl, entryOf, type StoredEntry } from "../values/kv-entry.ts";
+import { type Mirror, type MirrorOptions, openMirror, storedBatches } from "../watch/mirror.ts";
+import { type WatchBatch, type WatchOptions, watch } from "../watch/watch.ts";
+import type { DeletePrefixOptions } from "./delete-prefix.ts";
+import { JsonKv } from "./json-kv.ts";
+import { type IncrementOptions, KeyWriter, type KvDeps } from "./key-writer.ts";
 import type { KvTransaction, PutOptions, TransactOutcome } from "./transactions.ts";
 
 export type { IncrementOptions };

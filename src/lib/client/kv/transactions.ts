@@ -2,8 +2,8 @@
 import { invalidOption } from "../../errors.ts";
 import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
 import { type Condition, ConditionKind, type Write } from "../../wire/store-messages.ts";
-import { checkedFlag, checkedOptions, checkedWhole } from "../calls/arguments.ts";
-import { checkedKey, checkedValue, type Value } from "./kv-arguments.ts";
+import { checkedFlag, checkedOptions, checkedWhole } from "../values/arguments.ts";
+import { checkedKey, checkedValue, type Value } from "../values/kv-arguments.ts";
 
 /** A condition of a transaction. */
 export type KvCondition =

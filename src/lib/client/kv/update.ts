@@ -8,9 +8,9 @@ import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Expectation } from "../../store/keys/format.ts";
 import type { ClientContext } from "../context.ts";
-import { checkedValue, type Value } from "./kv-arguments.ts";
-import type { CasOutcome } from "./kv-client.ts";
-import { entryOf, type StoredEntry } from "./kv-entry.ts";
+import type { CasOutcome } from "../session/kv-client.ts";
+import { checkedValue, type Value } from "../values/kv-arguments.ts";
+import { entryOf, type StoredEntry } from "../values/kv-entry.ts";
 import { SLOW_FUNCTION_MS, type TurnsBySpeed, type UpdateTurns } from "./update-turns.ts";
 
 export const UPDATE_ATTEMPTS_MAX = 100;

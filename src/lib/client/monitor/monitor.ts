@@ -6,11 +6,11 @@ import { emitWarning } from "../../platform/stderr.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
-import type { ClaimRequest } from "../claims/claim-request.ts";
-import type { ShortTtl } from "../claims/lease-ttl.ts";
+import type { ShortTtl } from "../lease/lease-ttl.ts";
 import type { SessionActivity } from "../session/activity.ts";
 import type { ClusterTiming } from "../session/cluster-timing.ts";
 import type { Reachability } from "../session/reachability.ts";
+import type { ClaimRequest } from "../values/claim-request.ts";
 import { ClientLog } from "./client-log.ts";
 import { WARNINGS } from "./log-text.ts";
 

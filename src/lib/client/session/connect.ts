@@ -17,10 +17,10 @@ import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { isClientResponse } from "../../wire/client-batches.ts";
 import { createCallerCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";
-import { KvClient } from "../kv/kv-client.ts";
 import { isRefusedBySimulation, neverSettled } from "../simulation-seam.ts";
 import type { SessionActivity } from "./activity.ts";
 import { ClusterTiming } from "./cluster-timing.ts";
+import { KvClient } from "./kv-client.ts";
 import { MembersClient } from "./members-client.ts";
 import { Requester } from "./requester.ts";
 import {

@@ -9,13 +9,13 @@ import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../
 import { abortable } from "../../platform/signals.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
-import { checkedKvOptions } from "../calls/arguments.ts";
 import type { ClientContext } from "../context.ts";
-import type { InvalidEntry } from "../kv/json-value.ts";
-import { entryOf, type StoredEntry } from "../kv/kv-entry.ts";
 import { signalIn } from "../session/arguments.ts";
+import { checkedKvOptions } from "../values/arguments.ts";
+import type { InvalidEntry } from "../values/json-value.ts";
+import { entryOf, type StoredEntry } from "../values/kv-entry.ts";
+import type { OnCurrent } from "../watch-stream/watch-subscription.ts";
 import type { KvChange, WatchBatch } from "./watch.ts";
-import type { OnCurrent } from "./watch-subscription.ts";
 
 /** The options of `mirror`. */
 export interface MirrorOptions {

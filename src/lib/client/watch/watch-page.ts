@@ -2,7 +2,7 @@
 import { reasonError } from "../../errors.ts";
 import type { Decoded, Watch, WatchResult } from "../../wire/store-messages.ts";
 import type { QueryResult, StoreAccess } from "../calls/store-access.ts";
-import type { KeySelection } from "./watch-subscription.ts";
+import type { KeySelection } from "../watch-stream/watch-subscription.ts";
 
 /** When a page was read. */
 export type PageTime = Pick<QueryResult, "revision" | "sentAtMs">;

@@ -13,12 +13,17 @@ import { invalidOption } from "../../errors.ts";
 import { linkSignals, onAbort } from "../../platform/signals.ts";
 import { byteStringOf } from "../../store/keys/bytes.ts";
 import { ChangeKind, type Cursor, type Decoded, type Watch } from "../../wire/store-messages.ts";
-import { checkedKvOptions, checkedSignal } from "../calls/arguments.ts";
 import type { ClientContext } from "../context.ts";
-import { checkedText } from "../kv/kv-arguments.ts";
-import { entryOf, type StoredEntry, type ValueText, withValueText } from "../kv/kv-entry.ts";
+import { checkedKvOptions, checkedSignal } from "../values/arguments.ts";
+import { checkedText } from "../values/kv-arguments.ts";
+import { entryOf, type StoredEntry, type ValueText, withValueText } from "../values/kv-entry.ts";
+import {
+  type KeySelection,
+  type OnCurrent,
+  type WatchSubscription,
+  withOwnValue,
+} from "../watch-stream/watch-subscription.ts";
 import { currentAtMsWith, type PageTime, readPage, type WatchPage } from "./watch-page.ts";
-import { type KeySelection, type OnCurrent, type WatchSubscription, withOwnValue } from "./watch-subscription.ts";
 
 /** The options of `Kv.watch`. */
 export interface WatchOptions {

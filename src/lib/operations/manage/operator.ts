@@ -2,17 +2,18 @@
  * The operator's client, which lists and changes namespaces, limits and clients. Each change may be
  * sent twice without harm.
  */
+
+import { hasCode } from "../../client/calls/store-access.ts";
+import { type LockMode, modeOfLimit } from "../../client/claims/lock-arguments.ts";
+import type { LockState } from "../../client/claims/locks.ts";
+import { checkedNamespace } from "../../client/session/namespace.ts";
 import {
   checkedFlag,
   checkedOptions,
   checkedSignal,
   checkedWhole,
   checkFunction,
-} from "../../client/calls/arguments.ts";
-import { hasCode } from "../../client/calls/store-access.ts";
-import { type LockMode, modeOfLimit } from "../../client/claims/lock-arguments.ts";
-import type { LockState } from "../../client/claims/locks.ts";
-import { checkedNamespace } from "../../client/session/namespace.ts";
+} from "../../client/values/arguments.ts";
 import { type GraftError, invalidOption, isRecord, reasonError, reasonOf } from "../../errors.ts";
 import { SharedCall } from "../../platform/shared-call.ts";
 import { abortable } from "../../platform/signals.ts";

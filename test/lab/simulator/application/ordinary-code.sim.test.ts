@@ -10,7 +10,7 @@ import { promisify } from "node:util";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { GraftError, type ReplicaContext, type SimulateOptions, simulate } from "../../../../src/index.ts";
 import type { ScriptedApplication } from "../../../../src/lab/simulator/application/workload.ts";
-import { ClientLease } from "../../../../src/lib/client/claims/lease.ts";
+import { ClientLease } from "../../../../src/lib/client/lease/lease.ts";
 import { UNREADABLE } from "../../../support/thrown-values.ts";
 
 type Main = (context: ReplicaContext) => unknown;

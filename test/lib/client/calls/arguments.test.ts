@@ -1,7 +1,7 @@
 /** The wording of the errors for a wrong argument. */
 import { expect, test } from "vitest";
-import { checkedOptions } from "../../../../src/lib/client/calls/arguments.ts";
 import { checkClientOptions } from "../../../../src/lib/client/session/connect.ts";
+import { checkedOptions } from "../../../../src/lib/client/values/arguments.ts";
 import { checkNatsOptions } from "../../../../src/lib/nats/option-checks.ts";
 import { checkedStoreOptions } from "../../../../src/lib/platform/unknown-options.ts";
 

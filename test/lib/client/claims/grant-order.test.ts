@@ -3,7 +3,7 @@
  * order.
  */
 import { expect, test } from "vitest";
-import { GrantOrder, Ticket } from "../../../../src/lib/client/claims/grant-order.ts";
+import { GrantOrder, Ticket } from "../../../../src/lib/client/lease/grant-order.ts";
 
 function rig() {
   const order = new GrantOrder();

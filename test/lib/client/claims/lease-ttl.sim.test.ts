@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest";
 import type { StoreAccess } from "../../../../src/lib/client/calls/store-access.ts";
-import { ClientLease } from "../../../../src/lib/client/claims/lease.ts";
-import { LeaseTtl } from "../../../../src/lib/client/claims/lease-ttl.ts";
 import { remainingMsOf } from "../../../../src/lib/client/claims/work.ts";
+import { ClientLease } from "../../../../src/lib/client/lease/lease.ts";
+import { LeaseTtl } from "../../../../src/lib/client/lease/lease-ttl.ts";
 import { ClusterTiming } from "../../../../src/lib/client/session/cluster-timing.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { type Client, present, type Simulation, simulated } from "../simulated.ts";

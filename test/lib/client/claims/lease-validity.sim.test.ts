@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import type { StoreAccess } from "../../../../src/lib/client/calls/store-access.ts";
-import { ClientLease } from "../../../../src/lib/client/claims/lease.ts";
-import { LeaseTtl } from "../../../../src/lib/client/claims/lease-ttl.ts";
+import { ClientLease } from "../../../../src/lib/client/lease/lease.ts";
+import { LeaseTtl } from "../../../../src/lib/client/lease/lease-ttl.ts";
 import { ClusterTiming } from "../../../../src/lib/client/session/cluster-timing.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { deferred } from "../simulated.ts";

@@ -1,6 +1,6 @@
 /** `increment`, `update`, `deletePrefix` and `count`, on a simulated cluster. */
 import { expect, test } from "vitest";
-import type { StoredEntry } from "../../../../src/lib/client/kv/kv-entry.ts";
+import type { StoredEntry } from "../../../../src/lib/client/values/kv-entry.ts";
 import { type Client, hold, present, simulated, TTL_MS } from "../simulated.ts";
 
 const plusOne = (entry: StoredEntry | null): string => String(Number(entry?.string() ?? 0) + 1);

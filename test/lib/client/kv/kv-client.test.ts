@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { KvClient } from "../../../../src/lib/client/kv/kv-client.ts";
+import { KvClient } from "../../../../src/lib/client/session/kv-client.ts";
 import { SessionClient, type SessionClientDeps } from "../../../../src/lib/client/session/session-client.ts";
 import type { Reply } from "../../../../src/lib/client/session/transport.ts";
 import { encodeEnvelope } from "../../../../src/lib/raft/driver/apply/envelope.ts";

@@ -1,6 +1,6 @@
 /** How the value of an entry is read as text. */
 import { expect, test } from "vitest";
-import { entryOf } from "../../../../src/lib/client/kv/kv-entry.ts";
+import { entryOf } from "../../../../src/lib/client/values/kv-entry.ts";
 
 /** The value is a part of a larger buffer, as it is in a decoded message. */
 const entryWith = (bytes: Iterable<number>) => entryOf("key", 1, new Uint8Array([1, ...bytes, 2]).subarray(1, -1));

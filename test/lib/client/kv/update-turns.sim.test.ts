@@ -3,8 +3,8 @@
  * they retry one at a time.
  */
 import { expect, test } from "vitest";
-import type { StoredEntry } from "../../../../src/lib/client/kv/kv-entry.ts";
 import { TURN_MS_MAX, UpdateTurns } from "../../../../src/lib/client/kv/update-turns.ts";
+import type { StoredEntry } from "../../../../src/lib/client/values/kv-entry.ts";
 import { type Client, deferred, hold, present, type Simulation, simulated } from "../simulated.ts";
 
 const plusOne = (entry: StoredEntry | null) => String(Number(entry?.string() ?? 0) + 1);

@@ -1,6 +1,6 @@
 /** Checks the name of a time zone, and warns of names that the runtime accepts but people misread. */
 import { invalidOption } from "../../../errors.ts";
-import { checkedText } from "../../kv/kv-arguments.ts";
+import { checkedText } from "../../values/kv-arguments.ts";
 
 /** The three-letter zone names that have only one meaning, and so need no warning. */
 const CLEAR_NAMES = /^(?:UTC|UCT|GMT|PRC|ROC|ROK|CET|EET|MET|WET)$/i;

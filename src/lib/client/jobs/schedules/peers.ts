@@ -8,7 +8,7 @@
  */
 import { crc32 } from "node:zlib";
 import { onAbort } from "../../../platform/signals.ts";
-import type { StoredEntry } from "../../kv/kv-entry.ts";
+import type { StoredEntry } from "../../values/kv-entry.ts";
 import { JOBS_PREFIX } from "../records.ts";
 import { ReplicaRoster } from "../roster.ts";
 

@@ -29,10 +29,10 @@
 import { types } from "node:util";
 import { invalidOption } from "../../../errors.ts";
 import { KEY_TTL_MS_MAX } from "../../../store/limits.ts";
-import { checkedFlag, checkedOptions, checkedWhole } from "../../calls/arguments.ts";
 import { bindMethods } from "../../calls/bind-methods.ts";
 import { errorAfterChange } from "../../calls/store-access.ts";
 import { type CallOptions, signalIn } from "../../session/arguments.ts";
+import { checkedFlag, checkedOptions, checkedWhole } from "../../values/arguments.ts";
 import { checkedJobName, type JobDeps, type JobOptions } from "../job.ts";
 import { type ScheduleTimes, timetableOf } from "../timetable.ts";
 import { ScheduleControls } from "./controls.ts";

@@ -7,7 +7,7 @@
  */
 import { invalidValue } from "../../../errors.ts";
 import { jsonOrUndefined } from "../../../platform/json.ts";
-import type { StoredEntry } from "../../kv/kv-entry.ts";
+import type { StoredEntry } from "../../values/kv-entry.ts";
 import { escapedName, isTime, JOBS_PREFIX } from "../records.ts";
 import type { ScheduleTimes } from "../timetable.ts";
 import { runStateOf, type StoredRunState } from "./run-state.ts";

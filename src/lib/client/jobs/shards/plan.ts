@@ -11,8 +11,8 @@
 import { jsonOrUndefined } from "../../../platform/json.ts";
 import { abortable } from "../../../platform/signals.ts";
 import { hasCode } from "../../calls/store-access.ts";
-import type { StoredEntry } from "../../kv/kv-entry.ts";
 import type { KvCondition, KvWrite } from "../../kv/transactions.ts";
+import type { StoredEntry } from "../../values/kv-entry.ts";
 import type { JobTask } from "../job.ts";
 import { arrayOrEmpty } from "../records.ts";
 import { balance, preferFirst, type Share } from "./balance.ts";

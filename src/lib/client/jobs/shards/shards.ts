@@ -5,10 +5,10 @@
 import { invalidOption } from "../../../errors.ts";
 import { unlessAborted } from "../../../platform/signals.ts";
 import { VALUE_BYTES_MAX } from "../../../store/keys/format.ts";
-import { checkedOptions, checkedWhole } from "../../calls/arguments.ts";
 import { bindMethods } from "../../calls/bind-methods.ts";
 import { textsUnder } from "../../kv/texts.ts";
 import { type CallOptions, signalIn } from "../../session/arguments.ts";
+import { checkedOptions, checkedWhole } from "../../values/arguments.ts";
 import { checkedJobName, type JobDeps, type JobOptions, JobRun } from "../job.ts";
 import { ShardPlan } from "./plan.ts";
 import { groupPrefixOf, type ShardOwner, type ShardsStatus, shardsStatusOf } from "./state.ts";

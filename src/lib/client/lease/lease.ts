@@ -21,9 +21,9 @@ import type { Clock, Timer, WallClock } from "../../raft/ports/clock.ts";
 import type { ClaimOrder } from "../../wire/proposal.ts";
 import type { ExtendedCommand, GrantLease, LeaseRef } from "../../wire/store-messages.ts";
 import { hasCode, isTemporary, type Result, type StoreAccess } from "../calls/store-access.ts";
+import type { LossReason } from "../values/lock-lost.ts";
 import { GrantOrder } from "./grant-order.ts";
 import type { LeaseTtl } from "./lease-ttl.ts";
-import type { LossReason } from "./lock-lost.ts";
 
 const RENEWALS_PER_TTL = 4;
 

@@ -1,7 +1,7 @@
 /** Checks the arguments of the coordination client at run time, for JavaScript callers. */
 import { invalidOption, optionalOptions } from "../../errors.ts";
 import { unknownField, withoutTimeouts } from "../../platform/unknown-options.ts";
-import { checkedKey } from "../kv/kv-arguments.ts";
+import { checkedKey } from "./kv-arguments.ts";
 
 export function checkedClaimName(name: string): string {
   checkedKey(name, "name");

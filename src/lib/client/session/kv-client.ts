@@ -13,9 +13,9 @@ import {
   type KvResult,
   PAGE_KEYS_MAX,
 } from "../../store/keys/format.ts";
-import { type CallOptions, checkedQueryOptions, type QueryOptions, signalIn } from "../session/arguments.ts";
-import type { CommandClient } from "../session/session-client.ts";
-import { checkedKey, checkedText, type Value } from "./kv-arguments.ts";
+import { checkedKey, checkedText, type Value } from "../values/kv-arguments.ts";
+import { entryOf, type StoredEntry } from "../values/kv-entry.ts";
+import { type CallOptions, checkedQueryOptions, type QueryOptions, signalIn } from "./arguments.ts";
 import {
   type CasOutcome,
   casOutcomeOf,
@@ -29,7 +29,7 @@ import {
   unexpected,
   writtenRevision,
 } from "./kv-commands.ts";
-import { entryOf, type StoredEntry } from "./kv-entry.ts";
+import type { CommandClient } from "./session-client.ts";
 
 export type { CasOutcome, DeleteOptions };
 

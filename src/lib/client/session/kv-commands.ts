@@ -3,8 +3,8 @@ import { invalidOption, limitExceeded, reasonError } from "../../errors.ts";
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { decodeResult, type Expectation, type KvCommand, type KvResult } from "../../store/keys/format.ts";
-import type { CallOptions } from "../session/arguments.ts";
-import { checkedExpectation, checkedKey, checkedValue, type Value } from "./kv-arguments.ts";
+import { checkedExpectation, checkedKey, checkedValue, type Value } from "../values/kv-arguments.ts";
+import type { CallOptions } from "./arguments.ts";
 
 /** The result of a conditional write. */
 export type CasOutcome =
