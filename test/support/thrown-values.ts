@@ -1,4 +1,4 @@
-/** Values that an application may throw, and that throw again when they are read or turned into text. */
+/** Values that an application may throw: some throw again when they are read, and some hold a secret. */
 
 const refuse = (): never => {
   throw new Error("unreadable");
@@ -33,4 +33,27 @@ export const UNREADABLE: readonly (readonly [string, () => unknown])[] = [
   ...["name", "message", "stack", "cause", "code"].map(
     (name) => [`an error whose ${name} throws`, errorWith(name, { get: refuse })] as const,
   ),
+];
+
+export const SECRET = "made-up-s3cret";
+
+const request = { headers: { Authorization: `Bearer ${SECRET}` } };
+const httpError = (): Error => Object.assign(new Error("refused"), { request });
+
+/** Thrown values that hold `SECRET` outside their messages. */
+export const WITH_SECRET: readonly (readonly [string, unknown])[] = [
+  ["a field of an error", httpError()],
+  ["a field of a nested cause", new Error("one", { cause: new Error("two", { cause: httpError() }) })],
+  ["an aggregated error", new AggregateError([new AggregateError([httpError()]), { token: SECRET }])],
+  ["an error in a field", Object.assign(new Error("failed"), { original: httpError() })],
+  ["an error's toJSON", Object.assign(new Error("failed"), { toJSON: () => request })],
+  ["an error's code that is an object", Object.assign(new Error("failed"), { code: request })],
+  ["a plain object", { status: 401, token: SECRET }],
+  ["a plain object with a message", { message: "refused", token: SECRET }],
+  ["the message of a nested plain object", { body: { message: SECRET } }],
+  ["a list of objects", [{ token: SECRET }, [SECRET]]],
+  ["the code of a login that is a cause", new Error("failed", { cause: { code: SECRET } })],
+  ["a URL that is a cause", new Error("failed", { cause: new URL(`https://user:${SECRET}@example.org`) })],
+  ["bytes that are a cause", new Error("failed", { cause: Buffer.from(SECRET) })],
+  ["an object's toString", { toString: () => SECRET }],
 ];

@@ -15,6 +15,7 @@ import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import { nodeHealth, nodeMetrics, ProbedNode } from "../operations/probes/probes.ts";
 import type { Health, NodeSample } from "../operations/probes/sample.ts";
+import { nodeErrorCopy } from "../platform/error-copy.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../platform/listeners.ts";
 import { realClock } from "../platform/real-clock.ts";
 import { closedForCaller } from "../platform/running-jobs.ts";
@@ -386,7 +387,7 @@ export class RaftNode {
     // A worker that dies has not announced that it no longer leads.
     const { role, term } = this.#status;
     if (role !== "stopped") this.hear(this.#status, { role: "stopped", term, leader: null }, "closed");
-    if (error !== null && this.#listeners.error.count === 0) emitWarning(error);
+    if (error !== null && this.#listeners.error.count === 0) emitWarning(nodeErrorCopy(error));
     else if (error !== null) this.#listeners.error.emit(error);
     this.#listeners.stopped.emit({ error });
     // The client's open connection would keep the process alive after the node has stopped by itself.

@@ -1,49 +1,59 @@
 /**
- * Describes what the application's work has thrown, which can be any value. Nothing here throws.
+ * Describes what the application has thrown, which can be any value. Nothing here throws.
  *
- * The text is stored where all clients can read it. So it leaves out nested objects, which may hold a request with its
- * secrets.
+ * The text is logged, and stored where all clients can read it. So it holds only messages: the other fields of an
+ * object may be a token or a stored value, and so may its `toString()`, as that of a URL or a Buffer is.
  */
-import { inspect } from "node:util";
-import { reasonOf, textPropertyOf } from "../errors.ts";
+import { isInstanceOf, propertyOf, reasonOf, textPropertyOf } from "../errors.ts";
 
-/** Matches what `reasonOf` returns for a plain object, for a list with one, and for an object without a prototype. */
-const SAYS_NOTHING = /\[object Object\]|^an object$/;
+/** The most fields of an object, or items of a list, that a text shows. */
+const PARTS_MAX = 20;
 
 /**
- * Returns the `message` of a thrown value. Some libraries throw a plain object without one, such as `{ status: 503 }`,
- * whose fields are then shown.
+ * Returns the `message` of a thrown value. Some libraries throw a plain object without one, which then shows its `code`
+ * and the names of its other fields, as in `{ code: 401, token }`.
  */
-export const thrownText = (thrown: unknown): string => textOf(thrown, (name, value) => `${name}: ${fieldText(value)}`);
+export const thrownText = (thrown: unknown): string => textOf(thrown, errorCodeOf(thrown));
 
 /**
- * Returns the `message` of an error's cause. Applications attach any context as a cause, such as the options of a
- * login, so an object without a message shows only the names of its fields.
+ * Works like `thrownText` for an error's cause, but shows no `code`. Applications attach any context as a cause, such
+ * as the options of a login, whose `code` is a secret.
  */
-export const causeText = (cause: unknown): string => textOf(cause, (name) => name);
+export const causeText = (cause: unknown): string => textOf(cause, undefined);
 
-function textOf(thrown: unknown, showField: (name: string, value: unknown) => string): string {
-  const itemText = (item: unknown): string => {
-    if (!saysNothing(item)) return messageOf(item);
-    const fields = Object.entries(item).map(([name, value]) => showField(name, value));
-    return `{ ${fields.join(", ")} }`;
-  };
+/** Returns the `code` of a thrown value if it is a text or a number. */
+export function errorCodeOf(thrown: unknown): string | number | undefined {
+  const code = propertyOf(thrown, "code");
+  return typeof code === "string" || typeof code === "number" ? code : undefined;
+}
+
+export const isObject = (value: unknown): value is object => Object(value) === value;
+
+function textOf(thrown: unknown, code: string | number | undefined): string {
   try {
-    return Array.isArray(thrown) && saysNothing(thrown) ? thrown.map(itemText).join(", ") : itemText(thrown);
+    if (!Array.isArray(thrown)) return itemText(thrown, code);
+    return listed(thrown, (item) => itemText(item, undefined));
   } catch {
-    return messageOf(thrown);
+    return "an object";
   }
 }
 
-const messageOf = (thrown: unknown): string => textPropertyOf(thrown, "message") ?? reasonOf(thrown);
+function itemText(item: unknown, code: string | number | undefined): string {
+  if (!isObject(item)) return reasonOf(item);
+  const message = textPropertyOf(item, "message");
+  if (message !== undefined) return message;
+  if (ArrayBuffer.isView(item)) return "a byte array";
+  const fields = listed(Object.keys(item), (name) => {
+    if (name === "code" && code !== undefined) return `code: ${code}`;
+    const value = propertyOf(item, name);
+    return isInstanceOf(value, Error) ? `${name}: ${textPropertyOf(value, "message")}` : name;
+  });
+  const type = textPropertyOf(propertyOf(item, "constructor"), "name") || "Object";
+  const braces = fields === "" ? "{}" : `{ ${fields} }`;
+  return type === "Object" ? braces : `${type} ${braces}`;
+}
 
-const isObject = (value: unknown): value is object => Object(value) === value;
-
-const saysNothing = (thrown: unknown): thrown is object =>
-  isObject(thrown) && textPropertyOf(thrown, "message") === undefined && SAYS_NOTHING.test(reasonOf(thrown));
-
-/** A nested error shows its message, as a cause does. */
-const fieldText = (value: unknown): string =>
-  isObject(value)
-    ? (textPropertyOf(value, "message") ?? "[Object]")
-    : inspect(value, { breakLength: Number.POSITIVE_INFINITY });
+function listed<T>(parts: readonly T[], show: (part: T) => string): string {
+  const shown = parts.slice(0, PARTS_MAX).map(show);
+  return (parts.length > PARTS_MAX ? [...shown, "..."] : shown).join(", ");
+}

@@ -21,6 +21,17 @@ const ANY_VALUE = { "~standard": { version: 1, vendor: "test", validate: (value:
 const inCluster = (body: Parameters<typeof simulated>[0]) => simulated(body, "cluster of 1");
 
 test(
+  "the caller gets the error that a lock's work has thrown, and a subscriber gets it without its other fields",
+  inCluster(async (sim) => {
+    const ended = subscribe();
+    const error = Object.assign(new Error("refused"), { code: "E1", token: "s3cret" });
+    await expect(sim.client().locks.request("l", () => Promise.reject(error))).rejects.toBe(error);
+    expect(ended).toMatchObject([{ error: { message: "refused", code: "E1", stack: error.stack } }]);
+    expect(ended[0]?.error).not.toHaveProperty("token");
+  }),
+);
+
+test(
   "each client call is published once on the tracing channel, with its operation and its target",
   inCluster(async (sim) => {
     const client = sim.client();

@@ -3,7 +3,7 @@ import { pino } from "pino";
 import { expect, test } from "vitest";
 import { GraftError } from "../../../src/lib/errors.ts";
 import { jsonLog, serializeError } from "../../../src/lib/node/json-log.ts";
-import { UNREADABLE } from "../../support/thrown-values.ts";
+import { SECRET, UNREADABLE, WITH_SECRET } from "../../support/thrown-values.ts";
 
 const base = { cluster: "graft", node: "n1" };
 
@@ -15,8 +15,11 @@ test.each([
 ])("jsonLog writes the same line as pino for a record with %s", (_, err) => {
   const lines: object[] = [];
   const write = (line: string): void => void lines.push({ ...JSON.parse(line), time: 0 });
-  for (const log of [jsonLog(base, "warn", write), pino({ base }, { write })]) log.error({ err, term: 3 }, "stopped");
+  const inWorker = pino({ base, serializers: { err: serializeError } }, { write });
+  for (const log of [jsonLog(base, "warn", write), inWorker, pino({ base }, { write })])
+    log.error({ err, term: 3 }, "stopped");
   expect(lines[0]).toEqual(lines[1]);
+  expect(lines[0]).toMatchObject(lines[2] ?? []);
 });
 
 test.each([
@@ -45,6 +48,15 @@ test("an application's error is logged with its code and its cause, but without 
     log.warn({ err: each }, "failed");
   expect(JSON.parse(lines[0]).err).toMatchObject({ type: "Error", code: "E1", message: "outer: inner" });
   expect(lines.join()).not.toContain("secret");
+});
+
+test.each(WITH_SECRET)("the secret in %s is not logged, in the main thread or in a worker", (_, thrown) => {
+  const lines: string[] = [];
+  const write = (line: string): void => void lines.push(line);
+  for (const log of [jsonLog(base, "warn", write), pino({ serializers: { err: serializeError } }, { write })])
+    for (const err of [thrown, new GraftError("APPLY_FAILED", "entry 7", {}, { cause: thrown })])
+      log.error({ err }, "stopped");
+  expect(lines).toEqual(Array(4).fill(expect.not.stringContaining(SECRET)));
 });
 
 test.each(UNREADABLE)("an error that is caused by %s is logged, in the main thread and in a worker", (_, make) => {

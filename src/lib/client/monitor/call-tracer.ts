@@ -11,6 +11,7 @@
  */
 import { tracingChannel } from "node:diagnostics_channel";
 import { propertyOf } from "../../errors.ts";
+import { errorCopy } from "../../platform/error-copy.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { FinishingWork } from "../calls/finishing-work.ts";
 import { hasCode } from "../calls/store-access.ts";
@@ -41,6 +42,19 @@ const hasSubscribers = (): boolean =>
   channel.asyncEnd.hasSubscribers ||
   channel.error.hasSubscribers;
 
+/** The caller gets the error itself, and the subscribers get a copy, because they may record all its fields. */
+function traced<T>(perform: () => Promise<T>, context: TracedCall): Promise<T> {
+  let failure: unknown;
+  const performForSubscribers = (): Promise<T> =>
+    perform().catch((error: unknown) => {
+      failure = error;
+      throw errorCopy(error);
+    });
+  // The declaration of `tracePromise` omits its result.
+  const call = channel.tracePromise(performForSubscribers, context) as unknown as Promise<T>;
+  return call.catch(() => Promise.reject(failure));
+}
+
 export class CallTracer {
   readonly #cluster: string;
   readonly #monitor: ClientMonitor;
@@ -60,8 +74,7 @@ export class CallTracer {
     this.#monitor.counts.calls += 1;
     if (!hasSubscribers()) return perform().catch(this.#onFailure);
     const context = { operation, cluster: this.#cluster, target: targetOf(subject) };
-    // The declaration of `tracePromise` omits its result.
-    return (channel.tracePromise(perform, context) as unknown as Promise<T>).catch(this.#onFailure);
+    return traced(perform, context).catch(this.#onFailure);
   }
 
   /**

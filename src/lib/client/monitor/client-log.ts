@@ -1,8 +1,9 @@
 /**
  * Writes a client's log lines to the application's logger. A logger that throws does no harm, and no
- * message can flood the log.
+ * message can flood the log. The logger never gets an error itself, whose fields may hold secrets.
  */
 import { invalidOption } from "../../errors.ts";
+import { errorCopy } from "../../platform/error-copy.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { errorText } from "./log-text.ts";
@@ -58,14 +59,8 @@ export class ClientLog {
 
   /** `JSON.stringify` leaves out an error's message, so `reason` repeats it. */
   #print(level: keyof Logger, values: LineValues, message: string): void {
-    const { err, ...others } = values;
+    const { err } = values;
     if (err === undefined) return this.#logger[level](values, message);
-    const reason = errorText(err);
-    try {
-      this.#logger[level]({ ...values, reason }, message);
-    } catch {
-      // `JSON.stringify` throws if the error has a cycle or a bigint among its properties.
-      this.#logger[level]({ ...others, reason }, message);
-    }
+    this.#logger[level]({ ...values, err: errorCopy(err), reason: errorText(err) }, message);
   }
 }

@@ -36,7 +36,6 @@ const warn = (values: { readonly err?: unknown }, message: string): void =>
     ...(isInstanceOf(values.err, Error) && { detail: stacksOf(values.err) }),
   });
 
-/** Leaves out the other properties of the errors, which may hold a request with its secrets. */
 function stacksOf(error: Error, depth = 0): string {
   const stack = textPropertyOf(error, "stack") ?? reasonOf(error);
   const cause = propertyOf(error, "cause");

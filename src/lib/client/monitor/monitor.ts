@@ -1,8 +1,9 @@
 /** What an application can see of its client: the state, the events, the log and the counters. */
 
-import { type ErrorCode, type GraftError, isGraftError, reasonOf } from "../../errors.ts";
+import { type ErrorCode, type GraftError, isGraftError } from "../../errors.ts";
 import { type ListenerOwner, Listeners, type ListenersOf } from "../../platform/listeners.ts";
 import { emitWarning } from "../../platform/stderr.ts";
+import { thrownText } from "../../platform/thrown-text.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
@@ -160,7 +161,7 @@ export class ClientMonitor {
   readonly onListenerError = (error: unknown): void => {
     const message = "a listener of the client has thrown";
     if (this.#log !== null) return this.#log.write("error", { err: error }, message);
-    if (!this.#hasWarnedOfListener) emitWarning(`${message}: ${reasonOf(error)}`, "GraftWarning");
+    if (!this.#hasWarnedOfListener) emitWarning(`${message}: ${thrownText(error)}`, "GraftWarning");
     this.#hasWarnedOfListener = true;
   };
 

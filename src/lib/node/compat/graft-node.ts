@@ -13,6 +13,7 @@ import { securityFor } from "../../nats/credentials.ts";
 import { checkNatsOption, warnOfUnknownNats } from "../../nats/option-checks.ts";
 import type { NatsOptions } from "../../nats/options.ts";
 import type { NatsSecurity } from "../../nats/security.ts";
+import { nodeErrorCopy } from "../../platform/error-copy.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../platform/listeners.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import { emitWarning } from "../../platform/stderr.ts";
@@ -288,7 +289,7 @@ export class GraftNode {
   }
 
   #emitError(error: GraftError): void {
-    if (this.#listeners.error.count === 0) emitWarning(error);
+    if (this.#listeners.error.count === 0) emitWarning(nodeErrorCopy(error));
     else this.#listeners.error.emit(error);
   }
 }

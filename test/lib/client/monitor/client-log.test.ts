@@ -1,10 +1,11 @@
 /** What different loggers make of an error in the client's log. */
+import { inspect } from "node:util";
 import { pino } from "pino";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { ClientLog } from "../../../../src/lib/client/monitor/client-log.ts";
 import { errorText, WARNINGS } from "../../../../src/lib/client/monitor/log-text.ts";
 import type { Logger } from "../../../../src/lib/raft/ports/log.ts";
-import { UNREADABLE } from "../../../support/thrown-values.ts";
+import { SECRET, UNREADABLE, WITH_SECRET } from "../../../support/thrown-values.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { recordWarnings } from "../../../support/warnings.ts";
 
@@ -29,28 +30,55 @@ test.each([
 });
 
 test.each([
-  ["an object without a message", { status: 503, body: "busy" }, "{ status: 503, body: 'busy' }"],
-  [
-    "an object that holds a request",
-    { status: 401, request: { token: "s3cret" } },
-    "{ status: 401, request: [Object] }",
-  ],
-  ["an object with a page of text", { body: "line\n".repeat(20) }, `{ body: '${"line\\n".repeat(20)}' }`],
-  ["a list of objects", ["disk full", { field: "name" }], "disk full, { field: 'name' }"],
-  ["an object that holds an error", { status: 503, error: new Error("down") }, "{ status: 503, error: down }"],
+  ["an object without a message", { status: 503, body: "busy" }, "{ status, body }"],
+  ["an object with a code", { code: 401, token: "s3cret" }, "{ code: 401, token }"],
+  ["an object with many fields", { ...Array(30).fill("x") }, `{ ${[...Array(20).keys()].join(", ")}, ... }`],
+  ["a list of objects", ["disk full", { field: "name" }], "disk full, { field }"],
+  ["an object that holds an error", { status: 503, error: new Error("down") }, "{ status, error: down }"],
   ["an error whose cause is a list", new Error("bad", { cause: ["full", { path: "y" }] }), "bad: full, { path }"],
   ["an error whose cause is a login", new Error("down", { cause: { user: "u", pass: "p" } }), "down: { user, pass }"],
-  ["an object with a text of its own", { toString: () => "HTTP 503" }, "HTTP 503"],
+  ["an instance of a class", new URL("https://example.org"), "URL {}"],
 ])("the text of %s says what was thrown", (_, thrown, text) => expect(errorText(thrown)).toBe(text));
 
-test("pino prints the same err as when the application logs the error itself", () => {
+test.each(WITH_SECRET)("no logger and no warning gets the secret in %s", (_, err) => {
+  const warnings = recordWarnings();
+  const lines: string[] = [];
+  const write = (values: object) => void lines.push(inspect(values, { depth: null, showHidden: true }));
+  logError(pino({}, { write: (line) => void lines.push(line) }), err);
+  logError({ debug: write, info: write, warn: write, error: write }, err);
+  logError(WARNINGS, err);
+  expect([...lines, ...warnings()]).toEqual(Array(3).fill(expect.not.stringContaining(SECRET)));
+});
+
+test("a logger gets the name, the code and the stack of an error, of its cause and of its aggregated errors", () => {
+  const write = vi.fn();
+  const inner = Object.assign(new RangeError("refused"), { code: "E2" });
+  const err = new AggregateError([new Error("one", { cause: inner }), "two"], "all failed");
+  inner.cause = err;
+  logError({ debug: write, info: write, warn: write, error: write }, err);
+  const copy = write.mock.calls[0]?.[0].err;
+  expect([copy.name, copy.stack, copy.errors[1]]).toEqual(["AggregateError", err.stack, "two"]);
+  const { name, code, stack, cause } = copy.errors[0].cause;
+  expect([name, code, stack, cause]).toEqual(["RangeError", "E2", inner.stack, undefined]);
+});
+
+test("a logger gets at most 100 causes of an error whose causes never end", () => {
+  const write = vi.fn();
+  const endless = (): Error => Object.defineProperty(new Error("again"), "cause", { get: endless });
+  logError({ debug: write, info: write, warn: write, error: write }, endless());
+  let causes = 0;
+  for (let { cause } = write.mock.calls[0][0].err; cause !== undefined; cause = cause.cause) causes += 1;
+  expect(causes).toBe(100);
+});
+
+test("pino prints the same type, message, stack and code as when the application logs the error itself", () => {
   const lines: { err: unknown }[] = [];
   const logger = pino({}, { write: (line) => void lines.push(JSON.parse(line)) });
   const err = Object.assign(new TypeError("down", { cause: new Error("refused") }), { code: "E1" });
   logError(logger, err);
   logger.error({ err }, "failed");
   expect(lines[0]?.err).toMatchObject({ type: "TypeError", code: "E1" });
-  expect(lines[0]?.err).toEqual(lines[1]?.err);
+  expect(lines[0]?.err).toEqual({ ...Object(lines[1]?.err), name: "TypeError" });
 });
 
 test("a process warning has the error's message only once", () => {

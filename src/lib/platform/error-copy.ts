@@ -1,0 +1,42 @@
+/**
+ * Copies an error for a log or a trace. Loggers print all the fields of an error, and those of an HTTP library's error
+ * hold the request with its credentials. So the copy has only the name, the message, the code and the stack, and such
+ * copies of the `cause` and of the `errors` of an AggregateError. Nothing here throws.
+ */
+import { aggregatedErrorsOf, type GraftError, propertyOf, textPropertyOf } from "../errors.ts";
+import { causeText, errorCodeOf, isObject, thrownText } from "./thrown-text.ts";
+
+/** The most causes and aggregated errors that one copy holds, at all depths together. */
+const CAUSES_MAX = 100;
+
+/** Returns an Error for any object, and the text of any other value. The result has no cycle. */
+export const errorCopy = (thrown: unknown): Error | string =>
+  isObject(thrown) ? copyOf(thrown, thrownText(thrown), new Set()) : thrownText(thrown);
+
+/** For a node's own error, whose `values` name a file, a node or an index. Its cause may be the application's. */
+export const nodeErrorCopy = (error: GraftError): Error =>
+  Object.assign(copyOf(error, error.message, new Set()), { values: error.values });
+
+function copyOf(error: object, message: string, seen: Set<unknown>): Error {
+  seen.add(error);
+  const causeCopy = (cause: unknown): (Error | string)[] => {
+    if (cause === undefined || cause === null || seen.has(cause) || seen.size > CAUSES_MAX) return [];
+    seen.add(cause);
+    const causeMessage = textPropertyOf(cause, "message");
+    return [causeMessage === undefined ? causeText(cause) : copyOf(Object(cause), causeMessage, seen)];
+  };
+  const [cause] = causeCopy(propertyOf(error, "cause"));
+  const errors = aggregatedErrorsOf(error).flatMap(causeCopy);
+  const name = textPropertyOf(error, "name") ?? "Error";
+  const code = errorCodeOf(error);
+  const copy = new Error(message, cause === undefined ? {} : { cause });
+  const hide = (key: string, value: unknown): Error =>
+    Object.defineProperty(copy, key, { value, writable: true, configurable: true, enumerable: false });
+  copy.name = name;
+  hide("stack", textPropertyOf(error, "stack") ?? `${name}: ${message}`);
+  // pino prints the name of the constructor as the error's `type`.
+  const type = propertyOf(error, "constructor");
+  if (typeof type === "function") hide("constructor", type);
+  if (errors.length > 0) hide("errors", errors);
+  return code === undefined ? copy : Object.assign(copy, { code });
+}
