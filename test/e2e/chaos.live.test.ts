@@ -73,15 +73,6 @@ test("a second chaos run with the same seed passes despite the data that the fir
   }
 });
 
-test("at feature level 1, which has no locks or watches, the clients of a chaos run only read and write keys", async () => {
-  const cluster = await startCluster({ size: 1, timing: STEADY, logLevel: "silent", featureLevel: 1 });
-  onTestFinished(() => cluster.close());
-  await cluster.waitForLeader();
-  const report = await runChaos(cluster, { level: "gentle", seed: 1, durationMs: 1_500 });
-  expect(report).toMatchObject({ verdict: "ok", violations: [], coordination: { grants: 0, changes: 0 } });
-  expect(report.operations).toBeGreaterThan(0);
-});
-
 test("chaos rejects with CLUSTER_STOPPED when the cluster is closed", async () => {
   const cluster = await chaosCluster();
   const running = runChaos(cluster, {

@@ -112,15 +112,6 @@ describe("the operator's commands", () => {
     expect(await operator.namespaces()).toMatchObject([{ name: "default" }]);
   });
 
-  test("on a cluster whose feature level is too old for namespaces, `namespaces create` fails and names the outdated node", async () => {
-    const { run } = await openCluster(1, { featureLevel: 2 });
-    expect(await run("limits set storeBytes=2GiB")).toMatchObject({ exitCode: 0 });
-    expect((await run("namespaces")).stdout).toMatch(/^default +0B +2GiB/m);
-    expect(jsonLines((await run("namespaces create shop --json")).stdout)).toMatchObject([
-      { code: "FEATURE_NOT_ENABLED", values: { nodes: "n1" } },
-    ]);
-  });
-
   const executable = REAL_SERVERS.findLast((server) => server.executable !== null)?.executable ?? null;
 
   async function under(configuration: URL) {

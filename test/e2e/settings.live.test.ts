@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { type RaftNodeOptions, startCluster, startNode } from "../../src/index.ts";
+import { type RaftNodeOptions, startNode } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
 import { eventually } from "../support/eventually.ts";
 import { testFolder } from "../support/live-cluster.ts";
@@ -45,7 +45,7 @@ test("the cluster's lease duration grows and shrinks with the election timeouts 
   expect(warnings()).toEqual([]);
 });
 
-test("a node warns at its start if its option size, leaseMs or featureLevel has no effect in the existing cluster", async () => {
+test("a node warns at its start if its option size or leaseMs has no effect in the existing cluster", async () => {
   const { start, warnings } = await setUp();
   const [first] = await Promise.all(IDS.map((id) => start(id)));
   await eventually(async () => expect((await first?.report())?.featureLevel).toBe(3));
@@ -55,20 +55,7 @@ test("a node warns at its start if its option size, leaseMs or featureLevel has 
     expect.stringMatching(/^size 5 has no effect: .* 3 voters/),
     expect.stringMatching(/^leaseMs 400 has no effect: the cluster keeps 300 until all voters/),
   ]);
-  await start("n4", { join: true, featureLevel: 1 });
-  expect(warnings()).toEqual([
-    expect.stringMatching(/^size 3 has no effect: with join/),
-    expect.stringMatching(/^featureLevel 1 has no effect/),
-  ]);
+  await start("n4", { join: true });
+  expect(warnings()).toEqual([expect.stringMatching(/^size 3 has no effect: with join/)]);
   expect((await again.report()).leaseMs).toBe(300);
-});
-
-test("a cluster from startCluster at feature level 1 cannot change its lease duration, and warns that leaseMs has no effect", async () => {
-  const options = { size: 1, dataDir: await testFolder(), featureLevel: 1 };
-  await (await startCluster(options)).close();
-  const lines: string[] = [];
-  const cluster = await startCluster({ ...options, leaseMs: 200, onLog: (line) => lines.push(line) });
-  onTestFinished(() => cluster.close());
-  expect(await cluster.node("n1").report()).toMatchObject({ featureLevel: 1, leaseMs: 300 });
-  expect(noEffect(lines)).toEqual([expect.stringMatching(/^leaseMs 200 has no effect/)]);
 });

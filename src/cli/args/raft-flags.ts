@@ -1,7 +1,7 @@
 /** Parses the flags of protocol `raft` that `graft-cluster` and `graft-node` share. */
 
 import type { LogLevel } from "../../lib/node/worker/protocol.ts";
-import { FEATURE_LEVEL_MAX } from "../../lib/raft/core/types.ts";
+import { FEATURE_LEVEL_FLOOR, FEATURE_LEVEL_MAX } from "../../lib/raft/core/types.ts";
 import { fileName, type GivenValues, optionalFlag, parseOneOf, required, wholeNumber } from "./arguments.ts";
 import { LOG_LEVELS, SNAPSHOT_EVERY_MAX, SNAPSHOT_EVERY_MIN } from "./flags.ts";
 
@@ -22,7 +22,7 @@ export const sharedRaftSettingsOf = (given: GivenValues): SharedRaftSettings => 
   clusterKeyFile: optionalFlag(given, "cluster-key-file", fileName),
   ...(given.has("state-machine") ? { stateMachine: required(given, "state-machine", fileName) } : {}),
   snapshotEvery: required(given, "snapshot-every", wholeNumber(SNAPSHOT_EVERY_MIN, SNAPSHOT_EVERY_MAX)),
-  featureLevel: required(given, "feature-level", wholeNumber(1, FEATURE_LEVEL_MAX)),
+  featureLevel: required(given, "feature-level", wholeNumber(FEATURE_LEVEL_FLOOR, FEATURE_LEVEL_MAX)),
   record: given.has("record"),
   logLevel: required(given, "log-level", parseOneOf(LOG_LEVELS)),
 });

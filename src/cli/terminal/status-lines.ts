@@ -18,7 +18,7 @@ import {
   type MemberStatus,
 } from "../../lib/operations/operator/cluster-status.ts";
 import type { NodeStatus, StoreUsage } from "../../lib/operations/operator/node-status.ts";
-import { MEMORY_ALARM_LEVEL, MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
+import { MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
 import { formatSize } from "../args/limit-values.ts";
 import { clustersById, conflictLines, hasRival, otherClusterLines } from "./status-clusters.ts";
 import { isOnlyRunning, memberLines, verdictOf } from "./status-verdict.ts";
@@ -132,10 +132,9 @@ export const isShortOfMemory = ({ detail }: MemberStatus): boolean =>
   (detail?.memory?.budgetPercent ?? 0) >= MEMORY_WARNING_PERCENT;
 
 function memoryWarning(member: MemberStatus, language: Language): string | null {
-  const { memory, report } = member.detail ?? {};
+  const memory = member.detail?.memory;
   if (memory === undefined || !isShortOfMemory(member)) return null;
   const translate = statusTranslator(language);
-  const isGuarded = (report?.featureLevel ?? 1) >= MEMORY_ALARM_LEVEL;
   return translate("memory.warning", {
     node: member.id,
     percent: memory.budgetPercent,
@@ -143,6 +142,5 @@ function memoryWarning(member: MemberStatus, language: Language): string | null 
     heapLimit: formatSize(memory.heapLimitBytes),
     resident: formatSize(memory.residentBytes),
     residentLimit: formatSize(memory.residentLimitBytes),
-    outlook: isGuarded ? translate("memory.guarded") : translate("memory.unguarded", { level: MEMORY_ALARM_LEVEL }),
   });
 }

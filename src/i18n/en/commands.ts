@@ -56,7 +56,8 @@ export const EN = {
   "allowed.dashboard": "a port from 0 to 65535; 0 selects a free port",
   "allowed.duration": "a time from 1ms to 500h, as in 500ms, 10s, 1m30s or 1h",
   "allowed.log-level": "trace, debug, info, warn, error, fatal or silent",
-  "allowed.feature-level": "1, 2 or 3",
+  "allowed.feature-level":
+    "3 (a cluster can no longer stay at level 1 or 2, so leave the flag out: see docs/upgrading.md)",
   "allowed.snapshot-every": "a whole number from 100 to 1000000000",
   "allowed.lang": "en or zh, or a tag such as en-US or zh-CN",
   "allowed.consistency": "linearizable or stale",
@@ -93,7 +94,7 @@ export const EN = {
   "help.heartbeat":
     "heartbeat interval, such as 50ms, at most a third of the shortest election timeout; a number alone is ms",
   "help.feature-level":
-    "highest feature level to enable; level 2 still allows a downgrade to version 0.2, and level 1 to version 0.1",
+    "highest feature level to enable; hold the present level during an upgrade to keep a downgrade possible",
   "help.state-machine": "module that exports your own state machine (see docs/state-machines.md)",
   "help.snapshot-every": "log entries between two snapshots of a node, at least 100",
   "help.record": "record each node's recent events, and write them to a file if an error stops the node",

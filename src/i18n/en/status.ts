@@ -117,9 +117,7 @@ export const STATUS_EN = {
   jobsUnknown: "Jobs: unknown. The node that was asked is older than version 0.5, or did not answer in time.",
   lastChange: "Last leader change: {time}, {why}",
   "memory.warning":
-    "WARNING: {node} uses {percent}% of its memory budget (heap {heap} of {heapLimit}, resident {resident} of {residentLimit}). {outlook}",
-  "memory.guarded": "At 100% the store refuses to grow.",
-  "memory.unguarded": "Below feature level {level} nothing keeps the node from running out of memory.",
+    "WARNING: {node} uses {percent}% of its memory budget (heap {heap} of {heapLimit}, resident {resident} of {residentLimit}). At 100% the store refuses to grow.",
   alarm: "ALARM: {text}",
   "alarm.diskFull": "the disk of {node} is full. Free some space there.",
   "alarm.diskSlow":

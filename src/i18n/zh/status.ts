@@ -105,9 +105,7 @@ export const STATUS_ZH = {
   jobsUnknown: "任务：未知。被询问的节点早于 0.5 版，或未能及时应答。",
   lastChange: "最近一次领导者变更：{time}，{why}",
   "memory.warning":
-    "注意：{node} 已用掉内存预算的 {percent}%（堆 {heap}，上限 {heapLimit}；常驻内存 {resident}，上限 {residentLimit}）。{outlook}",
-  "memory.guarded": "达到 100% 时，存储将拒绝增长。",
-  "memory.unguarded": "特性级别低于 {level} 时，没有机制能防止该节点耗尽内存。",
+    "注意：{node} 已用掉内存预算的 {percent}%（堆 {heap}，上限 {heapLimit}；常驻内存 {resident}，上限 {residentLimit}）。达到 100% 时，存储将拒绝增长。",
   alarm: "告警：{text}",
   "alarm.diskFull": "{node} 的磁盘已满。请释放该节点的磁盘空间。",
   "alarm.diskSlow":

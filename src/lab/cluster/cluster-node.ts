@@ -109,7 +109,6 @@ export class ClusterNode extends NodeHandle<LabWorker> implements FaultyNode {
     this.#hooks = hooks;
     this.#store = storeClientAt({
       id: options.nodeId,
-      hasOwnMachine: options.stateMachine !== null,
       isRunning: () => this.running,
       request: (request) => this.worker.call<ClientResponse>(async (api) => api.request(request)),
     });

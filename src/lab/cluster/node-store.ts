@@ -11,22 +11,18 @@ import type { ClientRequest, ClientResponse } from "../../lib/raft/ports/client-
 
 export interface StoreNode {
   readonly id: NodeId;
-  /** Whether the node runs a state machine of the application beside the store. */
-  readonly hasOwnMachine: boolean;
   isRunning(): boolean;
   /** @throws GraftError NODE_STOPPED */
   request(request: ClientRequest): Promise<ClientResponse>;
 }
 
-/** A request names the store only where it must, because that form needs feature level 2. */
 export function storeClientAt(node: StoreNode): KvClient {
-  const { id, hasOwnMachine } = node;
+  const { id } = node;
   return new KvClient({
     async execute(command) {
-      const target = hasOwnMachine ? { pipelining: { floor: 0, target: "store" } as const } : {};
       const wasRunning = node.isRunning();
       const response = await node
-        .request({ type: "propose", clientId: 0, sequence: 0, command, ...target })
+        .request({ type: "propose", clientId: 0, sequence: 0, command, pipelining: { floor: 0, target: "store" } })
         .catch((error: unknown) => {
           if (!wasRunning || !isGraftError(error) || error.code !== "NODE_STOPPED") throw error;
           throw uncertain(`${id} stopped before it answered`, { node: id }, { cause: error });
@@ -34,8 +30,7 @@ export function storeClientAt(node: StoreNode): KvClient {
       return outcomeAt(id, response);
     },
     async query(query, consistency) {
-      const target = hasOwnMachine ? { store: { waitMs: 0 } } : {};
-      return outcomeAt(id, await node.request({ type: "read", consistency, query, ...target }));
+      return outcomeAt(id, await node.request({ type: "read", consistency, query, store: { waitMs: 0 } }));
     },
   });
 }

@@ -10,13 +10,7 @@ import { jsonLog } from "../../lib/node/json-log.ts";
 import { toStderr } from "../../lib/node/stderr-log.ts";
 import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
-import {
-  type Configuration,
-  featureLevelOf,
-  LEASE_CHANGE_LEVEL,
-  type Member,
-  type NodeId,
-} from "../../lib/raft/core/types.ts";
+import { type Configuration, featureLevelOf, type Member, type NodeId } from "../../lib/raft/core/types.ts";
 import { allOrFirstError } from "./all.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { type ClusterNodes, firstIds } from "./cluster-nodes.ts";
@@ -68,13 +62,12 @@ async function shareAnnouncement(nodes: readonly ClusterNode[]): Promise<void> {
   if (others.every((other) => other === first)) await Promise.all(nodes.map((node) => node.setAnnouncedByAll(first)));
 }
 
-/** All nodes request the same lease, so the cluster changes to it, unless the feature level is held at 1. */
+/** All nodes request the same lease, so the cluster changes to it. Only the feature level can be overridden. */
 function warnOfOverridden(options: CheckedOptions, configuration: Configuration): void {
-  const { name: cluster, logLevel, onLog, leaseMs, featureLevel } = options;
+  const { name: cluster, logLevel, onLog, featureLevel } = options;
   const log = jsonLog({ cluster }, logLevel, (line) => callIsolated(() => (onLog ?? toStderr)(line)));
   const found = { ...configuration, featureLevel: featureLevelOf(configuration) };
-  const canChangeLease = Math.max(featureLevel, found.featureLevel) >= LEASE_CHANGE_LEVEL;
-  warnOfIneffectiveOptions(log, canChangeLease ? { featureLevel } : { leaseMs }, found);
+  warnOfIneffectiveOptions(log, { featureLevel }, found);
 }
 
 const openAll = async (nodes: readonly ClusterNode[]): Promise<Opened> =>

@@ -1,5 +1,4 @@
 /** Logs a warning for each option that the existing cluster overrides. The node still starts. */
-import { LEASE_CHANGE_LEVEL } from "../raft/core/types.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { Logger } from "../raft/ports/log.ts";
 
@@ -25,14 +24,8 @@ export function warnOfIneffectiveOptions(
       size,
       `the cluster exists and has ${cluster.voters.length} voters. Add or remove members to change that`,
     );
-  if (leaseMs !== undefined && leaseMs !== cluster.leaseMs) {
-    const level = cluster.featureLevel < LEASE_CHANGE_LEVEL ? ` and the feature level is ${LEASE_CHANGE_LEVEL}` : "";
-    warn(
-      "leaseMs",
-      leaseMs,
-      `the cluster keeps ${cluster.leaseMs} until all voters run with the same new value${level}`,
-    );
-  }
+  if (leaseMs !== undefined && leaseMs !== cluster.leaseMs)
+    warn("leaseMs", leaseMs, `the cluster keeps ${cluster.leaseMs} until all voters run with the same new value`);
   if (featureLevel !== undefined && featureLevel < cluster.featureLevel)
     warn(
       "featureLevel",

@@ -17,15 +17,7 @@ import { encodeDelays } from "../operations/operator/node-delays.ts";
 import { encodeStatus } from "../operations/operator/node-status.ts";
 import { traceHandler } from "../operations/operator/trace.ts";
 import { within } from "../platform/deadline.ts";
-import {
-  type Configuration,
-  configurationOfVoters,
-  featureLevelOf,
-  LEASE_CHANGE_LEVEL,
-  type LogPosition,
-  type Member,
-  type Timing,
-} from "../raft/core/types.ts";
+import { type Configuration, configurationOfVoters, type LogPosition, type Member } from "../raft/core/types.ts";
 import type { Driver } from "../raft/driver/driver.ts";
 import { supervised, withErrorCode } from "../raft/driver/driver-errors.ts";
 import type { MembersHost } from "../raft/ports/members.ts";
@@ -245,13 +237,11 @@ export class OpenNode {
 
   /**
    * Starts the driver.
-   * @throws GraftError INVALID_OPTION if the node is not formed, or if its election timeout is not above the cluster's
-   * lease; NODE_REMOVED; DATA_FOLDER_LOST
+   * @throws GraftError INVALID_OPTION if the node is not formed; NODE_REMOVED; DATA_FOLDER_LOST
    */
   async start(): Promise<Driver> {
     const { formation } = this;
     if (formation === null) throw invalidOption("formation", null, "a formation: call form before start");
-    refuseShortTimeout(this.#options.timing, this.latest.configuration);
     if (this.#isRemoved) throw nodeRemoved(this.#options);
     this.#folderLost.signal.throwIfAborted();
     this.#logRecoveryWarnings();
@@ -338,17 +328,6 @@ export class OpenNode {
 function nodeRemoved({ nodeId: node, clusterName: cluster, folder }: NodeOptions): GraftError {
   const message = `${node} was removed from the cluster ${cluster}: to add it again, start it with \`join: true\` on an empty folder`;
   return new GraftError("NODE_REMOVED", message, { node, cluster, folder });
-}
-
-/**
- * With an election timeout below the lease, every new leader would have to wait for its lease. That is safe, and is
- * allowed where the cluster can still adopt this node's shorter lease.
- */
-function refuseShortTimeout({ electionTimeoutMinMs }: Timing, configuration: Configuration): void {
-  const { leaseMs } = configuration;
-  if (electionTimeoutMinMs > leaseMs || featureLevelOf(configuration) >= LEASE_CHANGE_LEVEL) return;
-  const allowed = `above ${leaseMs}, the leaseMs that this cluster was formed with`;
-  throw invalidOption("timing.electionTimeoutMinMs", electionTimeoutMinMs, allowed);
 }
 
 /** @throws GraftError with the codes of `openResources` */

@@ -13,6 +13,7 @@ import { NodeProbes, type Probes } from "../operations/probes/probes.ts";
 import { warnOfIgnored, warnOfUnknown } from "../platform/unknown-options.ts";
 import {
   DEFAULT_TIMING,
+  FEATURE_LEVEL_FLOOR,
   FEATURE_LEVEL_MAX,
   filledTiming,
   type NodeId,
@@ -238,6 +239,17 @@ export function checkNodeOptions(options: RaftNodeOptions): CheckedNodeOptions {
   return { ...shared, id, folder, size, priority, definition, probes };
 }
 
+function checkFeatureLevel(level: number): void {
+  const levels = Array.from(
+    { length: FEATURE_LEVEL_MAX - FEATURE_LEVEL_FLOOR + 1 },
+    (_, at) => FEATURE_LEVEL_FLOOR + at,
+  );
+  const advice = isWhole(level, 1, FEATURE_LEVEL_FLOOR - 1)
+    ? ` (a cluster can no longer stay at level ${level}, so leave the option out: see docs/upgrading.md)`
+    : "";
+  must(levels.includes(level), "featureLevel", level, levels.join(" or ") + advice);
+}
+
 /** @throws GraftError INVALID_OPTION. A mistake that a node can start with causes a warning instead. */
 export function checkSharedOptions(options: SharedOptions, nats: readonly string[] | NatsAccess): CheckedSharedOptions {
   const { drainMs = DRAIN_MS_DEFAULT, snapshotEvery = 100_000, featureLevel = FEATURE_LEVEL_MAX } = options;
@@ -245,7 +257,7 @@ export function checkSharedOptions(options: SharedOptions, nats: readonly string
   const isDrainValid = typeof drainMs === "number" && drainMs >= 0 && drainMs <= WAIT_MS_MAX;
   must(isDrainValid, "drainMs", drainMs, `ms from 0 to ${WAIT_MS_MAX}`);
   checkWhole("snapshotEvery", snapshotEvery, SNAPSHOT_EVERY_MIN);
-  must(isWhole(featureLevel, 1, FEATURE_LEVEL_MAX), "featureLevel", featureLevel, `1 to ${FEATURE_LEVEL_MAX}`);
+  checkFeatureLevel(featureLevel);
   must(LOG_LEVELS.includes(logLevel), "logLevel", logLevel, LOG_LEVELS.join(", "));
   if (onLog !== null) checkFunction("onLog", onLog);
   if (isMachineDefinition(stateMachine)) throw invalidOption("stateMachine", "a definition", MODULE_FOR_WORKER);

@@ -51,10 +51,6 @@ export function encodeStoreSnapshot(namespaces: Namespaces): Iterable<Uint8Array
   })();
 }
 
-/** Whether the snapshot holds a namespace or a limit that only feature level 3 knows. */
-export const hasNamespaceData = (namespaces: Namespaces): boolean =>
-  namespaces.size > 1 || hasOperatorLimits(namespaces.default.state);
-
 const hasOperatorLimits = ({ operatorLimits }: StoreState): boolean =>
   !isDeepStrictEqual(operatorLimits, DEFAULT_OPERATOR_LIMITS);
 

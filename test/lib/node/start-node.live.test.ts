@@ -51,7 +51,7 @@ describe.each(["same", "worker"] as const)("a node with thread: %s", (thread) =>
     const { start } = await setUp(thread);
     const lines: string[] = [];
     const log = { logLevel: "info", onLog: (line: string) => lines.push(line) } as const;
-    const given = { id: "own", leaseMs: 4321, featureLevel: 2 };
+    const given = { id: "own", leaseMs: 4321, featureLevel: 3 };
     const node = await start("n1", 1, { ...given, ...log, memoryLimitBytes: 3 * 2 ** 30 });
     await expect.poll(() => node.report()).toMatchObject(given);
     expect(await node.metrics()).toContain(`\ngraft_memory_resident_limit_bytes ${3 * 2 ** 30}\n`);
@@ -146,12 +146,17 @@ test("a restarted node has replayed its log when its start resolves, and warns o
   const onLog = (line: string): void => void warnings.push(JSON.parse(line));
   // The start waits for the first commit for two and a half heartbeats.
   const timing = { ...CALM, heartbeatMs: 5000 };
-  const node = await start("n1", 3, { timing, featureLevel: 2, logLevel: "warn", onLog });
+  const node = await start("n1", 3, { timing, logLevel: "warn", onLog });
   expect((await node.report()).appliedIndex).toBeGreaterThanOrEqual(revision);
-  expect(warnings).toMatchObject([
-    { option: "size", value: 3 },
-    { option: "featureLevel", value: 2 },
-  ]);
+  expect(warnings).toMatchObject([{ option: "size", value: 3 }]);
+});
+
+test.each([1, 2])("a start with featureLevel %i is refused, and the error names the upgrade step", async (level) => {
+  const { start } = await setUp("same");
+  await expect(start("n1", 1, { featureLevel: level })).rejects.toMatchObject({
+    code: "INVALID_OPTION",
+    message: expect.stringContaining(`can no longer stay at level ${level}, so leave the option out`),
+  });
 });
 
 test("a start is refused without a size for a new folder, with a folder in use, and in a full cluster", async () => {

@@ -4,7 +4,6 @@
  * The writes are not one transaction. If the cluster fails or the user stops the command, the command says how many
  * keys were written, and running it again completes the import.
  */
-import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import { limitExceeded } from "../../../lib/errors.ts";
 import type { Input } from "../../../lib/platform/input.ts";
 import { byteStringOf } from "../../../lib/store/keys/bytes.ts";
@@ -28,7 +27,6 @@ interface Totals {
   keys: number;
   bytes: number;
   skipped: number;
-  hasTtl: boolean;
 }
 
 const sizeOf = ({ key, value }: { readonly key: string; readonly value: Uint8Array }): number =>
@@ -77,13 +75,12 @@ export class KvImport {
 
   async #check(input: Input): Promise<Totals> {
     const pass = new FilePass(this.#request);
-    const totals = { keys: 0, bytes: 0, hasTtl: false };
+    const totals = { keys: 0, bytes: 0 };
     for await (const entries of readImportEntries(input, pass)) {
       this.#progress.show(kvText("checking")(this.#run.language), input.bytesRead, input.size);
       for (const entry of entries) {
         totals.keys += 1;
         totals.bytes += sizeOf(entry);
-        totals.hasTtl ||= entry.ttlMs !== null;
       }
     }
     this.#progress.clear();
@@ -111,16 +108,10 @@ export class KvImport {
     yield batch;
   }
 
-  /**
-   * @throws GraftError LIMIT_EXCEEDED if the store would exceed its limit, FEATURE_NOT_ENABLED
-   * if it cannot keep the TTLs
-   */
+  /** @throws GraftError LIMIT_EXCEEDED if the store would exceed its limit */
   async #checkSpace({ client, space }: KvConnection, input: Input, totals: Totals): Promise<void> {
-    // Below feature level 2 a store has neither a limit nor TTLs.
-    const limits = await space().catch((error: unknown) =>
-      hasCode(error, "FEATURE_NOT_ENABLED") && !totals.hasTtl ? null : Promise.reject(error),
-    );
-    if (limits === null || limits.storeBytes === 0) return;
+    const limits = await space();
+    if (limits.storeBytes === 0) return;
     const allowed = Math.max(limits.storeBytes, limits.usedBytes);
     let needed = limits.usedBytes + totals.bytes;
     if (needed <= allowed) return;

@@ -7,8 +7,6 @@
  * checkers the fault is one long outage, in which the outcome of every call is unknown.
  */
 
-import { featureLevelOf } from "../../../lib/raft/core/types.ts";
-import { RANDOM_IDS_LEVEL } from "../../../lib/raft/driver/requests/client-ids.ts";
 import { Checkers } from "../environment/checkers.ts";
 import { type FaultTable, type FaultTarget, type FaultTools, mendDisk } from "./tools.ts";
 
@@ -16,8 +14,7 @@ export function rollbackFaults(tools: FaultTools, workloads: readonly FaultTarge
   const { cluster, rng, loop, timing } = tools;
 
   function rollBack(): string | null {
-    // At feature level 1 a restore does repeat client ids.
-    if (cluster.isReplacing || featureLevelOf(cluster.configuration()) < RANDOM_IDS_LEVEL) return null;
+    if (cluster.isReplacing) return null;
     // An old host would report the history that is about to be undone to the checkers.
     for (const old of cluster.oldHosts) old.die("power");
     const ignored = new Checkers(() => loop.nowMs, timing);

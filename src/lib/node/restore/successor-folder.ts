@@ -9,8 +9,13 @@ import { randomBytes } from "node:crypto";
 import { rmdir } from "node:fs/promises";
 import { join } from "node:path";
 import { realClock } from "../../platform/real-clock.ts";
-import { type Configuration, configurationOfVoters, type LogPosition, type NodeId } from "../../raft/core/types.ts";
-import { EXTENDED_LEVEL, STORE_LEVEL } from "../../raft/ports/store.ts";
+import {
+  type Configuration,
+  configurationOfVoters,
+  FEATURE_LEVEL_FLOOR,
+  type LogPosition,
+  type NodeId,
+} from "../../raft/core/types.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { FORMATION_FILE } from "../../storage/formation-file.ts";
 import { DEFAULT_SEGMENT_BYTES, firstSegment } from "../../storage/open-storage.ts";
@@ -22,7 +27,6 @@ import { onDisk } from "../../storage/storage-errors.ts";
 import { VERDICT_FILE } from "../../storage/verdict-file.ts";
 import { LEASE_TTL_MS_MAX } from "../../store/limits.ts";
 import { MARKERS, type MachineKind } from "../../store/machine/folder-marker.ts";
-import { hasNamespaceData } from "../../store/snapshot.ts";
 import { successorId } from "../../wire/lineage.ts";
 import { isWhole, must } from "../option-checks.ts";
 import { firstPosition, type LeaseSummary, leaseSummary, type OldState, successorData } from "./successor-state.ts";
@@ -115,9 +119,7 @@ export async function writeSuccessor(
   const clusterId = successorId(old.clusterId, term, randomHex());
   const identity = { clusterName, nodeId, incarnation: randomHex() };
   const self = { id: nodeId, incarnation: identity.incarnation };
-  // The pause of the locks is part of the built-in store, so the cluster begins at least at the store's feature level.
-  const featureLevel = hasNamespaceData(old.store.namespaces) ? EXTENDED_LEVEL : STORE_LEVEL;
-  const configuration = configurationOfVoters([self], old.configuration.leaseMs, featureLevel);
+  const configuration = configurationOfVoters([self], old.configuration.leaseMs, FEATURE_LEVEL_FLOOR);
   const state = { identity, formation: { clusterId, configuration }, hardState: { term, votedFor: null } };
   const leases = leaseSummary(old.store, maxTtlMs);
   const data = successorData(old, index, leases.lockWaitMs);

@@ -171,6 +171,7 @@ export function advanceMembership(turn: Turn, leader: Leader): void {
   }
   if (!configuration.voters.some((voter) => sameMember(voter, state.self))) return stepDown(turn, leader, "removed");
   if (leader.transfer !== null) return;
+  // The raise comes first, because a configuration of level 1 cannot store a change of the lease.
   const settings = raiseFeatureLevel(state, leader) ?? changeLease(state, leader, turn.nowMs);
   if (settings === null) promote(turn, leader, configuration);
   else appendConfiguration(turn, leader, settings);

@@ -36,7 +36,7 @@ export interface Configuration {
   readonly learners: readonly Member[];
   /** The lease duration in whole milliseconds, before the margin is subtracted. 0 disables leases. */
   readonly leaseMs: number;
-  /** Present while `leaseMs` is being changed to this value (`extensions/lease-change.ts`). Needs feature level 2. */
+  /** Present while `leaseMs` is being changed to this value (`extensions/lease-change.ts`). */
   readonly nextLeaseMs?: number;
   /** The feature level of the cluster (`extensions/feature-level.ts`). It never decreases. Absent means level 1. */
   readonly featureLevel?: number;
@@ -50,9 +50,6 @@ export const FEATURE_LEVEL_MAX = 3;
  * members. It does not follow FEATURE_LEVEL_MAX: a silent member may run the release before this one.
  */
 export const FEATURE_LEVEL_FLOOR = 3;
-
-/** The feature level from which the lease duration can be changed. */
-export const LEASE_CHANGE_LEVEL = 2;
 
 export const featureLevelOf = (configuration: Configuration): number => configuration.featureLevel ?? 1;
 

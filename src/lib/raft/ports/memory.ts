@@ -2,9 +2,6 @@
 import type { NodeId } from "../core/types.ts";
 import type { Logger } from "./log.ts";
 
-/** The feature level that the memory alarm needs. */
-export const MEMORY_ALARM_LEVEL = 3;
-
 /** A node warns when it uses this much of its memory budget. At 100 the leader raises the alarm. */
 export const MEMORY_WARNING_PERCENT = 80;
 

@@ -5,19 +5,13 @@
 import { type ClientResponse, type Enqueue, failureResponse, type Respond } from "./client-listener.ts";
 import type { StateMachine } from "./state-machine.ts";
 
-/** The feature level that pipelined sessions, leases, locks and watches need. */
-export const STORE_LEVEL = 2;
-
 /** The feature level that extended commands, their queries and namespaces need. */
 export const EXTENDED_LEVEL = 3;
 
-/** Whether a command or query for the store begins with a field from 10 up, and so needs `EXTENDED_LEVEL`. */
+/** Whether a command or query for the store begins with a field from 10 up, and so is an extended one. */
 export const hasExtendedBody = (bytes: Uint8Array): boolean => (bytes[0] ?? 0) >= 10 << 3;
 
-/**
- * Whether a command or query for the store is in the key-value format of version 0.1. No protobuf
- * message begins with this byte.
- */
+/** Whether a command or query for the store is in the compact format. No protobuf message begins with this byte. */
 export const isKvFormat = (bytes: Uint8Array): boolean => bytes[0] === 1;
 
 /** The namespace of all clients that name none, and of all data from the feature levels below 3. */

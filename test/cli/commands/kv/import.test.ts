@@ -194,12 +194,9 @@ test.each([
   },
 );
 
-test("kv import keeps a key's TTL, or writes nothing if the cluster does not support TTLs", async () => {
+test("kv import keeps a key's TTL", async () => {
   const file = '{"key":"a","value":"1","ttlMs":null}\n{"key":"otp","value":"1","ttlMs":100}';
   expect((await runImport(file)).ttls).toEqual({ otp: 100 });
-  const space = new GraftError("FEATURE_NOT_ENABLED", "level 1");
-  expect(await runImport(file, { space })).toMatchObject({ code: 1, stored: new Map() });
-  expect(await runImport(LIST, { space })).toMatchObject({ code: 0, stored: ENTRIES });
 });
 
 describe("importing a bad file writes nothing, and the error message names the line", () => {

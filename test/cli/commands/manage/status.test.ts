@@ -81,20 +81,14 @@ const memoryAt = (budgetPercent: number) => ({
   },
 });
 
-test.each([
-  [3, "At 100% the store refuses to grow."],
-  [2, "Below feature level 3 nothing keeps the node from running out of memory."],
-])(
-  "status warns when a node uses 80 percent of its memory budget, but exits with 0 (feature level %i)",
-  async (featureLevel, outlook) => {
-    const statuses = [79, 80, 10].map((percent, at) => statusOf(`n${at + 1}`, { featureLevel }, memoryAt(percent)));
-    const { fake, exitCode } = start({}, judged(statuses));
-    expect(await exitCode).toBe(0);
-    expect(fake.stdout.text.match(/WARNING.*/g)).toEqual([
-      `WARNING: n2 uses 80% of its memory budget (heap 256MiB of 512MiB, resident 700MiB of 1GiB). ${outlook}`,
-    ]);
-  },
-);
+test("status warns when a node uses 80 percent of its memory budget, but exits with 0", async () => {
+  const statuses = [79, 80, 10].map((percent, at) => statusOf(`n${at + 1}`, {}, memoryAt(percent)));
+  const { fake, exitCode } = start({}, judged(statuses));
+  expect(await exitCode).toBe(0);
+  expect(fake.stdout.text.match(/WARNING.*/g)).toEqual([
+    "WARNING: n2 uses 80% of its memory budget (heap 256MiB of 512MiB, resident 700MiB of 1GiB). At 100% the store refuses to grow.",
+  ]);
+});
 
 test("the memory alarm that all nodes report is shown once, and the exit code is 3", async () => {
   const alarms = [{ type: "memory", node: "n2", message: "", values: {} }] as const;

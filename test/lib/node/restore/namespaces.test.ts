@@ -6,7 +6,6 @@ import { restoreBackup } from "../../../../src/lib/node/restore/restore.ts";
 import { verify } from "../../../../src/lib/operations/backup/verify.ts";
 import { configurationOfVoters } from "../../../../src/lib/raft/core/types.ts";
 import { encodeLoggedCommand } from "../../../../src/lib/raft/driver/apply/envelope.ts";
-import { limitList } from "../../../../src/lib/store/limits.ts";
 import { ClaimState, loggedCommands } from "../../../../src/lib/wire/store-codec.ts";
 import { leaseId, StoreLeader } from "../server/store-leader.ts";
 import { backupOf, busyReplica, diskWith, environmentOn, FOLDER, OLD_ID, startOn } from "./old-cluster.ts";
@@ -55,16 +54,8 @@ test("verify and restore count the keys and leases of all namespaces, except the
   ]);
 });
 
-test.each<[number, string, (leader: StoreLeader) => void]>([
-  [2, "only default", () => {}],
-  [3, "a namespace", (leader) => leader.create("shop")],
-  [
-    3,
-    "a limit of level 3",
-    (leader) => leader.operator({ setNamespaceLimits: { namespace: "default", limits: limitList({ sessions: 5 }) } }),
-  ],
-])("a restored cluster begins at feature level %i if the backup has %s", async (level, _, change) => {
-  expect((await restored(await backupAfter(change))).featureLevel).toBe(level);
+test("a restored cluster begins at feature level 3, even if the backup holds nothing that needs it", async () => {
+  expect((await restored(await backupAfter(() => {}))).featureLevel).toBe(3);
 });
 
 test("after a restore, no lock is granted in any namespace, even a new one, until the old leases must have expired", async () => {

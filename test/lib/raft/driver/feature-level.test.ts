@@ -1,17 +1,25 @@
 import { describe, expect, test } from "vitest";
 import { configurationIn } from "../../../../src/lib/raft/core/state.ts";
-import { featureLevelOf } from "../../../../src/lib/raft/core/types.ts";
+import { FEATURE_LEVEL_FLOOR as FLOOR, featureLevelOf } from "../../../../src/lib/raft/core/types.ts";
+import { levelRefusal } from "../../../../src/lib/raft/driver/requests/level-refusal.ts";
+import type { ClientRequest } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { follower, heartbeatAck, member, type Rig, readyLeader, settledLeader, statusOf, TIMING } from "./rig.ts";
 
-const NEW = statusOf();
-const POSTPONED = statusOf({ featureLevel: 1 });
-
-const STORE_QUERY = { type: "read", consistency: "stale", query: new Uint8Array(), store: { waitMs: 0 } } as const;
+const NEXT = FLOOR + 1;
+const NEW = statusOf({ featureLevel: NEXT });
+const POSTPONED = statusOf({ featureLevel: FLOOR });
 
 const levelOf = (rig: Rig) => featureLevelOf(configurationIn(rig.state));
 
-const report = (rig: Rig, id: string, status?: typeof NEW) =>
-  rig.receive(id, 1, { ...heartbeatAck(1), ...(status && { status }) });
+const report = (rig: Rig, id: string, status: typeof NEW) => rig.receive(id, 1, { ...heartbeatAck(1), status });
+
+const refusalOfNext = (rig: Rig) => levelRefusal(rig.state, NEXT, rig.clock.nowMs());
+
+function commit(rig: Rig, index: number): void {
+  rig.clock.settle();
+  rig.sync();
+  rig.acknowledge("n2", 1, index);
+}
 
 /**
  * Returns a leader that has appended, but not committed, the entry that raises the cluster's feature level (entry 2).
@@ -23,53 +31,99 @@ async function raisingLeader() {
   return rig;
 }
 
-describe("the cluster's feature level", () => {
-  test("that a follower supports is reported in each of its heartbeat acknowledgements", async () => {
-    const rig = await follower({ preferences: NEW });
-    expect(rig.sentOf("heartbeatAck").at(-1)?.body.status).toMatchObject({ featureLevel: 2 });
+describe.each([1, 2])("a cluster at feature level %i", (featureLevel) => {
+  test("is raised to the floor by its first leader although a member is absent, and no higher", async () => {
+    const rig = await readyLeader({ featureLevel, preferences: NEW });
+    commit(rig, 2);
+    report(rig, "n2", NEW);
+    expect([levelOf(rig), rig.driver.report().featureLevel]).toEqual([FLOOR, FLOOR]);
   });
 
-  test("is raised once every member has reported support for the higher level, and takes effect when that entry is committed", async () => {
+  test("is raised to the floor although a member asks to stay where it is", async () => {
+    const rig = await settledLeader({ featureLevel, preferences: POSTPONED });
+    report(rig, "n3", statusOf({ featureLevel }));
+    rig.acknowledge("n2", 1, 1);
+    expect(levelOf(rig)).toBe(FLOOR);
+  });
+
+  const command = { type: "propose", clientId: 0, sequence: 0, command: new Uint8Array() } as const;
+
+  test.each<[string, ClientRequest]>([
+    ["a registration", { type: "register" }],
+    ["a registration in a namespace", { type: "register", namespace: "shop" }],
+    ["a plain command", command],
+    ["a command for the store", { ...command, pipelining: { floor: 0, target: "store" } }],
+    ["an extended command", { ...command, pipelining: { floor: 0, target: "extended" } }],
+    [
+      "a query of the store",
+      { type: "read", consistency: "stale", query: Uint8Array.of(0x52, 0), store: { waitMs: 0 } },
+    ],
+  ])(
+    "tells a client to try again with %s until the raise is committed, however long that takes",
+    async (_, request) => {
+      const rig = await settledLeader({ featureLevel, preferences: POSTPONED });
+      const tryAgain = [{ code: "NOT_LEADER", mayHaveExecuted: false }];
+      expect(rig.request(request).answers).toMatchObject(tryAgain);
+      rig.acknowledge("n2", 1, 1);
+      rig.sync();
+      for (let ms = 0; ms <= TIMING.electionTimeoutMaxMs; ms += TIMING.heartbeatMs) {
+        rig.clock.pass(TIMING.heartbeatMs);
+        rig.receive("n2", 1, {
+          ...heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 1, 1),
+          status: POSTPONED,
+        });
+      }
+      expect(rig.request(request).answers).toMatchObject(tryAgain);
+      expect([rig.role, rig.state.log.entries.length]).toEqual(["leader", 2]);
+      rig.acknowledge("n2", 1, 2);
+      expect(rig.request(request).answers).not.toMatchObject(tryAgain);
+    },
+  );
+});
+
+describe("a feature level above the floor", () => {
+  test("that a follower supports is reported in each of its heartbeat acknowledgements", async () => {
+    const rig = await follower({ preferences: NEW });
+    expect(rig.sentOf("heartbeatAck").at(-1)?.body.status).toMatchObject({ featureLevel: NEXT });
+  });
+
+  test("is raised once every member has reported support for it, and takes effect when that entry is committed", async () => {
     const rig = await readyLeader({ preferences: NEW });
     report(rig, "n2", NEW);
-    expect(levelOf(rig)).toBe(1);
+    expect(levelOf(rig)).toBe(FLOOR);
     report(rig, "n3", NEW);
-    expect([levelOf(rig), rig.driver.report().featureLevel]).toEqual([2, 1]);
-    rig.sync();
-    rig.acknowledge("n2", 1, 2);
-    expect(rig.driver.report().featureLevel).toBe(2);
+    expect([levelOf(rig), rig.driver.report().featureLevel]).toEqual([NEXT, FLOOR]);
+    commit(rig, 2);
+    expect(rig.driver.report().featureLevel).toBe(NEXT);
   });
 
   test.each([
-    ["a member runs version 0.1", NEW, undefined],
-    ["a member postpones it", NEW, POSTPONED],
+    ["a member reports a lower one", NEW, POSTPONED],
     ["the leader postpones it", POSTPONED, NEW],
   ])("is not raised while %s", async (_, own, other) => {
     const rig = await readyLeader({ preferences: own });
-    report(rig, "n2", NEW);
     report(rig, "n3", other);
-    expect(levelOf(rig)).toBe(1);
+    report(rig, "n2", NEW);
+    expect(levelOf(rig)).toBe(FLOOR);
   });
 
-  test("is not raised when a member that had reported support for the higher level is downgraded to release 0.1", async () => {
+  test("is not raised when a member that had reported support for it is downgraded", async () => {
     const rig = await readyLeader({ preferences: NEW });
     report(rig, "n2", NEW);
-    report(rig, "n2");
+    report(rig, "n2", POSTPONED);
     report(rig, "n3", NEW);
-    expect(levelOf(rig)).toBe(1);
+    expect(levelOf(rig)).toBe(FLOOR);
   });
 
-  test("is not raised until the learners too have reported support for the higher level", async () => {
+  test("is not raised until the learners too have reported support for it", async () => {
     const rig = await readyLeader({ preferences: NEW });
-    rig.driver.admit(member("n4"), 1);
-    rig.clock.settle();
-    rig.sync();
-    rig.acknowledge("n2", 1, 2);
+    rig.driver.admit(member("n4"), FLOOR);
+    commit(rig, 2);
     report(rig, "n2", NEW);
     report(rig, "n3", NEW);
-    expect(levelOf(rig)).toBe(1);
+    expect(levelOf(rig)).toBe(FLOOR);
     report(rig, "n4", NEW);
-    expect(levelOf(rig)).toBe(2);
+    expect(levelOf(rig)).toBe(NEXT);
   });
 
   test.each([
@@ -77,13 +131,13 @@ describe("the cluster's feature level", () => {
     ["two members postpone it", NEW, POSTPONED, POSTPONED, "n2, n3"],
     ["the leader postpones it", POSTPONED, NEW, NEW, "n1"],
   ])(
-    "stays low if %s, so a request that needs the higher level ends in FEATURE_NOT_ENABLED",
+    "is not enabled if %s, so a request that needs it ends in FEATURE_NOT_ENABLED",
     async (_, own, first, second, nodes) => {
       const rig = await readyLeader({ preferences: own });
       report(rig, "n3", first);
-      expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "NOT_LEADER" }]);
+      expect(refusalOfNext(rig)).toMatchObject({ code: "NOT_LEADER" });
       report(rig, "n2", second);
-      expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes }]);
+      expect(refusalOfNext(rig)).toMatchObject({ code: "FEATURE_NOT_ENABLED", nodes });
     },
   );
 
@@ -93,7 +147,7 @@ describe("the cluster's feature level", () => {
       rig.clock.pass(TIMING.heartbeatMs);
       rig.receive("n3", 1, { ...heartbeatAck(rig.sentOf("heartbeat").at(-1)?.body.round ?? 1), status: NEW });
     }
-    expect(rig.request(STORE_QUERY).answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", nodes: "n2" }]);
+    expect(refusalOfNext(rig)).toMatchObject({ code: "FEATURE_NOT_ENABLED", nodes: "n2" });
   });
 
   test("is stamped on the leader's messages as soon as it is raised, so that nodes of older releases ignore them", async () => {
@@ -101,12 +155,12 @@ describe("the cluster's feature level", () => {
     rig.clock.pass(TIMING.heartbeatMs);
     const raises = rig.sentOf("appendEntries").filter(({ body }) => body.entries.some(({ index }) => index === 2));
     expect(raises.length).toBeGreaterThan(0);
-    expect(raises.filter(({ featureLevel }) => featureLevel !== 2)).toEqual([]);
-    expect(rig.sentOf("heartbeat").map(({ featureLevel }) => featureLevel)).toEqual([undefined, 2]);
+    expect(raises.filter(({ featureLevel }) => featureLevel !== NEXT)).toEqual([]);
+    expect(rig.sentOf("heartbeat").map(({ featureLevel }) => featureLevel)).toEqual([FLOOR, NEXT]);
   });
 
   test("is not stamped on a follower's answers, so that a leader of an older release can still read them", async () => {
-    const rig = await follower({ preferences: NEW, featureLevel: 2 });
+    const rig = await follower({ preferences: NEW, featureLevel: NEXT });
     expect(rig.sentOf("heartbeatAck").map(({ featureLevel }) => featureLevel)).toEqual([undefined]);
   });
 
@@ -114,21 +168,19 @@ describe("the cluster's feature level", () => {
     const rig = await raisingLeader();
     const added = rig.driver.changeMembers({ type: "add", member: member("n4") });
     added.catch(() => undefined);
-    rig.clock.settle();
-    rig.sync();
-    rig.acknowledge("n2", 1, 2);
-    expect(configurationIn(rig.state)).toMatchObject({ featureLevel: 2, learners: [member("n4")] });
+    commit(rig, 2);
+    expect(configurationIn(rig.state)).toMatchObject({ featureLevel: NEXT, learners: [member("n4")] });
   });
 
   test("keeps a node that supports only a lower level from joining, and the leader logs one warning that names the node", async () => {
-    const rig = await settledLeader({ size: 1, preferences: NEW, featureLevel: 2 });
-    rig.driver.admit(member("n2"), 1);
-    rig.driver.admit(member("n2"), 1);
-    rig.driver.admit(member("n3"), 2);
+    const rig = await settledLeader({ size: 1, preferences: NEW, featureLevel: NEXT });
+    rig.driver.admit(member("n2"), FLOOR);
+    rig.driver.admit(member("n2"), FLOOR);
+    rig.driver.admit(member("n3"), NEXT);
     rig.clock.settle();
     expect(configurationIn(rig.state).learners).toEqual([member("n3")]);
     expect(rig.logged.filter(({ level }) => level === "warn")).toEqual([
-      { level: "warn", message: expect.stringMatching(/^n2 cannot join: .* level 1, .* level 2/) },
+      { level: "warn", message: expect.stringMatching(/^n2 cannot join: .* level 3, .* level 4/) },
     ]);
   });
 });

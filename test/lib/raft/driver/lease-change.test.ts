@@ -26,7 +26,7 @@ function pass(rig: Rig, ms: number, ids: string[], leaseMs: number) {
  * which no follower has stored yet.
  */
 async function changing(from: number, to: number) {
-  const rig = await readyLeader({ featureLevel: 2, leaseMs: from, preferences: { featureLevel: 2, leaseMs: to } });
+  const rig = await readyLeader({ leaseMs: from, preferences: { featureLevel: 3, leaseMs: to } });
   answer(rig, ["n2", "n3"], to, 1);
   expect(leaseOf(rig)).toEqual([from, to]);
   return rig;
@@ -54,15 +54,9 @@ describe("heartbeats", () => {
 
 describe("the duration of the leader's lease", () => {
   test("does not change while the voters are configured with different values of leaseMs", async () => {
-    const rig = await readyLeader({ featureLevel: 2, leaseMs: 60, preferences: { featureLevel: 2, leaseMs: 90 } });
+    const rig = await readyLeader({ leaseMs: 60, preferences: { featureLevel: 3, leaseMs: 90 } });
     answer(rig, ["n2"], 90);
     answer(rig, ["n3"], 60);
-    expect(leaseOf(rig)).toEqual([60, undefined]);
-  });
-
-  test("does not change while the cluster is at feature level 1, which does not support such a change", async () => {
-    const rig = await readyLeader({ leaseMs: 60, preferences: { featureLevel: 1, leaseMs: 90 } });
-    answer(rig, ["n2", "n3"], 90);
     expect(leaseOf(rig)).toEqual([60, undefined]);
   });
 
@@ -94,7 +88,7 @@ describe("the duration of the leader's lease", () => {
     [90, 30],
   ])("while it changes from %i to %i ms", (leaseMs, nextLeaseMs) => {
     async function followerInChange() {
-      const rig = await follower({ featureLevel: 2, leaseMs });
+      const rig = await follower({ leaseMs });
       const configuration = { ...configurationIn(rig.state), nextLeaseMs };
       const entries = [{ type: "configuration", index: 1, term: 1, configuration } as const];
       rig.receive("n2", 1, { type: "appendEntries", prev: { index: 0, term: 0 }, entries, commitIndex: 1 });

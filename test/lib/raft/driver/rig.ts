@@ -12,6 +12,7 @@ import type { Body, FollowerStatus, Heartbeat, HeartbeatAck, Message } from "../
 import { initialState, type ServerState } from "../../../../src/lib/raft/core/state.ts";
 import {
   configurationOfVoters,
+  FEATURE_LEVEL_FLOOR,
   type HardState,
   type Member,
   type NodeId,
@@ -60,9 +61,9 @@ export interface RigOptions {
   /** The duration of the leader's lease. By default leases are off. */
   readonly leaseMs?: number;
   readonly clusterId?: string;
-  /** The feature level at which the cluster was formed. The default is 1. */
+  /** The feature level at which the cluster was formed. The default is FEATURE_LEVEL_FLOOR. */
   readonly featureLevel?: number;
-  /** The feature level and lease duration that the node asks for. By default it asks for none, like release 0.1. */
+  /** The feature level and lease duration that the node asks for. By default it asks for the cluster's. */
   readonly preferences?: Preferences;
   /** A typed state machine for the node. By default the node runs a `JournalMachine`, which records its commands. */
   readonly typedMachine?: NamedStateMachine;
@@ -94,7 +95,7 @@ export const levelOneClientId = (index: number): number =>
   createHash("sha256").update("c-id").digest().readUIntBE(0, 6) + index;
 
 export const statusOf = (given: Partial<FollowerStatus> = {}): FollowerStatus => ({
-  featureLevel: 2,
+  featureLevel: FEATURE_LEVEL_FLOOR,
   leaseMs: 0,
   appliedIndex: 0,
   isReplaying: false,
@@ -139,7 +140,7 @@ export function makeDriver({
   snapshotEvery = Infinity,
   leaseMs = 0,
   clusterId = "c-id",
-  featureLevel,
+  featureLevel = FEATURE_LEVEL_FLOOR,
   preferences,
   ...overrides
 }: DriverSpec): {

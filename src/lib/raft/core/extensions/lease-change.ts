@@ -17,8 +17,7 @@
 import { configurationIndex } from "../log.ts";
 import type { Progress } from "../progress.ts";
 import { configurationIn, type Leader, progressOf, type ServerState } from "../state.ts";
-import { type Configuration, LEASE_CHANGE_LEVEL, leaseMarginMs, sameMember } from "../types.ts";
-import { enabledFeatureLevel } from "./feature-level.ts";
+import { type Configuration, leaseMarginMs, sameMember } from "../types.ts";
 
 /**
  * Returns the configuration for the next step of a change, or null if none is due. The latest
@@ -38,7 +37,7 @@ export function changeLease(state: ServerState, leader: Leader, nowMs: number): 
 function beginChange(state: ServerState, leader: Leader): Configuration | null {
   const configuration = configurationIn(state);
   const nextLeaseMs = state.preferences.leaseMs;
-  if (nextLeaseMs === configuration.leaseMs || enabledFeatureLevel(state) < LEASE_CHANGE_LEVEL) return null;
+  if (nextLeaseMs === configuration.leaseMs) return null;
   const isAgreed = allOtherVoters(state, leader, ({ status }) => status?.leaseMs === nextLeaseMs);
   return isAgreed ? { ...configuration, nextLeaseMs } : null;
 }

@@ -6,8 +6,8 @@
  * Invariants:
  * - A measurement never decides the result of a command. Only the logged alarm does, so all
  *   nodes and all retries agree.
- * - The alarm is logged only at MEMORY_ALARM_LEVEL. An older node would skip the entry, and accept the
- *   writes that others refuse.
+ * - The alarm is logged only once the raise to FEATURE_LEVEL_FLOOR is committed, because a log of a lower level cannot
+ *   hold its entry.
  *
  * The log after the latest snapshot is in memory too, and refused writes add to it. So a node that is short of memory
  * takes snapshots early, and during an alarm the leader admits large commands no faster than snapshots remove them.
@@ -15,13 +15,12 @@
 import { enabledFeatureLevel } from "../../core/extensions/feature-level.ts";
 import type { Message } from "../../core/message.ts";
 import type { ServerState } from "../../core/state.ts";
-import type { NodeId } from "../../core/types.ts";
+import { FEATURE_LEVEL_FLOOR, type NodeId } from "../../core/types.ts";
 import type { Logger } from "../../ports/log.ts";
 import {
   type Collection,
   type Footprint,
   type GuardedStore,
-  MEMORY_ALARM_LEVEL,
   MEMORY_WARNING_PERCENT,
   type MemoryMeter,
   type MemoryUsage,
@@ -173,7 +172,7 @@ export class MemoryGuard {
       this.#decision = null;
       return null;
     }
-    if (enabledFeatureLevel(state) < MEMORY_ALARM_LEVEL) return null;
+    if (enabledFeatureLevel(state) < FEATURE_LEVEL_FLOOR) return null;
     if (this.#decision?.leader !== role) this.#decision = new AlarmDecision(state, role, nowMs);
     const node = this.#decision.decide(store.memoryAlarm, this.#usage.budgetPercent, nowMs);
     if (node === store.memoryAlarm || this.#isLogging) return null;
@@ -185,12 +184,12 @@ export class MemoryGuard {
   }
 
   #logChanges(): void {
-    const { state, store, log } = this.#deps;
+    const { store, log } = this.#deps;
     const { budgetPercent } = this.#usage;
     if (budgetPercent < SHORT_LOG_PERCENT) this.#hasWarned = false;
     if (budgetPercent >= MEMORY_WARNING_PERCENT && !this.#hasWarned) {
       this.#hasWarned = true;
-      log.warn({ ...this.#usage }, enabledFeatureLevel(state) < MEMORY_ALARM_LEVEL ? SHORT_AND_UNGUARDED : SHORT);
+      log.warn({ ...this.#usage }, SHORT);
     }
     const member = store.memoryAlarm;
     if (member === this.#announcedAlarm) return;
@@ -205,4 +204,3 @@ export class MemoryGuard {
 }
 
 const SHORT = "this node is short of memory: delete keys or give it more, or the store will soon refuse to grow";
-const SHORT_AND_UNGUARDED = `this node is short of memory, and below feature level ${MEMORY_ALARM_LEVEL} nothing keeps it from running out: delete keys or give it more`;

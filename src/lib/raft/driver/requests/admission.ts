@@ -7,9 +7,9 @@
  * - The node admits no more commands than the state machine can execute while their clients still wait.
  */
 import type { Event, Proposal } from "../../core/event.ts";
-import { enabledFeatureLevel, isFeatureLevelImminent } from "../../core/extensions/feature-level.ts";
 import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propose.ts";
 import type { ServerState } from "../../core/state.ts";
+import { FEATURE_LEVEL_FLOOR } from "../../core/types.ts";
 import {
   type ClientRequest,
   type Enqueue,
@@ -21,10 +21,7 @@ import type { Clock } from "../../ports/clock.ts";
 import {
   type Coordinator,
   DEFAULT_NAMESPACE,
-  EXTENDED_LEVEL,
-  hasExtendedBody,
   isKvFormat,
-  STORE_LEVEL,
   type StoreRead,
   unknownNamespace,
 } from "../../ports/store.ts";
@@ -34,11 +31,11 @@ import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import type { DiskSpace } from "../disk-space.ts";
 import type { MemoryGuard } from "../memory/memory-guard.ts";
 import type { SnapshotManager } from "../snapshots/snapshot-manager.ts";
-import { type ClientIds, RANDOM_IDS_LEVEL } from "./client-ids.ts";
+import type { ClientIds } from "./client-ids.ts";
 import type { CommandGate } from "./command-gate.ts";
 import type { CommandTrials } from "./command-trials.ts";
 import { FairBudget } from "./fair-budget.ts";
-import { levelRefusal, levelUnsettled } from "./level-refusal.ts";
+import { levelRefusal } from "./level-refusal.ts";
 import { isForStateMachine } from "./log-forecast.ts";
 import { type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
 
@@ -82,13 +79,13 @@ const NOTHING: readonly Event[] = [];
 
 type ReadRequest = Extract<ClientRequest, { type: "read" }>;
 
-/** The feature level that a request needs. */
+/**
+ * The feature level that a request needs. A query of the state machine or in the compact format needs none, so a node
+ * answers it as a stale read before it has learned what is committed.
+ */
 function levelOf(request: ClientRequest): number {
-  if (request.namespace !== undefined) return EXTENDED_LEVEL;
-  if (request.type === "propose" && request.pipelining !== undefined)
-    return request.pipelining.target === "extended" ? EXTENDED_LEVEL : STORE_LEVEL;
-  if (request.type !== "read" || request.store === undefined || isKvFormat(request.query)) return 1;
-  return hasExtendedBody(request.query) ? EXTENDED_LEVEL : STORE_LEVEL;
+  if (request.type !== "read" || request.namespace !== undefined) return FEATURE_LEVEL_FLOOR;
+  return request.store === undefined || isKvFormat(request.query) ? 1 : FEATURE_LEVEL_FLOOR;
 }
 
 export interface AdmissionDeps {
@@ -140,7 +137,8 @@ export class Admission {
     if (request.namespace !== undefined && !this.#deps.host.hasNamespace(request.namespace))
       return this.#refuseNamespace(request.namespace, respond);
     if (request.type === "read") return this.#admitRead(request, respond, enqueue);
-    if (request.type === "register") return this.#register(request, respond);
+    if (request.type === "register")
+      return this.#admitCommand(request, respond, () => encodeRegistration(clientIds.draw(), request.namespace));
     const answer = trials !== null && isForStateMachine(request) ? trials.explaining(respond) : respond;
     if (request.clientId === 0) return this.#admitCommand(request, answer);
     const clientId = clientIds.sessionIdOf(request.clientId);
@@ -161,18 +159,6 @@ export class Admission {
       if (response.type === "error") return respond(response);
       respond(host.hasNamespace(name) || host.restoring !== null ? NAMESPACE_IS_NEW : unknownNamespace(name));
     });
-  }
-
-  /**
-   * Registers a client. An id that a restore could repeat is issued only while old or unreachable members keep the
-   * feature level at 1.
-   */
-  #register(request: WriteRequest, respond: Respond): void {
-    const { state, clock, clientIds, leader } = this.#deps;
-    if (enabledFeatureLevel(state) >= RANDOM_IDS_LEVEL)
-      return this.#admitCommand(request, respond, () => encodeRegistration(clientIds.draw(), request.namespace));
-    if (isFeatureLevelImminent(state, RANDOM_IDS_LEVEL, clock.nowMs())) return respond(levelUnsettled(leader()));
-    this.#admitCommand(request, clientIds.withOffset(respond));
   }
 
   /** `request.clientId` must be the session id that the log uses (see `ClientIds.sessionIdOf`). */
@@ -245,8 +231,7 @@ export class Admission {
    */
   logCommand(command: Uint8Array, respond: Respond): void {
     const { state, clock } = this.#deps;
-    // An older node would skip the entry.
-    const tooEarly = levelRefusal(state, EXTENDED_LEVEL, clock.nowMs());
+    const tooEarly = levelRefusal(state, FEATURE_LEVEL_FLOOR, clock.nowMs());
     if (tooEarly !== null) return respond(tooEarly);
     this.#logFirst(command, respond, clock.nowMs());
     this.#deps.onWaiting();
@@ -258,7 +243,7 @@ export class Admission {
     const { waitMs = 0, creditBytes = 0 } = store ?? {};
     const options = { namespace, waitMs, creditBytes, isLinearizable: consistency !== "stale", enqueue };
     if (store !== undefined) return coordinator.open(query, options, respond);
-    // The coordinator answers the queries of version 0.1 too, and lets them wait for a backlog.
+    // The coordinator answers queries in the compact format too, and lets them wait for a backlog.
     const serve = (): void =>
       host.isQueryBehindBacklog && isKvFormat(query)
         ? coordinator.open(query, options, respond).serve()

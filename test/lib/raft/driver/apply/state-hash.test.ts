@@ -2,10 +2,9 @@ import { expect, test } from "vitest";
 import type { StateHash } from "../../../../../src/lib/raft/driver/apply/state-hash.ts";
 import { type Rig, readyLeader } from "../rig.ts";
 
-/** Returns a single-node cluster that has registered a session and executed `commands`. */
+/** Returns a single-node cluster that has executed `commands`. */
 async function after(...commands: readonly string[]): Promise<Rig> {
   const rig = await readyLeader({ size: 1 });
-  rig.request({ type: "register" });
   for (const command of commands) {
     rig.propose(command);
     rig.clock.settle();

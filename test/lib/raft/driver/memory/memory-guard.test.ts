@@ -18,13 +18,7 @@ async function guarded(options: RigOptions = {}) {
     return { heapBytes: 0, heapLimitBytes: 1, residentBytes: 8 * meter.percent, residentLimitBytes: 1000 };
   };
   const openMemoryMeter = () => ({ read, close: () => undefined });
-  const level = options.featureLevel ?? 3;
-  const rig = await readyLeader({
-    featureLevel: level,
-    preferences: { featureLevel: level, leaseMs: 0 },
-    openMemoryMeter,
-    ...options,
-  });
+  const rig = await readyLeader({ openMemoryMeter, ...options });
   return { rig, meter };
 }
 
@@ -37,7 +31,7 @@ function pass(rig: Rig, forMs: number, statuses: Record<string, Partial<Follower
     const last = rig.state.log.entries.at(-1)?.index ?? rig.state.commitIndex;
     for (const [id, status] of Object.entries(statuses)) {
       rig.acknowledge(id, 1, last);
-      rig.receive(id, 1, { ...heartbeatAck(round, last), status: statusOf({ featureLevel: 3, ...status }) });
+      rig.receive(id, 1, { ...heartbeatAck(round, last), status: statusOf(status) });
     }
   }
 }
@@ -48,14 +42,13 @@ const loggedEntries = ({ state }: Rig) =>
 const propose = (rig: Rig, bytes: number) =>
   rig.request({ type: "propose", clientId: 0, sequence: 0, command: new Uint8Array(bytes) });
 
-test("below feature level 3, a node that exceeds its memory budget logs one warning instead of raising the memory alarm", async () => {
-  const { rig, meter } = await guarded({ featureLevel: 2 });
+test("a leader that exceeds its memory budget appends no memory alarm until the raise of the feature level is committed", async () => {
+  const { rig, meter } = await guarded({ featureLevel: 1, preferences: statusOf() });
   meter.percent = 110;
-  pass(rig, 200);
+  pass(rig, TIMING.heartbeatMs * 3, {});
   expect(loggedEntries(rig)).toEqual([]);
-  expect(rig.logged.filter(({ message }) => message.includes("memory"))).toEqual([
-    { level: "warn", message: expect.stringContaining("below feature level 3") },
-  ]);
+  pass(rig, 200);
+  expect(loggedEntries(rig)).toHaveLength(1);
 });
 
 test("a leader that has used up its memory budget appends one memory alarm to the Raft log, and logs an error when the alarm is applied", async () => {
@@ -75,7 +68,7 @@ test("a learner that exceeds its memory budget does not raise the memory alarm",
   rig.driver.admit(member("n4"), 3);
   pass(rig, 20);
   const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 0;
-  rig.receive("n4", 1, { ...heartbeatAck(round), status: statusOf({ featureLevel: 3, memoryPercent: 120 }) });
+  rig.receive("n4", 1, { ...heartbeatAck(round), status: statusOf({ memoryPercent: 120 }) });
   pass(rig, 100);
   expect(configurationIn(rig.state).learners).toEqual([member("n4")]);
   expect(rig.store.memoryAlarm).toBeNull();

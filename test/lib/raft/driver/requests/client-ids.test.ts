@@ -5,7 +5,7 @@ import { ClientIds } from "../../../../../src/lib/raft/driver/requests/client-id
 import type { ClientResponse } from "../../../../../src/lib/raft/ports/client-listener.ts";
 import { Store } from "../../../../../src/lib/store/store.ts";
 import { JournalMachine } from "../journal-machine.ts";
-import { heartbeatAck, type Rig, readyLeader, settledLeader, statusOf, TIMING, utf8 } from "../rig.ts";
+import { levelOneClientId, type Rig, settledLeader, utf8 } from "../rig.ts";
 
 const clusterOf = (clusterId: string): Promise<Rig> => settledLeader({ size: 1, clusterId });
 
@@ -36,17 +36,8 @@ describe("a client that outlives its cluster", () => {
 });
 
 describe("client ids across a restore from a backup", () => {
-  const NEW = statusOf();
-
-  /**
-   * Returns a single-node cluster with the same cluster id and log on every call, like two restores of one backup.
-   * Entry 2 raises its feature level, which enables random client ids.
-   */
-  async function restored(): Promise<Rig> {
-    const rig = await settledLeader({ size: 1, preferences: NEW });
-    rig.sync();
-    return rig;
-  }
+  /** Returns a single-node cluster with the same cluster id and log on every call, like two restores of one backup. */
+  const restored = (): Promise<Rig> => clusterOf("same");
 
   test("a client from before the restore does not share a session with the client that registers at the same log index afterwards", async () => {
     const before = await restored();
@@ -57,37 +48,6 @@ describe("client ids across a restore from a backup", () => {
     expect(answerTo(after, put(job, 1, "of job"))).toMatchObject({ type: "ok" });
     expect(answerTo(after, put(web, 1, "of web"))).toMatchObject({ code: "SESSION_EXPIRED" });
     expect(after.machine.journal).toEqual(["of job"]);
-  });
-
-  test("a leader that is about to enable random client ids refuses registrations until it can give out a random id", async () => {
-    const rig = await readyLeader({ preferences: NEW });
-    const refusal = { code: "NOT_LEADER", mayHaveExecuted: false };
-    expect(answerTo(rig, { type: "register" })).toMatchObject(refusal);
-    for (const id of ["n2", "n3"]) rig.receive(id, 1, { ...heartbeatAck(1), status: NEW });
-    expect(answerTo(rig, { type: "register" })).toMatchObject(refusal);
-    rig.acknowledge("n2", 1, 2);
-    const { answers } = rig.request({ type: "register" });
-    rig.clock.settle();
-    rig.sync();
-    rig.acknowledge("n2", 1, 3);
-    expect(answers[0]?.type === "ok" && answers[0].index).toBeGreaterThanOrEqual(2 ** 52);
-  });
-
-  test("while a member runs release 0.1, the leader registers clients in that release's log format, without a random id", async () => {
-    const rig = await readyLeader({ preferences: NEW });
-    rig.receive("n2", 1, heartbeatAck(1));
-    answerTo(rig, { type: "register" });
-    expect(rig.state.log.entries.at(-1)).toMatchObject({ command: Uint8Array.of(1) });
-  });
-
-  test("the leader falls back to non-random client ids when a member has not reported its version for an election timeout", async () => {
-    const rig = await readyLeader({ preferences: NEW });
-    for (let round = 1; round <= 11; round++) {
-      rig.receive("n2", 1, { ...heartbeatAck(round), status: NEW });
-      rig.clock.pass(TIMING.heartbeatMs);
-    }
-    answerTo(rig, { type: "register" });
-    expect(rig.state.log.entries.at(-1)).toMatchObject({ command: Uint8Array.of(1) });
   });
 });
 
@@ -100,6 +60,11 @@ describe("a client's id", () => {
       expect(ids.sessionIdOf(ids.draw())).toBe(ids.draw());
     },
   );
+
+  test("that was issued at feature level 1 maps to the index of its registration, in its own cluster only", () => {
+    expect(new ClientIds("c-id", () => "").sessionIdOf(levelOneClientId(7))).toBe(7);
+    expect(new ClientIds("other", () => "").sessionIdOf(levelOneClientId(7))).not.toBe(7);
+  });
 
   test("identifies no session if it is below the range of ids that this cluster gives out", () => {
     const ids = new ClientIds("c", () => "");

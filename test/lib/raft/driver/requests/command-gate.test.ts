@@ -28,7 +28,7 @@ const NEW = ["add", "take"];
 function options(inUse: readonly string[] = []): RigOptions & { readonly typedMachine: TypedMachine } {
   const typedMachine = new TypedMachine(defineMachine({ initial: () => ({}), commands: { add() {}, take() {} } }));
   typedMachine.apply(typedMachine.encodeInUse(inUse));
-  return { typedMachine, preferences: { featureLevel: 1, leaseMs: 0, commands: typedMachine.announcement } };
+  return { typedMachine, preferences: { featureLevel: 3, leaseMs: 0, commands: typedMachine.announcement } };
 }
 
 /**
@@ -104,16 +104,9 @@ describe("a command that was newly added to the state machine", () => {
     expect(call(rig, "take")).toBe("logged");
   });
 
-  test("is refused while a member runs release 0.1, which announces no commands", async () => {
-    const rig = await readyLeader(options());
-    announce(rig, "n2", NEW);
-    announce(rig, "n3");
-    expect(call(rig, "take")).toMatchObject(notEnabled("take", "n3"));
-  });
-
   test("is refused while a learner has not announced that it knows the command", async () => {
     const rig = await readyLeader(options());
-    rig.driver.admit(member("n4"), 1);
+    rig.driver.admit(member("n4"), 3);
     rig.clock.pass(TIMING.heartbeatMs);
     announce(rig, "n2", NEW);
     announce(rig, "n3", NEW);

@@ -5,8 +5,6 @@ import { PendingProposals } from "../../../../../src/lib/raft/driver/requests/pe
 import { loggedCommands } from "../../../../../src/lib/wire/store-codec.ts";
 import { heartbeatAck, type Rig, readyLeader, TIMING } from "../rig.ts";
 
-const leaderAt = (featureLevel: number) => readyLeader({ featureLevel, preferences: { featureLevel, leaseMs: 0 } });
-
 const create = (rig: Rig, namespace: string) =>
   rig.store.applyLoggedCommand(loggedCommands.encode({ createNamespace: { namespace } }), 1);
 
@@ -23,25 +21,8 @@ const EXTENDED = {
   pipelining: { floor: 0, target: "extended" },
 } as const;
 
-test.each([
-  ["an extended command", EXTENDED],
-  ["a registration in a namespace", { type: "register", namespace: "shop" }],
-  ["a query of level 3", { type: "read", consistency: "stale", query: Uint8Array.of(0x52, 0), store: { waitMs: 0 } }],
-] as const)(
-  "at feature level 2, a request that needs feature level 3 (%s) gets FEATURE_NOT_ENABLED and is not appended",
-  async (_, request) => {
-    const rig = await leaderAt(2);
-    for (const id of ["n2", "n3"]) rig.receive(id, 1, heartbeatAck(1));
-    create(rig, "shop");
-    const { answers } = rig.request(request);
-    rig.clock.settle();
-    expect(answers).toMatchObject([{ code: "FEATURE_NOT_ENABLED", message: expect.stringContaining("level 3") }]);
-    expect(rig.state.log.entries).toHaveLength(1);
-  },
-);
-
 test("a request for an unknown namespace gets UNKNOWN_NAMESPACE only after a majority has confirmed the leader, and is not appended", async () => {
-  const rig = await leaderAt(3);
+  const rig = await readyLeader();
   const { answers } = rig.request({ ...EXTENDED, namespace: "shop" });
   rig.clock.settle();
   expect(answers).toEqual([]);
@@ -51,7 +32,7 @@ test("a request for an unknown namespace gets UNKNOWN_NAMESPACE only after a maj
 });
 
 test("a request for an unknown namespace gets a retryable error if the namespace is created while the leader confirms its leadership", async () => {
-  const rig = await leaderAt(3);
+  const rig = await readyLeader();
   const { answers } = rig.request({ type: "register", namespace: "shop" });
   create(rig, "shop");
   confirmLeader(rig);
@@ -59,7 +40,7 @@ test("a request for an unknown namespace gets a retryable error if the namespace
 });
 
 test("the leader queues at most 1024 requests for unknown namespaces while it confirms its leadership, and refuses more with OVERLOADED", async () => {
-  const rig = await leaderAt(3);
+  const rig = await readyLeader();
   const requests = Array.from({ length: 1025 }, () => rig.request({ type: "register", namespace: "shop" }));
   expect(requests.flatMap(({ answers }) => answers)).toMatchObject([{ code: "OVERLOADED" }]);
   confirmLeader(rig);
@@ -67,7 +48,7 @@ test("the leader queues at most 1024 requests for unknown namespaces while it co
 });
 
 test("a namespace that has reached its byte limit for pending queries does not block the queries of another namespace", async () => {
-  const rig = await leaderAt(3);
+  const rig = await readyLeader();
   create(rig, "shop");
   const read = { type: "read", consistency: "linearizable", query: new Uint8Array(QUERY_BYTES_MAX) } as const;
   const requests = [read, read, { ...read, namespace: "shop" }].map((request) => rig.request(request));
