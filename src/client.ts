@@ -12,7 +12,7 @@ export { type ConnectOptions, connect } from "./lib/client/connect.ts";
 export type { ClientCloseOptions, Graft } from "./lib/client/graft.ts";
 export type { JobOptions } from "./lib/client/jobs/job.ts";
 export type { TickGrant } from "./lib/client/jobs/schedules/job.ts";
-export type { PauseOutcome, Schedule, ScheduleOptions, TriggerOptions } from "./lib/client/jobs/schedules/schedule.ts";
+export type { Schedule, ScheduleOptions, TriggerOptions } from "./lib/client/jobs/schedules/schedule.ts";
 export type { ScheduleRun, ScheduleStatus } from "./lib/client/jobs/schedules/state.ts";
 export type { CatchUp } from "./lib/client/jobs/schedules/ticks.ts";
 export type { Shards } from "./lib/client/jobs/shards/shards.ts";

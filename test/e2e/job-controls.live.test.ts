@@ -71,7 +71,7 @@ test("`graft job` can start a scheduled job by hand, cancel the run, and remove 
   const host = cluster.spawn(["schedule", "backup", "--cron", FAR_AWAY, "--", "sh", "-c", script]);
   await expect.poll(overdue).toBe(0);
   expect(await job("cancel")).toMatchObject({ code: 3, json: [{ type: "idle" }] });
-  expect(await job("pause")).toMatchObject({ code: 0, json: [{ type: "paused", ignoredBy: [] }] });
+  expect(await job("pause")).toMatchObject({ code: 0, json: [{ type: "paused" }] });
   const waiting = job("trigger", "--wait");
   await host.prints(/triggered 1/);
   await expect.poll(overdue).toBe(0);

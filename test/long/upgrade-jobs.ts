@@ -43,7 +43,7 @@ export function testSchedulesBeside(releases: readonly Release[]): void {
         await stopPrevious();
         stopPrevious = stopNext;
         const schedule = operator.schedule("job");
-        expect(await schedule.pause()).toEqual({ ignoredBy: [] });
+        expect(await schedule.pause()).toEqual(operator === old ? { ignoredBy: [] } : undefined);
         expect(await schedule.trigger({ wait: true })).toMatchObject({ runner, outcome: "succeeded" });
         await schedule.resume();
         // Wait for a tick that is due after the resume. A slow replica could otherwise be stopped before it has run

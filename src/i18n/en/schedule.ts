@@ -90,12 +90,11 @@ export const SCHEDULE_EN = {
   "job.example": "run the report now, and show how it ends",
   "job.exampleFailed": "make up for the report that has failed",
   "job.exit":
-    "Exit codes: 0 success, 1 failure, 2 wrong usage or an unknown name,\n3 the run has failed, there was nothing to cancel or rerun, or a replica ignores the pause.",
+    "Exit codes: 0 success, 1 failure, 2 wrong usage or an unknown name,\n3 the run has failed, or there was nothing to cancel or rerun.",
   "job.noRuns": "the schedule has not run yet.",
   "job.noTick":
     "{time} is no tick of the schedule, but will be run. The nearest ticks are {ticks}. --failed reruns the last failed tick.",
   "job.waiting": "waiting for a replica to run it. Ctrl-C ends the wait, but not the run.",
-  "job.ignored": "these replicas have version 0.4.0, and ignore the pause: {names}",
   "job.byTrigger": "{attempt}, triggered",
   "done.triggered": "One extra run of {name} is requested.",
   "done.rerun": "One extra run of {name} is requested for {time}.",

@@ -101,13 +101,11 @@ export const SCHEDULE_ZH: Readonly<Record<keyof typeof SCHEDULE_EN, string>> = {
   "job.remove": "删除定时任务及其运行记录",
   "job.example": "立即生成报表，并显示结果",
   "job.exampleFailed": "补跑失败的那次报表",
-  "job.exit":
-    "退出码：0 成功，1 失败，2 用法错误或名称不存在，\n3 任务运行失败、没有可取消或可重跑的运行，或有实例不理会暂停。",
+  "job.exit": "退出码：0 成功，1 失败，2 用法错误或名称不存在，\n3 任务运行失败，或没有可取消或可重跑的运行。",
   "job.noRuns": "该定时任务还没有运行过。",
   "job.noTick":
     "{time} 不是该定时任务的触发点，但仍会运行。最接近的触发点是 {ticks}。用 --failed 可重跑最近失败的触发点。",
   "job.waiting": "正在等待实例运行。Ctrl-C 只结束等待，不会取消运行。",
-  "job.ignored": "这些实例是 0.4.0 版，不会理会暂停：{names}",
   "job.byTrigger": "{attempt}，手动触发",
   "done.triggered": "已请求额外运行一次 {name}。",
   "done.rerun": "已请求为 {time} 额外运行一次 {name}。",

@@ -156,10 +156,8 @@ class JobControls {
   }
 
   async pause(): Promise<ExitCode> {
-    const { ignoredBy } = await this.#schedule.pause();
-    if (ignoredBy.length > 0)
-      this.#run.printError(this.#translate("job.ignored", { names: printable(ignoredBy.join(", ")) }));
-    return this.#report("paused", ignoredBy.length > 0 ? 3 : 0, { ignoredBy });
+    await this.#schedule.pause();
+    return this.#report("paused", 0);
   }
 
   async resume(): Promise<ExitCode> {
@@ -179,10 +177,9 @@ class JobControls {
   #report(
     type: "triggered" | "paused" | "resumed" | "cancelled" | "idle" | "notFailed" | "removed",
     exitCode: ExitCode,
-    fields: object = {},
   ): ExitCode {
     const { name } = this.#schedule;
-    this.#run.emitJson(type, { name, ...fields });
+    this.#run.emitJson(type, { name });
     this.#run.print(this.#translate(`done.${type}`, { name: printable(name) }));
     return exitCode;
   }

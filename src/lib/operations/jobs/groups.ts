@@ -51,9 +51,7 @@ const shareOf = ([client, shards]: readonly [string | null, readonly string[]]):
   shards: shortText(shards.slice(0, NAMES_MAX).join(", "), 80),
 });
 
-/**
- * Returns the group's shard names from its `list` key and from the replicas' offers. 0.4.0 replicas write no `list`.
- */
+/** Returns the group's shard names from its `list` key and from the replicas' offers, which may differ from it. */
 function* readShardNames(state: StoreState, prefix: string): Reading<Set<string>> {
   const names = new Set<string>();
   let previous: string | undefined;

@@ -157,7 +157,7 @@ test(
 );
 
 test(
-  "a replica whose run has failed once gets ticks again after 4 intervals, even if it shares the schedule with release 0.4.0",
+  "a replica whose run has failed once gets ticks again after 4 intervals, even if the stored state has no count of runs",
   onOneNode(async (sim) => {
     let runs = 0;
     const [a] = await pair(sim, { everyMs: 1000 }, () => (++runs === 3 ? Promise.reject(new Error("once")) : null));

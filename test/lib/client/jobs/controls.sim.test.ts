@@ -67,7 +67,7 @@ test(
     const [a, b] = await pair(sim, options);
     const operator = sim.client().schedule("job");
     await untilSecond(sim, 3.5);
-    expect(await operator.pause()).toEqual({ ignoredBy: [] });
+    await operator.pause();
     await untilSecond(sim, 5);
     await Promise.all([a.client.close(), b.client.close()]);
     const c = replica(sim, options);
@@ -295,12 +295,28 @@ test(
   }),
 );
 
+for (const outcome of ["running", "failed"])
+  test(
+    `cancel() ends the tick of a ${outcome} run that release 0.4.0 stored without a token`,
+    onOneNode(async (sim) => {
+      const operator = sim.client();
+      const dueMs = BEGAN_MS - (BEGAN_MS % 60_000);
+      const endedMs = outcome === "failed" ? dueMs : null;
+      const lastRun = { dueMs, startedMs: dueMs, endedMs, runner: "old", outcome, attempt: 1, error: null };
+      const times = { everyMs: 60_000 };
+      await operator.kv.put(KEY, JSON.stringify({ times, nextMs: dueMs, decidedMs: dueMs, skipped: 0, lastRun }));
+      expect(await operator.schedule("job").cancel()).toBe(true);
+      const { ticks } = replica(sim, { ...times, retries: 1 });
+      await sim.until(() => ticks.length > 0, 60_000);
+      expect(ticks).toEqual([40]);
+    }),
+  );
+
 test(
-  "pause() reports in ignoredBy a replica of release 0.4.0, which does not support pauses",
+  "the claim of a run has a value, without which pause() of release 0.15.0 would report its runner as ignoring the pause",
   onOneNode(async (sim) => {
-    const old = sim.client();
-    void old.election(KEY).run(({ signal }) => aborted(signal));
-    await sim.until(() => old.stats().claims === 1);
-    expect(await recordingClient(sim).schedule("job", NIGHTLY).pause()).toEqual({ ignoredBy: [old.name] });
+    const { ticks } = replica(sim, EVERY_2_S, hang);
+    await sim.until(() => ticks.length > 0);
+    expect((await sim.client().election(KEY).leader())?.value).not.toHaveLength(0);
   }),
 );

@@ -12,7 +12,7 @@ import type { ScheduleJob } from "./job.ts";
 import type { RecordPart } from "./record.ts";
 import { TickRun } from "./run.ts";
 import type { PlaceOwner } from "./run-places.ts";
-import { RUNS_KEPT, type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
+import { idOfRun, RUNS_KEPT, type ScheduleState, SKEW_MS_MAX, type StoredRun } from "./state.ts";
 import { hasTimesOf } from "./ticks.ts";
 
 /**
@@ -95,7 +95,7 @@ export class ScheduleCheck {
     this.#stale.clear();
     try {
       // The first replica asks for the claim while it reads, which saves a round trip.
-      if (turn.isFirst && this.#job.dispatcher.runs.take(this.#owner)) await this.#takeClaim(true);
+      if (turn.isFirst && this.#job.dispatcher.runs.take(this.#owner)) await this.#takeClaim();
       await read;
       for (;;) {
         const result = await this.#step(turn);
@@ -184,7 +184,7 @@ export class ScheduleCheck {
     // Blame an outage if there was one since `ttlMs` before this replica first saw the run. A run that began just as
     // the cluster failed may have become visible only after the outage.
     const cause = deps.context.outageAtMs > record.changedAtMs - deps.context.ttlMs ? core.OUTAGE : core.RUNNER_GONE;
-    return await this.#write(this.#job.ended(state, run.token === record.control.cancel ? core.CANCELLED : cause));
+    return await this.#write(this.#job.ended(state, idOfRun(run) === record.control.cancel ? core.CANCELLED : cause));
   }
 
   async #runWork(claim: ClientClaim, state: ScheduleState, run: StoredRun): Promise<CheckResult> {
@@ -220,27 +220,23 @@ export class ScheduleCheck {
    * refused request costs a log entry.
    */
   async #acquire(turn: CheckTurn, { isRunning }: { readonly isRunning: boolean }): Promise<CheckResult | null> {
-    const { dispatcher, record, stop } = this.#job;
+    const { record, stop } = this.#job;
     const revision = record.revisions.state;
     const hasTrigger = record.control.triggers.length > 0;
     const mayBeHeld = isRunning || hasTrigger || turn.hasYielded;
     if (mayBeHeld) await this.#released;
     const holder = mayBeHeld ? await this.#persist(() => record.readHolder(stop)) : null;
-    if (holder !== null) {
-      // A claim with an empty value belongs to a 0.4.0 replica, which ignores triggers and never leaves the claim free.
-      // To run a trigger, this replica must therefore wait in the claim's queue.
-      if (holder.value.length > 0 || !hasTrigger) return { type: "taken" };
-      dispatcher.leavePlaces(this.#owner);
-    } else if (isRunning) await this.#read("state");
+    if (holder !== null) return { type: "taken" };
+    if (isRunning) await this.#read("state");
     if (record.revisions.state !== revision) return null;
-    await this.#takeClaim(holder === null);
+    await this.#takeClaim();
     return this.#claim === null ? { type: "taken" } : null;
   }
 
-  async #takeClaim(ifAvailable: boolean): Promise<void> {
+  async #takeClaim(): Promise<void> {
     const { dispatcher, record, stop } = this.#job;
     const quotaRead = record.state?.kept === RUNS_KEPT ? null : dispatcher.readQuota();
-    this.#claim = await this.#job.acquire(record.keys.state, stop, ifAvailable);
+    this.#claim = await this.#job.acquire(record.keys.state, stop, true);
     if (this.#claim !== null) await quotaRead;
   }
 

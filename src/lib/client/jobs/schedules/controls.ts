@@ -2,15 +2,13 @@
  * The operators' calls on a schedule: reading it, storing requests for its replicas, and removing it. Any client can
  * make them, whether or not it runs the job.
  */
-import { GraftError, invalidOption, invalidValue } from "../../../errors.ts";
-import { textsUnder } from "../../kv/texts.ts";
-import { type JobDeps, newJobLog } from "../job.ts";
-import { marksOf } from "../roster.ts";
+import { invalidOption, invalidValue } from "../../../errors.ts";
+import type { JobDeps } from "../job.ts";
 import { newScheduleState, type ScheduleSettings, unfinishedRun } from "./core.ts";
 import { ScheduleRecord } from "./record.ts";
 import { runStateOf } from "./run-state.ts";
 import type { ScheduleControl, ScheduleRun, ScheduleState, ScheduleStatus, StoredRun } from "./state.ts";
-import { pausesOf, runOf, SCHEDULES_PREFIX, scheduleStateOf, scheduleStatusOf, storedRunsOf } from "./state.ts";
+import { idOfRun, pausesOf, runOf, scheduleStateOf, scheduleStatusOf, storedRunsOf } from "./state.ts";
 
 /**
  * The most triggers that may be open, and the most earlier pauses that the control keeps. An earlier pause is needed
@@ -73,17 +71,12 @@ export class ScheduleControls extends ScheduleRecord {
     throw this.signal?.aborted ? this.signal.reason : context.closing.reason;
   }
 
-  /** Pauses the schedule, and returns the names of the 0.4.0 replicas, which ignore the pause. */
-  async pause(): Promise<string[]> {
-    const ignoredBy = await this.#oldReplicas();
+  async pause(): Promise<void> {
     await this.#change((control, { nextMs }) => {
       if (control.paused) return null;
       const pauses = pausesOf(control).filter(({ untilMs }) => untilMs >= nextMs);
       return { paused: true, pausedMs: this.deps.wallMs(), resumedMs: null, pauses: pauses.slice(-REQUESTS_MAX) };
     });
-    const message = "replicas of version 0.4.0 ignore the pause of a schedule";
-    if (ignoredBy.length > 0) newJobLog(this.deps).write("warn", { schedule: this.name, ignoredBy }, message);
-    return ignoredBy;
   }
 
   async resume(): Promise<void> {
@@ -93,10 +86,7 @@ export class ScheduleControls extends ScheduleRecord {
   cancel(): Promise<boolean> {
     return this.#change((control, state) => {
       const run = unfinishedRun({ state, control })?.run;
-      if (run === undefined) return null;
-      if (run.token !== undefined) return { cancel: run.token };
-      const reason = `the runner ${run.runner} has version 0.4.0, which cannot cancel a run`;
-      throw new GraftError("INVALID_REQUEST", reason, { reason, runner: run.runner });
+      return run === undefined ? null : { cancel: idOfRun(run) };
     }, true);
   }
 
@@ -122,26 +112,5 @@ export class ScheduleControls extends ScheduleRecord {
       const expect = isNew || dependsOnState ? this.unchanged("state", "control") : this.unchanged("control");
       if (await this.write(change, expect, { signal: this.signal })) return true;
     }
-  }
-
-  /**
-   * Returns the client names of the 0.4.0 replicas. Such a replica always holds the claim or waits for it. It writes no
-   * `alive/` key, and its claim has an empty value. Only the holder's value can be read, so waiters are recognised by
-   * the missing key.
-   */
-  async #oldReplicas(): Promise<string[]> {
-    const key = this.keys.state;
-    const signal = this.signal;
-    const [queues, holder, marked] = await Promise.all([
-      this.deps.locks.queues("election", key, signal),
-      this.readHolder(signal),
-      textsUnder(this.deps.kv, `${marksOf(SCHEDULES_PREFIX)}alive/`, signal),
-    ]);
-    const old = new Set(holder === null || holder.value.length > 0 ? [] : [holder.client]);
-    const { holders = [], waiters = [] } = queues.find(({ name }) => name === key) ?? {};
-    const queued = [...holders, ...waiters].map(({ client }) => client);
-    const count = (names: string[], client: string): number => names.filter((name) => name === client).length;
-    for (const { client } of waiters) if (count(queued, client) > count([...marked.values()], client)) old.add(client);
-    return [...old];
   }
 }

@@ -10,7 +10,7 @@ import { FAILURES_MAX, pauseMsAfter } from "../job.ts";
 import type { Timetable } from "../timetable.ts";
 import { type EndedState, endedRun, type RunState, runStateOf } from "./run-state.ts";
 import type { ScheduleControl, ScheduleRecords, ScheduleState, StoredRun, TickProgress, Trigger } from "./state.ts";
-import { outcomesOf, pausesOf, SKEW_MS_MAX } from "./state.ts";
+import { idOfRun, outcomesOf, pausesOf, SKEW_MS_MAX } from "./state.ts";
 import { type CatchUp, decideTicks, followingTick, hasTimesOf, isTickOwed, type TickRules } from "./ticks.ts";
 
 export interface ScheduleSettings {
@@ -206,7 +206,7 @@ function tickRulesOf({ state, control }: ScheduleRecords, settings: ScheduleSett
 function requestedChange(records: ScheduleRecords, timetable: Timetable, nowMs: number): RecordChange | null {
   const { state, control } = records;
   const waiting = waitingRun(records);
-  if (waiting?.run.token === control.cancel) {
+  if (waiting !== null && idOfRun(waiting.run) === control.cancel) {
     const { run, result } = waiting;
     return withFinalRun(records, timetable, endedRun(run, { type: "final", result }, run.number));
   }

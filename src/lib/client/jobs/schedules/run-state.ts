@@ -1,13 +1,13 @@
 /**
- * The three states of a run, and how they are stored. The stored form is spread over four fields, because replicas of
- * 0.4.0 must still understand it. Only this file interprets or sets those fields.
+ * The three states of a run, and how they are stored. The stored form is spread over four fields, and only this file
+ * interprets or sets them.
  *
  *   running ──▶ waiting   The tick will begin again, as a new run.
  *      │           │
  *      └──▶ final ◀┘      The tick or the trigger is over. A waiting run becomes final only if it is cancelled.
  */
 
-/** The stored fields that determine the state of a run. A 0.4.0 replica writes none of the optional ones. */
+/** The stored fields that determine the state of a run. Release 0.4.0 stored none of the optional ones. */
 export interface StoredRunState {
   readonly dueMs: number;
   readonly outcome: "running" | "succeeded" | "failed";
@@ -28,7 +28,7 @@ export type RunState =
 export type EndedState = Exclude<RunState, { readonly type: "running" }>;
 
 /**
- * Decodes the state of a stored run. A 0.4.0 replica stores no `isFinal`, so its run counts as final once the
+ * Decodes the state of a stored run. Release 0.4.0 stored no `isFinal`, so such a run counts as final once the
  * schedule's `nextMs` is no longer the run's tick.
  */
 export function runStateOf(run: StoredRunState, nextMs?: number): RunState {
@@ -50,10 +50,7 @@ export function endedRun<Run extends StoredRunState>(run: Run, state: EndedState
   };
 }
 
-/**
- * Returns the `outcome` to store. An interrupted run that will be repeated is stored as "running", because a 0.4.0
- * replica would count "failed" as an attempt.
- */
+/** Returns the `outcome` to store. An interrupted run is stored as "running" while its tick waits to be repeated. */
 function storedOutcomeOf({ type, result }: EndedState): StoredRunState["outcome"] {
   if (result !== "interrupted") return result;
   return type === "waiting" ? "running" : "failed";

@@ -79,12 +79,6 @@ export interface TriggerOptions extends CallOptions {
   readonly wait?: boolean | undefined;
 }
 
-/** The result of `Schedule.pause`. */
-export interface PauseOutcome {
-  /** The names of the replicas of version 0.4.0, which go on running ticks. */
-  readonly ignoredBy: readonly string[];
-}
-
 export const REPEATS_MAX = 100;
 export const TICK_DELAY_MS_MAX = 86_400_000;
 
@@ -190,10 +184,10 @@ export class Schedule {
    * Pauses the schedule until `resume`, even across deployments. Ticks that fall due meanwhile are skipped. A tick that
    * was due before the pause does not start, and is not retried, until `resume`. A run that has started goes on.
    * @example
-   * const { ignoredBy } = await graft.schedule("report").pause();
+   * await graft.schedule("report").pause();
    */
-  pause(options?: CallOptions): Promise<PauseOutcome> {
-    return this.#call("schedule.pause", options, async (controls) => ({ ignoredBy: await controls.pause() }));
+  pause(options?: CallOptions): Promise<void> {
+    return this.#call("schedule.pause", options, (controls) => controls.pause());
   }
 
   /**
@@ -208,7 +202,6 @@ export class Schedule {
   /**
    * Cancels the current run: its `signal` aborts, and it fails without a retry. A run that waits to be repeated is
    * cancelled too. Resolves with true once the request is stored, or with false if there is no such run.
-   * @throws GraftError INVALID_REQUEST if the runner has version 0.4.0
    * @example
    * await graft.schedule("report").cancel();
    */

@@ -1,9 +1,8 @@
 /**
  * The JSON records of a schedule, and their conversion to the public status. Nothing here reads a clock or the store.
  *
- * 0.4.0 replicas read and write the same state. They keep fields that they do not know, but they reject an unknown
- * `outcome`, and they repeat a tick if the state changes while the tick runs. An operator's requests are therefore
- * stored in a separate key, the control.
+ * An operator's requests are stored in a separate key, the control, so that nothing writes the state between the start
+ * and the end of a run.
  */
 import { invalidValue } from "../../../errors.ts";
 import { jsonOrUndefined } from "../../../platform/json.ts";
@@ -70,7 +69,7 @@ export interface ScheduleStatus extends ScheduleTimes {
   readonly pendingTriggers: number;
 }
 
-/** A run as it is stored in the state and in the history. A 0.4.0 replica writes none of the optional fields. */
+/** A run as it is stored in the state and in the history. Release 0.4.0 stored none of the optional fields. */
 export interface StoredRun extends StoredRunState, Pick<ScheduleRun, "runner" | "attempt" | "error"> {
   readonly startedMs: number;
   readonly endedMs: number | null;
@@ -88,6 +87,9 @@ export interface StoredRun extends StoredRunState, Pick<ScheduleRun, "runner" | 
   readonly number?: number | undefined;
 }
 
+/** Identifies a run in a cancellation. Only the last run can be cancelled, so one id serves all runs without a token. */
+export const idOfRun = ({ token = 0 }: StoredRun): number => token;
+
 /** The fields that the next run of a tick inherits from the earlier runs of that tick. */
 export type TickProgress = Pick<StoredRun, "dueMs" | "attempt" | "interruptions">;
 
@@ -96,10 +98,7 @@ interface Outcomes {
   /** The outcome of the latest final run. */
   readonly lastOutcome: "succeeded" | "failed" | null;
   readonly lastError: string | null;
-  /**
-   * The number of final failures. `failedMs` is the latest failed tick. Replicas before 0.6.0 keep both fields, but do
-   * not update them.
-   */
+  /** The number of final failures. `failedMs` is the latest failed tick. */
   readonly failures: number | undefined;
   readonly failedMs: number | undefined;
   /**
@@ -150,8 +149,8 @@ export interface Pause {
 export interface ScheduleControl {
   readonly paused: boolean;
   /**
-   * When the latest pause began. `resumedMs` is when it ended. Version 0.5.0 stores no `pausedMs`, and clears
-   * `resumedMs` once it has skipped the ticks of the pause.
+   * When the latest pause began. `resumedMs` is when it ended. Release 0.5.0 stored no `pausedMs`, and cleared
+   * `resumedMs` once it had skipped the ticks of the pause.
    */
   readonly pausedMs?: number | undefined;
   readonly resumedMs: number | null;
@@ -159,7 +158,7 @@ export interface ScheduleControl {
   readonly pauses?: readonly Pause[];
   /** The open triggers, oldest first. A trigger is removed by the transaction that records its final run. */
   readonly triggers: readonly Trigger[];
-  /** The token of the run that was cancelled last. */
+  /** The id of the run that was cancelled last. */
   readonly cancel: number | null;
 }
 

@@ -2,7 +2,7 @@
  * The JSON records of a group of shards, and what users see of them. Nothing here reads a clock or the store.
  *
  *   replicas/ID      ephemeral: the shards that a replica offers to take
- *   newcomers/ID     the same for a replica that is not proven yet, which versions before 0.6.0 do not read
+ *   newcomers/ID     the same for a replica that is not proven yet
  *   plan             for each replica, the positions in its offer that it should own
  *   list             the group's shards, which are thus known when every replica is gone
  *   failures/SHARD   ephemeral: why the shard's work fails at its owner
