@@ -56,22 +56,17 @@ const TEMPORARY: readonly ErrorCode[] = [
   "NATS_UNREACHABLE",
 ];
 
-/** With these errors the client can no longer ask the cluster, and waiting does not help. */
-const CUT_OFF: readonly ErrorCode[] = ["NATS_REFUSED", "NATS_CLOSED", "CLIENT_CLOSED"];
-
 /** Whether the error says that the cluster cannot be reached now. */
 export const isTemporary = (error: unknown): boolean => isGraftError(error) && TEMPORARY.includes(error.code);
 
 export const hasCode = (error: unknown, code: ErrorCode): boolean => isGraftError(error) && error.code === code;
 
 /**
- * Returns the error for a step that has failed after an earlier step of the same call has changed something. An error
- * that would say "not executed" becomes UNCERTAIN, and `situation` says what has been done.
+ * Returns the error for a step that has failed or was aborted after an earlier step of the same call has changed
+ * something. Any other error would say that nothing has changed. `situation` says what has been done.
  */
-export function errorAfterChange(situation: string, cause: unknown): unknown {
-  if (!isTemporary(cause) && !CUT_OFF.some((code) => hasCode(cause, code))) return cause;
-  return reasonError("UNCERTAIN", `${situation}: ${reasonOf(cause)}`, { cause });
-}
+export const errorAfterChange = (situation: string, cause: unknown): GraftError =>
+  reasonError("UNCERTAIN", `${situation}: ${reasonOf(cause)}`, { cause });
 
 /**
  * Repeats `call` for as long as it fails with an error that `mayPass`: by default, while the cluster cannot be reached.

@@ -117,7 +117,7 @@ test(
 );
 
 test(
-  "an abort rejects a waiting locks.acquire, once() or schedule trigger with the abort reason, and ends an election observer",
+  "an abort rejects a waiting locks.acquire or once() with the abort reason, and ends an election observer",
   simulated(async (sim) => {
     const client = sim.client();
     await client.locks.acquire("job");
@@ -127,13 +127,9 @@ test(
     const leaders = client.election("job").observe({ signal });
     await leaders.next();
     const last = leaders.next();
-    const reasons = reasonsOf([
-      client.locks.acquire("job", { signal }),
-      client.once("job", () => {}, { signal }),
-      client.schedule("job", { cron: "@daily" }).trigger({ wait: true, signal }),
-    ]);
+    const reasons = reasonsOf([client.locks.acquire("job", { signal }), client.once("job", () => {}, { signal })]);
     await sim.sleep(200);
     stop.abort("stop");
-    expect([await reasons, (await last).done]).toEqual([["stop", "stop", "stop"], true]);
+    expect([await reasons, (await last).done]).toEqual([["stop", "stop"], true]);
   }, "cluster of 1"),
 );

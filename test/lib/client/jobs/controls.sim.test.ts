@@ -1,7 +1,6 @@
 /** An operator's client reads and controls a schedule that others run. */
 import { expect, test } from "vitest";
 import { aborted, follow } from "../simulated.ts";
-import { recordingClient } from "./recording-client.ts";
 import { BEGAN_MS, EVERY_2_S, hang, KEY, onOneNode, pair, replica, untilSecond } from "./schedule-replicas.ts";
 
 const NIGHTLY = { cron: "0 3 * * *" };
@@ -142,7 +141,7 @@ test(
     const operator = client.schedule("job");
     const waited = operator.trigger({ wait: true }).catch((error) => error.code);
     await sim.sleep(500);
-    expect([await operator.remove(), await operator.remove(), await waited]).toEqual([true, false, "INVALID_OPTION"]);
+    expect([await operator.remove(), await operator.remove(), await waited]).toEqual([true, false, "UNCERTAIN"]);
     await client.kv.put(KEY, "?");
     await operator.remove();
     for (const call of [operator.status, operator.history, operator.pause, operator.resume, operator.cancel])
@@ -317,6 +316,62 @@ test(
   onOneNode(async (sim) => {
     const { ticks } = replica(sim, EVERY_2_S, hang);
     await sim.until(() => ticks.length > 0);
-    expect((await sim.client().election(KEY).leader())?.value).not.toHaveLength(0);
+    expect((await sim.client().election(KEY).observe().next()).value).toMatchObject({ value: "2" });
   }),
 );
+
+test(
+  "a trigger that is aborted while it waits for its run rejects with UNCERTAIN and the reason as its cause, and still runs",
+  onOneNode(async (sim) => {
+    const stop = new AbortController();
+    const failed = sim
+      .client()
+      .schedule("job", NIGHTLY)
+      .trigger({ wait: true, signal: stop.signal })
+      .catch((error) => error);
+    await sim.sleep(1000);
+    stop.abort("stop");
+    expect(await failed).toMatchObject({ code: "UNCERTAIN", cause: "stop" });
+    const { ticks } = replica(sim, NIGHTLY);
+    await sim.until(() => ticks.length === 1);
+  }),
+);
+
+test(
+  "a trigger whose schedule is removed while it runs rejects with UNCERTAIN",
+  onOneNode(async (sim) => {
+    const { schedule, ticks } = replica(sim, NIGHTLY, ({ signal }) => aborted(signal));
+    const failed = schedule.trigger({ wait: true }).catch((error) => error);
+    await sim.until(() => ticks.length === 1);
+    await schedule.remove();
+    expect(await failed).toMatchObject({ code: "UNCERTAIN", message: expect.stringContaining("was removed") });
+  }),
+);
+
+for (const transactionOperations of [2, 128])
+  for (const call of ["trigger", "pause", "resume", "remove"] as const)
+    test(
+      `${call}() that is aborted at any moment has changed nothing unless it rejects with UNCERTAIN, under a transactionOperations of ${transactionOperations}`,
+      onOneNode(async (sim) => {
+        const { kv, limits } = sim.client();
+        const operator = sim.client();
+        await limits.set({ transactionOperations });
+        const records = async () => (await kv.list({ prefix: "_graft/" })).items.map((entry) => entry.string());
+        const outcomes = new Set();
+        for (let step = 0; !outcomes.has("done"); step++) {
+          const schedule = operator.schedule(`job ${step}`, NIGHTLY);
+          if (call === "resume" || call === "remove") await schedule.pause();
+          const before = await records();
+          const stop = new AbortController();
+          void sim.sleep(step / 10).then(() => stop.abort("stop"));
+          const outcome = await schedule[call]({ signal: stop.signal }).then(
+            () => "done",
+            (error) => error.code ?? error,
+          );
+          outcomes.add(outcome);
+          await sim.sleep(100);
+          if (outcome === "stop") expect(await records()).toEqual(before);
+        }
+        expect(outcomes).toEqual(new Set(["stop", "UNCERTAIN", "done"]));
+      }),
+    );

@@ -159,6 +159,7 @@ export class Schedule {
   /**
    * Asks for one extra run, even in a pause, and resolves when the request is stored. With `wait` it resolves with the
    * ended run, which may have failed. At most 16 requests can be open.
+   * @throws GraftError UNCERTAIN if the wait is aborted or fails. That does not withdraw the request.
    * @example
    * const { outcome, error } = await graft.schedule("report").trigger({ wait: true });
    */
@@ -174,8 +175,7 @@ export class Schedule {
       const id = await controls.trigger(dueAt);
       if (!waits) return undefined;
       return await controls.runOfTrigger(id).catch((error: unknown) => {
-        const isAborted = controls.signal?.aborted === true && error === controls.signal.reason;
-        throw isAborted ? error : errorAfterChange("the trigger is stored, but its run was not seen to end", error);
+        throw errorAfterChange("the trigger is stored, but its run was not seen to end", error);
       });
     });
   }
