@@ -58,7 +58,7 @@ export class Dispatcher extends JobTask {
   readonly batcher = new WriteBatcher(this.deps);
   /** True if, at the last `readQuota`, the store had no quota or used less than half of it. */
   hasRoom = false;
-  readonly #schedules = new Map<string, Dispatched[]>();
+  readonly #schedules = new Map<string, Dispatched>();
   #isWatching = false;
   #mustPublish = false;
   #quotaRead: Promise<unknown> | null = null;
@@ -76,22 +76,20 @@ export class Dispatcher extends JobTask {
     });
   }
 
-  named(name: string): Dispatched[] {
-    return this.#schedules.get(name) ?? [];
+  named(name: string): Dispatched | undefined {
+    return this.#schedules.get(name);
   }
 
   add(schedule: Dispatched): void {
-    this.#schedules.set(schedule.job.settings.name, [...this.named(schedule.job.settings.name), schedule]);
+    this.#schedules.set(schedule.job.settings.name, schedule);
     this.#mustPublish = true;
     if (this.#isWatching) schedule.onNews(0);
   }
 
   remove(schedule: Dispatched): void {
-    const { name } = schedule.job.settings;
-    const others = this.named(name).filter((other) => other !== schedule);
     this.#mustPublish = true;
-    if (others.length > 0) this.#schedules.set(name, others);
-    else if (this.#schedules.delete(name) && this.#schedules.size === 0) this.end();
+    this.#schedules.delete(schedule.job.settings.name);
+    if (this.#schedules.size === 0) this.end();
   }
 
   leavePlaces(owner: PlaceOwner): void {
@@ -131,7 +129,7 @@ export class Dispatcher extends JobTask {
   }
 
   #forAll(action: (schedule: Dispatched) => void): void {
-    for (const schedule of [...this.#schedules.values()].flat()) action(schedule);
+    for (const schedule of [...this.#schedules.values()]) action(schedule);
   }
 
   async #follow(): Promise<void> {
@@ -168,7 +166,7 @@ export class Dispatcher extends JobTask {
       for (const change of batch.type === "reset" ? [] : batch.changes) {
         const announced = change.key === CHANGED_KEY && change.type === "put" ? change.string() : "";
         const name = change.key.startsWith(CONTROLS_PREFIX) ? change.key.slice(CONTROLS_PREFIX.length) : announced;
-        for (const schedule of this.named(name)) schedule.onNews(change.revision);
+        this.named(name)?.onNews(change.revision);
       }
     }
   }

@@ -28,16 +28,22 @@ export interface TickGrant extends Grant {
 }
 
 export class ScheduleJob extends JobRun<TickGrant> {
-  readonly dispatcher = dispatchers.get(this.deps) ?? new Dispatcher(this.deps);
   readonly startedMs = this.deps.wallMs();
   readonly settings: ScheduleSettings;
   readonly record: ScheduleRecord;
+  #dispatcher: Dispatcher | undefined;
 
   constructor(deps: JobDeps, settings: ScheduleSettings, work: ScheduleJob["work"], options?: JobOptions<TickGrant>) {
     super(deps, { schedule: settings.name }, work, options);
     this.settings = settings;
     this.record = new ScheduleRecord(settings.name, deps);
     for (const warning of settings.timetable.warnings) this.log("warn", {}, warning);
+  }
+
+  /** Is chosen at the first use, because an earlier call of `run` may end the client's dispatcher while it drains. */
+  get dispatcher(): Dispatcher {
+    this.#dispatcher ??= dispatchers.get(this.deps) ?? new Dispatcher(this.deps);
+    return this.#dispatcher;
   }
 
   get isAlone(): boolean {

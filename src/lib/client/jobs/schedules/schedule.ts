@@ -34,6 +34,7 @@ import { errorAfterChange } from "../../calls/store-access.ts";
 import { type CallOptions, signalIn } from "../../session/arguments.ts";
 import { checkedFlag, checkedOptions, checkedWhole } from "../../values/arguments.ts";
 import { checkedJobName, type JobDeps, type JobOptions } from "../job.ts";
+import { runAlone } from "../sole-run.ts";
 import { type ScheduleTimes, timetableOf } from "../timetable.ts";
 import { ScheduleControls } from "./controls.ts";
 import type { ScheduleSettings } from "./core.ts";
@@ -126,15 +127,17 @@ export class Schedule {
    * the order of the ticks. A tick may be repeated after a failure or an interruption. This call continues while
    * NATS or the cluster is down, and after `work` throws. It resolves when `options.signal` has aborted or the client
    * is closed.
-   * @throws GraftError INVALID_OPTION, FEATURE_NOT_ENABLED, CLIENT_CLOSED; INVALID_VALUE if the schedule's
-   * key holds something else; NATS_REFUSED if NATS refuses a permission, even briefly
+   * @throws GraftError INVALID_OPTION, also if this client runs the schedule already; FEATURE_NOT_ENABLED,
+   * CLIENT_CLOSED; INVALID_VALUE if the schedule's key holds something else; NATS_REFUSED if NATS refuses a permission,
+   * even briefly
    * @example
    * await graft.schedule("sweep", { everyMs: 60_000 }).run(({ signal }) => sweep(signal), { signal: shutdown });
    */
   run(work: (tick: TickGrant) => unknown, options?: JobOptions<TickGrant>): Promise<void> {
     return this.#deps.context.tracer.call("schedule.run", this.name, async () => {
       const settings = this.#settings ?? settingsOf(this.name, {});
-      await new ScheduleReplica(new ScheduleJob(this.#deps, settings, work, options)).serve();
+      const job = new ScheduleJob(this.#deps, settings, work, options);
+      await runAlone(job, "schedule", this.name, () => new ScheduleReplica(job).serve());
     });
   }
 
@@ -224,7 +227,7 @@ export class Schedule {
   }
 
   #controls(options: CallOptions | undefined): ScheduleControls {
-    const settings = this.#settings ?? dispatchers.get(this.#deps)?.named(this.name)[0]?.job.settings ?? null;
+    const settings = this.#settings ?? dispatchers.get(this.#deps)?.named(this.name)?.job.settings ?? null;
     const signal = signalIn(checkedOptions("options", options, ["signal"]));
     return new ScheduleControls(this.#deps, this.name, settings, signal);
   }

@@ -10,6 +10,7 @@ import { textsUnder } from "../../kv/texts.ts";
 import { type CallOptions, signalIn } from "../../session/arguments.ts";
 import { checkedOptions, checkedWhole } from "../../values/arguments.ts";
 import { checkedJobName, type JobDeps, type JobOptions, JobRun } from "../job.ts";
+import { runAlone } from "../sole-run.ts";
 import { ShardPlan } from "./plan.ts";
 import { groupPrefixOf, type ShardOwner, type ShardsStatus, shardsStatusOf } from "./state.ts";
 import { type ShardGrant, ShardWorker } from "./worker.ts";
@@ -59,13 +60,16 @@ export class Shards<Shard extends string | number = string> {
    * Joins the group, and calls `work` for each shard that this replica owns. Work that returns or throws starts again
    * after a delay. This call continues while NATS or the cluster is down. Once `options.signal` has aborted or the
    * client is closed, it drains the work and then resolves.
-   * @throws GraftError INVALID_OPTION, FEATURE_NOT_ENABLED, CLIENT_CLOSED; NATS_REFUSED if NATS refuses a permission,
-   * even briefly
+   * @throws GraftError INVALID_OPTION, also if this client runs the group already; FEATURE_NOT_ENABLED, CLIENT_CLOSED;
+   * NATS_REFUSED if NATS refuses a permission, even briefly
    * @example
    * await graft.shards("users", 30).run(({ shard, signal }) => serve(shard, signal), { signal: shutdown });
    */
   run(work: (grant: ShardGrant<Shard>) => unknown, options?: JobOptions<ShardGrant<Shard>>): Promise<void> {
-    return this.#deps.context.tracer.call("shards.run", this.name, () => this.#run(work, options));
+    return this.#deps.context.tracer.call("shards.run", this.name, async () => {
+      const job = new JobRun(this.#deps, { shards: this.name }, work, options);
+      await runAlone(job, "group of shards", this.name, () => this.#serve(job));
+    });
   }
 
   /**
@@ -104,8 +108,7 @@ export class Shards<Shard extends string | number = string> {
     return owners;
   }
 
-  async #run(work: (grant: ShardGrant<Shard>) => unknown, options?: JobOptions<ShardGrant<Shard>>): Promise<void> {
-    const job = new JobRun(this.#deps, { shards: this.name }, work, options);
+  async #serve(job: JobRun<ShardGrant<Shard>>): Promise<void> {
     const plan = new ShardPlan(job, this.#prefix, this.#list);
     const workers = new Map(this.#list.map((shard) => [shard, new ShardWorker({ name: this.name, job, plan }, shard)]));
     const onShare = (share: ReadonlySet<Shard>): void => {
