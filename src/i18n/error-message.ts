@@ -113,7 +113,6 @@ const BY_REASON = new Map<string, MessageKey>([
   ["DATA_FOLDER_UNREADABLE noLog", "backupError.noLog"],
   ["BACKUP_FAILED noAnswer", "backupError.noAnswer"],
   ["BACKUP_FAILED noLeader", "backupError.noLeader"],
-  ["BACKUP_FAILED notSupported", "backupError.notSupported"],
   ["BACKUP_FAILED notPermitted", "backupError.notPermitted"],
   ["LOCK_LOST notRenewed", "lockLost.notRenewed"],
   ["LOCK_LOST disconnected", "lockLost.disconnected"],

@@ -294,8 +294,7 @@ export type ErrorCode =
   | "BACKUP_NOT_WRITTEN"
   /**
    * No node supplied a backup, and an older file of that name is unchanged. `values.reason` is "noAnswer", "noLeader",
-   * "notSupported" (upgrade a node, or update the server's permissions), "notPermitted" (log in as the operator), or
-   * "nodesFailed" (`values.details` holds the error of each node).
+   * "notPermitted" (log in as the operator), or "nodesFailed" (`values.details` holds the error of each node).
    */
   | "BACKUP_FAILED"
   /** The node keeps no recording. Nothing was written. Start the node with `record`. */

@@ -9,7 +9,7 @@ import { connectOperator } from "../../src/lib/operations/manage/operator.ts";
 import { clusterStatus } from "../../src/lib/operations/operator/status.ts";
 import { FakeEnvironment, type FakeEnvironmentOptions, jsonLines } from "../cli/fake-environment.ts";
 import { REAL_SERVERS } from "../conformance/servers.ts";
-import { clusterUnder, EXAMPLE, RELEASED } from "../lib/operations/operator/cluster-under.ts";
+import { clusterUnder, EXAMPLE, exampleWithout } from "../lib/operations/operator/cluster-under.ts";
 import { eventually } from "../support/eventually.ts";
 import { ownCluster } from "./own-cluster.ts";
 
@@ -148,9 +148,9 @@ describe("the operator's commands", () => {
   );
 
   test.skipIf(executable === null)(
-    "if outdated NATS permissions block the subjects that namespaces need, `status` says so",
+    "if the NATS permissions block the subjects that namespaces need, `status` says so",
     async () => {
-      const { as, run } = await under(new URL("nats-server-d01bc547.conf", RELEASED));
+      const { as, run } = await under(exampleWithout(".ns.*"));
       await eventually(async () => expect((await clusterStatus(as("admin"))).state).toBe("healthy"));
       expect((await run("admin", "status")).stdout).toContain("Namespaces do not work: NATS does not let n");
       await run("admin", "namespaces create shop");

@@ -1,5 +1,5 @@
 /** `restore` and `rescue` as functions of the library, with running nodes and clients. */
-import { readFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import {
@@ -14,13 +14,11 @@ import {
 } from "../../src/index.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
-import { newNkeyUser } from "../conformance/accounts.ts";
 import { natsServerMissing, skipNote } from "../conformance/servers.ts";
 import { eventually } from "../support/eventually.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
+import { EXAMPLE, withNewKeys } from "../support/nats-keys.ts";
 import { OutlivingClient, TTL_MS } from "./outliving-client.ts";
-
-const RELEASED_CONFIGURATION = new URL("../released/fixtures/nats-server-2ca22b8.conf", import.meta.url);
 
 /** Returns a function that starts a node of the cluster "graft" on a subfolder of `folder`. */
 function starterOf(folder: string, shared: Pick<RaftNodeOptions, "nats"> & Partial<RaftNodeOptions>) {
@@ -130,15 +128,10 @@ test("a state machine from defineMachine keeps its state through a rescue, and t
 });
 
 test.skipIf(natsServerMissing)(
-  `after graft rescue, a node refuses to start while its old cluster runs, even if NATS grants only the subjects of an earlier release${skipNote}`,
+  `after graft rescue, a node refuses to start while its old cluster runs, also under the permissions of the example configuration${skipNote}`,
   async () => {
     const folder = await testFolder();
-    let configuration = await readFile(RELEASED_CONFIGURATION, "utf8");
-    for (const name of ["n1", "n2", "n3", "client", "admin"]) {
-      const { publicKey, seed } = newNkeyUser();
-      configuration = configuration.replace(new RegExp(`^(${name} = ).*$`, "im"), `$1${publicKey}`);
-      await writeFile(join(folder, `${name}.nk`), seed, { mode: 0o600 });
-    }
+    const configuration = withNewKeys(EXAMPLE, folder);
     const clusterKeyFile = join(folder, "cluster.key");
     await writeFile(clusterKeyFile, "ab".repeat(32), { mode: 0o600 });
     const server = await startNatsServer({ configuration });

@@ -21,7 +21,7 @@ import type { NodeStatus, StoreUsage } from "../../lib/operations/operator/node-
 import { MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
 import { formatSize } from "../args/limit-values.ts";
 import { clustersById, conflictLines, hasRival, otherClusterLines } from "./status-clusters.ts";
-import { isOnlyRunning, memberLines, verdictOf } from "./status-verdict.ts";
+import { memberLines, verdictOf } from "./status-verdict.ts";
 
 const COLUMNS = ["node", "role", "term", "applied", "lag", "version", "disk", "state"] as const;
 /** `graft namespaces` shows the rest. */
@@ -67,10 +67,9 @@ function nodeTable(nodes: readonly MemberStatus[], language: Language, columns: 
 }
 
 function cellsOf(node: MemberStatus, language: Language, numbers: NumberFormat): string[] {
-  const { id, role, lag, version, detail } = node;
+  const { id, role, lag, version, problem, detail } = node;
   const term = node.term === null ? null : numbers.term(node.term);
   const appliedIndex = node.appliedIndex === null ? null : numbers.index(node.appliedIndex);
-  const problem = isOnlyRunning(node) ? "unknown" : node.problem;
   const roleName = role && translatorFor(language)(role === "learner" ? "members.learner" : `role.${role}`);
   const disk = detail?.report ? formatBytes(detail.report.logBytes) : null;
   const state = statusTranslator(language)(`node.${problem ?? "ready"}`);
@@ -85,7 +84,7 @@ function notesOf(status: ClusterStatus, language: Language): string[] {
   const latest = latestAnswer(status);
   if (latest) notes.push(...storeNotes(latest, language), ...jobNotes(status, language));
   for (const { id, detail } of nodes) {
-    const subject = detail?.namespaces?.refusedSubject;
+    const subject = detail?.namespaces.refusedSubject;
     if (subject) notes.push(translate("namespacesRefused", { node: id, subject }));
   }
   if (why !== null)
@@ -112,7 +111,7 @@ function storeNotes({ store, namespaces }: NodeStatus, language: Language): stri
     const values = { ...usage, size: formatSize(usage.bytes), quota: formatSize(usage.quotaBytes) };
     return translate(usage.quotaBytes === 0 ? "usageWithoutQuota" : "usage", values);
   };
-  if (namespaces === undefined || namespaces.count === 1) return [translate("store", { usage: usageText(store) })];
+  if (namespaces.count === 1) return [translate("store", { usage: usageText(store) })];
   const shown = namespaces.fullest.slice(0, NAMESPACES_MAX);
   const count = namespaces.count - shown.length;
   return [

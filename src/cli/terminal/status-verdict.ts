@@ -21,8 +21,6 @@ export function verdictOf(status: ClusterStatus, language: Language): string[] {
     const advice = status.nodes.some(hearsOtherKey) ? "joiners.keyAdvice" : "joiners.advice";
     return [translate("joiners.alone", { cluster, nodes: joiners.join(", ") }), translate(advice)];
   }
-  if (state === "noQuorum" && status.nodes.every(isOnlyRunning))
-    return [translate("state.unknown", { cluster }), translate("state.unknownAdvice")];
   const values = { cluster, leader: leader ?? "", term: term ?? "" };
   const unreached = unreachedLeader(status);
   if (unreached !== null) {
@@ -43,10 +41,6 @@ export function verdictOf(status: ClusterStatus, language: Language): string[] {
   const verdict = lacks.every((lack) => lack === "down") ? "state.noQuorum" : "missing.majority";
   return [translate(verdict, values), ...lines, translate("missing.majorityAdvice")];
 }
-
-/** Whether the node has answered only as a micro service, and no leader has said anything about it. */
-export const isOnlyRunning = ({ detail, problem, term }: MemberStatus): boolean =>
-  detail === null && problem === "noLeader" && term === null;
 
 /** Returns the ids of the nodes that answer if they all only join, so that no cluster will form. */
 function joinersAlone({ state, nodes }: ClusterStatus): string[] {

@@ -9,11 +9,10 @@ export const BACKUP_ERRORS_EN = {
   "backupError.otherFile": "{file} exists and is not a backup, so it was not replaced; choose another name.",
   "backupError.noLog": "{folder} holds no Raft log; name the data folder of one node of protocol raft.",
   "error.BACKUP_FAILED": "no node of the cluster {cluster} could supply a backup: {details}.",
-  "backupError.noAnswer": "no node of the cluster {cluster} answers; check --name and --nats.",
+  "backupError.noAnswer":
+    "no node of the cluster {cluster} answers; check --name and --nats, and that NATS lets the operator's requests reach the nodes.",
   "backupError.noLeader":
     "the cluster {cluster} has no leader, so no node can confirm that its state is current; start a majority of its nodes.",
-  "backupError.notSupported":
-    "the nodes of the cluster {cluster} do not answer backup requests; upgrade at least one node from version 0.1, and give the nodes the permissions of examples/nats-server.conf.",
   "backupError.notPermitted":
     "the NATS server does not let this user back up the cluster {cluster}; log in as the operator, with the permissions of the current examples/nats-server.conf.",
   "backupError.restoreUnfinished":

@@ -14,7 +14,7 @@ export const PAGE_EN = {
   "blind.permission":
     "NATS does not let this user trace the nodes, so messages, timers, logs and the store are not shown. Log in as the operator, with the permissions of examples/nats-server.conf.",
   "blind.unanswered":
-    "No node answers the request for a trace, so messages, timers, logs and the store are not shown. The nodes are down, run version 0.1, or may not receive the operator's requests.",
+    "No node answers the request for a trace, so messages, timers, logs and the store are not shown. The nodes are down, or may not receive the operator's requests.",
   "blind.events":
     "NATS does not let this connection subscribe to the nodes' events, so leader changes are not explained.",
   "blind.disconnected": "The connection to NATS is lost. The page shows the last known state.",
@@ -205,7 +205,7 @@ export const PAGE_EN = {
   "jobs.failing": "{count} failing",
   "jobs.none": "No schedules or shards were found.",
   "jobs.more": "Only the first jobs are listed, beginning with those that need attention. The filter finds the others.",
-  "jobs.unknown": "No node has reported its jobs. That needs version 0.5 and the operator's permissions.",
+  "jobs.unknown": "No node has reported its jobs. That needs the operator's permissions.",
   "logs.index": "Index",
   "logs.position": "commit {commit}",
   "logs.entry": "Entry {index} of term {term}",

@@ -14,15 +14,11 @@ export const STATUS_EN = {
     "The cluster {cluster} has a leader and a majority, but needs attention. {leader} leads term {term}.",
   "state.noLeader": "The cluster {cluster} has no leader, although a majority of its voters answers.",
   "state.noQuorum": "The cluster {cluster} has no quorum: too few of its voters answer. It cannot accept writes.",
-  "state.unknown":
-    "The state of the cluster {cluster} is unknown: the nodes below are running, but no node has answered a request for its status or for the members.",
-  "state.unknownAdvice":
-    "Check that this user's requests reach the nodes. A leaf node passes on only what its own login may send. Nodes of version 0.1 also look like this while they have no leader.",
   "state.forming": "The cluster {cluster} is forming: its nodes are waiting for others.",
   "state.noAnswer":
     "No node of the cluster {cluster} answered in time. Its nodes may be frozen or overloaded, or may lack the permission to reply.",
   "state.noCluster":
-    "There is no cluster named {cluster} on this NATS server, or all its nodes are down. Check --name and --nats.",
+    "There is no cluster named {cluster} on this NATS server, or all its nodes are down. Check --name and --nats. If its nodes run, check that the NATS permissions, also those of a leaf node, let the operator's requests reach them.",
 
   "joiners.alone":
     "No member of the cluster {cluster} answers. These nodes have no data, and only wait to join it: {nodes}.",
@@ -51,7 +47,7 @@ export const STATUS_EN = {
   "unreached.noQuorum":
     "If the nodes that do not answer ({nodes}) are really down, there is no quorum, and writes have stopped.",
   "unreached.followers":
-    "The leader hears from {nodes}, but no answer comes through this NATS server. Unless {count|that node has|those nodes have} only just started, check the routes between the NATS servers, and that all have the same configuration.",
+    "The leader hears from {nodes}, but no answer comes through this NATS server. Unless {count|that node has|those nodes have} only just started, check the routes between the NATS servers, and that all have the same configuration and give the nodes the operator's subjects.",
 
   lastQuorum:
     "One more failure would stop the writes, because {nodes} {count|is|are} out. Bring {count|it|them} back before you stop or replace another node.",
@@ -88,7 +84,6 @@ export const STATUS_EN = {
   "column.state": "state",
 
   "node.ready": "ready",
-  "node.unknown": "running, state unknown",
   "node.down": "no answer",
   "node.otherCluster": "in another cluster of this name",
   "node.starting": "starting",
@@ -103,7 +98,7 @@ export const STATUS_EN = {
   "node.unresponsive": "unresponsive",
 
   limited:
-    "No details or alarms from {nodes}: version 0.1 has none, and later versions need the operator's subjects in their NATS permissions.",
+    "No details or alarms from {nodes}: the request for the status got no answer. If that lasts, check that the node's NATS permissions include the operator's subjects.",
   waits: "{node}: {wait}",
   store: "Store: {usage}",
   namespace: "Namespace {namespace}: {usage}",
@@ -114,7 +109,7 @@ export const STATUS_EN = {
   usage: "size {size} of {quota}, keys {keys}, leases {leases}, locks held {holders}",
   usageWithoutQuota: "size {size}, keys {keys}, leases {leases}, locks held {holders}",
   jobs: "Jobs: schedules {schedules} ({failed} failed, {overdue} overdue, {paused} paused), shards {shards} ({unserved} unserved, {failing} failing)",
-  jobsUnknown: "Jobs: unknown. The node that was asked is older than version 0.5, or did not answer in time.",
+  jobsUnknown: "Jobs: unknown. The node that was asked did not answer in time.",
   lastChange: "Last leader change: {time}, {why}",
   "memory.warning":
     "WARNING: {node} uses {percent}% of its memory budget (heap {heap} of {heapLimit}, resident {resident} of {residentLimit}). At 100% the store refuses to grow.",

@@ -11,10 +11,8 @@ export const BACKUP_ERRORS_ZH: Readonly<Record<keyof typeof BACKUP_ERRORS_EN, st
   "backupError.otherFile": "{file} 已存在且不是备份，因此没有覆盖；请换一个文件名。",
   "backupError.noLog": "{folder} 中没有 Raft 日志；请指定一个 raft 协议节点的数据目录。",
   "error.BACKUP_FAILED": "集群 {cluster} 中没有节点能提供备份：{details}。",
-  "backupError.noAnswer": "集群 {cluster} 没有节点应答；请检查 --name 和 --nats。",
+  "backupError.noAnswer": "集群 {cluster} 没有节点应答；请检查 --name 和 --nats，并确认 NATS 允许运维请求到达节点。",
   "backupError.noLeader": "集群 {cluster} 没有领导者，节点无法确认自己的状态是最新的；请启动过半数的节点。",
-  "backupError.notSupported":
-    "集群 {cluster} 的节点不响应备份请求；请至少把一个节点从 0.1 版升级，并按 examples/nats-server.conf 给节点授权。",
   "backupError.notPermitted":
     "NATS 服务器不允许该用户备份集群 {cluster}；请以运维用户登录，并按最新的 examples/nats-server.conf 授权。",
   "backupError.restoreUnfinished":

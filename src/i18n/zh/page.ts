@@ -14,7 +14,7 @@ export const PAGE_ZH = {
   "blind.permission":
     "NATS 不允许这个用户追踪节点，因此看不到消息、计时器、日志和存储。请以运维用户的身份登录，所需权限见 examples/nats-server.conf。",
   "blind.unanswered":
-    "没有节点应答追踪请求，因此看不到消息、计时器、日志和存储。节点可能已停止、仍是 0.1 版，或者无权接收运维请求。",
+    "没有节点应答追踪请求，因此看不到消息、计时器、日志和存储。节点可能已停止，或者无权接收运维请求。",
   "blind.events": "NATS 不允许这个连接订阅节点的事件，因此无法解释领导者变更。",
   "blind.disconnected": "与 NATS 的连接已断开，页面显示的是最后已知的状态。",
 
@@ -202,7 +202,7 @@ export const PAGE_ZH = {
   "jobs.failing": "{count} 个出错",
   "jobs.none": "没有找到定时任务或分片。",
   "jobs.more": "这里只列出部分任务，需要处理的排在前面。其余任务可通过筛选查找。",
-  "jobs.unknown": "没有节点报告任务。这需要 0.5 版的节点和运维用户的权限。",
+  "jobs.unknown": "没有节点报告任务。这需要运维用户的权限。",
   "logs.index": "索引",
   "logs.position": "提交 {commit}",
   "logs.entry": "条目 {index}，任期 {term}",

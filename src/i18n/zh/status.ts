@@ -13,12 +13,10 @@ export const STATUS_ZH = {
   "state.degraded": "集群 {cluster} 有领导者，多数派也在线，但有问题需要处理。{leader} 是任期 {term} 的领导者。",
   "state.noLeader": "集群 {cluster} 的多数投票成员有应答，但没有领导者。",
   "state.noQuorum": "集群 {cluster} 失去了多数派：应答的投票成员太少，无法接受写入。",
-  "state.unknown": "集群 {cluster} 的状态未知：下列节点正在运行，但没有节点应答状态查询或成员查询。",
-  "state.unknownAdvice":
-    "请确认该用户的请求能到达节点。叶节点只转发它自己的登录身份有权发送的消息。0.1 版的节点在没有领导者时也是这样。",
   "state.forming": "集群 {cluster} 正在组建：节点在等待其他节点。",
   "state.noAnswer": "集群 {cluster} 没有节点按时应答。节点可能已冻结、过载，或没有回复的权限。",
-  "state.noCluster": "此 NATS 服务器上没有名为 {cluster} 的集群，或者它的节点已全部停止。请检查 --name 和 --nats。",
+  "state.noCluster":
+    "此 NATS 服务器上没有名为 {cluster} 的集群，或者它的节点已全部停止。请检查 --name 和 --nats。如果节点正在运行，请确认 NATS 的权限（包括叶节点的权限）允许运维请求到达节点。",
 
   "joiners.alone": "集群 {cluster} 没有任何成员应答。以下节点没有数据，只是在等待加入（--join）：{nodes}。",
   "joiners.keyAdvice":
@@ -42,7 +40,7 @@ export const STATUS_ZH = {
     "除非 {leader} 刚刚发生故障，否则请检查 NATS 服务器之间的路由，以及各服务器的配置是否一致。可以用 --nats 逐台查询，对比结果。",
   "unreached.noQuorum": "如果没有应答的节点（{nodes}）确实已经宕机，集群就没有多数派，写入已经停止。",
   "unreached.followers":
-    "领导者能收到 {nodes} 的消息，但通过这台 NATS 服务器得不到应答。除非节点刚刚启动，否则请检查 NATS 服务器之间的路由，以及各服务器的配置是否一致。",
+    "领导者能收到 {nodes} 的消息，但通过这台 NATS 服务器得不到应答。除非节点刚刚启动，否则请检查 NATS 服务器之间的路由，以及各服务器的配置是否一致、是否向节点开放了运维主题。",
 
   lastQuorum: "{nodes} 目前不可用，再有一个节点故障，写入就会停止。在停止或替换其他节点之前，请先恢复 {nodes}。",
   "cutOff.nats":
@@ -78,7 +76,6 @@ export const STATUS_ZH = {
   "column.state": "状态",
 
   "node.ready": "就绪",
-  "node.unknown": "正在运行，状态未知",
   "node.down": "无应答",
   "node.otherCluster": "属于另一个同名集群",
   "node.starting": "正在启动",
@@ -92,7 +89,7 @@ export const STATUS_ZH = {
   "node.stopped": "已停止",
   "node.unresponsive": "无响应",
 
-  limited: "无法获取 {nodes} 的详情和告警：0.1 版不提供这些信息，更高的版本则需要在 NATS 权限中加入运维主题。",
+  limited: "无法获取 {nodes} 的详情和告警：状态查询没有得到应答。如果持续如此，请确认该节点的 NATS 权限包含运维主题。",
   waits: "{node}：{wait}",
   store: "存储：{usage}",
   namespace: "命名空间 {namespace}：{usage}",
@@ -102,7 +99,7 @@ export const STATUS_ZH = {
   usage: "大小 {size}，配额 {quota}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
   usageWithoutQuota: "大小 {size}，键 {keys} 个，租约 {leases} 个，已持有的锁 {holders} 个",
   jobs: "任务：定时任务 {schedules} 个（失败 {failed}，逾期 {overdue}，暂停 {paused}），分片 {shards} 个（无人处理 {unserved}，出错 {failing}）",
-  jobsUnknown: "任务：未知。被询问的节点早于 0.5 版，或未能及时应答。",
+  jobsUnknown: "任务：未知。被询问的节点未能及时应答。",
   lastChange: "最近一次领导者变更：{time}，{why}",
   "memory.warning":
     "注意：{node} 已用掉内存预算的 {percent}%（堆 {heap}，上限 {heapLimit}；常驻内存 {resident}，上限 {residentLimit}）。达到 100% 时，存储将拒绝增长。",

@@ -1,7 +1,10 @@
 /**
- * Feeds the dashboard from a cluster in this process. The supervisor's events arrive in any case. The nodes are traced
- * only while a page is connected, apart from one collection after the first election. So a time without pages is
- * missing in the charts, but is no gap in the timeline.
+ * Feeds the dashboard from a cluster in this process, out of two sources:
+ *
+ * - The supervisor's events, such as elections and faults, always arrive. The timeline is drawn from them, so it is
+ *   complete even for a time in which no page was open.
+ * - The nodes' traces are requested only while a page is open, and once after the first election. The charts are drawn
+ *   from them, so they are empty for a time without a page.
  */
 
 import { within } from "../../lib/platform/deadline.ts";

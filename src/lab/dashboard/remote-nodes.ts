@@ -5,8 +5,7 @@
  * events on two nodes may swap places if they are closer together than half of that round trip.
  */
 import type { TraceReply } from "../../lib/operations/operator/trace.ts";
-import type { MembersReport } from "../../lib/raft/ports/members.ts";
-import type { NodeView, TraceRecord } from "../../lib/raft/ports/trace.ts";
+import type { TraceRecord } from "../../lib/raft/ports/trace.ts";
 import type { Feed } from "./feed.ts";
 
 interface RemoteNode {
@@ -18,8 +17,6 @@ interface RemoteNode {
 
 /** A node that has not answered a trace request for this long is shown as silent. */
 const SILENT_MS = 1000;
-/** The same for a node that is known only from the leader's list of members, which is requested less often. */
-const UNLISTED_MS = 3000;
 /** The uncertainty of a clock's offset grows by this share of its age. */
 const DRIFT = 0.0002;
 const NODES_MAX = 128;
@@ -54,50 +51,10 @@ export class RemoteNodes {
     if (records.at(-1)?.view?.role === "leader") this.#forgetAllBut(reply.members, nowMs);
   }
 
-  /** Notes an answer that is no trace. It counts only if no node is traced, because it may be much rarer. */
-  observedWithoutTrace(nowMs: number): void {
-    if (this.storeSource(nowMs) === null) this.#feed.observed(nowMs, UNLISTED_MS);
-  }
-
-  /** Shows the members that cannot be traced as their leader sees them. */
-  addMembers({ members, term }: MembersReport, nowMs: number): void {
-    this.observedWithoutTrace(nowMs);
-    const leader = members.find(({ role }) => role === "leader")?.id ?? null;
-    for (const { id, role, behind, silentMs } of members) {
-      const node = this.#node(id);
-      if (node === null || nowMs - node.tracedAtMs < UNLISTED_MS || behind === null || silentMs > SILENT_MS) continue;
-      const view: NodeView = {
-        role: id === leader ? "leader" : "follower",
-        term,
-        leader,
-        connected: true,
-        isVoter: role !== "learner",
-        votedFor: null,
-        votes: [],
-        timerMs: null,
-        leaseMs: null,
-        fullLeaseMs: 0,
-        base: 0,
-        last: 0,
-        commit: 0,
-        applied: 0,
-        terms: [],
-        isPartial: true,
-      };
-      this.#add(node, [{ atMs: nowMs, node: id, view }], nowMs);
-    }
-    this.#forgetAllBut(
-      members.map(({ id }) => id),
-      nowMs,
-    );
-  }
-
   /** Marks the nodes that have stopped answering, from their last record on. `sinceMs` is when the requests began. */
   findSilent(nowMs: number, sinceMs: number): void {
     for (const [id, node] of this.#nodes) {
-      if (node.seenAtMs === null) continue;
-      const limitMs = node.seenAtMs <= node.tracedAtMs ? SILENT_MS : UNLISTED_MS;
-      if (nowMs - Math.max(sinceMs, node.seenAtMs) < limitMs) continue;
+      if (node.seenAtMs === null || nowMs - Math.max(sinceMs, node.seenAtMs) < SILENT_MS) continue;
       this.#feed.record([{ atMs: node.seenAtMs, node: id, status: "down", isKey: true }]);
       this.#feed.leaderLost(id, Math.max(sinceMs, node.seenAtMs));
       node.seenAtMs = null;

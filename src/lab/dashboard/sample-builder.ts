@@ -1,7 +1,10 @@
 /**
  * Turns the nodes' views and measurements into one sample a second, for the charts.
  *
- * Invariant: a rate uses no view from before the latest `restart`, so it never sums up a time that was not observed.
+ * A sample covers the time between two readings of the nodes' indexes. Its rate is the growth of the commit index in
+ * that time.
+ *
+ * Invariant: a reading uses no view from before the latest `restart`, so no rate covers a time that was not observed.
  */
 import {
   addDuration,
@@ -9,18 +12,23 @@ import {
   type Measurements,
   noMeasurements,
 } from "../../lib/operations/diagnostics/trace/sampling.ts";
+import type { NodeView } from "../../lib/raft/ports/trace.ts";
 import type { NodeAt } from "./history.ts";
 import type { MeanAndMax, Sample } from "./protocol.ts";
 
 const SAMPLE_MS = 1000;
-/** After a short break, such as a reload, the next sample takes over the durations. Later it would misplace them. */
+/**
+ * The durations that were measured before a break enter the next sample only if the last sample is at most this old, as
+ * after a reload of the page. After a longer break they would be charted at the wrong time.
+ */
 const CARRIED_OVER_MS = 3 * SAMPLE_MS;
 /** No cluster commits this fast. An index that grows faster has skipped ahead in a restore. */
 const COMMITS_PER_SECOND_MAX = 1_000_000;
 
-/** The indexes at the start of a sample. */
-interface Start {
+/** The cluster's indexes at one moment. */
+interface Reading {
   readonly atMs: number;
+  /** The highest commit index that has been seen. */
   readonly commit: number;
   /** The end of the leader's log, or 0 without a leader. */
   readonly last: number;
@@ -29,14 +37,17 @@ interface Start {
 }
 
 export class SampleBuilder {
-  #sinceMs = 0;
+  #restartedAtMs = 0;
+  /** When the latest sample ended. */
   #sampledAtMs = 0;
-  #start: Start | null = null;
+  /** The reading with which the current sample began, or null if no view has arrived since the restart. */
+  #start: Reading | null = null;
+  /** The durations that the nodes have measured for the current sample. */
   #measurements = noMeasurements();
 
   /** Forgets the start of the current sample, and ignores the views from before `nowMs`. */
   restart(nowMs: number): void {
-    this.#sinceMs = nowMs;
+    this.#restartedAtMs = nowMs;
     this.#start = null;
     if (nowMs - this.#sampledAtMs > CARRIED_OVER_MS) this.#measurements = noMeasurements();
   }
@@ -57,20 +68,20 @@ export class SampleBuilder {
     return this.#start === null || nowMs - this.#start.atMs >= (hasNewViews ? SAMPLE_MS : 2 * SAMPLE_MS);
   }
 
-  /** Begins a sample, and returns the one that this ends, or null if that has no true rate. */
+  /** Ends the current sample, and begins the next one. Returns the ended sample, or null if its rate is unknown. */
   next(nowMs: number, nodes: readonly NodeAt[]): Sample | null {
-    const start = this.#start;
     const views = nodes.flatMap(({ view, viewAtMs, isDown }) =>
-      isDown || view === null || view.isPartial || viewAtMs < this.#sinceMs ? [] : [view],
+      isDown || view === null || viewAtMs < this.#restartedAtMs ? [] : [view],
     );
-    const commit = Math.max(start?.commit ?? 0, ...views.map((view) => view.commit));
-    const leader = views.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term)[0];
-    const hasCommitted = start !== null && commit > start.commit;
-    const isCommitKnown = leader !== undefined || hasCommitted || start?.isCommitKnown === true;
-    if (views.length > 0 || start !== null)
-      this.#start = { atMs: nowMs, commit, last: leader?.last ?? 0, isCommitKnown };
-    if (start === null || (hasCommitted && !start.isCommitKnown)) return null;
-    const commitsPerSecond = Math.round(((commit - start.commit) * 1000) / (nowMs - start.atMs));
+    const start = this.#start;
+    if (start === null && views.length === 0) return null;
+    const end = readingOf(nowMs, views, start);
+    this.#start = end;
+    if (start === null) return null;
+    const commits = end.commit - start.commit;
+    // The index may have grown only because the first reading came from a follower that was far behind.
+    if (commits > 0 && !start.isCommitKnown) return null;
+    const commitsPerSecond = Math.round((commits * 1000) / (nowMs - start.atMs));
     if (commitsPerSecond > COMMITS_PER_SECOND_MAX) return null;
     const measured = this.#measurements;
     this.#measurements = noMeasurements();
@@ -83,9 +94,18 @@ export class SampleBuilder {
       commit: meanAndMax(measured.commit),
       sync: meanAndMax(measured.sync),
       heartbeatGap: meanAndMax(measured.heartbeatGap),
-      isStalled: start.last > start.commit && !hasCommitted,
+      isStalled: start.last > start.commit && commits === 0,
     };
   }
+}
+
+/** The commit index is known once a leader has reported it, or once it has been seen to grow. */
+function readingOf(atMs: number, views: readonly NodeView[], previous: Reading | null): Reading {
+  const commit = Math.max(previous?.commit ?? 0, ...views.map((view) => view.commit));
+  const leader = views.filter(({ role }) => role === "leader").sort((a, b) => b.term - a.term)[0];
+  const hasGrown = previous !== null && commit > previous.commit;
+  const isCommitKnown = leader !== undefined || hasGrown || previous?.isCommitKnown === true;
+  return { atMs, commit, last: leader?.last ?? 0, isCommitKnown };
 }
 
 const rounded = (ms: number): number => Math.round(ms * 100) / 100;

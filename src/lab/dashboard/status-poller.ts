@@ -40,10 +40,7 @@ export class StatusPoller {
     if (isWatched) void this.#poll();
   }
 
-  /**
-   * Whether the latest status shows that the sender of a reply is no member, although it may have a member's id. Two
-   * processes of one id cannot be told apart if both run a version before 0.11.
-   */
+  /** Whether the latest status shows that the sender of a reply is no member, although it may have a member's id. */
   isFromNonMember({ id, incarnation }: Pick<NodeStatus, "id" | "incarnation">): boolean {
     const senders = this.#nodes.filter(
       (node) => node.id === id && node.detail && node.detail.incarnation === incarnation,

@@ -63,11 +63,11 @@ export interface FormedBody {
   readonly isLeaving?: true;
   /** The leader refuses this member's request to leave. */
   readonly mustStay?: NodeId;
-  /** Names the attempt to leave that is requested or refused. Absent before version 0.11. */
+  /** Names the attempt to leave that is requested or refused. */
   readonly leaveAttempt?: string;
-  /** The only leader that may act on the request to leave. Absent before version 0.11. */
+  /** The only leader that may act on the request to leave. */
   readonly leaveLeader?: NodeId;
-  /** How much longer the leaving sender waits. Absent before version 0.11. */
+  /** How much longer the leaving sender waits. */
   readonly leaveTimeoutMs?: number;
 }
 

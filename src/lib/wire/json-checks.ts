@@ -2,8 +2,8 @@
  * Checks of parsed JSON, which compose into the check of a whole message. The compiler requires a shape to list
  * every field of its type.
  *
- * Nodes of two versions talk during an upgrade. Unknown fields are therefore allowed, and a field that a released
- * version does not send must be `optional`.
+ * Nodes of two versions talk during an upgrade. Unknown fields are therefore allowed, and a field that the previous
+ * release does not send must be `optional`.
  */
 import { isRecord } from "../errors.ts";
 import { isName } from "./names.ts";

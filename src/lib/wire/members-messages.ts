@@ -64,7 +64,7 @@ const isMemberReport = shaped<MemberReport>({
   role: isKnownOrLater,
   silentMs: isNumber,
   behind: orNull(isNumber),
-  replaying: optional(isFlag),
+  replaying: isFlag,
   appliedIndex: optional(isCount),
   featureLevel: optional(isCount),
 });
@@ -73,8 +73,8 @@ const isAnswer = tagged<MembersAnswer>({
   members: {
     cluster: isText,
     term: isCount,
-    featureLevel: optional(isCount),
-    leaseMs: optional(isNumber),
+    featureLevel: isCount,
+    leaseMs: isNumber,
     members: listOf(isMemberReport),
     drainLeftMs: optional(isNumber),
   },

@@ -269,12 +269,6 @@ describe("the first samples after a gap", () => {
     tick(22_000, "n1", { role: "leader", commit: 916 });
     expect(ratesOf(model)).toEqual(new Set([16]));
   });
-
-  test("are not made from the list of members, which has no indexes", () => {
-    const { model, tick } = sampled();
-    for (const atMs of [20_000, 21_000]) tick(atMs, "n1", { role: "leader", isPartial: true });
-    expect(model.samples).toEqual([]);
-  });
 });
 
 test("the oldest gaps are merged when there are too many, so that none looks observed", () => {

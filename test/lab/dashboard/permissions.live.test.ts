@@ -4,7 +4,7 @@ import { thisProcess } from "../../../src/cli/framework/this-process.ts";
 import { attachDashboard } from "../../../src/lab/dashboard/attached.ts";
 import { type OperatorOptions, openOperatorChannel } from "../../../src/lib/operations/operator/channel.ts";
 import { REAL_SERVERS } from "../../conformance/servers.ts";
-import { clusterUnder, EXAMPLE, RELEASED } from "../../lib/operations/operator/cluster-under.ts";
+import { clusterUnder, EXAMPLE, exampleWithout } from "../../lib/operations/operator/cluster-under.ts";
 import { followDashboard } from "./stream.ts";
 
 const executable = REAL_SERVERS.find((server) => server.executable !== null)?.executable ?? null;
@@ -32,9 +32,9 @@ test.skipIf(executable === null)(
 );
 
 test.skipIf(executable === null)(
-  "with the NATS permissions of an earlier release, the dashboard gets no events but still shows the nodes' roles",
+  "if NATS forbids the nodes' events, the dashboard says so, and still shows the nodes' roles",
   async () => {
-    const { as } = await clusterUnder(RELEASED, executable);
+    const { as } = await clusterUnder(exampleWithout(".events.*"), executable);
     const { model, nodes } = await dashboardOf(as("admin"));
     await expect
       .poll(() =>
@@ -43,6 +43,6 @@ test.skipIf(executable === null)(
           .sort(),
       )
       .toEqual(["follower", "follower", "leader"]);
-    await expect.poll(() => model.about?.blindSpots).toEqual(["permission", "events"]);
+    await expect.poll(() => model.about?.blindSpots).toEqual(["events"]);
   },
 );

@@ -53,6 +53,7 @@ export function scriptedCluster() {
     return json({
       type: "trace",
       id,
+      incarnation: "00",
       sentAtMs: nowMs,
       nowMs,
       members: MEMBERS,
@@ -71,16 +72,10 @@ export function scriptedCluster() {
       get isUp() {
         return state.connection !== "down";
       },
-      newInbox: () => "inbox",
       flush: () => (state.connection === "up" ? Promise.resolve() : new Promise(() => {})),
       subscribe(_subject: string, onFrame: typeof onEvent) {
         onEvent = onFrame;
       },
-    },
-    newInbox: () => "inbox",
-    sendTo(_subject: string, _inbox: string, _bytes: Uint8Array, { onError }) {
-      if (state.isRefused) onError({ code: "NATS_REFUSED" });
-      return () => {};
     },
     send(verb: string, _to: null, _bytes: Uint8Array, { onReply, onError }) {
       if (verb !== "trace") onError(new Error("only traces are scripted"));

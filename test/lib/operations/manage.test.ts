@@ -120,11 +120,7 @@ test("if the leader never answers, a listing fails with NO_LEADER and a change f
   expect(code).toBe(wasSent ? "UNCERTAIN" : "NO_LEADER");
 });
 
-test("a call fails with FEATURE_NOT_ENABLED if the leader is too old to support it, and at once with NO_LEADER if there is no cluster", async () => {
-  await expect(operatorOf({}).namespaces()).rejects.toMatchObject({
-    code: "FEATURE_NOT_ENABLED",
-    values: { nodes: "n1" },
-  });
+test("a call fails at once with NO_LEADER if there is no cluster", async () => {
   await expect(operatorOf(null, Number.POSITIVE_INFINITY).namespaces()).rejects.toMatchObject({ code: "NO_LEADER" });
 });
 

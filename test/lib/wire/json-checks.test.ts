@@ -10,13 +10,14 @@ type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
 type Decoder = (bytes: Uint8Array) => unknown;
 
 const { operator } = fixturesOf<{ operator: Record<"status" | "trace" | "members", Exchange> }>("d01bc547").manifest;
-const status = JSON.parse(operator.status.response);
+const namespaces = { count: 1, fullest: [], refusedSubject: null };
+const status = { ...JSON.parse(operator.status.response), incarnation: "00", namespaces };
 const alarm = { type: "quota", node: null, message: "full", values: { bytes: 7 } };
 const bytesOf = (value: unknown): Uint8Array => Buffer.from(JSON.stringify(value));
 
 const SAMPLES: [string, Decoder, Json][] = [
   ["a status", statusFrom, { ...status, alarms: [alarm], waitingFor: { type: "answers", from: ["a"] } }],
-  ["a trace", traceFrom, JSON.parse(operator.trace.response)],
+  ["a trace", traceFrom, { ...JSON.parse(operator.trace.response), incarnation: "00" }],
   ["a list of members", answerFrom, JSON.parse(operator.members.response)],
   ["an error", answerFrom, { type: "error", code: "NOT_LEADER", message: "no", values: { leader: "a" } }],
   ["a rejection", decodeMachineResult, { ok: false, cause: "threw", reason: "sold out", errorCode: "SOLD_OUT" }],

@@ -13,14 +13,13 @@ const HEIGHT = 18;
 const dateAndTime = (wallMs: number, timeZone: string | undefined): string =>
   formatInZone(wallMs, timeZone).replace(".000", "");
 
-/** A node of 0.5.0 does not report the tick. */
-export const tickText = ({ dueMs, startedMs }: RunReport, timeZone: string | undefined): string =>
-  t(dueMs === undefined ? "jobs.started" : "jobs.tick", { time: dateAndTime(dueMs ?? startedMs, timeZone) });
+export const tickText = ({ dueMs }: RunReport, timeZone: string | undefined): string =>
+  t("jobs.tick", { time: dateAndTime(dueMs, timeZone) });
 
 function runText(run: RunReport, nowMs: number, timeZone: string | undefined): string {
-  const { dueMs, startedMs, endedMs, outcome, runner, error } = run;
+  const { startedMs, endedMs, outcome, runner, error } = run;
   const span = formatSpan(Math.max(0, (endedMs ?? nowMs) - startedMs));
-  const started = dueMs !== undefined && t("jobs.started", { time: dateAndTime(startedMs, timeZone) });
+  const started = t("jobs.started", { time: dateAndTime(startedMs, timeZone) });
   return [tickText(run, timeZone), started, t(`jobs.${outcome}`), runner, span, error].filter(Boolean).join(" · ");
 }
 

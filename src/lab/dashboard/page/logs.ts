@@ -83,7 +83,6 @@ function wordsOf(entry: ShownEntry | undefined): { readonly text: string; readon
 
 function cellOf(source: LogsSource, view: NodeView | null, leader: NodeView | null, index: number | null): Cell {
   if (index === null) return { classes: "gap" };
-  if (view?.isPartial) return { classes: "unknown" };
   if (view === null || index > view.last) return { classes: "empty" };
   if (index <= view.base) return { classes: "snapshot", title: t("logs.snapshot") };
   const term = shownTermAt(view, index);
@@ -224,7 +223,7 @@ export function logsView(source: LogsSource): View {
   const headingOf = (node: NodeAt) => ({
     id: node.id,
     role: roleName(node, source.isAttached()),
-    commit: node.view === null || node.view.isPartial ? null : node.view.commit,
+    commit: node.view?.commit ?? null,
     classes: stateClass(node),
   });
 

@@ -35,15 +35,14 @@ const linkItems = (link: string): Item[] => [
 function factsOf(node: NodeAt, atMs: number, isAttached: boolean): [PlainPageKey, string | number][] {
   const { view } = node;
   const leftMs = timeLeftMs(node, atMs);
-  const log = view?.isPartial ? null : view;
   return [
     ["node.role", roleName(node, isAttached)],
     ["node.term", view?.term ?? "–"],
     ["node.vote", view?.votedFor ?? "–"],
     [view?.role === "leader" ? "node.lease" : "node.timer", leftMs === null ? "–" : formatSpan(leftMs)],
-    ["node.last", log?.last ?? "–"],
-    ["node.commit", log?.commit ?? "–"],
-    ["node.applied", log?.applied ?? "–"],
+    ["node.last", view?.last ?? "–"],
+    ["node.commit", view?.commit ?? "–"],
+    ["node.applied", view?.applied ?? "–"],
   ];
 }
 

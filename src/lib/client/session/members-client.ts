@@ -83,8 +83,8 @@ export class MembersClient {
     const answer = await this.#request({ type: "list" });
     if (answer.type !== "members")
       throw new GraftError("INVALID_REQUEST", "the answer to a list request was not understood", { reason: "list" });
-    const { cluster, term, members: all } = answer;
-    return { cluster, term, members: all };
+    const { cluster, term, featureLevel, leaseMs, members: all } = answer;
+    return { cluster, term, featureLevel, leaseMs, members: all };
   }
 
   /**

@@ -25,10 +25,7 @@ import { REMOVAL_TIMEOUT_MS_MAX } from "../../wire/members-messages.ts";
 const REQUEST_PERIOD_MS = 100;
 /** A member that has not repeated its request for this long may have been restarted, and is no longer removed. */
 const REQUEST_LAPSES_MS = REMOVAL_TIMEOUT_MS;
-/**
- * After a refusal the leader ignores the member for this long, because more of its requests may be in transit. Before
- * version 0.11 a request does not name its attempt.
- */
+/** After a refusal the leader ignores the member for this long, because more of its requests may be in transit. */
 const AFTER_REFUSAL_MS = 1_000;
 
 type DepartureFields = Pick<FormedBody, "isLeaving" | "mustStay" | "leaveAttempt" | "leaveLeader" | "leaveTimeoutMs">;
@@ -88,7 +85,7 @@ export class Departures {
     const { self, clusterName } = this.#deps;
     const { isLeaving, mustStay, leaveAttempt, isClosed } = body;
     if (isLeaving === true && !sameMember(from, self)) this.#dismiss(from, body);
-    if (mustStay === self.id && (leaveAttempt === undefined || leaveAttempt === this.#attempt?.name))
+    if (mustStay === self.id && leaveAttempt === this.#attempt?.name)
       this.#settle?.(isClosed ? supervised(clusterName) : stillNeeded(self.id));
   }
 
@@ -144,10 +141,11 @@ export class Departures {
 
   #dismiss(member: Member, request: DepartureFields): void {
     const { self, isSupervised, log } = this.#deps;
-    const { leaveAttempt, leaveLeader = self.id, leaveTimeoutMs = REMOVAL_TIMEOUT_MS } = request;
+    const { leaveAttempt, leaveLeader, leaveTimeoutMs } = request;
+    if (leaveAttempt === undefined || leaveTimeoutMs === undefined) return;
     const host = this.#deps.host();
     if (host === null || host.leader() !== self.id || leaveLeader !== self.id) return;
-    const wasRefused = leaveAttempt !== undefined && this.#refusedAttempts.get(member.id) === leaveAttempt;
+    const wasRefused = this.#refusedAttempts.get(member.id) === leaveAttempt;
     if (isSupervised || wasRefused) return this.#refuse(member, leaveAttempt);
     this.#remove(host, member, Math.min(leaveTimeoutMs, REMOVAL_TIMEOUT_MS_MAX), (refusal) => {
       if (refusal === null) return this.#deps.announce({});
@@ -156,8 +154,7 @@ export class Departures {
     });
   }
 
-  #refuse({ id }: Member, leaveAttempt: string | undefined): void {
-    if (leaveAttempt === undefined) return this.#deps.announce({ mustStay: id });
+  #refuse({ id }: Member, leaveAttempt: string): void {
     this.#refusedAttempts.set(id, leaveAttempt);
     this.#deps.announce({ mustStay: id, leaveAttempt });
   }

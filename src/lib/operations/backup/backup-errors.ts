@@ -34,7 +34,6 @@ export const notReplaced = (file: string): GraftError =>
 const OBSTACLES = {
   noAnswer: "no node answers",
   noLeader: "it has no leader",
-  notSupported: "its nodes run version 0.1, or the NATS server does not let them receive the operator's requests",
   notPermitted: "the NATS server does not give this user the operator's permissions of examples/nats-server.conf",
 } as const;
 

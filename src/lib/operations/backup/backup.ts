@@ -17,6 +17,7 @@ import type { StoreCounts } from "../../store/namespaces.ts";
 import { addresseeOf } from "../operator/addressing.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
 import { type ClusterStatus, isNonMember, type MemberStatus } from "../operator/cluster-status.ts";
+import type { NodeStatus } from "../operator/node-status.ts";
 import { requestStatus } from "../operator/status.ts";
 import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "./arguments.ts";
 import { backupFailed, nodesFailed } from "./backup-errors.ts";
@@ -104,14 +105,15 @@ async function copyFromAnyNode(
 ): Promise<Copied> {
   const { callTimeoutMs: timeoutMs = BACKUP_TIMEOUT_MS, signal } = settings;
   const failures = new Map<NodeId, GraftError>();
-  const isUntried = ({ id }: MemberStatus): boolean => !failures.has(id);
+  const isUntried = ({ id }: { readonly id: NodeId }): boolean => !failures.has(id);
   for (let endsAtMs = hostNowMs() + timeoutMs; ; await sleep(RETRY_PAUSE_MS)) {
     signal?.throwIfAborted();
     const status = await abortable(requestStatus(channel, STATUS_MS), signal);
     onStep(`its state is ${status.state}`);
-    for (const { id, detail } of sourcesIn(status).filter(isUntried)) {
+    for (const source of sourcesIn(status).filter(isUntried)) {
+      const { id } = source;
       onStep(`${id} has not sent all of it`);
-      const node = detail === null ? { id } : addresseeOf(detail);
+      const node = addresseeOf(source);
       try {
         return await copy(writer, { ...settings, channel, clusterId: status.clusterId ?? "", node, timeoutMs });
       } catch (error) {
@@ -123,7 +125,7 @@ async function copyFromAnyNode(
       }
     }
     const isWorthWaiting =
-      status.state === "noAnswer" || status.nodes.some((node) => isUntried(node) && mayServe(node));
+      status.state === "noAnswer" || status.nodes.some((node) => isUntried(node) && !isNonMember(node));
     if (!isWorthWaiting || hostNowMs() >= endsAtMs) throw failureOf(status, failures);
   }
 }
@@ -141,7 +143,7 @@ async function copy(writer: BackupWriter, options: DownloadOptions): Promise<Cop
 }
 
 /** Returns the nodes to ask, best first. A node whose state differs from that of the majority is left out. */
-export function sourcesIn({ nodes, alarms }: ClusterStatus): MemberStatus[] {
+export function sourcesIn({ nodes, alarms }: ClusterStatus): NodeStatus[] {
   const costOf = ({ id, role, problem }: MemberStatus): number => {
     if (alarms.some(({ node }) => node === id)) return 3;
     if (problem !== null) return 2;
@@ -151,17 +153,13 @@ export function sourcesIn({ nodes, alarms }: ClusterStatus): MemberStatus[] {
   const members = nodes.filter(
     (each) => each.detail?.report && !isNonMember(each) && !outvoted.some(({ node }) => node === each.id),
   );
-  return members.sort((a, b) => costOf(a) - costOf(b) || (a.lag ?? 0) - (b.lag ?? 0));
+  members.sort((a, b) => costOf(a) - costOf(b) || (a.lag ?? 0) - (b.lag ?? 0));
+  return members.flatMap(({ detail }) => detail ?? []);
 }
 
-/** A node that answers only the older requests runs version 0.1, or may not receive the operator's requests. */
-const isOlder = ({ detail, problem }: MemberStatus): boolean => detail === null && problem !== "down";
-
-const mayServe = (node: MemberStatus): boolean => !isOlder(node) && !isNonMember(node);
-
 function failureOf(status: ClusterStatus, failures: ReadonlyMap<NodeId, GraftError>): GraftError {
-  const { cluster, state, nodes } = status;
+  const { cluster, state } = status;
   if (failures.size > 0) return nodesFailed(cluster, failures);
   if (state === "noCluster" || state === "noAnswer") return backupFailed(cluster, "noAnswer");
-  return backupFailed(cluster, sourcesIn(status).length === 0 && nodes.some(isOlder) ? "notSupported" : "noLeader");
+  return backupFailed(cluster, "noLeader");
 }

@@ -1,7 +1,4 @@
-/**
- * What a node reports about the schedules and shards in its store. The dashboard's page imports these types too. A node
- * of 0.5.0 sends none of the optional fields.
- */
+/** What a node reports about the schedules and shards in its store. The dashboard's page imports these types too. */
 
 /** The schedules and shards of all namespaces. */
 export interface JobTotals {
@@ -29,12 +26,13 @@ export interface ScheduleReport extends JobName {
   readonly isPaused: boolean;
   readonly overdueMs: number;
   readonly lastSuccessMs: number | null;
+  /** Absent if a record is damaged. */
   readonly failures?: number | undefined;
   readonly failedMs?: number | undefined;
 }
 
 export interface RunReport {
-  readonly dueMs?: number | undefined;
+  readonly dueMs: number;
   readonly startedMs: number;
   readonly endedMs: number | null;
   readonly outcome: "running" | "succeeded" | "failed";
@@ -45,7 +43,7 @@ export interface RunReport {
 export interface ScheduleDetail {
   /** The cron expression with its time zone, or the interval in ms. */
   readonly times: string | number;
-  readonly timeZone?: string | undefined;
+  readonly timeZone: string;
   readonly nextMs: number;
   /** The latest runs, newest first. */
   readonly runs: readonly RunReport[];
@@ -62,9 +60,9 @@ export interface OwnedShards {
 }
 
 export interface GroupReport extends JobName, Pick<JobTotals, "shards" | "unserved" | "failing"> {
-  readonly replicas?: number | undefined;
-  readonly failuresSeen?: number | undefined;
-  readonly replicasLost?: number | undefined;
+  readonly replicas: number;
+  readonly failuresSeen: number;
+  readonly replicasLost: number;
   readonly shares: readonly OwnedShards[];
   readonly failures: readonly { readonly shard: string; readonly error: string }[];
 }

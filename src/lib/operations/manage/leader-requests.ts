@@ -17,7 +17,6 @@ import { realClock } from "../../platform/real-clock.ts";
 import { SharedCall } from "../../platform/shared-call.ts";
 import { abortable, abortablePause, sharedController } from "../../platform/signals.ts";
 import { hostNowMs } from "../../platform/timers.ts";
-import type { NodeId } from "../../raft/core/types.ts";
 import { type Addressee, addresseeOf } from "../operator/addressing.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
 import { statusFrom } from "../operator/node-status.ts";
@@ -73,9 +72,13 @@ export class LeaderRequests {
         const leader = this.#knownLeader() ?? (await this.#joinSearch(kind, leftMs));
         this.#closing.signal.throwIfAborted();
         isSent = true;
-        const answer = await this.#channel
-          .request(MANAGE_VERB, leader, bytes, Math.min(attemptMs, leftMs()), isManageAnswer)
-          .catch(byName(leader.id));
+        const answer = await this.#channel.request(
+          MANAGE_VERB,
+          leader,
+          bytes,
+          Math.min(attemptMs, leftMs()),
+          isManageAnswer,
+        );
         this.#lastAnswer = { from: leader, atMs: hostNowMs() };
         return answer;
       } catch (error) {
@@ -142,13 +145,13 @@ export class LeaderRequests {
     });
     const first = await within(found, Math.min(SEARCH_MS, leftMs())).finally(end);
     if (first !== "late" && first !== null) return first;
-    // The whole status also finds a leader that does not receive the operator's requests.
+    // The whole status says why no leader has answered.
     this.#closing.signal.throwIfAborted();
     const { state, leader, nodes } = await requestStatus(this.#channel, Math.min(2 * SEARCH_MS, leftMs()));
     if (leader === null) throw noLeader(this.#channel.cluster, state === "noCluster" ? NO_CLUSTER : state);
     const detail = nodes.find(({ id }) => id === leader)?.detail;
     if (detail) return addresseeOf(detail);
-    throw notSupported(leader, "the leader runs version 0.1, or NATS does not let it receive the operator's requests");
+    throw noLeader(this.#channel.cluster, `${leader} leads, but sends no status; check its NATS permissions`);
   }
 
   #final(error: GraftError): GraftError {
@@ -163,20 +166,7 @@ const NO_CLUSTER = "no node subscribes to the operator's requests";
  * Whether `error` means that this user or this cluster cannot use the operator's requests at all. Nothing was executed.
  */
 export const isChannelUnusable = (error: unknown): boolean =>
-  isGraftError(error) &&
-  (["NATS_REFUSED", "FEATURE_NOT_ENABLED"].includes(error.code) || error.values.reason === NO_CLUSTER);
-
-/** A node of version 0.2 lists the verbs that it knows. */
-const byName =
-  (leader: NodeId) =>
-  (error: unknown): never => {
-    const isUnknown =
-      isGraftError(error) && error.code === "INVALID_REQUEST" && error.message.includes("knows the verbs");
-    throw isUnknown ? notSupported(leader, "the leader runs version 0.2") : error;
-  };
-
-const notSupported = (nodes: NodeId, reason: string): GraftError =>
-  new GraftError("FEATURE_NOT_ENABLED", `${nodes} does not support the request: ${reason}`, { nodes, reason });
+  isGraftError(error) && (error.code === "NATS_REFUSED" || error.values.reason === NO_CLUSTER);
 
 const noLeader = (cluster: string, reason: string): GraftError =>
   new GraftError("NO_LEADER", `no leader of the cluster ${cluster} answers: ${reason}. ${NO_LEADER_CAUSES}`, {

@@ -13,7 +13,7 @@ import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { queueMicrotask } from "../../platform/timers.ts";
 import { answerFrom, membersErrorOf } from "../../wire/members-messages.ts";
-import { type Addressee, addressed, replyOf } from "./addressing.ts";
+import { type Addressee, addressed, unmarked } from "./addressing.ts";
 
 export interface OperatorOptions extends Omit<NatsOptions, "servers" | "name"> {
   /** The name of the cluster. */
@@ -78,17 +78,11 @@ export class OperatorChannel {
   send(verb: string, to: Addressee | null, bytes: Uint8Array, handlers: ReplyHandlers): () => void {
     const subject = operatorRequest(this.cluster, verb, to?.id ?? null);
     if (to === null) return this.sendTo(subject, this.newInbox(), bytes, handlers);
-    const onReply = (frame: LinkFrame): void => {
-      const reply = frame.isNoResponders ? frame.bytes : replyOf(to, frame.bytes);
-      if (reply !== null) handlers.onReply({ ...frame, bytes: reply });
-    };
+    const onReply = (frame: LinkFrame): void => handlers.onReply({ ...frame, bytes: unmarked(frame.bytes) });
     return this.sendTo(subject, this.newInbox(), addressed(bytes, to), { ...handlers, onReply });
   }
 
-  /**
-   * Returns a subject for replies that no client can read. Under the permissions of version 0.1,
-   * no node can publish to it.
-   */
+  /** Returns a subject for replies that no client can read. */
   newInbox(): string {
     return operatorInbox(this.cluster, randomBytes(11).toString("hex"));
   }

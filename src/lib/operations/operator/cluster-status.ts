@@ -4,10 +4,10 @@
  */
 
 import type { RoleName } from "../../raft/core/effect.ts";
-import { isQuorum, majority } from "../../raft/core/quorum.ts";
+import { isQuorum } from "../../raft/core/quorum.ts";
 import { type Member, type NodeId, sameMember, type Term } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
-import type { MemberReport, MembersReport } from "../../raft/ports/members.ts";
+import type { MembersReport } from "../../raft/ports/members.ts";
 import type { Why } from "../diagnostics/leader-change/explain.ts";
 import type { JobTotals } from "../jobs/report.ts";
 import { type MissingQuorum, missingQuorum } from "./missing-quorum.ts";
@@ -39,7 +39,7 @@ export interface MemberStatus {
   /** The number of committed entries that the node has not applied. */
   readonly lag: number | null;
   readonly version: string | null;
-  /** The node's own answer. Null if the node is down, runs version 0.1, or may not receive the operator's requests. */
+  /** The node's own answer. Null if the node has not answered the request for its status. */
   readonly detail: NodeStatus | null;
   /** Present if the node did not answer, although the leader has heard from it meanwhile. */
   readonly isHeardByLeader?: true;
@@ -65,8 +65,6 @@ export interface ClusterStatus {
 
 export interface Answers {
   readonly statuses: readonly NodeStatus[];
-  /** The versions of the nodes that answered as a NATS micro service, which version 0.1 does too. */
-  readonly versions: ReadonlyMap<NodeId, string>;
   /** The leader's list of members, if it was requested and received. */
   readonly members: MembersReport | null;
   /** How long the nodes had been given to answer when that list was requested. */
@@ -75,31 +73,24 @@ export interface Answers {
   readonly hasSubscribers: boolean;
 }
 
-/**
- * A node without a status of its own is judged by the leader's list, in which it must have answered within this time.
- */
-const SILENT_MS_MAX = 2000;
-
 export function judgeCluster(name: string, answers: Answers): ClusterStatus {
-  const { statuses, versions } = answers;
+  const { statuses } = answers;
   const [cluster, ...otherClusters] = clustersIn(statuses);
   const newest = cluster?.newest ?? null;
   const own = statuses.filter((status) => !isFromStranger(status, newest));
   // The list of members has no cluster id, so it is of no use if the leader of another cluster may have sent it.
   const isListOwn = !otherClusters.some((other) => other.hasQuorum || other.newest.role === "leader");
   // A deposed leader may not know yet that its term is over.
-  const members = isListOwn && (answers.members?.term ?? 0) >= (newest?.term ?? 0) ? answers.members : null;
+  const isListCurrent = newest !== null && (answers.members?.term ?? 0) >= newest.term;
+  const members = isListOwn && isListCurrent ? answers.members : null;
   const listed = members?.members ?? [];
   const leader = listed.find(({ role }) => role === "leader")?.id ?? (newest?.role === "leader" ? newest.id : null);
-  const ids = new Set([...memberIds(newest), ...listed.map(({ id }) => id), ...versions.keys()]);
+  const ids = new Set([...memberIds(newest), ...idsOf(listed)]);
   const answered = statuses.map((status) => answeredNode(status, newest));
-  // A stranger answers as a service too, so that answer does not show that the member with its id runs.
-  const versionOf = (id: NodeId): string | null => (idsOf(statuses).includes(id) ? null : (versions.get(id) ?? null));
-  const isMember = (id: NodeId): boolean => [...memberIds(newest), ...idsOf(listed)].includes(id);
-  const others = [...ids]
-    .filter((id) => !idsOf(isMember(id) ? own : statuses).includes(id))
-    .map((id) => listedNode(id, versionOf(id), members, answers.waitedMs ?? 0));
-  const nodes = [...answered, ...others].sort(
+  const silent = [...ids]
+    .filter((id) => !idsOf(own).includes(id))
+    .map((id) => silentMember(id, members, answers.waitedMs ?? 0));
+  const nodes = [...answered, ...silent].sort(
     (a, b) => a.id.localeCompare(b.id, "en", { numeric: true }) || Number(isNonMember(a)) - Number(isNonMember(b)),
   );
   const alarms = distinctAlarms(own.flatMap((status) => status.alarms));
@@ -107,8 +98,8 @@ export function judgeCluster(name: string, answers: Answers): ClusterStatus {
   const [lastLeaderChange = null] = changes.sort((a, b) => b.term - a.term || Number(b.final) - Number(a.final));
   const stateOf = (): ClusterState => {
     if (nodes.length === 0) return answers.hasSubscribers ? "noAnswer" : "noCluster";
-    if (newest === null && others.length === 0) return "forming";
-    if (!hasQuorum(nodes, newest, listed)) return "noQuorum";
+    if (newest === null) return "forming";
+    if (!hasQuorum(nodes, newest)) return "noQuorum";
     if (leader === null) return "noLeader";
     return alarms.length === 0 && nodes.every(({ problem }) => problem === null) ? "healthy" : "degraded";
   };
@@ -135,7 +126,7 @@ export const answersIn = ({ nodes }: ClusterStatus): NodeStatus[] => nodes.flatM
 /** Judges one of several clusters as if only its nodes had answered. With null, it takes the nodes of no cluster. */
 export function judgeAlone(status: ClusterStatus, clusterId: string | null): ClusterStatus {
   const statuses = answersIn(status).filter(({ report }) => (report?.clusterId ?? null) === clusterId);
-  const alone = judgeCluster(status.cluster, { statuses, versions: new Map(), members: null, hasSubscribers: true });
+  const alone = judgeCluster(status.cluster, { statuses, members: null, hasSubscribers: true });
   return clusterId === status.clusterId && status.jobs !== undefined ? { ...alone, jobs: status.jobs } : alone;
 }
 
@@ -186,37 +177,19 @@ function answeredNode(detail: NodeStatus, newest: NodeReport | null): MemberStat
   return { id, problem, role, term, appliedIndex, lag: Math.max(0, lag), version, detail };
 }
 
-/**
- * Describes a node that did not answer `status`. It runs if it answered as a service, or if it
- * sent the list of members.
- */
-function listedNode(id: NodeId, version: string | null, members: MembersReport | null, waitedMs: number): MemberStatus {
+/** Describes a member that did not answer `status`. It is down, unless it is the leader that has sent the list. */
+function silentMember(id: NodeId, members: MembersReport | null, waitedMs: number): MemberStatus {
   const member = members?.members.find((each) => each.id === id);
-  const unknown = { id, role: null, term: null, appliedIndex: null, lag: null, version, detail: null };
-  if (version === null && member?.role !== "leader") {
-    const isHeard = member !== undefined && member.behind !== null && member.silentMs < waitedMs;
-    return { ...unknown, problem: "down", ...(isHeard && { isHeardByLeader: true }) };
+  const unknown = { id, role: null, term: null, appliedIndex: null, lag: null, version: null, detail: null };
+  if (members !== null && member?.role === "leader") {
+    const { role, appliedIndex = null, behind: lag, replaying } = member;
+    return { ...unknown, problem: replaying ? "catchingUp" : null, role, term: members.term, appliedIndex, lag };
   }
-  if (members === null) return { ...unknown, problem: "noLeader" };
-  if (member === undefined) return { ...unknown, problem: "notMember" };
-  const { role, appliedIndex = null, behind: lag } = member;
-  return { ...unknown, problem: problemOf(member), role, term: members.term, appliedIndex, lag };
+  const isHeard = member !== undefined && member.behind !== null && member.silentMs < waitedMs;
+  return { ...unknown, problem: "down", ...(isHeard && { isHeardByLeader: true }) };
 }
 
-function problemOf({ role, silentMs, behind, replaying }: MemberReport): NotReadyReason | null {
-  if (behind === null || silentMs > SILENT_MS_MAX) return "noLeader";
-  return role === "learner" || replaying === true ? "catchingUp" : null;
-}
-
-/** Without a report, the leader's list names the voters. If there is no list either, no quorum is to be seen. */
-function hasQuorum(
-  nodes: readonly MemberStatus[],
-  newest: NodeReport | null,
-  listed: readonly MemberReport[],
-): boolean {
+function hasQuorum(nodes: readonly MemberStatus[], newest: NodeReport): boolean {
   const absent: readonly MemberStatus["problem"][] = ["down", "forming", "notMember", "otherCluster"];
-  const present = new Set(idsOf(nodes.filter(({ problem }) => !absent.includes(problem))));
-  if (newest !== null) return isQuorum(newest, present);
-  const voters = listed.filter(({ role }) => role !== "learner");
-  return voters.filter(({ id }) => present.has(id)).length >= majority(voters.length);
+  return isQuorum(newest, new Set(idsOf(nodes.filter(({ problem }) => !absent.includes(problem)))));
 }

@@ -76,7 +76,7 @@ const newestReport = (status: ClusterStatus): NodeReport | undefined => clusters
 
 const works = ({ nodes }: ClusterStatus, voter: Member): boolean => nodes.some((node) => worksAs(node, voter));
 
-/** A node that sends no status, as version 0.1 does, is known only by its id. */
+/** A node that appears only in the leader's list of members is known only by its id. */
 function worksAs(node: MemberStatus, voter: Member): boolean {
   const { id, detail } = node;
   if (id !== voter.id || !(hasLeader(node) || node.isHeardByLeader)) return false;

@@ -38,7 +38,7 @@ const NAME = { namespace: isText, name: isText };
 const SHARD_COUNTS = { shards: isCount, unserved: isCount, failing: isCount };
 
 const isRun = shaped<RunReport>({
-  dueMs: optional(isWallMs),
+  dueMs: isWallMs,
   startedMs: isWallMs,
   endedMs: orNull(isWallMs),
   outcome: oneOf("running", "succeeded", "failed"),
@@ -48,7 +48,7 @@ const isRun = shaped<RunReport>({
 
 const isDetail = shaped<ScheduleDetail>({
   times: (value) => isText(value) || isNumber(value),
-  timeZone: optional(isText),
+  timeZone: isText,
   nextMs: isWallMs,
   runs: listOf(isRun),
   error: orNull(isText),
@@ -68,9 +68,9 @@ const isSchedule = shaped<DetailedSchedule>({
 const isGroup = shaped<GroupReport>({
   ...NAME,
   ...SHARD_COUNTS,
-  replicas: optional(isCount),
-  failuresSeen: optional(isCount),
-  replicasLost: optional(isCount),
+  replicas: isCount,
+  failuresSeen: isCount,
+  replicasLost: isCount,
   shares: listOf(shaped<OwnedShards>({ client: orNull(isText), count: isCount, shards: isText })),
   failures: listOf(shaped<GroupReport["failures"][number]>({ shard: isText, error: isText })),
 });
@@ -93,7 +93,7 @@ function viewFrom(bytes: Uint8Array): JobsView | null {
   return type === "jobs" && isView(view) ? view : null;
 }
 
-/** Asks the node that has applied most. Resolves to null if that fails, as it does with a node before version 0.5. */
+/** Asks the node that has applied most. Resolves to null if that fails. */
 export async function requestJobs(
   channel: OperatorChannel,
   status: ClusterStatus,

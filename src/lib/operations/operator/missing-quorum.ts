@@ -58,7 +58,7 @@ export const cannotStore = ({ alarms }: NodeStatus): boolean =>
 
 const isStalled = ({ type, values }: Alarm): boolean => type === "diskSlow" && Number(values.syncMs) > STALLED_SYNC_MS;
 
-/** A voter that runs and sends no status, as version 0.1 does, counts as working. */
+/** A leader that has sent its list of members, but no status, counts as working. */
 function lackOf(voter: Member, statuses: readonly NodeStatus[]): Lack | null {
   const answers = statuses.filter(({ id }) => id === voter.id);
   const own = answers.find(({ report }) => report !== null && sameMember(report, voter));

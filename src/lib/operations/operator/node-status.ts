@@ -103,8 +103,8 @@ export interface NamespacesStatus {
 
 export interface NodeStatus {
   readonly id: NodeId;
-  /** The incarnation of the node's data folder. Absent before version 0.11. */
-  readonly incarnation?: string;
+  /** The incarnation of the node's data folder. */
+  readonly incarnation: string;
   /** The version of graft-ts. */
   readonly version: string;
   /** Null if the node is ready. */
@@ -115,32 +115,22 @@ export interface NodeStatus {
   readonly waitingFor: FormationWait | null;
   /** The namespace `default`. */
   readonly store: StoreUsage;
-  /** Absent if the node runs version 0.2. */
-  readonly namespaces?: NamespacesStatus;
-  /** Absent until the node belongs to a cluster, and if it runs version 0.2. */
+  readonly namespaces: NamespacesStatus;
+  /** Absent until the node belongs to a cluster. */
   readonly memory?: MemoryUsage;
   readonly alarms: readonly Alarm[];
   /** The latest leader change that the node has seen since its start. */
   readonly lastLeaderChange: Why | null;
 }
 
-/**
- * `graft status` of version 0.2 fails on a cause that it does not know. So these causes travel in `exactCause`, and
- * `cause` holds the one that covers them in that version.
- */
-const LATER_CAUSES: readonly WhyCause[] = ["overloaded", "lowMemory"];
+export const encodeStatus = (status: NodeStatus): Uint8Array =>
+  Buffer.from(JSON.stringify({ type: "status", ...status }));
 
-export function encodeStatus(status: NodeStatus): Uint8Array {
-  const why = status.lastLeaderChange;
-  const isLater = why !== null && LATER_CAUSES.includes(why.cause);
-  const lastLeaderChange = isLater ? { ...why, cause: "eventLoopBlocked", exactCause: why.cause } : why;
-  // Released versions do not know this reason. `statusFrom` restores it from the alarm.
-  const notReady = status.notReady === "diskHung" ? "catchingUp" : status.notReady;
-  return Buffer.from(JSON.stringify({ type: "status", ...status, notReady, lastLeaderChange }));
-}
+/** Nodes of the previous release send these causes in `exactCause`, with `eventLoopBlocked` as the `cause`. */
+const EXACT_CAUSES: readonly WhyCause[] = ["overloaded", "lowMemory"];
 
 function withExactCause({ exactCause, ...why }: Why & { readonly exactCause?: unknown }): Why {
-  return { ...why, cause: LATER_CAUSES.find((cause) => cause === exactCause) ?? why.cause };
+  return { ...why, cause: EXACT_CAUSES.find((cause) => cause === exactCause) ?? why.cause };
 }
 
 const USAGE = {
@@ -154,19 +144,17 @@ const USAGE = {
 
 const isStatus = shaped<NodeStatus>({
   id: isName,
-  incarnation: optional(isText),
+  incarnation: isText,
   version: isText,
   notReady: orNull(isKnownOrLater<NotReadyReason>),
   report: orNull(isReport),
   waitingFor: orNull(isFormationWait),
   store: shaped<StoreUsage>(USAGE),
-  namespaces: optional(
-    shaped<NamespacesStatus>({
-      count: isCount,
-      fullest: listOf(shaped<NamespacesStatus["fullest"][number]>({ ...USAGE, name: isName })),
-      refusedSubject: orNull(isText),
-    }),
-  ),
+  namespaces: shaped<NamespacesStatus>({
+    count: isCount,
+    fullest: listOf(shaped<NamespacesStatus["fullest"][number]>({ ...USAGE, name: isName })),
+    refusedSubject: orNull(isText),
+  }),
   memory: optional(isMemoryUsage),
   alarms: listOf(shaped<Alarm>({ type: isKnownOrLater, node: orNull(isName), message: isText, values: isValues })),
   lastLeaderChange: orNull(isWhy),
@@ -176,6 +164,7 @@ const isStatus = shaped<NodeStatus>({
 export function statusFrom(bytes: Uint8Array): NodeStatus | null {
   const { type, ...status } = objectIn(bytes) ?? {};
   if (type !== "status" || !isStatus(status)) return null;
+  // Nodes of the previous release report a hung disk as `catchingUp`, together with the alarm.
   const isHung = status.notReady === "catchingUp" && status.alarms.some((alarm) => alarm.type === "diskHung");
   return {
     ...status,

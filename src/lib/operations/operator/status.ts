@@ -1,9 +1,8 @@
 /**
  * Asks every node of a cluster for its status. No leader is needed.
  *
- * Nodes of version 0.1 do not answer `status`, and neither do nodes under a server configuration of that version. So if
- * a member stays silent, two older requests follow: the ping of the NATS micro service shows which nodes run, and the
- * leader's list of members shows how far they are.
+ * If a member stays silent, the leader is also asked for its list of members. That list shows whether the member is
+ * down, or only out of this connection's reach.
  */
 
 import type { GraftError } from "../../errors.ts";
@@ -11,11 +10,8 @@ import type { LinkFrame } from "../../nats/link.ts";
 import { members as membersSubject } from "../../nats/subjects.ts";
 import { within } from "../../platform/deadline.ts";
 import { hostNowMs } from "../../platform/timers.ts";
-import type { NodeId } from "../../raft/core/types.ts";
 import type { MembersReport } from "../../raft/ports/members.ts";
-import { objectIn } from "../../wire/json.ts";
 import { answerFrom } from "../../wire/members-messages.ts";
-import { isName } from "../../wire/names.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "./channel.ts";
 import { type Answers, type ClusterStatus, isComplete, judgeCluster } from "./cluster-status.ts";
 import { requestJobs } from "./jobs.ts";
@@ -71,9 +67,9 @@ export async function requestStatus(channel: OperatorChannel, timeoutMs = STATUS
   const round = new StatusRound(channel);
   try {
     await round.wait(() => isComplete(round.statuses) || !round.hasSubscribers, halfMs);
-    if (!isComplete(round.statuses)) {
-      round.askOlderNodes();
-      await round.wait(() => isComplete(round.statuses) || round.isUnheard, halfMs);
+    if (!isComplete(round.statuses) && round.hasSubscribers) {
+      round.requestMembers();
+      await round.wait(() => isComplete(round.statuses), halfMs);
     }
     const wasComplete = isComplete(round.statuses);
     await round.wait(() => false, GRACE_MS);
@@ -88,15 +84,12 @@ export async function requestStatus(channel: OperatorChannel, timeoutMs = STATUS
 /** The requests of one call, and the answers so far. */
 class StatusRound implements Answers {
   readonly statuses: NodeStatus[] = [];
-  readonly versions = new Map<NodeId, string>();
   members: MembersReport | null = null;
   waitedMs = 0;
   hasSubscribers = true;
   readonly #startedMs = hostNowMs();
   readonly #channel: OperatorChannel;
   readonly #ends: (() => void)[] = [];
-  /** The older requests that a node may still answer. */
-  readonly #olderRequests = new Set<string>();
   #error: GraftError | null = null;
   #onChange = (): void => undefined;
 
@@ -115,22 +108,16 @@ class StatusRound implements Answers {
     this.#ends.push(channel.send("status", null, EMPTY, { onReply, onError }));
   }
 
-  /** True if no request has reached anybody. */
-  get isUnheard(): boolean {
-    return !this.hasSubscribers && this.#olderRequests.size === 0;
-  }
-
-  askOlderNodes(): void {
-    const { cluster } = this.#channel;
+  /** The status is judged without the list if this request fails. */
+  requestMembers(): void {
+    const channel = this.#channel;
     this.waitedMs = hostNowMs() - this.#startedMs;
-    this.#askOlder(`$SRV.PING.graft-${cluster}`, (bytes) => {
-      const { id, version } = objectIn(bytes) ?? {};
-      if (isName(id) && typeof version === "string" && this.versions.size < ANSWERS_MAX) this.versions.set(id, version);
-    });
-    this.#askOlder(membersSubject(cluster), (bytes) => {
+    const onReply = ({ bytes }: LinkFrame): void => {
       const answer = answerFrom(bytes);
       if (answer?.type === "members" && answer.term >= (this.members?.term ?? 0)) this.members = answer;
-    });
+    };
+    const handlers = { onReply, onError: () => undefined };
+    this.#ends.push(channel.sendTo(membersSubject(channel.cluster), channel.newInbox(), EMPTY, handlers));
   }
 
   /** Waits until `isDone` returns true or `waitMs` have passed. Throws if the status request has failed. */
@@ -147,17 +134,5 @@ class StatusRound implements Answers {
 
   end(): void {
     for (const end of this.#ends) end();
-  }
-
-  /** These requests are optional, so a refusal only ends the wait for them. */
-  #askOlder(subject: string, onAnswer: (bytes: Uint8Array) => void): void {
-    const giveUp = (): void => {
-      this.#olderRequests.delete(subject);
-      this.#onChange();
-    };
-    const onReply = (frame: LinkFrame): void => (frame.isNoResponders ? giveUp() : onAnswer(frame.bytes));
-    this.#olderRequests.add(subject);
-    const inbox = this.statuses.length > 0 ? this.#channel.newInbox() : this.#channel.link.newInbox();
-    this.#ends.push(this.#channel.sendTo(subject, inbox, EMPTY, { onReply, onError: giveUp }));
   }
 }

@@ -48,7 +48,6 @@ const isNodeView = shaped<NodeView>({
   commit: isCount,
   applied: isCount,
   terms: listOf(isPair),
-  isPartial: optional(oneOf(true)),
 });
 
 const isMessageView = shaped<MessageView>({

@@ -8,7 +8,7 @@ import { configurationIn } from "../../raft/core/state.ts";
 import type { NodeId, Timing } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { objectIn } from "../../wire/json.ts";
-import { isNumber, isText, listOf, oneOf, optional, shaped } from "../../wire/json-checks.ts";
+import { isNumber, isText, listOf, oneOf, shaped } from "../../wire/json-checks.ts";
 import { isName } from "../../wire/names.ts";
 import type { NodeTrace } from "../diagnostics/trace/node-tracer.ts";
 import type { Tracing } from "../diagnostics/trace/tracing.ts";
@@ -23,16 +23,15 @@ export interface TraceQuery {
   /** The node that should add a view of its store, or null. */
   readonly storeOf: NodeId | null;
   readonly prefix: string;
-  /** The namespace of that view. A dashboard of version 0.2 names none. */
-  readonly namespace?: string;
+  /** The namespace of that view. */
+  readonly namespace: string;
 }
 
 /** The times of the records, and `nowMs`, are on the node's own clock. */
 export interface TraceReply extends NodeTrace {
   readonly type: "trace";
   readonly id: NodeId;
-  /** Absent before version 0.11. */
-  readonly incarnation?: string;
+  readonly incarnation: string;
   readonly sentAtMs: number;
   readonly nowMs: number;
   readonly members: readonly NodeId[];
@@ -75,7 +74,7 @@ const isTraceReply = shaped<TraceReply>({
   ...NODE_TRACE,
   type: oneOf("trace"),
   id: isName,
-  incarnation: optional(isText),
+  incarnation: isText,
   sentAtMs: isNumber,
   nowMs: isNumber,
   members: listOf(isName),

@@ -25,14 +25,9 @@ export interface MemberReport {
    * null if the member has not responded to this leader yet.
    */
   readonly behind: number | null;
-  /**
-   * The member's state machine is so far behind that it could not serve clients soon. Absent if the leader runs version
-   * 0.1.
-   */
-  readonly replaying?: boolean;
-  /**
-   * The last entry that the member has applied. Absent if it has not responded to this leader yet, or runs version 0.1.
-   */
+  /** The member's state machine is so far behind that it could not serve clients soon. */
+  readonly replaying: boolean;
+  /** The last entry that the member has applied. Absent if it has not responded to this leader yet. */
   readonly appliedIndex?: number;
   /** The highest feature level that the member agrees to. Absent if it has not responded to this leader yet. */
   readonly featureLevel?: number;
@@ -42,9 +37,9 @@ export interface MemberReport {
 export interface MembersReport {
   readonly cluster: string;
   readonly term: Term;
-  /** The feature level and the lease duration of the cluster. Absent if the leader runs version 0.1. */
-  readonly featureLevel?: number;
-  readonly leaseMs?: number;
+  /** The feature level and the lease duration of the cluster. */
+  readonly featureLevel: number;
+  readonly leaseMs: number;
   /** The members, sorted by id. */
   readonly members: readonly MemberReport[];
   /**
@@ -55,7 +50,7 @@ export interface MembersReport {
 
 export type MembersRequest =
   | { readonly type: "list" }
-  /** `timeoutMs` is how long the sender will wait. Versions before 0.10 neither send nor read it. */
+  /** `timeoutMs` is how long the sender will wait. */
   | { readonly type: "remove"; readonly id: NodeId; readonly timeoutMs?: number }
   /** Transfers leadership to `id`, or to the leader's choice of successor if `id` is null. */
   | { readonly type: "lead"; readonly id: NodeId | null };

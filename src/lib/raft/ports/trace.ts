@@ -27,8 +27,6 @@ export interface NodeView {
   readonly applied: Index;
   /** The latest terms in the log, oldest first, each with the index of its first entry. */
   readonly terms: readonly (readonly [first: Index, term: Term])[];
-  /** The view was made from the leader's list of members, so only its role, term and leader are known. */
-  readonly isPartial?: true;
 }
 
 export type EntryKind =

@@ -34,7 +34,9 @@ async function linkTo(name: string): Promise<NatsLink> {
 const REPORT: MembersReport = {
   cluster: "zy",
   term: 7,
-  members: [{ id: "n1", role: "leader", silentMs: 0, behind: 0 }],
+  featureLevel: 3,
+  leaseMs: 300,
+  members: [{ id: "n1", role: "leader", silentMs: 0, behind: 0, replaying: false }],
 };
 const notLeader = (): Promise<never> => Promise.reject(new GraftError("NOT_LEADER", "n1 does not lead"));
 const never = (): Promise<never> => new Promise(() => undefined);

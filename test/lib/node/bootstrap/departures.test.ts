@@ -101,13 +101,6 @@ test.each([500, 60_000])(
   },
 );
 
-test("the leader tries to remove a follower for 20 s if the request to leave has no timeout, as in earlier releases", () => {
-  const removeMember = vi.fn(() => new Promise(() => undefined));
-  const { nodes } = leave(removeMember);
-  nodes[0].receive({ from: member("n3") }, { isLeaving: true });
-  expect(removeMember).toHaveBeenLastCalledWith(member("n3"), 20_000, expect.any(Function));
-});
-
 test("a follower whose request to leave was refused stays a member, even if it repeats the request before the refusal reaches it", async () => {
   const removeMember = vi.fn().mockImplementationOnce(tooFewVoters).mockResolvedValue(undefined);
   const { clock, cluster, left } = leave(removeMember, { timeoutMs: 20_000 });
@@ -122,7 +115,8 @@ test("a new leader ignores a request to leave that is meant for its predecessor"
   const removeMember = vi.fn(() => new Promise(() => undefined));
   const { cluster, nodes } = leave(removeMember);
   cluster.leader = "n3";
-  nodes[2].receive({ from: member("n2") }, { isLeaving: true, leaveAttempt: "attempt-1", leaveLeader: "n1" });
+  const request = { isLeaving: true, leaveAttempt: "attempt-1", leaveLeader: "n1", leaveTimeoutMs: 1_000 };
+  nodes[2].receive({ from: member("n2") }, request);
   expect(removeMember).toHaveBeenCalledTimes(1);
 });
 

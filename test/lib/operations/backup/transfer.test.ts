@@ -57,7 +57,7 @@ function fixture(bytes = 300_000) {
     new Download({
       channel,
       clusterId: "new",
-      node: { id: "n1", incarnation: "00", marksReplies: true },
+      node: { id: "n1", incarnation: "00" },
       timeoutMs: 10_000,
       ...options,
     });

@@ -13,30 +13,17 @@ import { MemoryNats } from "../../../support/memory-nats.ts";
 import { statusOf } from "./statuses.ts";
 
 const PATIENCE_MS = 60_000;
-const NOT_LEADER = '{"type":"error","code":"NOT_LEADER","message":"","values":{}}';
 const EMPTY = new Uint8Array();
 
-/** Runs this version's listener. `answer` returns the reply to `manage`, or throws. */
-function current(nats, status, answer, link = nats.connect()) {
-  const { incarnation } = status.report;
-  const named = { ...status, incarnation };
+/** Runs the listener of a node n1. `answer` returns the reply to `manage`, or throws. */
+function listen(nats, status, answer, link = nats.connect()) {
   listenToOperator(
-    { link, clusterName: "graft", self: { id: "n1", incarnation }, log: noLog },
+    { link, clusterName: "graft", self: { id: "n1", incarnation: status.incarnation }, log: noLog },
     {
-      status: (_, reply) => reply(encodeStatus(named)),
+      status: (_, reply) => reply(encodeStatus(status)),
       manage: async (_, reply) => reply(Buffer.from(await answer())),
     },
   );
-  return named;
-}
-
-/** Answers as version 0.10 does: to every request for its id that has a reply subject, and without the leading "@". */
-function released(nats, status, answer) {
-  const link = nats.connect();
-  link.subscribe("graft.graft.operator.status", ({ reply }) => link.publish(reply, encodeStatus(status)));
-  link.subscribe("graft.graft.operator.manage.n1", async ({ reply }) => {
-    if (reply !== "") link.publish(reply, Buffer.from(await answer().catch(() => NOT_LEADER)));
-  });
   return status;
 }
 
@@ -44,55 +31,55 @@ const STRANGER = statusOf("n1", { incarnation: "old", role: "follower" });
 /** The member answers last, as a leader does that must first commit the change. */
 const later = (text) => () => new Promise((resolve) => setTimeout(resolve, 20, text));
 
-const MIXES = [
-  ["this release", "this release", current, current],
-  ["this release", "release 0.10", current, released],
-  ["release 0.10", "this release", released, current],
-];
-
-test.each(MIXES)(
-  "an operator's change succeeds at the first attempt on a leader (running %s) whose replaced predecessor (running %s) still answers to the same id",
-  async (_member, _stranger, startMember, startStranger) => {
-    const nats = new MemoryNats(realClock);
-    let changes = 0;
-    startStranger(nats, STRANGER, () => Promise.reject(new GraftError("NOT_LEADER", "")));
-    startMember(nats, statusOf("n1"), () => {
-      changes += 1;
-      return later("{}")();
-    });
-    const operator = new Operator(new OperatorChannel(nats.connect(), "graft"), 3_000);
-    onTestFinished(() => operator.close());
-    await operator.evict({ namespace: "default", leaseId: "lease" });
-    expect(changes).toBe(1);
-  },
-);
-
-test.each(MIXES)(
-  "the operator gets the answer of the current member (on %s), not that of a faster, replaced node with the same id (on %s)",
-  async (_member, _stranger, startMember, startStranger) => {
-    const nats = new MemoryNats(realClock);
-    startStranger(nats, STRANGER, async () => "stranger");
-    const member = startMember(nats, statusOf("n1"), later("member"));
-    const channel = new OperatorChannel(nats.connect(), "graft");
-    const answer = await channel.request("manage", addresseeOf(member), EMPTY, PATIENCE_MS);
-    expect(Buffer.from(answer).toString()).toBe("member");
-  },
-);
-
-test("a node answers a request from an earlier release's operator tool in the format that this tool expects", async () => {
+test("an operator's change succeeds at the first attempt on a leader whose replaced predecessor still answers to the same id", async () => {
   const nats = new MemoryNats(realClock);
-  current(nats, statusOf("n1"), async () => "{}");
+  let changes = 0;
+  listen(nats, STRANGER, () => Promise.reject(new GraftError("NOT_LEADER", "")));
+  listen(nats, statusOf("n1"), () => {
+    changes += 1;
+    return later("{}")();
+  });
+  const operator = new Operator(new OperatorChannel(nats.connect(), "graft"), 3_000);
+  onTestFinished(() => operator.close());
+  await operator.evict({ namespace: "default", leaseId: "lease" });
+  expect(changes).toBe(1);
+});
+
+test("the operator gets the answer of the current member, not that of a faster, replaced node with the same id", async () => {
+  const nats = new MemoryNats(realClock);
+  listen(nats, STRANGER, async () => "stranger");
+  const member = listen(nats, statusOf("n1"), later("member"));
+  const channel = new OperatorChannel(nats.connect(), "graft");
+  const answer = await channel.request("manage", addresseeOf(member), EMPTY, PATIENCE_MS);
+  expect(Buffer.from(answer).toString()).toBe("member");
+});
+
+test.each([
+  ["names no incarnation with a plain reply", "{}", "{}"],
+  ["names its incarnation with the mark that the previous release requires", '{"incarnation":"00"}', "@{}"],
+])("a node answers a request that %s", async (_, request, expected) => {
+  const nats = new MemoryNats(realClock);
+  listen(nats, statusOf("n1"), async () => "{}");
   const link = nats.connect();
   const answer = new Promise((resolve) => link.subscribe("graft-operator.graft.a", resolve, expect.fail));
-  link.publish("graft.graft.operator.manage.n1", Buffer.from('{"type":"namespaces"}'), "graft-operator.graft.a");
-  expect(Buffer.from((await answer).bytes).toString()).toBe("{}");
+  link.publish("graft.graft.operator.manage.n1", Buffer.from(request), "graft-operator.graft.a");
+  expect(Buffer.from((await answer).bytes).toString()).toBe(expected);
+});
+
+test("the operator accepts a reply without the mark", async () => {
+  const nats = new MemoryNats(realClock);
+  const link = nats.connect();
+  link.subscribe("graft.graft.operator.manage.n1", ({ reply }) => link.publish(reply, Buffer.from("plain")));
+  const channel = new OperatorChannel(nats.connect(), "graft");
+  const answer = await channel.request("manage", addresseeOf(statusOf("n1")), EMPTY, PATIENCE_MS);
+  expect(Buffer.from(answer).toString()).toBe("plain");
 });
 
 test("after the leader is replaced by a new node with the same id, an operator's next change succeeds without a retry", async () => {
   useFakeHostTime({ toFake: ["setTimeout", "clearTimeout", "performance"] });
   const nats = new MemoryNats(realClock);
   const link = nats.connect();
-  current(nats, statusOf("n1"), async () => "{}", link);
+  listen(nats, statusOf("n1"), async () => "{}", link);
   // Time stands still during the calls, so an attempt that gets no answer would never end.
   const operator = new Operator(new OperatorChannel(nats.connect(), "graft"), PATIENCE_MS);
   onTestFinished(() => operator.close());
@@ -101,7 +88,7 @@ test("after the leader is replaced by a new node with the same id, an operator's
   // A replacement takes at least a second, because the leader first waits for the silent member.
   await vi.advanceTimersByTimeAsync(1_000);
   const replacement = vi.fn(async () => "{}");
-  current(nats, statusOf("n1", { incarnation: "new" }), replacement);
+  listen(nats, statusOf("n1", { incarnation: "new" }), replacement);
   await operator.evict({ namespace: "default", leaseId: "second" });
   expect(replacement).toHaveBeenCalledOnce();
 });

@@ -30,12 +30,15 @@ test("an operator's request reaches the node that it names, and each kind of fai
     fail: () => Promise.reject(new GraftError("OVERLOADED", "busy")),
     wait: () => undefined,
   });
-  const ask = (verb: string, id = "n2", bytes = EMPTY, ms = PATIENCE_MS) => channel.request(verb, { id }, bytes, ms);
+  const ask = (verb: string, id = "n2", bytes = EMPTY, ms = PATIENCE_MS) =>
+    channel.request(verb, { id, incarnation: "00" }, bytes, ms);
   expect(JSON.parse(Buffer.from(await ask("status")).toString())).toMatchObject({ id: "n2" });
-  expect(await ask("echo", "n1", Uint8Array.of(7))).toEqual(Uint8Array.of(7));
+  const echo = await ask("echo", "n1", Buffer.from('{"number":7}'));
+  expect(JSON.parse(Buffer.from(echo).toString())).toEqual({ number: 7, incarnation: "00" });
+  const tooLarge = Buffer.from(JSON.stringify({ text: "x".repeat(16 * 1024) }));
   await expect(ask("fail")).rejects.toMatchObject({ code: "OVERLOADED" });
   await expect(ask("constructor")).rejects.toMatchObject({ code: "INVALID_REQUEST" });
-  await expect(ask("echo", "n1", new Uint8Array(16 * 1024 + 1))).rejects.toMatchObject({ code: "INVALID_REQUEST" });
+  await expect(ask("echo", "n1", tooLarge)).rejects.toMatchObject({ code: "INVALID_REQUEST" });
   await expect(ask("status", "n9")).rejects.toMatchObject({ code: "NODE_STOPPED" });
   await expect(ask("wait", "n1", EMPTY, 1)).rejects.toMatchObject({ code: "TIMED_OUT" });
   const open = expect(ask("wait")).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
@@ -50,7 +53,7 @@ test("a node ignores an operator's request whose reply subject is outside the op
     link.subscribe(inbox, ({ subject }) => replies.push(subject), noLog as never);
     link.publish("graft.graft.operator.status", EMPTY, inbox);
   }
-  await channel.request("status", { id: "n1" }, EMPTY, PATIENCE_MS);
+  await channel.request("status", { id: "n1", incarnation: "00" }, EMPTY, PATIENCE_MS);
   expect(replies).toEqual([]);
 });
 

@@ -3,7 +3,6 @@ import { describe, expect, test } from "vitest";
 import { statusLines } from "../../../../src/cli/terminal/status-lines.ts";
 import type { ClusterStatus } from "../../../../src/lib/operations/operator/cluster-status.ts";
 import { type Alarm, encodeStatus, statusFrom } from "../../../../src/lib/operations/operator/node-status.ts";
-import type { MemberReport } from "../../../../src/lib/raft/ports/members.ts";
 import { judged, membersOf, statusOf } from "./statuses.ts";
 
 const n1 = statusOf("n1");
@@ -55,50 +54,34 @@ test("an alarm that several nodes report makes the cluster degraded, and is list
   expect(status).toMatchObject({ state: "degraded", alarms: [alarm(5)] });
 });
 
-describe("nodes of release 0.1, which do not support status requests", () => {
-  const versions = (...ids: string[]) => new Map(ids.map((id) => [id, "0.1.0"]));
-  const list = (third: Partial<MemberReport> = {}) => ({
+describe("a leader that sends its list of members, but no status,", () => {
+  const members = {
     cluster: "graft",
     term: 2,
+    featureLevel: 3,
+    leaseMs: 300,
     members: [
-      { id: "n1", role: "leader", silentMs: 0, behind: 0 },
-      { id: "n2", role: "follower", silentMs: 20, behind: 0 },
-      { id: "n3", role: "follower", silentMs: 20, behind: 0, ...third },
+      { id: "n1", role: "leader", silentMs: 0, behind: 0, replaying: false },
+      { id: "n2", role: "follower", silentMs: 20, behind: 0, replaying: false },
+      { id: "n3", role: "follower", silentMs: 9000, behind: 0, replaying: false },
     ] as const,
+  };
+
+  test("counts towards the quorum, and the text names its NATS permissions", () => {
+    const status = judged([n2], { members, waitedMs: 1000 });
+    expect(summary(status)).toEqual(["degraded", null, null, "down"]);
+    expect(statusLines(status, "en").join("\n")).toMatch(/No details or alarms from n1: .*NATS permissions/);
   });
 
-  test("get their status from the leader's list of members", () => {
-    const all = { hasSubscribers: false, versions: versions("n1", "n2", "n3") };
-    expect(judged([], { ...all, members: list() })).toMatchObject({ state: "healthy", leader: "n1", term: 2 });
-    expect(summary(judged([], { ...all, members: list({ silentMs: 9000 }) }))).toEqual([
-      "degraded",
-      null,
-      null,
-      "noLeader",
-    ]);
+  test("is not said to lack a quorum if no member sends a status", () => {
+    expect(judged([], { members, waitedMs: 1000 }).state).toBe("noAnswer");
   });
+});
 
-  test("count as down if they do not answer service discovery, even if the leader has just heard from them", () => {
-    expect(summary(judged([n2], { versions: versions("n1", "n2"), members: list() }))).toEqual([
-      "degraded",
-      null,
-      null,
-      "down",
-    ]);
-  });
-
-  test("are reported as a cluster without a quorum if no leader answers", () => {
-    expect(judged([], { hasSubscribers: false, versions: versions("n1") }).state).toBe("noQuorum");
-  });
-
-  test("are described as running in an unknown state if no leader answers, because the requests may not reach them", () => {
-    const status = judged([], { hasSubscribers: false, versions: versions("n1", "n2", "n3") });
-    const text = statusLines(status, "en").join("\n");
-    expect(text).toMatch(/^The state of the cluster graft is unknown.*\n.*leaf node/);
-    expect(text.match(/running, state unknown/g)).toHaveLength(3);
-    expect(text).not.toMatch(/no quorum|cannot accept writes|not in touch/);
-    expect(statusLines(status, "zh")[0]).toContain("状态未知");
-  });
+test("if nobody subscribes to the operator's requests, the text also names the permissions of NATS and of a leaf node", () => {
+  const status = judged([], { hasSubscribers: false });
+  expect(statusLines(status, "en")[0]).toMatch(/NATS permissions.*leaf node/);
+  expect(statusLines(status, "zh")[0]).toContain("叶节点的权限");
 });
 
 test("statusFrom returns null for a reply that is not a valid node status", () => {

@@ -1,14 +1,17 @@
 /** Starts three nodes on a real NATS server with the permissions of a configuration file. */
+import { readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import { startNatsServer } from "../../../../src/lab/broker/nats-server.ts";
 import { ownCluster } from "../../../e2e/own-cluster.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
-import { withNewKeys } from "../../../support/nats-keys.ts";
+import { EXAMPLE, withNewKeys } from "../../../support/nats-keys.ts";
 
-export { EXAMPLE } from "../../../support/nats-keys.ts";
-export const RELEASED = new URL("../../../released/fixtures/nats-server-2ca22b8.conf", import.meta.url);
+export { EXAMPLE };
+
+/** Returns the example configuration, in which no permission allows the subjects that contain `part`. */
+export const exampleWithout = (part: string): string => readFileSync(EXAMPLE, "utf8").replaceAll(part, ".other");
 
 export async function clusterUnder(source: string | URL, executable: string | null) {
   const folder = await testFolder();

@@ -1,7 +1,4 @@
-/**
- * Tests the operator's channel on real NATS servers, with the permissions of the current example configuration and with
- * those that release 0.1 shipped.
- */
+/** Tests the operator's channel on real NATS servers, with the permissions of the example configuration. */
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { connectKv } from "../../../../src/lib/client/session/connect.ts";
@@ -11,7 +8,7 @@ import { clusterStatus } from "../../../../src/lib/operations/operator/status.ts
 import { REAL_SERVERS } from "../../../conformance/servers.ts";
 import { eventually } from "../../../support/eventually.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
-import { clusterUnder, EXAMPLE, RELEASED } from "./cluster-under.ts";
+import { clusterUnder, EXAMPLE, exampleWithout } from "./cluster-under.ts";
 
 const NO_BACKUP = { code: "BACKUP_FAILED", values: { reason: "notPermitted" } };
 
@@ -39,21 +36,19 @@ describe.each(REAL_SERVERS)("$name", ({ executable }) => {
   );
 
   test.skipIf(executable === null)(
-    "nodes work with the NATS permissions of release 0.1, and log once for each feature that those permissions block",
+    "nodes that may not receive the operator's requests still serve clients, and each logs the refusal once",
     async () => {
-      const { log, as } = await clusterUnder(RELEASED, executable);
+      const { log, as } = await clusterUnder(exampleWithout(".operator.*"), executable);
       const { client, close } = await connectKv(as("client"));
       onTestFinished(close);
       await client.put("k", Buffer.from("v"));
       expect(await client.get("k")).toMatchObject({ key: "k" });
-      await expect(clusterStatus(as("admin"))).rejects.toMatchObject({ code: "NATS_REFUSED" });
-      await expect(backup(join(await testFolder(), "backup"), as("admin"))).rejects.toMatchObject(NO_BACKUP);
+      expect((await clusterStatus(as("admin"))).state).toBe("noCluster");
+      const noAnswer = { code: "BACKUP_FAILED", values: { reason: "noAnswer" } };
+      await expect(backup(join(await testFolder(), "backup"), as("admin"))).rejects.toMatchObject(noAnswer);
       const nodesThatLogged = (text: string) => log.filter(({ msg }) => msg.includes(text)).map(({ node }) => node);
       expect(nodesThatLogged("does not let this node receive operator requests").sort()).toEqual(["n1", "n2", "n3"]);
-      // A node subscribes to the subjects of namespaces only when it campaigns or leads, so not all log this refusal.
-      const listeners = nodesThatLogged("subscribe to the subjects of namespaces");
-      expect(listeners).not.toEqual([]);
-      expect(log).toHaveLength(3 + new Set(listeners).size);
+      expect(log).toHaveLength(3);
     },
   );
 });

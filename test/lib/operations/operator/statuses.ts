@@ -13,6 +13,7 @@ export const membersOf = (...ids: string[]) => ids.map((id) => ({ id, incarnatio
 
 export const statusOf = (id: string, report: Partial<NodeReport> = {}, more: Partial<NodeStatus> = {}): NodeStatus => ({
   id,
+  incarnation: report.incarnation ?? "00",
   version: "0.2.0",
   notReady: null,
   report: reportOf(id, {
@@ -27,10 +28,11 @@ export const statusOf = (id: string, report: Partial<NodeReport> = {}, more: Par
   }),
   waitingFor: null,
   store: { keys: 3, bytes: 900, quotaBytes: 2 ** 30, leases: 1, holders: 2, waiters: 0 },
+  namespaces: { count: 1, fullest: [], refusedSubject: null },
   alarms: [],
   lastLeaderChange: null,
   ...more,
 });
 
 export const judged = (statuses: readonly NodeStatus[], more: Partial<Answers> = {}): ClusterStatus =>
-  judgeCluster("graft", { statuses, versions: new Map(), members: null, hasSubscribers: true, ...more });
+  judgeCluster("graft", { statuses, members: null, hasSubscribers: true, ...more });

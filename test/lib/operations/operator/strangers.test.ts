@@ -25,7 +25,7 @@ const textOf = (status, language = "en") => statusLines(status, language).join("
 
 describe("in the cluster status, a replaced node that is still running", () => {
   test("is listed as a non-member, and the dead member with the same id is listed as down", () => {
-    const status = judged([n1, n2, replaced("n3")], { versions: new Map([["n3", "0.2.0"]]) });
+    const status = judged([n1, n2, replaced("n3")]);
     expect(rows(status)).toEqual(["n1 ready", "n2 ready", "n3 down", "n3 notMember"]);
     expect(textOf(status)).toMatch(/removed or replaced member: n3\. Stop each/);
     expect(textOf(status, "zh")).toMatch(/n3。请停止/);
@@ -55,7 +55,7 @@ describe("in the cluster status, a replaced node that is still running", () => {
     ]);
     expect(status.alarms).toEqual([]);
     expect(latestAnswer(status).report.incarnation).toBe("00");
-    expect(sourcesIn(status).map(({ detail }) => detail.report.incarnation)).toEqual(["00", "00"]);
+    expect(sourcesIn(status).map(({ report }) => report.incarnation)).toEqual(["00", "00"]);
   });
 });
 
@@ -96,7 +96,7 @@ test("when a restored cluster without a quorum runs beside the original cluster,
   const status = judged([n1, n2, n3, ofEarlierCluster("n1", { clusterId, term })]);
   expect(status).toMatchObject({ clusterId, state: "noQuorum", otherClusters: [{ clusterId: "11", hasQuorum: true }] });
   expect(textOf(status)).not.toContain("Stop each");
-  expect(sourcesIn(status).map(({ detail }) => detail.report.clusterId)).toEqual([clusterId]);
+  expect(sourcesIn(status).map(({ report }) => report.clusterId)).toEqual([clusterId]);
 });
 
 describe("when a stray node leads a cluster of its own beside a healthy cluster, the cluster status", () => {
