@@ -9,10 +9,10 @@ import { ROOT, readJson } from "./project.mjs";
 export const PACKAGE_ENTRIES = { index: "src/index.ts", client: "src/client.ts", lab: "src/lab/index.ts" };
 
 /**
- * The packages of which dist/ holds a copy, because this file alters them or builds them for browsers. A user cannot
- * update a copy, so package.json pins each of them, and SECURITY.md names them.
+ * The packages of which dist/ holds a copy, because this file alters them, converts them for require() or builds them
+ * for browsers. A user cannot update a copy, so package.json pins each of them, and SECURITY.md names them.
  */
-export const BUNDLED_PACKAGES = ["nats", "comlink", "immer", "string-width", "uplot"];
+export const BUNDLED_PACKAGES = ["nats", "comlink", "immer", "string-width", "@exodus/bytes", "uplot"];
 
 /** For the licence notices: how this file changes what the code of a package does. */
 export const ALTERATIONS = {

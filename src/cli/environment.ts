@@ -49,8 +49,6 @@ export interface WallClockSource {
 export interface CommandEnvironment {
   /** The arguments without the program name. */
   readonly args: readonly string[];
-  /** The index of the first argument of the process whose bytes were not UTF-8, or -1. */
-  readonly garbledArgument?: number;
   readonly env: EnvVars;
   readonly stdout: OutputStream;
   readonly stderr: OutputStream;

@@ -121,23 +121,20 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
   test.for([
     ["lock gbk -- echo", 5],
     ["kv put gbk", 4],
-  ] as const)(
-    "`graft %s` refuses an argument that is not valid UTF-8, but accepts a correctly encoded U+FFFD",
-    async ([args, position]) => {
-      expect(await bash(String.raw`$graft ${args} $'\xd6\xd0'`).ended).toMatchObject({
-        code: 2,
-        stdout: "",
-        stderr: expect.stringContaining(`argument ${position} is not UTF-8`),
-      });
-      expect((await bash(String.raw`$graft ${args} $'\xef\xbf\xbd'`).ended).code).toBe(0);
-    },
-  );
+  ] as const)("`graft %s` refuses an argument that is not valid UTF-8", async ([args, position]) => {
+    expect(await bash(String.raw`$graft ${args} $'\xd6\xd0'`).ended).toMatchObject({
+      code: 2,
+      stdout: "",
+      stderr: expect.stringContaining(`argument ${position} holds U+FFFD`),
+    });
+  });
 
-  test("graft lock warns of an environment variable that is not valid UTF-8, but not of a correctly encoded U+FFFD", async () => {
-    const script = String.raw`OLD=$'\xd6\xd0' NEW=$'\xef\xbf\xbd' $graft lock variable -- true`;
+  test("graft lock warns of an environment variable that is not valid UTF-8", async () => {
+    const script = String.raw`OLD=$'\xd6\xd0' NEW=中 $graft lock variable -- true`;
     expect(await bash(script).ended).toMatchObject({
       code: 0,
-      stderr: "graft lock: the variable OLD is not UTF-8, so the program gets U+FFFD in place of its invalid bytes.\n",
+      stderr:
+        "graft lock: the variable OLD reaches the program with U+FFFD, which Node.js puts in place of bytes that are not UTF-8.\n",
     });
   });
 });

@@ -138,6 +138,7 @@ const PACKAGES: Record<string, string[]> = {
   "pino-std-serializers": lib("node/json-log.ts"),
   uplot: ["src/lab/dashboard/page/"],
   "string-width": ["src/i18n/"],
+  "@exodus/bytes": lib("platform/text-file.ts"),
 };
 
 function packageProblem(from: string, specifier: string): string | null {
@@ -145,7 +146,7 @@ function packageProblem(from: string, specifier: string): string | null {
     return within(from, ...lib("raft/core/", "raft/ports/")) ? "no platform here" : null;
   if (specifier.startsWith("nats/") && from !== "src/lib/nats/adapter.ts")
     return "only the adapter knows the internals";
-  const [name = ""] = specifier.split("/");
+  const name = specifier.split("/", specifier.startsWith("@") ? 2 : 1).join("/");
   return within(from, ...(PACKAGES[name] ?? [])) ? null : `${name} belongs elsewhere`;
 }
 

@@ -120,14 +120,15 @@ async function respond<Settings, Environment extends CommandEnvironment>(
   }
 }
 
-/** A command must not run with a key, a name or a path other than the one that was typed. */
-function refuseGarbled<Settings>(
-  invocation: Invocation<Settings>,
-  { garbledArgument = -1 }: CommandEnvironment,
-): Invocation<Settings> {
-  if (invocation.type !== "run" || garbledArgument < 0) return invocation;
+/**
+ * A command must not run with a key, a name or a path other than the one that was typed. Node replaces bytes that are
+ * not UTF-8 with U+FFFD, so a name in GBK or Latin-1 would become another name.
+ */
+function refuseGarbled<Settings>(invocation: Invocation<Settings>, { args }: CommandEnvironment): Invocation<Settings> {
+  const position = args.findIndex((argument) => argument.includes("\uFFFD")) + 1;
+  if (invocation.type !== "run" || position === 0) return invocation;
   const { language, json } = invocation;
-  return { type: "misused", language, json, problem: { type: "notUtf8", position: garbledArgument + 1 } };
+  return { type: "misused", language, json, problem: { type: "notUtf8", position } };
 }
 
 /** Reports the error that ended the command, and returns the exit code for it. */

@@ -7,7 +7,6 @@
 
 import { Socket } from "node:net";
 import type { CancellableTimers } from "../../lab/dashboard/cancellable-timers.ts";
-import { firstGarbledArgument } from "../inherited/encoding.ts";
 import { detectNohup } from "../inherited/nohup.ts";
 import { isFile } from "../inherited/redirection.ts";
 import { FileOutput } from "../terminal/file-output.ts";
@@ -94,7 +93,6 @@ const timers: CancellableTimers = {
 
 export const thisProcess = {
   args: process.argv.slice(2),
-  garbledArgument: firstGarbledArgument(process.argv.slice(2)),
   env: process.env,
   stdout,
   stderr: process.stderr,

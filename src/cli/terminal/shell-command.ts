@@ -1,4 +1,7 @@
-/** Formats a command for the user to paste into a shell, and reads such a command back. */
+/**
+ * Formats a command for the user to paste into a shell, and reads such a command back. `shell-quote` and `shlex` do not
+ * serve: they print control characters as they are, and read `$HOME/keys` or `~/keys` as another path than a shell does.
+ */
 import { printable } from "../../i18n/text-width.ts";
 
 /** The shell reads each word back as it is, and the text holds no control character. */

@@ -14,7 +14,7 @@ export const EN = {
   "usage.unknownOption": "there is no option {option}.",
   "usage.unknownOptionSuggest": "there is no option {option}; did you mean {suggestion}?",
   "usage.notUtf8":
-    "argument {position} is not UTF-8, and Node.js cannot read other encodings. Convert it, for example with iconv.",
+    "argument {position} holds U+FFFD, which Node.js puts in place of bytes that are not UTF-8. Convert it, for example with iconv.",
   "usage.unexpectedArgument": 'unexpected argument "{value}": every setting is an option, such as --size 3.',
   "usage.missingValue": "{option} needs a value: {allowed}.",
   "usage.unexpectedValue": '{option} takes no value, but was given "{value}".',
@@ -381,6 +381,7 @@ export const EN = {
   "error.UNKNOWN_NODE": "there is no node {node} in this cluster.",
   "error.NOT_A_VOTER": "{node} is a learner, which cannot lead: it votes once it has caught up. Nothing was changed.",
   "error.MACHINE_UNUSABLE": "the state machine {file} cannot be used: {reason}.",
+  "file.garbled": "line {line} is not text in UTF-8, or in UTF-16 with a byte order mark; save the file as UTF-8",
   "error.machineAddedLater":
     "{folder} was written without a state machine, and one cannot be added later; nothing was changed. If the other nodes run the state machine, start this node with --join on an empty folder. Otherwise start a new cluster with another --name on empty folders, or leave out --state-machine.",
   "error.MACHINE_REJECTED": "the state machine rejected {handler} ({reason}); nothing was changed.",

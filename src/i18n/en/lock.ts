@@ -33,7 +33,8 @@ export const LOCK_EN = {
 
   sharedWithLimit: "--shared cannot be combined with --limit or GRAFT_LIMIT.",
   needsProcessGroups: "this command needs process groups, which Windows does not have; use WSL.",
-  garbledVariable: "the variable {variable} is not UTF-8, so the program gets U+FFFD in place of its invalid bytes.",
+  garbledVariable:
+    "the variable {variable} reaches the program with U+FFFD, which Node.js puts in place of bytes that are not UTF-8.",
   waiting: "waiting for {name}; graft locks --namespace {namespace} shows who holds it.",
   busy: "the lock {name} was not granted in time; the program was not run.",
   notStarted: "the program {program} cannot be started ({reason}).",

@@ -12,7 +12,8 @@ import { WHY_ZH } from "./why.ts";
 export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "usage.unknownOption": "没有 {option} 这个选项。",
   "usage.unknownOptionSuggest": "没有 {option} 这个选项，是不是想写 {suggestion}？",
-  "usage.notUtf8": "第 {position} 个参数不是 UTF-8 编码，而 Node.js 无法读取其他编码。请先转换，例如使用 iconv。",
+  "usage.notUtf8":
+    "第 {position} 个参数含有 U+FFFD，Node.js 会用它替换不是 UTF-8 的字节。请先转换编码，例如使用 iconv。",
   "usage.unexpectedArgument": "多余的参数“{value}”：所有设置都要写成选项，例如 --size 3。",
   "usage.missingValue": "{option} 后面缺少取值，应为{allowed}。",
   "usage.unexpectedValue": "{option} 不带取值，却写了“{value}”。",
@@ -358,6 +359,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.UNKNOWN_NODE": "集群中没有节点 {node}。",
   "error.NOT_A_VOTER": "{node} 是学习者，追上日志、有了投票权之后才能担任领导者；未作任何改动。",
   "error.MACHINE_UNUSABLE": "状态机 {file} 无法使用：{reason}。",
+  "file.garbled": "第 {line} 行既不是 UTF-8 文本，也不是带 BOM 的 UTF-16 文本，请把文件另存为 UTF-8",
   "error.machineAddedLater":
     "{folder} 是在没有状态机的情况下写入的，而状态机不能事后添加；未作任何改动。如果其他节点运行着该状态机，请用空目录加上 --join 启动本节点。否则请换一个 --name，在空目录上启动新集群，或者去掉 --state-machine。",
   "error.MACHINE_REJECTED": "状态机拒绝了 {handler}（{reason}）；未作任何改动。",

@@ -32,7 +32,7 @@ export const LOCK_ZH = {
 
   sharedWithLimit: "--shared 不能与 --limit 或 GRAFT_LIMIT 同时使用。",
   needsProcessGroups: "此命令需要进程组，而 Windows 没有进程组；请使用 WSL。",
-  garbledVariable: "环境变量 {variable} 不是 UTF-8 编码，程序收到的值中，无效字节会被替换为 U+FFFD。",
+  garbledVariable: "程序收到的环境变量 {variable} 含有 U+FFFD，Node.js 会用它替换不是 UTF-8 的字节。",
   waiting: "正在等待 {name}；可用 graft locks --namespace {namespace} 查看持有者。",
   busy: "未能及时获得锁 {name}；程序没有运行。",
   notStarted: "无法启动程序 {program}（{reason}）。",

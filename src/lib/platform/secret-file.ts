@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { invalidOption } from "../errors.ts";
-import { readTextFile } from "./text-file.ts";
+import { readKeyFile } from "./text-file.ts";
 
 const HIDDEN = "(hidden)";
 
@@ -16,11 +16,11 @@ const HIDDEN = "(hidden)";
 const CONTENT = /[\r\n]|-----|[A-Za-z\d]{32}|^(?=.*[A-Z])(?=.*\d)[\w+/\\=-]{40,}$/;
 
 /**
- * Works like `readTextFile`.
+ * Works like `readKeyFile`.
  * @throws GraftError INVALID_OPTION
  */
 export function readSecretFile(option: string, file: string): string {
-  if (!CONTENT.test(missingPartOf(file))) return readTextFile(option, file);
+  if (!CONTENT.test(missingPartOf(file))) return readKeyFile(option, file);
   const reason = "there is no such file, and the value looks like a secret";
   throw invalidOption(option, HIDDEN, "the path of an existing file, not its content", { file: HIDDEN, reason });
 }

@@ -1,32 +1,51 @@
 /**
  * Reads the text files that people give to the program: credentials, keys, certificates, scenarios and result files.
  *
- * A file gives the same text whichever editor saved it. Reading is synchronous, because a node reads its credentials
- * each time it reconnects, and must not wait for libuv's thread pool, which the application may keep busy.
+ * A file is in UTF-8, unless its byte order mark says UTF-16. Reading is synchronous, because a node reads its
+ * credentials each time it reconnects, and must not wait for libuv's thread pool, which the application may keep busy.
  */
 import { closeSync, openSync, readSync } from "node:fs";
+import { TextDecoder } from "node:util";
+import { getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
 import { codeOf, type GraftError, invalidOption, isGraftError, reasonOf } from "../errors.ts";
 
 const MIB = 1024 * 1024;
 const CHUNK_BYTES = 64 * 1024;
+const ENCODINGS = "UTF-8, or in UTF-16 with a byte order mark";
 
 /** The default size limit, 16 MiB. */
 export const TEXT_FILE_BYTES_MAX = 16 * MIB;
 /** The size limit for the results of benchmarks and simulations, which grow with the number of trials: 256 MiB. */
 export const RESULT_FILE_BYTES_MAX = 256 * MIB;
 
+/** `start` must hold the first two bytes of the text. */
+export const decoderFor = (start: Uint8Array, options?: { readonly fatal: boolean }): TextDecoder =>
+  new TextDecoder(getBOMEncoding(start) ?? "utf-8", options);
+
 /**
- * Returns the text of a file in UTF-8 or UTF-16 (either byte order), without byte order marks and with
- * every line ending as "\n". Bytes that are not valid in the encoding become U+FFFD, so a comment in a
- * legacy encoding does no harm.
+ * Returns the text of a file, with every line ending as "\n".
  *
  * @param option The name of the option that gave the file, for the error.
- * @throws GraftError INVALID_OPTION if the file cannot be read, is larger than `bytesMax`, or is in UTF-32. The error
- * names the file and never repeats its content.
+ * @throws GraftError INVALID_OPTION if the file cannot be read, is larger than `bytesMax`, or is in another encoding.
+ * The error names the file and never repeats its content.
  * @example
- * const lines = readTextFile("clusterKeyFile", "/etc/graft/keys").split("\n");
+ * const lines = readTextFile("--scenario", "failover.scenario").split("\n");
  */
-export function readTextFile(option: string, file: string, bytesMax = TEXT_FILE_BYTES_MAX): string {
+export const readTextFile = (option: string, file: string, bytesMax = TEXT_FILE_BYTES_MAX): string =>
+  readWithout(/[\0\uFFFD]/, option, file, bytesMax);
+
+/**
+ * Works like `readTextFile`, but lets invalid bytes pass as U+FFFD. Keys and certificates are in ASCII and are checked
+ * by their readers, so a comment beside them does no harm in a legacy encoding.
+ */
+export const readKeyFile = (option: string, file: string): string =>
+  readWithout(/\0/, option, file, TEXT_FILE_BYTES_MAX);
+
+/**
+ * @param garbled Matches what a wrong encoding leaves in the text. Invalid bytes become U+FFFD. UTF-32, and UTF-16
+ * without a mark, may be valid bytes, but leave U+0000.
+ */
+function readWithout(garbled: RegExp, option: string, file: string, bytesMax: number): string {
   const refusal = (detail: string, allowed: string, reason: string): GraftError => {
     const value = detail === "" ? file : `${file} (${detail})`;
     return invalidOption(option, value, allowed, { value, file, reason });
@@ -39,9 +58,13 @@ export function readTextFile(option: string, file: string, bytesMax = TEXT_FILE_
   }
   const limit = `${bytesMax / MIB} MiB`;
   if (bytes === null) throw refusal("too large", `a file of at most ${limit}`, `it is larger than ${limit}`);
-  if (isUtf32(bytes)) throw refusal("UTF-32", "text in UTF-8 or UTF-16", "it is in UTF-32; save it as UTF-8");
-  // Files that were concatenated have a byte order mark in the middle too.
-  return withUnixLineEnds(decode(bytes)).replace(/(?<=^|\n)\uFEFF+/g, "");
+  const text = withUnixLineEnds(decoderFor(bytes).decode(bytes));
+  const at = text.search(garbled);
+  if (at < 0) return text;
+  const line = text.slice(0, at).split("\n").length;
+  const reason = `line ${line} is not text in ${ENCODINGS}; save the file as UTF-8`;
+  const value = `${file} (line ${line} is garbled)`;
+  throw invalidOption(option, value, `text in ${ENCODINGS}`, { value, file, reason, garbledLine: line });
 }
 
 export const withUnixLineEnds = (text: string): string => text.replace(/\r{1,2}\n|\r/g, "\n");
@@ -70,34 +93,3 @@ function readAtMost(file: string, bytesMax: number): Buffer | null {
     closeSync(descriptor);
   }
 }
-
-export const isUtf32 = (bytes: Buffer): boolean => ["fffe0000", "0000feff"].includes(bytes.toString("hex", 0, 4));
-
-function decode(bytes: Buffer): string {
-  const order = utf16ByteOrder(bytes);
-  if (order === null) return bytes.toString("utf8");
-  const units = bytes.subarray(0, bytes.length - (bytes.length % 2));
-  return (order === "big" ? units.swap16() : units).toString("utf16le");
-}
-
-/**
- * Returns null if the bytes are not UTF-16. Without a byte order mark, the ASCII characters decide: in UTF-16 each
- * has one zero byte, and UTF-8 text has none. At least a tenth of the characters must be ASCII, so that a stray
- * zero byte decides nothing.
- */
-export function utf16ByteOrder(bytes: Buffer): "little" | "big" | null {
-  const mark = bytes.toString("hex", 0, 2);
-  if (mark === "fffe") return "little";
-  if (mark === "feff") return "big";
-  if (!bytes.includes(0)) return null;
-  let little = 0;
-  let big = 0;
-  for (let at = 0; at + 1 < bytes.length; at += 2) {
-    if (isAscii(bytes.readUInt16LE(at))) little += 1;
-    if (isAscii(bytes.readUInt16BE(at))) big += 1;
-  }
-  if (Math.max(little, big) < bytes.length / 2 / 10) return null;
-  return little >= big ? "little" : "big";
-}
-
-const isAscii = (codeUnit: number): boolean => codeUnit > 0 && codeUnit < 0x80;

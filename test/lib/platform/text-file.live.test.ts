@@ -1,4 +1,4 @@
-/** Every text file that the program reads gives the same result, whatever its encoding and line endings are. */
+/** Every text file that the program reads gives the same result, however it was saved, or is refused with the cause. */
 import { execFile } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -36,8 +36,6 @@ const FORMS: readonly (readonly [string, (text: string) => string | Buffer])[] =
   ["a UTF-8 byte order mark", (text) => `\uFEFF${text}`],
   ["UTF-16LE, a mark and CRLF", asWindowsSaves],
   ["UTF-16BE and a mark", (text) => utf16(`\uFEFF${text}`).swap16()],
-  ["UTF-16LE and no mark", utf16],
-  ["UTF-16BE and no mark", (text) => utf16(text).swap16()],
 ];
 
 const { seed } = newNkeyUser();
@@ -65,16 +63,36 @@ describe.each(FORMS)("a text file that is saved with %s", (_, form) => {
 test("creds may be indented and have trailing spaces", () =>
   expect(jwtSentFor(saved(CREDS.replaceAll("\n", " \n  ")))).toMatchObject({ jwt: "a.b.c" }));
 
-test("readTextFile removes every byte order mark from concatenated files, and does not take a stray zero byte for UTF-16", () => {
-  expect(readTextFile("file", saved("\uFEFFa\n\uFEFFb\n"))).toBe("a\nb\n");
-  expect(readTextFile("file", saved(`${seed}\n\0`))).toBe(`${seed}\n\0`);
+test("a cluster key file may be joined from files that each have a byte order mark", () => {
+  const keys = ["ab", "cd"].map((byte) => byte.repeat(32));
+  const file = saved(keys.map((key) => `\uFEFF# a key\n\uFEFF${key}\n`).join(""));
+  const read = openClusterKeys(file, realClock, () => undefined);
+  expect(read().map((key) => Buffer.from(key).toString("hex"))).toEqual(keys);
 });
+
+/** The comment "# 中" in GBK. */
+const GBK_COMMENT = Buffer.from("2320d6d00a", "hex");
+
+test.each([
+  ["GBK", Buffer.concat([Buffer.from("a\r\nb\r\n"), GBK_COMMENT]), 3],
+  ["UTF-16LE without a mark", utf16("a\n"), 1],
+  ["UTF-16BE without a mark", utf16("a\n").swap16(), 1],
+  ["UTF-32", Buffer.from("fffe000061000000", "hex"), 1],
+  ["UTF-16 that ends within a character", asWindowsSaves("a\nb").subarray(0, -1), 2],
+])("a text file in %s is refused with the line and the encodings that are allowed", (_, bytes, line) =>
+  expect(() => readTextFile("file", saved(bytes))).toThrow(
+    `(line ${line} is garbled), expected text in UTF-8, or in UTF-16 with a byte order mark`,
+  ),
+);
+
+test("a creds file may have a comment in a legacy encoding", () =>
+  expect(jwtSentFor(saved(Buffer.concat([GBK_COMMENT, Buffer.from(CREDS)])))).toMatchObject({ jwt: "a.b.c" }));
 
 test.each([
   ["is missing", () => join(folder, "missing"), "ENOENT"],
   ["is a folder", () => folder, "EISDIR"],
   ["is too large", () => saved(Buffer.alloc(TEXT_FILE_BYTES_MAX + 1, "a")), "at most 16 MiB"],
-  ["is in UTF-32", () => saved(Buffer.from("fffe000061000000", "hex")), "UTF-32"],
+  ["is in UTF-16 without a mark", () => saved(utf16(CREDS)), "byte order mark"],
 ])("a creds file that %s is refused with an error that names the file", (_, make, detail) => {
   const credsFile = make();
   const read = () => readSecrets({ credsFile }, () => true);
@@ -87,10 +105,21 @@ test("a damaged CA file is refused with an error that names the file", () => {
   expect(() => readSecrets({ tls: { caFile } }, () => true)).toThrow(caFile);
 });
 
-test("the simulator runs a scenario file that is saved in UTF-16", async () => {
+describe("the simulator", () => {
   const program = fileURLToPath(new URL("../../../dist/simulate.js", import.meta.url));
-  const args = [program, `--scenario＝${saved(asWindowsSaves("cluster of 1\nwait leader\n"))}`];
-  await expect(promisify(execFile)(process.execPath, args)).resolves.toMatchObject({ stderr: "" });
+  const play = (content: string | Buffer, ...flags: string[]) =>
+    promisify(execFile)(process.execPath, [program, `--scenario＝${saved(content)}`, ...flags]);
+
+  test.each([
+    ["is saved in UTF-16", asWindowsSaves("cluster of 1\nwait leader\n")],
+    ["is joined from files with byte order marks", "\uFEFFcluster of 1\n\uFEFFwait leader\n\uFEFFput a 1\n"],
+  ])("runs a scenario file that %s", (_, content) => expect(play(content)).resolves.toMatchObject({ stderr: "" }));
+
+  test("refuses a scenario file in GBK, and names the line in the user's language", () =>
+    expect(play(Buffer.concat([Buffer.from("cluster of 1\n"), GBK_COMMENT]), "--lang", "zh")).rejects.toMatchObject({
+      code: 2,
+      stderr: expect.stringMatching(/第 2 行.*另存为 UTF-8/),
+    }));
 });
 
 describe.skipIf(opensslMissing)(`TLS files${opensslMissing ? " (skipped: no openssl on PATH)" : ""}`, () => {

@@ -18,7 +18,6 @@ import { storeOptions } from "../../args/client-flags.ts";
 import type { ExitCode } from "../../framework/command.ts";
 import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
 import { onSignal, passOnInterrupt, thisProcess } from "../../framework/this-process.ts";
-import { garbledVariables } from "../../inherited/encoding.ts";
 import {
   ELECT_FLAGS,
   electSettingsOf,
@@ -110,8 +109,9 @@ class Wait {
 
 /** Prepares this process for running a program, and connects. */
 export function connectForProgram(run: CommandRun, settings: HoldSettings, logger?: Logger): Promise<Graft> {
-  for (const variable of garbledVariables(process.env))
-    run.printError(lockTranslator(run.language)("garbledVariable", { variable: printable(variable) }));
+  for (const [variable, value] of Object.entries(process.env))
+    if (`${variable}=${value}`.includes("\uFFFD"))
+      run.printError(lockTranslator(run.language)("garbledVariable", { variable: printable(variable) }));
   passOnInterrupt();
   // This signal is meant for the program, for example to reopen its logs. A standby has none
   // yet, and must keep waiting.

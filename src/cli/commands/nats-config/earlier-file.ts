@@ -8,13 +8,13 @@ import { dirname, resolve } from "node:path";
 import type { Language } from "../../../i18n/language.ts";
 import { translatorFor } from "../../../i18n/messages.ts";
 import { codeOf } from "../../../lib/errors.ts";
-import { readTextFile, unreadableReason } from "../../../lib/platform/text-file.ts";
+import { readTextFile } from "../../../lib/platform/text-file.ts";
 import { parseCommandLine } from "../../args/arguments.ts";
 import { problemSentence } from "../../args/usage.ts";
 import { shellWords } from "../../terminal/shell-command.ts";
 import { ConfigFileError } from "./file-error.ts";
 import { CONFIG_FLAGS, type ConfigSettings, configChoicesOf, configSettingsOf } from "./settings.ts";
-import { natsConfigText as text } from "./text.ts";
+import { natsConfigText as text, unreadableText } from "./text.ts";
 
 export interface EarlierFile {
   readonly file: string;
@@ -53,7 +53,7 @@ function contentOf(file: string): string {
   try {
     return readTextFile("from", file);
   } catch (error) {
-    throw new ConfigFileError("from", file, text("keys.unreadable", { file, reason: unreadableReason(error) }));
+    throw new ConfigFileError("from", file, unreadableText(file, error));
   }
 }
 

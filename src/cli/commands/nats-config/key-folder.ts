@@ -19,9 +19,9 @@ import { dirname, join, parse } from "node:path";
 import { codeOf, reasonOf } from "../../../lib/errors.ts";
 import { seedIn } from "../../../lib/nats/credentials.ts";
 import { isSeed, newSeed, publicKeyIn, publicKeyOf } from "../../../lib/nats/nkeys.ts";
-import { readTextFile, unreadableReason } from "../../../lib/platform/text-file.ts";
+import { readKeyFile } from "../../../lib/platform/text-file.ts";
 import { ConfigFileError } from "./file-error.ts";
-import { type NatsConfigMessage, natsConfigText as text } from "./text.ts";
+import { type NatsConfigMessage, natsConfigText as text, unreadableText } from "./text.ts";
 
 type Notify = (message: NatsConfigMessage) => void;
 
@@ -90,9 +90,9 @@ function deriveKey(seedFile: string): string {
 
 function contentOf(file: string): string {
   try {
-    return readTextFile("keys", file);
+    return readKeyFile("keys", file);
   } catch (error) {
-    throw new ConfigFileError("keys", file, text("keys.unreadable", { file, reason: unreadableReason(error) }));
+    throw new ConfigFileError("keys", file, unreadableText(file, error));
   }
 }
 

@@ -11,14 +11,15 @@ import { resolve } from "node:path";
 import { failureExitCode, failureMessage } from "../../../i18n/error-message.ts";
 import type { Translate } from "../../../i18n/messages.ts";
 import { clipText, printable, printableJson } from "../../../i18n/text-width.ts";
+import { unreadableClause } from "../../../i18n/unreadable-clause.ts";
 import { SEED_MAX } from "../../../lab/console/prompt-command.ts";
 import { failureText, parseProblemText, warningText } from "../../../lab/console/scenario-text.ts";
 import { ParseError } from "../../../lab/scenario/language/cursor.ts";
 import { parseScenario } from "../../../lab/scenario/language/parse.ts";
 import type { Scenario, Statement } from "../../../lab/scenario/language/syntax.ts";
 import { type ScenarioResult, unfitFor } from "../../../lab/scenario/play.ts";
-import { type ErrorCode, isGraftError } from "../../../lib/errors.ts";
-import { readTextFile, unreadableReason } from "../../../lib/platform/text-file.ts";
+import { type ErrorCode, isGraftError, reasonOf } from "../../../lib/errors.ts";
+import { readTextFile } from "../../../lib/platform/text-file.ts";
 import { fileName, optionalFlag, wholeNumber } from "../../args/arguments.ts";
 import { PROGRAM, sharedFlags, valueFlag } from "../../args/flags.ts";
 import { NATS_FLAGS } from "../../args/nats-flags.ts";
@@ -156,7 +157,10 @@ async function readScenario(
 ): Promise<ScenarioFile> {
   const text = await readFile(file).catch((error: unknown) => {
     throw new UnusableFileError(
-      translate("scenario.unreadable", { file: printable(file), reason: shownReasonOf(error) }),
+      translate("scenario.unreadable", {
+        file: printable(file),
+        reason: printable(unreadableClause(translate, error)),
+      }),
     );
   });
   try {
@@ -184,7 +188,7 @@ async function save(
 ): Promise<void> {
   await writeFile(file, text).catch((error: unknown) => {
     throw new UnusableFileError(
-      translate("scenario.unwritable", { file: printable(file), reason: shownReasonOf(error) }),
+      translate("scenario.unwritable", { file: printable(file), reason: printable(reasonOf(error)) }),
     );
   });
 }
@@ -193,8 +197,6 @@ async function openCollector({ language, stderr }: Run): Promise<ReplayCollector
   const replays = await import("./replays.ts");
   return new replays.ReplayCollector(language, (message) => stderr.write(`${printable(message)}\n`));
 }
-
-const shownReasonOf = (error: unknown): string => printable(unreadableReason(error));
 
 const seedOf = ({ cluster }: Scenario, { seed }: ScenarioSettings): number => seed ?? cluster.seed ?? DEFAULT_SEED;
 

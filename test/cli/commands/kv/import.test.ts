@@ -13,7 +13,7 @@ import { runKvCommand } from "../../commands.ts";
 import { FakeEnvironment, jsonLines } from "../../fake-environment.ts";
 
 const ENTRIES = new Map([
-  ["文本", Buffer.from('\uFEFF{"a": "}"}\\\r\n\u2028\uFEFF😀')],
+  ["文本", Buffer.from('\uFEFF{"a": "}"}\\\r\n\u2028\uFEFF\uFFFD😀')],
   ["binary", Buffer.of(0, 255, 10)],
   ["empty", Buffer.of()],
 ]);
@@ -63,14 +63,8 @@ async function runImport(file: File, { args = [], stored = new Map(), space, onP
   return { code, stored, ttls, out: fake.stdout.text, errors: fake.stderr.text };
 }
 
-/**
- * Splits `text` into chunks of one byte. They follow a chunk of spaces that is larger than the sample which the import
- * reads to detect the encoding.
- */
-const byteByByte = (text: string, encoding: BufferEncoding = "utf8"): Buffer[] => [
-  Buffer.from(" ".repeat(70_000), encoding),
-  ...[...Buffer.from(text, encoding)].map((byte) => Buffer.of(byte)),
-];
+const byteByByte = (text: string, encoding: BufferEncoding = "utf8"): Buffer[] =>
+  [...Buffer.from(text, encoding)].map((byte) => Buffer.of(byte));
 
 /** What etcd 3.4.16 and Consul 1.7.3 exported for the same keys. */
 const exported = (name: string): string => readFileSync(join(import.meta.dirname, `fixtures/${name}.export`), "utf8");
@@ -88,16 +82,16 @@ test.each<[string, File]>([
   ["as list --json wrote it", LIST],
   ["with a byte order mark, CRLF and empty lines", `\uFEFF${LIST.replaceAll("\n", "\r\n\r\n")}`],
   ["in UTF-16", Buffer.from(`\uFEFF${LIST}`, "utf16le")],
-  ["in big-endian UTF-16", Buffer.from(LIST, "utf16le").swap16()],
+  ["in big-endian UTF-16", Buffer.from(`\uFEFF${LIST}`, "utf16le").swap16()],
   ["twice, concatenated", `\uFEFF${LIST}\uFEFF${LIST.trim()}`],
   ["indented by jq", OBJECTS.map((object) => JSON.stringify(object, null, 2)).join("\n")],
   ["gzipped", gzipSync(LIST)],
   [
     "gzipped in two parts, in UTF-16",
-    Buffer.concat([LIST, LIST].map((text) => gzipSync(Buffer.from(text, "utf16le")))),
+    Buffer.concat([LIST, LIST].map((text) => gzipSync(Buffer.from(`\uFEFF${text}`, "utf16le")))),
   ],
   ["that arrives byte by byte", byteByByte(LIST)],
-  ["that arrives byte by byte in UTF-16", byteByByte(LIST, "utf16le")],
+  ["that arrives byte by byte in UTF-16", byteByByte(`\uFEFF${LIST}`, "utf16le")],
   ["as an array", JSON.stringify(OBJECTS, null, 2)],
   ["without types and without a count", lines(ITEMS.map(({ type: _, ...item }) => item))],
 ])("kv import restores every value exactly from a list of keys %s", async (_, file) => {
@@ -239,10 +233,12 @@ describe("importing a bad file writes nothing, and the error message names the l
     [`${LIST}{"key":"empty","value":"x"}`, "line 5: the key empty has another value or TTL on line 3"],
     [`${LIST}{"key":"${"键".repeat(342)}","value":""}`, 'line 5: the field "key" must be a string of 1 to 1024 bytes'],
     [`${LIST}{"key":"n","value":"${"x".repeat(256_001)}"}`, "line 5: the value of n has 256001 bytes"],
-    [
+    ...[
       Buffer.concat([Buffer.from(LIST), Buffer.from('{"key":"n","value":"é"}', "latin1")]),
-      "line 5: the text is not in UTF-8",
-    ],
+      Buffer.from('{"key":"n","value":""}', "utf16le"),
+      Buffer.from("fffe00007b000000", "hex"),
+    ].map((file): [Buffer, string] => [file, "line 1: this line or a later one is not text in UTF-8"]),
+    [Buffer.from(`${LIST}键`).subarray(0, -1), "line 5: this line or a later one is not text in UTF-8"],
   ])("malformed file number %#", async (file, message) => {
     expect(await runImport(file)).toMatchObject({
       code: 2,

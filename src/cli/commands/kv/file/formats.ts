@@ -12,8 +12,8 @@
  *   they look like base64. `jq 'map(.flags //= 0)'` adds the field.
  * - etcd does not export when a lease ends, so a key with a lease needs `ttlMs` or `--leased`. An export that etcd has
  *   cut at a limit, or that has no values, needs `--partial`.
- * - A file may be gzipped, and be in UTF-8 or UTF-16 with any line endings. It may also hold indented objects or an
- *   array, as `jq` writes them.
+ * - A file may be gzipped, and have any line endings. It is in UTF-8, or in UTF-16 with a byte order mark. It may also
+ *   hold indented objects or an array, as `jq` writes them.
  */
 import { isUtf8 } from "node:buffer";
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from "../../../../lib/store/keys/format.ts";

@@ -2,6 +2,9 @@
  * Splits a stream of JSON text into objects, so that only one of them is in memory at a time. The objects may
  * follow one another, as in JSON Lines, or be in an array at the top level, or in the array `kvs` of an object,
  * which is how etcd answers.
+ *
+ * This file only finds where each object ends, and `JSON.parse` reads it. The streaming parsers on npm do not serve:
+ * `@streamparser/json` drops a U+FEFF from some strings, and `stream-json` takes over twice the time and names no line.
  */
 import { GzipError } from "../../../../lib/platform/input.ts";
 import { textChunks, UndecodableText } from "../../../../lib/platform/text-chunks.ts";
