@@ -449,10 +449,7 @@ export class Cluster {
     for (const client of this.#clients.all) client.beginDrain();
     const drained = Promise.all(this.#nodes.all.map((node) => node.drain()));
     this.#closing ??= this.#close(drained);
-    return closedForCaller(
-      this.#closing,
-      [...this.#clients.all, ...this.#nodes.all].flatMap(({ jobs }) => jobs),
-    );
+    return closedForCaller(this.#closing, () => [...this.#clients.all, ...this.#nodes.all].flatMap(({ jobs }) => jobs));
   }
 
   /** Calls `close`. */

@@ -4,7 +4,6 @@ import { clientClosed } from "../errors.ts";
 import type { Latch } from "../platform/latch.ts";
 import { onAbort, sharedController } from "../platform/signals.ts";
 import type { Clock } from "../raft/ports/clock.ts";
-import { FinishingWork } from "./calls/finishing-work.ts";
 import { StoreAccess } from "./calls/store-access.ts";
 import { ClaimWaits } from "./lease/claim-waits.ts";
 import { ClientLease } from "./lease/lease.ts";
@@ -33,7 +32,6 @@ export class ClientContext {
   readonly reader: Pick<KvClient, "get" | "list">;
   readonly clock: Clock;
   readonly monitor: ClientMonitor;
-  readonly finishing: FinishingWork;
   readonly tracer: CallTracer;
   readonly sharedReads: SharedReads;
   readonly claimWaits: ClaimWaits;
@@ -48,6 +46,7 @@ export class ClientContext {
   readonly #settings: LeaseSettings;
   readonly #ttl: LeaseTtl;
   readonly #random: () => number;
+  readonly #finishing = sharedController();
   readonly #closing = sharedController();
   readonly #closed = sharedController();
   #lease: ClientLease | null = null;
@@ -61,8 +60,7 @@ export class ClientContext {
   ) {
     this.cluster = settings.cluster;
     this.monitor = settings.monitor;
-    this.finishing = new FinishingWork(this.closing);
-    this.tracer = new CallTracer(settings.cluster, settings.monitor, clock, this.finishing);
+    this.tracer = new CallTracer(settings.cluster, settings.monitor, clock);
     const store = new StoreAccess(client, clock, () => this.monitor.receivesPushes);
     this.store = store;
     this.reader = new KvClient(storeClientOf(client));
@@ -77,7 +75,12 @@ export class ClientContext {
     onAbort(this.closing, () => {});
   }
 
-  /** Aborts when `close` is called. Running work may still use the client. */
+  /** Aborts when `close` is called. No tick begins after that, and no election or shard is taken. */
+  get finishing(): AbortSignal {
+    return this.#finishing.signal;
+  }
+
+  /** Aborts when the ticks and `once` calls have finished or had their time. Running work may still use the client. */
   get closing(): AbortSignal {
     return this.#closing.signal;
   }
@@ -123,9 +126,13 @@ export class ClientContext {
     this.#lease?.end("disconnected");
   }
 
-  beginClosing(): void {
+  beginFinishing(): void {
     this.monitor.isClosing = true;
-    this.#closing.abort(clientClosed());
+    this.#finishing.abort(clientClosed());
+  }
+
+  beginClosing(): void {
+    this.#closing.abort(this.finishing.reason);
   }
 
   /** Gives up all claims and ephemeral keys at once. If that fails, they end with the lease's TTL. */

@@ -4,6 +4,7 @@ import { isRecord } from "../errors.ts";
 import type { LinkWatcher } from "../nats/link.ts";
 import { type Listener, listenersFor } from "../platform/listeners.ts";
 import { closedForCaller } from "../platform/running-jobs.ts";
+import { untilAborted } from "../platform/signals.ts";
 import { hostWallMs } from "../platform/timers.ts";
 import { checkOptionNames } from "../platform/unknown-options.ts";
 import { nextTurn } from "../raft/ports/clock.ts";
@@ -11,6 +12,7 @@ import { DEFAULT_NAMESPACE } from "../raft/ports/store.ts";
 import type { MachineDefinition } from "../store/machine/definition.ts";
 import { ClosableClient } from "./calls/closable-client.ts";
 import { Election } from "./claims/election.ts";
+import { FinishingPhase } from "./claims/finishing-phase.ts";
 import { Locks } from "./claims/locks.ts";
 import { type OnceOptions, once } from "./claims/once.ts";
 import { checkedDrainMs, type GrantedWork, type RunningWork, type WorkObserver, WorkRunner } from "./claims/work.ts";
@@ -54,7 +56,8 @@ export interface GraftDeps extends LeaseSettings, MonitorDeps {
 /** The options of `Graft.close`. */
 export interface ClientCloseOptions {
   /**
-   * How long to wait from now for all running work, in ms from 0 to 3,600,000. It replaces the `drainMs` of each call.
+   * How long each of the two phases of `close` waits for its work, in ms from 0 to 3,600,000. It replaces the `drainMs`
+   * of each call. A wait that has begun counts from now.
    */
   readonly drainMs?: number;
 }
@@ -72,6 +75,7 @@ export class Graft {
   readonly #deps: GraftDeps;
   readonly #context: ClientContext;
   readonly #runner: WorkRunner;
+  readonly #finishingPhase: FinishingPhase;
   readonly #jobDeps: JobDeps;
   /** Reaches the state machine and the store until the client is closed. */
   readonly #client: ClosableClient;
@@ -89,6 +93,7 @@ export class Graft {
     this.#client = client;
     this.#context = context;
     this.#runner = new WorkRunner(clock, (claim) => new Kv(kvDeps, claim), deps.onWork);
+    this.#finishingPhase = new FinishingPhase(clock, () => context.beginClosing());
     this.kv = new Kv(kvDeps, null);
     this.locks = new Locks(context, this.#runner);
     this.limits = new Limits(context);
@@ -108,7 +113,10 @@ export class Graft {
       onDown: () => {
         if (deps.presence !== "") context.disconnected();
       },
-      onEnded: () => context.connectionEnded(),
+      onEnded: () => {
+        if (context.finishing.aborted) this.interruptWork();
+        context.connectionEnded();
+      },
     });
   }
 
@@ -206,8 +214,7 @@ export class Graft {
 
   /**
    * Resolves when a majority of the cluster has answered. It writes nothing, so it suits a readiness probe.
-   * @throws GraftError NO_LEADER, TIMED_OUT, OVERLOADED; CLIENT_CLOSED as soon as `close` is called; the
-   * reason of `options.signal`
+   * @throws GraftError NO_LEADER, TIMED_OUT, OVERLOADED; CLIENT_CLOSED; the reason of `options.signal`
    * @example
    * await graft.ping({ signal: AbortSignal.timeout(2000) });
    */
@@ -225,10 +232,11 @@ export class Graft {
   }
 
   /**
-   * Ends all waiting, aborts all work but ticks and `once`, waits for the work (at most `drainMs`, by default 10 s),
-   * releases all claims and ephemeral keys at once, and closes the connection. A tick or a `once` that awaits something
-   * which this ends or refuses is aborted too, and runs again. Work that awaits this keeps its claim, and continues
-   * when all other work has returned. May be called more than once.
+   * Closes the client in two phases, each of which waits for at most `drainMs` (by default 10 s). First the running
+   * ticks and `once` calls finish, while the client works as usual but takes no new tick, election or shard. Then it
+   * ends all waiting, aborts all work, and waits for that work. A tick or a `once` that is aborted runs again. At last it
+   * releases all claims and ephemeral keys at once, and closes the connection. Work that awaits this keeps its claim,
+   * and continues when the other work of its phase has returned. May be called more than once.
    * @throws GraftError INVALID_OPTION, and the client stays open
    * @example
    * for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
@@ -236,7 +244,7 @@ export class Graft {
   close(options?: ClientCloseOptions): Promise<void> {
     return closedForCaller(
       this.#context.tracer.call("close", undefined, () => this.shutDown(options)),
-      this.jobs,
+      () => this.jobs,
     );
   }
 
@@ -252,18 +260,35 @@ export class Graft {
     checkOptionNames("close", given, ["drainMs"]);
     const drainMs = given.drainMs === undefined ? null : checkedDrainMs(given.drainMs);
     this.#closing ??= Promise.resolve().then(() => this.#close());
+    if (drainMs !== null) {
+      this.#runner.limitAllDrains(drainMs);
+      this.#finishingPhase.limit(drainMs);
+    }
     this.beginDrain();
-    if (drainMs !== null) this.#runner.limitAllDrains(drainMs);
     await this.#closing;
   }
 
-  /** The first step of `close`. Reads and writes still work afterwards. @internal */
+  /** Begins the two phases of `close`. Reads and writes still work after both. @internal */
   beginDrain(): void {
-    this.#context.beginClosing();
+    if (this.#context.finishing.aborted) return;
+    this.#context.beginFinishing();
+    this.#finishingPhase.begin(this.#runner);
+  }
+
+  /** Resolves when the second phase of `close` has begun. @internal */
+  untilClosing(): Promise<void> {
+    return untilAborted(this.#context.closing);
+  }
+
+  /** Begins the second phase of `close` at once. Without its connection, the client could complete no work. @internal */
+  interruptWork(): void {
+    this.beginDrain();
+    this.#finishingPhase.end();
   }
 
   /** Fails all pending and later calls, so that `close` does not wait for a cluster that is gone for good. @internal */
   abandonCalls(): void {
+    this.interruptWork();
     this.#deps.closeConnection().catch(() => undefined);
   }
 
@@ -279,6 +304,7 @@ export class Graft {
 
   async #close(): Promise<void> {
     const { clock, closeConnection } = this.#deps;
+    await this.untilClosing();
     await Promise.all(Array.from(this.#runner.running, ({ drained }) => drained));
     // What follows the drained work, such as the release of its claim, is submitted in this turn.
     await nextTurn(clock);

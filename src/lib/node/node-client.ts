@@ -78,6 +78,7 @@ export class NodeClient {
   }
 
   async close(): Promise<void> {
+    this.#graft?.interruptWork();
     void this.#graft?.close();
     const opened = this.#connection;
     this.#connection = null;

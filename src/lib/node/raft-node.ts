@@ -343,7 +343,7 @@ export class RaftNode {
    */
   close(options?: CloseOptions): Promise<void> {
     const { engine, client } = this.#deps;
-    return closedForCaller(this.#shutDown(options), [...engine.guard.jobs, ...(client?.usedGraft?.jobs ?? [])]);
+    return closedForCaller(this.#shutDown(options), () => [...engine.guard.jobs, ...(client?.usedGraft?.jobs ?? [])]);
   }
 
   async #shutDown(options: CloseOptions | undefined): Promise<void> {

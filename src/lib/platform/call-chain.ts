@@ -1,6 +1,6 @@
 /**
  * Finds out which running work waits for the current code. A drain needs that, because work that awaits `close()` would
- * otherwise wait for itself, and because work that awaits a call which `close` ends must not count as complete.
+ * otherwise wait for itself.
  *
  * The answer comes from the engine's asynchronous stack trace, which lists the functions that have called or await
  * the current one. AsyncLocalStorage answers another question: it also names the work in every listener, timer and
@@ -36,23 +36,13 @@ export async function awaitersAmong<Work extends { readonly frame: FrameName }>(
 ): Promise<Work[]> {
   const all = [...running];
   if (all.length === 0) return all;
-  const frames = new Set(await awaitingFrames());
-  return all.filter(({ frame }) => frames.has(frame));
-}
-
-/**
- * Returns the frames of the work that awaits the current function. A listener runs on the stack of the work that emits
- * its event, so the trace is taken only when that stack is gone. Give the result only one handler.
- */
-export async function awaitingFrames(): Promise<FrameName[]> {
+  // A listener runs on the stack of the work that emits its event, so the trace is taken only when that stack is gone.
   await null;
   // An async function that has returned a promise needs one more microtask to attach itself to that promise.
   await null;
-  return callingFrames();
+  const frames = new Set(stackTrace().match(new RegExp(`${PREFIX}\\d+`, "g")));
+  return all.filter(({ frame }) => frames.has(frame));
 }
-
-/** Returns the frames of the work that has called the current function, or that awaits its caller. */
-export const callingFrames = (): FrameName[] => stackTrace().match(new RegExp(`${PREFIX}\\d+`, "g")) ?? [];
 
 /**
  * The application's settings could shorten the trace or rename its frames. `Reflect.set` does not

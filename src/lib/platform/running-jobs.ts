@@ -11,6 +11,8 @@ import { thrownText } from "./thrown-text.ts";
 
 export interface RunningJob {
   readonly frame: FrameName;
+  /** True for a tick or a `once`. A client stops its other work only after these have returned. */
+  readonly isLeftToFinish?: boolean;
   /** Resolves when the work has returned, or has itself begun to await a close. */
   readonly yielded: Promise<void>;
   readonly onYield: () => void;
@@ -22,16 +24,27 @@ export function newRunningJob(): RunningJob {
   return { frame: newFrameName(), yielded, onYield };
 }
 
-/** Settles like `closed`. For a caller among `jobs`, it resolves as soon as the other jobs have returned. */
-export async function closedForCaller(closed: Promise<void>, jobs: readonly RunningJob[]): Promise<void> {
-  const callers = await awaitersAmong(jobs);
+/** Settles like `closed`. For a caller among the running jobs, it resolves as soon as the other jobs have returned. */
+export async function closedForCaller(closed: Promise<void>, running: () => readonly RunningJob[]): Promise<void> {
+  const callers = await awaitersAmong(running());
   if (callers.length === 0) return await closed;
   for (const caller of callers) caller.onYield();
-  await Promise.race([closed, Promise.all(jobs.map(({ yielded }) => yielded))]);
+  await Promise.race([closed, untilOthersYield(callers, running)]);
   closed.catch((error: unknown) =>
     emitWarning(`close has failed after the work that called it returned: ${reasonOf(error)}`, "GraftWarning"),
   );
 }
+
+/** A caller that is left to finish waits only for its own kind, because the other jobs go on until it has returned. */
+async function untilOthersYield(callers: readonly RunningJob[], running: () => readonly RunningJob[]): Promise<void> {
+  await allYielded(running().filter(isLeftToFinish));
+  // Further jobs may have begun meanwhile.
+  if (!callers.some(isLeftToFinish)) await allYielded(running());
+}
+
+const isLeftToFinish = (job: RunningJob): boolean => job.isLeftToFinish === true;
+
+const allYielded = (jobs: readonly RunningJob[]): Promise<unknown> => Promise.all(jobs.map(({ yielded }) => yielded));
 
 /**
  * The reason with which the signal of work aborts when the work has thrown, so that the parts which it has left running

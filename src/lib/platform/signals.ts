@@ -52,6 +52,10 @@ export function onAbort(signal: AbortSignal | undefined, callback: (reason: unkn
   };
 }
 
+/** Resolves when `signal` has aborted. */
+export const untilAborted = (signal: AbortSignal): Promise<void> =>
+  new Promise((resolve) => onAbort(signal, () => resolve()));
+
 /** Returns a signal that aborts with the first of `signals`, until `unlink` is called. */
 export function linkSignals(...signals: (AbortSignal | undefined)[]): { signal: AbortSignal; unlink(): void } {
   const controller = sharedController();

@@ -123,7 +123,7 @@ describe("a closing node", () => {
     void guard.lead(work);
     await settle();
     void guard.lead(async (lead) => {
-      await closedForCaller(guard.drain(), guard.jobs);
+      await closedForCaller(guard.drain(), () => guard.jobs);
       await work(lead);
     });
     await settle();

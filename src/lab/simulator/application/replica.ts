@@ -109,7 +109,10 @@ export class ReplicaProcess extends SimulatedProcess implements CodeOwner, Clien
       await Promise.race([this.#main, new Promise<void>((resolve) => this.host.inputAfter(CLOSE_AFTER_MS, resolve))]);
       this.#noteRunningWork();
       const closed = this.clients.all.map((graft) => graft.shutDown());
-      await Promise.allSettled([...closed, this.#main, ...this.#draining.keys()]);
+      // Further work may begin while the ticks finish.
+      for (const graft of this.clients.all) void graft.untilClosing().then(() => this.#noteRunningWork());
+      await Promise.allSettled(closed);
+      await Promise.allSettled([this.#main, ...this.#draining.keys()]);
       this.end("stopped");
     });
   }

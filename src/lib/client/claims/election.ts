@@ -3,7 +3,7 @@
  * that others can observe.
  */
 
-import { abortablePause, linkSignals } from "../../platform/signals.ts";
+import { abortablePause, linkSignals, untilAborted } from "../../platform/signals.ts";
 import { CLAIM_VALUE_BYTES_MAX } from "../../store/limits.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import { bindMethods } from "../calls/bind-methods.ts";
@@ -84,13 +84,15 @@ export class Election {
       closing.throwIfAborted();
       this.#context.monitor.hasEndlessCall = true;
       const { signal: stop, unlink } = linkSignals(checkedSignal(given.signal), closing);
+      // While ticks finish at a close, a leader goes on, but no new term begins.
+      const { signal: withdrawn, unlink: unlinkWithdrawn } = linkSignals(stop, finishing);
       let shortTerms = 0;
       let hasWarned = false;
       try {
-        while (!stop.aborted) {
-          const claim = await acquire(this.#context, request, stop).catch(async (error: unknown) => {
-            if (!stop.aborted && !isTemporary(error)) throw error;
-            await store.pauseBeforeRetry(stop);
+        while (!withdrawn.aborted) {
+          const claim = await acquire(this.#context, request, withdrawn).catch(async (error: unknown) => {
+            if (!withdrawn.aborted && !isTemporary(error)) throw error;
+            await store.pauseBeforeRetry(withdrawn);
             return null;
           });
           if (claim === null) continue;
@@ -101,10 +103,11 @@ export class Election {
             hasWarned = true;
             this.#context.monitor.electionWorkReturnsAtOnce(this.name);
           }
-          if (clock.nowMs() < nextMs) await abortablePause(clock, nextMs - clock.nowMs(), stop);
+          if (clock.nowMs() < nextMs) await abortablePause(clock, nextMs - clock.nowMs(), withdrawn);
         }
-        if (finishing.isAbortedByClose(stop)) await finishing.interruptAwaiters();
+        await untilAborted(stop);
       } finally {
+        unlinkWithdrawn();
         unlink();
       }
     });
@@ -123,7 +126,7 @@ export class Election {
 
   async *#observe(left: AbortSignal, options?: CallOptions): AsyncGenerator<ElectionLeader | null, void> {
     const given = checkedOptions("options", options, ["signal"]);
-    const { closing, finishing } = this.#context;
+    const { closing } = this.#context;
     const { signal, unlink } = linkSignals(checkedSignal(given.signal), closing, left);
     this.#context.monitor.hasEndlessCall = true;
     try {
@@ -135,7 +138,6 @@ export class Election {
         };
     } catch (error) {
       if (!signal.aborted) throw error;
-      if (finishing.isAbortedByClose(signal)) await finishing.interruptAwaiters();
     } finally {
       unlink();
     }

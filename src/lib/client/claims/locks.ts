@@ -110,7 +110,6 @@ export class Locks {
         result = await running.result;
       } finally {
         await claim.release();
-        if (running.mayHaveStoppedEarly) await this.#context.finishing.interruptAwaiters();
       }
       if (claim.loss !== null) throw claim.loss;
       return result;
@@ -140,15 +139,13 @@ export class Locks {
           new Promise((finish) => {
             const release = (): Promise<void> =>
               this.#context.tracer.call("locks.release", name, async () => {
-                // No work awaits a held lock, so the work that has used it is known only at its release.
-                if (running.mayHaveStoppedEarly) this.#context.finishing.interruptCallers();
                 finish();
                 await claim.release();
                 Object.assign(grant, { wasLost: claim.loss !== null });
               });
             handOver(Object.assign(grant, { release, [Symbol.asyncDispose]: release }));
           });
-        const running = this.#start(claim, request, holdUntilReleased);
+        this.#start(claim, request, holdUntilReleased);
       });
     });
   }

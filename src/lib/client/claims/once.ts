@@ -30,11 +30,11 @@ export async function once(
   const given = checkedOptions("options", options, ["keepMs", "signal", "drainMs"]);
   const drainMs = checkedDrainMs(given.drainMs);
   const keepMs = checkedWhole("keepMs", given.keepMs ?? KEEP_MS, 1, KEY_TTL_MS_MAX);
-  const claim = await acquire(context, request, context.closing, checkedSignal(given.signal));
+  const { closing } = context;
+  const claim = await acquire(context, request, closing, checkedSignal(given.signal));
   if (claim === null) return { ran: false };
   const complete = (): Promise<void> => claim.complete(keepMs);
-  // The work is left to finish, because work that returned early at a drain would be taken for complete.
-  const running = runner.start(claim, work, { stop: context.closing, drainMs, finishing: context.finishing, complete });
+  const running = runner.start(claim, work, { stop: closing, drainMs, interruptedBy: closing, complete });
   let thrown: ErrorOptions | undefined;
   try {
     await running.result;

@@ -9,7 +9,6 @@ import { type RunningJob, workFailure } from "../../platform/running-jobs.ts";
 import { onAbort } from "../../platform/signals.ts";
 import { WAIT_MS_MAX } from "../../raft/core/types.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
-import type { FinishingWork, InterruptibleWork } from "../calls/finishing-work.ts";
 import type { Kv } from "../kv/kv.ts";
 import { checkedWhole } from "../values/arguments.ts";
 import type { ClientClaim } from "./claim.ts";
@@ -27,8 +26,7 @@ export interface Grant {
   readonly name: string;
   /**
    * Aborts when the work should stop: the claim is lost, the work has thrown, the client is closing, or the election's
-   * own signal has aborted. The work of a `once` is left to finish while the client closes, unless `close` ends or
-   * refuses something that it awaits.
+   * own signal has aborted. `close` first lets the running ticks and `once` calls finish.
    */
   readonly signal: AbortSignal;
   /** Aborts, with LOCK_LOST, only when the claim is really gone. That happens before another client is granted it. */
@@ -48,8 +46,11 @@ export interface WorkOptions {
   /** Begins a drain. */
   readonly stop: AbortSignal;
   readonly drainMs: number;
-  /** Given for work that is left to finish. A drain then does not abort its signal, but only waits for it. */
-  readonly finishing?: FinishingWork;
+  /**
+   * Given for work that is left to finish, which is a tick or a `once`. `stop` then only limits the wait for the work,
+   * and this signal aborts it.
+   */
+  readonly interruptedBy?: AbortSignal;
   /**
    * Called when the work has returned without an error, unless it was interrupted. A drain waits for it as for the
    * work.
@@ -117,15 +118,18 @@ export class WorkRunner {
     return new RunningWork(this, claim, work, options);
   }
 
+  /** Sets the limit of the drains that have begun, counted from now, and of all later ones. */
   limitAllDrains(drainMs: number): void {
     this.closingDrainMs = drainMs;
-    for (const work of this.running) work.limitDrain(drainMs);
+    for (const work of this.running) if (work.isDraining) work.limitDrain(drainMs);
   }
 }
 
-export class RunningWork<T> implements RunningJob, InterruptibleWork {
+export class RunningWork<T> implements RunningJob {
   readonly frame = newFrameName();
   readonly claim: ClientClaim;
+  readonly drainMs: number;
+  readonly isLeftToFinish: boolean;
   /** Stands for the signal that the work receives. */
   readonly signal = new LazyAbort();
   /** Settles as the work does. */
@@ -134,19 +138,19 @@ export class RunningWork<T> implements RunningJob, InterruptibleWork {
   mayKnowOfLoss = false;
   /** True if the work has thrown before it was asked to stop. */
   hasFailed = false;
-  /** True if `close` has ended or refused something that the work awaited, although the work was left to finish. */
+  /** True if `interruptedBy` has aborted before the work returned. The work may then have skipped its task. */
   isInterrupted = false;
   readonly #runner: WorkRunner;
   readonly #drained = new Latch();
   readonly #yielded = new Latch();
   #kv: Kv | undefined;
   #timer: Timer | undefined;
-  #hasReadSignal = false;
-  #wasAskedToStop = false;
 
   constructor(runner: WorkRunner, claim: ClientClaim, work: GrantedWork<T>, options: WorkOptions) {
     this.#runner = runner;
     this.claim = claim;
+    this.drainMs = options.drainMs;
+    this.isLeftToFinish = options.interruptedBy !== undefined;
     runner.running.add(this);
     this.result = this.#run(work, options);
   }
@@ -160,54 +164,57 @@ export class RunningWork<T> implements RunningJob, InterruptibleWork {
     return this.#yielded.opened;
   }
 
-  /** Whether a drain has aborted the signal, and the work has read that signal. */
-  get mayHaveStoppedEarly(): boolean {
-    return this.#wasAskedToStop && this.#hasReadSignal;
+  get isDraining(): boolean {
+    return this.#timer !== undefined;
   }
 
   onYield(): void {
     this.#yielded.open();
   }
 
-  interrupt(reason: unknown): void {
-    this.isInterrupted = true;
-    this.signal.abort(() => reason);
-  }
-
   /** Stops waiting for the work after `drainMs` from now, instead of any earlier limit. */
   limitDrain(drainMs: number): void {
     const { clock } = this.#runner;
     this.#timer?.cancel();
-    this.#timer = clock.at(clock.nowMs() + drainMs, () => this.#endDrain());
+    this.#timer = clock.at(clock.nowMs() + drainMs, () => this.endDrain());
+  }
+
+  /** Stops waiting for the work. */
+  endDrain(): void {
+    this.#runner.running.delete(this);
+    this.#timer?.cancel();
+    this.#drained.open();
+    this.onYield();
   }
 
   read(part: LazyPart): Grant[LazyPart] {
     this.mayKnowOfLoss = true;
-    if (part === "signal") this.#hasReadSignal = true;
     if (part !== "kv") return (part === "lost" ? this.claim.lost : this.signal).signal;
     this.#kv ??= this.#runner.fencedKv(this.claim);
     return this.#kv;
   }
 
-  async #run(work: GrantedWork<T>, { stop, drainMs, finishing, complete }: WorkOptions): Promise<T> {
+  async #run(work: GrantedWork<T>, { stop, drainMs, interruptedBy, complete }: WorkOptions): Promise<T> {
     const { name, lost, token: fencingToken } = this.claim;
     const grant = Object.defineProperty({ name, fencingToken }, SOURCE, { value: this });
     // Work that outlasts its drain must still learn that it loses its claim, so the signals stay
     // linked until it returns.
     const unlinkLost = lost.forwardTo(this.signal);
     const unlinkStop = onAbort(stop, (reason) => {
-      this.#wasAskedToStop = finishing === undefined;
-      if (this.#wasAskedToStop) this.signal.abort(() => reason);
-      if (this.#runner.running.has(this)) this.limitDrain(drainMs);
+      if (!this.isLeftToFinish) this.signal.abort(() => reason);
+      if (this.#runner.running.has(this)) this.limitDrain(this.#runner.closingDrainMs ?? drainMs);
     });
-    // Work that outlasts its drain can still complete while other work keeps the client open.
-    finishing?.running.set(this.frame, this);
+    const unlinkInterruption = onAbort(interruptedBy, (reason) => {
+      this.isInterrupted = true;
+      this.signal.abort(() => reason);
+    });
     const onSettled = this.#runner.onWork?.(this.claim);
     let hasReturned = false;
     try {
       const value = await callInFrame(this.frame, () => work(Object.defineProperties(grant, LAZY_PARTS) as Grant));
       hasReturned = true;
       unlinkLost();
+      unlinkInterruption();
       if (complete !== undefined && !this.isInterrupted) await complete();
       return value;
     } catch (error) {
@@ -217,16 +224,9 @@ export class RunningWork<T> implements RunningJob, InterruptibleWork {
     } finally {
       unlinkLost();
       unlinkStop();
-      finishing?.running.delete(this.frame);
+      unlinkInterruption();
       onSettled?.();
-      this.#endDrain();
+      this.endDrain();
     }
-  }
-
-  #endDrain(): void {
-    this.#runner.running.delete(this);
-    this.#timer?.cancel();
-    this.#drained.open();
-    this.onYield();
   }
 }

@@ -3,7 +3,7 @@
  * claim.
  */
 
-import { abortablePause, onAbort, sharedController, unlessAborted } from "../../platform/signals.ts";
+import { abortablePause, onAbort, sharedController, unlessAborted, untilAborted } from "../../platform/signals.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import { LockKind } from "../../wire/store-messages.ts";
@@ -77,7 +77,11 @@ export const newJobLog = ({ context, logger = WARNINGS }: JobDeps): ClientLog =>
 export class JobTask {
   readonly deps: JobDeps;
   readonly #stop = sharedController();
+  readonly #draining = sharedController();
+  /** Aborts when the task must begin nothing new: with `draining`, or before that in the first phase of `close`. */
   readonly stop: AbortSignal = this.#stop.signal;
+  /** Aborts when the task's running work is to be drained. */
+  readonly draining: AbortSignal = this.#draining.signal;
   readonly #labels: object;
   #failure: { readonly error: unknown } | undefined;
   #log: ClientLog | undefined;
@@ -87,11 +91,13 @@ export class JobTask {
     this.deps = deps;
     this.#labels = labels;
     const unlinks = [signal, deps.context.closing].map((each) => onAbort(each, (reason) => this.end(reason)));
-    for (const unlink of unlinks) onAbort(this.stop, unlink);
+    unlinks.push(onAbort(deps.context.finishing, (reason) => this.#stop.abort(reason)));
+    for (const unlink of unlinks) onAbort(this.draining, unlink);
   }
 
   end(reason?: unknown): void {
     this.#stop.abort(reason);
+    this.#draining.abort(reason);
   }
 
   readonly fail = (error: unknown): void => {
@@ -101,11 +107,12 @@ export class JobTask {
 
   /**
    * Waits until the task has stopped, and then awaits `drain`. Rejects with the first error that was passed to `fail`,
-   * if any.
+   * if any. It does not settle in the first phase of `close`, because work that awaits it would then return.
    */
   async untilDrained(drain: () => unknown): Promise<void> {
-    await new Promise((resolve) => onAbort(this.stop, resolve));
+    await untilAborted(this.stop);
     await drain();
+    await untilAborted(this.draining);
     if (this.#failure) throw this.#failure.error;
   }
 
@@ -172,13 +179,6 @@ export class JobRun<Given> extends JobTask {
     this.drainMs = drainMs;
     this.onError = onError;
     this.#label = label;
-  }
-
-  /** `run` resolves when the client closes, which a tick or a `once` that awaits it must not take for success. */
-  override async untilDrained(drain: () => unknown): Promise<void> {
-    const { finishing } = this.deps.context;
-    await super.untilDrained(drain);
-    if (finishing.isAbortedByClose(this.stop)) await finishing.interruptAwaiters();
   }
 
   workFailed(error: unknown, given: Given, values: object): void {

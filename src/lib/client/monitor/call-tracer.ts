@@ -10,11 +10,8 @@
  * one call, from its first `next()` until it ends.
  */
 import { tracingChannel } from "node:diagnostics_channel";
-import { propertyOf } from "../../errors.ts";
 import { errorCopy } from "../../platform/error-copy.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
-import type { FinishingWork } from "../calls/finishing-work.ts";
-import { hasCode } from "../calls/store-access.ts";
 import { isRefusedBySimulation, neverSettled } from "../simulation-seam.ts";
 import type { ClientMonitor } from "./monitor.ts";
 
@@ -59,10 +56,8 @@ export class CallTracer {
   readonly #cluster: string;
   readonly #monitor: ClientMonitor;
   readonly #clock: Clock;
-  readonly #finishing: FinishingWork;
 
-  constructor(cluster: string, monitor: ClientMonitor, clock: Clock, finishing: FinishingWork) {
-    this.#finishing = finishing;
+  constructor(cluster: string, monitor: ClientMonitor, clock: Clock) {
     this.#cluster = cluster;
     this.#monitor = monitor;
     this.#clock = clock;
@@ -117,20 +112,9 @@ export class CallTracer {
   readonly #onFailure = (error: unknown): Promise<never> => {
     if (this.#monitor.simulator.isHalted?.()) return neverSettled();
     this.#monitor.callFailed(error);
-    if (isRefusalOfClose(error)) return this.#interruptAndThrow(error);
     throw error;
   };
-
-  /** Work may catch the error and go on without what the call would have done. */
-  async #interruptAndThrow(error: unknown): Promise<never> {
-    await this.#finishing.interruptAwaiters();
-    throw error;
-  }
 }
-
-/** A call that has already changed something gives the refusal as the cause of UNCERTAIN. */
-const isRefusalOfClose = (error: unknown): boolean =>
-  hasCode(error, "CLIENT_CLOSED") || hasCode(propertyOf(error, "cause"), "CLIENT_CLOSED");
 
 function targetOf(subject: unknown): TracedCall["target"] {
   if (Array.isArray(subject)) return subject.filter((name) => typeof name === "string");

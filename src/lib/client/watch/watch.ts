@@ -121,7 +121,6 @@ export async function* watch(
     }
   } catch (error) {
     if (!signal.aborted) throw error;
-    if (context.finishing.isAbortedByClose(signal)) await context.finishing.interruptAwaiters();
   } finally {
     context.monitor.counts.watches -= 1;
     unlink();

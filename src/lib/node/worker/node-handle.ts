@@ -276,7 +276,7 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
       const message = `one program runs all nodes of the cluster ${cluster}: call cluster.remove("${this.id}")`;
       throw new GraftError("CLUSTER_SUPERVISED", message, { cluster });
     }
-    await closedForCaller(this.shutDown(), this.jobs);
+    await closedForCaller(this.shutDown(), () => this.jobs);
   }
 
   /** Works like `close`, but resolves only when the node has stopped, for every caller. @internal */
@@ -297,7 +297,7 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
    * @example await cluster.node("n1").stop();
    */
   stop(): Promise<void> {
-    return closedForCaller(this.drainAndStop(), this.jobs);
+    return closedForCaller(this.drainAndStop(), () => this.jobs);
   }
 
   /** The work that a stop would wait for. @internal */

@@ -451,7 +451,7 @@ test(
     await sim.until(() => first);
     void client.close();
     expect(await sim.client().once("report", () => expect(first?.aborted).toBe(true))).toEqual({ ran: true });
-    expect(await code).toBe("LOCK_LOST");
+    expect(await code).toBe("CLIENT_CLOSED");
   }, "cluster of 1"),
 );
 

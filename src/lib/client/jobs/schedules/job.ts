@@ -13,8 +13,7 @@ import { hasTimesOf, isTickOf } from "./ticks.ts";
 
 /**
  * What the work of a schedule receives. Its `signal` aborts when the claim is gone, when the work throws, and at
- * `timeoutMs`, `cancel` and `remove`. At a shutdown it aborts only if `close` ends or refuses something that the work
- * awaits.
+ * `timeoutMs`, `cancel` and `remove`. At a shutdown it aborts only after `drainMs`.
  */
 export interface TickGrant extends Grant {
   /** The time of the tick. It is the same in every attempt, so it can serve as an idempotency key. */

@@ -58,9 +58,9 @@ export class TickRun {
   }
 
   async perform(): Promise<Ending> {
-    const { deps, stop, drainMs } = this.#job;
-    const { finishing } = deps.context;
-    this.#work = deps.runner.start(this.#claim, (grant) => this.#call(grant), { stop, drainMs, finishing });
+    const { deps, stop, draining, drainMs } = this.#job;
+    const options = { stop: draining, drainMs, interruptedBy: deps.context.closing };
+    this.#work = deps.runner.start(this.#claim, (grant) => this.#call(grant), options);
     this.#watchOver();
     await Promise.race([this.#work.result, this.#work.drained]).finally(() => {
       for (const timer of this.#timers) timer.cancel();
@@ -173,8 +173,6 @@ export class TickRun {
   }
 
   #timeOut(timeoutMs: number): void {
-    // The interruption came first, and the tick must run again.
-    if (this.#work?.isInterrupted) return;
     const reason = `the run has exceeded its time limit of ${timeoutMs} ms`;
     const error = new GraftError("TIMED_OUT", reason, { reason, timeoutMs });
     this.#halt(this.#ending ?? this.#failure(error), error);
@@ -188,8 +186,8 @@ export class TickRun {
     if (!this.#mayBeAtWork) return;
     this.#ending ??= ending;
     this.#work?.signal.abort(() => reason);
-    const { stop, drainMs } = this.#job;
-    if (!stop.aborted && !this.#hasThrown) this.#work?.limitDrain(drainMs);
+    const { draining, drainMs } = this.#job;
+    if (!draining.aborted && !this.#hasThrown) this.#work?.limitDrain(drainMs);
   }
 
   #warnAfter(runningMs: number): void {

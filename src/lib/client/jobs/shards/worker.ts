@@ -54,14 +54,14 @@ export class ShardWorker<Shard> {
     const { signal: stop, unlink } = linkSignals(job.stop, moved);
     while (!stop.aborted) {
       const claim = await job.acquire(groupPrefixOf(name) + this.#shard, stop);
-      if (claim !== null) await this.#serve(claim, stop).finally(() => claim.release());
+      if (claim !== null) await this.#serve(claim, moved).finally(() => claim.release());
     }
     unlink();
   }
 
-  async #serve(claim: ClientClaim, stop: AbortSignal): Promise<void> {
-    const { signal: over, unlink } = linkSignals(stop, claim.lost.signal);
+  async #serve(claim: ClientClaim, moved: AbortSignal): Promise<void> {
     const { job, name, plan } = this.#group;
+    const { signal: over, unlink } = linkSignals(job.draining, moved, claim.lost.signal);
     const shard = this.#shard;
     const startedMs = job.deps.context.clock.nowMs();
     let hasReturned = false;
@@ -116,7 +116,7 @@ export class ShardWorker<Shard> {
     this.#showsFailure = true;
     // If this write fails, it is not repeated. The work's next failure writes the key again.
     grant.kv.put(plan.failureKeyOf(shard), JSON.stringify(failure), { ephemeral: true }).catch(() => undefined);
-    if (failures >= FAILURES_MAX && plan.passOn(shard))
+    if (failures >= FAILURES_MAX && !job.stop.aborted && plan.passOn(shard))
       job.log("warn", { shard, failures }, "a shard that keeps failing is left to another replica");
   }
 

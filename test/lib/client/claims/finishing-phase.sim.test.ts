@@ -1,0 +1,342 @@
+/** The two phases of `close`: ticks and `once` calls finish on a working client, and then all work is stopped. */
+import { describe, expect, test } from "vitest";
+import type { Grant } from "../../../../src/client.ts";
+import { recordingClient } from "../jobs/recording-client.ts";
+import { hang, onOneNode } from "../jobs/schedule-replicas.ts";
+import { aborted, type Client, hold, type Simulation } from "../simulated.ts";
+
+const YEARLY = { cron: "0 3 1 7 *" };
+const DRAIN_MS = 5000;
+/** The time that the requests around a wait may take. */
+const SLACK_MS = 200;
+
+type Work = (grant: Grant) => unknown;
+
+const ignore = (): void => {};
+const untilStopped: Work = ({ signal }) => aborted(signal);
+
+async function untilKey(client: Client): Promise<boolean> {
+  for await (const batch of client.kv.watch({ key: "ready" }))
+    if (batch.type !== "reset" && batch.changes.length > 0) return true;
+  return false;
+}
+
+/** Begins `work` as a tick or a `once`, and resolves when it runs. */
+async function begin(sim: Simulation, client: Client, kind: string, work: Work, options: object = {}, name = "job") {
+  const other = sim.client();
+  const reported: unknown[] = [];
+  let hasBegun = false;
+  const perform: Work = (grant) => {
+    hasBegun = true;
+    return work(grant);
+  };
+  const given = { drainMs: DRAIN_MS, ...options };
+  const call =
+    kind === "once"
+      ? client.once(name, perform, given)
+      : client.schedule(name, YEARLY).run(perform, { ...given, onError: (error) => reported.push(error) });
+  const rejection = call.then(ignore, (error: unknown) => error);
+  if (kind === "tick") await other.schedule(name, YEARLY).trigger();
+  await sim.until(() => hasBegun);
+  await sim.sleep(100);
+  const lastRun = async () => (await other.schedule(name).status()).lastRun;
+  const isComplete = async (): Promise<boolean> =>
+    kind === "once" ? !(await other.once(name, ignore)).ran : (await lastRun())?.outcome === "succeeded";
+  return { rejection, reported, lastRun, isComplete };
+}
+
+/** Expects `wait` to take `expectedMs`. */
+async function expectToTake(sim: Simulation, wait: Promise<unknown>, expectedMs: number): Promise<void> {
+  const startMs = sim.now;
+  await wait;
+  expect(sim.now - startMs).toBeGreaterThan(expectedMs - SLACK_MS);
+  expect(sim.now - startMs).toBeLessThan(expectedMs + SLACK_MS);
+}
+
+/** Each of these resolves with true if the client has worked as usual. The key "ready" is written after the close. */
+const USUAL: Record<string, (client: Client, sim: Simulation) => Promise<boolean>> = {
+  "a watch": untilKey,
+  "a watch behind a promise of its own": (client) => new Promise((resolve) => void untilKey(client).then(resolve)),
+  "an observer": async (client) => {
+    for await (const leader of client.election("boss").observe()) if (leader !== null) return true;
+    return false;
+  },
+  "a lock that it holds": (client) =>
+    client.locks.request("inner", ({ signal }) => untilKey(client).then(() => !signal.aborted)),
+  "a lock that is busy": (client) => client.locks.request("busy", () => true),
+  "a new lock": (client) => untilKey(client).then(() => client.locks.request("free", ({ signal }) => !signal.aborted)),
+  "a new once": async (client) => (await untilKey(client)) && (await client.once("inner", ignore)).ran,
+  "a new mirror": async (client) => (await untilKey(client)) && (await client.kv.mirror()).has("ready"),
+  "a ping": (client) => untilKey(client).then(() => client.ping().then(() => true)),
+};
+
+/** Each of these waits for something that never happens, and returns when the second phase ends that wait. */
+const ENDLESS: Record<string, (client: Client, grant: Grant) => unknown> = {
+  "its signal": (_, grant) => untilStopped(grant),
+  "a watch": untilKey,
+  "the signal of a lock": (client) => client.locks.request("inner", untilStopped),
+  "an election": (client) => client.election("inner").run(untilStopped),
+  "a schedule": (client) => client.schedule("inner", YEARLY).run(ignore),
+  shards: (client) => client.shards("inner", 2).run(untilStopped),
+  "a triggered run": (client) => client.schedule("inner", YEARLY).trigger({ wait: true }).catch(ignore),
+};
+
+/** Each of these runs `work` around or beside other work. */
+const HOLDERS: Record<string, (client: Client, work: Work) => Promise<unknown>> = {
+  "a lock": (client, work) => client.locks.request("outer", work),
+  "an election": (client, work) => client.election("outer").run(work),
+  "a shard": (client, work) => client.shards("outer", 1).run(work),
+};
+
+describe.each(["tick", "once"])("close() during a %s", (kind) => {
+  test.each(Object.entries(USUAL))("lets it complete with %s", (_, form) =>
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const other = sim.client();
+      const busy = await other.locks.acquire("busy");
+      let wasUsual = false;
+      const job = await begin(sim, client, kind, async ({ signal }) => {
+        wasUsual = (await form(client, sim)) && !signal.aborted;
+      });
+      void sim.sleep(1000).then(() => {
+        void Promise.all([other.kv.put("ready", "yes"), busy.release(), other.election("boss").run(hang)]);
+      });
+      await expectToTake(sim, client.close(), 1000);
+      expect([wasUsual, await job.isComplete(), await job.rejection]).toEqual([true, true, undefined]);
+    })(),
+  );
+
+  test.each(Object.entries(ENDLESS))("that awaits %s aborts it after drainMs, and it runs again", (_, form) =>
+    onOneNode(async (sim) => {
+      const client = recordingClient(sim);
+      let reason: unknown;
+      const job = await begin(sim, client, kind, async (grant) => {
+        await form(client, grant);
+        reason = grant.signal.reason;
+      });
+      await expectToTake(sim, client.close(), DRAIN_MS);
+      await sim.until(() => reason, SLACK_MS);
+      expect(reason).toMatchObject({ code: "CLIENT_CLOSED" });
+      expect(await job.isComplete()).toBe(false);
+      if (kind === "once") expect(await job.rejection).toMatchObject({ code: "CLIENT_CLOSED" });
+      else expect(await job.lastRun()).toMatchObject({ interrupted: true });
+    })(),
+  );
+
+  test.each(Object.entries(HOLDERS))("stops the work of %s only afterwards, and gives it a whole drain", (_, call) =>
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const events: string[] = [];
+      void call(client, async ({ signal, lost }) => {
+        events.push("holds");
+        await aborted(signal);
+        events.push("is stopped");
+        await sim.sleep(9000);
+        events.push(lost.aborted ? "has lost" : "returns");
+      });
+      await sim.until(() => events.length > 0);
+      await begin(sim, client, kind, () => sim.sleep(4100).then(() => events.push("the job returns")));
+      await expectToTake(sim, client.close(), 4000 + 9000);
+      expect(events).toEqual(["holds", "the job returns", "is stopped", "returns"]);
+    })(),
+  );
+
+  test(
+    "does not wait a second time for work that ignores its signal",
+    onOneNode(async (sim) => {
+      const client = recordingClient(sim);
+      await begin(sim, client, kind, hang);
+      await expectToTake(sim, client.close(), DRAIN_MS);
+    }),
+  );
+
+  test(
+    "does not abort it after its drainMs while other work, which uses its signal, still has time",
+    onOneNode(async (sim) => {
+      const client = recordingClient(sim);
+      let wasAborted = true;
+      const inner = async (outer: AbortSignal): Promise<void> => {
+        await Promise.race([aborted(outer), sim.sleep(3100)]);
+        wasAborted = outer.aborted;
+      };
+      await begin(sim, client, kind, ({ signal }) => client.once("inner", () => inner(signal)), { drainMs: 100 });
+      await expectToTake(sim, client.close(), 3000);
+      expect(wasAborted).toBe(false);
+    }),
+  );
+
+  test(
+    "applies its option drainMs to each phase, and a later call can shorten the first",
+    onOneNode(async (sim) => {
+      const client = recordingClient(sim);
+      void client.locks.request("outer", hang);
+      await begin(sim, client, kind, hang, { drainMs: 100 });
+      void client.close({ drainMs: 60_000 });
+      await sim.sleep(20_000);
+      await expectToTake(sim, client.close({ drainMs: 1000 }), 2000);
+    }),
+  );
+
+  test(
+    "that awaits close() itself lets it go on after the other jobs, and completes it",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const events: string[] = [];
+      void client.election("outer").run(({ signal }) => aborted(signal).then(() => events.push("the leader stops")));
+      void client.once("other", () => sim.sleep(2000).then(() => events.push("the other job returns")));
+      const job = await begin(sim, client, kind, async () => {
+        await sim.sleep(1000);
+        await client.close();
+        events.push(await client.locks.request("free", () => "the caller goes on"));
+      });
+      await sim.sleep(2500);
+      expect(events).toEqual(["the other job returns", "the caller goes on", "the leader stops"]);
+      expect(await job.isComplete()).toBe(true);
+    }),
+  );
+
+  test(
+    "whose first phase is cut short aborts it at once, and does not record it as complete",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const job = await begin(sim, client, kind, () => untilKey(client));
+      client.interruptWork();
+      await expectToTake(sim, client.close(), 0);
+      expect(await job.isComplete()).toBe(false);
+    }),
+  );
+});
+
+describe("while a once finishes at a close", () => {
+  const finishing = async (sim: Simulation, client: Client): Promise<{ closed: Promise<void> }> => {
+    await begin(sim, client, "once", () => sim.sleep(4100));
+    return { closed: client.close() };
+  };
+
+  test(
+    "no tick begins, and the run of a schedule resolves only afterwards, unless its own signal aborts",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const stop = new AbortController();
+      let ticks = 0;
+      const ended = client.schedule("often", { everyMs: 200 }).run(() => ticks++);
+      const stopped = client.schedule("stopped", YEARLY).run(ignore, { signal: stop.signal });
+      await sim.until(() => ticks > 0);
+      await finishing(sim, client);
+      const ticksAtClose = ticks;
+      const late = client.schedule("late", { everyMs: 200 }).run(() => ticks++);
+      void sim.sleep(1000).then(() => stop.abort());
+      await Promise.all([expectToTake(sim, stopped, 1000), expectToTake(sim, Promise.race([ended, late]), 4000)]);
+      expect(ticks).toBe(ticksAtClose);
+    }),
+  );
+
+  test(
+    "a candidate is not elected, and its run resolves only afterwards",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const leader = sim.client();
+      let terms = 0;
+      void leader.election("boss").run(untilStopped);
+      await sim.sleep(100);
+      const waiting = client.election("boss").run(() => terms++);
+      await finishing(sim, client);
+      const late = client.election("free").run(() => terms++);
+      await leader.close();
+      await expectToTake(sim, Promise.race([waiting, late]), 4000);
+      expect(terms).toBe(0);
+    }),
+  );
+
+  test(
+    "the client keeps its shards, and those of a replica that leaves go to a third one",
+    onOneNode(async (sim) => {
+      const clients = [sim.client(), sim.client(), sim.client()] as const;
+      const [client, leaving, third] = clients;
+      const counts = async (): Promise<number[]> => {
+        const owners = [...(await third.shards("users", 6).owners()).values()];
+        return clients.map(({ name }) => owners.filter((owner) => owner?.client === name).length);
+      };
+      for (const each of clients) void each.shards("users", 6).run(untilStopped);
+      await sim.sleep(5000);
+      const { closed } = await finishing(sim, client);
+      await leaving.close();
+      await sim.sleep(2000);
+      expect(await counts()).toEqual([2, 0, 4]);
+      await closed;
+      await sim.sleep(SLACK_MS);
+      expect(await counts()).toEqual([0, 0, 6]);
+    }),
+  );
+
+  test(
+    "a once that begins does not extend the phase, and is not complete if it returns after it",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const { closed } = await finishing(sim, client);
+      const late = client.once("late", () => untilKey(client).then(() => sim.sleep(500))).catch(({ code }) => code);
+      await expectToTake(sim, closed, 4500);
+      expect([await late, await sim.client().once("late", ignore)]).toEqual(["CLIENT_CLOSED", { ran: true }]);
+    }),
+  );
+
+  test(
+    "a lock's callback that awaits close() also waits for the work that begins meanwhile",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      await begin(sim, client, "once", () => sim.sleep(1100));
+      const caller = client.locks.request("caller", async () => await client.close());
+      await sim.sleep(500);
+      void client.locks.request("late", ({ signal }) => aborted(signal).then(() => sim.sleep(1000)));
+      await expectToTake(sim, caller, 1500);
+    }),
+  );
+
+  test(
+    "giving up the connection ends the first phase, so that a watch ends without an error",
+    onOneNode(async (sim) => {
+      const client = recordingClient(sim);
+      const watched = untilKey(client);
+      await finishing(sim, client);
+      client.abandonCalls();
+      await expectToTake(sim, watched, 0);
+    }),
+  );
+});
+
+test(
+  "close() without a tick or a once stops other work within the call",
+  onOneNode(async (sim) => {
+    const client = sim.client();
+    const holder = hold(client, "lock");
+    await sim.until(() => holder.grant);
+    void client.close();
+    expect(holder.grant?.signal.aborted).toBe(true);
+  }),
+);
+
+test(
+  "the error of a tick that close has aborted does not reach onError, and that of a once is the cause of CLIENT_CLOSED",
+  onOneNode(async (sim) => {
+    const client = recordingClient(sim);
+    const work: Work = ({ signal }) => aborted(signal).then(() => Promise.reject(new Error("nothing came")));
+    const tick = await begin(sim, client, "tick", work);
+    const once = await begin(sim, client, "once", work);
+    await client.close();
+    expect(tick.reported).toEqual([]);
+    expect(await once.rejection).toMatchObject({ code: "CLIENT_CLOSED", cause: { message: "nothing came" } });
+  }),
+);
+
+test(
+  "a tick that is cancelled during a close keeps its claim for its drainMs, although other work has longer",
+  onOneNode(async (sim) => {
+    const client = recordingClient(sim);
+    await begin(sim, client, "once", () => sim.sleep(30_000), { drainMs: 60_000 });
+    const tick = await begin(sim, client, "tick", hang);
+    void client.close();
+    await sim.client().schedule("job").cancel();
+    await sim.sleep(2 * DRAIN_MS);
+    expect(await tick.lastRun()).toMatchObject({ interrupted: false, error: "the run was cancelled" });
+  }),
+);
