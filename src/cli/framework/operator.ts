@@ -15,8 +15,8 @@ export async function asOperator<T>(target: ClusterTarget, use: (operator: Opera
 }
 
 /**
- * For what a client of the namespace can do too. `asClient` runs if the NATS user is not the operator, or the cluster
- * is too old for the operator's request.
+ * For what a client of the namespace can do too. `asClient` runs if the NATS user is not the operator, or no node
+ * receives the operator's requests.
  */
 export function asOperatorOrClient<T>(
   target: StoreTarget,

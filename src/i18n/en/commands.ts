@@ -458,7 +458,7 @@ export const EN = {
     "the outcome is not known: the command may have been executed, or may still be executed later ({reason}).",
   "error.CLIENT_CLOSED": "the client was closed; nothing was executed.",
   "error.namespaceUnserved":
-    "no leader serves the namespace {namespace} through this NATS server; nothing was executed. The cluster may be down or have another name, or a route between the NATS servers may be missing. Run graft status through each NATS server to tell which. If all show a leader, it runs version 0.2 or older, or NATS does not let it subscribe.",
+    "no leader serves the namespace {namespace} through this NATS server; nothing was executed. The cluster may be down or have another name, or a route between the NATS servers may be missing. Run graft status through each NATS server to tell which. If all show a leader, check that NATS lets it subscribe to the subjects of namespaces.",
   "error.NO_LEADER":
     "the cluster has no leader that answers through this NATS server; nothing was executed. The cluster may be down or have another name, or a route between the NATS servers may be missing. Run graft status through each NATS server to tell which.",
   "error.INVALID_REQUEST": "the cluster did not understand the request ({reason}); nothing was executed.",

@@ -92,7 +92,7 @@ export const TIMING_EN = {
   needsMeasure: "--{option} needs --measure; without it, the command connects to nothing",
   noCluster:
     "No node of the cluster {cluster} answers. Check --name and --nats, or pass --rtt, --sync and --pause without --measure.",
-  silent: "These nodes are left out, because they are not serving or run version 0.4 or older: {nodes}",
+  silent: "These nodes are left out, because they are not serving: {nodes}",
   measured: "Measured on the cluster {cluster}:",
   "measured.rtt": "the slowest round trips of the leader {node} in the last {span}",
   "measured.sync": "the slowest syncs of {node} in the last {span}",
@@ -110,8 +110,7 @@ export const TIMING_EN = {
   "cost.failover": "A frozen leader is replaced in about {ms} ms.",
   "cost.clients": "By default, a dead client keeps its locks for up to {ttl}, and a call fails after {timeout}.",
   "cost.lease": "The leader holds its lease {share} of the time. Each lapse aborts a node's lead() and run().",
-  "clients.longer":
-    "Restart running clients after the nodes. Give ttlMs: {ttlMs} to those that set their own, and wherever version 0.4 or older runs.",
+  "clients.longer": "Restart running clients after the nodes. Give ttlMs: {ttlMs} to those that set their own.",
   "chart.title": "Failover time against false elections and lapses of the leader's lease",
   "chart.failover": "median failover after a pause, ms",
   "chart.elections": "false elections",

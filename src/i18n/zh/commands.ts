@@ -421,7 +421,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.UNCERTAIN": "结果未知：命令可能已经执行，也可能稍后才会执行（{reason}）。",
   "error.CLIENT_CLOSED": "客户端已关闭，命令没有执行。",
   "error.namespaceUnserved":
-    "没有领导者通过这台 NATS 服务器为命名空间 {namespace} 提供服务，命令没有执行。可能是集群未运行或名称不对，也可能是 NATS 服务器之间的路由断了；分别通过每台 NATS 服务器运行 graft status 即可区分。如果每台都显示有领导者，则是领导者仍为 0.2 或更早的版本，或者 NATS 不允许它订阅。",
+    "没有领导者通过这台 NATS 服务器为命名空间 {namespace} 提供服务，命令没有执行。可能是集群未运行或名称不对，也可能是 NATS 服务器之间的路由断了；分别通过每台 NATS 服务器运行 graft status 即可区分。如果每台都显示有领导者，请确认 NATS 允许它订阅命名空间的主题。",
   "error.NO_LEADER":
     "没有领导者通过这台 NATS 服务器应答，命令没有执行。可能是集群未运行或名称不对，也可能是 NATS 服务器之间的路由断了；分别通过每台 NATS 服务器运行 graft status 即可区分。",
   "error.INVALID_REQUEST": "集群无法理解该请求（{reason}），命令没有执行。",

@@ -89,7 +89,7 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   needsMeasure: "--{option} 需要与 --measure 一起使用，否则命令不会建立任何连接",
   noCluster:
     "集群 {cluster} 没有节点应答。请检查 --name 和 --nats，或者去掉 --measure，改用 --rtt、--sync 和 --pause。",
-  silent: "以下节点未在服务，或运行的是 0.4 及更早的版本，因此没有计入：{nodes}",
+  silent: "以下节点未在服务，因此没有计入：{nodes}",
   measured: "在集群 {cluster} 上测得：",
   "measured.rtt": "领导者 {node} 在最近 {span} 内最慢的一段往返",
   "measured.sync": "{node} 在最近 {span} 内最慢的一段同步",
@@ -106,8 +106,7 @@ export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
   "cost.failover": "替换冻结的领导者约需 {ms} 毫秒。",
   "cost.clients": "默认情况下，客户端的锁在进程消失后最多保留 {ttl}，调用在 {timeout} 后超时。",
   "cost.lease": "领导者有 {share} 的时间持有租约。每次中断都会中止节点的 lead() 和 run()。",
-  "clients.longer":
-    "请在节点之后重启运行中的客户端。如果客户端自行设置了 TTL，或仍有 0.4 及更早的版本在运行，请设置 ttlMs: {ttlMs}。",
+  "clients.longer": "请在节点之后重启运行中的客户端。如果客户端自行设置了 TTL，请设置 ttlMs: {ttlMs}。",
   "chart.title": "故障转移时间、误选举与领导者租约中断",
   "chart.failover": "冻结后故障转移的中位数（毫秒）",
   "chart.elections": "误选举次数",

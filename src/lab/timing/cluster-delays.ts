@@ -25,7 +25,7 @@ export interface ClusterDelays extends Readonly<Record<DelayName, WorstDelay | n
   readonly isHealthy: boolean;
   /** The leader's setting, or else that of any node. Null if no node has reported. */
   readonly setting: TimingSetting | null;
-  /** The nodes that are down, or too old to report. */
+  /** The nodes that are down, or have not reported. */
   readonly silent: readonly NodeId[];
 }
 

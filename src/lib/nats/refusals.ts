@@ -27,7 +27,7 @@ export const awaitRefusals = (link: NatsLink): Promise<boolean> =>
 
 /**
  * Makes the server refuse `subject` now if it is forbidden, and resolves like `awaitRefusals`. The message has no reply
- * subject, so nodes of every release ignore it.
+ * subject, so the nodes ignore it.
  */
 export async function trySubject(link: NatsLink, subject: string): Promise<boolean> {
   return link.publish(subject, EMPTY) && (await awaitRefusals(link));

@@ -17,7 +17,6 @@ export interface LoadClient {
   close(): Promise<void>;
 }
 
-/** Uses only what release 0.2.0 has, so that the client of that release can take part too. */
 export const loadClientOf = (graft: Graft): LoadClient => ({
   put: (key, value) => graft.kv.put(key, value),
   get: (key) => graft.kv.get(key),

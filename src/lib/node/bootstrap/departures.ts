@@ -208,7 +208,6 @@ function noLeader(node: NodeId, timeoutMs: number): GraftError {
 
 function unconfirmed(node: NodeId, timeoutMs: number): GraftError {
   const reason = `its removal was not confirmed within ${timeoutMs} ms`;
-  const advice =
-    "The cluster may lack a quorum, or its leader may run an older version. If `members list` shows it, remove it";
+  const advice = "The cluster may lack a quorum. If `members list` shows it, remove it";
   return new GraftError("UNCERTAIN", `${node} may still be a member: ${reason}. ${advice}`, { node, reason });
 }

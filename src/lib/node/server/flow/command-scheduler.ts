@@ -54,8 +54,7 @@ const FRAME_COST = 256;
 const SECOND_COMMAND_DELAY_MS_MAX = 60;
 
 /**
- * The most cost that may wait in the queue, for one client and in total. The namespaces share `all`. `client` leaves
- * room for the 2 MiB that a client of version 0.2 may have in flight.
+ * The most cost that may wait in the queue, for one client and in total. The namespaces share `all`.
  */
 export const QUEUED_COST_MAX = { client: 4 * 1024 * 1024, all: 64 * 1024 * 1024 };
 
