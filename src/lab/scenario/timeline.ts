@@ -19,6 +19,7 @@ export class Timeline {
   readonly #backend: Pick<Backend, "kind" | "nowMs" | "until">;
   /** When the latest line began. */
   #beganMs = 0;
+  /** When the latest line began, in planned time. */
   #plannedBeganMs = 0;
   /** The latest line that has ended, and how long it took. */
   #previous: { readonly statement: Statement; readonly tookMs: number } | null = null;
@@ -33,7 +34,7 @@ export class Timeline {
     const dueMs = timeOf(due, this.#beganMs);
     if (dueMs > nowMs) await this.#backend.until(() => false, dueMs - nowMs);
     this.#beganMs = Math.max(dueMs, this.#backend.nowMs);
-    const tookMs = this.#plannedTookMs(due);
+    const tookMs = this.#countedDurationOfPrevious(due);
     const warning = isExpectation(action) ? this.#lateness(due, tookMs) : null;
     this.#plannedBeganMs = Math.max(timeOf(due, this.#plannedBeganMs), this.#plannedBeganMs + tookMs);
     return warning;
@@ -43,15 +44,17 @@ export class Timeline {
     this.#previous = { statement, tookMs: this.#backend.nowMs - this.#beganMs };
   }
 
-  /** Returns how much planned time the previous line has used up, for a next line that is `due`. */
-  #plannedTookMs(due: Statement["due"]): number {
+  /** Returns how far the previous line advances the planned time. `nextDue` is when the following line is due. */
+  #countedDurationOfPrevious(nextDue: Statement["due"]): number {
     if (this.#previous === null) return 0;
     const { statement, tookMs } = this.#previous;
-    const { action } = statement;
+    const { action, due } = statement;
+    // These lines count with the duration that the scenario gives them, however long they have really taken.
     if (action.type === "pass" || action.type === "expect") return action.forMs ?? 0;
-    const isSameTime = due?.type === "at" && statement.due?.type === "at" && due.ms === statement.due.ms;
-    const isTolerated = (this.#backend.kind === "live" || isSameTime) && tookMs <= SMALL_DELAY_MS;
-    return isTolerated ? 0 : tookMs;
+    if (tookMs > SMALL_DELAY_MS) return tookMs;
+    if (this.#backend.kind === "live") return 0;
+    const haveSameAt = due?.type === "at" && nextDue?.type === "at" && due.ms === nextDue.ms;
+    return haveSameAt ? 0 : tookMs;
   }
 
   /**
