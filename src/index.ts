@@ -21,30 +21,8 @@ import type { BackupInfo } from "./lib/operations/backup/backup-info.ts";
 import type { FolderInfo } from "./lib/operations/backup/verify.ts";
 
 export * from "./client.ts";
-export type { ChaosReport, ChaosViolation, TimelineEntry } from "./lab/chaos/report.ts";
-export type { ChaosLevel, ChaosOptions } from "./lab/chaos/run-chaos.ts";
-export type { ClusterClient } from "./lab/cluster/clients/cluster-client.ts";
-export type { Cluster } from "./lab/cluster/cluster.ts";
-export type { ClockFaultOptions, ClusterNode, DiskFaultKind, NodeLog } from "./lab/cluster/cluster-node.ts";
-export type { ClusterEvent } from "./lab/cluster/events.ts";
-export type { BrokerFaults, Duration, FaultOptions, LinkFaults } from "./lab/cluster/faults/fault-api.ts";
-export type { ClusterOptions, RestartOptions } from "./lab/cluster/options.ts";
-export type { ClockTrouble, DiskTrouble, Link, LinkWeather } from "./lab/deprecated.ts";
-export type { ActiveFault, InjectOptions } from "./lab/faults/active-fault.ts";
-export type { DiskFault, Fault, FaultLink, Filter, LastingClientFault, LinkCondition } from "./lab/faults/fault.ts";
-export type {
-  CreateApplication,
-  ReplicaContext,
-  ServiceOptions,
-  SetupContext,
-  SimulatedApplication,
-  SimulatedCalls,
-  SimulatedFault,
-  SimulatedService,
-  SimulatedWork,
-  SimulateOptions,
-  SimulateReport,
-} from "./lab/simulator/application/options.ts";
+// The functions below take the place of the lab's own, which would load the lab at once.
+export type * from "./lab/index.ts";
 export type { PositionHooks } from "./lib/node/compat/election-driver.ts";
 export type { GraftReport, Guard } from "./lib/node/compat/election-report.ts";
 export type {
@@ -73,6 +51,7 @@ export type { FolderInfo } from "./lib/operations/backup/verify.ts";
 export type { ClientUse } from "./lib/operations/client-load.ts";
 export type { Why, WhyCause, WhyEvidence } from "./lib/operations/diagnostics/leader-change/explain.ts";
 export type { ThreadLoad } from "./lib/operations/diagnostics/leader-change/observation.ts";
+export type { JobTotals } from "./lib/operations/jobs/report.ts";
 export type { StoreCapacity } from "./lib/operations/manage/capacity.ts";
 export type { ClientStatus } from "./lib/operations/manage/messages.ts";
 export {
@@ -202,7 +181,6 @@ export async function rescue(dataDir: string, options?: RescueOptions): Promise<
   const { runRescue } = await import("./lib/node/restore/rescue-thread.ts");
   return runRescue(dataDir, options);
 }
-export type { JobTotals } from "./lib/operations/jobs/report.ts";
 
 /**
  * Runs an application on virtual time, and searches for faults that break it. `create` is called for each run.

@@ -177,32 +177,30 @@ groups:
 
       - alert: GraftShardsUnserved
         expr: >-
-          max by (job, ns, group, shard_group) (graft_shard_group_unserved > 0 and on (job, instance) graft_ready == 1)
+          max by (job, ns, shard_group) (graft_shard_group_unserved > 0 and on (job, instance) graft_ready == 1)
           or max by (job) (graft_shards_unserved > on (job, instance) sum by (job, instance) (graft_shard_group_unserved) and on (job, instance) graft_ready == 1)
         for: 2m
         keep_firing_for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ if $labels.ns }}Shards of {{ or $labels.shard_group $labels.group }} in {{ $labels.ns }} have no owner. graft shards --namespace {{ $labels.ns }} shows more.{{ else }}Further shards have no owner. Run graft shards --namespace NAME for each namespace.{{ end }}"
+          summary: "{{ if $labels.ns }}Shards of {{ $labels.shard_group }} in {{ $labels.ns }} have no owner. graft shards --namespace {{ $labels.ns }} shows more.{{ else }}Further shards have no owner. Run graft shards --namespace NAME for each namespace.{{ end }}"
 
-      # The gauges cover nodes of version 0.5, which have no counter.
       - alert: GraftShardsFailing
         expr: >-
-          max by (job, ns, group, shard_group) (
+          max by (job, ns, shard_group) (
             changes((graft_shard_group_failures_total and on (job, instance) graft_ready == 1)[15m:1m])
             - resets((graft_shard_group_failures_total and on (job, instance) graft_ready == 1)[15m:1m])
           ) >= 3
-          or max by (job, ns, group, shard_group) (count_over_time((graft_shard_group_failing > 0 and on (job, instance) graft_ready == 1)[15m:1m])) >= 3
           or max by (job) (count_over_time((graft_shards_failing > on (job, instance) sum by (job, instance) (graft_shard_group_failing) and on (job, instance) graft_ready == 1)[15m:1m])) >= 3
         keep_firing_for: 15m
         labels: { severity: warning }
         annotations:
-          summary: "{{ if $labels.ns }}Shards of {{ or $labels.shard_group $labels.group }} in {{ $labels.ns }} keep failing. graft shards --namespace {{ $labels.ns }} shows more.{{ else }}Further shards keep failing. Run graft shards --namespace NAME for each namespace.{{ end }}"
+          summary: "{{ if $labels.ns }}Shards of {{ $labels.shard_group }} in {{ $labels.ns }} keep failing. graft shards --namespace {{ $labels.ns }} shows more.{{ else }}Further shards keep failing. Run graft shards --namespace NAME for each namespace.{{ end }}"
 
       # A deployment that kills its processes loses each replica once. `increase` would count again what a restarted node replays from its log.
       - alert: GraftShardOwnersDying
         expr: >-
-          max by (job, ns, group, shard_group) (
+          max by (job, ns, shard_group) (
             graft_shard_group_replicas_lost_total - min_over_time((graft_shard_group_replicas_lost_total and on (job, instance) graft_ready == 1)[30m:15s])
             > 2 * clamp_min(round(avg_over_time(graft_shard_group_replicas[30m])), 1) and on (job, instance) graft_ready == 1
           )

@@ -116,21 +116,14 @@ const lockOptions = strict({
   drainMs: skipping(number(0), "undefined", "null"),
 });
 
-/**
- * Lets an object parameter accept values that are not objects. Release 0.1.0 started with such values, so for
- * compatibility they cause a warning instead of an error.
- */
-const warnedOf = (parameter: Parameter): Parameter =>
-  tolerating(parameter, "boolean", "number", "NaN", "string", "array", "function", "symbol");
-
 /** The options that `startNode` and `startCluster` share. */
 const raftFields = {
-  timing: warnedOf(timing),
+  timing: timing,
   leaseMs: absent(number()),
   snapshotEvery: absent(number()),
   clusterKeyFile: absent(text()),
   stateMachine: absent(text()),
-  record: warnedOf(skipping(absent(record({ bytes: absent(number()), folder: absent(text()) })), "boolean")),
+  record: skipping(absent(record({ bytes: absent(number()), folder: absent(text()) })), "boolean"),
   logLevel: optional(only("silent")),
   onLog: handler,
 };
@@ -275,7 +268,7 @@ const FUNCTIONS: Methods = {
         broker: absent(only("embedded")),
         port: absent(number()),
         dataDir: absent(text()),
-        priorities: warnedOf(absent(record({ n1: absent(number()) }))),
+        priorities: absent(record({ n1: absent(number()) })),
         restart: skipping(absent(record({ max: number(1), withinMs: number(1000) })), "boolean"),
         hungAfterMs: absent(number()),
         keepEntries: absent(number()),

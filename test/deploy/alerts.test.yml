@@ -269,7 +269,7 @@ tests:
     promql_expr_test:
       - { expr: "count_over_time(ALERTS[15m])", eval_time: 15m, exp_samples: [] }
 
-  - name: the alerts of jobs name them with the metrics of 0.5.0, and end although a node that is cut off keeps its old records
+  - name: the alerts of jobs name them, and end although a node that is cut off keeps its old records
     interval: 30s
     input_series:
       - { series: 'graft_ready{job="graft",instance="a"}', values: 1x80 }
@@ -282,10 +282,12 @@ tests:
       - { series: 'graft_schedule_failed{job="graft",instance="b",ns="shop",schedule="report"}', values: 1x80 }
       - { series: 'graft_schedule_overdue_seconds{job="graft",instance="a",ns="shop",schedule="report"}', values: 90x10 0x70 }
       - { series: 'graft_schedule_overdue_seconds{job="graft",instance="b",ns="shop",schedule="report"}', values: 90x80 }
-      - { series: 'graft_shard_group_unserved{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x70 }
-      - { series: 'graft_shard_group_unserved{job="graft",instance="b",ns="shop",group="mail"}', values: 1x80 }
-      - { series: 'graft_shard_group_failing{job="graft",instance="a",ns="shop",group="mail"}', values: 1x10 0x70 }
-      - { series: 'graft_shard_group_failing{job="graft",instance="b",ns="shop",group="mail"}', values: 1x80 }
+      - { series: 'graft_shard_group_unserved{job="graft",instance="a",ns="shop",shard_group="mail"}', values: 1x10 0x70 }
+      - { series: 'graft_shard_group_unserved{job="graft",instance="b",ns="shop",shard_group="mail"}', values: 1x80 }
+      - { series: 'graft_shard_group_failing{job="graft",instance="a",ns="shop",shard_group="mail"}', values: 1x10 0x70 }
+      - { series: 'graft_shard_group_failing{job="graft",instance="b",ns="shop",shard_group="mail"}', values: 1x80 }
+      - { series: 'graft_shard_group_failures_total{job="graft",instance="a",ns="shop",shard_group="mail"}', values: 0+1x10 10x70 }
+      - { series: 'graft_shard_group_failures_total{job="graft",instance="b",ns="shop",shard_group="mail"}', values: 0+1x80 }
     alert_rule_test:
       - alertname: GraftScheduleFailed
         eval_time: 4m
@@ -300,12 +302,12 @@ tests:
       - alertname: GraftShardsUnserved
         eval_time: 4m
         exp_alerts:
-          - exp_labels: { job: graft, ns: shop, group: mail, severity: warning }
+          - exp_labels: { job: graft, ns: shop, shard_group: mail, severity: warning }
             exp_annotations: { summary: Shards of mail in shop have no owner. graft shards --namespace shop shows more. }
       - alertname: GraftShardsFailing
         eval_time: 4m
         exp_alerts:
-          - exp_labels: { job: graft, ns: shop, group: mail, severity: warning }
+          - exp_labels: { job: graft, ns: shop, shard_group: mail, severity: warning }
             exp_annotations: { summary: Shards of mail in shop keep failing. graft shards --namespace shop shows more. }
     promql_expr_test:
       - { expr: 'ALERTS{alertname=~"GraftS.*",alertname!="GraftShardsFailing"}', eval_time: 19m, exp_samples: [] }
@@ -321,8 +323,8 @@ tests:
       - { series: 'graft_shards_failing{job="graft",instance="a"}', values: 1x20 }
       - { series: 'graft_schedule_failed{job="graft",instance="a",ns="shop",schedule="report"}', values: 0x20 }
       - { series: 'graft_schedule_overdue_seconds{job="graft",instance="a",ns="shop",schedule="report"}', values: 0x20 }
-      - { series: 'graft_shard_group_unserved{job="graft",instance="a",ns="shop",group="mail"}', values: 0x20 }
-      - { series: 'graft_shard_group_failing{job="graft",instance="a",ns="shop",group="mail"}', values: 0x20 }
+      - { series: 'graft_shard_group_unserved{job="graft",instance="a",ns="shop",shard_group="mail"}', values: 0x20 }
+      - { series: 'graft_shard_group_failing{job="graft",instance="a",ns="shop",shard_group="mail"}', values: 0x20 }
     alert_rule_test:
       - alertname: GraftScheduleOverdue
         eval_time: 4m

@@ -56,10 +56,7 @@ async function startJobs(sim: Simulation): Promise<void> {
   await leaving.close();
 }
 
-/**
- * The scraped values of each time series. The scrape target has a label `group`, so the metrics' own label `group`
- * becomes `exported_group`, as in Prometheus.
- */
+/** The scraped values of each time series. */
 const recording = new Map<string, string[]>();
 
 async function record(sim: Simulation): Promise<void> {
@@ -75,7 +72,7 @@ async function record(sim: Simulation): Promise<void> {
     const text = at >= OUTAGE_FROM && at <= OUTAGE_UNTIL ? "" : await nodeMetrics(probed);
     if (at === OUTAGE_UNTIL) start();
     for (const [, name, labels = "", value = ""] of text.matchAll(/^(\w+)(?:\{(.*)\})? (\S+)$/gm)) {
-      const series = `${name}{job="graft",instance="n1",group="production",${labels.replace(",group=", ",exported_group=")}}`;
+      const series = `${name}{job="graft",instance="n1",${labels}}`;
       recording.set(series, (recording.get(series) ?? Array(END + 1).fill("stale")).with(at, value));
     }
     await sim.sleep(15_000);

@@ -113,6 +113,9 @@ describe("options", () => {
     ["onEvent", { onEvent: "log" }],
     ["restart", { restart: null }],
     ["priorities", { priorities: null }],
+    ["priorities", { priorities: 5 }],
+    ["timing", { timing: 500 }],
+    ["record", { record: "no" }],
     ["options", 3],
     ["options", null],
   ])("startCluster refuses a bad %s", async (option, bad) => {
@@ -122,8 +125,7 @@ describe("options", () => {
   test.each([
     ["drainMS", { drainMS: 5 }],
     ["timing.heartbeat", { timing: { heartbeat: 5 } }],
-    ["timing", { timing: 500 }],
-  ])("the unknown or malformed option %s is ignored with a warning", (option, given) => {
+  ])("the unknown option %s is ignored with a warning", (option, given) => {
     const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
     onTestFinished(() => warn.mockRestore());
     expect(checkOptions(given as never).drainMs).toBe(10_000);

@@ -13,7 +13,6 @@ const layerOf = (path: string) => LAYERS.indexOf(path.split("/")[2] ?? "");
 
 const LAB_LAYERS = [
   "index.ts",
-  "deprecated.ts",
   "console",
   "dashboard",
   "chaos",

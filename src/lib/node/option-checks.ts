@@ -1,8 +1,7 @@
 /** The building blocks with which the options of a node and of a cluster are checked. */
 
 import { resolve } from "node:path";
-import { invalidOption, shownValue } from "../errors.ts";
-import { warnOfIgnored } from "../platform/unknown-options.ts";
+import { invalidOption, isRecord } from "../errors.ts";
 
 /** Throws INVALID_OPTION unless the condition holds. The error's `values.value` is a string, even for a number. */
 export function must(condition: boolean, option: string, value: unknown, allowed: string): asserts condition {
@@ -19,10 +18,8 @@ export function checkWhole(option: string, value: number, min: number): void {
   must(isWhole(value, min), option, value, `whole numbers from ${min}`);
 }
 
-/** Refuses null. Any other value that is no object causes only a warning, because version 0.1 starts with it. */
 export function checkObjectOption(option: string, value: unknown): void {
-  must(value !== null, option, value, "an object");
-  if (typeof value !== "object") warnOfIgnored(option, `it is ${shownValue(option, value)}, but must be an object`);
+  must(isRecord(value), option, value, "an object");
 }
 
 /**

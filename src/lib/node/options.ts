@@ -5,12 +5,12 @@
 
 import { basename, resolve } from "node:path";
 import { checkFunction } from "../client/values/arguments.ts";
-import { invalidOption, isRecord, shownValue } from "../errors.ts";
+import { invalidOption, isRecord } from "../errors.ts";
 import { hasEcho } from "../nats/clients.ts";
 import { warnOfUnknownNats } from "../nats/option-checks.ts";
 import type { NatsAccess, NatsSecurity } from "../nats/security.ts";
 import { NodeProbes, type Probes } from "../operations/probes/probes.ts";
-import { warnOfIgnored, warnOfUnknown } from "../platform/unknown-options.ts";
+import { warnOfUnknown } from "../platform/unknown-options.ts";
 import {
   DEFAULT_TIMING,
   FEATURE_LEVEL_FLOOR,
@@ -330,7 +330,7 @@ function checkSecurity(security: NatsSecurity): NatsSecurity {
 
 function checkTiming(given: Partial<Timing> = {}): Timing {
   checkObjectOption("timing", given);
-  if (typeof given === "object") warnOfUnknown("timing.", given, DEFAULT_TIMING);
+  warnOfUnknown("timing.", given, DEFAULT_TIMING);
   const timing = filledTiming(given);
   for (const [name, ms] of Object.entries(timing))
     must(typeof ms === "number", `timing.${name}`, ms, `a number of ms, not a ${typeof ms}`);
@@ -360,10 +360,9 @@ function checkLease({ leaseMs }: SharedOptions, { electionTimeoutMinMs: minMs }:
 }
 
 function checkRecord(record: SharedOptions["record"] = false): RecordingSettings | null {
-  must(record !== null, "record", record, "an object");
+  const isAllowed: boolean = typeof record === "boolean" || isRecord(record);
+  must(isAllowed, "record", record, "true, false or an object");
   if (typeof record === "object") warnOfUnknown("record.", record, { bytes: true, folder: true });
-  else if (typeof record !== "boolean")
-    warnOfIgnored("record", `${shownValue("record", record)} counts as true; pass true, false or an object`);
   if (record === false) return null;
   const { bytes = RECORD_BYTES_DEFAULT, folder = null } = record === true ? {} : record;
   const bytesAllowed = `${RECORD_BYTES_MIN} to ${RECORD_BYTES_MAX}`;

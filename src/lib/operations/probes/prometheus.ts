@@ -174,11 +174,11 @@ function limitMetrics(namespaces: readonly LimitUse[]): Metric[] {
 function jobMetrics({ totals, schedules, groups }: JobsReport): Metric[] {
   const ofSchedules = (read: (schedule: ScheduleReport) => number | boolean): Series[] =>
     schedules.map((one) => ({ labels: { ns: one.namespace, schedule: one.name }, value: Number(read(one)) }));
-  // Many targets have a label `group` of their own, which hides this one.
+  // The label is not named `group`, because many scrape targets have a label of that name.
   const ofGroups = (field: "unserved" | "failing" | "replicas" | "failuresSeen" | "replicasLost"): Series[] =>
     groups.map((one) => ({
-      labels: { ns: one.namespace, group: one.name, shard_group: one.name },
-      value: one[field] ?? 0,
+      labels: { ns: one.namespace, shard_group: one.name },
+      value: one[field],
     }));
   const failures = ofSchedules((one) => one.failures ?? 0);
   const failed = ofSchedules(({ hasFailed }) => hasFailed);

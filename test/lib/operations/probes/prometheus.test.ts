@@ -114,7 +114,7 @@ const ofLimits = (leases: number, holders: number, waiters: number, watchers: nu
   '{ns="bank",limit="watchers"}': watchers,
 });
 const ofClient = (value: number): Series => ({ '{client="inbox"}': value });
-const ofGroup = (value: number): Series => ({ '{ns="shop",group="mail",shard_group="mail"}': value });
+const ofGroup = (value: number): Series => ({ '{ns="shop",shard_group="mail"}': value });
 const ofSchedules = (value: number): Series => ({
   '{ns="shop",schedule="bill"}': value,
   '{ns="shop",schedule="new"}': 0,
