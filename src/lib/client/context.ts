@@ -5,6 +5,7 @@ import type { Latch } from "../platform/latch.ts";
 import { onAbort, sharedController } from "../platform/signals.ts";
 import type { Clock } from "../raft/ports/clock.ts";
 import { StoreAccess } from "./calls/store-access.ts";
+import { WriteOrder } from "./calls/write-order.ts";
 import { ClaimWaits } from "./lease/claim-waits.ts";
 import { ClientLease } from "./lease/lease.ts";
 import { LeaseTtl, type TtlSettings } from "./lease/lease-ttl.ts";
@@ -41,6 +42,7 @@ export class ClientContext {
    */
   readonly pendingClaims = new Set<Latch>();
   readonly releases: ReleaseRetries;
+  readonly writeOrder: WriteOrder;
   /** When an outage that made the lease lapse last began or ended. A blocked event loop is no outage. */
   outageAtMs = Number.NEGATIVE_INFINITY;
   readonly #settings: LeaseSettings;
@@ -65,6 +67,7 @@ export class ClientContext {
     this.store = store;
     this.reader = new KvClient(storeClientOf(client));
     this.clock = clock;
+    this.writeOrder = new WriteOrder(clock);
     this.releases = new ReleaseRetries(store, this.closed);
     this.sharedReads = new SharedReads({ store, clock, randomId: () => this.randomId() });
     this.claimWaits = new ClaimWaits(store, clock);

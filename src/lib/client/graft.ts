@@ -308,6 +308,7 @@ export class Graft {
     await Promise.all(Array.from(this.#runner.running, ({ drained }) => drained));
     // What follows the drained work, such as the release of its claim, is submitted in this turn.
     await nextTurn(clock);
+    await this.#context.writeOrder.allSent();
     void this.#context.revokeLease();
     const { reason } = this.#context.closed;
     const settled = this.#client.close(reason);

@@ -224,7 +224,7 @@ function errorOf({ code, name, value, allowed }: Decoded<StoreRefusal>, lock: st
     case RefusalCode.LIMIT_EXCEEDED:
       return limitExceeded(name, Number(value), Number(allowed), namespace);
     case RefusalCode.NOT_A_COUNTER:
-      return invalidValue(name, `${JSON.stringify(value)} is not a whole number from -(2^53 - 1) to 2^53 - 1`, {
+      return invalidValue(name, "it or the sum is not a whole number from -(2^53 - 1) to 2^53 - 1", {
         counter: value,
       });
     default: {

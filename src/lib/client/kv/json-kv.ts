@@ -2,7 +2,6 @@
  * `JsonKv`: the keys of one prefix, whose values are JSON and are checked by a schema on every write and every read.
  */
 
-import { isDeepStrictEqual } from "node:util";
 import { invalidOption } from "../../errors.ts";
 import { abortable } from "../../platform/signals.ts";
 import type { InputSchema } from "../../store/machine/definition.ts";
@@ -11,20 +10,14 @@ import type { ClientContext } from "../context.ts";
 import { type CallOptions, type QueryOptions, signalIn } from "../session/arguments.ts";
 import type { DeleteOptions, ListOptions, ListPage } from "../session/kv-client.ts";
 import { checkedKvOptions, checkFunction } from "../values/arguments.ts";
-import {
-  type CheckedJson,
-  checkedInput,
-  type InvalidEntry,
-  type JsonEntry,
-  parsedEntry,
-} from "../values/json-value.ts";
+import { checkedInput, type InvalidEntry, type JsonEntry, parsedEntry, schemaOutput } from "../values/json-value.ts";
 import { checkedText } from "../values/kv-arguments.ts";
 import type { StoredEntry } from "../values/kv-entry.ts";
 import { type Mirror, type MirrorBatch, type MirrorOptions, openMirror } from "../watch/mirror.ts";
 import { type KvChange, type WatchOptions, watch } from "../watch/watch.ts";
 import type { OnCurrent } from "../watch-stream/watch-subscription.ts";
+import { CarryOver, type OutputOf } from "./carry-over/carry-over.ts";
 import type { KeyWriter } from "./key-writer.ts";
-import { StrippedFields } from "./stripped-fields.ts";
 import type { PutOptions } from "./transactions.ts";
 
 /** A change that a typed watch reports. A put of a value that fails the schema has the type "invalid". */
@@ -79,16 +72,19 @@ export class JsonKv<Input, Output = Input> {
   }
 
   /**
-   * Writes a value and returns the new revision. With an asynchronous schema, the write is sent
-   * when the check has ended.
+   * Writes a value and returns the new revision. While an asynchronous schema checks the value, the client's later
+   * writes wait. If one of them has waited for 5 s, this call fails with TIMED_OUT.
    */
   put(key: string, value: Input, options?: PutOptions & CallOptions): Promise<number> {
     return this.#context.tracer.call("kv.json.put", key, async () => {
       const fullKey = this.#full("key", key);
-      const signal = signalIn(options);
       const checking = checkedInput(this.#schema, fullKey, value);
-      const { text } = "then" in checking ? await abortable(checking, signal) : checking;
-      return this.#writer.put(fullKey, text, options);
+      if (!("then" in checking)) return this.#writer.put(fullKey, checking.text, options);
+      return this.#writer.putAfterCheck(
+        fullKey,
+        checking.then(({ text }) => text),
+        options,
+      );
     });
   }
 
@@ -99,7 +95,10 @@ export class JsonKv<Input, Output = Input> {
     });
   }
 
-  /** Works like `Kv.update`. Stored fields that the schema has stripped are kept, or else a warning names the key. */
+  /**
+   * Works like `Kv.update`. It keeps the stored fields that the schema strips, and the digits of numbers that
+   * JavaScript rounds. If it cannot tell where they belong, it fails with INVALID_VALUE and writes nothing.
+   */
   update(
     key: string,
     compute: (entry: JsonEntry<Output> | null) => Input | Promise<Input>,
@@ -109,18 +108,14 @@ export class JsonKv<Input, Output = Input> {
       const fullKey = this.#full("key", key);
       checkFunction("compute", compute);
       let value!: Output;
+      const outputOf: OutputOf = (text) => schemaOutput(this.#schema, fullKey, text);
       const computeText = async (entry: StoredEntry | null): Promise<string> => {
         const current = entry && (await this.#valid(entry));
-        const stripped = new StrippedFields(entry?.json(), current?.value);
+        const carryOver = entry && CarryOver.of(fullKey, entry.string(), current?.value, outputOf);
         const input = await compute(current);
         const next = await checkedInput(this.#schema, fullKey, input);
         value = next.output;
-        if (stripped.isEmpty) return next.text;
-        const whole = await textIfOutputIs(next.output, () =>
-          checkedInput(this.#schema, fullKey, stripped.addedTo(input)),
-        );
-        if (whole === null || stripped.isIncomplete) this.#context.monitor.fieldsDropped(fullKey);
-        return whole ?? next.text;
+        return carryOver === null ? next.text : await carryOver.textOf(input, next.output);
       };
       const { revision } = await this.#writer.update(fullKey, computeText, options);
       return { key, revision, value };
@@ -213,20 +208,4 @@ function itemOf<Value>(change: JsonChange<Value>): JsonEntry<Value> | InvalidEnt
   if (change.type === "delete") return null;
   const { type: _, ...item } = change;
   return item;
-}
-
-/**
- * A schema that renames a field only seems to strip it. So fields are put back only if that does not
- * change the schema's output.
- */
-async function textIfOutputIs<Output>(
-  expected: Output,
-  check: () => CheckedJson<Output> | Promise<CheckedJson<Output>>,
-): Promise<string | null> {
-  try {
-    const { text, output } = await check();
-    return isDeepStrictEqual(output, expected) ? text : null;
-  } catch {
-    return null;
-  }
 }

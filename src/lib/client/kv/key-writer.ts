@@ -8,7 +8,7 @@ import { textOf } from "../../store/keys/bytes.ts";
 import type { Expectation, KvCommand, KvResult } from "../../store/keys/format.ts";
 import { encodeCommand } from "../../store/keys/format.ts";
 import { ownProposalOf } from "../../wire/client-codec.ts";
-import type { DeletePrefix } from "../../wire/store-messages.ts";
+import type { DeletePrefix, Fence } from "../../wire/store-messages.ts";
 import { hasCode, type Result } from "../calls/store-access.ts";
 import type { ClientClaim } from "../claims/claim.ts";
 import { type CallOptions, signalIn } from "../session/arguments.ts";
@@ -53,11 +53,13 @@ export interface KvDeps extends UpdateDeps {
   readonly ephemeralKeys: EphemeralKeys;
 }
 
+type FencingClaim = Pick<ClientClaim, "name" | "fence" | "lose">;
+
 export class KeyWriter {
   readonly #deps: KvDeps;
-  readonly #claim: ClientClaim | null;
+  readonly #claim: FencingClaim | null;
 
-  constructor(deps: KvDeps, claim: ClientClaim | null) {
+  constructor(deps: KvDeps, claim: FencingClaim | null) {
     this.#deps = deps;
     this.#claim = claim;
   }
@@ -70,8 +72,19 @@ export class KeyWriter {
     const transaction = checkedTransaction({ write: [putOf(key, value, ttlMs, ephemeral)] });
     const [write] = transaction.writes;
     const isKept = write?.ephemeral === true && ttlMs === undefined && this.#claim === null;
-    return outcomeOf(await (isKept ? this.#deps.ephemeralKeys.put(write, signal) : this.#execute(transaction, signal)))
-      .revision;
+    const sent = isKept
+      ? this.#inOrder(signal, () => this.#deps.ephemeralKeys.put(write, signal))
+      : this.#execute(transaction, signal);
+    return outcomeOf(await sent).revision;
+  }
+
+  /** Works like `put`, for a value that is still being checked. The write takes its place and its fence now. */
+  async putAfterCheck(key: string, check: Promise<Value>, options?: PutOptions & CallOptions): Promise<number> {
+    check.catch(() => undefined); // A bad option or a lost claim fails the call first.
+    const claim = this.#claim;
+    const writer = claim === null ? this : new KeyWriter(this.#deps, withPresentFence(claim));
+    const send = (value: Value): Promise<number> => writer.put(key, value, options);
+    return await this.#deps.context.writeOrder.afterCheck(key, check, signalIn(options), send);
   }
 
   async compareAndSet(
@@ -111,9 +124,12 @@ export class KeyWriter {
     checkedKey(key);
     checkedWhole("by", by, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
     const increment = { key, by, ttlMs: checkedTtlMs(ttlMs), fence: this.#claim?.fence() ?? null };
-    const sent = this.#deps.context.store.execute({ increment }, this.#claim?.name, signal);
-    this.#deps.ephemeralKeys.noteWrite([key], sent, () => true);
-    const { counter } = await this.#noticingLoss(sent, signal);
+    const send = (): Promise<Result> => {
+      const sent = this.#deps.context.store.execute({ increment }, this.#claim?.name, signal);
+      this.#deps.ephemeralKeys.noteWrite([key], sent, () => true);
+      return sent;
+    };
+    const { counter } = await this.#noticingLoss(this.#inOrder(signal, send), signal);
     return counter?.value ?? 0;
   }
 
@@ -139,13 +155,21 @@ export class KeyWriter {
     checkedKey(prefix, "prefix");
     if (onProgress !== undefined) checkFunction("onProgress", onProgress);
     const { context, ephemeralKeys } = this.#deps;
+    const firstFence = this.#claim?.fence() ?? null;
     const send = (step: DeletePrefix): Promise<Result> => {
-      const deletePrefix = { ...step, fence: this.#claim?.fence() ?? null };
+      const deletePrefix = { ...step, fence: step.after === undefined ? firstFence : (this.#claim?.fence() ?? null) };
       return this.#noticingLoss(context.store.execute({ deletePrefix }, this.#claim?.name, signal), signal);
     };
-    const deleted = deleteInSteps(prefix, send, onProgress);
-    ephemeralKeys.noteDeletion(prefix, deleted);
-    return await deleted;
+    return await this.#inOrder(signal, () => {
+      const deleted = deleteInSteps(prefix, send, onProgress);
+      ephemeralKeys.noteDeletion(prefix, deleted);
+      return deleted;
+    });
+  }
+
+  /** The caller must have copied its arguments, because `send` may be called later. */
+  #inOrder<T>(signal: AbortSignal | undefined, send: () => Promise<T>): Promise<T> {
+    return this.#deps.context.writeOrder.inOrder(signal, send);
   }
 
   /** Without a claim, a plain write is sent in the compact key-value format, which has no fence. */
@@ -153,11 +177,14 @@ export class KeyWriter {
     const key = textOf(command.key);
     if (this.#claim !== null) return this.#sendAsTransaction(key, command, signal);
     const { client } = this.#deps;
-    const sent = client
-      .submit(ownProposalOf(encodeCommand(command)), "store", signal)
-      .then((outcome) => checkedResult(outcome, "UNCERTAIN", client.namespace));
-    this.#deps.ephemeralKeys.noteWrite([key], sent, (result) => replacesKey(command, result));
-    return sent;
+    const proposal = ownProposalOf(encodeCommand(command));
+    return this.#inOrder(signal, () => {
+      const sent = client
+        .submit(proposal, "store", signal)
+        .then((outcome) => checkedResult(outcome, "UNCERTAIN", client.namespace));
+      this.#deps.ephemeralKeys.noteWrite([key], sent, (result) => replacesKey(command, result));
+      return sent;
+    });
   }
 
   async #sendAsTransaction(key: string, command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
@@ -176,12 +203,15 @@ export class KeyWriter {
     const { context, ephemeralKeys } = this.#deps;
     const claim = this.#claim;
     const transaction = { conditions, writes, fence: claim?.fence() ?? null };
-    const sent = writes.some(({ ephemeral }) => ephemeral)
-      ? ephemeralKeys.transact(transaction, claim?.name, signal)
-      : context.store.execute({ transaction }, claim?.name, signal);
-    const keys = writes.map(({ key }) => key);
-    ephemeralKeys.noteWrite(keys, sent, replacesKeys);
-    return await this.#noticingLoss(sent, signal);
+    const send = (): Promise<Result> => {
+      const sent = writes.some(({ ephemeral }) => ephemeral)
+        ? ephemeralKeys.transact(transaction, claim?.name, signal)
+        : context.store.execute({ transaction }, claim?.name, signal);
+      const keys = writes.map(({ key }) => key);
+      ephemeralKeys.noteWrite(keys, sent, replacesKeys);
+      return sent;
+    };
+    return await this.#noticingLoss(this.#inOrder(signal, send), signal);
   }
 
   /** Ends the claim if the store has refused its fence. */
@@ -194,6 +224,12 @@ export class KeyWriter {
       throw error;
     }
   }
+}
+
+/** The result still has its fence when the claim's release, which is sent after the write, has been called. */
+function withPresentFence(claim: FencingClaim): FencingClaim {
+  const fence: Fence = claim.fence();
+  return { name: claim.name, fence: () => fence, lose: (reason) => claim.lose(reason) };
 }
 
 const PUT_OPTIONS = ["ttlMs", "ephemeral", "signal"] as const;

@@ -113,7 +113,6 @@ export class ClientMonitor {
   #onUnnoticed: MonitorDeps["onUnnoticed"];
   #current: GraftEvents["state"];
   #hasWarnedOfListener = false;
-  #hasWarnedOfFields = false;
 
   constructor({ cluster, clock, activity, logger, onUnnoticed, onShortTtl, ...simulator }: MonitorDeps) {
     this.simulator = simulator;
@@ -164,15 +163,6 @@ export class ClientMonitor {
     if (!this.#hasWarnedOfListener) emitWarning(`${message}: ${thrownText(error)}`, "GraftWarning");
     this.#hasWarnedOfListener = true;
   };
-
-  /** Without a logger, the first such update causes a process warning. */
-  fieldsDropped(key: string): void {
-    const message =
-      "an update may drop stored fields that its schema does not know; use a schema that keeps unknown fields";
-    if (this.#log !== null) return this.#log.write("warn", { key }, message);
-    if (!this.#hasWarnedOfFields) emitWarning(`${JSON.stringify(key)}: ${message}`, "GraftWarning");
-    this.#hasWarnedOfFields = true;
-  }
 
   /** Without a logger, this causes a process warning. */
   electionWorkReturnsAtOnce(election: string): void {

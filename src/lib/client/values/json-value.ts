@@ -4,9 +4,11 @@
  */
 import { isUtf8 } from "node:buffer";
 import { type GraftError, invalidValue, reasonOf } from "../../errors.ts";
-import { type InputSchema, issuesText, type SchemaResult } from "../../store/machine/definition.ts";
+import { jsonOrUndefined } from "../../platform/json.ts";
+import { type InputSchema, issuesText, type SchemaIssue, type SchemaResult } from "../../store/machine/definition.ts";
 import { canonicalJson } from "../../store/machine/json.ts";
 import type { StoredEntry } from "./kv-entry.ts";
+import { quoteFinder } from "./quotes.ts";
 
 /** A key whose value has passed the schema. `key` does not include the prefix. */
 export interface JsonEntry<Value> {
@@ -40,7 +42,13 @@ export function checkedInput<Output>(
   key: string,
   input: unknown,
 ): CheckedJson<Output> | Promise<CheckedJson<Output>> {
-  return checked(schema, key, () => JSON.stringify(canonicalJson("value", input)));
+  let text: string;
+  try {
+    text = JSON.stringify(canonicalJson("value", input));
+  } catch (cause) {
+    throw invalidValue(key, reasonOf(cause), {}, { cause });
+  }
+  return checked(schema, key, text);
 }
 
 /** Never rejects. `prefix` is cut from the key. */
@@ -52,29 +60,62 @@ export async function parsedEntry<Output>(
   const place = { key: entry.key.slice(prefix.length), revision: entry.revision };
   try {
     if (!isUtf8(entry.value)) throw invalidValue(entry.key, "it is not text in UTF-8");
-    return { ...place, value: (await checked(schema, entry.key, () => entry.string())).output };
+    return { ...place, value: (await checked(schema, entry.key, entry.string())).output };
   } catch (error) {
     return { ...place, error: error as GraftError };
   }
 }
 
+/**
+ * Returns what the schema makes of a JSON text.
+ * @throws GraftError INVALID_VALUE
+ */
+export const schemaOutput = async (schema: InputSchema, key: string, text: string): Promise<unknown> =>
+  (await checked(schema, key, text)).output;
+
+/** No error quotes the value, because errors reach logs and the histories of jobs. */
 function checked<Output>(
   schema: InputSchema<unknown, Output>,
   key: string,
-  textOf: () => string,
+  text: string,
 ): CheckedJson<Output> | Promise<CheckedJson<Output>> {
+  const value = jsonOrUndefined(text);
+  if (value === undefined) throw invalidValue(key, "it is not JSON");
   const refuse = (cause: unknown): never => {
+    if (quoteFinder(text)(reasonOf(cause))) throw invalidValue(key, `the schema has thrown an error ${NOT_SHOWN}`);
     throw invalidValue(key, reasonOf(cause), {}, { cause });
   };
+  const accept = (result: SchemaResult<Output>): CheckedJson<Output> => {
+    if (result.issues === undefined) return { text, output: result.value };
+    throw schemaRefusal(key, text, result.issues);
+  };
+  let result: SchemaResult<Output> | Promise<SchemaResult<Output>>;
   try {
-    const text = textOf();
-    const accept = (result: SchemaResult<Output>): CheckedJson<Output> => {
-      if (result.issues === undefined) return { text, output: result.value };
-      throw Object.assign(new Error(issuesText("value", result.issues)), { issues: result.issues });
-    };
-    const result = schema["~standard"].validate(JSON.parse(text));
-    return "then" in result ? Promise.resolve(result).then(accept).catch(refuse) : accept(result);
+    result = schema["~standard"].validate(value);
+    if ("then" in result) return Promise.resolve(result).then(accept, refuse);
   } catch (error) {
     return refuse(error);
   }
+  return accept(result);
+}
+
+const NOT_SHOWN = "(the message may quote the value, and is left out)";
+const SHOWN_ISSUES_MAX = 20;
+
+function schemaRefusal(key: string, text: string, issues: readonly SchemaIssue[]): GraftError {
+  const isQuote = quoteFinder(text);
+  const shown = Array.from(issues)
+    .slice(0, SHOWN_ISSUES_MAX)
+    .map(({ path, message }) => ({
+      path,
+      message: isQuote(String(message)) ? `fails the schema ${NOT_SHOWN}` : message,
+    }));
+  const reason = issuesText("value", shown);
+  // The issues may hold the value, so they are not enumerable.
+  return invalidValue(
+    key,
+    reason,
+    {},
+    { cause: Object.defineProperty(new Error(reason), "issues", { value: issues }) },
+  );
 }

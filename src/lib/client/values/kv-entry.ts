@@ -4,6 +4,7 @@
  */
 
 import { invalidOption } from "../../errors.ts";
+import { jsonOrUndefined } from "../../platform/json.ts";
 
 /** Reads a value that was stored as text. */
 export interface ValueText {
@@ -45,7 +46,14 @@ export function withValueText<Data extends { readonly value: Uint8Array }>(data:
   // A Uint8Array would otherwise appear in a template string as "104,105".
   Object.defineProperty(data.value, "toString", { value: string });
   Object.defineProperty(data, "string", { value: string });
-  return Object.defineProperty(data, "json", { value: () => JSON.parse(string()) }) as Data & ValueText;
+  return Object.defineProperty(data, "json", { value: () => parsed(string()) }) as Data & ValueText;
+}
+
+/** The error of `JSON.parse` quotes the text, which may be a secret. */
+function parsed(text: string): unknown {
+  const value = jsonOrUndefined(text);
+  if (value === undefined) throw new SyntaxError("The stored value is not valid JSON");
+  return value;
 }
 
 function checkedEncoding(encoding: unknown): BufferEncoding {

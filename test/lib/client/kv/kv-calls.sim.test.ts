@@ -44,7 +44,7 @@ test(
     await kv.put("name", "alice");
     await expect(kv.increment("name")).rejects.toMatchObject({
       code: "INVALID_VALUE",
-      message: expect.stringContaining('name: "alice" is not a whole number'),
+      message: expect.stringContaining("name: it or the sum is not a whole number"),
       values: { key: "name" },
     });
     await expect(kv.increment("n", 0.5)).rejects.toMatchObject({ code: "INVALID_OPTION", values: { option: "by" } });

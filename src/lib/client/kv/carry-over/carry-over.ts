@@ -1,0 +1,124 @@
+/**
+ * Keeps what an update's function cannot see of a stored JSON value: the fields that its schema strips, and the digits
+ * that JavaScript rounds. Otherwise an old version of a program would damage what a newer version, or a program in
+ * another language, has stored.
+ *
+ * Invariant: such data is written back, or the update is refused. It is dropped only with a part that the function has
+ * removed.
+ *
+ * A schema that renames a field only seems to strip it. So a field counts as unknown only if the schema's output is the
+ * same with it and without it.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { invalidValue } from "../../../errors.ts";
+import { DEPTH_MAX } from "../../../store/machine/json.ts";
+import { type Origin, Origins, showsAll } from "./origins.ts";
+import { sourceOf } from "./source.ts";
+import { type StoredField, Successor } from "./successor.ts";
+
+/** Returns what the schema makes of a JSON text, and rejects if the text fails the schema. */
+export type OutputOf = (text: string) => Promise<unknown>;
+
+/** The most JSON that one attempt passes to the schema to tell unknown fields from renamed ones. */
+const TRIED_CHARACTERS_MAX = 16 * 1024 * 1024;
+
+const ADVICE = "or use a schema that keeps unknown fields";
+
+export class CarryOver {
+  readonly #key: string;
+  readonly #outputOf: OutputOf;
+  readonly #origins: Origins;
+  readonly #root: Origin;
+  #triedCharacters = 0;
+
+  /** Returns null if nothing can be lost. Call it before the function, which may change `output`. */
+  static of(key: string, text: string, output: unknown, outputOf: OutputOf): CarryOver | null {
+    const stored: unknown = JSON.parse(text);
+    if (showsAll(stored, output) && !MAY_CHANGE_NUMBER.test(text)) return null;
+    const origins = new Origins();
+    const root = origins.trace(stored, sourceOf(text), output);
+    return root.needsCare ? new CarryOver(key, outputOf, origins, root) : null;
+  }
+
+  private constructor(key: string, outputOf: OutputOf, origins: Origins, root: Origin) {
+    this.#key = key;
+    this.#outputOf = outputOf;
+    this.#origins = origins;
+    this.#root = root;
+  }
+
+  /**
+   * Returns the text to store for `next`, which has passed the schema with the output `expected`.
+   * @throws GraftError INVALID_VALUE if stored data might be lost
+   */
+  async textOf(next: unknown, expected: unknown): Promise<string> {
+    const successor = new Successor(this.#origins, this.#root, next);
+    if (successor.mayLoseDigits)
+      this.#refuse(
+        "the update might change a stored number that has more digits than JavaScript keeps; " +
+          "leave that number in its place, or store it as a string",
+      );
+    await this.#refuseIfUnknown(successor.fieldsInDoubt());
+    const whole = successor.textWith(successor.kinds);
+    if (successor.kinds.size === 0 || isDeepStrictEqual(await this.#tried(whole), { output: expected })) return whole;
+    const bare = successor.textWith(new Set());
+    const unknown = new Set<string>();
+    for (const kind of successor.kinds)
+      if (!(await this.#hasSameOutput(bare, expected, successor.textWith(unknown.add(kind))))) unknown.delete(kind);
+    return successor.textWith(unknown);
+  }
+
+  async #refuseIfUnknown(fields: readonly StoredField[]): Promise<void> {
+    if (fields.length === 0) return;
+    const { stored, source } = this.#root;
+    const expected = await this.#outputOf(source.text);
+    for (const { holder, name } of new Map(fields.map((field) => [field.name, field])).values()) {
+      const without = JSON.stringify(stored, function (this: unknown, each, value) {
+        return this === holder && each === name ? undefined : value;
+      });
+      if (await this.#hasSameOutput(source.text, expected, without))
+        this.#refuse(
+          `the update might drop the stored field ${JSON.stringify(name)}, which the schema does not know, because ` +
+            `it replaces an object with one that may be its copy; change the object in place, give it an "id", ${ADVICE}`,
+        );
+    }
+  }
+
+  /** Whether the schema makes the same of `variant` as of `text`, whose output was `expected`. */
+  async #hasSameOutput(text: string, expected: unknown, variant: string): Promise<boolean> {
+    const tried = await this.#tried(variant);
+    if (tried === null) return false;
+    return isDeepStrictEqual(tried.output, expected) || agrees(tried.output, expected, await this.#outputOf(text));
+  }
+
+  /** Returns null if `text` fails the schema. */
+  async #tried(text: string): Promise<{ readonly output: unknown } | null> {
+    this.#triedCharacters += text.length;
+    if (this.#triedCharacters > TRIED_CHARACTERS_MAX)
+      this.#refuse(`the schema hides too many stored fields to tell which of them it knows; use put, ${ADVICE}`);
+    return await this.#outputOf(text).then(
+      (output) => ({ output }),
+      () => null,
+    );
+  }
+
+  #refuse(reason: string): never {
+    throw invalidValue(this.#key, reason);
+  }
+}
+
+/** Finds each number that `JSON.stringify` may write in another way, and some strings that look like one. */
+const MAY_CHANGE_NUMBER = /(?:^|[:,[])\s*(?:-0(?![.\d])|-?(?:[\d.]{16}|[\d.]+[eE]|\d+\.\d*0(?!\d)|0\.0{6}))/;
+
+/**
+ * Compares `output` with `before`, except where `before` differs from `after`. Those two are outputs for one text, so
+ * they differ only in what the schema draws at random or reads from the clock.
+ */
+function agrees(output: unknown, before: unknown, after: unknown, depth = 0): boolean {
+  if (isDeepStrictEqual(output, before)) return true;
+  if (isDeepStrictEqual(before, after)) return false;
+  if (typeof before !== "object" || depth > DEPTH_MAX) return true;
+  return Object.keys({ ...Object(output), ...before }).every((name) =>
+    agrees(Object(output)[name], Object(before)[name], Object(after)[name], depth + 1),
+  );
+}
