@@ -1,7 +1,7 @@
 /** The summary of a benchmark: the statistics of each case, and the conditions under which they were measured. */
 
 import { availableParallelism, cpus } from "node:os";
-import { VERSION } from "../../src/cli/framework/version.ts";
+import { VERSION } from "../../src/lib/platform/version.ts";
 import { Samples } from "./samples.ts";
 import type { SettingValues } from "./setting.ts";
 

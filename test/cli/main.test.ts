@@ -5,9 +5,9 @@ import { FLAGS } from "../../src/cli/args/flags.ts";
 import { CLUSTER_COMMAND } from "../../src/cli/commands/cluster/command.ts";
 import { SENTINEL_COMMAND } from "../../src/cli/commands/cluster/sentinel.ts";
 import { runCommand } from "../../src/cli/framework/command.ts";
-import { VERSION } from "../../src/cli/framework/version.ts";
 import { loadCommand, type SubcommandName } from "../../src/cli/subcommands.ts";
 import { CHAOS_LEVELS } from "../../src/lab/chaos/plan.ts";
+import { VERSION } from "../../src/lib/platform/version.ts";
 import { runMutantsCommand } from "./commands.ts";
 import { FakeStream } from "./fake-environment.ts";
 

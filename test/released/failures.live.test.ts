@@ -8,8 +8,6 @@ import { connect } from "nats";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
 import type { Member } from "../../src/index.ts";
-import { replay } from "../../src/lab/simulator/search/replay.ts";
-import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { addresseeOf, replyOf } from "../../src/lib/operations/operator/addressing.ts";
 import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";
 import { createFormationCodec } from "../../src/lib/wire/formation-codec.ts";
@@ -32,7 +30,7 @@ interface Manifest {
 }
 
 describe.each(releasesSince("0.11.0").map(fixtureFolderOf))("with the fixtures of the release %s", (commit) => {
-  const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>(commit);
+  const { manifest, dataFolderOf } = fixturesOf<Manifest>(commit);
   const { voters, addressed, departure } = manifest;
 
   // The verdict names whichever of the two nodes of the restored cluster answered first.
@@ -89,13 +87,6 @@ describe.each(releasesSince("0.11.0").map(fixtureFolderOf))("with the fixtures o
       await nats.request(`graft.fixture.operator.status.${id}`, "", asOperator);
     }
     await expect.poll(() => replies).toEqual([`${addressed.to} @`]);
-  });
-
-  test("the recorded Raft steps of a leader that steps down because of its damaged snapshot replay bit for bit", () => {
-    const recording = decodeRecording(unzipped("unusable-snapshot.graft.gz"));
-    const events = recording.chunks.flatMap(({ steps }) => steps.map(({ event }) => event.type));
-    expect(events).toContain("snapshotUnusable");
-    expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
   });
 });
 

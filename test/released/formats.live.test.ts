@@ -3,15 +3,12 @@
  * change.
  *
  * The three data folders hold log segments and snapshot files in format 2, and formation files (the first
- * configuration) in format 1. Sessions and keys, in format 1, are both in the snapshots and in the logs. The recording
- * of a node's Raft steps and the NATS messages are in format 1 too. The Raft messages between nodes are tested in
- * `test/lib/wire/golden.test.ts`.
+ * configuration) in format 1. Sessions and keys, in format 1, are both in the snapshots and in the logs. The Raft
+ * messages between nodes are tested in `test/lib/wire/golden.test.ts`.
  */
 import { expect, onTestFinished, test } from "vitest";
 import { connectKv, type Member, startNode } from "../../src/index.ts";
 import { startBroker } from "../../src/lab/broker/server.ts";
-import { replay } from "../../src/lab/simulator/search/replay.ts";
-import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { openFormationFile } from "../../src/lib/storage/formation-file.ts";
 import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { answersFrom } from "../../src/lib/wire/client-batches.ts";
@@ -34,7 +31,7 @@ interface Manifest {
   readonly entries: readonly string[];
 }
 
-const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>("2ca22b8");
+const { manifest, dataFolderOf } = fixturesOf<Manifest>("2ca22b8");
 const { clusterId, voters, exchanges } = manifest;
 const codec = createClientCodec();
 
@@ -79,15 +76,6 @@ test("the current code reads the files in which release 0.1.0 stored how the clu
   );
   const proposal = { clusterId, proposer: voters[0], members: voters, leaseMs: 300 };
   expect(records).toEqual(["proposing", "bound", "bound"].map((type) => ({ type, proposal })));
-});
-
-test("the current code reads a recording of a node's Raft steps from release 0.1.0, and replays it bit for bit", () => {
-  expect(replay(decodeRecording(unzipped("recording.graft.gz"))).difference).toBeNull();
-  const { header, chunks } = decodeRecording(unzipped("recording.graft.gz"));
-  const steps = chunks.flatMap((chunk) => chunk.steps);
-  expect(header).toMatchObject({ cluster: "fixture", node: "a", fault: null, steps: steps.length });
-  expect(chunks[0]?.state.self).toEqual(voters[0]);
-  expect(steps.map(({ event }) => event.type)).toEqual(expect.arrayContaining(["receive", "propose"]));
 });
 
 test("the current code decodes the messages with which nodes of release 0.1.0 formed a cluster", () => {

@@ -10,9 +10,7 @@ import { join } from "node:path";
 import { connect as connectNats } from "nats";
 import { expect, onTestFinished, test } from "vitest";
 import { type Graft, type LockState, type Member, restore } from "../../src/index.ts";
-import { replay } from "../../src/lab/simulator/search/replay.ts";
 import { parseObservation } from "../../src/lib/operations/diagnostics/leader-change/parse.ts";
-import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";
 import { traceFrom } from "../../src/lib/operations/operator/trace.ts";
 import { readFolder } from "../../src/lib/storage/read-folder.ts";
@@ -134,12 +132,6 @@ test.each([
     );
   },
 );
-
-test("the current code replays a recording of a node's Raft steps from release 0.2.0 bit for bit", () => {
-  const recording = decodeRecording(unzipped("recording.graft.gz"));
-  expect(recording.header.steps).toBeGreaterThan(100);
-  expect(replay(recording).difference).toBeNull();
-});
 
 test("the Raft messages of release 0.2.0 are decoded and encoded again to the same bytes", () => {
   const codec = createCodec();

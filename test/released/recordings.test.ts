@@ -1,41 +1,63 @@
 /**
- * A recording holds the inputs and outputs of one node's Raft core. The current core must reproduce the recordings of
- * earlier releases. They come from `write-recordings.mjs` and `write-level-3-fixtures.mjs`, and must never change.
+ * A recording of any release still opens and lists its events. Only the version that made it compares its steps. The
+ * fixtures must never change.
  */
-import { expect, test } from "vitest";
-import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
-import { replay } from "../../src/lab/simulator/search/replay.ts";
-import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
+import { describe, expect, test } from "vitest";
+import { REPLAY_COMMAND } from "../../src/cli/commands/simulate/replay-command.ts";
+import { runCommand } from "../../src/cli/framework/command.ts";
+import { FlightRecorder } from "../../src/lib/operations/diagnostics/recorder/flight-recorder.ts";
+import { decodeRecording, encodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
+import { VERSION } from "../../src/lib/platform/version.ts";
+import { FakeStream } from "../cli/fake-environment.ts";
+import { follower } from "../lib/raft/core/unit.ts";
 import { fixturesOf } from "./fixture-files.ts";
 
-const { unzipped } = fixturesOf("93c15a27");
+async function replayed(bytes: Buffer, ...flags: string[]) {
+  const stdout = new FakeStream();
+  const stderr = new FakeStream();
+  const environment = { env: {}, stdout, stderr, nowMs: () => 0, readFile: async () => bytes };
+  const exitCode = await runCommand(REPLAY_COMMAND, { ...environment, args: ["--replay", "n1.graft", ...flags] });
+  return { exitCode, stdout: stdout.text, stderr: stderr.text };
+}
 
-test.each([
-  ["a leader that serves namespaces", "recording"],
-  ["a leader under write load on slow and lossy links", "load-leader"],
-  ["a follower that falls behind under write load", "load-follower"],
-  ["a leader whose disk is slow", "slow-disk-leader"],
-  ["a follower whose disk is slow", "slow-disk-follower"],
-  ["the first leader of a cluster with priorities", "priorities-leader"],
-  ["a follower of a cluster with priorities", "priorities-follower"],
-])("the current Raft core replays, bit for bit, what release 0.3.0 recorded of %s", (_, name) => {
-  const recording = decodeRecording(unzipped(`${name}.graft.gz`));
-  expect(recording.header.steps).toBeGreaterThan(100);
-  expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
+describe("a recording in format 1, from release 0.1.0", () => {
+  const bytes = fixturesOf("2ca22b8").unzipped("recording.graft.gz");
+  const { header } = decodeRecording(bytes);
+
+  test.each(["en", "zh"])("lists each of its events with --trace --lang %s", async (language) => {
+    const { stdout, stderr } = await replayed(bytes, "--trace", "--lang", language);
+    expect(header.steps).toBeGreaterThan(100);
+    expect([stdout.match(/^#\d+/gm)?.length, stderr]).toEqual([header.steps, ""]);
+    expect(stdout).toContain("appendAck match=");
+    expect(stdout).not.toMatch(/undefined|NaN/);
+  });
+
+  test("is not compared, and the command names the version that can compare it", async () => {
+    expect(await replayed(bytes)).toMatchObject({
+      exitCode: 3,
+      stdout: expect.stringMatching(/\nnot compared: .* Replay it with graft-ts@0\.15\.0\./),
+    });
+    const { exitCode, stdout } = await replayed(bytes, "--json", "--trace");
+    expect([exitCode, JSON.parse(stdout)]).toMatchObject([
+      3,
+      { verdict: "otherVersion", version: null, steps: header.steps },
+    ]);
+  });
 });
 
-test("the current Raft core replays, bit for bit, what release 0.6.0 recorded of a high-priority node whose leadership transfers keep failing", () => {
-  const recording = decodeRecording(fixturesOf("303142b4").unzipped("lost-transfer-preferred.graft.gz"));
-  const events = recording.chunks.flatMap(({ steps }) => steps.map(({ event }) => event));
-  const offers = events.filter((event) => event.type === "receive" && event.message.body.type === "timeoutNow");
-  expect(offers.length).toBeGreaterThan(2);
-  expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
+test("a new recording names its version, and only that version compares it", async () => {
+  const recorder = new FlightRecorder({
+    state: follower(),
+    cluster: "c",
+    bytesMax: 1e6,
+    wallMs: () => 0,
+    save: async () => "",
+  });
+  const bytes = Buffer.from(recorder.recording(null));
+  const { header } = decodeRecording(bytes);
+  expect([header.version, (await replayed(bytes)).exitCode]).toEqual([VERSION, 0]);
+  expect(await replayed(encodeRecording({ ...header, version: "9.8.7", chunks: 0 }, []))).toMatchObject({
+    exitCode: 3,
+    stdout: expect.stringContaining(`version 9.8.7 made this recording, and this is ${VERSION}`),
+  });
 });
-
-test.each(releasesSince("0.4.0"))(
-  "the current Raft core replays, bit for bit, what release %s recorded of a leader",
-  (version) => {
-    const recording = decodeRecording(fixturesOf(fixtureFolderOf(version)).unzipped("recording.graft.gz"));
-    expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
-  },
-);

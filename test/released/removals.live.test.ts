@@ -4,8 +4,6 @@
  */
 import { describe, expect, test } from "vitest";
 import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
-import { replay } from "../../src/lab/simulator/search/replay.ts";
-import { decodeRecording } from "../../src/lib/operations/diagnostics/recorder/recording.ts";
 import { createCodec } from "../../src/lib/wire/codec.ts";
 import { requestFrom } from "../../src/lib/wire/members-messages.ts";
 import { fromHex } from "../lib/wire/bytes.ts";
@@ -13,7 +11,7 @@ import { clusterOn } from "./fixture-cluster.ts";
 import { fixturesOf } from "./fixture-files.ts";
 
 describe.each(releasesSince("0.10.0").map(fixtureFolderOf))("with the fixtures of the release %s", (commit) => {
-  const { manifest, unzipped, dataFolderOf } = fixturesOf(commit);
+  const { manifest, dataFolderOf } = fixturesOf(commit);
 
   test("each recorded granted vote is decoded with the id of the candidate's data folder", () => {
     const messages = manifest.frames.map((hex) => createCodec().decode(fromHex(hex)).frame.message);
@@ -25,13 +23,6 @@ describe.each(releasesSince("0.10.0").map(fixtureFolderOf))("with the fixtures o
   test("a request to remove a member is decoded with its timeout", () => {
     const request = requestFrom(fromHex(manifest.removal));
     expect(request).toEqual({ type: "remove", id: "joined", timeoutMs: expect.any(Number) });
-  });
-
-  test("the recorded Raft steps of a member's removal replay bit for bit", () => {
-    const recording = decodeRecording(unzipped("removal.graft.gz"));
-    const events = recording.chunks.flatMap(({ steps }) => steps.map(({ event }) => event.type));
-    expect(events).toContain("repeatConfiguration");
-    expect(replay(recording)).toMatchObject({ steps: recording.header.steps, difference: null, broken: null });
   });
 
   test("a node starts on the data folder that the leader had after removing a member, with its data and without that member", async () => {

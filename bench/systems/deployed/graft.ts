@@ -3,9 +3,9 @@
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { VERSION } from "../../../src/cli/framework/version.ts";
 import { type LoadClient, loadClientOf } from "../../../src/lab/workload/greedy/load-client.ts";
 import { connect } from "../../../src/lib/client/connect.ts";
+import { VERSION } from "../../../src/lib/platform/version.ts";
 import { BENCH_PROGRAM, CLUSTER } from "../../clusters/program.ts";
 import { until } from "../../clusters/scratch.ts";
 import type { BenchBroker } from "../../harness/arguments.ts";

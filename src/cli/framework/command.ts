@@ -2,13 +2,13 @@
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
 import { type Text, type Translate, translatorFor } from "../../i18n/messages.ts";
+import { VERSION } from "../../lib/platform/version.ts";
 import type { Invocation } from "../args/arguments.ts";
 import type { EnvVars } from "../args/env-vars.ts";
 import { type CommandSyntax, usageMessage } from "../args/usage.ts";
 import type { CommandEnvironment } from "../environment.ts";
 import { GuardedOutput } from "../terminal/guarded-output.ts";
 import { failureJson, misuseJson } from "../terminal/json-lines.ts";
-import { VERSION } from "./version.ts";
 
 /**
  * 0 is success, 1 failure, and 2 wrong usage. 3 means that the command worked but its answer is negative or incomplete,

@@ -100,12 +100,17 @@ export const SIMULATE_COMMAND_EN = {
   "replay.help.replay": "the recording to replay",
   "replay.help.trace": "print each event and its effects",
   "replay.example": "show every step of a recording",
-  "replay.exit": "Exit codes: 0 the replay is the same, 1 it differs, 2 the file or an option is invalid.",
+  "replay.exit":
+    "Exit codes: 0 the replay is the same, 1 it differs, 2 the file or an option is invalid, 3 another version made the recording.",
   "replay.unreadable": "{file} cannot be replayed: {reason}",
   "replay.header": "{node} of {cluster}: steps {first} to {last}, {seconds} s, written at {at}",
   "replay.fault": "the node had stopped: {code}, {message}",
   "replay.requested": "the recording was written on request, and the node kept running",
   "replay.same": "replayed: the same, bit for bit ({steps} {steps|step|steps}, state {hash})",
+  "replay.otherVersion":
+    "not compared: version {version} made this recording, and this is {own}. Replay it with graft-ts@{version}. --trace lists its events here too.",
+  "replay.oldVersion":
+    "not compared: version 0.15.0 or an earlier one made this recording. Replay it with graft-ts@0.15.0. --trace lists its events here too.",
   "replay.effects": "different at step {step}: the effects differ from the recorded ones",
   "replay.exception": "different at step {step}: only one of the recording and the replay throws an exception",
   "replay.state": "different after step {step}: the core's state differs from the recorded one",

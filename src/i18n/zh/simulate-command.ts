@@ -97,12 +97,16 @@ export const SIMULATE_COMMAND_ZH: Readonly<Record<keyof typeof SIMULATE_COMMAND_
   "replay.help.replay": "要回放的运行记录",
   "replay.help.trace": "打印每个事件及其产生的动作",
   "replay.example": "显示运行记录的每一步",
-  "replay.exit": "退出码：0 回放一致，1 回放不一致，2 文件或选项有误。",
+  "replay.exit": "退出码：0 回放一致，1 回放不一致，2 文件或选项有误，3 记录由其他版本生成。",
   "replay.unreadable": "{file} 无法回放：{reason}",
   "replay.header": "集群 {cluster} 的 {node}：第 {first} 到 {last} 步，共 {seconds} 秒，写于 {at}",
   "replay.fault": "当时节点已停止：{code}，{message}",
   "replay.requested": "该记录是应请求写入的，节点当时继续运行",
   "replay.same": "回放一致，逐位相同（{steps} 步，状态 {hash}）",
+  "replay.otherVersion":
+    "未比对：该记录由 {version} 版生成，而当前是 {own} 版。请用 graft-ts@{version} 回放；当前版本仍可用 --trace 列出其中的事件。",
+  "replay.oldVersion":
+    "未比对：该记录由 0.15.0 或更早的版本生成。请用 graft-ts@0.15.0 回放；当前版本仍可用 --trace 列出其中的事件。",
   "replay.effects": "第 {step} 步不同：产生的动作与记录不一致",
   "replay.exception": "第 {step} 步不同：记录与回放之中只有一方抛出异常",
   "replay.state": "第 {step} 步之后不同：内核状态与记录不一致",

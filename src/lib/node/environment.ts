@@ -4,6 +4,7 @@
  * A node reaches the disk, the clock, NATS and randomness only through its `NodeEnvironment`, so the simulator can
  * replace them all.
  */
+
 import { randomBytes, randomInt } from "node:crypto";
 import type { NatsClientConnection } from "../nats/client-connection.ts";
 import { adoptNats, connectNats } from "../nats/connection.ts";
@@ -18,6 +19,7 @@ import { openMemoryMeter } from "../platform/memory-meter.ts";
 import { realClock } from "../platform/real-clock.ts";
 import type { ThreadMeter } from "../platform/thread-meter.ts";
 import { openThreadMeter } from "../platform/thread-meter.ts";
+import { VERSION } from "../platform/version.ts";
 import type { ServerState } from "../raft/core/state.ts";
 import type { Preferences, Timing } from "../raft/core/types.ts";
 import type { DriverObserver } from "../raft/driver/driver-deps.ts";
@@ -82,9 +84,6 @@ export interface NodeEnvironment {
   createTracer?(viewer: Viewer): StepTracer | undefined;
 }
 
-/** The bundler defines this constant. */
-declare const __GRAFT_VERSION__: string | undefined;
-
 export const realEnvironment: NodeEnvironment = {
   fileSystem: realFileSystem,
   clock: realClock,
@@ -96,7 +95,7 @@ export const realEnvironment: NodeEnvironment = {
   openMemoryMeter,
   checksForDuplicate: true,
   publishesApplied: true,
-  serviceVersion: typeof __GRAFT_VERSION__ === "string" ? __GRAFT_VERSION__ : "0.0.0-unbuilt",
+  serviceVersion: VERSION,
 };
 
 /** The real environment of a node that uses the application's connection. */

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { failover } from "../../../bench/elections/failover.ts";
 import type { BenchRun } from "../../../bench/harness/bench.ts";
-import { VERSION } from "../../../src/cli/framework/version.ts";
+import { VERSION } from "../../../src/lib/platform/version.ts";
 import { runBenches } from "../request.ts";
 
 let folder = "";

@@ -2,7 +2,8 @@
  * `graft simulate --replay FILE`: replays the recording of a node and compares each step.
  *
  * The exit code is 0 if the replay is identical, bit for bit, and 1 if it differs. It is 2 for wrong usage or an
- * unreadable recording.
+ * unreadable recording. A recording of another version is not compared: `--trace` lists its events, and the exit code
+ * is 3.
  */
 
 import { readFile, stat } from "node:fs/promises";
@@ -14,9 +15,11 @@ import { GraftError, isGraftError, reasonOf } from "../../../lib/errors.ts";
 import {
   decodeRecording,
   RECORDING_BYTES_MAX,
+  type RecordedStep,
   type Recording,
   type RecordingHeader,
 } from "../../../lib/operations/diagnostics/recorder/recording.ts";
+import { VERSION } from "../../../lib/platform/version.ts";
 import { fileName, required } from "../../args/arguments.ts";
 import { switchFlag, valueFlag } from "../../args/flags.ts";
 import type { CommandEnvironment } from "../../environment.ts";
@@ -67,7 +70,7 @@ async function perform(
   const { file } = settings;
   try {
     const recording = decodeRecording(await environment.readFile(file, RECORDING_BYTES_MAX));
-    return show(run, settings, recording);
+    return (recording.header.version === VERSION ? show : showOfOtherVersion)(run, settings, recording);
   } catch (error) {
     stderr.write(`${translatorFor(language)("replay.unreadable", { file, reason: bareReasonOf(error) })}\n`);
     const code = isGraftError(error) ? error.code : "RECORDING_UNREADABLE";
@@ -90,34 +93,62 @@ function show(
     void trace.write(`${linesOf(formatter, language, step).join("\n")}\n`);
   const replayed = replay(recording, settings.trace ? printStep : () => undefined);
   if (json) stdout.write(`${JSON.stringify(summary(file, header, replayed, formatter, language))}\n`);
-  else stdout.write(`${report(header, replayed, formatter, language).join("\n")}\n`);
+  else stdout.write(`${report(recording, replayed, formatter, language).join("\n")}\n`);
   return replayed.difference === null ? 0 : 1;
 }
 
-function linesOf(
-  formatter: CoreText,
-  language: Language,
-  { number, nowMs, event, now, error }: ReplayedStep,
-): string[] {
+/** Prints what the file holds. Its effects are stored only as checksums, so the trace has none. */
+function showOfOtherVersion(
+  { json, language, stdout, stderr }: CommandRun,
+  { file, trace }: ReplaySettings,
+  recording: Recording,
+): ExitCode {
+  const { node, cluster, fault, firstStep, steps, version = null } = recording.header;
   const translate = translatorFor(language);
-  const first = translate("replay.line", { step: number, at: nowMs.toFixed(3), event: formatter.event(event) });
+  const formatter = new CoreText(node, language);
+  if (trace)
+    for (const [at, step] of stepsOf(recording).entries())
+      (json ? stderr : stdout).write(`${eventLine(formatter, language, firstStep + at, step)}\n`);
+  const result = { replay: file, node, cluster, fault, firstStep, steps, verdict: "otherVersion", version };
+  const reason =
+    version === null ? translate("replay.oldVersion") : translate("replay.otherVersion", { version, own: VERSION });
+  stdout.write(`${json ? JSON.stringify(result) : [...headLines(recording, language), reason].join("\n")}\n`);
+  return 3;
+}
+
+const stepsOf = ({ chunks }: Recording): RecordedStep[] => chunks.flatMap(({ steps }) => steps);
+
+const eventLine = (formatter: CoreText, language: Language, step: number, { nowMs, event }: RecordedStep): string =>
+  translatorFor(language)("replay.line", { step, at: nowMs.toFixed(3), event: formatter.event(event) });
+
+function linesOf(formatter: CoreText, language: Language, step: ReplayedStep): string[] {
+  const { number, now, error } = step;
+  const translate = translatorFor(language);
+  const first = eventLine(formatter, language, number, step);
   if (error !== null) return [first, `    ${translate("replay.threw", { message: error.message })}`];
   return [first, ...(now ?? []).map((effect) => `    ${formatter.effect(effect)}`)];
 }
 
-function report(header: RecordingHeader, replayed: Replayed, formatter: CoreText, language: Language): string[] {
+function headLines(recording: Recording, language: Language): string[] {
   const translate = translatorFor(language);
-  const { node, cluster, firstStep, steps, writtenAtMs, fault } = header;
-  const { difference, broken, fromMs, untilMs } = replayed;
-  const seconds = (((untilMs ?? 0) - (fromMs ?? 0)) / 1000).toFixed(1);
+  const { node, cluster, firstStep, writtenAtMs, fault } = recording.header;
+  const steps = stepsOf(recording);
+  const seconds = (((steps.at(-1)?.nowMs ?? 0) - (steps[0]?.nowMs ?? 0)) / 1000).toFixed(1);
   const at = new Date(writtenAtMs).toISOString();
-  const last = firstStep + steps - 1;
-  const lines = [
+  const last = firstStep + steps.length - 1;
+  return [
     translate("replay.header", { node, cluster, first: firstStep, last, seconds, at }),
     fault === null
       ? translate("replay.requested")
       : translate("replay.fault", { code: fault.code, message: fault.message }),
   ];
+}
+
+function report(recording: Recording, replayed: Replayed, formatter: CoreText, language: Language): string[] {
+  const translate = translatorFor(language);
+  const { firstStep } = recording.header;
+  const { difference, broken } = replayed;
+  const lines = headLines(recording, language);
   if (broken !== null) lines.push(translate("replay.broken", { step: broken.step, message: broken.message }));
   if (difference === null) {
     lines.push(translate("replay.same", { steps: replayed.steps, hash: replayed.stateHash.slice(0, 16) }));

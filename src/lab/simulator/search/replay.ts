@@ -38,9 +38,6 @@ export interface ReplayDifference {
 export interface Replayed {
   /** The number of replayed steps. */
   readonly steps: number;
-  /** The times of the first and the last step, or null if there were no steps. */
-  readonly fromMs: number | null;
-  readonly untilMs: number | null;
   /** null if the replay matched bit for bit. */
   readonly difference: ReplayDifference | null;
   /** The first invariant violation, which may also have occurred in the recorded run. */
@@ -63,7 +60,6 @@ class Replay {
   #state: ServerState | null = null;
   #last: ReplayedStep | null = null;
   #steps = 0;
-  #fromMs: number | null = null;
   #difference: ReplayDifference | null = null;
   #broken: Replayed["broken"] = null;
 
@@ -86,8 +82,6 @@ class Replay {
     if (found !== stateHash) this.#differs("state");
     return {
       steps: this.#steps,
-      fromMs: this.#fromMs,
-      untilMs: this.#last?.nowMs ?? null,
       difference: this.#difference,
       broken: this.#broken,
       stateHash: found,
@@ -99,7 +93,6 @@ class Replay {
     const taken = attempt(() => step(state, recorded.event, recorded.nowMs));
     const number = this.#next++;
     this.#steps += 1;
-    this.#fromMs ??= recorded.nowMs;
     this.#last = { ...recorded, number, now: taken.value, error: taken.error };
     this.#compare(recorded, taken.value, writer);
     const { error } = taken.error === null ? attempt(() => check(before, state)) : taken;

@@ -19,7 +19,6 @@
  */
 import type { Cause } from "./effect.ts";
 import { isEarly } from "./extensions/lease.ts";
-import { replaysVersion03 } from "./extensions/old-recordings.ts";
 import { suspendPriority } from "./extensions/priority-suspension.ts";
 import { diskIsStalled } from "./extensions/sync-time.ts";
 import { becomeFollower, drawElectionDeadlineMs, enterTerm, resetElectionTimer } from "./follower.ts";
@@ -104,7 +103,7 @@ function requestPreVotes(turn: Turn, role: PreCandidate): void {
  * may yet deliver its votes.
  */
 export function yieldToRival(turn: Turn, role: PreCandidate): void {
-  if (role.candidacy?.refused.size === 0 && !replaysVersion03(turn.state)) return;
+  if (role.candidacy?.refused.size === 0) return;
   const electionDeadlineMs = retryDeadlineMs(turn, role.electionDeadlineMs);
   becomeFollower(turn, "votedForOther").electionDeadlineMs = electionDeadlineMs;
 }
@@ -151,7 +150,7 @@ export function wakeCampaigner(turn: Turn, role: Campaigner): void {
  * faster disks then elect one of their own. A candidate keeps its votes, and wins with them if all disks are as slow.
  */
 function waitForDisk(turn: Turn, role: Campaigner): void {
-  if (role.name === "preCandidate" || replaysVersion03(turn.state)) {
+  if (role.name === "preCandidate") {
     becomeFollower(turn, "diskStalled");
     return;
   }

@@ -9,7 +9,6 @@
 import type { Cause } from "./effect.ts";
 import { isReplaying } from "./extensions/apply-lag.ts";
 import { raiseLastAck } from "./extensions/lease.ts";
-import { replaysVersion01, replaysVersion06 } from "./extensions/old-recordings.ts";
 import { suspendPriority } from "./extensions/priority-suspension.ts";
 import { probeDueMs } from "./extensions/probe.ts";
 import { broken } from "./invariants.ts";
@@ -43,7 +42,7 @@ export function enterTerm(turn: Turn, term: Term, votedFor: Member | null): void
 export function becomeFollower(turn: Turn, cause: Cause, leader: Member | null = null): Follower {
   const { state } = turn;
   const hasLostTransfer = candidacyOf(state.role)?.transfer === true;
-  if (hasLostTransfer && !replaysVersion06(state)) suspendPriority(state, turn.nowMs, "lostTransfer");
+  if (hasLostTransfer) suspendPriority(state, turn.nowMs, "lostTransfer");
   const follower = newFollower(leader, drawElectionDeadlineMs(turn));
   if (leader !== null) state.leaderContactAtMs = turn.nowMs;
   if (leader !== null) follower.probeAtMs = probeDueMs(turn);
@@ -78,7 +77,7 @@ export function commitThrough(turn: Turn, index: Index): void {
  * Handles the arrival of any message from the leader of the current term: "If the leader's term (included in its RPC)
  * is at least as large as the candidate's current term, then the candidate recognizes the leader as legitimate" (§5.2).
  */
-export function recordLeaderContact(turn: Turn, { from, body }: Message): void {
+export function recordLeaderContact(turn: Turn, { from }: Message): void {
   const { state } = turn;
   const { role } = state;
   raiseLastAck(state, turn.nowMs);
@@ -90,8 +89,7 @@ export function recordLeaderContact(turn: Turn, { from, body }: Message): void {
   if (!sameMember(role.leader, from))
     throw broken("electionSafety", `${role.leader.id} and ${from.id} lead term ${state.term}`);
   role.electionDeadlineMs = drawElectionDeadlineMs(turn);
-  if (!replaysVersion01(state)) role.probeAtMs = probeDueMs(turn, turn.nowMs - state.leaderContactAtMs);
-  else if (body.type === "heartbeat") role.probeAtMs = probeDueMs(turn);
+  role.probeAtMs = probeDueMs(turn, turn.nowMs - state.leaderContactAtMs);
   role.isLeaderGone = false;
   state.leaderContactAtMs = turn.nowMs;
 }

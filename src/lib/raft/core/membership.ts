@@ -19,7 +19,6 @@ import type { MemberChange } from "./event.ts";
 import { canServe } from "./extensions/apply-lag.ts";
 import { raiseFeatureLevel } from "./extensions/feature-level.ts";
 import { changeLease } from "./extensions/lease-change.ts";
-import { replaysVersion01, replaysVersion03 } from "./extensions/old-recordings.ts";
 import { configurationAt, configurationIndex, lastPosition } from "./log.ts";
 import { newProgress } from "./progress.ts";
 import { allMembers } from "./quorum.ts";
@@ -193,12 +192,12 @@ function promote(turn: Turn, leader: Leader, configuration: Configuration): void
   const { voters, learners } = configuration;
   const { log } = turn.state;
   const sent = leader.rounds[0]?.lastIndex ?? lastPosition(log).index;
-  const held = replaysVersion03(turn.state) ? sent : Math.min(sent, turn.state.commitIndex);
+  const held = Math.min(sent, turn.state.commitIndex);
   const ready = learners.find((learner) => {
     const progress = progressOf(leader, learner);
     if (progress === undefined || !canServe(progress)) return false;
     // Only a heartbeat acknowledgement shows whether the learner has applied the entries that it has stored.
-    if (progress.answeredRound === 0 && !replaysVersion01(turn.state)) return false;
+    if (progress.answeredRound === 0) return false;
     return progress.mode === "stream" && progress.matchIndex >= Math.max(held, configurationIndex(log));
   });
   if (ready === undefined) return;

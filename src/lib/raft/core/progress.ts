@@ -18,7 +18,7 @@
  *   time. Learners are rate-limited as well.
  */
 
-import { restartWindow, type SendWindow, timeData, windowBytes } from "./extensions/send-window.ts";
+import { newWindow, restartWindow, type SendWindow, timeData, windowBytes } from "./extensions/send-window.ts";
 import type { FollowerStatus } from "./message.ts";
 import type { Index, LogPosition, Member } from "./types.ts";
 
@@ -57,14 +57,14 @@ export interface Progress {
   answeredMs: number;
   /** The priority that the follower last reported. */
   priority: number;
-  /** From the latest heartbeat acknowledgement. Absent if the follower has not responded yet, or runs version 0.1. */
+  /** From the latest heartbeat acknowledgement. Absent if the follower has not responded yet. */
   status?: FollowerStatus;
   /** A learner gets no entries before this time. */
   paceUntilMs: number;
   /** `pace` has accounted for the growth of the log up to this index, which may be fractional. */
   pacedToIndex: number;
-  /** Limits the bytes in flight. `replicate` adds it before anything is sent, except in an old recording. */
-  window?: SendWindow;
+  /** Limits the bytes in flight. */
+  readonly window: SendWindow;
 }
 
 /** The most AppendEntries on the link to a follower. */
@@ -96,6 +96,7 @@ export const newProgress = (
   priority: 0,
   paceUntilMs: Number.NEGATIVE_INFINITY,
   pacedToIndex: lastIndex,
+  window: newWindow(),
 });
 
 /** Returns true if another AppendEntries may be sent now. */
@@ -117,8 +118,7 @@ export function recordSent(progress: Progress, lastIndex: Index, bytes: number, 
   progress.inFlightBytes += bytes;
   progress.sentInRound = round;
   progress.sentAtMs = nowMs;
-  if (progress.window !== undefined)
-    timeData(progress.window, { end: lastIndex, bytes: bytesOnLink(progress), round, sentAtMs: nowMs });
+  timeData(progress.window, { end: lastIndex, bytes: bytesOnLink(progress), round, sentAtMs: nowMs });
   if (progress.mode === "stream") progress.nextIndex = lastIndex + 1;
 }
 
@@ -181,7 +181,7 @@ function clearInFlight(progress: Progress): void {
   progress.inFlight = [];
   progress.inFlightBytes = 0;
   if (progress.received !== undefined) progress.received = { messages: 0, bytes: 0 };
-  if (progress.window !== undefined) progress.window.data = null;
+  progress.window.data = null;
 }
 
 /** Switches to snapshot mode, because the entries that the follower needs are compacted. */
@@ -197,5 +197,5 @@ export function probeFrom(progress: Progress, nextIndex: Index): void {
   progress.snapshot = null;
   progress.nextIndex = Math.max(nextIndex, progress.matchIndex + 1);
   clearInFlight(progress);
-  if (progress.window !== undefined) restartWindow(progress.window);
+  restartWindow(progress.window);
 }

@@ -10,12 +10,10 @@
  */
 
 import { type Entry, entryBytes } from "./entry.ts";
-import { replaysVersion01, replaysVersion03 } from "./extensions/old-recordings.ts";
 import {
   dataAcknowledged,
   heartbeatAcknowledged,
   messageBytes,
-  newWindow,
   probeIdleLink,
   windowBytes,
 } from "./extensions/send-window.ts";
@@ -54,7 +52,7 @@ export function replicate(turn: Turn, leader: Leader): void {
   const { learners } = configurationIn(turn.state);
   leader.learnersAtMs = Number.POSITIVE_INFINITY;
   for (const progress of leader.progress.values()) {
-    if (!replaysVersion01(turn.state)) timeHeartbeat(leader, progress);
+    timeHeartbeat(leader, progress);
     if (learners.some((learner) => sameMember(learner, progress.member))) sendAtPace(turn, leader, progress);
     else sendWhatFits(turn, leader, progress);
   }
@@ -65,7 +63,6 @@ export function replicate(turn: Turn, leader: Leader): void {
  * timed.
  */
 function timeHeartbeat(leader: Leader, progress: Progress): void {
-  progress.window ??= newWindow();
   const { window } = progress;
   const latest = leader.rounds.at(-1);
   if (window.heartbeat !== null || latest === undefined || latest.round <= progress.answeredRound) return;
@@ -130,8 +127,7 @@ function sendEntries(
 export function countAppendAck(turn: Turn, leader: Leader, { from }: Message, ack: AppendAck): void {
   const progress = progressOf(leader, from);
   if (progress === undefined || ack.matchIndex > lastPosition(turn.state.log).index) return;
-  if (progress.window !== undefined && progress.mode !== "snapshot")
-    dataAcknowledged(progress.window, ack.matchIndex, turn.nowMs, turn.state.timing);
+  if (progress.mode !== "snapshot") dataAcknowledged(progress.window, ack.matchIndex, turn.nowMs, turn.state.timing);
   recordMatch(progress, ack.matchIndex);
 }
 
@@ -187,10 +183,9 @@ export function detectLostEntries(turn: Turn, leader: Leader, progress: Progress
 /** The answer to a heartbeat shows the delay of the link, and which entries have left it. */
 function measureLink({ state, nowMs }: Turn, progress: Progress, { round, verifiedIndex }: HeartbeatAck): void {
   const { window } = progress;
-  if (window === undefined) return;
-  if (!replaysVersion03(state)) probeIdleLink(window, round, nowMs, state.timing);
+  probeIdleLink(window, round, nowMs, state.timing);
   heartbeatAcknowledged(window, round, nowMs, state.timing);
-  if (replaysVersion03(state) || progress.mode !== "stream") return;
+  if (progress.mode !== "stream") return;
   recordReceived(progress, verifiedIndex);
   dataAcknowledged(window, verifiedIndex, nowMs, state.timing);
 }

@@ -73,7 +73,7 @@ export function resumeSnapshot(turn: Turn, leader: Leader, progress: Progress, a
   const resendAfterMs = (RESEND_AFTER_ROUNDS - 1) * turn.state.timing.heartbeatMs;
   if (answeredRound < progress.sentInRound + RESEND_AFTER_ROUNDS || turn.nowMs - progress.sentAtMs < resendAfterMs)
     return;
-  if (progress.window !== undefined) restartWindow(progress.window);
+  restartWindow(progress.window);
   if (progress.snapshot?.last.index === turn.state.snapshot?.last.index) sendChunk(turn, leader, progress);
   else beginSnapshot(turn, leader, progress);
 }
@@ -94,7 +94,6 @@ export function countSnapshotAck(turn: Turn, leader: Leader, { from }: Message, 
 
 /** The follower has the snapshot up to `offset`, and the driver is about to fill the window from there. */
 function timeChunks({ state, nowMs }: Turn, { round }: Leader, { window }: Progress, offset: number): void {
-  if (window === undefined) return;
   dataAcknowledged(window, offset, nowMs, state.timing);
   timeData(window, { end: offset + window.limitBytes, bytes: window.limitBytes, round, sentAtMs: nowMs });
 }

@@ -37,7 +37,6 @@ import { measureApplyLag } from "./extensions/apply-lag.ts";
 import { connectionEnded, peerGone } from "./extensions/hint.ts";
 import { initializeLastAck, isEarly, suspended } from "./extensions/lease.ts";
 import { acceptWaiver } from "./extensions/lease-waiver.ts";
-import { replaysVersion01, replaysVersion03 } from "./extensions/old-recordings.ts";
 import { currentPriority } from "./extensions/priority-suspension.ts";
 import { probeLeader } from "./extensions/probe.ts";
 import { compareSync } from "./extensions/slow-leader.ts";
@@ -96,7 +95,7 @@ const APPLY_AHEAD_MAX = 8_192;
  */
 function applyCommitted(turn: Turn): void {
   const { state } = turn;
-  const waitsForDisk = state.role.name !== "leader" || replaysVersion03(state);
+  const waitsForDisk = state.role.name !== "leader";
   const readyIndex = waitsForDisk ? Math.min(state.commitIndex, state.log.durableIndex) : state.commitIndex;
   const upTo = Math.min(readyIndex, state.appliedIndex + APPLY_AHEAD_MAX);
   if (upTo <= state.applyingIndex || state.role.name === "stopped") return;
@@ -323,7 +322,6 @@ function handleHeartbeat(turn: Turn, message: Message, { round, commitIndex, suc
   const priority = currentPriority(state, turn.nowMs);
   const matchIndex = Math.min(verifiedIndex, state.log.durableIndex);
   const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
-  if (replaysVersion01(state)) return sendAfterHardState(turn, message.from.id, ack);
   const { isReplaying } = measureApplyLag(state, commitIndex, turn.nowMs);
   const { featureLevel, leaseMs, commands } = preferences;
   const syncMs = ownSyncMs(state, turn.nowMs);

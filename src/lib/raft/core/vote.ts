@@ -10,7 +10,6 @@
 import { yieldToRival } from "./candidate.ts";
 import { isEarly } from "./extensions/lease.ts";
 import { recordLeaseEnd, waiverOf } from "./extensions/lease-waiver.ts";
-import { replaysVersion09 } from "./extensions/old-recordings.ts";
 import { probeLeader } from "./extensions/probe.ts";
 import { diskIsStalled } from "./extensions/sync-time.ts";
 import { becomeFollower, drawElectionDeadlineMs, enterTerm } from "./follower.ts";
@@ -120,7 +119,7 @@ export function answerVote(turn: Turn, message: Message, request: VoteRequest): 
     isVoteAvailable(state, message.from) && mayVote(state) && isUpToDate(request.last, lastPosition(state.log));
   if (granted) grantVote(turn, message.from);
   const early = isEarly(state, turn.nowMs);
-  const named = granted && !replaysVersion09(state) ? { candidate: message.from.incarnation } : {};
+  const named = granted ? { candidate: message.from.incarnation } : {};
   sendAfterHardState(turn, message.from.id, { type: "voteResponse", granted, early, ...named, ...waiverOf(state) });
 }
 

@@ -10,7 +10,7 @@ import { initialState, type ServerState } from "../../../../src/lib/raft/core/st
 import { step } from "../../../../src/lib/raft/core/step.ts";
 import { configurationOfVoters, DEFAULT_TIMING, type HardState } from "../../../../src/lib/raft/core/types.ts";
 import { memberOf } from "./lab.ts";
-import { causes, held, logOf, recordedByVersion01, sentMessages } from "./unit.ts";
+import { causes, held, logOf, sentMessages } from "./unit.ts";
 
 const CONNECTION = "S/1";
 const STEP_MS = DEFAULT_TIMING.earlyStartStepMs;
@@ -275,15 +275,6 @@ describe("probes, which ask NATS whether the leader is still connected", () => {
     }
     expect(probedAtMs.slice(0, 3)).toEqual([1150, 1200, 1250]);
     expect(probedAtMs.at(-1)).toBeGreaterThan(1400);
-  });
-
-  test("when replaying a recording from release 0.1, only a heartbeat postpones a follower's next probe, not AppendEntries", () => {
-    const state = recordedByVersion01(follower({ successor: "n2" }));
-    const entries = { type: "appendEntries", prev: { index: 0, term: 0 }, entries: [], commitIndex: 0 } as const;
-    step(state, { type: "receive", message: from("n1", entries, 3) }, 1090);
-    expect(state.wakeAtMs).toBe(1150);
-    receiveHeartbeat(state, 1100, "n2");
-    expect(state.wakeAtMs).toBe(1250);
   });
 
   test.each([

@@ -13,18 +13,7 @@ import {
 } from "../../../../src/lib/raft/core/extensions/send-window.ts";
 import { IN_FLIGHT_MESSAGES_MAX, UNSTORED_MAX } from "../../../../src/lib/raft/core/progress.ts";
 import type { ServerState } from "../../../../src/lib/raft/core/state.ts";
-import {
-  appendAck,
-  b,
-  heartbeatAck,
-  leader,
-  on,
-  persisted,
-  receiveFrom,
-  recordedByVersion01,
-  sentMessages,
-  TIMING,
-} from "./unit.ts";
+import { appendAck, b, heartbeatAck, leader, on, persisted, receiveFrom, sentMessages, TIMING } from "./unit.ts";
 
 const COMMAND = new Uint8Array(1000);
 
@@ -99,11 +88,4 @@ test("after entries are lost on the way to a follower, the leader resends only a
   const { state, heartbeatAtMs, matchIndex } = busyLeader();
   const again = entriesToB(receiveFrom(state, b, 1, heartbeatAck(2, matchIndex), heartbeatAtMs + 1));
   expect(again.map(({ index }) => index - matchIndex)).toEqual([1, 2, 3]);
-});
-
-test("when replaying a recording from release 0.1, the leader keeps that release's fixed send window instead of an adaptive one", () => {
-  const recorded = recordedByVersion01(leader().state);
-  if (recorded.role.name === "leader") for (const progress of recorded.role.progress.values()) delete progress.window;
-  expect(entriesToB(propose(recorded, 400, 1000))).toHaveLength(400);
-  expect(windowOfB(recorded)).toBeUndefined();
 });

@@ -5,7 +5,6 @@
  */
 import type { Effect } from "../../../../src/lib/raft/core/effect.ts";
 import type { Entry } from "../../../../src/lib/raft/core/entry.ts";
-import { markIfVersion01 } from "../../../../src/lib/raft/core/extensions/old-recordings.ts";
 import { captureBeforeStep, checkState, checkStep } from "../../../../src/lib/raft/core/invariants.ts";
 import type { Body, Message } from "../../../../src/lib/raft/core/message.ts";
 import { configurationIn, initialState, type ServerState } from "../../../../src/lib/raft/core/state.ts";
@@ -73,13 +72,6 @@ export const started = (spec: ServerSpec = {}): ServerState =>
     priority: spec.priority ?? 0,
     entries: spec.entries ?? entriesUpTo(spec.last ?? NO_LOG),
   });
-
-/** Returns a copy of `state` without the fields that release 0.1 did not have, as in a recording of that release. */
-export function recordedByVersion01(state: ServerState): ServerState {
-  const { preferences: _, sizesWindows: __, disk: ___, ...recorded } = structuredClone(state);
-  markIfVersion01(recorded);
-  return recorded as ServerState;
-}
 
 /** Steps the server with `event`, checks the invariants, and returns the effects. */
 export function on(state: ServerState, event: Parameters<typeof step>[1], nowMs: number): Effect[] {

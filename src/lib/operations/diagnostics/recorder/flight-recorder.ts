@@ -10,6 +10,7 @@
  */
 import { crc32 } from "node:zlib";
 import { GraftError, reasonOf } from "../../../errors.ts";
+import { VERSION } from "../../../platform/version.ts";
 import type { Effect } from "../../../raft/core/effect.ts";
 import type { Event } from "../../../raft/core/event.ts";
 import type { ServerState } from "../../../raft/core/state.ts";
@@ -90,7 +91,8 @@ export class FlightRecorder implements StepRecorder {
     const firstStep = this.#dropped + 1;
     const stateHash = hashOfState(state);
     const kept = { firstStep, steps, chunks: chunks.length, stateHash };
-    return encodeRecording({ cluster, node, writtenAtMs: Math.floor(wallMs()), fault, ...kept }, chunks);
+    const writtenAtMs = Math.floor(wallMs());
+    return encodeRecording({ version: VERSION, cluster, node, writtenAtMs, fault, ...kept }, chunks);
   }
 
   async dump(fault: RecordedFailure | null, file: string | null): Promise<string> {

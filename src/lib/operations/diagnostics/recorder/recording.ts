@@ -6,29 +6,31 @@
  * each with the time of its step and a checksum of the step's effects. Values use the encoding of `plain-values.ts`,
  * which omits the contents of commands.
  *
- *   file       "GRAFTREC" | version u8 (1) | blocks: first a header, then chunks, the oldest first
+ *   file       "GRAFTREC" | format u8 (2) | blocks: first a header, then chunks, the oldest first
  *   block      kind u8 | length u32 | CRC-32 of the body u32 | body of that length
  *   header  1  a value: RecordingHeader
  *   chunk   2  the core's state, a graph | steps, each: now ms f64 | event, a value | outcome
  *   outcome    1 | CRC-32 u32 of the effects, encoded as an array by a separate writer that is new for each chunk
  *              0: the step threw an exception and has no effects
  *
- * Numbers are little-endian. A file ends after the number of chunks that its header states. The reader refuses other
- * versions. The header's `stateHash` is the `hashOfState` of the state after the last step.
+ * Numbers are little-endian. A file ends after the number of chunks that its header states. The header's `stateHash` is
+ * the `hashOfState` of the state after the last step. Format 1 has the same layout, but its header names no version.
+ *
+ * Any later version of the program can list the events. The states and the checksums follow the core's fields and
+ * behaviour, so only the version that made the recording can replay it.
  */
 import { createHash } from "node:crypto";
 import { crc32 } from "node:zlib";
 import { GraftError, isRecord } from "../../../errors.ts";
 import { MalformedBytes } from "../../../platform/bytes.ts";
 import type { Event } from "../../../raft/core/event.ts";
-import { markIfVersion01 } from "../../../raft/core/extensions/old-recordings.ts";
 import type { ServerState } from "../../../raft/core/state.ts";
 import type { RecordedFailure } from "../../../raft/ports/step-recorder.ts";
 import { ValueReader } from "./value-reader.ts";
 import { ValueWriter } from "./value-writer.ts";
 
 const MAGIC = Buffer.from("GRAFTREC");
-const VERSION = 1;
+const FORMAT = 2;
 const HEADER = 1;
 const CHUNK = 2;
 const BLOCK_HEAD_BYTES = 9;
@@ -37,6 +39,8 @@ export const RECORDING_BYTES_MAX = 512 * 1024 * 1024;
 const CHUNKS_MAX = 4096;
 
 export interface RecordingHeader {
+  /** The version of the package that made the recording. Absent in format 1, which versions up to 0.15.0 wrote. */
+  readonly version?: string;
   readonly cluster: string;
   readonly node: string;
   /** The wall-clock time, in milliseconds since 1970. */
@@ -58,6 +62,7 @@ export interface RecordedStep {
 }
 
 export interface RecordedChunk {
+  /** It has this type only if this version made the recording. */
   readonly state: ServerState;
   readonly steps: readonly RecordedStep[];
 }
@@ -78,7 +83,7 @@ export function encodeRecording(header: RecordingHeader, chunks: readonly Uint8A
   const writer = new ValueWriter();
   writer.write(header);
   const blocks = chunks.flatMap((chunk) => block(CHUNK, chunk));
-  return Buffer.concat([MAGIC, Buffer.from([VERSION]), ...block(HEADER, writer.bytes()), ...blocks]);
+  return Buffer.concat([MAGIC, Buffer.from([FORMAT]), ...block(HEADER, writer.bytes()), ...blocks]);
 }
 
 function block(kind: number, body: Uint8Array): Uint8Array[] {
@@ -96,8 +101,9 @@ const unreadable = (reason: string): GraftError =>
 export function decodeRecording(bytes: Buffer): Recording {
   if (bytes.length > RECORDING_BYTES_MAX) throw unreadable(`${bytes.length} bytes are more than a recording has`);
   if (!bytes.subarray(0, MAGIC.length).equals(MAGIC)) throw unreadable("it is none");
-  const version = bytes[MAGIC.length];
-  if (version !== VERSION) throw unreadable(`it is of version ${version}, and this program reads version ${VERSION}`);
+  const format = bytes[MAGIC.length] ?? 0;
+  if (format < 1 || format > FORMAT)
+    throw unreadable(`it has format ${format}, and this program reads the formats 1 to ${FORMAT}`);
   const [first, ...rest] = blocksOf(bytes, MAGIC.length + 1);
   if (first?.kind !== HEADER) throw unreadable("it does not begin with a header");
   const header = checked(first, readHeader);
@@ -152,7 +158,6 @@ function readHeader(reader: ValueReader): RecordingHeader {
 function readChunk(reader: ValueReader): RecordedChunk {
   const state = reader.readGraph();
   if (!isState(state)) throw new MalformedBytes("a state that is none");
-  markIfVersion01(state);
   const steps: RecordedStep[] = [];
   while (reader.left > 0) steps.push(readStep(reader));
   return { state, steps };
@@ -174,18 +179,10 @@ const isHeader = (value: unknown): value is RecordingHeader =>
   isRecord(value) &&
   ["cluster", "node", "stateHash"].every((key) => typeof value[key] === "string") &&
   ["writtenAtMs", "firstStep", "steps", "chunks"].every((key) => Number.isSafeInteger(value[key])) &&
+  (value.version === undefined || typeof value.version === "string") &&
   isFault(value.fault);
 
-/**
- * The checksum has passed, so this check only guards against files from other programs. It covers the fields that the
- * core reads first.
- */
-const isState = (value: unknown): value is ServerState =>
-  isRecord(value) &&
-  ["self", "timing", "log", "role", "random"].every((key) => isRecord(value[key])) &&
-  ["term", "commitIndex", "appliedIndex", "writeId"].every((key) => Number.isSafeInteger(value[key])) &&
-  isRecord(value.log) &&
-  Array.isArray(value.log.entries) &&
-  Array.isArray(value.log.configurations);
+/** No field is checked, because another version may name its fields differently. */
+const isState = (value: unknown): value is ServerState => isRecord(value);
 
 const isEvent = (value: unknown): value is Event => isRecord(value) && typeof value.type === "string";

@@ -5,7 +5,6 @@
 
 import { ByteReader, MalformedBytes } from "../../../platform/bytes.ts";
 import { SMALL, TAGS } from "./plain-values.ts";
-import { propertiesOf } from "./stored-keys.ts";
 
 const DEPTH_MAX = 64;
 /** The largest command or snapshot chunk. It is far more than a frame can hold. */
@@ -127,9 +126,8 @@ export class ValueReader extends ByteReader {
       if (key === "__proto__") throw new MalformedBytes("a key that is none");
       keys.push(key);
     }
-    const properties = propertiesOf(keys);
-    this.#shapes.push(properties);
-    return properties;
+    this.#shapes.push(keys);
+    return keys;
   }
 
   #fields(keys: readonly string[]): object {

@@ -4,7 +4,6 @@
  */
 import type { Command } from "../../../raft/core/entry.ts";
 import { SMALL, SMALL_MAX, TAGS } from "./plain-values.ts";
-import { storedKeyOf } from "./stored-keys.ts";
 
 /** The most bytes that a number, or the head of a longer value, can take. */
 const HEAD_BYTES_MAX = 48;
@@ -195,7 +194,7 @@ export class ValueWriter {
     const shape = { number: this.#shapeCount++, keys };
     node.shape = shape;
     this.#head(TAGS.newShape, keys.length);
-    for (const key of keys) this.#text(storedKeyOf(key));
+    for (const key of keys) this.#text(key);
     return shape;
   }
 

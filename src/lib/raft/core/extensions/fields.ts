@@ -1,9 +1,8 @@
 /** The fields that the extensions add to the state of a server and to its roles (`../state.ts`). */
 import type { Lease } from "../effect.ts";
 import type { Index, NodeId, Preferences, Term } from "../types.ts";
-import type { RecordingMarks } from "./old-recordings.ts";
 
-export interface ServerExtensions extends RecordingMarks {
+export interface ServerExtensions {
   /** The NATS server's name for this server's connection. "" means that there is none, so peers cannot be probed. */
   connection: string;
   /**
@@ -25,8 +24,7 @@ export interface ServerExtensions extends RecordingMarks {
   preferences: Preferences;
   /** Absent until the first heartbeat. */
   applyLag?: ApplyLag;
-  /** Absent only in old recordings. */
-  disk?: DiskHistory;
+  disk: DiskHistory;
 }
 
 /** What a server remembers about the speed of its disk (`sync-time.ts`, `priority-suspension.ts`). */

@@ -14,12 +14,11 @@
 
 import type { VoteResponse } from "../message.ts";
 import type { Leader, ServerState } from "../state.ts";
-import { replaysVersion01 } from "./old-recordings.ts";
 
 /** Call this just before the server adopts a higher term. */
 export function recordLeaseEnd(state: ServerState, nowMs: number): void {
   const { role } = state;
-  if (role.name !== "leader" || replaysVersion01(state)) return;
+  if (role.name !== "leader") return;
   if (nowMs >= role.leaseFromMs) state.leasesEndedInTerm = state.term;
 }
 

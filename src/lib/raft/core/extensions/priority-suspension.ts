@@ -22,7 +22,7 @@ export function suspendPriority(
   nowMs: number,
   cause: keyof typeof SUSPENSION_TIMEOUTS_MIN,
 ): void {
-  if (disk === undefined || nowMs < disk.suspendedUntilMs) return;
+  if (nowMs < disk.suspendedUntilMs) return;
   const longestMs = SUSPENSION_TIMEOUTS_MAX * timing.electionTimeoutMaxMs;
   const isRepeated = nowMs - disk.suspendedUntilMs < longestMs;
   const shortestMs = SUSPENSION_TIMEOUTS_MIN[cause] * timing.electionTimeoutMaxMs;
@@ -32,4 +32,4 @@ export function suspendPriority(
 
 /** Returns the priority that this server reports to its leader. */
 export const currentPriority = ({ disk, priority }: ServerState, nowMs: number): number =>
-  disk !== undefined && nowMs < disk.suspendedUntilMs ? 0 : priority;
+  nowMs < disk.suspendedUntilMs ? 0 : priority;

@@ -1,7 +1,6 @@
 /** Decides when a follower probes its silent leader. A probe that finds no subscriber is a hint (`hint.ts`). */
 import type { Follower } from "../state.ts";
 import type { Turn } from "../turn.ts";
-import { replaysVersion01 } from "./old-recordings.ts";
 
 /** A silence is suspicious when it lasts this many times as long as the gap between the leader's last two messages. */
 const SUSPICIOUS_GAPS = 4;
@@ -22,7 +21,7 @@ export function probeLeader(turn: Turn, role: Follower): void {
   if (role.leader === null) return;
   const { timing, leaderContactAtMs } = turn.state;
   // A killed process keeps its connection until its memory is freed, so an early probe is soon repeated.
-  const silentMs = replaysVersion01(turn.state) ? Number.POSITIVE_INFINITY : turn.nowMs - leaderContactAtMs;
+  const silentMs = turn.nowMs - leaderContactAtMs;
   const pauseMs = Math.max(timing.earlyStartStepMs, silentMs / 2, 1);
   role.probeAtMs = turn.nowMs + Math.min(timing.heartbeatMs / 2, pauseMs);
   turn.effects.push({ type: "probePeer", to: role.leader.id });

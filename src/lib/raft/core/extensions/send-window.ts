@@ -89,12 +89,12 @@ export const newWindow = (): SendWindow => ({
   heartbeat: null,
 });
 
-/** The bytes that may be in flight. A follower without a window gets the maximum. */
-export const windowBytes = (window: SendWindow | undefined): number =>
-  window?.probe?.heartbeatsLeft ? WINDOW_BYTES_MIN : (window?.limitBytes ?? WINDOW_BYTES_MAX);
+/** The bytes that may be in flight. */
+export const windowBytes = ({ probe, limitBytes }: SendWindow): number =>
+  probe?.heartbeatsLeft ? WINDOW_BYTES_MIN : limitBytes;
 
 /** The size of one message. An entry that is larger travels alone. */
-export const messageBytes = (window: SendWindow | undefined): number =>
+export const messageBytes = (window: SendWindow): number =>
   Math.max(MESSAGE_BYTES_MIN, Math.floor(windowBytes(window) / MESSAGES_PER_WINDOW));
 
 /** The delay that queued data may add to a heartbeat. */

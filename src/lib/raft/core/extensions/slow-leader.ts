@@ -7,7 +7,6 @@
  *   There is no hurry, because the followers' syncs commit the entries meanwhile.
  */
 import { type Leader, quorumProgress, type ServerState } from "../state.ts";
-import { replaysVersion03 } from "./old-recordings.ts";
 import { diskIsStalled, isMuchSlower, pendingSyncMs, reportedSyncMs } from "./sync-time.ts";
 
 /** Cloud volumes have spikes, so a hand-over needs this many slow syncs in a row, over at least this time. */
@@ -45,7 +44,6 @@ export const isOutpaced = ({ syncs }: Leader): boolean =>
  */
 export function leaderDiskHangs(state: ServerState, leader: Leader, nowMs: number): boolean {
   if (!diskIsStalled(state, nowMs)) return false;
-  if (replaysVersion03(state)) return true;
   const pendingMs = pendingSyncMs(state, nowMs);
   return pendingMs > 2 * (leader.syncs?.peakMs ?? 0) && isMuchSlower(pendingMs, majoritySyncMs(state, leader, nowMs));
 }

@@ -30,7 +30,6 @@ export const diskIsStalled = (state: ServerState, nowMs: number): boolean =>
 /** Returns the duration of the last sync, or the age of the pending one if that is longer. */
 export function ownSyncMs(state: ServerState, nowMs: number): number {
   const { disk } = state;
-  if (disk === undefined) return 0;
   const lastMs = nowMs - disk.lastSyncAtMs < SAMPLE_LIFETIME_MS ? disk.lastSyncMs : 0;
   return Math.floor(Math.max(lastMs, pendingSyncMs(state, nowMs)));
 }
@@ -45,7 +44,7 @@ export const reportedSyncMs = ({ status }: Progress): number => status?.syncMs ?
 export function measureSync(state: ServerState, writeId: number, nowMs: number): number | null {
   const { disk, log, durableWriteId, hardStateWriteId } = state;
   const hadEntries = (log.writes[0]?.writeId ?? Number.POSITIVE_INFINITY) <= writeId;
-  if (disk === undefined || (!hadEntries && hardStateWriteId <= durableWriteId)) return null;
+  if (!hadEntries && hardStateWriteId <= durableWriteId) return null;
   disk.lastSyncMs = pendingSyncMs(state, nowMs);
   disk.lastSyncAtMs = nowMs;
   return disk.lastSyncMs;

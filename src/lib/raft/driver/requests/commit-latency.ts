@@ -16,6 +16,6 @@ export function commitLatencyMs(state: ServerState, nowMs: number): number {
   const latencyOf = ({ answeredMs, window, status }: Progress): number =>
     nowMs - answeredMs > state.timing.electionTimeoutMaxMs
       ? Number.POSITIVE_INFINITY
-      : (window?.baseRoundTripMs ?? 0) + (status?.syncMs ?? ownMs);
+      : (window.baseRoundTripMs ?? 0) + (status?.syncMs ?? ownMs);
   return -quorumProgress(state, state.role, -ownMs, (progress) => -latencyOf(progress));
 }

@@ -85,13 +85,14 @@ export class SnapshotSender {
    */
   sendChunks(to: NodeId, last: LogPosition, offset: number): void {
     const { state, chunkBytesMax } = this.#deps;
+    const window = state.role.name === "leader" ? state.role.progress.get(to)?.window : undefined;
+    if (window === undefined) return;
     const before = this.#transfers.get(to);
     const isFurther = before !== undefined && offset > before.offset;
     const hasAdvanced = before === undefined || isFurther;
     if (hasAdvanced) this.#deps.progressed();
     let sentTo = isFurther ? Math.max(offset, before.sentTo) : offset;
     const bytes = this.#offered?.meta.bytes ?? 0;
-    const window = state.role.name === "leader" ? state.role.progress.get(to)?.window : undefined;
     const chunkBytes = Math.min(chunkBytesMax, messageBytes(window));
     const inFlightBytes = Math.min(CHUNKS_IN_FLIGHT_MAX * chunkBytesMax, windowBytes(window));
     const end = isFurther ? Math.min(bytes, offset + inFlightBytes) : offset + 1;

@@ -205,7 +205,7 @@ describe("a recording file", () => {
 
   test("is refused with an error that names its format version if that version is unknown", () => {
     const bytes = whole();
-    bytes.writeUInt8(2, 8);
-    expect(refusal(bytes)).toMatchObject({ message: expect.stringContaining("version 2") });
+    bytes.writeUInt8(3, 8);
+    expect(refusal(bytes)).toMatchObject({ message: expect.stringContaining("format 3") });
   });
 });

@@ -2,7 +2,9 @@ import { describe, expect, test } from "vitest";
 import type { GraftError } from "../../../../../src/lib/errors.ts";
 import type { Entry } from "../../../../../src/lib/raft/core/entry.ts";
 import type { Event } from "../../../../../src/lib/raft/core/event.ts";
+import { WINDOW_BYTES_MAX } from "../../../../../src/lib/raft/core/extensions/send-window.ts";
 import type { InstallSnapshot, Message } from "../../../../../src/lib/raft/core/message.ts";
+import { newProgress } from "../../../../../src/lib/raft/core/progress.ts";
 import { initialState, type ServerState } from "../../../../../src/lib/raft/core/state.ts";
 import { type Configuration, configurationOfVoters } from "../../../../../src/lib/raft/core/types.ts";
 import { encodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
@@ -83,6 +85,8 @@ class Fixture {
   }
 
   lead(): void {
+    const progress = newProgress(member("n2"), 0, 0);
+    progress.window.limitBytes = WINDOW_BYTES_MAX;
     this.state.role = {
       name: "leader",
       granted: new Set(["n1"]),
@@ -90,7 +94,7 @@ class Fixture {
       rounds: [],
       heartbeatAtMs: 0,
       firstIndex: 1,
-      progress: new Map(),
+      progress: new Map([["n2", progress]]),
       uncommittedBytes: 0,
       reads: [],
       transfer: null,
