@@ -89,7 +89,7 @@ describe.concurrent("graft schedule", () => {
     expect(lateMs).toBeGreaterThanOrEqual(Math.floor((crc32("spread") / 2 ** 32) * 4000));
   });
 
-  test("records a run as succeeded if the program handles SIGTERM and exits with 0", async () => {
+  test("records a run as interrupted if the program handles SIGTERM and exits with 0", async () => {
     const replica = schedule("graceful --every 500ms", "trap 'exit 0' TERM; echo trapped >&2; sleep 600 & wait");
     await replica.prints(/trapped/);
     expect((await replica.kill("SIGTERM")).json.map(({ type }) => type)).toEqual([
@@ -99,9 +99,18 @@ describe.concurrent("graft schedule", () => {
       "interrupted",
     ]);
     expect((await cluster.run("schedules", "graceful", "--json")).json).toMatchObject([
-      { type: "schedule", name: "graceful", lastRun: { outcome: "succeeded", dueAt: startsOf(replica)[0]?.dueAt } },
+      { type: "schedule", name: "graceful", lastRun: { interrupted: true, dueAt: startsOf(replica)[0]?.dueAt } },
       { type: "schedules", count: 1 },
     ]);
+  });
+
+  test("repeats a tick whose program stops at SIGQUIT and exits with 0", async () => {
+    const replica = schedule("quitting --every 500ms", "trap 'exit 0' QUIT; echo trapped >&2; sleep 600 & wait");
+    await replica.prints(/trapped/);
+    replica.child.kill("SIGQUIT");
+    await expect.poll(() => startsOf(replica).length).toBe(2);
+    expect(startsOf(replica)[1]).toMatchObject({ dueAt: startsOf(replica)[0]?.dueAt, attempt: 1 });
+    await replica.kill();
   });
 
   test("retries a program that fails, and then goes on to the next due time", async () => {

@@ -4,6 +4,8 @@
  * `--json` prints `waiting`, then `started` and `exited`, `stopped` or `lost` for each run, and at last `interrupted`
  * or `error`. A signal ends the command with 130. If the program cannot be started, the command leaves the tick to the
  * other hosts, and exits with 126 or 127.
+ *
+ * Invariant: a run whose program was asked to stop is never a success. A program that stops cleanly exits with 0 too.
  */
 
 import { formatInZone } from "../../../i18n/format.ts";
@@ -132,7 +134,11 @@ class ProgramSchedule {
     const running = runGuarded(run, tick, settings, (pid) =>
       run.emitJson("started", { name, dueAt, attempt, fencingToken, pid }),
     );
-    const outcome = await running.catch(() => null);
+    // SIGQUIT does not end this command, but programs such as nginx and PHP's workers stop cleanly at it.
+    let wasAskedToQuit = false;
+    const cancel = thisProcess.onSignal("SIGQUIT", () => (wasAskedToQuit = true));
+    const outcome = await running.catch(() => null).finally(cancel);
+    const wasAskedToStop = wasAskedToQuit || this.#exitCode !== null;
     if (outcome?.wasLost) {
       const type = tick.signal.aborted && !tick.lost.aborted ? "stopped" : "lost";
       run.emitJson(type, { name, dueAt });
@@ -142,6 +148,7 @@ class ProgramSchedule {
     const exitCode = await reportOutcome(run, settings, running).catch((error: unknown) =>
       reportFailure(run, error, thisProcess.nowMs()),
     );
+    if (exitCode === 0 && wasAskedToStop) throw new TickInterrupted();
     if (exitCode === 0) return;
     // A host that cannot run the program leaves the schedule to the others.
     if (outcome === null || outcome.end?.type === "notStarted") this.#exitCode = exitCode;
