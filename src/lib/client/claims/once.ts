@@ -5,6 +5,7 @@ import { LockKind } from "../../wire/store-messages.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedClaimName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../values/arguments.ts";
 import { acquire } from "./claim.ts";
+import { checkNotLazy } from "./lazy-result.ts";
 import { checkedDrainMs, type GrantedWork, type WorkRunner } from "./work.ts";
 
 /** The options of `Graft.once`. */
@@ -34,7 +35,8 @@ export async function once(
   const claim = await acquire(context, request, closing, checkedSignal(given.signal));
   if (claim === null) return { ran: false };
   const complete = (): Promise<void> => claim.complete(keepMs);
-  const running = runner.start(claim, work, { stop: closing, drainMs, interruptedBy: closing, complete });
+  const perform: GrantedWork<void> = async (grant) => checkNotLazy(await work(grant));
+  const running = runner.start(claim, perform, { stop: closing, drainMs, interruptedBy: closing, complete });
   let thrown: ErrorOptions | undefined;
   try {
     await running.result;

@@ -16,6 +16,7 @@ import { workFailure } from "../../../platform/running-jobs.ts";
 import { abortable, unlessAborted } from "../../../platform/signals.ts";
 import type { Timer } from "../../../raft/ports/clock.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
+import { checkNotLazy } from "../../claims/lazy-result.ts";
 import { type Grant, type RunningWork, withSignal } from "../../claims/work.ts";
 import { errorText } from "../../monitor/log-text.ts";
 import { CANCELLED, type Ending, jitterOf, OUTAGE, SHUT_DOWN } from "./core.ts";
@@ -107,7 +108,7 @@ export class TickRun {
     this.#tick = tick;
     // The async wrapper turns a synchronous throw into a rejection, so the `catch` below runs only after `#work` is
     // set.
-    const call = async (): Promise<unknown> => await work(tick);
+    const call = async (): Promise<void> => checkNotLazy(await work(tick));
     let abortIfThrown = (): void => {};
     try {
       await call();
