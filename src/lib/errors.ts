@@ -271,6 +271,17 @@ export type ErrorCode =
    */
   | "NO_LEADER"
   /**
+   * Only another cluster of this name answers: its id is `values.found`, and that of the client's cluster is
+   * `values.expected`. Nothing was executed. Start the client's cluster on its own data. To use the other cluster
+   * instead, restart the client.
+   */
+  | "WRONG_CLUSTER"
+  /**
+   * Two clusters of this name run on these NATS servers, and the caller has named neither. `values.clusterIds` has
+   * their ids. Nothing was executed. Stop the stray one, or name the right one with `clusterId`.
+   */
+  | "AMBIGUOUS_CLUSTER"
+  /**
    * The cluster did not understand the request. Nothing was executed. Correct the request; sending it again will not
    * help.
    */

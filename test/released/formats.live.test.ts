@@ -13,11 +13,13 @@ import { openFormationFile } from "../../src/lib/storage/formation-file.ts";
 import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { answersFrom } from "../../src/lib/wire/client-batches.ts";
 import { createFormationCodec } from "../../src/lib/wire/formation-codec.ts";
-import { batchFrom, createClientCodec } from "../../src/lib/wire/listener-codec.ts";
+import { clientMessageFrom, createClientCodec } from "../../src/lib/wire/listener-codec.ts";
 import { answerFrom, requestFrom } from "../../src/lib/wire/members-messages.ts";
 import { noKeys } from "../../src/lib/wire/signature.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
 import { type Exchange, fixturesOf, okResponse, rawClient } from "./fixture-files.ts";
+
+const batchFrom = (bytes: Uint8Array) => clientMessageFrom(bytes).batch;
 
 interface Manifest {
   readonly clusterId: string;

@@ -263,8 +263,15 @@ export class Cluster {
     const known = this.#data.nodeNames().sort(byNumber);
     for (const id of known.length > 0 ? known : firstIds(this.#options.size ?? SIZE_DEFAULT)) this.#nodes.spawn(id);
     const { servers } = await this.#broker;
-    const { path: folder } = this.#data;
-    const wiped = await startNodes({ nodes: this.#nodes, folder, options: this.#options, servers, emit: this.#emit });
+    const { path: folder, isTemporary } = this.#data;
+    const wiped = await startNodes({
+      nodes: this.#nodes,
+      folder,
+      isTemporary,
+      options: this.#options,
+      servers,
+      emit: this.#emit,
+    });
     void this.#membership.readmit(wiped);
   }
 

@@ -14,11 +14,11 @@ const NODE_NAME = /^n[1-9][0-9]*$/;
 
 export class DataFolder {
   readonly path: string;
-  readonly #isTemporary: boolean;
+  readonly isTemporary: boolean;
 
   constructor(path: string, isTemporary: boolean) {
     this.path = path;
-    this.#isTemporary = isTemporary;
+    this.isTemporary = isTemporary;
   }
 
   /** Returns the ids of the nodes that have a folder here, or none if this folder cannot be read. */
@@ -65,7 +65,7 @@ export class DataFolder {
 
   /** Removes this folder if it is temporary. */
   async remove(): Promise<void> {
-    if (this.#isTemporary) await removeFolder(this.path);
+    if (this.isTemporary) await removeFolder(this.path);
   }
 }
 

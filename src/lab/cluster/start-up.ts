@@ -11,6 +11,7 @@ import { toStderr } from "../../lib/node/stderr-log.ts";
 import type { OpenedNode } from "../../lib/node/worker/protocol.ts";
 import { callIsolated } from "../../lib/platform/isolated-callback.ts";
 import { type Configuration, featureLevelOf, type Member, type NodeId } from "../../lib/raft/core/types.ts";
+import { temporaryId } from "../../lib/wire/lineage.ts";
 import { allOrFirstError } from "./all.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { type ClusterNodes, firstIds } from "./cluster-nodes.ts";
@@ -23,6 +24,8 @@ export interface StartDeps {
   readonly nodes: ClusterNodes;
   /** The parent of the nodes' folders. */
   readonly folder: string;
+  /** The folder is deleted when the cluster stops. */
+  readonly isTemporary: boolean;
   readonly options: CheckedOptions;
   /** The NATS addresses that the nodes use. */
   readonly servers: readonly string[];
@@ -32,14 +35,17 @@ export interface StartDeps {
 type Opened = Map<NodeId, OpenedNode>;
 
 /** Resolves once all members run. Returns the members that restarted with an empty folder and must be re-added. */
-export async function startNodes({ nodes, folder, options, servers, emit }: StartDeps): Promise<readonly Member[]> {
+export async function startNodes(deps: StartDeps): Promise<readonly Member[]> {
+  const { nodes, folder, isTemporary, options, servers, emit } = deps;
   const { name, size } = options;
   const opened = await openAll(nodes.all);
   const roster = rosterOf(folder, opened);
   if (roster !== null) refuseOtherSize(folder, roster, size ?? roster.members.length);
   // An earlier start may have left unformed folders. Those within the size are used, and the others are left alone.
   await keepOnly(roster?.members ?? firstIds(size ?? SIZE_DEFAULT), nodes, opened);
-  const formation = roster?.formation ?? newFormation(opened, options, randomBytes(16).toString("hex"));
+  const randomHex = randomBytes(16).toString("hex");
+  const formation =
+    roster?.formation ?? newFormation(opened, options, isTemporary ? temporaryId(randomHex) : randomHex);
   // External servers may already carry a cluster of this name. A broker that this cluster started cannot.
   if (roster === null && options.nats.length > 0) await nodes.all[0]?.reserveName(formation);
   emit({ type: "clusterStarted", size: nodes.all.length, name, nats: servers.map(withoutCredentials).join(",") });

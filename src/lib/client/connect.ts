@@ -25,6 +25,11 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   /** The name of the cluster. */
   readonly cluster: string;
   /**
+   * The id of the cluster, as `graft status` shows it. No other cluster of that name is then used, not even a restored
+   * one. By default the client stays with the first cluster that serves it, and follows that through a restore.
+   */
+  readonly clusterId?: string | undefined;
+  /**
    * The namespace whose keys, locks and elections the client uses. The operator must have created it. The default is
    * `default`, which always exists and alone reaches the cluster's state machine.
    */
@@ -110,6 +115,7 @@ export async function connectWith(
   checkClientOptions(options, KNOWN);
   const {
     cluster,
+    clusterId,
     namespace,
     connection,
     ttlMs,
@@ -127,6 +133,7 @@ export async function connectWith(
     throw invalidOption("servers", nats.servers, "either servers or connection");
   const settings = {
     cluster,
+    clusterId,
     namespace: checkedNamespace(namespace),
     name,
     ...checkedClientSettings(options),

@@ -36,7 +36,9 @@ import { type NodeResources, warningsOf } from "./resources.ts";
 import { NatsClientListener } from "./server/client-listener.ts";
 import { StoreCoordinator } from "./server/coordinator/coordinator.ts";
 import { MembersListener } from "./server/members-listener.ts";
+import { answerRollCalls } from "./server/roll-call.ts";
 import { LinkTransport } from "./transport/link-transport.ts";
+import { Rivals } from "./transport/rivals.ts";
 
 /**
  * Space for a frame's envelope, and for the joint configuration of the largest cluster, which travels with a snapshot
@@ -93,6 +95,8 @@ export function assembleDriver(
   node.inspector.addAlarmSource(() => slowness.alarms);
   if (environment.serviceVersion !== undefined)
     node.inspector.delays = new DelayMonitor(state, environment.clock.nowMs());
+  const rivals = new Rivals(clusterId, environment.clock, node.options.timing.electionTimeoutMaxMs);
+  answerRollCalls({ link: node.link, clusterName, clusterId, rivals });
   const { firstTerm } = descentOf(clusterId);
   const driver = new Driver({
     state,
@@ -105,10 +109,11 @@ export function assembleDriver(
       boot,
       frameBytesMax: FRAME_BYTES_SENT_MAX,
       hints,
+      rivals,
       clock: environment.clock,
       log: warningsOf(node.options),
     }),
-    listener: openService(node),
+    listener: openService(node, clusterId, rivals),
     stateMachine: node.machine,
     commandNames: node.own?.commandNames,
     announcedByAll: environment.announcedByAll,
@@ -231,12 +236,21 @@ function leaderChangeDeps(
 }
 
 /** Opens the client listener, together with the NATS micro service and the listener for member administration. */
-function openService(node: NodeParts): ClientListener {
+function openService(node: NodeParts, clusterId: string, rivals: Rivals): ClientListener {
   const { clusterName, nodeId } = node.options;
   const { clock, serviceVersion: version } = node.environment;
   const log = warningsOf(node.options);
   const { electionTimeoutMaxMs } = node.options.timing;
-  const listener = new NatsClientListener({ link: node.link, clusterName, nodeId, electionTimeoutMaxMs, log, clock });
+  const listener = new NatsClientListener({
+    link: node.link,
+    clusterName,
+    clusterId,
+    nodeId,
+    rivals,
+    electionTimeoutMaxMs,
+    log,
+    clock,
+  });
   node.inspector.listener = listener;
   if (version === undefined) return listener;
   const metered = new MeteredListener(listener, clock, node.inspector.metrics);

@@ -37,6 +37,8 @@ export interface NodeClientDeps {
 }
 
 export class NodeClient {
+  /** The id of the node's cluster, which is the only one that this client uses. It is set when the node has one. */
+  clusterId: string | undefined;
   readonly #deps: NodeClientDeps;
   readonly #activity: SessionActivity;
   #connection: Promise<ClientConnection<ProposalClient>> | null = null;
@@ -113,7 +115,7 @@ export class NodeClient {
     const { signal } = this.#stopped;
     const node = this.#deps.id;
     if (signal.aborted) throw new GraftError("NODE_STOPPED", `${node} is closed`, { node });
-    this.#connection ??= openClient(this.#deps, this.#activity, signal);
+    this.#connection ??= openClient(this.#deps, this.clusterId, this.#activity, signal);
     try {
       return (await this.#connection).client;
     } catch (error) {
@@ -126,11 +128,12 @@ export class NodeClient {
 
 async function openClient(
   { id, clusterName, nats }: NodeClientDeps,
+  clusterId: string | undefined,
   activity: SessionActivity,
   signal: AbortSignal,
 ): Promise<ClientConnection<ProposalClient>> {
   const link = "connection" in nats ? adoptNats(nats.connection) : await connectOwn(id, clusterName, nats, signal);
-  return commandsOver({ cluster: clusterName, link, clock: realClock, random: Math.random, activity });
+  return commandsOver({ cluster: clusterName, clusterId, link, clock: realClock, random: Math.random, activity });
 }
 
 function connectOwn(

@@ -85,7 +85,9 @@ export async function startRaftNode(options: RaftNodeOptions, caller: CallerSett
   node.on("error", fail);
   if (!options.onWait) warnings = new WaitWarnings(logOf(request), realClock);
   try {
-    await Promise.race([begin(engine, request, { onWait, onProgress: () => warnings?.onProgress() }), failed]);
+    const listeners = { onWait, onProgress: () => warnings?.onProgress() };
+    const { clusterId } = await Promise.race([begin(engine, request, listeners), failed]);
+    if (client !== null) client.clusterId = clusterId;
     // The signal may have aborted during the last step of `begin`.
     options.signal?.throwIfAborted();
     return node;
@@ -108,7 +110,7 @@ async function begin(
   engine: NodeEngine,
   request: StartRequest,
   listeners: Pick<StartingNode, "onWait" | "onProgress">,
-): Promise<void> {
+): Promise<Formation> {
   const { options, checked, defaultSize = null } = request;
   const { join = false } = options;
   const { formation, latest } = await engine.open();
@@ -116,7 +118,7 @@ async function begin(
   const size = checked.size ?? defaultSize;
   if (formation === null && size === null && !join)
     throw invalidOption("cluster.size", "not given", "1 to 99, because the data folder is new");
-  await engine.formAmongOthers({ aim: join ? "join" : "form", size, leaseMs });
+  const joined = await engine.formAmongOthers({ aim: join ? "join" : "form", size, leaseMs });
   options.signal?.throwIfAborted();
   await engine.start();
   const waiting = { ...listeners, report: () => engine.report(), signal: options.signal };
@@ -125,6 +127,7 @@ async function begin(
   const { voters, leaseMs: clusterLeaseMs, featureLevel } = await engine.report();
   const given = { size: options.cluster.size, join, leaseMs: options.leaseMs, featureLevel: options.featureLevel };
   warnOfIneffectiveOptions(logOf(request), given, { voters, leaseMs: clusterLeaseMs, featureLevel });
+  return joined;
 }
 
 /**

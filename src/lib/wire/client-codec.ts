@@ -10,6 +10,7 @@ import { invalidOption, tooLarge } from "../errors.ts";
 import type { ClientErrorCode, ClientRequest, ClientResponse } from "../raft/ports/client-listener.ts";
 import { boundsProblem } from "./bounds.ts";
 import { requestEncoder, responseDecoder } from "./client-schema.ts";
+import { CLUSTER_FIELD_BYTES_MAX } from "./cluster-ids.ts";
 import type { DecodeProblem } from "./codec-types.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { isName } from "./names.ts";
@@ -112,7 +113,7 @@ export const CLIENT_ERROR_CODES: readonly ClientErrorCode[] = [
 ];
 
 function decodeResponse(bytes: Uint8Array, responseBytesMax: number): DecodedResponse {
-  if (bytes.length > responseBytesMax) return refused("tooLarge");
+  if (bytes.length > responseBytesMax + CLUSTER_FIELD_BYTES_MAX) return refused("tooLarge");
   const problem = boundsProblem(bytes, CLIENT_RESPONSE);
   if (problem !== null) return refused(problem);
   const wire = tryDecode(responseDecoder, bytes);

@@ -47,6 +47,18 @@ export function createCodec(options: CodecOptions = {}): Codec {
   };
 }
 
+/** No heartbeat is this large. */
+const HEARTBEAT_BYTES_MAX = 1024;
+
+/**
+ * Returns the cluster id of a heartbeat without verifying its signature, or null for any other frame. It serves only to
+ * notice a cluster with another key, and nothing of such a frame may reach Raft.
+ */
+export function unverifiedHeartbeatCluster(bytes: Uint8Array): string | null {
+  const decoded = bytes.length <= HEARTBEAT_BYTES_MAX ? decode(envelopeOf(bytes)) : null;
+  return decoded?.ok && decoded.frame.message?.body.type === "heartbeat" ? decoded.frame.clusterId : null;
+}
+
 /** Properties are added in a fixed order, because few object shapes keep the encoder fast. */
 function wireOf(frame: Frame): WireEnvelope {
   const { clusterId, from, boot, message } = frame;

@@ -3,6 +3,7 @@
  * without a further field.
  *
  *     formed cluster     32 random hex digits
+ *     temporary cluster  27 random hex digits - "temp"
  *     restored cluster   lineage - first term in base 36 - 10 random hex digits
  *
  * The lineage is a digest of the id with which the first cluster of the line was formed. The first term comes from the
@@ -29,6 +30,13 @@ export function descentOf(clusterId: string): Descent {
 
 export const successorId = (clusterId: string, firstTerm: Term, randomHex: string): string =>
   `${descentOf(clusterId).lineage}-${firstTerm.toString(36)}-${randomHex.slice(0, 10)}`;
+
+const TEMPORARY_SUFFIX = "-temp";
+
+/** Returns the id of a development cluster whose data is deleted when it stops. */
+export const temporaryId = (randomHex: string): string => randomHex.slice(TEMPORARY_SUFFIX.length) + TEMPORARY_SUFFIX;
+
+export const hasTemporaryData = (clusterId: string): boolean => clusterId.endsWith(TEMPORARY_SUFFIX);
 
 export const isRestored = (clusterId: string): boolean => RESTORED_ID.test(clusterId);
 

@@ -22,6 +22,7 @@ import {
   createCallerCodec,
   RESPONSE_BYTES_MAX,
 } from "./client-codec.ts";
+import type { Responder } from "./cluster-ids.ts";
 import type { DecodeProblem } from "./codec-types.ts";
 import { checkedCount, isCount } from "./counts.ts";
 import { bytesFrom, copyOf, tryDecode, writerFor } from "./protobuf.ts";
@@ -191,12 +192,23 @@ const wireFailure = (response: Extract<ClientResponse, { type: "error" }>): Wire
 /** Truncates a text to TEXT_BYTES_MAX bytes of UTF-8. A UTF-16 code unit takes at most three bytes. */
 const cut = (text: string): string => (text.length * 3 <= TEXT_BYTES_MAX ? text : text.slice(0, TEXT_BYTES_MAX / 3));
 
-/** Returns the requests of a batch, or null if `bytes` are not a valid batch. */
-export function batchFrom(bytes: Uint8Array): readonly Uint8Array[] | null {
-  if (boundsProblem(bytes, CLIENT_BATCH) !== null) return null;
-  const requests = tryDecode(RequestSchema, bytes)?.batch?.requests ?? [];
-  return requests.length === 0 ? null : requests;
+/** What a client's NATS message says apart from its requests. */
+export interface ClientMessage {
+  /** The encoded requests, or null if the message is not a valid batch. */
+  readonly batch: readonly Uint8Array[] | null;
+  /** The cluster that the message is meant for. It is "" if the sender asks for the id, and null if it does not. */
+  readonly clusterId: string | null;
 }
+
+export function clientMessageFrom(bytes: Uint8Array): ClientMessage {
+  const wire = boundsProblem(bytes, CLIENT_BATCH) === null ? tryDecode(RequestSchema, bytes) : null;
+  const requests = wire?.batch?.requests ?? [];
+  return { batch: requests.length === 0 ? null : requests, clusterId: wire?.clusterId ?? null };
+}
+
+/** Returns the bytes that are appended to a response to name its cluster (`cluster-ids.ts`). */
+export const encodeResponder = ({ clusterId, rivalId }: Responder): Uint8Array =>
+  copyOf(ResponseSchema.encode({ clusterId, rivalId }).finish(true));
 
 export function encodeAnswers(answers: readonly BatchAnswer[]): Uint8Array {
   const bytes = answers.reduce(

@@ -16,8 +16,33 @@ interface ListenerTimes {
   readonly electionTimeoutMaxMs?: number | undefined;
 }
 
-export const encodeListensEvent = (node: string, times?: ListenerTimes): Uint8Array =>
-  new TextEncoder().encode(JSON.stringify({ type: "listens", node, ...times }));
+const encode = (event: object): Uint8Array => new TextEncoder().encode(JSON.stringify(event));
+
+export const encodeListensEvent = (
+  node: string,
+  details?: ListenerTimes & { readonly clusterId: string },
+): Uint8Array => encode({ type: "listens", node, ...details });
+
+/**
+ * A *roll call* is a request on `whoListens` that asks whether any node of one cluster runs. The nodes of that cluster
+ * answer it whatever their role, and those of other clusters do not.
+ */
+export const encodeRollCall = (clusterId: string): Uint8Array => encode({ type: "rollCall", clusterId });
+
+/** Returns the cluster that a roll call asks for, or null if `bytes` are another request. */
+export const rollCallIn = (bytes: Uint8Array): string | null => clusterIdIn(bytes, "rollCall");
+
+/** The answer to a roll call. */
+export const encodePresent = (clusterId: string): Uint8Array => encode({ type: "present", clusterId });
+
+/** Returns null unless `bytes` are of that type and name a cluster. */
+export function clusterIdIn(bytes: Uint8Array, type: "listens" | "rollCall" | "present"): string | null {
+  const event = isJsonObject(bytes) ? objectIn(bytes, BYTES_MAX) : null;
+  return event?.type === type && isName(event.clusterId) ? event.clusterId : null;
+}
+
+/** Most replies are protobuf, and a failed parse is slow. */
+const isJsonObject = (bytes: Uint8Array): boolean => bytes[0] === "{".charCodeAt(0);
 
 /** Returns 0 if the event lacks the field. */
 export function numberIn(bytes: Uint8Array, field: keyof ListenerTimes): number {
@@ -27,6 +52,7 @@ export function numberIn(bytes: Uint8Array, field: keyof ListenerTimes): number 
 
 /** Returns the id of the listening node, or null if `bytes` are not such an event. */
 export function listenerIn(bytes: Uint8Array): string | null {
+  if (!isJsonObject(bytes)) return null;
   const { type, node } = objectIn(bytes, BYTES_MAX) ?? {};
   return type === "listens" && isName(node) ? node : null;
 }
@@ -36,12 +62,11 @@ export function listenerIn(bytes: Uint8Array): string | null {
  * the service export carries.
  */
 export const encodeImportedReplies = (event: Uint8Array): Uint8Array[] =>
-  [1, 2].map((imported) => new TextEncoder().encode(JSON.stringify({ ...objectIn(event), imported })));
+  [1, 2].map((imported) => encode({ ...objectIn(event), imported }));
 
 /** Returns the number of such a reply, or 0 for anything else. */
 export function importedReplyIn(bytes: Uint8Array): number {
-  // Most late replies are protobuf, and a failed parse is slow.
-  if (bytes[0] !== "{".charCodeAt(0)) return 0;
+  if (!isJsonObject(bytes)) return 0;
   const { imported } = objectIn(bytes, BYTES_MAX) ?? {};
   return typeof imported === "number" ? imported : 0;
 }

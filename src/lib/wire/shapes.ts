@@ -100,7 +100,7 @@ const BODY = repeated(shapeOf({}), BODIES, BODIES_MAX);
 
 const REQUEST_BODIES = { 1: BODY, 2: BODY, 3: BODY, 5: BODY, 6: BODY, 7: BODY };
 
-export const CLIENT_REQUEST: Shape = shapeOf({ ...REQUEST_BODIES, 4: BODY });
+export const CLIENT_REQUEST: Shape = shapeOf({ ...REQUEST_BODIES, 4: BODY, 12: NAME });
 
 /** A command or a query of store.proto. Their bodies have field numbers below 16. */
 export const STORE_REQUEST: Shape = new Array<Bound>(16).fill({
@@ -129,10 +129,13 @@ export const CLIENT_BATCH: Shape = shapeOf({
     BODIES,
     BODIES_MAX,
   ),
+  12: NAME,
 });
 
 export const CLIENT_ANSWERS: Shape = shapeOf({
   10: message(shapeOf({ 1: repeated(shapeOf({ 1: { kind: "short" } }), ENTRIES, BATCH_REQUESTS_MAX) })),
+  13: NAME,
+  14: NAME,
 });
 
 const MEMBERS = repeated(MEMBER, FIRST_MEMBERS, MEMBERS_MAX);

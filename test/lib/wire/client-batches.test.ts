@@ -4,13 +4,15 @@ import { answersFrom, BATCH_REQUESTS_MAX, encodeBatch } from "../../../src/lib/w
 import { graft } from "../../../src/lib/wire/generated/messages.js";
 import {
   ANSWER_OVERHEAD_BYTES,
-  batchFrom,
+  clientMessageFrom,
   createClientCodec,
   encodeAnswers,
   RESPONSE_OVERHEAD_BYTES,
 } from "../../../src/lib/wire/listener-codec.ts";
 import { request } from "./arbitraries.ts";
 import { bytesField, toHex, varintField } from "./bytes.ts";
+
+const batchFrom = (bytes: Uint8Array) => clientMessageFrom(bytes).batch;
 
 const { ClientRequest } = graft.raft.v1;
 const codec = createClientCodec();

@@ -5,12 +5,14 @@ import { decodeEnvelope, encodeEnvelope } from "../../../src/lib/raft/driver/app
 import { hasExtendedBody, isKvFormat } from "../../../src/lib/raft/ports/store.ts";
 import { canonicalRequest } from "../../../src/lib/wire/canonical-request.ts";
 import { encodeBatch } from "../../../src/lib/wire/client-batches.ts";
-import { batchFrom, createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
+import { clientMessageFrom, createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
 import { priorityOf } from "../../../src/lib/wire/priority.ts";
 import { BODIES_MAX } from "../../../src/lib/wire/shapes.ts";
 import { extendedCommands, loggedCommands, storeQueries } from "../../../src/lib/wire/store-codec.ts";
 import { toHex } from "./bytes.ts";
 import { anyFields, oddEncodings, storeQuery } from "./odd-encodings.ts";
+
+const batchFrom = (bytes: Uint8Array) => clientMessageFrom(bytes).batch;
 
 const RUNS = { numRuns: 1000 };
 

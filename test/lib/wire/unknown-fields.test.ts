@@ -8,11 +8,13 @@ import { createCodec } from "../../../src/lib/wire/codec.ts";
 import { createFormationCodec } from "../../../src/lib/wire/formation-codec.ts";
 import type { FormationBody } from "../../../src/lib/wire/formation-types.ts";
 import { TAG_BYTES } from "../../../src/lib/wire/frame.ts";
-import { batchFrom, createClientCodec, encodeAnswers } from "../../../src/lib/wire/listener-codec.ts";
+import { clientMessageFrom, createClientCodec, encodeAnswers } from "../../../src/lib/wire/listener-codec.ts";
 import { answerFrom, requestFrom } from "../../../src/lib/wire/members-messages.ts";
 import { noKeys } from "../../../src/lib/wire/signature.ts";
 import { frame, request, response } from "./arbitraries.ts";
 import { bytesField, frameBytes, varint, varintField } from "./bytes.ts";
+
+const batchFrom = (bytes: Uint8Array) => clientMessageFrom(bytes).batch;
 
 const schema = protobuf.parse(readFileSync(new URL("../../../proto/raft.proto", import.meta.url), "utf8")).root;
 schema.resolveAll();

@@ -49,6 +49,8 @@ const PROBE = encodeQuery({ type: "get", key: byteStringOf("-") });
 
 const TEMPORARY: readonly ErrorCode[] = [
   "NO_LEADER",
+  "WRONG_CLUSTER",
+  "AMBIGUOUS_CLUSTER",
   "TIMED_OUT",
   "OVERLOADED",
   "UNCERTAIN",

@@ -21,8 +21,8 @@ export type ClientState = "ready" | "noLeader" | "disconnected" | "closed";
 /** The events of a `Graft`. */
 export interface GraftEvents {
   /**
-   * The state has changed. `cause` is null for "ready". Otherwise its code is NO_LEADER,
-   * CLIENT_CLOSED or one of NATS_*.
+   * The state has changed. `cause` is null for "ready". Otherwise its code is NO_LEADER, WRONG_CLUSTER,
+   * AMBIGUOUS_CLUSTER, CLIENT_CLOSED or one of NATS_*.
    */
   readonly state: { readonly state: ClientState; readonly cause: GraftError | null };
   /** A claim that the client held is lost. A claim that is released, or that ends with `close`, causes no event. */
@@ -63,7 +63,7 @@ export interface MonitorDeps {
   readonly logger?: Logger | undefined;
   /** Receives the warning of a TTL that is too short, if there is no logger. */
   readonly onShortTtl?: ((message: string) => void) | undefined;
-  /** Receives the first sign of a wrong cluster name, if no call, listener or logger would show it. */
+  /** Receives the first sign of a wrong cluster or cluster name, if no call, listener or logger would show it. */
   readonly onUnnoticed?: ((cause: GraftError) => void) | undefined;
   /** Lets the simulator follow each claim that is granted. The result is called when the claim ends. */
   readonly onClaim?: ((request: ClaimRequest, isValid: () => boolean) => (isLost: boolean) => void) | undefined;
@@ -88,8 +88,11 @@ const STATE_LINES: Readonly<Record<ClientState, readonly [keyof Logger, string]>
   closed: ["debug", "the client is closed"],
 };
 
+/** The causes of the state "noLeader". */
+const WITHOUT_LEADER: readonly ErrorCode[] = ["NO_LEADER", "WRONG_CLUSTER", "AMBIGUOUS_CLUSTER"];
+
 /** The codes of a call whose time ran out. Such an error names the cluster. */
-const TIMEOUTS: readonly ErrorCode[] = ["NO_LEADER", "TIMED_OUT", "UNCERTAIN"];
+const TIMEOUTS: readonly ErrorCode[] = [...WITHOUT_LEADER, "TIMED_OUT", "UNCERTAIN"];
 
 const SINGLE_REPLIES =
   "NATS carries only one reply to this account, so the client asks for each grant and change; for pushes and batches, set response_type: Stream on all service exports of the cluster";
@@ -135,6 +138,8 @@ export class ClientMonitor {
     this.reachability = activity.reachability;
     this.#current = stateFor(this.reachability.problem);
     this.reachability.onChange = () => this.#followReachability();
+    activity.onClusterChange = (from, to) =>
+      this.#log?.write("warn", { from, to }, "the client's cluster is gone, so it now uses the one that replaces it");
     activity.route.onSingleReplies = () =>
       this.#log === null ? emitWarning(SINGLE_REPLIES, "GraftWarning") : this.#log.write("warn", {}, SINGLE_REPLIES);
   }
@@ -203,7 +208,8 @@ export class ClientMonitor {
     const { problem, hasEverAnswered } = this.reachability;
     if (this.state === "closed") return;
     if (problem?.code !== this.#current.cause?.code) this.#enter(stateFor(problem));
-    if (problem?.code !== "NO_LEADER" || hasEverAnswered || !this.hasEndlessCall) return;
+    if (problem === null || !WITHOUT_LEADER.includes(problem.code) || !this.hasEndlessCall) return;
+    if (problem.code === "NO_LEADER" && hasEverAnswered) return;
     if (this.listeners.state.count === 0) this.#onUnnoticed?.(problem);
     this.#onUnnoticed = undefined;
   }
@@ -219,5 +225,5 @@ export class ClientMonitor {
 
 function stateFor(cause: GraftError | null): GraftEvents["state"] {
   if (cause === null) return { state: "ready", cause };
-  return { state: cause.code === "NO_LEADER" ? "noLeader" : "disconnected", cause };
+  return { state: WITHOUT_LEADER.includes(cause.code) ? "noLeader" : "disconnected", cause };
 }

@@ -17,6 +17,8 @@ export class SessionActivity {
   readonly retries: Partial<Record<ErrorCode, number>> = {};
   /** The memory of the calls that have not settled, as `QueueBudget` counts it. */
   queuedBytes = 0;
+  /** Is called when the client has left the cluster with the id `from` for the one that replaces it. */
+  onClusterChange: (from: string, to: string) => void = () => {};
 
   constructor(cluster: string, clock: Clock) {
     this.reachability = new Reachability(cluster, clock);

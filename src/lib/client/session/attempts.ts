@@ -52,6 +52,8 @@ export interface Failure {
   readonly command?: string;
   /** Why NATS refused the last reconnect. */
   readonly refusal?: string;
+  /** For WRONG_CLUSTER and AMBIGUOUS_CLUSTER: the error, which names the clusters. */
+  readonly error?: GraftError;
   /** The size of a result that was larger than the read accepted. */
   readonly resultBytes?: number;
 }
@@ -94,7 +96,7 @@ export function classify(deps: AttemptDeps, reply: Reply, attempt: SentAttempt):
   if (reachability === undefined || reply.kind === "closed") return answer;
   if ("result" in answer || answer.final) reachability.answered(attempt.needsMajority);
   else if (answer.code === "OVERLOADED" || answer === OUT_OF_ORDER) reachability.answered(false);
-  else reachability.failed(attempt, answer.reason, deps.transport.leaderAnnouncements);
+  else reachability.failed(attempt, answer, deps.transport.leaderAnnouncements);
   return answer;
 }
 
@@ -211,6 +213,8 @@ function unanswered(reply: Exclude<Reply, { kind: "reply" }>, namespace: string 
   switch (reply.kind) {
     case "noResponders":
       return namespace === undefined ? NO_RESPONDERS : unserved(namespace);
+    case "otherCluster":
+      return { ...failing(reply.error.code, String(reply.error.values.reason), false), error: reply.error };
     case "timedOut":
       return NO_ANSWER;
     case "leaderChanged":
@@ -268,7 +272,7 @@ export function errorOf(
   const scope = (code === "UNKNOWN_NAMESPACE" || code === "NO_LEADER") && namespace !== undefined ? { namespace } : {};
   const refused = failure.refusal === undefined ? {} : { refusal: failure.refusal };
   const message = code === "NO_LEADER" ? `${reason}. ${noLeaderCauses(namespace)}` : reason;
-  const last = new GraftError(code, message, { reason, ...named, ...lacking, ...scope, ...refused });
+  const last = failure.error ?? new GraftError(code, message, { reason, ...named, ...lacking, ...scope, ...refused });
   return inDoubt ? uncertain(reason, named, { cause: last }) : last;
 }
 

@@ -19,6 +19,7 @@ import { createCallerCodec } from "../../wire/client-codec.ts";
 import { isName } from "../../wire/names.ts";
 import { isRefusedBySimulation, neverSettled } from "../simulation-seam.ts";
 import type { SessionActivity } from "./activity.ts";
+import { ClusterPin } from "./cluster-pin.ts";
 import { ClusterTiming } from "./cluster-timing.ts";
 import { KvClient } from "./kv-client.ts";
 import { MembersClient } from "./members-client.ts";
@@ -36,6 +37,11 @@ export interface ClientConnectionOptions extends NatsOptions {
   /** The name of the cluster. */
   readonly cluster: string;
   /**
+   * The id of the cluster, as `graft status` shows it. No other cluster of that name is then used, not even a restored
+   * one. By default the client stays with the first cluster that serves it, and follows that through a restore.
+   */
+  readonly clusterId?: string | undefined;
+  /**
    * The time limit of each call. A command that exceeds the limit may fail with UNCERTAIN. The default is
    * 5000, or five times the cluster's longest election timeout if that is more. With Infinity, a request is
    * retried until it is answered.
@@ -46,6 +52,7 @@ export interface ClientConnectionOptions extends NatsOptions {
 export const OPTIONS: Readonly<Record<keyof ClientConnectionOptions, true>> = {
   ...NATS_ACCESS_OPTIONS,
   cluster: true,
+  clusterId: true,
   name: true,
   callTimeoutMs: true,
 };
@@ -60,7 +67,7 @@ export interface ClientConnection<Client> {
   close(): Promise<void>;
 }
 
-export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs"> {
+export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "clusterId" | "callTimeoutMs"> {
   /** The client's namespace. If it is absent, the namespace `default` is used. */
   readonly namespace?: string;
   /** The prefix of the reply subjects, each of which adds one token. The default is a new inbox. */
@@ -134,19 +141,21 @@ export async function connectMembers(options: ClientConnectionOptions): Promise<
 async function openLink(options: ClientConnectionOptions): Promise<ClientDeps> {
   checkClientOptions(options);
   if (isRefusedBySimulation(realClock)) return neverSettled();
-  const { cluster, callTimeoutMs, ...nats } = options;
-  return { cluster, callTimeoutMs, link: await connectNats(nats), clock: realClock, random: Math.random };
+  const { cluster, clusterId, callTimeoutMs, ...nats } = options;
+  return { cluster, clusterId, callTimeoutMs, link: await connectNats(nats), clock: realClock, random: Math.random };
 }
 
 /** Checks types at run time too, for JavaScript callers. `connectNats` checks the options of the connection. */
 export function checkClientOptions(
-  options: Pick<ClientConnectionOptions, "cluster" | "callTimeoutMs">,
+  options: Pick<ClientConnectionOptions, "cluster" | "clusterId" | "callTimeoutMs">,
   known: Readonly<Record<string, true>> = OPTIONS,
 ): void {
   if (typeof options !== "object" || options === null || Array.isArray(options))
     throw invalidOption("options", typeName(options), "an object with servers and cluster");
-  const { cluster, callTimeoutMs = 1 } = options;
+  const { cluster, clusterId, callTimeoutMs = 1 } = options;
   if (!isName(cluster)) throw invalidOption("cluster", cluster, "1 to 64 letters, digits, _ or -");
+  if (clusterId !== undefined && !isName(clusterId))
+    throw invalidOption("clusterId", clusterId, "the id of a cluster, as graft status shows it");
   if (typeof callTimeoutMs !== "number" || !(callTimeoutMs > 0))
     throw invalidOption("callTimeoutMs", callTimeoutMs, "ms, above 0");
   if ("connection" in known && Reflect.get(options, "connection") !== undefined)
@@ -165,6 +174,7 @@ export function checkClientOptions(
 /** Creates a client for any state machine over an existing link. */
 export function commandsOver({
   cluster,
+  clusterId,
   namespace = DEFAULT_NAMESPACE,
   inbox,
   link,
@@ -181,6 +191,7 @@ export function commandsOver({
     namespace,
     inbox,
     route: activity?.route,
+    pin: new ClusterPin({ cluster, clusterId, timing, onMoved: (from, to) => activity?.onClusterChange(from, to) }),
     clock,
     timing,
     isAnswer: isClientResponse,

@@ -33,12 +33,19 @@ export interface SentAttempt {
   readonly needsMajority: boolean;
 }
 
+/** Why an attempt has failed. */
+interface Setback {
+  readonly reason: string;
+  /** Present if another cluster of this name has refused the attempt. */
+  readonly error?: GraftError;
+}
+
 /** The attempts that have failed since the last answer. */
 interface Silence {
   readonly sinceMs: number;
   readonly announcements: number;
   readonly restarts: number;
-  reason: string;
+  latest: Setback;
 }
 
 export class Reachability {
@@ -61,7 +68,7 @@ export class Reachability {
     this.#clock = clock;
   }
 
-  /** Why the cluster cannot be reached, or null if nothing says so. The code is NO_LEADER unless NATS is the cause. */
+  /** Why the cluster cannot be reached, or null if nothing says so. */
   get problem(): GraftError | null {
     return this.#linkProblem ?? this.#leaderProblem;
   }
@@ -96,21 +103,21 @@ export class Reachability {
   }
 
   /** Notes that no leader has answered an attempt. `announcements` is the number of leader announcements so far. */
-  failed({ sentAtMs, holdMs }: SentAttempt, reason: string, announcements: number): void {
+  failed({ sentAtMs, holdMs }: SentAttempt, latest: Setback, announcements: number): void {
     const nowMs = this.#clock.nowMs();
     const dueAtMs = Math.min(nowMs, sentAtMs + holdMs);
     if (this.#linkProblem !== null || this.#answeredAtMs > dueAtMs) return;
-    let silence = this.#silence ?? { sinceMs: dueAtMs, announcements, restarts: 0, reason };
+    let silence = this.#silence ?? { sinceMs: dueAtMs, announcements, restarts: 0, latest };
     if (silence.announcements !== announcements && silence.restarts < GRACE_RESTARTS_MAX)
-      silence = { sinceMs: nowMs, announcements, restarts: silence.restarts + 1, reason };
-    silence.reason = reason;
+      silence = { sinceMs: nowMs, announcements, restarts: silence.restarts + 1, latest };
+    silence.latest = latest;
     this.#silence = silence;
-    if (this.#leaderProblem !== null || nowMs - silence.sinceMs >= GRACE_MS) this.#lackLeader(reason);
+    if (this.#leaderProblem !== null || nowMs - silence.sinceMs >= GRACE_MS) this.#lackLeader(latest);
   }
 
   /** Notes that a call has timed out. If attempts have been failing, the cluster then counts as having no leader. */
   timedOut(): void {
-    if (this.#silence !== null) this.#lackLeader(this.#silence.reason);
+    if (this.#silence !== null) this.#lackLeader(this.#silence.latest);
   }
 
   /**
@@ -119,21 +126,21 @@ export class Reachability {
    */
   unansweredSince(sinceMs: number): void {
     if (this.#linkProblem !== null || this.#answeredAtMs > sinceMs) return;
-    this.#lackLeader(this.#silence?.reason ?? "no answer in time");
+    this.#lackLeader(this.#silence?.latest ?? { reason: "no answer in time" });
   }
 
   /** Notes that the client's lease has lapsed although its renewals were sent in time. */
   leaseLapsed(): void {
     if (this.#linkProblem !== null) return;
     this.#awaitsMajority = true;
-    this.#lackLeader(this.#silence?.reason ?? "the renewals of the client's lease got no answer");
+    this.#lackLeader(this.#silence?.latest ?? { reason: "the renewals of the client's lease got no answer" });
   }
 
-  #lackLeader(reason: string): void {
+  #lackLeader({ reason, error }: Setback): void {
     const cluster = this.#cluster;
     const advice = this.hasEverAnswered ? "" : ". It has never answered this client, so check its name";
     const message = `the cluster ${cluster} has no leader that answers: ${reason}${advice}. ${NO_LEADER_CAUSES}`;
-    this.#leaderProblem ??= new GraftError("NO_LEADER", message, { reason, cluster });
+    this.#leaderProblem = error ?? this.#leaderProblem ?? new GraftError("NO_LEADER", message, { reason, cluster });
     this.onChange();
   }
 }

@@ -11,6 +11,10 @@
  * If the listener is unknown or in doubt, the requester *discovers* it: it asks on the namespace's `who` subject, and
  * holds requests briefly. Without an answer, requests go to the queue group.
  *
+ * Other clusters: another cluster of the same name shares the queue group, and even the direct subject if it uses the
+ * same node ids. It refuses a message that names this client's cluster (`cluster-pin.ts`), which is then sent again at
+ * once. Its announcements are ignored.
+ *
  * Timeouts: on a slow connection, a request or its reply may still be in transit when its timeout ends, and a second
  * copy would only lengthen the queue. So if the request's deadline allows it, the requester first pings the NATS
  * server, whose answer comes after everything that was in transit.
@@ -25,17 +29,21 @@ import { tooLarge } from "../../errors.ts";
 import { natsRefused, refusedInNamespace } from "../../nats/errors.ts";
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { directSubject, eventSender, reads, subscriptionToEvents, whoListens } from "../../nats/subjects.ts";
+import { freeIfLarge } from "../../platform/large-buffers.ts";
 import { realClock } from "../../platform/real-clock.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
+import { CLUSTER_FIELD_BYTES_MAX, type Responder } from "../../wire/cluster-ids.ts";
 import { LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";
+import type { ClusterPin, RollCaller } from "./cluster-pin.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
 import { namespaceImported, newInboxIn } from "./namespace.ts";
 import { PermissionRefusals } from "./permission-refusals.ts";
 import { ReplyRoute } from "./reply-route.ts";
 import { RequestBatch } from "./request-batch.ts";
+import { isRollCallUnanswered } from "./roll-call.ts";
 import type { RequestOptions, RequestOutcome } from "./transport.ts";
 
 export type { RequestOutcome };
@@ -65,6 +73,8 @@ interface SentMessage {
   /** The requests of the message. A settled request is replaced by null. */
   readonly all: (QueuedRequest | null)[];
   left: number;
+  /** How often another cluster has refused these requests. */
+  readonly refusals: number;
 }
 
 /** Requests that wait for the discovery of the listener. */
@@ -88,6 +98,12 @@ const LEADER_PING_TIMEOUT_MS = 5000;
 const PROMPT_PING_MS = 100;
 const AFTER_QUEUE_MS = 500;
 
+/**
+ * How often a message is sent again at once after another cluster has refused it. NATS chooses between two leaders at
+ * random, so the right one misses all copies once in 130,000 times. The caller then tries again after its backoff.
+ */
+const RESENDS_MAX = 16;
+
 export interface RequesterOptions {
   readonly link: NatsLink;
   readonly clusterName: string;
@@ -98,6 +114,8 @@ export interface RequesterOptions {
   /** The prefix of the reply subjects, each of which adds one token. The default is a new inbox. */
   readonly inbox?: string | undefined;
   readonly route?: ReplyRoute | undefined;
+  /** Without a pin, messages are sent as they are, and any cluster of the name may serve them. */
+  readonly pin?: ClusterPin;
   /** The default is the real clock. */
   readonly clock?: Clock;
   /** Receives the election timeout that a listener announces. */
@@ -119,6 +137,7 @@ export class Requester {
   readonly #timing: ClusterTiming | undefined;
   readonly #inbox: string;
   readonly #route: ReplyRoute;
+  readonly #pin: ClusterPin | undefined;
   #answers: LinkSubscription;
   readonly #events: LinkSubscription;
   readonly #leaderWaiters = new Set<() => void>();
@@ -135,6 +154,8 @@ export class Requester {
   #listener: string | null = null;
   /** False once the server has refused, on this connection, a publication to a single node's subject. */
   #mayRequestDirectly = true;
+  /** True from a message that only another cluster has answered, until the client's own cluster is heard again. */
+  #isOwnClusterSilent = false;
   #tokens = 0;
   #timer: Timer | null = null;
   #timerAtMs = Number.POSITIVE_INFINITY;
@@ -152,6 +173,7 @@ export class Requester {
     namespace = DEFAULT_NAMESPACE,
     inbox = newInboxIn(link, clusterName, namespace),
     route = new ReplyRoute(),
+    pin,
     clock = realClock,
     isAnswer = () => true,
     timing,
@@ -166,6 +188,7 @@ export class Requester {
     this.#refusals = new PermissionRefusals(clock);
     this.#inbox = `${inbox}.`;
     this.#route = route;
+    this.#pin = pin;
     this.#answers = this.#listen();
     // If the server forbids this subscription, requests rely on their timeouts to notice a new leader.
     this.#events = link.subscribe(
@@ -197,6 +220,10 @@ export class Requester {
 
   get #inboxPattern(): string {
     return `${this.#inbox}*`;
+  }
+
+  get #bytesMax(): number {
+    return this.#link.payloadBytesMax - (this.#pin === undefined ? 0 : CLUSTER_FIELD_BYTES_MAX);
   }
 
   #listen(): LinkSubscription {
@@ -243,7 +270,7 @@ export class Requester {
     if (this.#endedBy !== null) throw this.#endedBy;
     if (!this.#link.isUp) return settle(this.#notSent);
     if (!this.#refusals.isEmpty) this.#checkRefusals(subject);
-    if (bytes.length > this.#link.payloadBytesMax) throw tooLarge(bytes.length, this.#link.payloadBytesMax);
+    if (bytes.length > this.#bytesMax) throw tooLarge(bytes.length, this.#bytesMax);
     const deadlineMs = this.#clock.nowMs() + timeoutMs;
     const { deadlineMs: finalDeadlineMs = deadlineMs, postponedToMs, takePush } = options ?? {};
     const request = { bytes, deadlineMs, finalDeadlineMs, postponedToMs, takePush, pingsLeft: 2, settle };
@@ -289,7 +316,7 @@ export class Requester {
     if (batch?.hasSpaceFor(request) === false) this.#flush(subject);
     batch = this.#batches.get(subject);
     if (batch === undefined) {
-      batch = new RequestBatch(this.#link.payloadBytesMax, subject === this.#readSubject);
+      batch = new RequestBatch(this.#bytesMax, subject === this.#readSubject);
       this.#batches.set(subject, batch);
       if (this.#batches.size === 1) this.#clock.afterInput(() => this.#flushAll());
     }
@@ -350,17 +377,19 @@ export class Requester {
       if (sent.to !== null && sent.to !== this.#listener) this.#settleMessage(token, sent, { kind: "leaderChanged" });
   }
 
-  #sendTo(to: string | null, subject: string, all: readonly QueuedRequest[]): void {
+  #sendTo(to: string | null, subject: string, all: readonly QueuedRequest[], refusals = 0): void {
     const [first] = all;
     if (first === undefined) return;
-    const bytes = all.length === 1 ? first.bytes : encodeBatch(all.map((request) => request.bytes));
+    const message = all.length === 1 ? first.bytes : encodeBatch(all.map((request) => request.bytes));
+    const bytes = subject === this.#discoverySubject ? message : (this.#pin?.addressed(message) ?? message);
     this.#tokens += 1;
     const token = this.#tokens.toString(36);
-    const sent = { subject, to, all: [...all], left: all.length };
+    const sent = { subject, to, all: [...all], left: all.length, refusals };
     // The message is registered before it is published, so no reply can arrive first.
     this.#sent.set(token, sent);
     if (!this.#link.publish(addressOf(sent), bytes, this.#inbox + token))
       this.#settleMessage(token, sent, this.#notSent);
+    if (bytes !== message && this.#link.isDrained === true) freeIfLarge(bytes);
   }
 
   /**
@@ -375,22 +404,67 @@ export class Requester {
   #receive({ subject, bytes, isNoResponders }: LinkFrame): void {
     const token = subject.slice(this.#inbox.length);
     const sent = this.#sent.get(token);
-    if (sent === undefined) return this.#route.receivedLate(bytes);
+    if (sent === undefined) return this.#receiveLate(bytes);
     if (isNoResponders && sent.to !== null) return this.#resend(token, sent);
     if (isNoResponders) return this.#settleMessage(token, sent, { kind: "noResponders" });
     const answers = sent.all.length === 1 ? null : answersFrom(bytes);
     if (answers === null && !this.#isAnswerTo(sent, bytes)) return;
-    if (sent.subject !== this.#discoverySubject) this.#route.answered();
-    // An answer that is not a batch applies to all requests of the message. A node without support for batches answers
-    // this way.
+    if (sent.subject !== this.#discoverySubject) {
+      const refuser = this.#pin?.refuserIn(bytes) ?? null;
+      if (refuser !== null) return this.#onRefusedByCluster(token, sent, refuser);
+      this.#route.answered();
+      if (this.#isOwnClusterSilent) this.#findOwnCluster();
+    }
+    // An answer that is not a batch applies to all requests of the message.
     if (answers === null) return this.#settleMessage(token, sent, { kind: "reply", bytes });
     for (const { position, response } of answers)
       this.#settleOne(token, sent, position, { kind: "reply", bytes: response });
   }
 
   #isAnswerTo({ subject }: SentMessage, bytes: Uint8Array): boolean {
-    return subject === this.#discoverySubject ? listenerIn(bytes) !== null : this.#isAnswer(bytes);
+    return subject === this.#discoverySubject ? this.#isFromOwnCluster(bytes) : this.#isAnswer(bytes);
   }
+
+  /** Whether `bytes` are an announcement of the client's cluster, or its answer to a roll call. */
+  #isFromOwnCluster(bytes: Uint8Array): boolean {
+    const isOwn = this.#pin?.hears(bytes) ?? listenerIn(bytes) !== null;
+    if (isOwn) this.#isOwnClusterSilent = false;
+    return isOwn;
+  }
+
+  #receiveLate(bytes: Uint8Array): void {
+    if (this.#isFromOwnCluster(bytes)) this.#route.receivedLate(bytes);
+  }
+
+  /** The message was not executed, so it is safe to send it again. */
+  #onRefusedByCluster(token: string, sent: SentMessage, refuser: Responder): void {
+    const pin = this.#pin;
+    if (pin === undefined) return;
+    if (pin.isSet && !this.#isOwnClusterSilent && sent.refusals < RESENDS_MAX) {
+      this.#sent.delete(token);
+      return this.#sendTo(this.#listener, sent.subject, unsettled(sent.all), sent.refusals + 1);
+    }
+    this.#isOwnClusterSilent = true;
+    if (sent.to === this.#listener) this.#listener = null;
+    this.#settleMessage(token, sent, { kind: "otherCluster", error: pin.refusedBy(refuser, this.#rollCaller) });
+  }
+
+  #findOwnCluster(): void {
+    this.#isOwnClusterSilent = false;
+    if (this.#listener === null) this.#discoverListener();
+  }
+
+  readonly #rollCaller: RollCaller = {
+    callRoll: (clusterId) => {
+      const ask = (bytes: Uint8Array, timeoutMs: number): Promise<RequestOutcome> =>
+        new Promise((settle) => (this.#isClosed ? settle(CLOSED) : this.#askWhoListens(bytes, timeoutMs, settle)));
+      return isRollCallUnanswered({ link: this.#link, clock: this.#clock, ask }, clusterId);
+    },
+    onMoved: () => {
+      this.#findOwnCluster();
+      this.#notifyLeaderWaiters();
+    },
+  };
 
   #settleMessage(token: string, sent: SentMessage, outcome: RequestOutcome): void {
     for (let position = 0; position < sent.all.length; position += 1) this.#settleOne(token, sent, position, outcome);
@@ -429,7 +503,7 @@ export class Requester {
    * the previous listener, was lost, or is about to be answered.
    */
   #onEvent({ subject, bytes }: LinkFrame): void {
-    if (this.#readAnnouncement(bytes) === null) return;
+    if (!this.#isFromOwnCluster(bytes) || this.#readAnnouncement(bytes) === null) return;
     this.#leaderAnnouncements += 1;
     if (this.#mayRequestDirectly) this.#listener = eventSender(subject);
     for (const [token, sent] of [...this.#sent]) this.#settleMessage(token, sent, { kind: "leaderChanged" });
@@ -508,7 +582,7 @@ export class Requester {
    * its successor may have been missed.
    */
   #timeOut(token: string, sent: SentMessage, position: number): void {
-    this.#forgetListener(sent.to);
+    if (sent.subject !== this.#discoverySubject) this.#forgetListener(sent.to);
     this.#settleOne(token, sent, position, { kind: "timedOut" });
   }
 

@@ -5,12 +5,15 @@
  * An outcome says that no node received a request only if that is certain: the server answered 503, or nothing was
  * sent.
  */
+import type { GraftError } from "../../errors.ts";
 
 export type RequestOutcome =
   /** `bytes` is an encoded ClientResponse. */
   | { readonly kind: "reply"; readonly bytes: Uint8Array }
   /** The subject has no subscriber, so no node received the request. */
   | { readonly kind: "noResponders" }
+  /** Only a cluster for which the request may not be meant has answered, and it has not executed the request. */
+  | { readonly kind: "otherCluster"; readonly error: GraftError }
   /** A node may have received the request. */
   | { readonly kind: "timedOut" }
   /** Another node listens now. The previous listener may have received the request. */

@@ -17,6 +17,8 @@
  * Requests are served only through the leaders' queue group. A request that went to a dead member of that group is
  * answered with UNCERTAIN, so that its client retries at once (`queue-group.ts`).
  *
+ * A message that may be meant for another cluster of this name is refused as a whole (`cluster-check.ts`).
+ *
  * The namespace of a request is the one in its subject, and its answer goes only to an inbox of that namespace.
  *
  * The requests of a batch are served individually. The responses that are ready at the end of a turn are sent together.
@@ -55,15 +57,19 @@ import type { Clock } from "../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { canonicalRequest } from "../../wire/canonical-request.ts";
 import { COMMAND_BYTES_MAX, RESPONSE_BYTES_MAX } from "../../wire/client-codec.ts";
+import { CLUSTER_FIELD_BYTES_MAX } from "../../wire/cluster-ids.ts";
 import type { DecodeProblem } from "../../wire/codec-types.ts";
 import {
-  batchFrom,
   type ClientCodec,
+  clientMessageFrom,
   createClientCodec,
   type DecodedRequest,
+  encodeResponder,
   RESPONSE_OVERHEAD_BYTES,
 } from "../../wire/listener-codec.ts";
-import { encodeImportedReplies, encodeListensEvent } from "../../wire/listener-events.ts";
+import { encodeImportedReplies, encodeListensEvent, rollCallIn } from "../../wire/listener-events.ts";
+import { Rivals } from "../transport/rivals.ts";
+import { clusterRefusal } from "./cluster-check.ts";
 import { type ClientAccount, ClientAccounts } from "./flow/client-accounts.ts";
 import { CommandScheduler } from "./flow/command-scheduler.ts";
 import { ReadScheduler } from "./flow/read-scheduler.ts";
@@ -76,7 +82,10 @@ import { importProblem, type SubjectKind, subjectProblem } from "./subject-rules
 export interface NatsClientListenerOptions {
   readonly link: NatsLink;
   readonly clusterName: string;
+  readonly clusterId: string;
   readonly nodeId: string;
+  /** By default the listener knows only the rivals that announce themselves. */
+  readonly rivals?: Rivals;
   /** Clients derive their default TTL and time limit from it. */
   readonly electionTimeoutMaxMs?: number;
   /** By default nothing is logged. */
@@ -88,7 +97,7 @@ export interface NatsClientListenerOptions {
 /** Totals since the listener was created. */
 export interface ClientListenerCounters {
   requests: number;
-  /** Requests that the listener itself answered with INVALID_REQUEST or TOO_LARGE. */
+  /** Requests that the listener itself refused: as invalid, as too large, or as meant for another cluster. */
   refused: number;
   /** Requests that arrived just after the listener was closed. */
   late: number;
@@ -127,7 +136,9 @@ const UNPROTECTED = "NATS does not let this node watch for requests that go to a
 export class NatsClientListener implements ClientListener {
   readonly #link: NatsLink;
   readonly #clusterName: string;
+  readonly #clusterId: string;
   readonly #nodeId: string;
+  readonly #rivals: Rivals;
   readonly #electionTimeoutMaxMs: number | undefined;
   readonly #codec: ClientCodec;
   readonly #seen = new SeenAttempts();
@@ -153,14 +164,18 @@ export class NatsClientListener implements ClientListener {
   constructor({
     link,
     clusterName,
+    clusterId,
     nodeId,
     electionTimeoutMaxMs,
     log = noLog,
     clock = realClock,
+    rivals = new Rivals(clusterId, clock),
   }: NatsClientListenerOptions) {
     this.#link = link;
     this.#clusterName = clusterName;
+    this.#clusterId = clusterId;
     this.#nodeId = nodeId;
+    this.#rivals = rivals;
     this.#electionTimeoutMaxMs = electionTimeoutMaxMs;
     this.#codec = createClientCodec({ electionTimeoutMaxMs });
     this.#logOnce = onceLog(log);
@@ -180,8 +195,13 @@ export class NatsClientListener implements ClientListener {
         this.#logOnce(DEAD_MEMBER, subject, { subject });
         this.#publish(reply, this.#encoded(MISSED, true));
       },
-      onRivalLeft: () => link.publish(events(clusterName, nodeId), this.#announcement()),
+      onAnnouncerLeft: () => this.#announce(),
+      onAnnounced: (otherId) => rivals.noteAnnouncement(otherId),
       onUnavailable: (subject, reason) => this.#logOnce(UNPROTECTED, "", { subject, reason }),
+    });
+    // A rival that has only just begun to lead would otherwise serve new clients until it hears two heartbeats.
+    rivals.onAppear(() => {
+      if (this.#onRequest !== null) this.#announce();
     });
     link.watch({
       onUp: () => this.#uplink.restart(),
@@ -201,7 +221,7 @@ export class NatsClientListener implements ClientListener {
       this.#subscribe(reads(this.#clusterName, namespace), "read");
       this.#whoListens.push(this.#answerWhoListens(whoListens(this.#clusterName, namespace)));
     }
-    this.#link.publish(events(this.#clusterName, this.#nodeId), this.#announcement());
+    this.#announce();
     this.#uplink.restart();
   }
 
@@ -256,15 +276,20 @@ export class NatsClientListener implements ClientListener {
     );
   }
 
+  #announce(): void {
+    this.#link.publish(events(this.#clusterName, this.#nodeId), this.#announcement());
+  }
+
   #announcement(commitMs?: number): Uint8Array {
-    return encodeListensEvent(this.#nodeId, { commitMs, electionTimeoutMaxMs: this.#electionTimeoutMaxMs });
+    const electionTimeoutMaxMs = this.#electionTimeoutMaxMs;
+    return encodeListensEvent(this.#nodeId, { clusterId: this.#clusterId, commitMs, electionTimeoutMaxMs });
   }
 
   #answerWhoListens(subject: string): LinkSubscription {
     return this.#link.subscribe(
       subject,
       (frame) => {
-        if (this.#onRequest === null) return;
+        if (this.#onRequest === null || (rollCallIn(frame.bytes) ?? this.#clusterId) !== this.#clusterId) return;
         // A namespace gets these replies too. They answer no other request, and tell its client
         // why it will not be served.
         if (frame.bytes.length === 0 && isImported(frame.reply))
@@ -287,11 +312,17 @@ export class NatsClientListener implements ClientListener {
   }
 
   #receive({ subject, bytes, reply }: LinkFrame, kind: SubjectKind): void {
-    const batch = batchFrom(bytes);
+    const { batch, clusterId } = clientMessageFrom(bytes);
     this.counters.requests += batch?.length ?? 1;
     if (!isAnswerable(this.#clusterName, { subject, reply })) {
       this.counters.unanswerable += batch?.length ?? 1;
       return;
+    }
+    const rivalId = this.#rivals.current;
+    const refusal = clusterRefusal(clusterId, this.#clusterId, rivalId);
+    if (refusal !== null) {
+      this.counters.refused += batch?.length ?? 1;
+      return this.#publish(reply, this.#withClusterId(this.#encoded(refusal, false), rivalId));
     }
     const requests = (batch ?? [bytes]).map((each) => this.#codec.decodeRequest(each));
     if (this.#seen.isRepeated(reply, requests)) return this.#logOnce(REPEATED, kind, { subject });
@@ -299,14 +330,20 @@ export class NatsClientListener implements ClientListener {
     const client = this.#accounts.of(reply, this.#clock.nowMs(), token ?? DEFAULT_NAMESPACE);
     client.requests += requests.length;
     client.bytes += bytes.length;
-    const sender = { client, isImported: isImported(reply), answers: this.#answersTo(reply, batch !== null) };
+    const answers = this.#answersTo(reply, batch !== null, clusterId === "");
+    const sender = { client, isImported: isImported(reply), answers };
     let position = 0;
     for (const each of requests) this.#handleRequest(each, kind, token, sender, position++);
   }
 
-  #answersTo(reply: string, isBatch: boolean): Sender["answers"] {
-    const send: SendAnswers = (message) => this.#publish(reply, message);
+  #answersTo(reply: string, isBatch: boolean, asksForId: boolean): Sender["answers"] {
+    const send: SendAnswers = (message) =>
+      this.#publish(reply, asksForId ? this.#withClusterId(message, null) : message);
     return isBatch ? new ResponseBatch(this.#bytesMax, send) : { add: (_, response) => send(response) };
+  }
+
+  #withClusterId(response: Uint8Array, rivalId: string | null): Uint8Array {
+    return Buffer.concat([response, encodeResponder({ clusterId: this.#clusterId, rivalId })]);
   }
 
   #handleRequest(
@@ -363,7 +400,7 @@ export class NatsClientListener implements ClientListener {
   }
 
   get #bytesMax(): number {
-    return Math.min(this.#link.payloadBytesMax, RESPONSE_BYTES_MAX);
+    return Math.min(this.#link.payloadBytesMax - CLUSTER_FIELD_BYTES_MAX, RESPONSE_BYTES_MAX);
   }
 
   /** `changes` is true if the request may have changed the state. */

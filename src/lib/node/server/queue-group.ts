@@ -21,6 +21,7 @@ import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { events, isAnswerable, LEADERS, subscriptionToEvents } from "../../nats/subjects.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import { objectIn } from "../../wire/json.ts";
+import { isName } from "../../wire/names.ts";
 
 /**
  * How long a live listener has to answer a roll call. If the answer is late, clients retry requests that the listener
@@ -50,7 +51,9 @@ export interface QueueGroupOptions {
    * Called when the node that announced itself last has left, such as a candidate that lost. Clients
    * still address that node.
    */
-  readonly onRivalLeft: () => void;
+  readonly onAnnouncerLeft: () => void;
+  /** Called with the cluster id of each other node that announces that it listens. */
+  readonly onAnnounced: (clusterId: string) => void;
   /** Called if the server refuses a subscription that only this protection needs. */
   readonly onUnavailable: (subject: string, reason: string) => void;
 }
@@ -227,12 +230,13 @@ export class QueueGroup {
   }
 
   #onEvent({ bytes }: LinkFrame): void {
-    const { type, token, node } = objectIn(bytes, EVENT_BYTES_MAX) ?? {};
+    const { type, token, node, clusterId } = objectIn(bytes, EVENT_BYTES_MAX) ?? {};
     if (this.#events === null || token === this.#token) return;
     // The sender was alive and has taken the requests that this node missed, but it answers no roll call any more.
     if (type === "left") for (const { unmatched } of this.#memberships) unmatched.clear();
-    if (type === "left" && node === this.#lastAnnouncer) this.#options.onRivalLeft();
+    if (type === "left" && node === this.#lastAnnouncer) this.#options.onAnnouncerLeft();
     if (type === "listens") this.#lastAnnouncer = node;
+    if (type === "listens" && isName(clusterId)) this.#options.onAnnounced(clusterId);
     if (type !== "listens" && type !== "rollCall" && type !== "present") return;
     this.#isAlone = false;
     if (type === "rollCall") this.#publish("present");

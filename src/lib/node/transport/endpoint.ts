@@ -16,9 +16,11 @@ import type { Addresses } from "../../nats/subjects.ts";
 import type { Message } from "../../raft/core/message.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { TransportCounters, TransportHandlers, TransportIdentity } from "../../raft/ports/transport.ts";
+import { unverifiedHeartbeatCluster } from "../../wire/codec.ts";
 import type { Codec, DecodeProblem, Frame } from "../../wire/codec-types.ts";
 import { keyWarningOf } from "../../wire/signature.ts";
 import { DuplicateWatch } from "./duplicate-watch.ts";
+import type { Rivals } from "./rivals.ts";
 
 /** The counters are separate from the endpoint, because they can be read before a transport is started. */
 export const newTransportCounters = (): TransportCounters => ({
@@ -43,6 +45,8 @@ export interface EndpointOptions {
   readonly log: TransportLog;
   /** Returns false if the network is down and nothing was sent. It may free `bytes`. */
   readonly publish: (subject: string, bytes: Uint8Array) => boolean;
+  /** Receives the heartbeats of other clusters, whatever their key. */
+  readonly rivals?: Pick<Rivals, "noteHeartbeat">;
 }
 
 /** The events that an endpoint emits. */
@@ -113,7 +117,7 @@ export class Endpoint {
     this.#counters.framesReceived += 1;
     this.#counters.bytesReceived += bytes.length;
     const decoded = this.#options.codec.decode(bytes);
-    if (!decoded.ok) return this.#malformed(decoded.problem, subject);
+    if (!decoded.ok) return this.#malformed(decoded.problem, subject, bytes);
     const addresses = this.#subjects.addressesOf(subject);
     if (addresses === null || !this.#agree(addresses, decoded.frame)) return this.#misaddressed(subject);
     if (decoded.frame.clusterId !== this.#identity.clusterId) return this.#otherCluster(decoded.frame);
@@ -156,7 +160,10 @@ export class Endpoint {
     this.#handlers.onDuplicateId();
   }
 
-  #malformed(problem: DecodeProblem, subject: string): void {
+  #malformed(problem: DecodeProblem, subject: string, bytes: Uint8Array): void {
+    const hasOtherKey = problem === "unauthenticated" || problem === "unexpectedSignature";
+    const clusterId = hasOtherKey ? unverifiedHeartbeatCluster(bytes) : null;
+    if (clusterId !== null) this.#options.rivals?.noteHeartbeat(clusterId);
     if (problem === "unauthenticated") this.#counters.unauthenticated += 1;
     else this.#counters.malformed += 1;
     this.#logOnce(keyWarningOf(problem) ?? "a frame was not understood", problem, { problem, subject });
@@ -169,6 +176,7 @@ export class Endpoint {
 
   #otherCluster(frame: Frame): void {
     this.#counters.otherCluster += 1;
+    if (frame.message?.body.type === "heartbeat") this.#options.rivals?.noteHeartbeat(frame.clusterId);
     this.#logOnce("another cluster of this name is on this server", frame.clusterId, {
       cluster: this.#identity.clusterName,
       clusterId: frame.clusterId,

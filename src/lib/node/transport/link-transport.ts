@@ -30,10 +30,10 @@ import {
   type TransportIdentity,
 } from "../../raft/ports/transport.ts";
 import type { Codec } from "../../wire/codec-types.ts";
-import { Endpoint, newTransportCounters } from "./endpoint.ts";
+import { Endpoint, type EndpointOptions, newTransportCounters } from "./endpoint.ts";
 import { FailureDetector } from "./failure-detector.ts";
 
-export interface LinkTransportOptions {
+export interface LinkTransportOptions extends Pick<EndpointOptions, "rivals"> {
   readonly link: NatsLink;
   readonly codec: Codec;
   /** A random id for each run of the process. */

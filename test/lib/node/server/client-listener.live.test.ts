@@ -30,7 +30,7 @@ async function linkTo(name: string, url = broker.url): Promise<NatsLink> {
 
 async function node(name: string) {
   const link = await linkTo(name);
-  const clientListener = new NatsClientListener({ link, clusterName: "zy", nodeId: name });
+  const clientListener = new NatsClientListener({ link, clusterName: "zy", clusterId: "c1", nodeId: name });
   const requests: ClientRequest[] = [];
   const serve = (request: ClientRequest, respond: Respond): void => {
     requests.push(request.type === "propose" ? { ...request, command: new Uint8Array(request.command) } : request);
@@ -231,7 +231,13 @@ describe("the client listener", () => {
     const link = await linkTo("n1");
     const watching = vi.spyOn(link, "watch");
     const logged: unknown[] = [];
-    new NatsClientListener({ link, clusterName: "zy", nodeId: "n1", log: (...line) => logged.push(line) });
+    new NatsClientListener({
+      link,
+      clusterName: "zy",
+      clusterId: "c1",
+      nodeId: "n1",
+      log: (...line) => logged.push(line),
+    });
     const refuse = watching.mock.calls[0]?.[0].onPublicationRefused;
     for (const subject of ["graft.zy.events.n1", "replies.a.1", "_INBOX.a.2"]) refuse?.(subject, "not permitted");
     const values = { subject: "replies.a.1", reason: "not permitted" };
@@ -242,7 +248,7 @@ describe("the client listener", () => {
     const line = await FaultyProxy.start(broker.port);
     cleanups.push(() => line.close());
     const link = await linkTo("n1", line.url);
-    const clientListener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
+    const clientListener = new NatsClientListener({ link, clusterName: "zy", clusterId: "c1", nodeId: "n1" });
     const requested = new Promise<Respond>((resolve) => clientListener.open((_, respond) => resolve(respond)));
     await settled(link);
     const { requester } = await client();

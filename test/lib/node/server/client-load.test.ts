@@ -17,7 +17,7 @@ test.each([
   const clock = new VirtualClock();
   const link = new ScriptedLink();
   const subscribe = vi.spyOn(link, "subscribe");
-  const listener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock });
+  const listener = new NatsClientListener({ link, clusterName: "zy", clusterId: "c1", nodeId: "n1", clock });
   listener.open((_request, respond, enqueue) =>
     enqueue(() => {
       clock.freeze(5);

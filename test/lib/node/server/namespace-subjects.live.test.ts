@@ -64,7 +64,7 @@ async function connected(): Promise<[NatsLink, NatsLink]> {
 
 async function rig() {
   const [link, client] = await connected();
-  const listener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
+  const listener = new NatsClientListener({ link, clusterName: "zy", clusterId: "c1", nodeId: "n1" });
   const host = { list: async () => ({ members: [] }) } as never;
   const served: string[] = [];
   const queries: Uint8Array[] = [];
@@ -155,7 +155,7 @@ test("a node's load report shows that NATS refuses its subscriptions to namespac
   const clock = new VirtualClock();
   const lines = [] as string[];
   const log = (message: string) => void lines.push(message);
-  const listener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock, log });
+  const listener = new NatsClientListener({ link, clusterName: "zy", clusterId: "c1", nodeId: "n1", clock, log });
   listener.open(() => {});
   expect(listener.load()).not.toHaveProperty("namespacesRefused");
   for (let round = 0; round < 2; round += 1) {

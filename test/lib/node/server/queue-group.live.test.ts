@@ -53,6 +53,7 @@ async function leader(nodeId: string, link?: NatsLink) {
   const clientListener = new NatsClientListener({
     link: link ?? (await connect()),
     clusterName: "zy",
+    clusterId: "c1",
     nodeId,
     clock,
   });
@@ -142,7 +143,7 @@ test.each([
 
 test("when an old leader answers a request and then stops listening, the client gets that answer and no request to retry", async () => {
   const link = await connect();
-  const older = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1", clock });
+  const older = new NatsClientListener({ link, clusterName: "zy", clusterId: "c1", nodeId: "n1", clock });
   older.open((_, respond) => {
     respond(done(1));
     older.close();

@@ -5,9 +5,11 @@ import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.
 import { NatsClientListener } from "../../../../src/lib/node/server/client-listener.ts";
 import type { ClientRequest, ClientResponse, Respond } from "../../../../src/lib/raft/ports/client-listener.ts";
 import { answersFrom, encodeBatch } from "../../../../src/lib/wire/client-batches.ts";
-import { batchFrom, createClientCodec, encodeAnswers } from "../../../../src/lib/wire/listener-codec.ts";
+import { clientMessageFrom, createClientCodec, encodeAnswers } from "../../../../src/lib/wire/listener-codec.ts";
 import { VirtualClock } from "../../../support/virtual-clock.ts";
 import { FaultyProxy } from "./faulty-proxy.ts";
+
+const batchFrom = (bytes: Uint8Array) => clientMessageFrom(bytes).batch;
 
 const codec = createClientCodec();
 const PROPOSE = "graft.zy.propose";
@@ -46,7 +48,7 @@ function responseOf(outcome: RequestOutcome): ClientResponse {
 /** Opens a client listener that collects the requests, so that the test can answer them. */
 async function clientListener() {
   const link = await linkTo();
-  const clientListener = new NatsClientListener({ link, clusterName: "zy", nodeId: "n1" });
+  const clientListener = new NatsClientListener({ link, clusterName: "zy", clusterId: "c1", nodeId: "n1" });
   const requested: { request: ClientRequest; respond: Respond }[] = [];
   clientListener.open((request, respond) => requested.push({ request, respond }));
   await link.flush();
@@ -242,7 +244,9 @@ describe("a new leader", () => {
     });
     await other.flush();
     const { link: requesting, requester, outcomes, sendRequest } = await newRequester();
-    new NatsClientListener({ link, clusterName: "zy", nodeId: "n1" }).open((_, respond) => respond(done(7)));
+    new NatsClientListener({ link, clusterName: "zy", clusterId: "c1", nodeId: "n1" }).open((_, respond) =>
+      respond(done(7)),
+    );
     await received;
     await requesting.flush();
     sendRequest(proposal(1));

@@ -187,7 +187,12 @@ describe("a client that knows no leader", () => {
         () => undefined,
         queue,
       );
-    const clientListener = new NatsClientListener({ link: nats.connect(), clusterName: "zy", nodeId: "n2" });
+    const clientListener = new NatsClientListener({
+      link: nats.connect(),
+      clusterName: "zy",
+      clusterId: "c1",
+      nodeId: "n2",
+    });
     let isSlow = false;
     const open = (): void => {
       clientListener.open((_, respond) => {

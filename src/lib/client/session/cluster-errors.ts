@@ -1,0 +1,17 @@
+/** The errors of a request that was refused because it may be meant for another cluster of the same name. */
+import { GraftError } from "../../errors.ts";
+
+export function wrongCluster(cluster: string, expected: string, found: string): GraftError {
+  const reason = `only another cluster named ${cluster} answers: its id is ${found}, and ${expected} was expected`;
+  const remedy =
+    "Check that the right nodes run on their own data folders, and stop the others. " +
+    "To use the other cluster, restart this client, and correct its clusterId if it has one";
+  return new GraftError("WRONG_CLUSTER", `${reason}. ${remedy}`, { reason, cluster, expected, found });
+}
+
+export function ambiguousCluster(cluster: string, ids: readonly string[]): GraftError {
+  const clusterIds = ids.toSorted().join(", ");
+  const reason = `several clusters named ${cluster} are running: ${clusterIds}`;
+  const remedy = "Stop the stray one, which graft status helps to find, or name the right one with clusterId";
+  return new GraftError("AMBIGUOUS_CLUSTER", `${reason}. ${remedy}`, { reason, cluster, clusterIds });
+}
