@@ -8,7 +8,6 @@
 //   only the seed that last caught the mutant, or else the first seed.
 // - `--seed S`, `--faults PROFILE`: Starts at seed S instead of 1, or uses another fault profile. Scenarios use S too.
 // - `--duration TIME`: Sets the length of a chaos run (15s).
-// - `--write-seeds`, `--write-docs`: Deprecated, because every run remembers the seeds that caught the mutants.
 // - `--model --only NAME [--depth D]`: Runs the model checker, and prints the shortest path to the bug.
 // - `--jobs N`: Runs N checks at a time (by default one for each core). Chaos runs always run alone.
 // - `--resume`: Skips the checks that have caught their mutants in an earlier run of the same code.
@@ -21,7 +20,7 @@ import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { KINDS } from "./catalogue.mjs";
 
-const SWITCHES = ["mutants", "scenarios", "model", "check", "resume", "json", "write-seeds", "write-docs", "help"];
+const SWITCHES = ["mutants", "scenarios", "model", "check", "resume", "json", "help"];
 const VALUES = ["only", "kind", "seed", "seeds", "faults", "jobs", "duration", "depth", "lang"];
 
 export const USAGE = `npm run test:mutants -- [WORDS] [--only NAME,NAME] [--kind ${KINDS.join(",")}] [--jobs N] [--json]
@@ -68,8 +67,6 @@ function kindsOf({ kind, scenarios, mutants, model }) {
 
 export function parseOptions(args) {
   const { values, positionals } = parse(args);
-  for (const name of ["write-seeds", "write-docs"])
-    if (values[name]) process.stderr.write(`--${name} is deprecated: every run remembers its hits.\n`);
   return {
     ...values,
     words: positionals,

@@ -68,8 +68,6 @@ export const SIMULATE_COMMAND_EN = {
   "mutants.help.scenarios": "the same as --kind scenario",
   "mutants.help.model": "with --only, search with the model check, and print the shortest path to the bug",
   "mutants.help.check": "only check that the mutants fit the code",
-  "mutants.help.write-seeds": "deprecated, because every run remembers the seeds that caught a mutant",
-  "mutants.help.write-docs": "deprecated, like --write-seeds",
   "mutants.example": "check that the scenarios catch their mutants",
   "mutants.exit":
     "Exit codes: 0 all mutants were caught, 1 one survived or does not fit the code, 2 wrong usage or no checkout.",

@@ -68,8 +68,6 @@ export const SIMULATE_COMMAND_ZH: Readonly<Record<keyof typeof SIMULATE_COMMAND_
   "mutants.help.scenarios": "等同于 --kind scenario",
   "mutants.help.model": "配合 --only：用模型检查搜索，并输出触发缺陷的最短路径",
   "mutants.help.check": "只检查各变异是否仍适用于当前代码",
-  "mutants.help.write-seeds": "已弃用：每次运行都会记住发现变异的种子",
-  "mutants.help.write-docs": "已弃用，同 --write-seeds",
   "mutants.example": "检查各场景能否发现对应的变异",
   "mutants.exit": "退出码：0 全部变异都被发现，1 有变异未被发现或不再适用，2 用法有误或不在源码仓库中。",
 

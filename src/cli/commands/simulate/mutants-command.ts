@@ -26,7 +26,7 @@ const VALUES = {
   depth: "N",
   jobs: "N",
 } as const;
-const SWITCHES = ["scenarios", "model", "check", "write-seeds", "write-docs"] as const;
+const SWITCHES = ["scenarios", "model", "check"] as const;
 
 /** The runner checks the values itself, and reads no environment variables. */
 const FLAGS: readonly Flag[] = [
