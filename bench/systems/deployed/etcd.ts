@@ -7,7 +7,7 @@ import type { Etcd3, IOptions, IWatchResponse } from "etcd3";
 import protobuf from "protobufjs/minimal.js";
 import type { LoadBatch } from "../../../src/lab/workload/greedy/load-client.ts";
 import { BUILT_SERVERS, findProgram, freePorts, isInstalled, until } from "../../clusters/scratch.ts";
-import { framed, GrpcConnection } from "../peers/grpc.ts";
+import { GrpcConnection } from "../peers/grpc.ts";
 import { DIRECT, HEALTHY_MS_MAX, MEMBERS, Members, type Route, type StoreClient, type System } from "./system.ts";
 
 const etcdProgram = (): string | null => findProgram("etcd", BUILT_SERVERS);
@@ -106,11 +106,7 @@ function clientOf(client: Etcd3, link: GrpcConnection): StoreClient {
   let lease: ReturnType<Etcd3["lease"]> | undefined;
   const lost = new AbortController();
   const call = (method: string, request: protobuf.Writer): Promise<Buffer> =>
-    new Promise((resolve, reject) =>
-      link.call(`/v3lockpb.Lock/${method}`, framed(request.finish()), (error, reply) =>
-        error === null ? resolve(reply) : reject(error),
-      ),
-    );
+    link.call(`/v3lockpb.Lock/${method}`, request.finish());
   return {
     put: (key, value) =>
       client

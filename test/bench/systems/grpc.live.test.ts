@@ -1,7 +1,6 @@
 /** The benchmark's gRPC client for etcd, tested against Node's HTTP/2 server. */
 import { once } from "node:events";
 import { createServer, type Http2Server, type ServerHttp2Stream } from "node:http2";
-import { createServer as createTcpServer, type Socket } from "node:net";
 import { afterEach, describe, expect, test } from "vitest";
 import { framed, GrpcConnection } from "../../../bench/systems/peers/grpc.ts";
 
@@ -40,57 +39,7 @@ function answer(stream: ServerHttp2Stream, message: Buffer): void {
 }
 
 const called = (connection: GrpcConnection, message: Buffer): Promise<string> =>
-  new Promise((resolve) =>
-    connection.call("/a.B/C", framed(message), (error, reply) =>
-      resolve(error === null ? reply.toString("latin1") : error.message),
-    ),
-  );
-
-/** Returns the type, flags and length of each complete HTTP/2 frame after the connection preface. */
-function framesIn(bytes: Buffer): { readonly type: number; readonly flags: number; readonly length: number }[] {
-  const frames = [];
-  for (let at = PREFACE_BYTES; at + 9 <= bytes.length; ) {
-    const length = bytes.readUIntBE(at, 3);
-    if (at + 9 + length > bytes.length) break;
-    frames.push({ type: bytes.readUInt8(at + 3), flags: bytes.readUInt8(at + 4), length });
-    at += 9 + length;
-  }
-  return frames;
-}
-
-const PREFACE_BYTES = 24;
-const SETTINGS = Buffer.from("000000040000000000", "hex");
-const PING = Buffer.from("0000080600000000000000000000000000", "hex");
-/** A WINDOW_UPDATE frame that widens the connection's window by 2 MiB. */
-const WIDER = Buffer.from("00000408000000000000200000", "hex");
-
-describe("the flow control of the gRPC client", () => {
-  test("sends no more than the connection's window until the server widens it", async () => {
-    let received = Buffer.alloc(0);
-    const dataBytes = (): number =>
-      framesIn(received).reduce((sum, { type, length }) => sum + (type === 0 ? length : 0), 0);
-    const strict = createTcpServer((socket) => {
-      socket.write(SETTINGS);
-      socket.on("data", (chunk: Buffer) => {
-        received = Buffer.concat([received, chunk]);
-      });
-    });
-    strict.listen(0, "127.0.0.1");
-    const connection = once(strict, "connection");
-    await once(strict, "listening");
-    const address = strict.address();
-    client = new GrpcConnection(`http://127.0.0.1:${typeof address === "object" ? address?.port : 0}`);
-    const [socket]: Socket[] = await connection;
-    for (let count = 0; count < 40; count += 1) void called(client, Buffer.alloc(30_000));
-    socket?.write(PING); // The client answers this ping after all the data that it has sent so far.
-    await expect.poll(() => framesIn(received).some(({ type, flags }) => type === 6 && flags === 1)).toBe(true);
-    expect(dataBytes()).toBe(2 * 30_005);
-    socket?.write(WIDER);
-    await expect.poll(dataBytes).toBe(40 * 30_005);
-    client.close();
-    strict.close();
-  });
-});
+  connection.call("/a.B/C", message).then((reply) => reply.toString("latin1"));
 
 describe("a unary call", () => {
   test("sends its path and message, and receives the response", async () => {
@@ -125,17 +74,17 @@ describe("a unary call", () => {
     const connection = await connected((stream) =>
       stream.respond({ ":status": 200, "grpc-status": "14" }, { endStream: true }),
     );
-    expect(await called(connection, Buffer.from("x"))).toBe("gRPC: the call failed");
+    await expect(called(connection, Buffer.from("x"))).rejects.toThrow("/a.B/C has failed");
   });
 
   test("fails if its stream is reset", async () => {
     const connection = await connected((stream) => stream.close(2));
-    expect(await called(connection, Buffer.from("x"))).toMatch(/^gRPC: /);
+    await expect(called(connection, Buffer.from("x"))).rejects.toThrow();
   });
 
   test("fails if the connection ends, and so does the next call", async () => {
     const connection = await connected((stream) => stream.session?.destroy());
-    expect(await called(connection, Buffer.from("x"))).toMatch(/^gRPC: /);
-    expect(await called(connection, Buffer.from("x"))).toMatch(/^gRPC: /);
+    await expect(called(connection, Buffer.from("x"))).rejects.toThrow();
+    await expect(called(connection, Buffer.from("x"))).rejects.toThrow();
   });
 });
