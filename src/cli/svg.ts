@@ -20,7 +20,8 @@ export const CHART_COLORS = {
 export type SvgAttributes = Readonly<Record<string, string | number>>;
 export type SvgPoint = readonly [x: number, y: number];
 
-const escaped = (text: string): string => text.replace(/[<>&"]/g, (character) => `&#${character.charCodeAt(0)};`);
+export const escaped = (text: string): string =>
+  text.replace(/[<>&"]/g, (character) => `&#${character.charCodeAt(0)};`);
 
 /** Numbers are coordinates, for which a tenth of a pixel is enough. */
 const attributeValue = (value: string | number): string =>

@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { objectLine } from "../../src/cli/terminal/json-lines.ts";
 import { formatBytes, formatMoment, formatSpan, formatTime } from "../../src/i18n/format.ts";
-import { editDistance } from "../../src/i18n/suggest.ts";
 import { clipText, padEndTo, padStartTo, printable, textWidth } from "../../src/i18n/text-width.ts";
 import { clipSpans, span, spansText, spansWidth } from "../../src/lab/cluster/text/span.ts";
+import { editDistance } from "../../src/lib/platform/edit-distance.ts";
 
 describe("the width of a text", () => {
   test.each([

@@ -5,6 +5,7 @@
  * Omitted fields keep their previous values, as in nats-server.
  */
 import { randomBytes } from "node:crypto";
+import { jsonOrUndefined } from "../../lib/platform/json.ts";
 
 /** The newest nats-server version whose client protocol the broker implements. */
 export const BROKER_VERSION = "2.10.0-graft";
@@ -94,13 +95,9 @@ export function readConnect(json: string, before: ConnectFields): ConnectFields 
 }
 
 function parseObject(json: string): Readonly<Record<string, unknown>> | null {
-  try {
-    const value: unknown = JSON.parse(json);
-    if (value === null) return {};
-    return typeof value === "object" && !Array.isArray(value) ? { ...value } : null;
-  } catch {
-    return null;
-  }
+  const value = jsonOrUndefined(json);
+  if (value === null) return {};
+  return typeof value === "object" && !Array.isArray(value) ? { ...value } : null;
 }
 
 const booleanField = (value: unknown, fallback: boolean): boolean | null =>

@@ -3,6 +3,7 @@
  * the caller asked for, and otherwise causes a warning, because a program may pass a larger configuration object.
  */
 import { type ErrorValues, GraftError, invalidOption, isRecord, shownValue } from "../errors.ts";
+import { editDistance } from "./edit-distance.ts";
 import { emitWarning } from "./stderr.ts";
 
 /**
@@ -110,17 +111,11 @@ function warnOnce(option: string, known: readonly string[]): void {
   warnOfIgnored(option, adviceOn(known));
 }
 
-/** Apart from case, `name` has a suffix more than `option`, or differs from it in at most two adjacent letters. */
+/** Apart from case, `name` has a suffix more than `option`, or differs from it in at most two letters. */
 function resembles(name: string, option: string): boolean {
   const a = name.toLowerCase();
   const b = option.toLowerCase();
   // Two letters would be most of a short name.
   if (b.length < 5) return a === b;
-  if (a.startsWith(b)) return true;
-  const shorter = Math.min(a.length, b.length);
-  let head = 0;
-  let tail = 0;
-  while (head < shorter && a[head] === b[head]) head += 1;
-  while (head + tail < shorter && a.at(-1 - tail) === b.at(-1 - tail)) tail += 1;
-  return Math.max(a.length, b.length) - head - tail <= 2;
+  return a.startsWith(b) || editDistance(a, b) <= 2;
 }

@@ -14,6 +14,7 @@ import {
   storyLine,
   toldEvents,
 } from "../../../lab/simulator/application/story.ts";
+import { escaped } from "../../svg.ts";
 
 const MARGIN = 16;
 const TOP = 104;
@@ -25,16 +26,14 @@ const CLAIMS_PER_LANE = 6;
 const COLUMNS_MAX = 160;
 const ENDS: readonly StoryEvent["type"][] = ["killed", "exits", "crashes", "stopped"];
 
-const escaped = (text: string): string =>
-  printable(text)
-    .replace(/[\ufffe\uffff]/g, "")
-    .replace(/[&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
+/** XML allows neither control characters nor U+FFFE and U+FFFF. */
+const shown = (text: string): string => escaped(printable(text).replace(/[\ufffe\uffff]/g, ""));
 
 const label = (x: number, y: number, text: string, color = COLORS.other): string =>
-  `<text x="${x}" y="${y + 4}" fill="${color}" xml:space="preserve">${escaped(clipText(text, COLUMNS_MAX))}</text>`;
+  `<text x="${x}" y="${y + 4}" fill="${color}" xml:space="preserve">${shown(clipText(text, COLUMNS_MAX))}</text>`;
 
 const bar = (x: number, width: number, from: number, to: number, color: string, title = ""): string =>
-  `<rect x="${x}" y="${from.toFixed(1)}" width="${width}" height="${Math.max(1, to - from).toFixed(1)}" fill="${color}"><title>${escaped(title)}</title></rect>`;
+  `<rect x="${x}" y="${from.toFixed(1)}" width="${width}" height="${Math.max(1, to - from).toFixed(1)}" fill="${color}"><title>${shown(title)}</title></rect>`;
 
 const colorOf = (event: StoryEvent): string =>
   isFaultEvent(event) || event.type === "fails" ? COLORS.fault : isOutward(event) ? COLORS.log : COLORS.other;

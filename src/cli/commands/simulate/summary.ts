@@ -6,6 +6,7 @@
 import { createHash } from "node:crypto";
 import { addedUp } from "../../../lab/simulator/faults/fault-counts.ts";
 import type { Campaign } from "../../../lab/simulator/search/campaign.ts";
+import { jsonOrUndefined } from "../../../lib/platform/json.ts";
 
 export interface Summary {
   readonly seeds: number;
@@ -118,12 +119,7 @@ export function summaryText(summary: Summary): string {
 
 /** Returns null if `text` is not a summary. */
 export function parseSummary(text: string): Summary | null {
-  let value: unknown;
-  try {
-    value = JSON.parse(text);
-  } catch {
-    return null;
-  }
+  const value = jsonOrUndefined(text);
   return isSummary(value) ? value : null;
 }
 

@@ -17,6 +17,7 @@ import { codeOf, GraftError, isGraftError, reasonOf } from "../../errors.ts";
 import type { NodeId } from "../../raft/core/types.ts";
 import type { File, FileLock, FileSystem } from "../../storage/file-system.ts";
 import { fileError, folderUnreadable } from "../../storage/storage-errors.ts";
+import { objectIn } from "../../wire/json.ts";
 import type { Ballot, BallotStore } from "./ports.ts";
 import { decodeBallot, encodeBallot } from "./state-file.ts";
 
@@ -97,15 +98,8 @@ const encodeIdentity = (identity: NodeIdentity): Uint8Array =>
   Buffer.from(`${JSON.stringify({ version: 1, protocol: "graft", ...identity })}\n`);
 
 async function readIdentity({ fileSystem, folder }: ElectionFolderOptions): Promise<NodeIdentity> {
-  const text = Buffer.from(await readFile(fileSystem, folder, IDENTITY_FILE)).toString("utf8");
-  const value: unknown = await reading(
-    folder,
-    Promise.resolve().then(() => JSON.parse(text)),
-  );
-  if (typeof value === "object" && value !== null && "cluster" in value && "id" in value) {
-    const { cluster, id } = value;
-    if (typeof cluster === "string" && typeof id === "string") return { cluster, id };
-  }
+  const { cluster, id } = objectIn(await readFile(fileSystem, folder, IDENTITY_FILE)) ?? {};
+  if (typeof cluster === "string" && typeof id === "string") return { cluster, id };
   throw unreadable(folder, `${IDENTITY_FILE} does not name a cluster and a node`);
 }
 

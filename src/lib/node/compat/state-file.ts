@@ -12,6 +12,7 @@
  */
 import { createHash } from "node:crypto";
 import { GraftError } from "../../errors.ts";
+import { objectIn } from "../../wire/json.ts";
 import type { Ballot } from "./ports.ts";
 
 /** The longest id that is accepted as a vote. The ids of Go nodes have 26 characters. */
@@ -46,13 +47,9 @@ const sumsOf = (data: Buffer): Buffer[] =>
   ]);
 
 function fieldsOf(bytes: Uint8Array, file: string): Readonly<Record<string, unknown>> {
-  try {
-    const value: unknown = JSON.parse(Buffer.from(bytes).toString("utf8"));
-    if (typeof value === "object" && value !== null) return Object.fromEntries(Object.entries(value));
-  } catch {
-    // Invalid JSON is reported below.
-  }
-  throw stateCorrupt(file);
+  const fields = objectIn(bytes);
+  if (fields === null) throw stateCorrupt(file);
+  return fields;
 }
 
 function bytesOf(base64: unknown, file: string): Buffer {
