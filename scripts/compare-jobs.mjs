@@ -58,7 +58,7 @@ async function load(entry, outfile) {
 async function loadRelease(version, scratch) {
   const folder = join(scratch, version);
   mkdirSync(folder);
-  execFileSync("git", ["archive", "--output", join(folder, "sources.tar"), RELEASES[version].commit], { cwd: ROOT });
+  execFileSync("git", ["archive", "--output", join(folder, "sources.tar"), RELEASES[version]], { cwd: ROOT });
   execFileSync("tar", ["-xf", "sources.tar"], { cwd: folder });
   execFileSync(process.execPath, ["scripts/build.mjs", "--proto"], { cwd: folder });
   const { graftOver } = await load(join(folder, CLIENT), join(folder, "client.mjs"));

@@ -110,7 +110,7 @@ test("while one namespace floods the leader and exceeds its limits, the clients 
   await holder.watch();
   const nextToken = successor.locks.request(holder.name, ({ fencingToken }) => fencingToken);
   nextToken.catch(() => undefined); // A test that fails earlier closes the client.
-  const load = new Load([graft.kv]);
+  const load = new Load([graft]);
 
   const expectUndisturbedBy = async (step: object, outcomes: unknown): Promise<void> => {
     const watch = graft.kv.watch({ prefix: "new/" });
@@ -127,7 +127,7 @@ test("while one namespace floods the leader and exceeds its limits, the clients 
     await expectUndisturbedBy({ limit, max: Reflect.get(LIMITS, limit) }, outcomes);
 
   await load.stop();
-  await load.verify(graft.kv);
+  await load.verify(graft);
   const written = await graft.kv.put("end", "v");
   await holder.sees({ revision: written });
   load.verifyWatched(holder.changes);

@@ -1,8 +1,7 @@
 /**
- * Builds the released versions of graft-ts from this repository's history, for tests that run them
- * beside the current code.
+ * Builds the latest release of graft-ts from this repository's history, for tests that run it beside the current code.
  *
- * A release is built by its own build script, with the dependency versions of its own lock file, so later changes to
+ * The release is built by its own build script, with the dependency versions of its own lock file, so later changes to
  * the build or to the dependencies do not affect it. The result is cached in `.ci/cache`.
  */
 import { execFile, spawnSync } from "node:child_process";
@@ -12,14 +11,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { promisify } from "node:util";
-import { RELEASES } from "../../scripts/releases.mjs";
+import { BUNDLED_WITH, LATEST_RELEASE, RELEASES } from "../../scripts/releases.mjs";
 import { natsServerMissing } from "../conformance/servers.ts";
 
-export type Release = keyof typeof RELEASES;
-export type Version = Release | "current";
+export type Version = "released" | "current";
 
 /**
- * The type of an old release's exports. It is borrowed from the current code, so use only the parts that the release
+ * The type of the release's exports. It is borrowed from the current code, so use only the parts that the release
  * has too.
  */
 export type Library = typeof import("../../src/index.ts");
@@ -27,16 +25,15 @@ export type Library = typeof import("../../src/index.ts");
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 /** Under a folder named node_modules, the linter skips the build and Vitest loads it without transforming it. */
 const CACHE = join(ROOT, ".ci/cache/node_modules");
-const packageOf = (release: Release): string => join(CACHE, `graft-ts-${RELEASES[release].commit.slice(0, 7)}`);
+const COMMIT = RELEASES[LATEST_RELEASE];
+const PACKAGE = join(CACHE, `graft-ts-${COMMIT.slice(0, 7)}`);
 
 const run = promisify(execFile);
 
 function missingPrerequisite(): string | null {
   if (natsServerMissing) return "no nats-server on PATH";
-  const absent = Object.values(RELEASES).find(
-    ({ commit }) => spawnSync("git", ["cat-file", "-e", `${commit}^{commit}`], { cwd: ROOT }).status !== 0,
-  );
-  return absent === undefined ? null : `the git history does not have the released commit ${absent.commit.slice(0, 7)}`;
+  const hasCommit = spawnSync("git", ["cat-file", "-e", `${COMMIT}^{commit}`], { cwd: ROOT }).status === 0;
+  return hasCommit ? null : `the git history does not have the released commit ${COMMIT.slice(0, 7)}`;
 }
 
 const missing = missingPrerequisite();
@@ -47,30 +44,30 @@ export const releasedMissing = missing !== null;
 /** Append this to the name of a test that is skipped if `releasedMissing` is true. */
 export const releasedSkipNote = missing === null ? "" : ` (skipped: ${missing})`;
 
-/** Returns the `dist` folder of a version. The first call for a release builds it, which needs the npm registry. */
+/** Returns the `dist` folder of a version. The first call for the release builds it, which needs the npm registry. */
 export async function distOf(version: Version): Promise<string> {
   if (version === "current") return join(ROOT, "dist");
-  if (!existsSync(packageOf(version))) await buildRelease(version);
-  return join(packageOf(version), "dist");
+  if (!existsSync(PACKAGE)) await buildRelease();
+  return join(PACKAGE, "dist");
 }
 
 /** Returns the URL of the module that a user of this version imports. */
 export const libraryUrl = async (version: Version): Promise<string> =>
   pathToFileURL(join(await distOf(version), "index.js")).href;
 
-/** Loads a released library into this process, for example to connect a released client. */
-export const releasedLibrary = async (release: Release): Promise<Library> => import(await libraryUrl(release));
+/** Loads a version into this process, for example to connect its client. */
+export const libraryOf = async (version: Version): Promise<Library> =>
+  version === "current" ? import("../../src/index.ts") : import(await libraryUrl(version));
 
-async function buildRelease(release: Release): Promise<void> {
-  const { commit, script, bundledWith } = RELEASES[release];
+async function buildRelease(): Promise<void> {
   // The sources are unpacked outside the repository, where its node_modules cannot be found.
   const sources = await mkdtemp(join(tmpdir(), "graft-released-"));
   try {
-    await run("git", ["archive", "--output", join(sources, "sources.tar"), commit], { cwd: ROOT });
+    await run("git", ["archive", "--output", join(sources, "sources.tar"), COMMIT], { cwd: ROOT });
     await run("tar", ["-xf", "sources.tar"], { cwd: sources });
-    await install(sources, bundledWith);
-    await run(process.execPath, [script, "--bundles"], { cwd: sources });
-    await addToCache(sources, packageOf(release));
+    await install(sources, BUNDLED_WITH);
+    await run(process.execPath, ["scripts/build.mjs", "--bundles"], { cwd: sources });
+    await addToCache(sources, PACKAGE);
   } finally {
     await rm(sources, { recursive: true, force: true });
   }

@@ -1,27 +1,22 @@
-/** A cluster of node processes on one nats-server, in which each node runs a released or the current version. */
+/** A cluster of node processes on one nats-server, in which each node runs the latest release or the current code. */
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, onTestFinished } from "vitest";
-import {
-  type ConnectOptions,
-  connect,
-  type Graft,
-  type KvClient,
-  type RaftNode,
-  type RaftNodeOptions,
-} from "../../src/index.ts";
+import type { ConnectOptions, Graft, RaftNode, RaftNodeOptions } from "../../src/index.ts";
 import { startNatsServer } from "../../src/lab/broker/nats-server.ts";
 import { FEATURE_LEVEL_MAX } from "../../src/lib/raft/core/types.ts";
 import { eventually } from "../support/eventually.ts";
 import { STEADY, testFolder } from "../support/live-cluster.ts";
 import { withNewKeys } from "../support/nats-keys.ts";
-import { libraryUrl, releasedLibrary, type Version } from "./released.ts";
+import { libraryOf, libraryUrl, type Version } from "./released.ts";
 
 const PROGRAM = fileURLToPath(new URL("upgrade-node.mjs", import.meta.url));
 /** The cluster's name. The permissions in examples/nats-server.conf allow no other. */
 export const CLUSTER = "graft";
+/** The server configuration of release 0.3.0. It grants less than later ones, and an upgrade must need no more. */
+export const RELEASED_CONFIGURATION = new URL("../released/fixtures/nats-server-93c15a27.conf", import.meta.url);
 /** The timeout of a call. Even on a busy machine, only a call that is stuck takes this long. */
 const PATIENCE_MS = 30_000;
 
@@ -109,13 +104,6 @@ export class NodeProcess {
   }
 }
 
-/** The checks of one feature, which a test runs during and after a rolling upgrade from release 0.2.0. */
-export interface UpgradeChecks {
-  /** Runs while the cluster has both versions. `oldNode` is the last node that still runs release 0.2.0. */
-  whileMixed(oldNode: string, isLeader: boolean): Promise<void>;
-  afterwards(): Promise<void>;
-}
-
 /** A cluster whose nodes may run different versions. Its processes and folders are removed when the test ends. */
 export class MixedCluster {
   readonly url: string;
@@ -123,14 +111,17 @@ export class MixedCluster {
   readonly #hasUsers: boolean;
   readonly #nodes = new Map<string, NodeProcess>();
   readonly #processes: NodeProcess[] = [];
-  #nodeOptions: Partial<RaftNodeOptions> = {};
+  readonly #nodeOptions: Partial<RaftNodeOptions>;
 
-  /** Starts the nats-server, and no node yet. Without `configuration`, the server asks for no credentials. */
-  static async open(configuration?: URL): Promise<MixedCluster> {
+  /**
+   * Starts the nats-server, and no node yet. Without `configuration`, the server asks for no credentials. Every node
+   * will get `nodeOptions`.
+   */
+  static async open(configuration?: URL, nodeOptions: Partial<RaftNodeOptions> = {}): Promise<MixedCluster> {
     const folder = await testFolder();
     const hasUsers = configuration !== undefined;
     const server = await startNatsServer(hasUsers ? { configuration: withNewKeys(configuration, folder) } : {});
-    const cluster = new MixedCluster(server.url, folder, hasUsers);
+    const cluster = new MixedCluster(server.url, folder, hasUsers, nodeOptions);
     onTestFinished(async () => {
       await Promise.all(cluster.#processes.map((node) => node.kill()));
       await server.close();
@@ -139,16 +130,15 @@ export class MixedCluster {
   }
 
   /** Like `open`, but every node gets long election timeouts (`STEADY`), for a test that expects a stable leader. */
-  static async openSteady(): Promise<MixedCluster> {
-    const cluster = await MixedCluster.open();
-    cluster.#nodeOptions = { timing: STEADY };
-    return cluster;
+  static openSteady(configuration?: URL): Promise<MixedCluster> {
+    return MixedCluster.open(configuration, { timing: STEADY });
   }
 
-  private constructor(url: string, folder: string, hasUsers: boolean) {
+  private constructor(url: string, folder: string, hasUsers: boolean, nodeOptions: Partial<RaftNodeOptions>) {
     this.url = url;
     this.#folder = folder;
     this.#hasUsers = hasUsers;
+    this.#nodeOptions = nodeOptions;
   }
 
   /** Returns the options with which a user of the server's configuration connects. A node's user is its id. */
@@ -240,9 +230,8 @@ export class MixedCluster {
     });
   }
 
-  /** Connects a coordination client. Version 0.1.0 has none. */
-  async connect(options: Partial<ConnectOptions> = {}, version: Exclude<Version, "0.1.0"> = "current"): Promise<Graft> {
-    const library = version === "current" ? { connect } : await releasedLibrary(version);
+  async connect(options: Partial<ConnectOptions> = {}, version: Version = "current"): Promise<Graft> {
+    const library = await libraryOf(version);
     const graft = await library.connect({
       cluster: CLUSTER,
       ...this.login("client"),
@@ -251,14 +240,5 @@ export class MixedCluster {
     });
     onTestFinished(() => graft.close());
     return graft;
-  }
-
-  /** Connects a key-value client of version 0.1.0. It uses up to `concurrency` sessions. */
-  async releasedClient(concurrency = 1): Promise<KvClient> {
-    const { connectKv } = await releasedLibrary("0.1.0");
-    const options = { servers: this.url, name: "released", cluster: CLUSTER, callTimeoutMs: PATIENCE_MS, concurrency };
-    const { client, close } = await connectKv(options);
-    onTestFinished(close);
-    return client;
   }
 }

@@ -4,7 +4,6 @@ import { setTimeout as pause } from "node:timers/promises";
 import { expect } from "vitest";
 import type { ConnectOptions, Graft, Grant, KvChange } from "../../src/index.ts";
 import { eventually } from "../support/eventually.ts";
-import type { Release } from "./released.ts";
 import type { MixedCluster } from "./upgrade-cluster.ts";
 
 /** A lease TTL that outlasts any stall of a busy machine. */
@@ -16,13 +15,9 @@ const SHORT_TTLS_MS = [600, 2_500, 10_000];
  * Checks that the leader accepts lease renewals from both an old and a current client: each must hold a lock for longer
  * than its TTL.
  */
-export const expectRenewals = (
-  cluster: MixedCluster,
-  release: Exclude<Release, "0.1.0">,
-  options: Partial<ConnectOptions> = {},
-): Promise<unknown> =>
+export const expectRenewals = (cluster: MixedCluster, options: Partial<ConnectOptions>): Promise<unknown> =>
   Promise.all(
-    ([release, "current"] as const).map(async (version) => {
+    (["released", "current"] as const).map(async (version) => {
       for (const ttlMs of SHORT_TTLS_MS) {
         const graft = await cluster.connect({ ...options, ttlMs }, version);
         try {

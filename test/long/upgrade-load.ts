@@ -2,11 +2,13 @@
  * Continuous writes and reads that notice a failed call, a stale read, a lost write and a write that is executed twice.
  *
  * Each worker creates a new key in every round, on the condition that it is absent, and reads it back. A second
- * execution of that command would report a conflict, and no later write can hide a lost one.
+ * execution of that command would report a conflict, and no later write can hide a lost one. If the cluster has the
+ * typed state machine, the worker also adds 1 to its account, whose balance must therefore be the number of its rounds.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { expect, onTestFinished } from "vitest";
-import type { KvChange, KvClient } from "../../src/index.ts";
+import type { KvChange, KvClient, MachineClient } from "../../src/index.ts";
+import type definition from "../released/ledger-machine.mjs";
 import { eventually } from "../support/eventually.ts";
 
 const PREFIX = "load/";
@@ -17,6 +19,13 @@ const PREFIX = "load/";
 const PAUSE_MS = 120;
 
 const valueFor = (key: string): string => `the value of ${key}`;
+
+const accountOf = (worker: number): string => `worker-${worker}`;
+
+interface Client {
+  readonly kv: KvClient;
+  readonly ledger?: MachineClient<typeof definition>;
+}
 
 export class Load {
   /** The revision of every acknowledged write, by key. */
@@ -29,8 +38,8 @@ export class Load {
   #isStopped = false;
   #resumed: Promise<unknown> = Promise.resolve();
 
-  /** Starts one worker for each element of `clients`. A client may be listed several times. */
-  constructor(clients: readonly KvClient[]) {
+  /** Starts one worker for each element of `clients`. */
+  constructor(clients: readonly Client[]) {
     this.#rounds = clients.map(() => 0);
     this.#workers = clients.map((client, worker) =>
       this.#work(client, worker).catch((error: unknown) => void this.#errors.push(error)),
@@ -61,11 +70,13 @@ export class Load {
     this.#throwFirstError();
   }
 
-  /** Checks that the store holds exactly the acknowledged writes, with their revisions. Call `stop` first. */
-  async verify(client: KvClient): Promise<void> {
+  /** Checks that the store and the state machine hold exactly the acknowledged writes. Call `stop` first. */
+  async verify({ kv, ledger }: Client): Promise<void> {
+    const balances = this.#rounds.map((balance, worker) => [accountOf(worker), { balance }]);
+    if (ledger) expect((await ledger.queries.all()).accounts).toEqual(Object.fromEntries(balances));
     const stored = new Map<string, number>();
     for (let after: string | null = ""; after !== null; ) {
-      const page = await client.list({ prefix: PREFIX, after });
+      const page = await kv.list({ prefix: PREFIX, after });
       for (const { key, revision, value } of page.items) {
         expect(Buffer.from(value).toString()).toBe(valueFor(key));
         stored.set(key, revision);
@@ -85,14 +96,15 @@ export class Load {
     expect(watched).toEqual([...this.#acknowledged].sort(([, a], [, b]) => a - b));
   }
 
-  async #work(client: KvClient, worker: number): Promise<void> {
+  async #work({ kv, ledger }: Client, worker: number): Promise<void> {
     for (let round = 1; !this.#isStopped; round++) {
       const key = `${PREFIX}${worker}/${round}`;
-      const outcome = await client.compareAndSet(key, { type: "absent" }, Buffer.from(valueFor(key)));
+      const outcome = await kv.compareAndSet(key, { type: "absent" }, Buffer.from(valueFor(key)));
       if (!outcome.done) throw new Error(`the write of ${key} was executed twice`);
       this.#acknowledged.set(key, outcome.revision);
-      const entry = await client.get(key);
+      const entry = await kv.get(key);
       expect(entry?.revision, `the revision of ${key}, read after its write`).toBe(outcome.revision);
+      if (ledger) expect(await ledger.commands.add({ account: accountOf(worker), n: 1 }), "the balance").toBe(round);
       this.#rounds[worker] = round;
       if (round >= (this.#targets[worker] ?? 0)) await pause(PAUSE_MS);
       await this.#resumed;

@@ -1,7 +1,7 @@
 /**
  * Writes the fixtures of a release with feature level 3: the data folders of a three-node cluster with namespaces,
  * shared locks and counters, a backup, a restored folder, a recording, the removal of a member, a sample of its NATS
- * messages, and the failures of `failure-fixtures.mjs`.
+ * messages, the failures of `failure-fixtures.mjs`, and the typed state machine of `machine-fixtures.mjs`.
  *
  *     node test/released/write-level-3-fixtures.mjs DIST_OF_THE_RELEASE test/released/fixtures/COMMIT
  *
@@ -13,10 +13,10 @@ import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { copyFolder, copyZipped, firstOf, hexOf, sampleOfFrames, startTap, until } from "./capture.mjs";
 import { recordUnusableSnapshot, refusedDeparture, saveVerdict, statusesWhileWaiting } from "./failure-fixtures.mjs";
+import { writeMachineFixtures } from "./machine-fixtures.mjs";
 
 const [dist, target] = process.argv.slice(2);
-const load = (entry) => import(pathToFileURL(resolve(dist, `${entry}.js`)));
-const release = await load("index");
+const release = await import(pathToFileURL(resolve(dist, "index.js")));
 const IDS = ["a", "b", "c"];
 const DAY_MS = 86_400_000;
 const data = mkdtempSync(join(tmpdir(), "graft-fixtures-"));
@@ -185,7 +185,8 @@ const manifest = {
   departure,
   frames,
 };
-const writeJson = (name, value) => writeFileSync(join(target, name), `${JSON.stringify(value, null, 2)}\n`);
-writeJson("manifest.json", manifest);
+writeFileSync(join(target, "manifest.json"), `${JSON.stringify(manifest, null, 2)}\n`);
+
+await writeMachineFixtures({ release, data, target: join(target, "typed") });
 rmSync(data, { recursive: true });
 process.exit(0);

@@ -1,19 +1,20 @@
 /**
- * A cluster of version 0.3.0 or later, under its server configuration, is upgraded one node at a time. Meanwhile
- * clients of both versions share a lock, a counter and mirrors in a namespace, and operators of both versions create
- * and delete other namespaces.
+ * A cluster of the latest release is upgraded one node at a time. Meanwhile clients of both versions write keys, send
+ * commands to a typed state machine, and hold or wait for locks in a namespace. Operators of both versions create and
+ * delete other namespaces, and take backups.
  */
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import * as currentLibrary from "../../src/index.ts";
+import type definition from "../released/ledger-machine.mjs";
 import { eventually } from "../support/eventually.ts";
 import { testFolder } from "../support/live-cluster.ts";
-import { distOf, type Release, releasedLibrary, releasedMissing, releasedSkipNote, type Version } from "./released.ts";
-import { CLUSTER, MixedCluster } from "./upgrade-cluster.ts";
+import { distOf, libraryOf, releasedMissing, releasedSkipNote, type Version } from "./released.ts";
+import { CLUSTER, MixedCluster, RELEASED_CONFIGURATION } from "./upgrade-cluster.ts";
 import { expectRenewals, Holder, LONG_TTL_MS } from "./upgrade-holder.ts";
 import { Load } from "./upgrade-load.ts";
 
-const CONFIGURATION = new URL("../released/fixtures/nats-server-93c15a27.conf", import.meta.url);
+const STATE_MACHINE = fileURLToPath(new URL("../released/ledger-machine.mjs", import.meta.url));
 const IDS = ["n1", "n2", "n3"];
 /** The number of writes that each client makes between two steps of the upgrade. */
 const ROUNDS = 5;
@@ -24,7 +25,7 @@ const inShop = (cluster: MixedCluster) => ({ ...cluster.login("shop"), namespace
 
 /** Starts the client and the operator of one version. */
 async function startUser(cluster: MixedCluster, version: Version) {
-  const library = version === "current" ? currentLibrary : await releasedLibrary(version);
+  const library = await libraryOf(version);
   const admin = { cluster: CLUSTER, ...cluster.login("admin") };
   const operator = await library.connectOperator({ ...admin, callTimeoutMs: 30_000 });
   onTestFinished(() => operator.close());
@@ -40,8 +41,20 @@ async function startUser(cluster: MixedCluster, version: Version) {
   mirror.on("change", (changes) => mirrored.push(...changes.map(({ entry }) => entry?.json())));
   mirror.on("error", (error) => mirrored.push(error));
 
+  await graft.once(version, () => undefined);
+  const ttlRevision = await graft.kv.put(`ttl/${version}`, "", { ttlMs: 3_600_000 });
+  // Only the clients of the default namespace can reach the state machine.
+  const ledger = (await cluster.connect({}, version)).machine<typeof definition>();
+
   async function expectWorking(): Promise<void> {
+    await graft.ping();
+    await expect(ledger.commands.add({ account: "empty", n: -1 })).rejects.toMatchObject({
+      code: "MACHINE_REJECTED",
+      values: { errorCode: "OVERDRAWN" },
+    });
     await holder.expectIntact();
+    expect(await graft.once(version, () => undefined)).toMatchObject({ ran: false });
+    expect(await graft.kv.get(`ttl/${version}`)).toMatchObject({ revision: ttlRevision });
     await reader.kv.put(`swept/${version}`, "");
     expect(await graft.kv.deletePrefix(`swept/${version}`)).toBe(1);
     await graft.locks.request(["from", "to"], ({ kv }) => kv.put("moved", version));
@@ -54,7 +67,7 @@ async function startUser(cluster: MixedCluster, version: Version) {
       .election(version)
       .run(() => elected.then(() => resign.abort()), { value: version, signal: resign.signal });
     expect([await elected, await leaders.next()]).toMatchObject([{ value: { value: version } }, { value: null }]);
-    const scratch = `scratch-${version.replaceAll(".", "")}`;
+    const scratch = `scratch-${version}`;
     await operator.createNamespace(scratch);
     await operator.deleteNamespace(scratch);
     await expect.poll(() => library.clusterStatus(admin)).toMatchObject({ state: "healthy" });
@@ -62,7 +75,16 @@ async function startUser(cluster: MixedCluster, version: Version) {
 
   const backUp = async () =>
     library.backup(join(await testFolder(), "cluster.backup"), { ...admin, callTimeoutMs: 30_000 });
-  return { operator, graft, holder, reader, mirrored, expectWorking, backUp };
+  return { operator, graft, holder, reader, mirrored, ledger, expectWorking, backUp };
+}
+
+/** Lets a new client queue for a lock, and returns the promise of its fencing token. */
+async function queueFor(cluster: MixedCluster, version: Version, name: string): Promise<{ token: Promise<number> }> {
+  const { locks } = await cluster.connect(inShop(cluster), version);
+  const token = locks.request(name, ({ fencingToken }) => fencingToken);
+  token.catch(() => undefined); // A test that fails earlier closes the client.
+  await expect.poll(() => locks.query({ prefix: name })).toMatchObject([{ waiterCount: 1 }]);
+  return { token };
 }
 
 /** Deletes many keys at once, to check that old and upgraded nodes apply such log entries in the same way. */
@@ -87,35 +109,31 @@ const expectSameState = (cluster: MixedCluster): Promise<void> =>
     expect(hashes).toEqual(IDS.map(() => hashes[0]));
   });
 
-export function testUpgradeFrom(release: Release): void {
-  describe.skipIf(releasedMissing)(`an upgrade from version ${release}${releasedSkipNote}`, { timeout: 360_000 }, () =>
-    defineTests(release),
-  );
-}
+describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSkipNote}`, { timeout: 360_000 }, () => {
+  beforeAll(() => distOf("released"));
 
-function defineTests(release: Release): void {
-  beforeAll(() => distOf(release));
-
-  test("the clients in a namespace keep their locks, counters and mirrored keys while the nodes are upgraded", async () => {
-    const cluster = await MixedCluster.open(CONFIGURATION);
-    await Promise.all(IDS.map((id) => cluster.start(id, release)));
-    const old = await startUser(cluster, release);
+  test("fails no call and loses no write, lock, queued request, ephemeral key or watch of a client of either version", async () => {
+    const cluster = await MixedCluster.open(RELEASED_CONFIGURATION, { stateMachine: STATE_MACHINE });
+    await Promise.all(IDS.map((id) => cluster.start(id, "released")));
+    const old = await startUser(cluster, "released");
     const current = await startUser(cluster, "current");
     const users = [old, current];
-    const writer = await cluster.connect(inShop(cluster));
-    const writerToken = writer.locks.request("document", ({ fencingToken }) => fencingToken);
-    writerToken.catch(() => undefined); // A test that fails earlier closes the client.
-    await expect.poll(() => writer.locks.query({ prefix: "document" })).toMatchObject([{ waiterCount: 1 }]);
+    const writer = await queueFor(cluster, "current", "document");
+    const oldWaiter = await queueFor(cluster, "released", current.holder.name);
+    // This client opens its session now and is idle until the end, so the upgraded nodes can learn of the session only
+    // from snapshots.
+    const idle = await cluster.connect(inShop(cluster), "released");
+    const idleRevision = await idle.kv.put("idle", "before");
     // Write enough to trigger a snapshot, so that the upgraded nodes must load the namespace and its locks from a
     // snapshot of the old release.
     await Promise.all(Array.from({ length: 200 }, () => old.graft.kv.increment("filler")));
     for (const id of IDS)
       await expect.poll(async () => (await cluster.node(id).call("report")).snapshotIndex).toBeGreaterThan(0);
-    const load = new Load([old.graft.kv, current.graft.kv]);
+    const load = new Load(users.map(({ graft, ledger }) => ({ kv: graft.kv, ledger })));
 
     const leadMixed = async (id: string): Promise<void> => {
       await cluster.makeLeader(id);
-      await expectRenewals(cluster, release, inShop(cluster));
+      await expectRenewals(cluster, inShop(cluster));
       await removeManyKeys(cluster);
       for (const user of users) expect(await user.backUp()).toMatchObject({ namespaces: 1, featureLevel: 3 });
       await load.paused(() => expectSameState(cluster));
@@ -123,7 +141,7 @@ function defineTests(release: Release): void {
     const steps: Record<string, () => Promise<unknown>> = {
       "a follower is upgraded": () => cluster.makeLeader("n3").then(() => cluster.restartAs("n1", "current")),
       "the upgraded node leads two old ones": () => leadMixed("n1"),
-      "it is rolled back while the others are still old": () => cluster.restartAs("n1", release),
+      "it is rolled back while the others are still old": () => cluster.restartAs("n1", "released"),
       "it is upgraded again": () => cluster.restartAs("n1", "current"),
       "a second node is killed and upgraded": async () => {
         await cluster.node("n2").kill();
@@ -148,11 +166,11 @@ function defineTests(release: Release): void {
     }
 
     await load.stop();
-    await load.verify(old.graft.kv);
+    await load.verify({ kv: old.graft.kv, ledger: old.ledger });
     await old.reader.release();
     const revision = await current.reader.kv.put("end", "");
     await current.reader.release();
-    expect(await writerToken).toBeGreaterThan(revision);
+    expect(await writer.token).toBeGreaterThan(revision);
     for (const { holder, operator } of users) {
       await holder.sees({ revision });
       load.verifyWatched(holder.changes);
@@ -161,7 +179,18 @@ function defineTests(release: Release): void {
         { name: "shop", limits: { watchers: 77 } },
       ]);
     }
+
+    // Closing a client ends the lease that the release granted, with its lock and its ephemeral key.
+    await current.graft.close();
+    expect(await oldWaiter.token).toBeGreaterThan(revision);
+    await old.holder.sees({ key: current.holder.name, cause: "closed" });
+
+    await Promise.all(IDS.map((id) => cluster.node(id).kill()));
+    await Promise.all(IDS.map((id) => cluster.start(id, "current")));
+    await load.verify({ kv: old.graft.kv, ledger: old.ledger });
+    const expectation = { type: "revision", revision: idleRevision } as const;
+    expect(await idle.kv.compareAndSet("idle", expectation, "after")).toMatchObject({ done: true });
     await expectSameState(cluster);
     expect(cluster.failures).toEqual([]);
   });
-}
+});
