@@ -1,13 +1,12 @@
 /** V8's flags hold for the whole process, so this test runs in a child process. */
 import { execFileSync } from "node:child_process";
+import { buildSync } from "esbuild";
 import { expect, test } from "vitest";
-
-const MEMORY = new URL("../../../src/lab/cluster/memory.ts", import.meta.url).href;
 
 /** V8's tag for cached code changes with its flags. */
 const PROGRAM = `
   import { cachedDataVersionTag } from "node:v8";
-  import { threadStarts, tuneGarbageCollection } from ${JSON.stringify(MEMORY)};
+  import { threadStarts, tuneGarbageCollection } from "../../../src/lab/cluster/memory.ts";
   const tags = { atStart: cachedDataVersionTag() };
   threadStarts()();
   tags.untuned = cachedDataVersionTag();
@@ -21,8 +20,9 @@ const PROGRAM = `
 `;
 
 test("V8's flags change only when garbage collection is tuned, and the heap's growth is reset while a thread starts", () => {
-  const args = ["--import", "tsx", "--input-type", "module", "--eval", PROGRAM];
-  const tags = JSON.parse(execFileSync(process.execPath, args, { encoding: "utf8" }));
+  const stdin = { contents: PROGRAM, resolveDir: import.meta.dirname };
+  const [bundle] = buildSync({ stdin, bundle: true, platform: "node", write: false }).outputFiles;
+  const tags = JSON.parse(execFileSync(process.execPath, ["--eval", bundle.text], { encoding: "utf8" }));
   expect(tags.untuned).toBe(tags.atStart);
   expect(tags.tuned).not.toBe(tags.untuned);
   expect(tags.starting).not.toBe(tags.tuned);
