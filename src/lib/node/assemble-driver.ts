@@ -95,7 +95,7 @@ export function assembleDriver(
   node.inspector.addAlarmSource(() => slowness.alarms);
   if (environment.serviceVersion !== undefined)
     node.inspector.delays = new DelayMonitor(state, environment.clock.nowMs());
-  const rivals = new Rivals(clusterId, environment.clock, node.options.timing.electionTimeoutMaxMs);
+  const rivals = new Rivals(clusterId, environment.clock, node.options.timing.heartbeatMs);
   answerRollCalls({ link: node.link, clusterName, clusterId, rivals });
   const { firstTerm } = descentOf(clusterId);
   const driver = new Driver({

@@ -4,7 +4,10 @@
  */
 import type { Clock } from "../../raft/ports/clock.ts";
 
-/** A rival is remembered for this long, or for two election timeouts if that is more, so that its failover is covered. */
+/**
+ * A rival is remembered for this long, or for three heartbeat intervals if that is more. It is below a client's default
+ * time limit, so a call that begins just after a stray has stopped succeeds.
+ */
 const MEMORY_MS_MIN = 2000;
 
 /** The most clusters that are remembered. One rival is enough to make a leader refuse new clients. */
@@ -24,10 +27,10 @@ export class Rivals {
   readonly #sightings = new Map<string, Sighting>();
   readonly #listeners: (() => void)[] = [];
 
-  constructor(ownId: string, clock: Clock, electionTimeoutMaxMs = 0) {
+  constructor(ownId: string, clock: Clock, heartbeatMs = 0) {
     this.#ownId = ownId;
     this.#clock = clock;
-    this.#memoryMs = Math.max(MEMORY_MS_MIN, 2 * electionTimeoutMaxMs);
+    this.#memoryMs = Math.max(MEMORY_MS_MIN, 3 * heartbeatMs);
   }
 
   /** The id of a rival, or null if there is none. */
