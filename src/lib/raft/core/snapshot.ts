@@ -11,7 +11,7 @@
  * follower's send window allows.
  */
 import { entryBytes } from "./entry.ts";
-import { dataAcknowledged, restartWindow, timeData } from "./extensions/send-window.ts";
+import { dataAcknowledged, restartWindow, timeData, windowBytes } from "./extensions/send-window.ts";
 import { commitThrough, recordLeaderContact, resetElectionTimer } from "./follower.ts";
 import { compactTo, entryAt, resetTo, termAt } from "./log.ts";
 import type { InstallSnapshot, Message, SnapshotAck } from "./message.ts";
@@ -95,7 +95,8 @@ export function countSnapshotAck(turn: Turn, leader: Leader, { from }: Message, 
 /** The follower has the snapshot up to `offset`, and the driver is about to fill the window from there. */
 function timeChunks({ state, nowMs }: Turn, { round }: Leader, { window }: Progress, offset: number): void {
   dataAcknowledged(window, offset, nowMs, state.timing);
-  timeData(window, { end: offset + window.limitBytes, bytes: window.limitBytes, round, sentAtMs: nowMs });
+  const bytes = windowBytes(window);
+  timeData(window, { end: offset + bytes, bytes, round, sentAtMs: nowMs });
 }
 
 /**
