@@ -33,8 +33,8 @@ export function statusOf(claim: Claim | null): ClaimStatus {
 }
 
 /**
- * Executes `Acquire`, the command of feature level 2 that requests a claim. Older nodes execute it too, so its results
- * must stay the same as theirs, unless the store holds a claim made by `AcquireLocks` (level 3).
+ * Executes `Acquire`, the command of feature level 2 that requests a claim. Stored logs hold it, so its results must
+ * not change, unless the store holds a claim made by `AcquireLocks` (level 3).
  */
 export function applyAcquire(state: StoreState, command: Decoded<Acquire>, revision: number): StoreResult {
   const { claim: id, kind, limit, value } = command;

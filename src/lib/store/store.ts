@@ -62,7 +62,7 @@ export class Store implements ReplicatedStore, GuardedStore {
       const result = this.#settled().keys.apply(command, index);
       return isFullResult(result) ? encodeResult({ type: "invalid" }) : result;
     },
-    // Only a query in the key-value format reads the keys. Any other is refused, so it need not wait for the backlog.
+    // Only a query in the compact format reads the keys. Any other is refused, so it need not wait for the backlog.
     query: (query) => (isKvFormat(query) ? this.#settled() : this.state).keys.query(query),
     snapshot: () => this.#settled().keys.snapshot(),
     restore: async (chunks) => {
@@ -206,7 +206,7 @@ function executeExtended(
   return execute(state, command, revision, setLimits);
 }
 
-/** Executes the commands of feature level 2. Older nodes execute them too, so their results must not change. */
+/** Executes the commands of feature level 2. Stored logs hold them, so their results must not change. */
 function execute(
   state: StoreState,
   command: Decoded<StoreCommand> | null,

@@ -164,7 +164,7 @@ test("a new store has a default quota, but a store that already held keys from a
   expect([fresh, upgraded].map(({ store }) => store.state.limits.storeBytes)).toEqual([2 ** 30, 0]);
 });
 
-test("a put in the format of release 0.1 into a full store changes nothing, and gets a refusal that such an old client understands", () => {
+test("a put in the compact format that is proposed to a full store changes nothing, and gets the result `invalid`", () => {
   const { store, apply } = rig();
   apply({ setLimits: { limits: [{ name: "storeBytes", value: 1 }] } });
   const result = store.kv.apply(encodeCommand({ type: "put", key: "a", value: new Uint8Array() }), 2);

@@ -57,7 +57,7 @@ export interface VoteResponse {
    * (`extensions/lease-waiver.ts`).
    */
   readonly waivesLease?: true;
-  /** The incarnation that has been granted the vote. Absent in a refusal, and before version 0.10. */
+  /** The incarnation that has been granted the vote. Absent in a refusal. */
   readonly candidate?: string;
 }
 
@@ -86,7 +86,6 @@ export interface HeartbeatAck {
   readonly matchIndex: Index;
   /** How strongly this server is preferred as the leader: a whole number from 0. */
   readonly priority: number;
-  /** Servers of version 0.1 send no status. */
   readonly status?: FollowerStatus;
 }
 

@@ -5,9 +5,6 @@
 import { type ClientResponse, type Enqueue, failureResponse, type Respond } from "./client-listener.ts";
 import type { StateMachine } from "./state-machine.ts";
 
-/** The feature level that extended commands, their queries and namespaces need. */
-export const EXTENDED_LEVEL = 3;
-
 /** Whether a command or query for the store begins with a field from 10 up, and so is an extended one. */
 export const hasExtendedBody = (bytes: Uint8Array): boolean => (bytes[0] ?? 0) >= 10 << 3;
 
@@ -43,8 +40,8 @@ export interface StoreBacklog {
 /** As a `StateMachine`, the store executes commands and queries in `default`. Its snapshot holds all namespaces. */
 export interface ReplicatedStore extends StateMachine {
   /**
-   * The store as version 0.1 knows it: only keys, with commands and snapshots in that version's format. It is the state
-   * machine of a cluster that has none of its own.
+   * The keys alone, with commands in the compact format and snapshots of version 1. It is the state machine of a
+   * cluster that has none of its own.
    */
   readonly kv: StateMachine;
   /** Works like `apply`, for a client's ExtendedCommand. `sessionLimits` must not be null for `namespace`. */

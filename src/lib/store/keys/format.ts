@@ -1,5 +1,5 @@
 /**
- * The binary format of the commands, queries and results of the key-value store.
+ * The compact format: the commands, queries and results for plain keys.
  *
  * Each value has exactly one encoding. Decoders never throw, and return null for invalid input. A released number never
  * changes its meaning. A feature that an older node must not ignore needs a new kind or a new version.
@@ -21,7 +21,7 @@
  *        absent   5
  *        page     6   more u8 | count u16 | count x (key | revision u64 | value)
  *        full     7   bytes u64 | allowed u64      the store would exceed its quota;
- *                                                  clients of version 0.1 get `invalid`
+ *                                                  a plain `propose` gets `invalid`
  *                                                  `allowed` 0: the memory alarm is raised,
  *                                                  and `bytes` is the refused growth
  *

@@ -92,7 +92,7 @@ export class KvMachine implements StateMachine {
 
   query(query: Uint8Array): Uint8Array {
     const decoded = decodeQuery(query);
-    if (decoded === null) throw invalidOption("query", "?", "a query of the key-value format");
+    if (decoded === null) throw invalidOption("query", "?", "a query in the compact format");
     return encodeResult(decoded.type === "get" ? this.#get(decoded.key) : this.list(decoded));
   }
 

@@ -10,9 +10,8 @@
  * - `idle`: the log stands still, and the index is its last. The other members follow the first that reports it.
  *
  * The pause grows with the size of the state, and bounds the cost for each second. `slow` gets only what the other two
- * leave of that budget, so it never delays an idle digest, which is the one that older releases know too. But a log
- * that has only short gaps does not count as idle: the peers could not follow in time, and would each spend the pause
- * on a different index.
+ * leave of that budget, so it never delays an idle digest. But a log that has only short gaps does not count as idle:
+ * the peers could not follow in time, and would each spend the pause on a different index.
  */
 import type { Index } from "../../../raft/core/types.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";

@@ -226,7 +226,6 @@ function verdictOn(known: Facts): Verdict {
   return fromSilence(known, previous);
 }
 
-/** Older nodes do not report their log, and then only term 1 is certain to be the first. */
 const isFirstElection = ({ term, lastLedTerm }: Leads): boolean => term === 1 || lastLedTerm === 0;
 
 const isDiskError = (code: string | null): boolean => code === "STORAGE_FAILED" || code === "DATA_FOLDER_LOST";

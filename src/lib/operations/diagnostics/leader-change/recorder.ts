@@ -380,8 +380,8 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
 
   #handleEvent(from: NodeId, event: unknown): void {
     if (from === this.#id || typeof event !== "object" || event === null || !("testimony" in event)) return;
-    // Another cluster of this name uses the same subjects. Nodes up to version 0.14 send no cluster id.
-    if ("clusterId" in event && event.clusterId !== this.#deps.clusterId) return;
+    // Another cluster of this name uses the same subjects.
+    if (!("clusterId" in event) || event.clusterId !== this.#deps.clusterId) return;
     const observation = parseObservation(from, event.testimony);
     if (observation !== null) this.#history.handle(observation);
   }

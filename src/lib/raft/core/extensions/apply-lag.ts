@@ -39,7 +39,5 @@ export function measureApplyLag(state: ServerState, leaderCommit: Index, nowMs: 
 export const isReplaying = ({ applyLag, appliedIndex, commitIndex }: ServerState): boolean =>
   applyLag?.isReplaying === true && appliedIndex < Math.min(applyLag.targetIndex, commitIndex);
 
-/**
- * Returns true if a follower reports that it could serve clients soon. Version 0.1 sends no report and counts as ready.
- */
+/** Returns true unless a follower reports that it is too far behind to serve clients soon. */
 export const canServe = ({ status }: Progress): boolean => status?.isReplaying !== true;

@@ -34,7 +34,7 @@ export function ownSyncMs(state: ServerState, nowMs: number): number {
   return Math.floor(Math.max(lastMs, pendingSyncMs(state, nowMs)));
 }
 
-/** Versions before 0.4 report nothing, and count as fast. */
+/** A member that has not reported counts as fast. */
 export const reportedSyncMs = ({ status }: Progress): number => status?.syncMs ?? 0;
 
 /**

@@ -2,8 +2,8 @@
  * One client's session: which of its commands were executed, and the results that the client may
  * still ask for (thesis 6.3).
  *
- * Each command carries a floor: the client has received or abandoned the answers to all lower sequences. A client of
- * version 0.1 has one command in flight, so its floor is the command's own sequence.
+ * Each command carries a floor: the client has received or abandoned the answers to all lower sequences. A client that
+ * uses `propose` has one command in flight, so its floor is the command's own sequence.
  *
  * Invariants:
  * - The next command to be executed is `max(sequence + 1, floor)`. Commands are therefore executed

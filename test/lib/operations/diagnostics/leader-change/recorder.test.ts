@@ -132,7 +132,6 @@ test("the record of a leader change includes the time that the old leader spent 
 
 test.each([
   ["of its own cluster is recorded", (event) => event, "n1"],
-  ["without a cluster id, as older nodes send it, is recorded", ({ clusterId: _, ...event }) => event, "n1"],
   [
     "of another cluster of the same name is ignored",
     (event) => ({ ...event, clusterId: event.clusterId && "22" }),

@@ -124,7 +124,7 @@ test("one snapshot holds the sessions, the store and the state machine", async (
   });
 });
 
-test("snapshots keep the format of release 0.1 until the first pipelined command is applied", async () => {
+test("snapshots keep version 1 of their format until the first pipelined command is applied", async () => {
   const { sessions, submit } = rig();
   const version = async () => (await joined(sessions.snapshot()))[0];
   expect(await version()).toBe(1);
