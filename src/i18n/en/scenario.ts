@@ -27,6 +27,8 @@ export const SCENARIO_EN = {
   "scenario.expected.code": "the code of an error, such as OVERLOADED",
   "scenario.expected.end": "the end of the line",
   "scenario.expected.clusterFirst": '"cluster of" and a number of nodes as the first statement',
+  "scenario.expected.noClause":
+    "the end of the line (put takes no clause: use write KEY = VALUE, or put the whole value in double quotes)",
   "scenario.expected.noSecondCluster": "a statement; the cluster has been described already",
   "scenario.expected.noPromptCommand":
     "a statement (status, show, log, why, chaos, help and quit work only at the prompt)",

@@ -28,6 +28,7 @@ export const SCENARIO_ZH: Readonly<Record<keyof typeof SCENARIO_EN, string>> = {
   "scenario.expected.code": "一个错误码，例如 OVERLOADED",
   "scenario.expected.end": "行尾",
   "scenario.expected.clusterFirst": "cluster of 加节点数，而且要写在最前面",
+  "scenario.expected.noClause": "行尾（put 不接受子句：请改用 write 键 = 值，或者给整个值加上双引号）",
   "scenario.expected.noSecondCluster": "一条语句；集群前面已经描述过了",
   "scenario.expected.noPromptCommand": "一条语句（status、show、log、why、chaos、help 和 quit 只能在提示符下使用）",
   "scenario.expected.timeouts": "选举超时的范围，最短值须小于最长值，例如 500ms..1s",

@@ -334,6 +334,32 @@ describe("a key, a value or a lock without quotes", () => {
   );
 });
 
+describe("the value of put", () => {
+  test.each([
+    ["put k v fails", "fails"],
+    ["put k v fails with OVERLOADED  # it is full", "fails"],
+    ['put k "two words" fails with "OVERLOADED"', "fails"],
+    ["try put k v on n1", "on"],
+    ["begin put k v on leader", "on"],
+    ["put k a#b within 1m30s", "within"],
+    ["put k v on n2 fails within 2", "within"],
+    ["put 名 值\u3000ｆａｉｌｓ", "ｆａｉｌｓ"],
+  ])("is refused if it ends in a clause of write: %s", (line, found) =>
+    expect(problem(`cluster of 3\n${line}`)).toMatchObject({ line: 2, column: line.indexOf(found) + 1, found }),
+  );
+
+  test("is refused with the advice to use write or quotes", () =>
+    expect(errorText("cluster of 3\nput k v fails")).toMatch(
+      /use write KEY = VALUE, or put the whole value in double/,
+    ));
+
+  test.each([
+    ['"v fails"', "v fails"],
+    ["v # fails", "v"],
+    ...["it fails often", "never-fails", "carry on working", "within reach"].map((value) => [value, value]),
+  ])("may be %s", (written, value) => expect(action(`put k ${written}`)).toMatchObject({ operation: { value } }));
+});
+
 describe("a number that is out of range is refused at its place, and the message states the limit", () => {
   test.each([
     ["\nwrite 999999999 keys", "story:2:7: expected at most 100000 keys"],

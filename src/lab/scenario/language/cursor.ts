@@ -22,6 +22,7 @@ export type ExpectedKind =
   | "key"
   | "value"
   | "newValue"
+  | "noClause"
   | "name"
   | "termName"
   | "claim"

@@ -2,11 +2,13 @@
  * Parses requests to the cluster: writes, reads and membership changes. By default, a request must succeed within ten
  * seconds, or twenty if it removes a voter, and the next line waits for it.
  */
+import { DURATION_PATTERN } from "../../../lib/platform/duration.ts";
+import { toHalfWidth } from "../../../lib/platform/full-width.ts";
 import { REMOVAL_TIMEOUT_MS } from "../../../lib/raft/ports/members.ts";
 import type { TokenCursor } from "./cursor.ts";
 import { type Names, needCount, needNewValue, needNode, needText, needTime, takeNode } from "./keywords.ts";
 import { takeClientOperation } from "./parse-client.ts";
-import { needKeyCommand, withoutComment } from "./parse-key.ts";
+import { failAt, needKeyCommand, withoutComment } from "./parse-key.ts";
 import type { Operate, ScenarioOperation } from "./syntax.ts";
 
 const OPERATION_MS = 10_000;
@@ -67,6 +69,20 @@ const OPERATIONS: Readonly<Record<string, Rule>> = {
 
 export const OPERATION_KEYWORDS = Object.keys(OPERATIONS);
 
+/** Matches a clause of `write` at the end of a text. A time without its unit counts too. */
+const LAST_CLAUSE = new RegExp(
+  String.raw`(?<=^|\s)(?:on\s+(?<node>\S+)|fails(?:\s+with\s+\S+)?|within\s+(?:${DURATION_PATTERN}|\d+))$`,
+);
+
+/** In `put k v fails`, the clause would become a part of the value, and the line would not check what it says. */
+function refuseClause(cursor: TokenCursor, names: Names, line: string, value: string): void {
+  const isQuoted = !line.endsWith(value);
+  const clause = isQuoted ? null : LAST_CLAUSE.exec(toHalfWidth(value));
+  if (clause === null) return;
+  const node = clause.groups?.node;
+  if (node === undefined || names.isNode(node)) failAt(cursor, line.length - clause[0].length, "noClause");
+}
+
 /** Parses `put a 1`, `get a` or `delete config/a`. A client may be named `put` or `get`. */
 function takeKeyOperation(cursor: TokenCursor, names: Names): ScenarioOperation | null {
   const { text: type, column } = cursor.next;
@@ -79,6 +95,7 @@ function takeKeyOperation(cursor: TokenCursor, names: Names): ScenarioOperation 
   const { key } = command;
   if (command.type !== "put")
     return command.type === "get" ? { type: "read", key, from: null, isStale: false } : { type: "delete", key };
+  refuseClause(cursor, names, line.trimEnd(), command.value);
   if (!names.write(key, command.value)) cursor.fail("newValue", { ...keyToken, written: command.value });
   return { type: "write", key, value: command.value, on: null };
 }
