@@ -124,8 +124,6 @@ export const APPLICATION_EN = {
     "No fault struck in any seed. Raise seeds, or allow more kinds in faults. The kind service strikes only the calls of a fake that is wrapped with service.",
   "warning.idle":
     "No replica called its client or a service in any seed, so the work may never have begun. If it waits for a timer or a time of day, raise forMs, shorten the wait, or pass startAt. Wrap each fake with service.",
-  "warning.hiddenAssertion":
-    "An assertion failed in the work of {work}, but its error went to onError, so the seed passed. Let onError throw it again, or throw another kind of error if you expect this failure. The assertion: {error}",
   "warning.afterCheck":
     "Code that check has not awaited threw an error, so its assertions may not have run. Await everything in check. The error: {error}",
   "warning.unwrappedFake":

@@ -118,8 +118,6 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
     "所有种子都没有发生故障。请调大 seeds，或在 faults 中允许更多类别。service 类别只作用于用 service 包装过的替身的调用。",
   "warning.idle":
     "在所有种子中，实例都没有调用过客户端或服务，工作可能根本没有开始。如果它在等待定时器或某个时刻，请调大 forMs、缩短等待时间，或传入 startAt。每个替身都要用 service 包装。",
-  "warning.hiddenAssertion":
-    "“{work}”的工作中有断言失败，但错误交给了 onError，所以种子仍然通过。请在 onError 里重新抛出它；如果这种失败在预料之中，请改为抛出其他类型的错误。失败的断言：{error}",
   "warning.afterCheck":
     "check 没有等待的代码抛出了错误，其中的断言可能没有执行。请在 check 里等待所有操作。错误：{error}",
   "warning.unwrappedFake":

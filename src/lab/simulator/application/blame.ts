@@ -4,14 +4,20 @@ import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import { aggregatedErrorsOf, isGraftError, propertyOf, textPropertyOf } from "../../../lib/errors.ts";
 import { thrownText } from "../../../lib/platform/thrown-text.ts";
 import { isExplainedByFaults } from "../../workload/activity.ts";
+import { isObject } from "./objects.ts";
 
 /** The names with which Node and HTTP libraries reject a call that was aborted or has timed out. */
 const INTERRUPTIONS = /^(Abort|Timeout|Cancel|Cancell?ed)Error$/;
 const PROGRAMMING_ERRORS = /^(Type|Reference|Range|Syntax)Error$/;
+const BUGS = /^(Type|Reference)Error$/;
+/** The messages of the TypeErrors with which `fetch`, and a fake of it, report a failure of the network. */
+const FETCH_FAILURES = /^(fetch failed|terminated|Failed to fetch)$/;
 const CAUSE_DEPTH_MAX = 8;
 const ERROR_LENGTH_MAX = 400;
 
 const nameOf = (error: unknown): string | undefined => textPropertyOf(error, "name");
+
+const wrappedIn = (error: unknown): unknown[] => [propertyOf(error, "cause"), ...aggregatedErrorsOf(error)];
 
 export const errorNameOf = (error: unknown): string => (isGraftError(error) ? error.code : String(nameOf(error)));
 
@@ -44,20 +50,54 @@ export const isProgrammingError = (error: unknown): boolean => PROGRAMMING_ERROR
 export function assertionIn(error: unknown, depth = 0): unknown {
   if (isAssertion(error)) return error;
   if (error === undefined || depth > CAUSE_DEPTH_MAX) return undefined;
-  const wrapped = [propertyOf(error, "cause"), ...aggregatedErrorsOf(error)];
-  return wrapped.map((one) => assertionIn(one, depth + 1)).find((found) => found !== undefined);
+  return wrappedIn(error)
+    .map((one) => assertionIn(one, depth + 1))
+    .find((found) => found !== undefined);
 }
 
 /** Whether the application may have made the error in order to give up, as a retry loop or a circuit breaker does. */
 export const mayBeGivingUp = (error: unknown): boolean =>
   !(isAssertion(error) || isGraftError(error) || isProgrammingError(error));
 
-/**
- * Whether an error that the client drops, because the work's claim is lost or the work is stopping, should fail the
- * seed. `fetch` wraps a broken request in a TypeError, so an error that comes from the abort of `signal` never counts.
- */
-export function isMistakeDespiteAbort(error: unknown, signal: AbortSignal): boolean {
-  const cause = propertyOf(error, "cause");
-  if (isInterruption(error) || (signal.aborted && [error, cause].includes(signal.reason))) return false;
-  return isAssertion(error) || PROGRAMMING_ERRORS.test(nameOf(error) ?? "") || hasCode(error, "INVALID_OPTION");
+/** Remembers whether a replica or a fake has thrown an error, and so tells the application's bugs from a fake's faults. */
+export class ErrorOrigins {
+  readonly #origins = new WeakMap<object, "replica" | "fake">();
+
+  /** The first origin counts, because a fake such as `db.transaction` passes on what a replica's callback throws. */
+  note(error: unknown, origin: "replica" | "fake"): void {
+    if (isObject(error) && !this.#origins.has(error)) this.#origins.set(error, origin);
+  }
+
+  /**
+   * Whether an error that a job passes to `onError` should fail the seed. That is so if it is or wraps a failed
+   * assertion, or a TypeError or ReferenceError of the application's own code.
+   */
+  isBug(error: unknown): boolean {
+    return assertionIn(error) !== undefined || this.#hasOwnBug(error, 0);
+  }
+
+  /**
+   * Whether an error that the client drops, because the work's claim is lost or the work is stopping, should fail the
+   * seed. `fetch` wraps a broken request in a TypeError, so an error that comes from the abort of `signal` never counts.
+   */
+  isMistakeDespiteAbort(error: unknown, signal: AbortSignal): boolean {
+    const cause = propertyOf(error, "cause");
+    if (isInterruption(error) || (signal.aborted && [error, cause].includes(signal.reason))) return false;
+    if (isAssertion(error)) return true;
+    return (isProgrammingError(error) || hasCode(error, "INVALID_OPTION")) && !this.#isFromOutside(error, 0);
+  }
+
+  #hasOwnBug(error: unknown, depth: number): boolean {
+    if (!isObject(error) || depth > CAUSE_DEPTH_MAX || this.#origins.get(error) === "fake") return false;
+    if (BUGS.test(nameOf(error) ?? "") && !this.#isFromOutside(error, depth)) return true;
+    return wrappedIn(error).some((one) => this.#hasOwnBug(one, depth + 1));
+  }
+
+  /** Whether the error, or one that it wraps, reports that a fake or a call has failed. */
+  #isFromOutside(error: unknown, depth: number): boolean {
+    if (!isObject(error) || depth > CAUSE_DEPTH_MAX) return false;
+    if (this.#origins.get(error) === "fake" || isInterruption(error)) return true;
+    if (FETCH_FAILURES.test(textPropertyOf(error, "message") ?? "")) return true;
+    return wrappedIn(error).some((one) => this.#isFromOutside(one, depth + 1));
+  }
 }

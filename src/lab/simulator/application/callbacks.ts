@@ -107,7 +107,11 @@ export class Callbacks {
         replica.endListeners.delete(timeOut);
         if (replica.isAlive) loop.after(this.#network.travelMs(), () => settle(outcome));
       };
-      const deliver = (): void => void scope.runInAsyncScope(run).then(answer(resolve), answer(reject));
+      const answerError = (error: unknown): void => {
+        this.#record.errors.note(error, "replica");
+        answer(reject)(error);
+      };
+      const deliver = (): void => void scope.runInAsyncScope(run).then(answer(resolve), answerError);
       loop.at(arrivalMs, () => replica.host.input(deliver));
     };
     // The promise belongs to the replica. If the fake ignores it, an error of the callback is thus an unhandled one of

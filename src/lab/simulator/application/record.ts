@@ -6,7 +6,7 @@ import type { Clock } from "../../../lib/raft/ports/clock.ts";
 import { LockKind } from "../../../lib/wire/store-messages.ts";
 import type { Rng } from "../../rng.ts";
 import type { SimulatedEnvironment } from "../environment/environment.ts";
-import { assertionIn, errorLineOf, errorTextOf, isProgrammingError } from "./blame.ts";
+import { assertionIn, ErrorOrigins, errorLineOf, errorTextOf, isProgrammingError } from "./blame.ts";
 import { digestOf } from "./digest.ts";
 import type { SimulateSettings } from "./options.ts";
 import { type CallOutcome, type FailureReason, isFaultEvent, type StoryEvent } from "./story.ts";
@@ -43,6 +43,7 @@ export class RunRecord {
   readonly processes = new Map<Clock, { onResume(): void }>();
   /** The TTLs of the clients' leases, and the time limits of their calls. */
   readonly clientLimitsMs = new Set<number>();
+  readonly errors = new ErrorOrigins();
   failure: RunFailure | null = null;
   /** True from the last stop of the replicas on. */
   isEnding = false;

@@ -6,19 +6,17 @@ import { hasCode } from "../../../lib/client/calls/store-access.ts";
 import { Graft, type GraftOverDeps, graftDepsOver } from "../../../lib/client/graft.ts";
 import { JOBS_PREFIX } from "../../../lib/client/jobs/records.ts";
 import type { TracedCall } from "../../../lib/client/monitor/call-tracer.ts";
-import type { JobLabel } from "../../../lib/client/monitor/monitor.ts";
 import { CALL_TIMEOUT_MS, type ProposalClient } from "../../../lib/client/session/session-client.ts";
 import type { ClaimRequest } from "../../../lib/client/values/claim-request.ts";
-import { reasonOf } from "../../../lib/errors.ts";
 import type { Logger } from "../../../lib/raft/ports/log.ts";
 import type { SimulatedLink } from "../environment/link.ts";
 import type { SimulatedProcess } from "../environment/process.ts";
-import { assertionIn, errorLineOf, errorNameOf, errorTextOf, isMistakeDespiteAbort } from "./blame.ts";
+import { errorNameOf, errorTextOf } from "./blame.ts";
 import { WRITE_STEP } from "./moments.ts";
 import type { RunRecord } from "./record.ts";
 import { scopeOf } from "./sandbox.ts";
 import { type CallOutcome, claimLabel, inspectedText, type StoryEvent } from "./story.ts";
-import { ALL_LOCKS, addHiddenAssertions, rowOfWork, type WorkName, workIdOf, workUnder } from "./tally.ts";
+import { ALL_LOCKS, rowOfWork, type WorkName, workIdOf, workUnder } from "./tally.ts";
 
 /** What the clients need of their process. */
 export interface ClientOwner extends SimulatedProcess {
@@ -83,9 +81,10 @@ export class ReplicaClients {
       onClaim: (request, isValid) => this.#onClaim(request, isValid, options.releaseOnDisconnect === true),
       onWork: (claim) => this.#onWork(workUnder(claim)),
       isHalted: () => this.#record.failure !== null || !this.#owner.isAlive,
-      onHandledError: (error, job) => this.#onHandledError(error, job),
+      onHandledError: (error) => this.#onHandledError(error),
       onDroppedError: (cause, signal) => {
-        if (this.#owner.isAlive && isMistakeDespiteAbort(cause, signal)) this.#record.fail("error", name, { cause });
+        if (this.#owner.isAlive && this.#record.errors.isMistakeDespiteAbort(cause, signal))
+          this.#record.fail("error", name, { cause });
       },
     });
     for (const limitMs of [options.ttlMs, options.callTimeoutMs])
@@ -116,13 +115,10 @@ export class ReplicaClients {
     if (hasEnded) this.#owner.reach(`has the answer to ${operation}`);
   }
 
-  #onHandledError(error: unknown, job: JobLabel): void {
+  #onHandledError(error: unknown): void {
     this.#owner.tell("jobFails", { text: errorTextOf(error) });
-    const assertion = assertionIn(error);
-    if (assertion === undefined || !this.#owner.isAlive || this.#record.isAfterCheck) return;
-    const work: WorkName =
-      "schedule" in job ? { kind: "schedule", name: job.schedule } : { kind: "shards", name: job.shards };
-    addHiddenAssertions(this.#record.tally, [{ ...work, error: errorLineOf(reasonOf(assertion)) }]);
+    if (this.#owner.isAlive && this.#record.errors.isBug(error))
+      this.#record.fail("error", this.#owner.name, { cause: error });
   }
 
   #tellResult(write: TracedCall): void {

@@ -4,7 +4,7 @@ import { clipText, printable, tableLines } from "../../../i18n/text-width.ts";
 import { type FaultWindow, hasFaults, type SimulateReport } from "./options.ts";
 import { applicationTranslator } from "./story.ts";
 import { AFTER_STEP_MS } from "./survey.ts";
-import type { HiddenAssertion, Tally, UnwrappedFake, WorkName, WorkTally } from "./tally.ts";
+import type { Tally, UnwrappedFake, WorkName, WorkTally } from "./tally.ts";
 
 /** The table and the warnings each print at most this many lines. The report itself has all of them. */
 const LINES_MAX = 20;
@@ -35,7 +35,7 @@ export function reportOfTally(tally: Tally, window: FaultWindow, language: Langu
 function warningsOf(tally: Tally, window: FaultWindow, language: Language): string[] {
   const translate = applicationTranslator(language);
   const { seeds, faults, calls, wokenDead, work, errorAfterCheck } = tally;
-  const warnings = Array.from(tally.hiddenAssertions.values(), (assertion) => hiddenWarning(assertion, language));
+  const warnings: string[] = [];
   if (errorAfterCheck !== null) warnings.push(printable(translate("warning.afterCheck", { error: errorAfterCheck })));
   if (wokenDead > 0) warnings.push(translate("warning.wokenDead", { count: wokenDead }));
   for (const fake of tally.unwrappedFakes.values()) warnings.push(unwrappedWarning(fake, language));
@@ -92,9 +92,6 @@ const workLabel = ({ kind, name }: WorkName, language: Language): string =>
 
 const unwrappedWarning = ({ source, method, line }: UnwrappedFake, language: Language): string =>
   printable(applicationTranslator(language)("warning.unwrappedFake", { source, method, line }));
-
-const hiddenWarning = ({ error, ...work }: HiddenAssertion, language: Language): string =>
-  printable(applicationTranslator(language)("warning.hiddenAssertion", { work: workLabel(work, language), error }));
 
 function warningFor(row: WorkTally, { forMs, faults }: FaultWindow, language: Language): string {
   const translate = applicationTranslator(language);

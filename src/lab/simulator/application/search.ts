@@ -13,7 +13,7 @@ import type { RunFailure, RunRecord } from "./record.ts";
 import { firstLines, reportOfTally } from "./report.ts";
 import { type FailedSeed, failureStory, type StoryEvent } from "./story.ts";
 import { type Survey, surveyApplication } from "./survey.ts";
-import { addHiddenAssertions, addToTally, emptyTally, type Tally } from "./tally.ts";
+import { addToTally, emptyTally, type Tally } from "./tally.ts";
 import { runApplication } from "./workload.ts";
 
 export interface SeedOutcome {
@@ -62,7 +62,6 @@ async function runSeed(survey: Survey, seed: number): Promise<SeedOutcome> {
   const outcome = await tryPlan(settings, seed, plan);
   if (outcome.failed !== null || seed !== settings.seed || plan.length === 0) return outcome;
   const withoutFaults = await tryPlan(settings, seed, []);
-  addHiddenAssertions(outcome.tally, withoutFaults.tally.hiddenAssertions.values());
   return { ...withoutFaults, tally: outcome.tally };
 }
 

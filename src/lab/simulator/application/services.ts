@@ -205,6 +205,7 @@ export class Services {
       const { type, value } = outcome;
       this.pendingCalls -= 1;
       if (type === "throws") {
+        this.#record.errors.note(value, "fake");
         const errorText = errorTextOf(value);
         this.#record.tellOutcome(event, { type }, errorText, () => errorText);
       } else this.#record.tellOutcome(event, { type }, value, () => inspectedText(value, RESULT_DEPTH));

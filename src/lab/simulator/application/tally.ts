@@ -31,11 +31,6 @@ export interface UnwrappedFake {
   readonly line: string;
 }
 
-/** A failed assertion of a schedule or a shard that went to its `onError`, and so did not fail the seed. */
-export interface HiddenAssertion extends WorkName {
-  readonly error: string;
-}
-
 export interface Tally {
   seeds: number;
   faults: number;
@@ -57,8 +52,6 @@ export interface Tally {
   readonly searchStoppedAt: Set<string>;
   /** The methods with an argument that rules out a late request. */
   readonly noLateRequestsAt: Set<string>;
-  /** The first one of each work, by its id. */
-  readonly hiddenAssertions: Map<string, HiddenAssertion>;
   /** The first programming error in code that `check` has not awaited, or null. */
   errorAfterCheck: string | null;
 }
@@ -81,7 +74,6 @@ export const emptyTally = (): Tally => ({
   unwrappedFakes: new Map(),
   searchStoppedAt: new Set(),
   noLateRequestsAt: new Set(),
-  hiddenAssertions: new Map(),
   errorAfterCheck: null,
 });
 
@@ -125,13 +117,6 @@ export function addMethods(listed: Set<string>, methods: Iterable<string>): void
   for (const method of methods) if (listed.size < NAMES_MAX) listed.add(method);
 }
 
-export function addHiddenAssertions({ hiddenAssertions }: Tally, added: Iterable<HiddenAssertion>): void {
-  for (const assertion of added) {
-    const id = workIdOf(assertion);
-    if (!hiddenAssertions.has(id) && hiddenAssertions.size < NAMES_MAX) hiddenAssertions.set(id, assertion);
-  }
-}
-
 /** Counts one fault for each work that any of its victims is running. */
 export function countStrike(tally: Tally, victims: readonly { readonly runningWork: readonly string[] }[]): void {
   for (const id of new Set(victims.flatMap(({ runningWork }) => runningWork))) {
@@ -163,6 +148,5 @@ export function addToTally(sum: Tally, added: Tally): void {
   addUnwrappedFakes(sum, added.unwrappedFakes.values());
   addMethods(sum.searchStoppedAt, added.searchStoppedAt);
   addMethods(sum.noLateRequestsAt, added.noLateRequestsAt);
-  addHiddenAssertions(sum, added.hiddenAssertions.values());
   sum.errorAfterCheck ??= added.errorAfterCheck;
 }

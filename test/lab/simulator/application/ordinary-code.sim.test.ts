@@ -260,10 +260,7 @@ describe("when simulate() judges an application", () => {
           .run(fail)
           .catch(() => {}),
     ],
-    [
-      "an error that reaches onError",
-      ({ graft }) => graft.shards("s", 1).run(() => Promise.reject(mistake), { onError() {} }),
-    ],
+    ["an ordinary error that reaches onError", ({ graft }) => graft.shards("s", 1).run(fail, { onError() {} })],
     [
       "work that ends with its signal",
       ({ graft }) => graft.election("e").run(({ signal }) => sleep(1e6, null, { signal })),

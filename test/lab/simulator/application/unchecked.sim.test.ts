@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { connect, defineMachine, type SimulateOptions, simulate } from "../../../../src/index.ts";
 import { simulateSettings } from "../../../../src/lab/simulator/application/options.ts";
 import { reportOfTally } from "../../../../src/lab/simulator/application/report.ts";
@@ -58,43 +58,60 @@ describe("an application whose replicas make no call", () => {
 describe.each([
   ["schedule report", (graft) => graft.schedule("report", { everyMs: 500 })],
   ["shards mail", (graft) => graft.shards("mail", 2)],
-])("an error that the work of %s passes to onError", (label, jobOf) => {
-  const runJob = (work, onError = (_: unknown) => {}, options?: SimulateOptions) =>
-    run(() => ({ replica: ({ graft, signal }) => jobOf(graft).run(work, { signal, onError }) }), options);
-  const hiddenIn = ({ warnings }) => warnings.filter((warning) => warning.includes("onError"));
-  const failed = new assert.AssertionError({ message: "sent\n\u001b[31mtwice\u001b[39m" });
+])("an error that the work of %s passes to onError", (_, jobOf) => {
+  const rejecting = (error: unknown) => () => Promise.reject(error);
+  const failed = new assert.AssertionError({ message: "sent twice" });
+  const fake = {
+    nothing: () => undefined,
+    refuse: rejecting(new TypeError("the address is invalid")),
+    transaction: (work) => work(),
+  };
+  const runJob = (work, onError = (_: unknown) => {}) =>
+    run(({ service }) => {
+      const db = service("db", fake);
+      return { replica: ({ graft, signal }) => jobOf(graft).run(() => work(db), { signal, onError }) };
+    });
+  const readsNothing = async (db) => (await db.nothing()).id;
+  const wrappedIn = (Class: ErrorConstructor) => (cause: unknown) => Promise.reject(new Class("gave up", { cause }));
 
   test.each([
-    ["is", failed],
-    ["wraps", new Error("gave up", { cause: new AggregateError([new Error("down"), failed]) })],
-  ])("gets one warning for all seeds if it %s a failed assertion", async (_, error) => {
-    const report = await runJob(() => Promise.reject(error), undefined, { seeds: 2 });
-    expect(hiddenIn(report)).toEqual([
-      expect.stringMatching(`^An assertion failed in the work of ${label},.*sent twice$`),
-    ]);
+    ["is a failed assertion", rejecting(failed)],
+    ["wraps one", rejecting(new Error("gave up", { cause: new AggregateError([new Error("down"), failed]) }))],
+    ["is a TypeError of the work", readsNothing],
+    ["wraps such a TypeError", (db) => readsNothing(db).catch(wrappedIn(Error))],
+    ["is a ReferenceError", rejecting(new ReferenceError("total is not defined"))],
+    ["is a TypeError of a callback that a service passes on", (db) => db.transaction(() => readsNothing(db))],
+  ])("fails the seed if it %s", (_, work) =>
+    expect(runJob(work)).rejects.toMatchObject({ code: "SIMULATION_FAILED", values: { reason: "error" } }),
+  );
+
+  test.each([
+    ["is an ordinary Error", rejecting(new Error("the mailer is down"))],
+    ["is a TypeError of a service", (db) => db.refuse()],
+    ["wraps such a TypeError", (db) => db.refuse().catch(wrappedIn(TypeError))],
+    ["is such a TypeError that has passed through a callback", (db) => db.transaction(() => db.refuse())],
+    ["wraps a timeout in a TypeError", () => wrappedIn(TypeError)(new DOMException("late", "TimeoutError"))],
+    ["is the TypeError of a failed fetch", rejecting(new TypeError("fetch failed"))],
+  ])("lets the seed pass if it %s", async (_, work) => {
+    const onError = vi.fn();
+    await runJob(work, onError);
+    expect(onError).toHaveBeenCalled();
   });
 
-  test("gets no warning if it is of another kind", async () => {
-    expect(hiddenIn(await runJob(() => Promise.reject(new Error("the mailer is down"))))).toEqual([]);
-  });
-
-  test("fails the seed if onError throws it again, as the warning advises", async () => {
-    const rethrow = (error) => Promise.reject(error);
-    await expect(runJob(() => Promise.reject(failed), rethrow)).rejects.toMatchObject({ cause: failed });
+  test("fails the seed if onError throws it again", () => {
+    const cause = new Error("the mailer is down");
+    return expect(runJob(rejecting(cause), (error) => Promise.reject(error))).rejects.toMatchObject({ cause });
   });
 });
 
-test("an assertion that onError hides only in the first seed's run without faults gets a warning too", async () => {
-  let hasFaults = true;
-  let runs = 0;
-  const create = () => {
-    // The survey and two runs with faults come first.
-    hasFaults = ++runs <= 3;
-    const work = ({ signal }) => (hasFaults ? once(signal, "abort") : assert.fail("no fault"));
-    return { replica: ({ graft, signal }) => graft.shards("mail", 1).run(work, { signal, onError() {} }) };
-  };
-  const { warnings } = await run(create, { forMs: 2000, faults: ["freeze"] });
-  expect(warnings[0]).toMatch(/onError.*no fault$/);
+test("a TypeError that a service throws while the work stops lets the seed pass", async () => {
+  const refuse = vi.fn(() => Promise.reject(new TypeError("the address is invalid")));
+  await run(({ service }) => {
+    const db = service("db", { refuse });
+    const work = ({ signal }) => once(signal, "abort").then(() => db.refuse());
+    return { replica: ({ graft, signal }) => graft.election("e").run(work, { signal }) };
+  });
+  expect(refuse).toHaveBeenCalled();
 });
 
 describe("after check has returned", () => {
