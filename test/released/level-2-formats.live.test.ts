@@ -1,28 +1,21 @@
 /**
- * The current code must read what release 0.2.0 wrote, which is at feature level 2. The fixtures come from
- * `write-level-2-fixtures.mjs` and must never change.
+ * The current code must read what release 0.2.0 wrote, which is at feature level 2. The fixtures must never change.
  *
  * Leases, claims, TTLs, limits, sessions and a typed state machine are both in the snapshots and in the logs of the
  * data folders.
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { connect as connectNats } from "nats";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { type Graft, type LockState, type Member, restore } from "../../src/index.ts";
 import { parseObservation } from "../../src/lib/operations/diagnostics/leader-change/parse.ts";
-import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";
-import { traceFrom } from "../../src/lib/operations/operator/trace.ts";
 import { readFolder } from "../../src/lib/storage/read-folder.ts";
 import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
 import { decodeAppliedMessage } from "../../src/lib/wire/applied-message.ts";
-import { createCodec } from "../../src/lib/wire/codec.ts";
 import { decodeDigestReport } from "../../src/lib/wire/digest-report.ts";
 import { listenerIn } from "../../src/lib/wire/listener-events.ts";
-import { answerFrom } from "../../src/lib/wire/members-messages.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
 import { testFolder } from "../support/live-cluster.ts";
-import { POLL } from "../support/poll.ts";
 import { clusterOn } from "./fixture-cluster.ts";
 import { type Exchange, fixturesOf, okResponse, rawClient } from "./fixture-files.ts";
 import type definition from "./stock-machine.mjs";
@@ -42,16 +35,12 @@ interface Manifest {
   /** Requests that clients of release 0.2.0 sent, and the leader's responses, in hex. */
   readonly commands: Record<"inSnapshot" | "inLog", Exchange>;
   readonly reads: Record<"get" | "locks" | "limits" | "machine" | "watch" | "election", Exchange>;
-  /** The operator's requests and their replies, as text. */
-  readonly operator: Record<"trace" | "status" | "members", Exchange>;
   readonly events: readonly string[];
-  /** Messages between the nodes, in hex. */
-  readonly frames: readonly string[];
   readonly applied: string;
 }
 
 const { manifest, unzipped, dataFolderOf } = fixturesOf<Manifest>("d01bc547");
-const { clusterId, voters, operator } = manifest;
+const { clusterId, voters } = manifest;
 const OPTIONS = { stateMachine: new URL("stock-machine.mjs", import.meta.url) };
 
 /**
@@ -102,14 +91,6 @@ test("the current code starts a cluster on the data folders of release 0.2.0, wi
     await expect.poll(() => send("read", exchange), { message: name }).toMatchObject({ result });
   }
   await expectState(graft, manifest.entries);
-
-  const nats = await connectNats({ servers });
-  onTestFinished(() => nats.close());
-  const { request, response } = operator.trace;
-  const { id, sentAtMs, members, prefix, store } = JSON.parse(response);
-  const options = { reply: "graft-operator.fixture.test", noMux: true, timeout: POLL.timeout };
-  const reply = await nats.request(`graft.fixture.operator.trace.${id}`, request, options);
-  expect(traceFrom(reply.data)).toMatchObject({ id, sentAtMs, members, prefix, store: { keys: store.keys } });
 });
 
 async function restoredBackup(): Promise<string> {
@@ -133,31 +114,7 @@ test.each([
   },
 );
 
-test("the Raft messages of release 0.2.0 are decoded and encoded again to the same bytes", () => {
-  const codec = createCodec();
-  const messages = manifest.frames.map((hex) => {
-    const decoded = codec.decode(fromHex(hex));
-    if (!decoded.ok) throw new Error(`${decoded.problem}: ${hex}`);
-    expect(toHex(codec.encode(decoded.frame))).toBe(hex);
-    return decoded.frame.message;
-  });
-  const marked = messages.filter((message) => message?.featureLevel === 2).map((message) => message?.body.type);
-  expect(marked.sort()).toEqual(["appendEntries", "heartbeat", "installSnapshot"]);
-  expect(messages.map((message) => message?.body)).toContainEqual({
-    type: "voteResponse",
-    granted: true,
-    early: true,
-    waivesLease: true,
-  });
-});
-
-test("the replies of release 0.2.0 to trace, status and member list requests are decoded without losing a field", () => {
-  const { trace, status, members } = operator;
-  expect(traceFrom(Buffer.from(trace.response))).toEqual(JSON.parse(trace.response));
-  expect({ type: "status", ...statusFrom(Buffer.from(status.response)) }).toEqual(JSON.parse(status.response));
-  expect(answerFrom(Buffer.from(members.response))).toEqual(JSON.parse(members.response));
-});
-
+// The latest release still publishes these messages, and its own fixtures have no sample of them.
 test("the current code decodes the monitoring events and the digest of applied entries that nodes of release 0.2.0 published", () => {
   const events = manifest.events.map((text) => JSON.parse(text));
   const ofType = (type: string) => events.filter((event) => event.type === type);

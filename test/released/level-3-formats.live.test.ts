@@ -9,10 +9,8 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { fixtureFolderOf, releasesSince } from "../../scripts/releases.mjs";
 import { connect, connectOperator, type Graft, type LockState, type Member, restore } from "../../src/index.ts";
-import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";
 import { readFolder } from "../../src/lib/storage/read-folder.ts";
 import { realFileSystem } from "../../src/lib/storage/real-file-system.ts";
-import { createCodec } from "../../src/lib/wire/codec.ts";
 import { fromHex, toHex } from "../lib/wire/bytes.ts";
 import { testFolder } from "../support/live-cluster.ts";
 import { clusterOn } from "./fixture-cluster.ts";
@@ -36,15 +34,9 @@ interface Manifest {
   readonly clusterId: string;
   readonly voters: readonly Member[];
   readonly namespaces: Record<"default" | "shop", NamespaceFixture>;
-  /**
-   * The namespaces that the release listed to an operator. The next fields hold its list of clients and its `status`
-   * reply.
-   */
+  /** The namespaces and the clients that the release listed to an operator. */
   readonly listed: readonly object[];
   readonly clients: readonly object[];
-  readonly status: string;
-  /** Messages between the nodes, in hex. */
-  readonly frames: readonly string[];
 }
 
 const ACCESS = { cluster: "fixture", callTimeoutMs: 30_000 };
@@ -124,17 +116,5 @@ describe.each(releasesSince("0.3.0").map(fixtureFolderOf))("with the fixtures of
       const kept = entries.filter((entry) => !entry.includes("/ephemeral "));
       await expectState(graft, kept);
     }
-  });
-
-  test("the recorded Raft messages are decoded and encoded again to the same bytes", () => {
-    const codec = createCodec();
-    const frames = manifest.frames.map((hex) => codec.decode(fromHex(hex))).flatMap((one) => (one.ok ? one.frame : []));
-    expect(frames.map((frame) => toHex(codec.encode(frame)))).toEqual(manifest.frames);
-    const marked = frames.flatMap(({ message }) => (message?.featureLevel === 3 ? message.body.type : []));
-    expect(marked.sort()).toEqual(["appendEntries", "heartbeat", "installSnapshot"]);
-  });
-
-  test("the recorded reply to a status request is decoded without losing a field", () => {
-    expect({ type: "status", ...statusFrom(Buffer.from(manifest.status)) }).toEqual(JSON.parse(manifest.status));
   });
 });

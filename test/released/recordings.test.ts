@@ -2,6 +2,8 @@
  * A recording of any release still opens and lists its events. Only the version that made it compares its steps. The
  * fixtures must never change.
  */
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { REPLAY_COMMAND } from "../../src/cli/commands/simulate/replay-command.ts";
 import { runCommand } from "../../src/cli/framework/command.ts";
@@ -20,13 +22,18 @@ async function replayed(bytes: Buffer, ...flags: string[]) {
   return { exitCode, stdout: stdout.text, stderr: stderr.text };
 }
 
-describe("a recording in format 1, from release 0.1.0", () => {
-  const bytes = fixturesOf("2ca22b8").unzipped("recording.graft.gz");
+describe.each([
+  ["0.1.0", "2ca22b8", "recording"],
+  ["0.15.0", "07f70c7e", "recording"],
+  ["0.15.0", "07f70c7e", "removal"],
+  ["0.15.0", "07f70c7e", "unusable-snapshot"],
+])("a recording in format 1, from release %s (%s/%s)", (_, commit, name) => {
+  const bytes = fixturesOf(commit).unzipped(`${name}.graft.gz`);
   const { header } = decodeRecording(bytes);
 
   test.each(["en", "zh"])("lists each of its events with --trace --lang %s", async (language) => {
     const { stdout, stderr } = await replayed(bytes, "--trace", "--lang", language);
-    expect(header.steps).toBeGreaterThan(100);
+    expect(header.steps).toBeGreaterThan(10);
     expect([stdout.match(/^#\d+/gm)?.length, stderr]).toEqual([header.steps, ""]);
     expect(stdout).toContain("appendAck match=");
     expect(stdout).not.toMatch(/undefined|NaN/);
@@ -43,6 +50,14 @@ describe("a recording in format 1, from release 0.1.0", () => {
       { verdict: "otherVersion", version: null, steps: header.steps },
     ]);
   });
+});
+
+test("a recording in format 2 opens with its version and its steps", () => {
+  const file = new URL("fixtures/recording-format-2.graft.gz", import.meta.url);
+  const { header, chunks } = decodeRecording(gunzipSync(readFileSync(file)));
+  const steps = chunks.flatMap((chunk) => chunk.steps);
+  expect(header).toMatchObject({ version: expect.any(String), cluster: "fixture", steps: steps.length });
+  expect(JSON.stringify(steps)).toContain('"type":"appendAck"');
 });
 
 test("a new recording names its version, and only that version compares it", async () => {

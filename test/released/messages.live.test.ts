@@ -1,0 +1,111 @@
+/**
+ * The current code must understand the messages of the latest release, because the two run together during an upgrade.
+ * The samples come from `write-level-3-fixtures.mjs` and must never change.
+ */
+import { connect } from "nats";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { fixtureFolderOf, LATEST_RELEASE } from "../../scripts/releases.mjs";
+import type { Member } from "../../src/index.ts";
+import { unmarked } from "../../src/lib/operations/operator/addressing.ts";
+import { statusFrom } from "../../src/lib/operations/operator/node-status.ts";
+import { createCodec } from "../../src/lib/wire/codec.ts";
+import { createFormationCodec } from "../../src/lib/wire/formation-codec.ts";
+import { requestFrom } from "../../src/lib/wire/members-messages.ts";
+import { noKeys } from "../../src/lib/wire/signature.ts";
+import { fromHex, toHex } from "../lib/wire/bytes.ts";
+import { clusterOn } from "./fixture-cluster.ts";
+import { type Exchange, fixturesOf } from "./fixture-files.ts";
+
+interface Manifest {
+  readonly voters: readonly Member[];
+  /** Messages between the nodes, in hex. */
+  readonly frames: readonly string[];
+  /** The operator's request to remove a member, in hex. */
+  readonly removal: string;
+  /** The leader's reply to a status request. */
+  readonly status: string;
+  /** The operator's request for the namespaces, and the reply of the leader `to`, in hex. */
+  readonly addressed: Exchange & { readonly to: string };
+  /** A member's request to leave, and the leader's refusal, in hex. */
+  readonly departure: Record<"member" | "leader" | "request" | "refusal", string>;
+  /** Two statuses of a node whose cluster does not form. */
+  readonly waits: Record<"members" | "proposer", string>;
+}
+
+const { manifest, dataFolderOf } = fixturesOf<Manifest>(fixtureFolderOf(LATEST_RELEASE));
+const { voters, addressed, departure, waits } = manifest;
+
+describe("the messages between nodes of the latest release", () => {
+  const codec = createCodec();
+  const frames = manifest.frames.map((hex) => codec.decode(fromHex(hex))).flatMap((one) => (one.ok ? one.frame : []));
+
+  test("are decoded and encoded again to the same bytes", () => {
+    expect(frames.map((frame) => toHex(codec.encode(frame)))).toEqual(manifest.frames);
+    const marked = frames.flatMap(({ message }) => (message?.featureLevel === 3 ? message.body.type : []));
+    expect(marked.sort()).toEqual(["appendEntries", "heartbeat", "installSnapshot"]);
+  });
+
+  test("name the candidate's data folder in each granted vote", () => {
+    const candidates = frames.flatMap(({ message }) =>
+      message?.body.type === "voteResponse" && message.body.granted
+        ? { id: message.to, incarnation: message.body.candidate }
+        : [],
+    );
+    expect(candidates).not.toEqual([]);
+    expect(voters).toEqual(expect.arrayContaining(candidates));
+  });
+
+  test("have the attempt, the leader and the timeout in a request to leave and in its refusal", () => {
+    const formation = createFormationCodec("fixture", noKeys);
+    const recorded = [departure.request, departure.refusal];
+    const messages = recorded
+      .map((hex) => formation.decode(fromHex(hex)))
+      .flatMap((one) => (one.ok ? one.message : []));
+    const leaveAttempt = /[0-9a-f]{32}(?=[^0-9a-f]+[abc]$)/.exec(Buffer.from(departure.request, "hex").toString())?.[0];
+    expect(messages.map(({ body }) => body)).toMatchObject([
+      { isLeaving: true, leaveAttempt, leaveLeader: departure.leader, leaveTimeoutMs: expect.closeTo(60_000, -4) },
+      { mustStay: departure.member, leaveAttempt },
+    ]);
+    expect(messages.map((message) => toHex(formation.encode(message)))).toEqual(recorded);
+  });
+});
+
+describe("between an operator and a node of the latest release", () => {
+  test("a status is decoded without losing a field", () => {
+    expect({ type: "status", ...statusFrom(Buffer.from(manifest.status)) }).toEqual(JSON.parse(manifest.status));
+  });
+
+  test("the status of a waiting node is decoded with the causes of the wait", () => {
+    const waitIn = (status: string) => statusFrom(Buffer.from(status))?.waitingFor;
+    expect(waitIn(waits.members)).toMatchObject({ type: "members", joining: ["joining"], keyMismatch: ["keyed"] });
+    expect(waitIn(waits.proposer)).toMatchObject({ type: "proposer", reason: "restarting", keyMismatch: ["keyed"] });
+  });
+
+  test("a request to remove a member is decoded with its timeout", () => {
+    const request = requestFrom(fromHex(manifest.removal));
+    expect(request).toEqual({ type: "remove", id: "joined", timeoutMs: expect.any(Number) });
+  });
+
+  test("a marked reply is read without its mark", () => {
+    const { items } = JSON.parse(Buffer.from(unmarked(fromHex(addressed.response))).toString());
+    expect(items).toContainEqual(expect.objectContaining({ name: "shop" }));
+  });
+
+  test("a request that names an incarnation is answered only by that process, and with the mark", async () => {
+    const { servers } = await clusterOn(await Promise.all(voters.map(({ id }) => dataFolderOf(id))));
+    const nats = await connect({ servers });
+    onTestFinished(() => nats.close());
+    const replies: string[] = [];
+    nats.subscribe("graft-operator.fixture.recorded.*", {
+      callback: (_, { subject, data }) => void replies.push(`${subject.at(-1)} ${String.fromCharCode(data[0] ?? 0)}`),
+    });
+    for (const { id } of voters) {
+      const reply = `graft-operator.fixture.recorded.${id}`;
+      nats.publish(`graft.fixture.operator.manage.${id}`, fromHex(addressed.request), { reply });
+      // A node that does not lead would have refused the request before it answers this one.
+      const asOperator = { reply: `graft-operator.fixture.status.${id}`, noMux: true, timeout: 10_000 };
+      await nats.request(`graft.fixture.operator.status.${id}`, "", asOperator);
+    }
+    await expect.poll(() => replies).toEqual([`${addressed.to} @`]);
+  });
+});
