@@ -1,10 +1,9 @@
 /**
- * Feeds the dashboard from a cluster in this process, out of two sources:
+ * Feeds the dashboard from a cluster that runs in this process.
  *
- * - The supervisor's events, such as elections and faults, always arrive. The timeline is drawn from them, so it is
- *   complete even for a time in which no page was open.
- * - The nodes' traces are requested only while a page is open, and once after the first election. The charts are drawn
- *   from them, so they are empty for a time without a page.
+ * The timeline shows the cluster's events, such as elections and faults. They arrive even while no page is open, so the
+ * timeline has no gaps. The charts show the nodes' traces. Those are requested only while a page is open, and once
+ * after the first election, so the charts have a gap for each time without a page.
  */
 
 import { within } from "../../lib/platform/deadline.ts";

@@ -1,7 +1,7 @@
 /**
  * Feeds the dashboard from a running cluster. It only reads: it requests traces over the operator's channel while a
- * page is connected, and listens to the events that the nodes publish anyway. What NATS does not give is named on the
- * page as a blind spot.
+ * page is connected, and listens to the events that the nodes publish anyway. The page names the data that is
+ * unavailable as blind spots.
  */
 import { randomBytes } from "node:crypto";
 import type { Language } from "../../i18n/language.ts";
@@ -25,6 +25,7 @@ import type { BlindSpot, EventLine } from "./protocol.ts";
 import { RemoteNodes } from "./remote-nodes.ts";
 import { REPLY_MS, RemoteRequests } from "./remote-requests.ts";
 import type { Dashboard } from "./server.ts";
+import { Silence } from "./silence.ts";
 import { StatusPoller } from "./status-poller.ts";
 
 const EVENT_BYTES_MAX = 8192;
@@ -32,8 +33,6 @@ const EVENT_BYTES_MAX = 8192;
 const STORE_PERIODS = 3;
 /** The missing cause of an election is requested in every tenth period. */
 const CAUSE_PERIODS = 10;
-/** If two ticks are this far apart, the process was suspended or blocked, and has sent no requests meanwhile. */
-const LATE_TICK_MS = 500;
 /** NATS is pinged once no trace has arrived for this long, so that its answer comes before a gap would begin. */
 const PING_AFTER_MS = 300;
 const EMPTY = new Uint8Array();
@@ -56,15 +55,7 @@ export class RemoteObserver {
   #timing = DEFAULT_TIMING;
   #mayReadEvents = true;
   #stopTicking: (() => void) | null = null;
-  /**
-   * Since when requests have been sent without a break. A node's silence counts only from then on. A break is a time
-   * without a page, without a connection, or in which this process did not run.
-   */
-  #askingSinceMs = 0;
-  /** The time of the previous tick, which shows whether this process has stopped running meanwhile. */
-  #tickedAtMs = 0;
-  /** When the latest trace of any member arrived. */
-  #tracedAtMs = 0;
+  readonly #silence = new Silence();
   #periods = 0;
 
   constructor(channel: OperatorChannel, environment: ObserverEnvironment, server: Pages, language: Language) {
@@ -90,20 +81,19 @@ export class RemoteObserver {
     this.poller.setWatched(isWatched);
     this.#stopTicking?.();
     this.#stopTicking = isWatched ? this.#environment.timers.every(FEED_PERIOD_MS, () => this.#tick()) : null;
-    this.#askingSinceMs = this.#environment.nowMs();
+    const nowMs = this.#environment.nowMs();
+    this.#silence.restart(nowMs);
     this.#periods = 0;
-    this.feed.restartSample(this.#askingSinceMs);
+    this.feed.restartSample(nowMs);
     this.#requests.endExpired(Number.POSITIVE_INFINITY);
   }
 
   #tick(): void {
     const nowMs = this.#environment.nowMs();
     const { isUp } = this.#channel.link;
-    const wasSuspended = nowMs - this.#tickedAtMs > LATE_TICK_MS;
-    if (!isUp || wasSuspended) this.#askingSinceMs = nowMs;
-    this.#tickedAtMs = nowMs;
+    this.#silence.tick(nowMs, isUp);
     this.#requests.endExpired(nowMs);
-    this.#nodes.findSilent(nowMs, this.#askingSinceMs);
+    this.#nodes.findSilent(nowMs, this.#silence.askingSinceMs);
     this.feed.tick(nowMs);
     this.#describe(nowMs, isUp);
     if (isUp) this.#ask(nowMs);
@@ -123,18 +113,13 @@ export class RemoteObserver {
       if (isNoResponders) return this.feed.observed(atMs);
       const reply = traceFrom(bytes);
       if (reply === null || this.poller.isFromNonMember(reply)) return;
-      this.#tracedAtMs = atMs;
+      this.#silence.traceArrived(atMs);
       this.#timing = reply.timing;
       this.#nodes.addTrace(reply, atMs);
     });
     if (this.#periods % CAUSE_PERIODS === 2) this.#requestMissingCause();
-    if (this.#unansweredMs(nowMs) >= PING_AFTER_MS) this.#ping();
+    if (this.#silence.unansweredMs(nowMs) >= PING_AFTER_MS) this.#ping();
     this.#periods += 1;
-  }
-
-  /** Returns for how long traces have been requested in vain. */
-  #unansweredMs(nowMs: number): number {
-    return nowMs - Math.max(this.#tracedAtMs, this.#askingSinceMs);
   }
 
   /**
@@ -162,13 +147,11 @@ export class RemoteObserver {
   }
 
   #describe(nowMs: number, isUp: boolean): void {
-    const isRefused = this.#requests.isRefused("trace");
-    const isUnanswered = this.#unansweredMs(nowMs) > REPLY_MS;
-    const blindSpots: (BlindSpot | false)[] = [
-      !isUp && "disconnected",
-      isRefused ? "permission" : isUnanswered && "unanswered",
-      !this.#mayReadEvents && "events",
-    ];
+    const blindSpots: BlindSpot[] = [];
+    if (!isUp) blindSpots.push("disconnected");
+    if (this.#requests.isRefused("trace")) blindSpots.push("permission");
+    else if (this.#silence.unansweredMs(nowMs) > REPLY_MS) blindSpots.push("unanswered");
+    if (!this.#mayReadEvents) blindSpots.push("events");
     this.feed.set({
       type: "about",
       name: this.#channel.cluster,
@@ -176,7 +159,7 @@ export class RemoteObserver {
       takesCommands: false,
       isWriting: false,
       electionTimeoutMaxMs: this.#timing.electionTimeoutMaxMs,
-      blindSpots: blindSpots.filter((spot) => spot !== false),
+      blindSpots,
     });
   }
 

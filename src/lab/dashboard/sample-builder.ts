@@ -18,8 +18,8 @@ import type { MeanAndMax, Sample } from "./protocol.ts";
 
 const SAMPLE_MS = 1000;
 /**
- * The durations that were measured before a break enter the next sample only if the last sample is at most this old, as
- * after a reload of the page. After a longer break they would be charted at the wrong time.
+ * A restart keeps the measured durations if the last sample ended at most this long ago, as after a reload of the page.
+ * Older durations are dropped, because the next sample would chart them at the wrong time.
  */
 const CARRIED_OVER_MS = 3 * SAMPLE_MS;
 /** No cluster commits this fast. An index that grows faster has skipped ahead in a restore. */
@@ -52,7 +52,10 @@ export class SampleBuilder {
     if (nowMs - this.#sampledAtMs > CARRIED_OVER_MS) this.#measurements = noMeasurements();
   }
 
-  /** Adds a node's durations, except for those that are longer than the node has been awake. */
+  /**
+   * Adds a node's durations. `awakeMs` is the time since the node was last suspended together with the dashboard. A
+   * longer duration includes that suspension, and is left out.
+   */
   measure(measurements: Measurements, awakeMs: number): void {
     for (const name of ["commit", "sync", "heartbeatGap"] as const) {
       const { sumMs, count, maxMs } = measurements[name];
@@ -79,7 +82,7 @@ export class SampleBuilder {
     this.#start = end;
     if (start === null) return null;
     const commits = end.commit - start.commit;
-    // The index may have grown only because the first reading came from a follower that was far behind.
+    // If the start came from a follower that was far behind, the growth includes entries that were committed earlier.
     if (commits > 0 && !start.isCommitKnown) return null;
     const commitsPerSecond = Math.round((commits * 1000) / (nowMs - start.atMs));
     if (commitsPerSecond > COMMITS_PER_SECOND_MAX) return null;
