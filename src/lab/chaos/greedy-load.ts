@@ -50,7 +50,7 @@ const GAP_MS = 200;
 
 /**
  * Runs until `signal` aborts.
- * @throws GraftError if the bystander cannot start, such as FEATURE_NOT_ENABLED below feature level 2
+ * @throws GraftError if the bystander cannot start
  */
 export async function runGreedyLoad(deps: GreedyLoadDeps, signal: AbortSignal): Promise<void> {
   const { cluster, run, rng, findings } = deps;

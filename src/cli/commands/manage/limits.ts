@@ -69,7 +69,7 @@ const ofClient = ({ usedBytes, ...limits }: StoreLimits & { readonly usedBytes: 
 
 /**
  * Changes the limits, and returns their use as far as it is known. A client of `default` may change the store's limits
- * there, also below feature level 3.
+ * there.
  */
 function set(run: CommandRun, target: StoreTarget, changes: Values): Promise<Values> {
   const byOperator = async (operator: Operator): Promise<Values> => {

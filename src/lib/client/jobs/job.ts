@@ -19,7 +19,7 @@ import type { JobLabel } from "../monitor/monitor.ts";
 import { checkedOptions, checkedSignal, checkFunction } from "../values/arguments.ts";
 import { checkedText } from "../values/kv-arguments.ts";
 
-/** The value of every job's claim. `pause` of 0.15.0 reports a holder without it as a replica that ignores pauses. */
+/** The value of every job's claim. In the previous release, `pause` reports a holder without it as ignoring pauses. */
 const CLAIM_VALUE = new TextEncoder().encode("2");
 
 export const JOB_NAME_BYTES_MAX = 200;

@@ -31,7 +31,7 @@ export interface KvEntry {
  */
 export interface StoredEntry extends KvEntry, ValueText {}
 
-/** An entry with what ends it. An old leader does not report that. @internal */
+/** An entry with its TTL, and whether it is ephemeral. @internal */
 export interface EntryWithTtl extends KvEntry {
   /** What is left of the TTL, or 0 if there is none. */
   readonly ttlMs?: number;

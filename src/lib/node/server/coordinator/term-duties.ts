@@ -185,7 +185,7 @@ export class TermDuties {
       history: this.#watchers.needsHistory ? Number.parseInt(randomHex().slice(0, 8), 16) || 1 : 0,
     };
     const { name: namespace, id } = this.#namespace;
-    // Nodes below feature level 3 must understand the commands for `default`.
+    // A command for `default` names no namespace, and is logged in the envelope of feature level 2.
     const isLogged = namespace !== DEFAULT_NAMESPACE;
     return {
       command: isLogged
