@@ -38,7 +38,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # The upgrade tests build the released commits.
+          # The upgrade tests build the latest release from the history.
           fetch-depth: 0
       - uses: actions/setup-go@v6
         with:
