@@ -23,7 +23,7 @@ import type { ClientContext } from "../context.ts";
 import { Ticket } from "../lease/grant-order.ts";
 import type { ClaimNews } from "../lease/grant-stream.ts";
 import type { ClientLease } from "../lease/lease.ts";
-import { type ClaimRequest, commandFor } from "../values/claim-request.ts";
+import { acquireCommandFor, type ClaimRequest } from "../values/claim-request.ts";
 import { type LossReason, lockLost } from "../values/lock-lost.ts";
 import { LazyAbort } from "./lazy-abort.ts";
 
@@ -238,7 +238,7 @@ export class ClientClaim {
     const keys = request.ifAvailable ? [this.#id, ...ticket.locks] : [this.#id];
     const hooks = { order: { type: "request", keys }, onSend: () => grants.noteSent(ticket) } as const;
     try {
-      return await this.#lease.execute((lease) => commandFor(request, lease, this.#id), hooks);
+      return await this.#lease.execute((lease) => acquireCommandFor(request, lease, this.#id), hooks);
     } catch (error) {
       grants.leave(ticket);
       this.#isRequestVoid = !isUncertain(error);

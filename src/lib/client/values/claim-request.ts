@@ -14,7 +14,7 @@ export interface ClaimRequest extends Pick<Acquire, "ifAvailable" | "value"> {
  * Returns the command that requests the claim with the number `claim`. `Acquire` serves an exclusive claim on one name.
  * A claim with a limit needs `AcquireLocks`, because an `Acquire` is refused if its limit differs from that of another.
  */
-export function commandFor(request: ClaimRequest, lease: LeaseRef, claim: number): ExtendedCommand {
+export function acquireCommandFor(request: ClaimRequest, lease: LeaseRef, claim: number): ExtendedCommand {
   const { kind, name, otherNames = [], limit = 0, ifAvailable = false, value = null } = request;
   if (limit === 0 && otherNames.length === 0)
     return { acquire: { lease, claim, kind, name, limit, ifAvailable, value } };

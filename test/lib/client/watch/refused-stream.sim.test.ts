@@ -1,4 +1,4 @@
-/** A watch whose stream the leader refuses must fail, because its own reads would succeed and it would ask in a loop. */
+/** A watch must fail if the leader refuses its stream. Its own reads would succeed, so it would ask in a loop. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { StoreAccess } from "../../../../src/lib/client/calls/store-access.ts";
 import { reasonError } from "../../../../src/lib/errors.ts";

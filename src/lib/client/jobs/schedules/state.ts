@@ -87,7 +87,7 @@ export interface StoredRun extends StoredRunState, Pick<ScheduleRun, "runner" | 
   readonly number?: number | undefined;
 }
 
-/** Identifies a run in a cancellation. Only the last run can be cancelled, so one id serves all runs without a token. */
+/** Identifies a run in a cancellation. Only the last run can be cancelled, so all runs without a token share an id. */
 export const idOfRun = ({ token = 0 }: StoredRun): number => token;
 
 /** The fields that the next run of a tick inherits from the earlier runs of that tick. */
