@@ -4,10 +4,10 @@
  */
 
 import { setTimeout as pause } from "node:timers/promises";
+import { atShare } from "../../src/lab/timing/percentile.ts";
 import { connectKv } from "../../src/lib/client/session/connect.ts";
 import type { KvClient } from "../../src/lib/client/session/kv-client.ts";
 import { isGraftError } from "../../src/lib/errors.ts";
-import { atShare } from "../harness/summary.ts";
 import { CLUSTER } from "./program.ts";
 
 const VALUE = new Uint8Array(256).fill(7);

@@ -12,9 +12,11 @@
  *
  * These rules cover only the variation within a run. They mean nothing if the host's load differed between the runs.
  */
+
+import { atShare } from "../../src/lab/timing/percentile.ts";
 import type { Recorded } from "./record.ts";
 import { type Occurrences, rankTest, shareTest } from "./significance.ts";
-import { atShare, type Better } from "./summary.ts";
+import type { Better } from "./summary.ts";
 
 export type ComparisonVerdict = "better" | "worse" | "noise" | "tooFew";
 

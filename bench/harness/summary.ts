@@ -1,6 +1,7 @@
 /** The summary of a benchmark: the statistics of each case, and the conditions under which they were measured. */
 
 import { availableParallelism, cpus } from "node:os";
+import { atShare } from "../../src/lab/timing/percentile.ts";
 import { VERSION } from "../../src/lib/platform/version.ts";
 import { Samples } from "./samples.ts";
 import type { SettingValues } from "./setting.ts";
@@ -65,10 +66,6 @@ export interface BenchSummary {
 /** Rounds to thousandths, but keeps three digits, because the charts show the inverse of a ratio such as 0.00125. */
 const rounded = (value: number): number =>
   Math.abs(value) < 0.1 ? Number(value.toPrecision(3)) : Math.round(value * 1000) / 1000;
-
-/** Returns the percentile `share` of ascending numbers, by nearest rank. */
-export const atShare = (sorted: ArrayLike<number>, share: number): number =>
-  sorted[Math.min(sorted.length - 1, Math.max(0, Math.ceil(sorted.length * share) - 1))] ?? Number.NaN;
 
 /** `samples` must hold at least one value, in `unit`. */
 export function summarise(name: string, unit: string, samples: Samples | ArrayLike<number>): Spread {

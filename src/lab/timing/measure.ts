@@ -5,6 +5,7 @@
 import type { Graft } from "../../lib/client/graft.ts";
 import { type TimingConditions, type TimingSetting, usedHeartbeatMs } from "./conditions.ts";
 import { LockHolder, outlastsSplitVote } from "./holder.ts";
+import { atShare } from "./percentile.ts";
 
 export interface TimingTask {
   readonly nodes: number;
@@ -196,6 +197,6 @@ async function watch(
 
 function failoverTimesOf(timesMs: readonly number[]): FailoverTimes {
   const samplesMs = timesMs.map((ms) => Math.round(ms * 10) / 10).sort((a, b) => a - b);
-  const percentile = (share: number): number | null => samplesMs[Math.ceil(samplesMs.length * share) - 1] ?? null;
+  const percentile = (share: number): number | null => (samplesMs.length === 0 ? null : atShare(samplesMs, share));
   return { n: samplesMs.length, p50: percentile(0.5), p99: percentile(0.99), samplesMs };
 }

@@ -2,7 +2,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
 import { Samples } from "../../../bench/harness/samples.ts";
-import { atShare, lineOf, summarise } from "../../../bench/harness/summary.ts";
+import { lineOf, summarise } from "../../../bench/harness/summary.ts";
+import { atShare } from "../../../src/lab/timing/percentile.ts";
 
 describe("a collection of samples", () => {
   test("stores samples only up to its capacity, but its count, mean and maximum cover all samples", () => {
