@@ -96,6 +96,7 @@ const BY_REASON = new Map<string, MessageKey>([
   ["NATS_UNREACHABLE slowLogin", "error.slowLogin"],
   ["INVALID_OPTION externalBroker", "refusedFault.externalBroker"],
   ["INVALID_OPTION noClusterKey", "refusedFault.corruptionNeedsKey"],
+  ["INVALID_OPTION newFolder", "error.sizeNeeded"],
   ["INVALID_OPTION machineAddedLater", "error.machineAddedLater"],
   ["TIMED_OUT noHeir", "error.noSuccessor"],
   ["TIMED_OUT notTakenOver", "error.notTakenOver"],

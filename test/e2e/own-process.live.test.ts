@@ -85,6 +85,15 @@ describe("three processes", () => {
   });
 });
 
+test("a process on an empty folder forms no cluster without --size, and says what to pass", async () => {
+  const { start, folderOf } = await house();
+  const { code, lines, stderr } = await start("n1", "--duration", "10s").finished();
+  expect(code).toBe(2);
+  expect(lines).toMatchObject([{ type: "error", code: "INVALID_OPTION", values: { folder: folderOf("n1") } }]);
+  expect(stderr).toMatch(/mounted.*--join.*--size N/);
+  await start("n1", "--size", "1").line(follows);
+});
+
 describe("a process with --join", () => {
   test("replaces a member whose disk is lost, votes, and later restarts from its own data", async () => {
     const { start, kv, folderOf } = await house();

@@ -91,7 +91,7 @@ test("graft status and /readyz report the loss of a node and then of the quorum,
 
 test("/livez answers 200 while a node waits for NATS and then for its cluster, and --listen refuses a port in use", async () => {
   const nats = await nobodysAddress();
-  const node = cluster.spawn(["node", "--data", `${await testFolder()}/n1`, "--nats", nats, ...LISTEN]);
+  const node = cluster.spawn(["node", "--data", `${await testFolder()}/n1`, "--size", "3", "--nats", nats, ...LISTEN]);
   await node.prints(/waiting for a NATS server/);
   expect((await get(node, "/livez")).status).toBe(200);
   expect((await get(node, "/readyz")).status).toBe(503);

@@ -187,7 +187,7 @@ export const EN = {
   "help.protocol":
     "raft: a node of a graft-ts cluster; graft: the election-only protocol of nats-io/graft, compatible with Go nodes",
   "node.help.size":
-    "number of nodes in the cluster, 1 to 99, including Go nodes; with raft, needed only to form a new cluster",
+    "number of nodes, 1 to 99; with raft, only this flag lets empty folders form a new cluster; with graft, it counts Go nodes too, and defaults to 3",
   "node.help.nats": "NATS servers to connect to (or NATS_URL)",
   "node.help.data": "folder for this node's log or vote, not shared with other nodes; required",
   "help.id":
@@ -497,6 +497,8 @@ export const EN = {
     "{node} is a member of the cluster {cluster} ({members}), but its data is gone: its data folder is empty. If the data still exists, for example on a volume that is not mounted, start the node on it. Otherwise start the node with --join while a majority of the members runs; it then gets the data from them. If this is meant to be an additional node, give it its own --id as well.",
   "error.fullAndSupervised":
     "one program runs all nodes of the cluster {cluster} ({members}), so {node} cannot be started on its own. Add it in that program, or give this cluster another --name.",
+  "error.sizeNeeded":
+    "the data folder {folder} holds no cluster. If this node has run before, check --data and that its volume is mounted. Pass --join to join a running cluster, or --size N (1 to 99) to form a new, empty one.",
   "error.idTaken":
     "another process runs as {node}, so this one has stopped. Give each node an id of its own with --id; the default is the name of its data folder.",
   "error.unexpected": "unexpected failure: {message}.",

@@ -177,7 +177,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "allowed.id": "1 到 64 个字母、数字、_ 或 -",
   "node.help.intro": "以独立进程运行集群中的一个节点，并报告谁是领导者。",
   "help.protocol": "raft：graft-ts 集群的节点；graft：与 nats-io/graft 相同的协议，只做选举，可与 Go 节点混用",
-  "node.help.size": "集群的节点总数（包括 Go 节点），1 到 99；raft 只在组建新集群时需要",
+  "node.help.size":
+    "节点总数，1 到 99；使用 raft 时，只有指定了它，空目录才会组建新集群；使用 graft 时包括 Go 节点，默认为 3",
   "node.help.nats": "要连接的 NATS 服务器（或用 NATS_URL）",
   "node.help.data": "该节点独占的目录，保存它的日志或投票；必填",
   "help.id": "节点编号，在这些 NATS 服务器上不得重复（默认：raft 取目录名；graft 随机生成并存入目录）",
@@ -457,6 +458,8 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
     "{node} 是集群 {cluster} 的成员（{members}），但它的数据已经丢失：数据目录是空的。如果数据还在（例如只是存储卷没有挂载），请用原来的数据启动；否则请在多数成员运行时加上 --join 启动，它会从其他成员取回数据。如果本意是新增一个节点，还要用 --id 另取一个编号。",
   "error.fullAndSupervised":
     "集群 {cluster} 的所有节点（{members}）都由同一个程序运行，{node} 不能单独启动。请在那个程序中添加它，或用 --name 另取一个集群名称。",
+  "error.sizeNeeded":
+    "数据目录 {folder} 中没有集群。如果这个节点以前运行过，请检查 --data，并确认存储卷已挂载。要加入运行中的集群，请加上 --join；要组建新的空集群，请加上 --size N（1 到 99）。",
   "error.idTaken":
     "另有进程以 {node} 的身份运行，本进程已停止。请用 --id 给每个节点取不同的编号；默认编号是数据目录的名称。",
   "error.unexpected": "意外故障：{message}。",

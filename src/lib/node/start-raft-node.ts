@@ -34,8 +34,6 @@ export type { RaftNodeOptions } from "./options.ts";
 export interface CallerSettings {
   /** Without it, the node can neither propose nor read. */
   readonly createClient?: (deps: NodeClientDeps) => NodeClient;
-  /** Stands in for a missing `cluster.size`, and causes no warning if it has no effect. */
-  readonly defaultSize?: number;
   /** True if the process runs nothing but this node. */
   readonly isAlone?: boolean;
 }
@@ -111,13 +109,15 @@ async function begin(
   request: StartRequest,
   listeners: Pick<StartingNode, "onWait" | "onProgress">,
 ): Promise<Formation> {
-  const { options, checked, defaultSize = null } = request;
+  const { options, checked } = request;
   const { join = false } = options;
   const { formation, latest } = await engine.open();
-  const { id, leaseMs } = checked;
-  const size = checked.size ?? defaultSize;
+  const { id, size, leaseMs } = checked;
   if (formation === null && size === null && !join)
-    throw invalidOption("cluster.size", "not given", "1 to 99, because the data folder is new");
+    throw invalidOption("cluster.size", "not given", "1 to 99, because the data folder is new", {
+      reason: "newFolder",
+      folder: checked.folder,
+    });
   const joined = await engine.formAmongOthers({ aim: join ? "join" : "form", size, leaseMs });
   options.signal?.throwIfAborted();
   await engine.start();

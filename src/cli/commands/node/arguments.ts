@@ -27,13 +27,18 @@ import { type ListenAddress, parseListenAddress } from "./listen-address.ts";
 
 export const NODE_PROGRAM = "graft-node";
 
-export interface NodeCommandSettings {
-  /** Null with protocol `graft`. */
-  readonly raft: RaftSettings | null;
+export type NodeCommandSettings = CommonSettings & ProtocolSettings;
+
+/**
+ * `raft` is null with protocol `graft`. Under protocol `raft` the size has no default, because nodes that have lost
+ * their folders would then form an empty cluster.
+ */
+type ProtocolSettings =
+  | { readonly raft: RaftSettings; readonly size: number | null }
+  | { readonly raft: null; readonly size: number };
+
+interface CommonSettings {
   readonly name: string;
-  readonly size: number;
-  /** False if `size` is the default. */
-  readonly isSizeGiven: boolean;
   readonly nats: NatsAccess;
   readonly dataDir: string;
   /** Null selects the id that is stored in the data folder, or else the default id. */
@@ -55,6 +60,7 @@ export interface RaftSettings extends SharedRaftSettings {
 }
 
 const PRIORITY_MAX = 1_000_000;
+const GRAFT_DEFAULT_SIZE = 3;
 
 const JOIN: Flag = { name: "join", value: null, default: null };
 
@@ -71,7 +77,7 @@ export const NODE_FLAGS: readonly Flag[] = [
   valueFlag("protocol", "raft|graft", "raft"),
   ...sharedFlags("data"),
   ...sharedFlags("name"),
-  ...sharedFlags("size"),
+  ...sharedFlags("size").map((flag) => ({ ...flag, default: null })),
   valueFlag("nats", "URL[,URL]", "nats://127.0.0.1:4222", { synonyms: NATS_SYNONYMS }),
   valueFlag("id", "ID"),
   ...NATS_FLAGS,
@@ -85,11 +91,12 @@ export function nodeSettingsOf(given: GivenValues, env: EnvVars): NodeCommandSet
   if (!given.has("data")) throw new UsageError({ type: "missingValue", option: "data" });
   const servers = serversOf(given, env);
   const protocol = of("protocol", parseOneOf(["raft", "graft"] as const));
+  const size = optionalFlag(given, "size", wholeNumber(1, CLUSTER_SIZE_MAX));
   return {
-    raft: protocol === "raft" ? raftSettingsOf(given) : noneOfRaft(given),
+    ...(protocol === "raft"
+      ? { raft: raftSettingsOf(given), size }
+      : { raft: noneOfRaft(given), size: size ?? GRAFT_DEFAULT_SIZE }),
     name: of("name", clusterNameOf(protocol)),
-    size: of("size", wholeNumber(1, CLUSTER_SIZE_MAX)),
-    isSizeGiven: given.has("size"),
     nats: { servers, ...natsSecurityOf(given, servers, env) },
     dataDir: of("data", fileName),
     id: optionalFlag(given, "id", parseName),

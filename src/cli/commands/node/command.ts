@@ -89,19 +89,16 @@ export const NODE_COMMAND = defineCommand<NodeCommandSettings, NodeCommandEnviro
   perform: (run, settings, environment) => new NodeRun(environment, { ...run, settings }).exitCode(),
   processEnvironment: () => ({
     ...thisProcess,
-    async startNode({ raft, name, size, isSizeGiven, nats, dataDir, id, timing }, { onWhy, ...start }) {
-      const own = { cluster: { name, size }, nats, dataDir, timing, ...(id === null ? {} : { id }) };
+    async startNode({ raft, name, size, nats, dataDir, id, timing }, { onWhy, ...start }) {
+      const own = { nats, dataDir, timing, ...(id === null ? {} : { id }) };
       if (raft === null) {
         const { startGraftNode } = await import("../../../lib/node/compat/graft-node.ts");
-        return startGraftNode({ protocol: "graft", ...own });
+        return startGraftNode({ protocol: "graft", cluster: { name, size }, ...own });
       }
       const { clusterKeyFile, ...more } = raft;
       const key = clusterKeyFile === null ? {} : { clusterKeyFile };
-      const cluster = isSizeGiven ? { name, size } : { name };
-      const node = await startRaftNode(
-        { ...own, cluster, ...more, ...key, ...start },
-        { defaultSize: size, isAlone: true },
-      );
+      const cluster = size === null ? { name } : { name, size };
+      const node = await startRaftNode({ ...own, cluster, ...more, ...key, ...start }, { isAlone: true });
       tuneGarbageCollection(1);
       return node.on("why", onWhy);
     },

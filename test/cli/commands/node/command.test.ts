@@ -376,6 +376,13 @@ describe("graft-node", () => {
     });
   });
 
+  test.each([
+    ["raft", null],
+    ["graft", 3],
+  ])("under protocol %s, the default size is %s", (protocol, size) =>
+    expect(NODE_COMMAND.parse(["--data", "d", "--protocol", protocol], {})).toMatchObject({ settings: { size } }),
+  );
+
   test("accepts a cluster name with dots for protocol graft, but not for protocol raft", () => {
     const words = ["--data", "d", "--name", "health.manager"];
     expect(NODE_COMMAND.parse([...words, "--protocol", "graft"], {})).toMatchObject({
