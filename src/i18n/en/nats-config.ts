@@ -61,5 +61,11 @@ export const NATS_CONFIG_EN = {
   "keys.notAPair":
     "{publicFile} is not the public key of {seedFile}; move the outdated file away. Nothing was written.",
   "keys.shared": "{other} and {file} hold the same key, but each user needs its own. Nothing was written.",
+  "keys.revoked":
+    "{file} holds a revoked key. Delete {user}.nk and {user}.pub, and {user} gets a new key. If the key was left out by mistake, delete its line ({key}) from {record} instead. Nothing was written.",
+  "keys.badRecord":
+    'line {line} of {file} must have the form "active CLUSTER USER KEY" or "revoked CLUSTER USER KEY". Nothing was written.',
+  "keys.notRecorded":
+    "could not save {record} ({reason}), so delete the revoked keys of these users from the folder, or they could be used again: {users}.",
   "keys.notMade": "could not save a new key for {user} ({reason}); --keys needs a folder that can be written.",
 } as const;

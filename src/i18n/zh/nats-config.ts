@@ -54,5 +54,11 @@ export const NATS_CONFIG_ZH = {
   "keys.badSeed": "{seedFile} 中应当是用户 nkey 的种子：以 SU 开头，共 58 个字符，且校验和正确。没有写入任何文件。",
   "keys.notAPair": "{publicFile} 不是 {seedFile} 的公钥，请移走过时的那个文件。没有写入任何文件。",
   "keys.shared": "{other} 和 {file} 是同一个密钥，而每个用户都需要自己的密钥。没有写入任何文件。",
+  "keys.revoked":
+    "{file} 中的密钥已被吊销。请删除 {user}.nk 和 {user}.pub，{user} 就会得到新密钥。如果当初是误把它漏掉了，请改为从 {record} 中删除它所在的那一行（{key}）。没有写入任何文件。",
+  "keys.badRecord":
+    "{file} 第 {line} 行的格式应为“active 集群 用户 公钥”或“revoked 集群 用户 公钥”。没有写入任何文件。",
+  "keys.notRecorded":
+    "无法保存 {record}（{reason}），请从目录中删除以下用户已吊销的密钥，以免它们再次被使用：{users}。",
   "keys.notMade": "无法保存 {user} 的新密钥（{reason}），--keys 需要可写的目录。",
 } as const;

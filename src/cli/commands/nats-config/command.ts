@@ -7,9 +7,10 @@ import { valueFlag } from "../../args/flags.ts";
 import { defineCommand } from "../../framework/define-command.ts";
 import { thisProcess } from "../../framework/this-process.ts";
 import { changesFrom } from "./changes.ts";
-import { readEarlierFile, requireKeyFolder } from "./earlier-file.ts";
+import { type EarlierFile, readEarlierFile, requireKeyFolder } from "./earlier-file.ts";
 import { ConfigFileError } from "./file-error.ts";
 import { providePublicKeys } from "./key-folder.ts";
+import { loginsIn } from "./logins.ts";
 import {
   CONFIG_FLAGS,
   type ConfigChoices,
@@ -51,7 +52,7 @@ export const NATS_CONFIG_COMMAND = defineCommand({
       if (earlier !== null && choices.keyFolder === null) requireKeyFolder(earlier);
       const { options, keyFolder } = configSettingsOf(choices, earlier?.settings);
       const { text: configuration, users } =
-        keyFolder === null ? natsConfig(options) : natsConfigWithKeys(options, keyFolder, notify);
+        keyFolder === null ? natsConfig(options) : natsConfigWithKeys(options, keyFolder, earlier, notify);
       if (earlier !== null) for (const change of changesFrom(earlier, configuration, options.cluster)) notify(change);
       for (const user of users) run.emitJson("user", user);
       run.emitJson("natsConfig", { cluster: options.cluster, count: users.length, text: configuration });
@@ -73,11 +74,13 @@ export const NATS_CONFIG_COMMAND = defineCommand({
 function natsConfigWithKeys(
   options: ConfigSettings["options"],
   folder: string,
+  earlierFile: EarlierFile | null,
   notify: (message: NatsConfigMessage) => void,
 ): NatsConfig {
   const { users } = natsConfig(options);
   const names = users.map(({ name }) => name);
-  const publicKeys = providePublicKeys(folder, names, notify);
+  const earlier = new Map([...loginsIn(earlierFile?.content ?? "")].map(([key, { user }]) => [key, user]));
+  const publicKeys = providePublicKeys(folder, { cluster: options.cluster, users: names, earlier }, notify);
   return {
     text: configurationWithKeys(options.cluster, users, publicKeys, commandFor(options, folder)),
     users: users.map((user) => ({ ...user, nkey: publicKeys.get(user.name) })),

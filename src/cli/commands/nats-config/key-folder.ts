@@ -1,8 +1,8 @@
 /**
  * The folder of `graft nats-config --keys`, which holds each user's public key in USER.pub and its seed in USER.nk.
  *
- * Invariant: no existing file is changed, no message repeats the content of a file, and nothing is written until the
- * keys of all users have been checked.
+ * Invariant: no existing key file is changed, no message repeats a seed, and nothing is written until the keys of all
+ * users have been checked.
  */
 import {
   accessSync,
@@ -21,9 +21,17 @@ import { seedIn } from "../../../lib/nats/credentials.ts";
 import { isSeed, newSeed, publicKeyIn, publicKeyOf } from "../../../lib/nats/nkeys.ts";
 import { readKeyFile } from "../../../lib/platform/text-file.ts";
 import { ConfigFileError } from "./file-error.ts";
+import { KeyRecord, type UsersByKey } from "./key-record.ts";
 import { type NatsConfigMessage, natsConfigText as text, unreadableText } from "./text.ts";
 
 type Notify = (message: NatsConfigMessage) => void;
+
+interface KeyRequest {
+  readonly cluster: string;
+  readonly users: readonly string[];
+  /** The users of the file of `--from`. It is empty without that file. */
+  readonly earlier: UsersByKey;
+}
 
 interface KeyFiles {
   readonly user: string;
@@ -42,20 +50,25 @@ interface StoredKey {
  * file that was written, and about the keys that belong to none of the users.
  * @throws ConfigFileError
  */
-export function providePublicKeys(folder: string, users: readonly string[], notify: Notify): Map<string, string> {
+export function providePublicKeys(folder: string, request: KeyRequest, notify: Notify): Map<string, string> {
+  const { cluster, users, earlier } = request;
   const names = namesIn(folder);
+  const record = new KeyRecord(folder, cluster, earlier);
   const existing = new Set(names.map((name) => join(folder, name)));
   const found = users.map((user) => {
     const files = { user, seedFile: join(folder, `${user}.nk`), publicFile: join(folder, `${user}.pub`) };
     return { files, stored: readKey(files, existing) };
   });
   refuseSharedKeys(found.flatMap(({ stored }) => stored ?? []));
+  for (const { files, stored } of found)
+    if (stored !== null) record.refuseRevoked(files.user, stored.publicKey, stored.file);
 
   const publicKeys = new Map<string, string>();
   for (const { files, stored } of found) {
     if (stored?.file === files.seedFile) saveDerivedKey(files, stored.publicKey, notify);
     publicKeys.set(files.user, stored?.publicKey ?? makeKey(files, notify));
   }
+  record.save(new Map([...publicKeys].map(([user, key]) => [key, user])), notify);
   const leftOut = names.filter((name) => /\.(nk|pub)$/.test(name) && !publicKeys.has(parse(name).name));
   if (leftOut.length > 0) notify(text("keys.leftOut", { files: leftOut.join(", ") }));
   return publicKeys;
