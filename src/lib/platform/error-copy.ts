@@ -17,6 +17,14 @@ export const errorCopy = (thrown: unknown): Error | string =>
 export const nodeErrorCopy = (error: GraftError): Error =>
   Object.assign(copyOf(error, error.message, new Set()), { values: error.values });
 
+/** Returns the messages that a log shows for a thrown value: its own, and those of all its causes. */
+export const loggedMessages = (thrown: unknown): string[] => messagesOf(errorCopy(thrown));
+
+function messagesOf(copy: unknown): string[] {
+  if (!(copy instanceof Error)) return typeof copy === "string" ? [copy] : [];
+  return [copy.message, ...[copy.cause, ...aggregatedErrorsOf(copy)].flatMap(messagesOf)];
+}
+
 function copyOf(error: object, message: string, seen: Set<unknown>): Error {
   seen.add(error);
   const causeCopy = (cause: unknown): (Error | string)[] => {

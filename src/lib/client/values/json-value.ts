@@ -4,6 +4,7 @@
  */
 import { isUtf8 } from "node:buffer";
 import { type GraftError, invalidValue, reasonOf } from "../../errors.ts";
+import { loggedMessages } from "../../platform/error-copy.ts";
 import { jsonOrUndefined } from "../../platform/json.ts";
 import { type InputSchema, issuesText, type SchemaIssue, type SchemaResult } from "../../store/machine/definition.ts";
 import { canonicalJson } from "../../store/machine/json.ts";
@@ -82,7 +83,8 @@ function checked<Output>(
   const value = jsonOrUndefined(text);
   if (value === undefined) throw invalidValue(key, "it is not JSON");
   const refuse = (cause: unknown): never => {
-    if (quoteFinder(text)(reasonOf(cause))) throw invalidValue(key, `the schema has thrown an error ${NOT_SHOWN}`);
+    const isQuoted = [reasonOf(cause), ...loggedMessages(cause)].some(quoteFinder(text));
+    if (isQuoted) throw invalidValue(key, `the schema has thrown an error ${NOT_SHOWN}`);
     throw invalidValue(key, reasonOf(cause), {}, { cause });
   };
   const accept = (result: SchemaResult<Output>): CheckedJson<Output> => {

@@ -10,6 +10,10 @@ const failing = (messageOf: (value: string) => string): InputSchema => ({
     validate: (input) => ({ issues: [{ message: messageOf(Object(input).pass), path: ["pass"], input }] }),
   },
 });
+const throwing = (thrownFor: (value: string) => unknown): InputSchema =>
+  failing((value) => {
+    throw thrownFor(value);
+  });
 const STORED = '{"pass":"Swordfish"}';
 
 test.each<[string, string, InputSchema, RegExp]>([
@@ -23,6 +27,9 @@ test.each<[string, string, InputSchema, RegExp]>([
   ],
   ["is short, and quoted by its schema", '{"pass":"q z"}', failing((value) => `was ${value}`), /q z/],
   ["makes its schema throw", STORED, failing((value) => JSON.parse(value)), /sword/i],
+  ["is in the cause of its schema's error", STORED, throwing((cause) => new Error("no", { cause })), /sword/i],
+  ["is in one of its schema's errors", STORED, throwing((value) => new AggregateError([new Error(value)])), /sword/i],
+  ["is in an object that its schema throws", STORED, throwing((message) => ({ message })), /sword/i],
 ])("the errors and warnings about a value that %s name its key, and show no part of it", (_, stored, schema, secret) =>
   simulated(async (sim) => {
     const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => undefined);
