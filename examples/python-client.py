@@ -67,7 +67,7 @@ def result_of(done):
 async def with_lock(client, name, work):
     """Runs `work(fence)` under the lock, and cancels it before the lock can pass to another client."""
     lease = {"id": secrets.token_hex(16), "version": 0}
-    valid_for = 0.98 * TTL_MS / 1000
+    valid_for = 0.9 * TTL_MS / 1000  # The rest allows for a clock that is being corrected.
     renewed_at = time.monotonic()  # Validity counts from the sending of the request.
 
     def noted(result):
@@ -78,7 +78,7 @@ async def with_lock(client, name, work):
         """Ends with an error when the lease stops being valid."""
         nonlocal renewed_at
         while True:
-            await asyncio.sleep(renewed_at + TTL_MS / 4000 - time.monotonic())
+            await asyncio.sleep(renewed_at + TTL_MS / 6000 - time.monotonic())
             sent_at = time.monotonic()
             noted(await asyncio.wait_for(client.read(renew_lease={"lease": lease}), renewed_at + valid_for - sent_at))
             renewed_at = sent_at

@@ -2,6 +2,7 @@
  * Measures how soon the successor of a replica starts its work, with the client's default options. Each node and
  * each replica is a process.
  */
+import { RENEWALS_PER_TTL } from "../../src/lib/client/lease/lease.ts";
 import { LEASE_TTL_MS } from "../../src/lib/client/lease/lease-ttl.ts";
 import { sharedMs } from "../clusters/own-node.ts";
 import { ProcessCluster } from "../clusters/process-cluster.ts";
@@ -11,8 +12,7 @@ import type { Bench, BenchRun } from "../harness/bench.ts";
 import { distributions } from "../harness/picture.ts";
 import { Replica } from "./coordination-replica.ts";
 
-/** A client renews its lease four times in each TTL. */
-const RENEWAL_MS = LEASE_TTL_MS / 4;
+const RENEWAL_MS = LEASE_TTL_MS / RENEWALS_PER_TTL;
 
 interface CaseRun extends BenchRun {
   readonly cluster: ProcessCluster;

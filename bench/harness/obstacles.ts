@@ -2,7 +2,7 @@
 import { problemSentence, type UsageProblem, usageError } from "../../src/cli/args/usage.ts";
 import type { Language } from "../../src/i18n/language.ts";
 import { translatorFor } from "../../src/i18n/messages.ts";
-import { leaseMarginMs, timingProblem } from "../../src/lib/raft/core/types.ts";
+import { holderMarginMs, timingProblem } from "../../src/lib/raft/core/types.ts";
 import { benchText } from "./messages.ts";
 import type { BenchSetting } from "./setting.ts";
 
@@ -21,7 +21,7 @@ export function obstaclesOf(nodes: number, setting: BenchSetting | undefined, go
   if (conditions.loss === 1)
     obstacles.push(usageError(benchText("usage.allLost", { flags: flagsAmong(setting, ["loss"]) })).problem);
   // A lease runs from the sending of a heartbeat, and begins only when the responses have arrived.
-  if (goal === "lease" && conditions.rttMs >= leaseMs - leaseMarginMs(leaseMs)) {
+  if (goal === "lease" && conditions.rttMs >= leaseMs - holderMarginMs(leaseMs)) {
     const flags = flagsAmong(setting, ["election-timeout", "lease", "rtt"]);
     obstacles.push(usageError(benchText("usage.noLease", { flags, leaseMs })).problem);
   }

@@ -5,6 +5,7 @@
 import { randomUUID } from "node:crypto";
 import { StoreAccess } from "../../lib/client/calls/store-access.ts";
 import { secureRandom } from "../../lib/client/connect.ts";
+import { RENEWALS_PER_TTL } from "../../lib/client/lease/lease.ts";
 import { commandsOver } from "../../lib/client/session/connect.ts";
 import { connectNats } from "../../lib/nats/connection.ts";
 import { realClock } from "../../lib/platform/real-clock.ts";
@@ -12,7 +13,6 @@ import { ClaimState } from "../../lib/wire/store-codec.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 
 const CLAIM = 1;
-const RENEWALS_PER_TTL = 4;
 
 export class PausableClient {
   readonly #name: string;

@@ -25,9 +25,9 @@ test("a failover takes one and a half round trips and an fsync after a crash, bu
 });
 
 test("a timeout setting is rated unstable if slow round trips leave gaps between the leader's leases", async () => {
-  const result = await measure({ rttMs: 244 });
+  const result = await measure({ rttMs: 220 });
   expect(result).toMatchObject({ isStable: false, flaws: ["lease"], falseElectionsPerHour: 0 });
-  // A lease lasts 294 ms from the sending of a heartbeat, whose answer takes 244 ms. So it covers 50 ms of every 100.
+  // A lease lasts 270 ms from the sending of a heartbeat, whose answer takes 220 ms. So it covers 50 ms of every 100.
   expect(result.leaseShare).toBeCloseTo(0.5, 1);
 });
 

@@ -2,6 +2,7 @@
  * Records what clients saw of locks, elections, watches and TTLs, and checks every promise at the end of a run. The
  * simulator, scenarios and live chaos runs all use this class. `events.ts` defines what to report.
  */
+import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { ReportViolation } from "../server-view.ts";
 import { checkCallOrder } from "./call-order.ts";
 import { claimsByLock, grantedClaims } from "./claims.ts";
@@ -27,6 +28,8 @@ export interface CoordinationCheckOptions {
   readonly reactionMs?: number;
   /** True if `written` events name every change of the store. The watches are then checked more strictly. */
   readonly areAllWritesReported?: boolean;
+  /** The highest rate at which a node's clock was slewed. It excuses an early end of a TTL, but never of a claim. */
+  readonly slewRateMax?: number;
 }
 
 export class CoordinationCheckers {
@@ -47,7 +50,8 @@ export class CoordinationCheckers {
 
   /** Checks the first `eventCount` events. A claim without an `ended` event among them counts as still held. */
   violations(eventCount: number = this.eventCount): CoordinationViolation[] {
-    const { reactionMs = 0, areAllWritesReported = false } = this.#options;
+    const { reactionMs = 0, areAllWritesReported = false, slewRateMax = 1 } = this.#options;
+    const clockRateMax = Math.max(1 + DRIFT_MAX, slewRateMax);
     const found: CoordinationViolation[] = [];
     const as =
       (checker: string): ReportViolation =>
@@ -63,12 +67,12 @@ export class CoordinationCheckers {
       checkTokens(ofLock, as("tokens grow"));
       checkFencing(ofLock, writes, as("fencing"));
     }
-    checkOnce(events, claims, as("once"));
+    checkOnce(events, claims, clockRateMax, as("once"));
     checkCallOrder(events, as("call order"));
     checkIncrements(events, areAllWritesReported, as("increments"));
     checkPrefixDeletes(events, as("prefix deletes"));
     checkWatches(events, areAllWritesReported, as("watch"));
-    checkEarlyExpiry(events, claims, areAllWritesReported, as("early expiry"));
+    checkEarlyExpiry(events, claims, areAllWritesReported, clockRateMax, as("early expiry"));
     return found;
   }
 }

@@ -4,7 +4,6 @@
  * holder has stopped relying on it.
  */
 
-import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { ReportViolation } from "../server-view.ts";
 import type { GrantedClaim } from "./claims.ts";
 import type { CoordinationEvent, PutCalled } from "./events.ts";
@@ -20,6 +19,7 @@ export function checkEarlyExpiry(
   events: readonly CoordinationEvent[],
   claims: ReadonlyMap<string, GrantedClaim>,
   areAllWritesReported: boolean,
+  clockRateMax: number,
   report: ReportViolation,
 ): void {
   const revocations: { readonly claim: string; readonly atMs: number }[] = events.filter(
@@ -31,7 +31,7 @@ export function checkEarlyExpiry(
     if (put.isEphemeral === true) {
       if (claim !== undefined) revocations.push({ claim, atMs: seenMs });
     } else if (ttlMs === undefined) return report(`${key} expired, but its value ${value} was put without a TTL`);
-    else if (livedMs < ttlMs / (1 + DRIFT_MAX))
+    else if (livedMs < ttlMs / clockRateMax)
       return report(`${key} expired within ${livedMs.toFixed(3)} ms, but ${value} was put with a TTL of ${ttlMs} ms`);
   }
   for (const { claim: id, atMs } of revocations) {

@@ -3,15 +3,15 @@
  * reported that it ran the work, nobody runs it again for `keepMs`, unless the namespace is deleted.
  */
 
-import { DRIFT_MAX } from "../../../lib/raft/core/types.ts";
 import type { ReportViolation } from "../server-view.ts";
 import type { GrantedClaim } from "./claims.ts";
 import type { CoordinationEvent } from "./events.ts";
 
-/** `events` are sorted by time. The clock that measures `keepMs` may be fast by DRIFT_MAX. */
+/** `events` are sorted by time. The clock that measures `keepMs` may run at `clockRateMax`. */
 export function checkOnce(
   events: readonly CoordinationEvent[],
   claims: ReadonlyMap<string, GrantedClaim>,
+  clockRateMax: number,
   report: ReportViolation,
 ): void {
   const names = new Map<string, string>();
@@ -30,7 +30,7 @@ export function checkOnce(
     if (!isFinished) return report(`${event.claim} was told that ${name} is done, but the work had not finished`);
     const runner = claims.get(event.claim);
     if (!event.ran || runner === undefined) continue;
-    const keptUntilMs = (finishedMs.get(runner.id) ?? 0) + event.keepMs / (1 + DRIFT_MAX);
+    const keptUntilMs = (finishedMs.get(runner.id) ?? 0) + event.keepMs / clockRateMax;
     const forgottenAt = deletions.find(({ revision }) => revision > runner.token)?.revision ?? Number.POSITIVE_INFINITY;
     for (const { id, lock, token, grantedMs } of claims.values())
       if (lock === name && token > runner.token && token < forgottenAt && grantedMs < keptUntilMs)

@@ -62,6 +62,7 @@ export class Checkers {
   readonly onBacklogSlice: ((instance: string) => void)[] = [];
   readonly #lastChecked = new LastChecked();
   readonly #nowMs: () => number;
+  #slewRateMax = 1;
   readonly #quorumContact: QuorumContact;
   readonly #oneVote = new OneVote(this.#as("one vote"));
   readonly election = new ElectionSafety(this.#as("election safety"));
@@ -85,6 +86,15 @@ export class Checkers {
   constructor(nowMs: () => number, timing: Timing) {
     this.#nowMs = nowMs;
     this.#quorumContact = new QuorumContact(this.#as("quorum contact"), timing);
+  }
+
+  /** The highest rate at which a node's clock was slewed. A TTL or a `keepMs` may end earlier by that factor. */
+  get slewRateMax(): number {
+    return this.#slewRateMax;
+  }
+
+  onSlew(rate: number): void {
+    this.#slewRateMax = Math.max(this.#slewRateMax, rate);
   }
 
   report(checker: string, what: string): void {

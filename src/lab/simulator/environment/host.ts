@@ -48,6 +48,10 @@ export class Host {
   /** When the current clock rate took effect: in true time without suspensions, and on the host's monotonic clock. */
   #rateFrom: { readonly trueTimeMs: number; readonly clockMs: number };
   #clockRate: number;
+  /** The slew in progress: since when, in true time without suspensions, and the clock's rate before it. */
+  #slew: { readonly fromMs: number; readonly usualRate: number } | null = null;
+  /** For each timer that has not fired, a function that schedules it anew. */
+  readonly #timers = new Set<() => void>();
   readonly #waiting: Record<Phase, (() => void)[]> = { timer: [], input: [], afterInput: [] };
   #isAlive = true;
   #isPaused = false;
@@ -70,7 +74,8 @@ export class Host {
 
   readonly clock: Clock & WallClock = {
     nowMs: () => this.#nowMs(),
-    wallMs: () => Math.floor(WALL_BEGAN_MS + this.#options.loop.nowMs + this.busyMs + this.#wallOffMs),
+    wallMs: () =>
+      Math.floor(WALL_BEGAN_MS + this.#options.loop.nowMs + this.busyMs + this.#wallOffMs + this.#slewedMs()),
     at: (atMs, callback) => this.#timer(atMs, callback),
     afterInput: (callback) => {
       const { loop } = this.#options;
@@ -134,11 +139,20 @@ export class Host {
     return this.#rateFrom.trueTimeMs + this.#sleptMs + (atMs - this.#rateFrom.clockMs) / this.#clockRate;
   }
 
-  /** Changes the clock's speed from now on. Timers that are already set may fire late if the clock becomes faster. */
+  /** Changes the speed of the monotonic clock from now on. */
   setClockRate(clockRate: number): void {
     const clockMs = this.#nowMs();
-    this.#rateFrom = { trueTimeMs: this.#awakeMs(), clockMs };
+    this.#rateFrom = { trueTimeMs: this.#awakeMs() + this.busyMs, clockMs };
     this.#clockRate = clockRate;
+    for (const reschedule of this.#timers) reschedule();
+  }
+
+  /** Runs both clocks at `rate`, as time synchronization does while it corrects an error. Null ends that. */
+  slew(rate: number | null): void {
+    const usualRate = this.#slew?.usualRate ?? this.#clockRate;
+    this.#wallOffMs += this.#slewedMs();
+    this.#slew = rate === null ? null : { fromMs: this.#awakeMs(), usualRate };
+    this.setClockRate(rate ?? usualRate);
   }
 
   /** Ends a pause or a suspension. */
@@ -187,6 +201,11 @@ export class Host {
     return this.#rateFrom.clockMs + (awakeMs - this.#rateFrom.trueTimeMs) * this.#clockRate;
   }
 
+  /** Returns how far the slew in progress has moved the wall clock. */
+  #slewedMs(): number {
+    return this.#slew === null ? 0 : (this.#awakeMs() - this.#slew.fromMs) * (this.#clockRate - 1);
+  }
+
   /** Returns the current true time minus all suspensions. */
   #awakeMs(): number {
     return (this.#asleepSinceMs ?? this.#options.loop.nowMs) - this.#sleptMs;
@@ -203,12 +222,18 @@ export class Host {
     // re-arms it.
     let scheduled: Scheduled | null = null;
     const arm = (): void => {
-      scheduled = this.#options.loop.at(this.trueTimeMs(atMs) + 1e-6, () => this.#run("timer", fire));
+      if (scheduled !== null) scheduled.run = null;
+      this.#timers.add(arm);
+      scheduled = this.#options.loop.at(this.trueTimeMs(atMs) + 1e-6, () => {
+        this.#timers.delete(arm);
+        this.#run("timer", fire);
+      });
     };
     arm();
     return {
       cancel: () => {
         isCancelled = true;
+        this.#timers.delete(arm);
         if (scheduled !== null) scheduled.run = null;
       },
     };

@@ -312,15 +312,26 @@ export class SimulatedNode {
   }
 
   setWall(aheadMs: number): void {
-    this.#instance?.lease.pause();
-    this.#instance?.host.setWall(aheadMs);
-    this.#instance?.lease.resume();
+    this.#changeClocks((host) => host.setWall(aheadMs));
   }
 
   setClockRate(rate: number): void {
-    this.#instance?.lease.pause();
-    this.#instance?.host.setClockRate(rate);
-    this.#instance?.lease.resume();
+    this.#changeClocks((host) => host.setClockRate(rate));
+  }
+
+  slew(rate: number | null): void {
+    if (rate !== null) this.#surroundings.checkers.onSlew(rate);
+    this.#changeClocks((host) => host.slew(rate));
+  }
+
+  /** The lease of a suspended host is paused already, and `resume` counts all that the wall clock has gained since. */
+  #changeClocks(change: (host: Host) => void): void {
+    if (this.#instance === null) return;
+    const { host, lease } = this.#instance;
+    if (host.isSuspended) return change(host);
+    lease.pause();
+    change(host);
+    lease.resume();
   }
 
   /** Reports the current lease interval to the checkers, at the end of a simulation. */

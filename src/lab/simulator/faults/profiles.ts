@@ -84,6 +84,8 @@ export const PROFILES: Readonly<Record<string, Profile>> = {
       "isolatedLeader",
       "comatoseLeader",
       "sleepingLeader",
+      "slewedLeader",
+      "slewedNode",
       "bornWitnesses",
       "restlessLead",
       "changeLease",

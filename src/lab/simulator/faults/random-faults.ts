@@ -22,6 +22,7 @@ import { oldHostFaults } from "./old-hosts.ts";
 import { drawWeights, pickWeighted } from "./profiles.ts";
 import { rollbackFaults } from "./rollback.ts";
 import { faultSequences } from "./sequences.ts";
+import { slewFaults } from "./slewed-clocks.ts";
 import { type FaultTable, type FaultTarget, FaultTools } from "./tools.ts";
 
 /** The faults of the main phase strike beside the workloads. */
@@ -101,6 +102,7 @@ function mainPhase(
   const ofClients = Object.fromEntries(tables.flatMap(Object.keys).map((kind) => [kind, strike(kind)]));
   const table = {
     ...machineFaults(tools),
+    ...slewFaults(tools),
     ...networkFaults(tools),
     ...diskFaults(tools),
     ...memberFaults(tools),

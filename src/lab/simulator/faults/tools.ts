@@ -4,7 +4,7 @@
  */
 
 import type { Body, Message } from "../../../lib/raft/core/message.ts";
-import { leaseMarginMs, type NodeId, type Timing } from "../../../lib/raft/core/types.ts";
+import { type NodeId, type Timing, waitMarginMs } from "../../../lib/raft/core/types.ts";
 import type { Rng } from "../../rng.ts";
 import type { SimulatedBroker } from "../environment/broker.ts";
 import type { SimulatedCluster } from "../environment/cluster.ts";
@@ -39,6 +39,9 @@ export interface Trap {
   readonly run: (sender: SimulatedNode, to: NodeId | null) => void;
 }
 
+/** A node, or the host of a client. */
+type Slewable = Pick<SimulatedNode, "slew">;
+
 export class FaultTools {
   readonly rng: Rng;
   readonly loop: EventLoop;
@@ -50,6 +53,8 @@ export class FaultTools {
   #traps: Trap[] = [];
   /** Ends the fault that runs alone; null if there is none. */
   #endExclusive: (() => void) | null = null;
+  /** The host whose clocks are slewed now. */
+  #slewed: Slewable | null = null;
 
   /** `name` selects the generator. */
   constructor({ rng, loop, cluster, broker, conditions }: SimulatedEnvironment, timing: Timing, name = "faults") {
@@ -62,11 +67,12 @@ export class FaultTools {
   }
 
   /**
-   * Cancels scheduled faults, resumes all paused or suspended nodes, repairs their disks, clears the link
+   * Cancels scheduled faults, resumes all paused or suspended nodes, repairs their disks and clocks, clears the link
    * conditions and stops the old hosts.
    */
   calm(): void {
     this.#endExclusive?.();
+    this.#endSlew();
     this.isCalm = true;
     this.#traps = [];
     this.conditions.clear();
@@ -167,7 +173,7 @@ export class FaultTools {
 
   /** A suspension of at least this length is long enough to be detected from the wall clock. */
   get noticedSleepMs(): number {
-    return 2 * leaseMarginMs(this.timing.electionTimeoutMinMs) + 5;
+    return 2 * waitMarginMs(this.timing.electionTimeoutMinMs) + 5;
   }
 
   suspend(node: SimulatedNode, forMs: number): boolean {
@@ -178,6 +184,20 @@ export class FaultTools {
       if (node.host === host) node.resume();
     });
     return true;
+  }
+
+  /** Runs the clocks of `target` at `rate` for `forMs`. Returns false if those of any host are slewed already. */
+  slew(target: Slewable, rate: number, forMs: number): boolean {
+    if (this.#slewed !== null) return false;
+    this.#slewed = target;
+    target.slew(rate);
+    this.later(forMs, () => this.#endSlew());
+    return true;
+  }
+
+  #endSlew(): void {
+    this.#slewed?.slew(null);
+    this.#slewed = null;
   }
 
   stickDisk({ disk }: SimulatedNode, forMs: number): void {

@@ -1,5 +1,5 @@
 /**
- * A client's lease, on which its claims and ephemeral keys depend. It is renewed four times in each TTL.
+ * A client's lease, on which its claims and ephemeral keys depend. It is renewed six times in each TTL.
  *
  * Invariant: `isValid` is true only while the cluster cannot have ended the lease. The client counts from the
  * moment at which it *sent* the last acknowledged renewal, and subtracts a margin. (With `presence` the cluster
@@ -16,7 +16,7 @@
 import { isGraftError } from "../../errors.ts";
 import { Latch } from "../../platform/latch.ts";
 import { abortable } from "../../platform/signals.ts";
-import { leaseMarginMs } from "../../raft/core/types.ts";
+import { holderMarginMs } from "../../raft/core/types.ts";
 import type { Clock, Timer, WallClock } from "../../raft/ports/clock.ts";
 import type { ClaimOrder } from "../../wire/proposal.ts";
 import type { ExtendedCommand, GrantLease, LeaseRef } from "../../wire/store-messages.ts";
@@ -25,9 +25,10 @@ import type { LossReason } from "../values/lock-lost.ts";
 import { GrantOrder } from "./grant-order.ts";
 import type { LeaseTtl } from "./lease-ttl.ts";
 
-const RENEWALS_PER_TTL = 4;
+/** The lease is valid for 90% of its TTL, so just before a renewal 73% are left for a pause or an outage. */
+export const RENEWALS_PER_TTL = 6;
 
-/** Besides the drift of clocks, the margin allows for a timer that fires late. */
+/** `holderMarginMs` allows for the rates of the clocks, and this for a timer that fires late. */
 const TIMER_MARGIN_MS = 25;
 
 export type LeaseRequest = Omit<GrantLease, "ttlMs"> & { readonly id: string };
@@ -313,7 +314,7 @@ export class ClientLease {
   }
 
   get #validMs(): number {
-    return this.#ttlMs - leaseMarginMs(this.#ttlMs) - TIMER_MARGIN_MS;
+    return this.#ttlMs - holderMarginMs(this.#ttlMs) - TIMER_MARGIN_MS;
   }
 
   #now(): Moment {

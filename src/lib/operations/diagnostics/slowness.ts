@@ -6,7 +6,7 @@ import type { Lease } from "../../raft/core/effect.ts";
 import { heartbeatIntervalMs } from "../../raft/core/extensions/lease.ts";
 import { HUNG_SYNC_MS, ownSyncMs, pendingSyncMs, SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
 import { configurationIn, type ServerState } from "../../raft/core/state.ts";
-import { heldLeaseMs, leaseMarginMs } from "../../raft/core/types.ts";
+import { heldLeaseMs, holderMarginMs } from "../../raft/core/types.ts";
 import type { Logger } from "../../raft/ports/log.ts";
 import type { Alarm } from "../operator/node-status.ts";
 
@@ -108,7 +108,7 @@ class Condition {
 /** With a longer round trip, a lease ends before the next heartbeat has renewed it. */
 function roundTripMsMax(state: ServerState): number {
   const leaseMs = heldLeaseMs(configurationIn(state));
-  return leaseMs === 0 ? Number.POSITIVE_INFINITY : leaseMs - leaseMarginMs(leaseMs) - heartbeatIntervalMs(state);
+  return leaseMs === 0 ? Number.POSITIVE_INFINITY : leaseMs - holderMarginMs(leaseMs) - heartbeatIntervalMs(state);
 }
 
 /** A sync is timed on the Raft thread, so its time includes each wait of the process for a core. */

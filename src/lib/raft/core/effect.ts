@@ -46,7 +46,7 @@ export interface Lease {
   readonly fromMs: number;
   readonly untilMs: number;
   readonly term: Term;
-  /** How much was taken off `untilMs` for clocks that drift. */
+  /** How much was taken off `untilMs` for clocks that drift or are slewed. */
   readonly marginMs: number;
 }
 

@@ -159,6 +159,11 @@ export function timingProblem(timing: Timing): TimingProblem | null {
 export const DRIFT_MAX = 0.01;
 
 /**
+ * One host at a time may be off by this much instead, while it corrects its time. It is chrony's default `maxslewrate`.
+ */
+export const SLEW_MAX = 1 / 12;
+
+/**
  * Returns the duration that the holder of a lease counts on. During a change, this is the smaller of the two durations.
  */
 export const heldLeaseMs = ({ leaseMs, nextLeaseMs = leaseMs }: Configuration): number =>
@@ -171,7 +176,18 @@ export const awaitedLeaseMs = ({ leaseMs, nextLeaseMs = leaseMs }: Configuration
   Math.max(leaseMs, nextLeaseMs);
 
 /**
- * Returns the safety margin for clock drift. With it, a lease ends on a holder's slow clock before it ends on a voter's
- * fast clock.
+ * Returns what the holder of a lease takes off its duration. The holder is the leader, or a client.
+ *
+ * The holder counts V on a clock of rate h, and whoever passes the lease on waits for the duration T on a clock of
+ * rate w. The holder stops first if V / h <= T / w, that is, if V <= T * h / w. The worst cases of h / w are:
+ *
+ * - The holder's host slews: (1 - SLEW_MAX) / (1 + DRIFT_MAX) = 0.9076.
+ * - The other host slews: (1 - DRIFT_MAX) / (1 + SLEW_MAX) = 0.9138.
+ *
+ * V = 0.9 T is below both. The margin is the holder's alone, so it delays no successor, and holds whatever release the
+ * other nodes run.
  */
-export const leaseMarginMs = (leaseMs: number): number => 2 * DRIFT_MAX * leaseMs;
+export const holderMarginMs = (leaseMs: number): number => leaseMs / 10;
+
+/** Returns what a leader adds to a lease whose end it waits for. */
+export const waitMarginMs = (leaseMs: number): number => 2 * DRIFT_MAX * leaseMs;

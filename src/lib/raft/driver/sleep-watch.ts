@@ -14,7 +14,7 @@ const READINGS_MAX = 10;
 const READING_MS = 1;
 /** The rounding error of comparing two wall-clock readings, each in whole milliseconds. */
 const ROUNDING_MS = 2;
-/** Steps may take this share of a lease. The rest outlasts two heartbeats, because at least three fit into a lease. */
+/** Steps may take this share of a lease. With the holder's margin that leaves 65%, or almost two heartbeats. */
 const LEASE_SHARE_MAX = 1 / 4;
 
 interface Step {

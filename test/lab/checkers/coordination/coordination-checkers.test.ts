@@ -212,6 +212,13 @@ describe("the checker that nothing expires early", () => {
     expect(broken([{ ...called, ttlMs: 1_000 }, expiresAt(980)])).toEqual(["early expiry"]);
   });
 
+  it("lets a slewed clock shorten a TTL by its rate and no more, and never lets it end a lock early", () => {
+    const slewed = { slewRateMax: 1.08 };
+    expect(broken([{ ...called, ttlMs: 1_080 }, expiresAt(1_001)], slewed)).toEqual([]);
+    expect(broken([{ ...called, ttlMs: 1_080 }, expiresAt(999)], slewed)).toEqual(["early expiry"]);
+    expect(broken([hold("a", 1, 0, 100), { type: "revoked", atMs: 99, claim: "a" }], slewed)).toEqual(["early expiry"]);
+  });
+
   it("reports the expiry of a key without a TTL", () => {
     expect(broken([called, expiresAt(5_000)])).toEqual(["early expiry"]);
   });
@@ -237,6 +244,12 @@ describe("the checker of once()", () => {
     const first = [...hold("a", 1, 1, 2), finished, returned];
     expect(broken([first, hold("b", 2, 102, 103)])).toEqual([]);
     expect(broken([first, hold("b", 2, 90, 91)])).toEqual(["once"]);
+  });
+
+  it("lets a slewed clock shorten keepMs by its rate and no more", () => {
+    const first = [...hold("a", 1, 1, 2), finished, returned];
+    expect(broken([first, hold("b", 2, 95, 96)], { slewRateMax: 1.08 })).toEqual([]);
+    expect(broken([first, hold("b", 2, 94, 95)], { slewRateMax: 1.08 })).toEqual(["once"]);
   });
 
   it("reports a second caller that returns although the first caller's function has not finished", () => {

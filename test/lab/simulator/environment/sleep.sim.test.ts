@@ -4,6 +4,7 @@ import { EventLoop } from "../../../../src/lab/simulator/environment/event-loop.
 import { Host } from "../../../../src/lab/simulator/environment/host.ts";
 import { LeaseHold } from "../../../../src/lab/simulator/environment/lease-hold.ts";
 import type { Lease } from "../../../../src/lib/raft/core/effect.ts";
+import { simulated } from "../../../lib/client/simulated.ts";
 
 const machine = (clockRate = 1) => {
   const loop = new EventLoop();
@@ -131,3 +132,17 @@ describe("a lease counts as held", () => {
     ]);
   });
 });
+
+test(
+  "a leader whose slew ends while its host is suspended holds no lease when it resumes",
+  simulated(async (sim) => {
+    const leader = await sim.leader();
+    leader.slew(1.08);
+    await sim.until(() => leader.holdsLease);
+    leader.suspend();
+    await sim.sleep(2000);
+    leader.slew(null);
+    leader.resume();
+    expect(leader.holdsLease).toBe(false);
+  }),
+);

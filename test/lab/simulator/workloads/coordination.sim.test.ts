@@ -30,6 +30,7 @@ test("the first seeds together use every coordination feature and inject every k
     '"rolled-back"',
     ...["kill", "close", "pause", "cut", "delay", "disconnect", "clog"].map((fault) => `fault ${fault}Client`),
     "fault cutClientTwice",
+    "fault cutClientWhileSlewed",
     "fault deafenAtCompletion",
     "/status",
     "fault evictClient",

@@ -43,7 +43,7 @@ describe.each(["default", "shop"])("an evicted lock holder in the namespace %s",
     simulated(async (sim) => {
       const { lostMs, grantedMs, first, successor, cause } = await evictHolder(sim, namespace, () => {});
       expect(cause).toMatchObject({ message: expect.stringContaining("evicted"), values: { reason: "evicted" } });
-      expect(lostMs).toBeLessThan(TTL_MS / 4 + 50);
+      expect(lostMs).toBeLessThan(TTL_MS / 6 + 50);
       expect(grantedMs).toBeGreaterThan((3 / 4) * TTL_MS - 50);
       expect(grantedMs).toBeLessThan(TTL_MS + 50);
       successor.release();

@@ -10,8 +10,9 @@ import { type Client, present, type Simulation, simulated } from "../simulated.t
 const SLOW = "cluster of 3, election timeout 6s..8s";
 const DEFAULTS = { ttlMs: undefined };
 
+/** A lease is valid for 90% of its TTL. */
 const ttlSecondsOf = (client: Client) =>
-  client.locks.request("probe", (grant) => Math.ceil(remainingMsOf(grant) / 1000));
+  client.locks.request("probe", (grant) => Math.ceil(remainingMsOf(grant) / 900));
 
 const spyingLogger = () => ({ debug: vi.fn(), info: vi.fn(), warn: vi.fn(), error: vi.fn() });
 

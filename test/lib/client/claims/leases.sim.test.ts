@@ -1,8 +1,10 @@
 /** Leases, TTLs and ephemeral keys. Several tests reproduce bugs that other systems have shipped. */
 import { expect, test } from "vitest";
 import { CLUSTER_NAME } from "../../../../src/lab/simulator/scenario/environment.ts";
+import { RENEWALS_PER_TTL } from "../../../../src/lib/client/lease/lease.ts";
 import { commandsOver } from "../../../../src/lib/client/session/connect.ts";
 import { storeClientOf } from "../../../../src/lib/client/session/session-client.ts";
+import { DRIFT_MAX, SLEW_MAX } from "../../../../src/lib/raft/core/types.ts";
 import { storeCommands } from "../../../../src/lib/wire/store-codec.ts";
 import { repeats } from "../../../support/repeats.ts";
 import { aborted, deferred, follow, hold, present, simulated, TTL_MS } from "../simulated.ts";
@@ -17,7 +19,7 @@ test.each([0.99, 1.01])(
       const first = hold(holder, "job");
       await sim.until(() => first.grant);
       const second = hold(sim.client(), "job");
-      await sim.sleep(ttlMs / 4 + 100);
+      await sim.sleep(ttlMs / RENEWALS_PER_TTL + 100);
       sim.isolate(holder.name);
       const cutMs = sim.now;
       await aborted(present(first.grant).signal);
@@ -28,6 +30,43 @@ test.each([0.99, 1.01])(
       first.release();
       expect(await first.outcome).toBe("LOCK_LOST");
     })(),
+);
+
+test.each([
+  ["its own host slews its clocks by 8.3%", 1 - SLEW_MAX, 1 + DRIFT_MAX],
+  ["the leader's host slews its clocks by 8.3%", 1 - DRIFT_MAX, 1 + SLEW_MAX],
+])("a lock holder that is cut off while %s is aborted before the next client gets the lock", (_, own, leaders) =>
+  simulated(async (sim) => {
+    (await sim.leader()).slew(leaders);
+    const holder = sim.client({ ttlMs: 20_000 });
+    holder.host.slew(own);
+    const first = hold(holder, "job");
+    await sim.until(() => first.grant);
+    const second = hold(sim.client(), "job");
+    await sim.sleep(10_000);
+    sim.isolate(holder.name);
+    await aborted(present(first.grant).signal);
+    expect(second.grant).toBeNull();
+    await sim.until(() => second.grant, 1000);
+  })(),
+);
+
+test(
+  "a lock survives a pause of 70% of its TTL, wherever between two renewals the pause begins",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const holder = hold(client, "job");
+    await sim.until(() => holder.grant);
+    // The renewals begin anew at the end of each pause.
+    for (let afterMs = TTL_MS / 2; afterMs < TTL_MS; afterMs += TTL_MS / 100) {
+      await sim.sleep(afterMs);
+      client.host.pause();
+      await sim.sleep(0.7 * TTL_MS);
+      client.host.resume();
+    }
+    await sim.sleep(TTL_MS);
+    expect(holder.grant?.lost.aborted).toBe(false);
+  }),
 );
 
 test(
@@ -220,7 +259,7 @@ test(
       client.link.publish = (...message) => renewals.push(message) > 0;
       await sim.until(() => renewals.length === 1);
       client.host.pause();
-      await sim.sleep(750 + lateMs);
+      await sim.sleep(1000 - 1000 / RENEWALS_PER_TTL + lateMs);
       let answer = "";
       const inbox = client.link.newInbox();
       const listener = sim.client().link;

@@ -62,7 +62,9 @@ test("a full disk is not reported as slow", () => {
 });
 
 test("a round trip that is too slow for the leader's lease raises an alarm, which advises a leaseMs that is long enough", () => {
-  expect(monitored().run(5_000, { roundTripMs: 180 })).toEqual([]);
+  // The leader relies on its lease for 270 ms, and sends a heartbeat every 100 ms.
+  expect(monitored().run(5_000, { roundTripMs: 160 })).toEqual([]);
+  expect(monitored().run(5_000, { roundTripMs: 180 })).toMatchObject([{ type: "leaseTooShort" }]);
   const values = {
     roundTripMs: 200,
     leaseMs: 300,

@@ -1,7 +1,13 @@
 /** The leader's lease, which ensures that at most one server acts as leader at any moment of real time. */
 import { describe, expect, test } from "vitest";
 import type { Effect, Lease } from "../../../../src/lib/raft/core/effect.ts";
-import { configurationOfVoters, DRIFT_MAX, leaseMarginMs } from "../../../../src/lib/raft/core/types.ts";
+import {
+  configurationOfVoters,
+  DRIFT_MAX,
+  holderMarginMs,
+  SLEW_MAX,
+  waitMarginMs,
+} from "../../../../src/lib/raft/core/types.ts";
 import { leaderIsAlive } from "../../../../src/lib/raft/core/vote.ts";
 import {
   a,
@@ -34,7 +40,7 @@ import {
 } from "./unit.ts";
 
 const LEASE_MS = 300;
-const MARGIN_MS = leaseMarginMs(LEASE_MS);
+const MARGIN_MS = holderMarginMs(LEASE_MS);
 const configuration = configurationOfVoters([a, b, c], LEASE_MS);
 const spec = { configuration };
 
@@ -105,9 +111,15 @@ describe("the leader's lease", () => {
     expect(state.lease).not.toBeNull();
   });
 
-  test("ends on the slowest allowed clock before leaseMs have passed on the fastest allowed clock", () => {
-    const longestMs = (LEASE_MS - MARGIN_MS) / (1 - DRIFT_MAX);
-    expect(longestMs).toBeLessThanOrEqual(LEASE_MS / (1 + DRIFT_MAX));
+  test.each([
+    ["both clocks drift", 1 - DRIFT_MAX, 1 + DRIFT_MAX],
+    ["the leader's host slews its clock", 1 - SLEW_MAX, 1 + DRIFT_MAX],
+    ["the voter's host slews its clock", 1 - DRIFT_MAX, 1 + SLEW_MAX],
+  ])("ends before leaseMs have passed for a voter, when %s", (_, leaderRate, voterRate) => {
+    const { state, nowMs } = settled();
+    receiveFrom(state, b, 1, heartbeatAck(1), nowMs);
+    const heldMs = (state.lease?.untilMs ?? Number.NaN) - nowMs;
+    expect(heldMs / leaderRate).toBeLessThan(LEASE_MS / voterRate);
   });
 
   test("is never taken when leases are turned off", () => {
@@ -212,7 +224,7 @@ describe("a newly elected leader", () => {
   test("takes no lease until the old leader's lease has expired, if a voter warned that it may still run", () => {
     const { state, nowMs } = electedEarly();
     receiveFrom(state, b, 1, heartbeatAck(1), nowMs + 1);
-    expect(state.lease).toMatchObject({ fromMs: nowMs + LEASE_MS + MARGIN_MS });
+    expect(state.lease).toMatchObject({ fromMs: nowMs + LEASE_MS + waitMarginMs(LEASE_MS) });
   });
 
   test("delays its lease if it campaigned on TimeoutNow right after acknowledging the old leader", () => {
@@ -220,7 +232,7 @@ describe("a newly elected leader", () => {
     receiveFrom(state, b, 1, timeoutNow, 1010);
     persisted(state, 1011);
     receiveFrom(state, c, 2, voteGranted, 1012);
-    expect(state.role).toMatchObject({ name: "leader", leaseFromMs: 1012 + LEASE_MS + MARGIN_MS });
+    expect(state.role).toMatchObject({ name: "leader", leaseFromMs: 1012 + LEASE_MS + waitMarginMs(LEASE_MS) });
   });
 
   test("acts as leader at once, even while it waits for the old leader's lease to expire", () => {

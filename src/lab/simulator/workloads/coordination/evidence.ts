@@ -47,7 +47,8 @@ export class Evidence {
 
   /** Runs the checks that need the complete history. */
   finish(): void {
-    const checkers = new CoordinationCheckers({ areAllWritesReported: true });
+    const { slewRateMax } = this.#checkers;
+    const checkers = new CoordinationCheckers({ areAllWritesReported: true, slewRateMax });
     const events = withoutLostEvents(this.#events);
     for (const event of [...events, ...this.#fatesOfClaims(events)]) checkers.record(event);
     for (const { checker, what } of checkers.violations()) this.#checkers.report(checker, what);

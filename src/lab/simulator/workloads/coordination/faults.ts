@@ -2,6 +2,7 @@
 
 import { DEFAULT_NAMESPACE } from "../../../../lib/raft/ports/store.ts";
 import { cutBothWays, cutLink } from "../../environment/link-conditions.ts";
+import { FAST_RATE, SLOW_RATE } from "../../faults/slewed-clocks.ts";
 import type { FaultTable, FaultTools } from "../../faults/tools.ts";
 import type { Evidence } from "./evidence.ts";
 import { MEMBER_PREFIX, member } from "./member-activity.ts";
@@ -45,6 +46,20 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, may
     const deaf = cutLink(null, hostName);
     const mute = cutLink(hostName, null);
     tools.applyRules(rng.pick([[deaf], [mute], [deaf, mute]]), forMs);
+  }
+
+  /** Cuts the process off while its own clock is slow or the leader's is fast, so that it gives up its lease late. */
+  function cutWhileSlewed(victim: ClientProcess, forMs: number): boolean {
+    const { leader } = tools.cluster;
+    const outageMs = workload.ttlMs + forMs;
+    const isSlewed =
+      leader !== null && rng.chance(0.5)
+        ? tools.slew(leader, FAST_RATE, outageMs)
+        : tools.slew(victim.host, SLOW_RATE, outageMs);
+    if (!isSlewed) return false;
+    victim.busyUntilMs += workload.ttlMs;
+    tools.applyRules(cutBothWays(null, victim.hostName), outageMs);
+    return true;
   }
 
   /**
@@ -113,6 +128,7 @@ export function clientFaults(tools: FaultTools, workload: ClientFaultTarget, may
     closeClient: onVictim((victim) => victim.close()),
     pauseClient: onVictim((victim, forMs) => victim.pause(forMs, rng.chance(0.3))),
     cutClient: onVictim(cut),
+    cutClientWhileSlewed: onVictim(cutWhileSlewed),
     delayClient: onVictim(delay),
     disconnectClient: onVictim(({ link }, forMs) => link.lose(rng.scaled(0.1, forMs), forMs)),
     clogClient: onVictim(({ link }, forMs) => link.clog(forMs)),

@@ -17,7 +17,7 @@
 import { configurationIndex } from "../log.ts";
 import type { Progress } from "../progress.ts";
 import { configurationIn, type Leader, progressOf, type ServerState } from "../state.ts";
-import { type Configuration, leaseMarginMs, sameMember } from "../types.ts";
+import { type Configuration, sameMember, waitMarginMs } from "../types.ts";
 
 /**
  * Returns the configuration for the next step of a change, or null if none is due. The latest
@@ -27,7 +27,7 @@ export function changeLease(state: ServerState, leader: Leader, nowMs: number): 
   const configuration = configurationIn(state);
   if (configuration.nextLeaseMs === undefined) return beginChange(state, leader);
   const { nextLeaseMs, ...rest } = configuration;
-  leader.oldLeasesEndAtMs ??= nowMs + rest.leaseMs + leaseMarginMs(rest.leaseMs);
+  leader.oldLeasesEndAtMs ??= nowMs + rest.leaseMs + waitMarginMs(rest.leaseMs);
   if (nowMs < leader.oldLeasesEndAtMs) return null;
   if (!allOtherVoters(state, leader, ({ matchIndex }) => matchIndex >= configurationIndex(state.log))) return null;
   delete leader.oldLeasesEndAtMs;

@@ -13,11 +13,11 @@
  * - Once initialized, `lastAckAtMs` never decreases, whichever server leads. A restarted server assumes that it
  *   acknowledged a leader at the moment of its start.
  *
- * Clocks are assumed to be monotonic and to drift by at most DRIFT_MAX. The old holder subtracts a margin for that
- * drift, and the new leader adds one.
+ * Clocks are assumed to be monotonic and to drift by at most DRIFT_MAX, except for one that is slewed by up to
+ * SLEW_MAX. That may be the clock of the holder, a voter or the successor. `holderMarginMs` covers all three.
  */
 import { configurationIn, type Leader, quorumProgress, type ServerState } from "../state.ts";
-import { awaitedLeaseMs, heldLeaseMs, leaseMarginMs } from "../types.ts";
+import { awaitedLeaseMs, heldLeaseMs, holderMarginMs, waitMarginMs } from "../types.ts";
 
 /**
  * Records that this server acknowledges a leader, by any kind of response. A leader acknowledges itself in every step.
@@ -38,7 +38,7 @@ export const isEarly = (state: ServerState, nowMs: number): boolean =>
 /** Returns the earliest time at which a leader elected now may hold a lease. */
 export function leaseFromMs(state: ServerState, withEarlyVote: boolean, nowMs: number): number {
   const leaseMs = awaitedLeaseMs(configurationIn(state));
-  return withEarlyVote ? nowMs + leaseMs + leaseMarginMs(leaseMs) : nowMs;
+  return withEarlyVote ? nowMs + leaseMs + waitMarginMs(leaseMs) : nowMs;
 }
 
 /** Timers have no finer resolution than this. */
@@ -61,7 +61,7 @@ export function renewLease(state: ServerState, leader: Leader): void {
   const round = quorumProgress(state, leader, leader.round, ({ answeredRound }) => answeredRound);
   const sentAtMs = leader.rounds.findLast((sent) => sent.round === round)?.sentAtMs;
   if (leaseMs === 0 || sentAtMs === undefined) return;
-  const marginMs = leaseMarginMs(leaseMs);
+  const marginMs = holderMarginMs(leaseMs);
   const untilMs = sentAtMs + leaseMs - marginMs;
   if (untilMs <= (leader.lease?.untilMs ?? Number.NEGATIVE_INFINITY)) return;
   leader.lease = { fromMs: leader.leaseFromMs, untilMs, term: state.term, marginMs };
