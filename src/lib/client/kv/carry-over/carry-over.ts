@@ -13,7 +13,7 @@ import { isDeepStrictEqual } from "node:util";
 import { invalidValue } from "../../../errors.ts";
 import { DEPTH_MAX } from "../../../store/machine/json.ts";
 import { type Origin, Origins, showsAll } from "./origins.ts";
-import { sourceOf } from "./source.ts";
+import { jsonSourceOf } from "./source.ts";
 import { type StoredField, Successor } from "./successor.ts";
 
 /** Returns what the schema makes of a JSON text, and rejects if the text fails the schema. */
@@ -36,7 +36,7 @@ export class CarryOver {
     const stored: unknown = JSON.parse(text);
     if (showsAll(stored, output) && !MAY_CHANGE_NUMBER.test(text)) return null;
     const origins = new Origins();
-    const root = origins.trace(stored, sourceOf(text), output);
+    const root = origins.trace(stored, jsonSourceOf(text), output);
     return root.needsCare ? new CarryOver(key, outputOf, origins, root) : null;
   }
 

@@ -5,7 +5,7 @@
 import { isRecord } from "../../../errors.ts";
 import type { Item, Origin } from "./origins.ts";
 
-export interface Matching {
+export interface ItemMatching {
   /** The origin of each item of the successor, if it has one. */
   readonly origins: readonly (Origin | undefined)[];
   /** The stored items whose stripped fields may be lost, or may go to the wrong item. */
@@ -25,7 +25,7 @@ export function matchItems(
   items: readonly Item[],
   next: readonly unknown[],
   sameObjects: readonly (Origin | undefined)[],
-): Matching {
+): ItemMatching {
   const origins = [...sameObjects];
   const groupsBy = (keyOf: (value: unknown) => string | undefined): Group[] => {
     const groups = new Map<string | undefined, Group>();

@@ -19,7 +19,7 @@ const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s,:{}[\]"]+/g;
 export const NO_SOURCE: JsonSource = { text: "null", parts: new Map() };
 
 /** `text` must be valid JSON. */
-export function sourceOf(text: string): JsonSource {
+export function jsonSourceOf(text: string): JsonSource {
   const open: OpenPart[] = [];
   let part = NO_SOURCE;
   for (const { 0: token, index } of text.matchAll(TOKEN)) {
