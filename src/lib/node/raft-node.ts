@@ -309,8 +309,8 @@ export class RaftNode {
 
   /**
    * Adds a listener. Listeners are called in order after the event, and cannot delay the node. If a listener returns a
-   * promise, its next call waits for that promise, so put work that depends on leadership into `lead` or `run`. An
-   * `error` event without a listener becomes a process warning.
+   * promise, its next call waits for that promise, for up to 10 s. Put work that depends on leadership into `lead` or
+   * `run`. An `error` event without a listener becomes a process warning.
    * @example node.on("leaderChange", ({ leader, term }) => console.log(`${leader} leads in term ${term}`));
    */
   on<Type extends keyof RaftNodeEvents>(type: Type, listener: Listener<RaftNodeEvents[Type]>): this {

@@ -13,7 +13,7 @@ import { startRaftNode } from "./start-raft-node.ts";
 
 /** The members that nodes of both protocols have. All but `close` are synchronous. */
 export interface ElectedNode extends Pick<GraftNode, "id" | "state" | "leader" | "term" | "isLeader" | "close"> {
-  /** Adds a listener. If a listener returns a promise, its next call waits for that promise. */
+  /** Adds a listener. If a listener returns a promise, its next call waits for that promise, for up to 10 s. */
   on<Type extends keyof GraftNodeEvents>(type: Type, listener: Listener<GraftNodeEvents[Type]>): this;
   off<Type extends keyof GraftNodeEvents>(type: Type, listener: Listener<GraftNodeEvents[Type]>): this;
 }

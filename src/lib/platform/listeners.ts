@@ -4,19 +4,20 @@
  * - A listener is called asynchronously, so it cannot disturb the code that emitted the event.
  * - Each listener gets every event in order. The next event waits until the listener has returned and its promise, if
  *   any, has settled. A listener that never finishes does not delay the others.
+ * - By default an event waits only until the running call is 10 s old, because that call may last until the listener
+ *   learns of the event.
  * - An exception from a listener goes to the owner's `onError`. The listener still gets the next event.
- * - Each listener's queue is bounded. On overflow the oldest events are dropped and counted.
- * - The owner warns of a listener that holds up its events with one long call, or that loses events. Both are checked
- *   when an event arrives, so no timer is needed.
+ * - Each listener's queue is bounded. On overflow the events are merged, or else the oldest are dropped and counted.
+ * - The owner warns of a listener that holds up its events with one long call, or whose queue overflows.
  */
 import { invalidOption } from "../errors.ts";
-import type { Clock } from "../raft/ports/clock.ts";
+import type { Clock, Timer } from "../raft/ports/clock.ts";
 
 export type Listener<E> = (event: E) => unknown;
 
 /** The client or the node that emits the events. */
 export interface ListenerOwner {
-  readonly clock: Pick<Clock, "nowMs">;
+  readonly clock: Pick<Clock, "nowMs" | "at">;
   /** A long call is expected while the owner closes, because a listener may itself be waiting for `close`. */
   isClosing(): boolean;
   onError(error: unknown): void;
@@ -24,23 +25,43 @@ export interface ListenerOwner {
   warn(values: object, message: string): void;
 }
 
+export interface DeliveryOptions<E> {
+  /** Lets an event wait for the running call however long that takes, so that calls never overlap. */
+  readonly waitsForLongCalls?: boolean;
+  /** Replaces the events of a queue that overflows with one event. */
+  readonly merge?: (events: readonly E[]) => E;
+}
+
 const WAITING_MAX = 10_000;
 const LONG_CALL_MS = 10_000;
 
 const LONG_CALL =
   `a listener gets no events, because its last call has not finished in ${LONG_CALL_MS / 1000} s; ` +
+  "do not await long work in a listener";
+const OVERLAPPING_CALL =
+  `a listener is called again although its last call has not finished in ${LONG_CALL_MS / 1000} s; ` +
   "do not await long work in a listener, and use run() or lead() for work that depends on leadership";
+const MERGES_EVENTS = `a listener is more than ${WAITING_MAX} events behind, and gets only the latest change of each key`;
 const LOSES_EVENTS = `a listener is more than ${WAITING_MAX} events behind, and loses the oldest ones`;
+
+/** A call of a listener whose promise is pending. */
+interface Call {
+  readonly calledAtMs: number;
+  /** Lets the next event go ahead. */
+  readonly stopWaiting: () => void;
+  /** Runs while an event waits for this call. */
+  timer: Timer | null;
+}
 
 interface Queue<E> {
   readonly listener: Listener<E>;
   readonly waiting: E[];
   busy: boolean;
-  /** When the call began whose promise is pending, or null if there is none. */
-  calledAtMs: number | null;
+  /** The call that the next event waits for. */
+  call: Call | null;
   hasWarnedOfLongCall: boolean;
-  /** True from the first lost event until the listener has caught up. */
-  isLosing: boolean;
+  /** True from the first overflow until the listener has caught up. */
+  isOverflowing: boolean;
 }
 
 /** The listeners for each type of event. */
@@ -65,11 +86,13 @@ export class Listeners<E> {
   dropped = 0;
   readonly #owner: ListenerOwner;
   readonly #labels: object;
+  readonly #options: DeliveryOptions<E>;
 
   /** `labels` name the event in a warning. */
-  constructor(owner: ListenerOwner, labels: object) {
+  constructor(owner: ListenerOwner, labels: object, options: DeliveryOptions<E> = {}) {
     this.#owner = owner;
     this.#labels = labels;
+    this.#options = options;
   }
 
   get count(): number {
@@ -83,40 +106,60 @@ export class Listeners<E> {
       listener,
       waiting: [],
       busy: false,
-      calledAtMs: null,
+      call: null,
       hasWarnedOfLongCall: false,
-      isLosing: false,
+      isOverflowing: false,
     });
   }
 
   /** Removes the listener and discards the events queued for it. */
   remove(listener: Listener<E>): void {
     const at = this.#queues.findIndex((queue) => queue.listener === listener);
-    if (at >= 0) for (const queue of this.#queues.splice(at, 1)) queue.waiting.length = 0;
+    if (at >= 0) for (const queue of this.#queues.splice(at, 1)) discardWaiting(queue);
+  }
+
+  /** Discards the events that are queued for all listeners. */
+  discardWaiting(): void {
+    for (const queue of this.#queues) discardWaiting(queue);
   }
 
   emit(event: E): void {
     for (const queue of this.#queues) {
       queue.waiting.push(event);
-      if (queue.waiting.length > WAITING_MAX) this.#dropOldest(queue);
+      if (queue.waiting.length > WAITING_MAX) this.#handleOverflow(queue);
       if (queue.busy) this.#checkForLongCall(queue);
       else void this.#serve(queue);
     }
   }
 
-  #dropOldest(queue: Queue<E>): void {
-    queue.waiting.shift();
-    this.dropped += 1;
-    if (queue.isLosing) return;
-    queue.isLosing = true;
-    this.#warn(queue, LOSES_EVENTS);
+  #handleOverflow(queue: Queue<E>): void {
+    const { merge } = this.#options;
+    if (merge !== undefined) queue.waiting.push(merge(queue.waiting.splice(0)));
+    else {
+      queue.waiting.shift();
+      this.dropped += 1;
+    }
+    if (queue.isOverflowing) return;
+    queue.isOverflowing = true;
+    this.#warn(queue, merge === undefined ? LOSES_EVENTS : MERGES_EVENTS);
   }
 
   #checkForLongCall(queue: Queue<E>): void {
-    if (queue.calledAtMs === null || queue.hasWarnedOfLongCall || this.#owner.isClosing()) return;
-    if (this.#owner.clock.nowMs() - queue.calledAtMs < LONG_CALL_MS) return;
+    const { call } = queue;
+    if (call === null || queue.waiting.length === 0) return;
+    const { clock } = this.#owner;
+    const longAtMs = call.calledAtMs + LONG_CALL_MS;
+    if (clock.nowMs() >= longAtMs) this.#handleLongCall(queue, call);
+    else if (!this.#options.waitsForLongCalls)
+      call.timer ??= clock.at(longAtMs, () => this.#handleLongCall(queue, call));
+  }
+
+  #handleLongCall(queue: Queue<E>, call: Call): void {
+    const { waitsForLongCalls } = this.#options;
+    if (!waitsForLongCalls) call.stopWaiting();
+    if (queue.hasWarnedOfLongCall || this.#owner.isClosing()) return;
     queue.hasWarnedOfLongCall = true;
-    this.#warn(queue, LONG_CALL);
+    this.#warn(queue, waitsForLongCalls ? LONG_CALL : OVERLAPPING_CALL);
   }
 
   #warn({ listener: { name } }: Queue<E>, message: string): void {
@@ -131,14 +174,34 @@ export class Listeners<E> {
         const calledAtMs = this.#owner.clock.nowMs();
         const result = queue.listener(event);
         // A listener that has returned no promise has finished, even if other code now blocks the thread.
-        if (typeof Object(result).then === "function") queue.calledAtMs = calledAtMs;
-        await result;
+        await (typeof Object(result).then === "function" ? this.#waitFor(result, calledAtMs, queue) : undefined);
       } catch (error) {
         this.#owner.onError(error);
       }
-      queue.calledAtMs = null;
+      queue.call?.timer?.cancel();
+      queue.call = null;
     }
     queue.busy = false;
-    queue.isLosing = false;
+    queue.isOverflowing = false;
   }
+
+  /** Resolves when the next event may be delivered. A call that is no longer waited for still reports its error. */
+  #waitFor(result: unknown, calledAtMs: number, queue: Queue<E>): Promise<void> {
+    return new Promise((stopWaiting) => {
+      queue.call = { calledAtMs, stopWaiting, timer: null };
+      Promise.resolve(result).then(
+        () => stopWaiting(),
+        (error: unknown) => {
+          stopWaiting();
+          this.#owner.onError(error);
+        },
+      );
+      if (!this.#options.waitsForLongCalls) this.#checkForLongCall(queue);
+    });
+  }
+}
+
+function discardWaiting<E>(queue: Queue<E>): void {
+  queue.waiting.length = 0;
+  queue.call?.timer?.cancel();
 }

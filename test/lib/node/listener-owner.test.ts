@@ -31,7 +31,7 @@ async function stuckRaftNode(): Promise<StuckNode> {
 async function stuckGraftNode(): Promise<StuckNode> {
   const rig = new Rig(1);
   onTestFinished(() => rig.closeAll());
-  const node = (await rig.start("a")).on("stateChange", forever);
+  const node = (await rig.start("a")).on("stateChange", ({ to }) => to === "leader" && forever());
   await rig.until(() => node.isLeader());
   await rig.pass(10_000);
   const stepDown = () => {
@@ -50,7 +50,7 @@ describe.each([
     const { stepDown } = await stuckNode();
     expect(warnings()).toEqual([]);
     await stepDown();
-    expect(warnings()).toEqual([expect.stringMatching(/gets no events.*"node":"a","event":"stateChange"/)]);
+    expect(warnings()).toEqual([expect.stringMatching(/is called again.*"node":"a","event":"stateChange"/)]);
   });
 
   test("does not warn when it is closed", async () => {

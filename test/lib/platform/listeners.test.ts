@@ -1,20 +1,32 @@
-/** The warnings about a listener that holds up or loses its events. */
+/** What becomes of the events of a listener that is slow, and the warnings about it. */
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, test } from "vitest";
-import { throwUncaught } from "../../../src/lib/platform/isolated-callback.ts";
 import { Listeners } from "../../../src/lib/platform/listeners.ts";
 import { withResolvers } from "../../../src/lib/platform/with-resolvers.ts";
 
 function setUp() {
   const time = { nowMs: 0 };
   const warnings: object[] = [];
+  const errors: unknown[] = [];
+  const timers = new Set<{ atMs: number; callback(): void }>();
+  const at = (atMs: number, callback: () => void) => {
+    const timer = { atMs, callback, cancel: () => void timers.delete(timer) };
+    timers.add(timer);
+    return timer;
+  };
+  const passTo = async (nowMs: number) => {
+    await turn();
+    time.nowMs = nowMs;
+    for (const timer of [...timers]) if (timer.atMs <= nowMs && timers.delete(timer)) timer.callback();
+    await turn();
+  };
   const owner = {
-    clock: { nowMs: () => time.nowMs },
+    clock: { nowMs: () => time.nowMs, at },
     isClosing: () => false,
-    onError: throwUncaught,
+    onError: (error: unknown) => void errors.push(error),
     warn: (values: object, message: string) => void warnings.push({ ...values, message }),
   };
-  return { time, warnings, listeners: new Listeners<number>(owner, { event: "tick" }) };
+  return { time, warnings, errors, timers, passTo, listeners: new Listeners<number>(owner, { event: "tick" }) };
 }
 
 test("an event that arrives when a call has lasted 10 s causes one warning for each such listener", async () => {
@@ -37,6 +49,40 @@ test("an event that arrives when a call has lasted 10 s causes one warning for e
     { event: "tick", listener: "first", message },
     { event: "tick", message },
   ]);
+});
+
+test("an event waits until the running call is 10 s old, and the calls after it keep their order", async () => {
+  const { errors, passTo, listeners } = setUp();
+  const calls = [withResolvers(), withResolvers(), withResolvers()];
+  const seen: number[] = [];
+  listeners.add((event) => seen.push(event) && calls[event]?.promise);
+  for (const event of calls.keys()) listeners.emit(event);
+  await passTo(9999);
+  expect(seen).toEqual([0]);
+  await passTo(10_000);
+  calls[0]?.reject("late");
+  await passTo(19_999);
+  expect([seen, errors]).toEqual([[0, 1], ["late"]]);
+  calls[1]?.resolve();
+  await turn();
+  expect(seen).toEqual([0, 1, 2]);
+});
+
+test("a timer runs only while an event waits for a call, so that it keeps no process alive", async () => {
+  const { timers, listeners } = setUp();
+  const { promise, resolve } = withResolvers();
+  const forever = () => new Promise(() => {});
+  listeners.add(() => promise);
+  listeners.add(forever);
+  listeners.emit(1);
+  await turn();
+  expect(timers.size).toBe(0);
+  listeners.emit(2);
+  expect(timers.size).toBe(2);
+  resolve();
+  listeners.remove(forever);
+  await turn();
+  expect(timers.size).toBe(0);
 });
 
 test("a backlog of short calls that lasts a minute causes no warning", async () => {

@@ -232,8 +232,8 @@ export class GraftNode {
 
   /**
    * Adds a listener. Listeners are called asynchronously and receive events in order. If a listener returns a promise,
-   * its next call waits for that promise. A slow listener delays neither the node nor other listeners. An `error` event
-   * without a listener becomes a process warning.
+   * its next call waits for that promise, for up to 10 s. A slow listener delays neither the node nor other listeners.
+   * An `error` event without a listener becomes a process warning.
    *
    * @throws GraftError INVALID_OPTION if there is no such event, or `listener` is not a function.
    * @example

@@ -5,7 +5,7 @@ import { recordingClient } from "../jobs/recording-client.ts";
 import { type Client, type Simulation, simulated } from "../simulated.ts";
 
 const forever = () => new Promise(() => {});
-const LONG_CALL = expect.stringContaining("a listener gets no events");
+const LONG_CALL = expect.stringContaining("its last call has not finished in 10 s");
 
 async function reconnect(sim: Simulation, client: Client) {
   client.link.lose(1, 100);
@@ -42,6 +42,22 @@ test(
     await sim.sleep(10_000);
     await reconnect(sim, client);
     expect(warnings()).toEqual(Array(10).fill(LONG_CALL));
+  }, "cluster of 1"),
+);
+
+test(
+  "a state listener that loops until its next event gets that event when its call is 10 s old",
+  simulated(async (sim) => {
+    const client = recordingClient(sim);
+    const calls: { state: string; atMs: number }[] = [];
+    client.on("state", async ({ state }) => {
+      calls.push({ state, atMs: sim.now });
+      while (calls.at(-1)?.state === "disconnected") await sim.sleep(50);
+    });
+    await reconnect(sim, client);
+    await sim.sleep(10_000);
+    expect(calls.map(({ state }) => state)).toEqual(["disconnected", "ready"]);
+    expect(Number(calls[1]?.atMs) - Number(calls[0]?.atMs)).toBeCloseTo(10_000, -1);
   }, "cluster of 1"),
 );
 

@@ -10,7 +10,15 @@ let rig = new Rig(1);
 afterEach(() => rig.closeAll());
 
 const newListeners = () =>
-  new Listeners<number>({ clock: { nowMs: () => 0 }, isClosing: () => false, onError: throwUncaught, warn() {} }, {});
+  new Listeners<number>(
+    {
+      clock: { nowMs: () => 0, at: () => ({ cancel() {} }) },
+      isClosing: () => false,
+      onError: throwUncaught,
+      warn() {},
+    },
+    {},
+  );
 
 test("TestStateChangeHandler: the handler sees candidate, leader, and then follower on a newer term", async () => {
   rig = new Rig(1);
