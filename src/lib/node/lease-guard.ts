@@ -15,6 +15,7 @@ import { within } from "../platform/deadline.ts";
 import { newRunningJob, type RunningJob, workFailure } from "../platform/running-jobs.ts";
 import { abortable, unlessAborted } from "../platform/signals.ts";
 import { clearTimeout, setImmediate, setTimeout } from "../platform/timers.ts";
+import { asWorkSignal } from "../platform/work-signals.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import { signalOf } from "./arguments.ts";
 import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
@@ -350,7 +351,11 @@ export class LeaseGuard {
   }
 }
 
-const leadOf = ({ stop, lost, term }: Job): Lead => ({ signal: stop.signal, lost: lost.signal, fencingToken: term });
+const leadOf = ({ stop, lost, term }: Job): Lead => ({
+  signal: asWorkSignal(stop.signal),
+  lost: asWorkSignal(lost.signal),
+  fencingToken: term,
+});
 
 const handingOver = (node: string): GraftError =>
   new GraftError("LEAD_LOST", `${node} is about to give up leadership`, { node, reason: "handover" });

@@ -7,6 +7,7 @@ import { callInFrame, newFrameName } from "../../platform/call-chain.ts";
 import { Latch } from "../../platform/latch.ts";
 import { type RunningJob, workFailure } from "../../platform/running-jobs.ts";
 import { onAbort } from "../../platform/signals.ts";
+import { asWorkSignal } from "../../platform/work-signals.ts";
 import { WAIT_MS_MAX } from "../../raft/core/types.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { Kv } from "../kv/kv.ts";
@@ -93,7 +94,9 @@ export const remainingMsOf = (grant: Grant & { readonly [SOURCE]?: RunningWork<u
 
 /** Copies a grant without reading its lazy parts, and gives the copy another signal. */
 export const withSignal = <Given extends Grant>(grant: Given, signal: AbortSignal): Given =>
-  Object.assign(Object.create(Object.prototype, Object.getOwnPropertyDescriptors(grant)), { signal });
+  Object.assign(Object.create(Object.prototype, Object.getOwnPropertyDescriptors(grant)), {
+    signal: asWorkSignal(signal),
+  });
 
 /** Lets the simulator follow each run of work. The result is called when the work has settled. */
 export type WorkObserver = (claim: Pick<ClientClaim, "kind" | "name">) => () => void;
@@ -189,7 +192,7 @@ export class RunningWork<T> implements RunningJob {
 
   read(part: LazyPart): Grant[LazyPart] {
     this.mayKnowOfLoss = true;
-    if (part !== "kv") return (part === "lost" ? this.claim.lost : this.signal).signal;
+    if (part !== "kv") return asWorkSignal((part === "lost" ? this.claim.lost : this.signal).signal);
     this.#kv ??= this.#runner.fencedKv(this.claim);
     return this.#kv;
   }

@@ -181,11 +181,15 @@ export class JsonKv<Input, Output = Input> {
     return "error" in item ? { type: "invalid", ...item } : { type: "put", ...item };
   }
 
-  async *#mirrorBatches(options: MirrorOptions, onCurrent: OnCurrent): AsyncGenerator<MirrorBatch<JsonEntry<Output>>> {
+  async *#mirrorBatches(options: WatchOptions, onCurrent: OnCurrent): AsyncGenerator<MirrorBatch<JsonEntry<Output>>> {
     for await (const batch of this.#watch(options, { onCurrent }))
       yield batch.type === "reset"
-        ? { isReset: true, items: [...batch.entries, ...batch.invalid].map((item) => [item.key, item]) }
-        : { isReset: false, items: batch.changes.map((change) => [change.key, itemOf(change)]) };
+        ? {
+            isReset: true,
+            cursor: batch.cursor,
+            items: [...batch.entries, ...batch.invalid].map((item) => [item.key, item]),
+          }
+        : { isReset: false, cursor: batch.cursor, items: batch.changes.map((change) => [change.key, itemOf(change)]) };
   }
 
   #parsed(entry: StoredEntry): Promise<JsonEntry<Output> | InvalidEntry> {

@@ -6,16 +6,20 @@
 import { isDeepStrictEqual } from "node:util";
 import { type GraftError, reasonOf } from "../../errors.ts";
 import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../platform/listeners.ts";
-import { abortable } from "../../platform/signals.ts";
+import { abortable, abortablePause, linkSignals, onAbort } from "../../platform/signals.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
+import { isWorkSignal } from "../../platform/work-signals.ts";
+import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
+import { hasCode } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";
 import { signalIn } from "../session/arguments.ts";
 import { checkedKvOptions } from "../values/arguments.ts";
 import type { InvalidEntry } from "../values/json-value.ts";
 import { entryOf, type StoredEntry } from "../values/kv-entry.ts";
 import type { OnCurrent } from "../watch-stream/watch-subscription.ts";
-import type { KvChange, WatchBatch } from "./watch.ts";
+import { type MirrorChange, mergedChanges } from "./mirror-changes.ts";
+import type { KvChange, WatchBatch, WatchOptions } from "./watch.ts";
 
 /** The options of `mirror`. */
 export interface MirrorOptions {
@@ -23,24 +27,22 @@ export interface MirrorOptions {
   readonly prefix?: string;
   /** Mirrors this key alone, in place of a prefix. */
   readonly key?: string;
-  /** Ends the waiting for the first state. It has no effect afterwards. */
+  /**
+   * Ends the waiting for the first state. The `signal` or `lost` that work has received also ends the mirror later,
+   * and reading the mirror then throws the signal's reason. Any other signal has no effect after the first state.
+   */
   readonly signal?: AbortSignal | undefined;
 }
 
-/** What became of one key of a mirror. An entry is undefined if the key is absent. */
-export interface MirrorChange<Entry> {
-  readonly key: string;
-  readonly entry: Entry | undefined;
-  readonly previous: Entry | undefined;
-}
+export type { MirrorChange };
 
 /** The events of a mirror. */
 export interface MirrorEvents<Entry> {
   /** The map has changed. The changes of one transaction come in one event. */
   change: readonly MirrorChange<Entry>[];
   /**
-   * A value has failed its schema (INVALID_VALUE), and the mirror goes on. After any other error the mirror has
-   * stopped. Without a listener, the error becomes a process warning.
+   * A value has failed its schema (INVALID_VALUE), or the mirror cannot follow the store. It then keeps trying, unless
+   * the connection has ended for good (NATS_CLOSED). Without a listener, the error becomes a process warning.
    */
   error: GraftError;
 }
@@ -58,7 +60,7 @@ export interface Mirror<Entry> extends ReadonlyMap<string, Entry> {
   readonly invalid: ReadonlyMap<string, GraftError>;
   /**
    * Adds a listener, which is called asynchronously and in order. If a listener returns a promise, its next call waits
-   * for that promise. Beyond 10,000 waiting events it loses the oldest, and the client warns.
+   * for that promise. Beyond 10,000 waiting events, the changes are merged to the latest of each key.
    */
   on<Type extends keyof MirrorEvents<Entry>>(type: Type, listener: (event: MirrorEvents<Entry>[Type]) => unknown): this;
   /** Removes a listener. */
@@ -75,11 +77,12 @@ export interface Mirror<Entry> extends ReadonlyMap<string, Entry> {
 /** What a batch of a watch makes of its keys, in order. Null stands for a deleted key. */
 export interface MirrorBatch<Entry> {
   readonly isReset: boolean;
+  readonly cursor: string;
   readonly items: readonly (readonly [key: string, item: Entry | InvalidEntry | null])[];
 }
 
 /** Starts the watch of a mirror. */
-export type MirrorSource<Entry> = (options: MirrorOptions, onCurrent: OnCurrent) => AsyncIterable<MirrorBatch<Entry>>;
+export type MirrorSource<Entry> = (options: WatchOptions, onCurrent: OnCurrent) => AsyncIterable<MirrorBatch<Entry>>;
 
 /** Converts the batches of a watch that has no schema. */
 export async function* storedBatches(batches: AsyncIterable<WatchBatch>): AsyncGenerator<MirrorBatch<StoredEntry>> {
@@ -87,8 +90,8 @@ export async function* storedBatches(batches: AsyncIterable<WatchBatch>): AsyncG
     change.type === "put" ? entryOf(change.key, change.revision, new Uint8Array(change.value)) : null;
   for await (const batch of batches)
     yield batch.type === "reset"
-      ? { isReset: true, items: batch.entries.map((entry) => [entry.key, entry]) }
-      : { isReset: false, items: batch.changes.map((change) => [change.key, itemOf(change)]) };
+      ? { isReset: true, cursor: batch.cursor, items: batch.entries.map((entry) => [entry.key, entry]) }
+      : { isReset: false, cursor: batch.cursor, items: batch.changes.map((change) => [change.key, itemOf(change)]) };
 }
 
 /** Resolves when the mirror has its first state. */
@@ -103,6 +106,7 @@ export async function openMirror<Entry extends object>(
   const mirror = new LiveMap<Entry>(context, given);
   try {
     await abortable(mirror.follow(source, given), signal);
+    if (isWorkSignal(signal)) mirror.endWith(signal);
     return mirror;
   } catch (error) {
     mirror.close();
@@ -112,6 +116,10 @@ export async function openMirror<Entry extends object>(
   }
 }
 
+const RETRY_PAUSE: Backoff = { firstMs: 250, maxMs: 5000 };
+/** A watch that has followed the store for this long has recovered, so its failure is a new one. */
+const RECOVERED_MS = 1000;
+
 class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror<Entry> {
   readonly #context: ClientContext;
   readonly #invalid = new Map<string, GraftError>();
@@ -119,6 +127,9 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
   readonly #stop = new AbortController();
   /** Null until the first state has arrived. */
   #currentAtMs: number | null = null;
+  /** The signal of the work that the mirror belongs to. */
+  #workSignal: AbortSignal | undefined;
+  #unlinkWork: (() => void) | undefined;
 
   constructor(context: ClientContext, { key, prefix = "" }: MirrorOptions) {
     super();
@@ -126,8 +137,12 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
     const mirror = key ?? prefix;
     this.#context = context;
     this.#listeners = {
-      change: new Listeners(listenerOwner, { mirror, event: "change" }),
-      error: new Listeners(listenerOwner, { mirror, event: "error" }),
+      change: new Listeners(
+        listenerOwner,
+        { mirror, event: "change" },
+        { waitsForLongCalls: true, merge: mergedChanges },
+      ),
+      error: new Listeners(listenerOwner, { mirror, event: "error" }, { waitsForLongCalls: true }),
     };
   }
 
@@ -136,7 +151,47 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
   }
 
   get invalid(): ReadonlyMap<string, GraftError> {
+    this.#workSignal?.throwIfAborted();
     return this.#invalid;
+  }
+
+  override get size(): number {
+    this.#workSignal?.throwIfAborted();
+    return super.size;
+  }
+
+  override get(key: string): Entry | undefined {
+    this.#workSignal?.throwIfAborted();
+    return super.get(key);
+  }
+
+  override has(key: string): boolean {
+    this.#workSignal?.throwIfAborted();
+    return super.has(key);
+  }
+
+  override keys(): MapIterator<string> {
+    this.#workSignal?.throwIfAborted();
+    return super.keys();
+  }
+
+  override values(): MapIterator<Entry> {
+    this.#workSignal?.throwIfAborted();
+    return super.values();
+  }
+
+  override entries(): MapIterator<[string, Entry]> {
+    this.#workSignal?.throwIfAborted();
+    return super.entries();
+  }
+
+  override [Symbol.iterator](): MapIterator<[string, Entry]> {
+    return this.entries();
+  }
+
+  override forEach(...given: Parameters<Map<string, Entry>["forEach"]>): void {
+    this.#workSignal?.throwIfAborted();
+    super.forEach(...given);
   }
 
   on<Type extends keyof MirrorEvents<Entry>>(type: Type, listener: Listener<MirrorEvents<Entry>[Type]>): this {
@@ -151,6 +206,17 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
 
   close(): void {
     this.#stop.abort();
+    this.#unlinkWork?.();
+    if (!this.#workSignal?.aborted) this.#workSignal = undefined;
+  }
+
+  /** Once `signal` has aborted, the listeners get no more events, and reading the map throws. */
+  endWith(signal: AbortSignal | undefined): void {
+    this.#workSignal = signal;
+    this.#unlinkWork = onAbort(signal, () => {
+      this.#stop.abort();
+      for (const listeners of Object.values(this.#listeners)) listeners.discardWaiting();
+    });
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -169,28 +235,56 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
     throw readOnly();
   }
 
-  /** Resolves with the first state, and goes on until the watch ends. */
+  /** Resolves with the first state, and goes on until the mirror or the client is closed. */
   follow(source: MirrorSource<Entry>, options: MirrorOptions): Promise<void> {
-    const { signal } = this.#stop;
+    const { signal, unlink } = linkSignals(this.#stop.signal, this.#context.closing);
     return new Promise((resolve, reject) => {
       const onCurrent: OnCurrent = (sentAtMs) => {
-        if (signal.aborted) return;
+        if (this.#stop.signal.aborted) return;
         this.#currentAtMs = Math.max(sentAtMs, this.#currentAtMs ?? sentAtMs);
         resolve();
       };
-      const run = async (): Promise<void> => {
-        for await (const batch of source({ ...options, signal }, onCurrent)) if (!signal.aborted) this.#apply(batch);
-        reject(this.#context.closing.reason);
-      };
-      run().catch((error: GraftError) => (this.#currentAtMs === null ? reject(error) : this.#report([error])));
+      this.#keepWatching((after) => source({ ...options, after, signal }, onCurrent), signal)
+        .then(() => reject(this.#context.closing.reason), reject)
+        .finally(unlink);
     });
+  }
+
+  /** Rejects if the first state cannot be read. A later error is reported once, and the watch starts again. */
+  async #keepWatching(
+    watch: (after: string | null) => AsyncIterable<MirrorBatch<Entry>>,
+    signal: AbortSignal,
+  ): Promise<void> {
+    const { clock } = this.#context;
+    let cursor: string | null = null;
+    let reportedCode: string | null = null;
+    for (let failures = 0; ; failures += 1) {
+      const startMs = clock.nowMs();
+      try {
+        for await (const batch of watch(cursor)) {
+          if (!this.#stop.signal.aborted) this.#apply(batch);
+          cursor = batch.cursor;
+        }
+        return;
+      } catch (thrown) {
+        if (this.#currentAtMs === null) throw thrown;
+        const error = thrown as GraftError;
+        const hadRecovered = this.#currentAtMs >= startMs && clock.nowMs() - startMs >= RECOVERED_MS;
+        if (hadRecovered) failures = 0;
+        if (hadRecovered || error.code !== reportedCode) this.#report([error]);
+        reportedCode = error.code;
+        if (hasCode(error, "NATS_CLOSED")) return;
+      }
+      await abortablePause(clock, backoffMs(RETRY_PAUSE, failures), signal);
+      if (signal.aborted) return;
+    }
   }
 
   #apply({ isReset, items }: MirrorBatch<Entry>): void {
     const latest = new Map(items);
     const errors: GraftError[] = [];
     const changes: MirrorChange<Entry>[] = [];
-    if (isReset) for (const key of [...this.keys(), ...this.#invalid.keys()]) latest.set(key, latest.get(key) ?? null);
+    if (isReset) for (const key of [...super.keys(), ...this.#invalid.keys()]) latest.set(key, latest.get(key) ?? null);
     for (const [key, item] of latest) {
       const [entry, error] = item !== null && "error" in item ? [undefined, item.error] : [item ?? undefined];
       if (error === undefined) this.#invalid.delete(key);
@@ -198,7 +292,7 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
         this.#invalid.set(key, error);
         errors.push(error);
       }
-      const previous = this.get(key);
+      const previous = super.get(key);
       // A reset repeats the entries that have not changed.
       if (isDeepStrictEqual(entry, previous)) continue;
       if (entry === undefined) super.delete(key);

@@ -1,0 +1,112 @@
+/** What ends a mirror, and what it recovers from. */
+import { expect, test, vi } from "vitest";
+import { SimulatedLink } from "../../../../src/lab/simulator/environment/link.ts";
+import type { Grant } from "../../../../src/lib/client/claims/work.ts";
+import type { Mirror } from "../../../../src/lib/client/watch/mirror.ts";
+import { aborted, type Client, deferred, hold, present, simulated } from "../simulated.ts";
+
+test(
+  "a mirror reports each refusal of NATS once, and then follows the store again without loading it anew",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    const watch = vi.spyOn(SimulatedLink.prototype, "watch");
+    const reader = sim.client();
+    const watchers = watch.mock.calls.flat();
+    watch.mockRestore();
+    const refuse = (subject: string): boolean => {
+      const { clock } = reader.host;
+      for (const watcher of watchers) clock.at(clock.nowMs() + 1, () => watcher.onPublicationRefused?.(subject, "no"));
+      return true;
+    };
+    await kv.put("large", new Uint8Array(100_000));
+    const mirror = await reader.kv.mirror();
+    const codes: string[] = [];
+    mirror.on("error", ({ code }) => codes.push(code));
+    for (const value of ["first", "second"]) {
+      const publish = vi.spyOn(reader.link, "publish").mockImplementation(refuse);
+      await sim.sleep(5000);
+      await kv.put("mode", value);
+      await sim.sleep(30_000);
+      expect(mirror.get("mode")?.string()).not.toBe(value);
+      publish.mockRestore();
+      await sim.until(() => mirror.get("mode")?.string() === value, 6000);
+      await sim.sleep(2000);
+    }
+    expect(codes).toEqual(["NATS_REFUSED", "NATS_REFUSED"]);
+    expect(reader.traffic.received).toBeLessThan(200_000);
+  }, "cluster of 1"),
+);
+
+test(
+  "a mirror beyond the limit on watchers reports that once, and follows the store when there is room",
+  simulated(async (sim) => {
+    const client = sim.client();
+    await client.limits.set({ watchers: 1 });
+    const first = await client.kv.mirror();
+    await sim.sleep(100);
+    const codes: string[] = [];
+    const second = (await sim.client().kv.mirror()).on("error", ({ code }) => codes.push(code));
+    await sim.sleep(20_000);
+    first.close();
+    await sim.sleep(10_000);
+    await client.kv.put("a", "1");
+    await sim.until(() => second.has("a"), 500);
+    expect(codes).toEqual(["LIMIT_EXCEEDED"]);
+  }, "cluster of 1"),
+);
+
+type Work = (grant: Grant) => Promise<void>;
+
+test.each<[string, (client: Client, work: Work, signal: AbortSignal) => Promise<unknown>]>([
+  ["an election", (client, work, signal) => client.election("e").run(work, { signal })],
+  ["a shard", (client, work, signal) => client.shards("s", 1).run(work, { signal })],
+])("a mirror that has the signal of %s ends when that signal aborts, and reading it then throws", (_, run) =>
+  simulated(async (sim) => {
+    const client = sim.client();
+    const stop = new AbortController();
+    const busy = deferred();
+    const listener = vi.fn(() => busy.promise);
+    const opened: { mirror: Mirror<unknown>; signal: AbortSignal }[] = [];
+    const work: Work = async ({ kv, signal }) => {
+      opened.push({ mirror: (await kv.mirror({ prefix: "orders/", signal })).on("change", listener), signal });
+      await aborted(signal);
+    };
+    const running = run(client, work, stop.signal);
+    await sim.until(() => opened.length > 0);
+    const { mirror, signal } = present(opened[0]);
+    for (const key of ["orders/handled", "orders/waiting"]) {
+      await client.kv.put(key, "");
+      await sim.until(() => mirror.has(key));
+    }
+    stop.abort();
+    await running;
+    busy.resolve();
+    await client.kv.put("orders/later", "");
+    await sim.sleep(5000);
+    expect([listener.mock.calls.length, client.stats().watches]).toEqual([1, 0]);
+    const reads = [() => mirror.get(""), () => mirror.has(""), () => mirror.size, () => mirror.invalid];
+    const walks = [() => [...mirror], () => mirror.keys(), () => mirror.values(), () => mirror.forEach(() => {})];
+    for (const read of [...reads, ...walks]) expect(read).toThrow(signal.reason);
+  }, "cluster of 1")(),
+);
+
+test(
+  "the loss of a lock ends a mirror that has its lost signal, but no mirror that was closed before or has no signal",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const holder = hold(client, "lock");
+    await sim.until(() => holder.grant);
+    const { kv, signal, lost } = present(holder.grant);
+    const ended = await kv.mirror({ signal: lost });
+    const closed = await kv.mirror({ signal });
+    const plain = await kv.mirror();
+    closed.close();
+    const heal = sim.isolate(client.name);
+    await aborted(lost);
+    heal();
+    await sim.client().kv.put("a", "1");
+    await sim.until(() => plain.has("a"));
+    expect(() => ended.size).toThrow(lost.reason);
+    expect(closed.size).toBe(0);
+  }, "cluster of 1"),
+);
