@@ -18,6 +18,7 @@ import { type OnceOptions, once } from "./claims/once.ts";
 import { checkedDrainMs, type GrantedWork, type RunningWork, type WorkObserver, WorkRunner } from "./claims/work.ts";
 import { ClientContext, type LeaseSettings } from "./context.ts";
 import type { JobDeps } from "./jobs/job.ts";
+import { JOBS_PREFIX } from "./jobs/records.ts";
 import { Schedule, type ScheduleOptions } from "./jobs/schedules/schedule.ts";
 import { checkedShards, Shards } from "./jobs/shards/shards.ts";
 import { EphemeralKeys } from "./kv/ephemeral-keys.ts";
@@ -87,7 +88,7 @@ export class Graft {
     this.#deps = deps;
     const client = new ClosableClient(deps.client, clock, deps.activity.timing);
     const context = new ClientContext(client, clock, random, { ...deps, monitor: new ClientMonitor(deps) });
-    const ephemeralKeys = new EphemeralKeys(context);
+    const ephemeralKeys = new EphemeralKeys(context, JOBS_PREFIX);
     const updateTurns = { quick: new UpdateTurns(clock), slow: new UpdateTurns(clock) };
     const kvDeps = { context, random, client, ephemeralKeys, updateTurns };
     this.#client = client;
@@ -192,7 +193,7 @@ export class Graft {
 
   /**
    * Adds a listener. Listeners are called in order after the event, and cannot delay or harm the client. If a listener
-   * returns a promise, its next call waits for that promise, so put work that depends on leadership into
+   * returns a promise, its next call waits for that promise, for up to 10 s. Put work that depends on leadership into
    * `election().run`. What a listener throws is logged.
    * @example
    * graft.on("state", ({ state, cause }) => console.log(state, cause?.message));

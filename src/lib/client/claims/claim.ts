@@ -284,7 +284,8 @@ export class ClientClaim {
   #noteLoss(kind: LockKind, error: GraftError): void {
     const { monitor, closed } = this.#context;
     this.loss = error;
-    if (!closed.aborted) monitor.claimLost(kind, this.name, error);
+    const kindName = kind === LockKind.ELECTION ? "election" : kind === LockKind.ONCE ? "once" : "lock";
+    if (!closed.aborted) monitor.claimLost(kindName, this.name, error);
   }
 
   #end(loss?: GraftError): void {

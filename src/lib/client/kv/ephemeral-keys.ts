@@ -4,26 +4,21 @@
  *
  * Only a key from a plain `put` is written again, and only if it is absent. A key that was written under a condition,
  * under a claim or with a TTL is not, because the reason for writing it may be gone.
+ *
+ * Invariant: a key that ends with the lease is written again, or the event `claimLost` names it.
  */
 
 import { abortablePause } from "../../platform/signals.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { ConditionKind, type Transaction } from "../../wire/store-messages.ts";
-import { hasCode, type Result } from "../calls/store-access.ts";
+import { hasCode, isTemporary, type Result } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";
 import type { ClientLease } from "../lease/lease.ts";
+import { type LossReason, lockLost } from "../values/lock-lost.ts";
+import { type Intent, KeyIntents } from "./key-intents.ts";
 import type { CheckedWrite } from "./transactions.ts";
 
-/**
- * What the client last did to a key that it keeps or kept alive. `write` is null once it has
- * deleted or overwritten the key.
- */
-interface Intent {
-  readonly write: CheckedWrite | null;
-  /** The intent that applies if this one's command changes nothing. It is dropped when that is known. */
-  earlier: Intent | undefined;
-  hasFailed: boolean;
-}
+const GIVE_UP: Intent = { type: "giveUp" };
 
 const RESTORE_PAUSE: Backoff = { firstMs: 100, maxMs: 5000 };
 /** How many ended leases are remembered, in case a restore from a backup brings one of them back. */
@@ -31,7 +26,8 @@ const ENDED_LEASES_MAX = 16;
 
 export class EphemeralKeys {
   readonly #context: ClientContext;
-  readonly #intents = new Map<string, Intent>();
+  readonly #ownPrefix: string;
+  readonly #intents: KeyIntents;
   /** The lease whose end is being watched. */
   #lease: ClientLease | null = null;
   #endedLeaseIds: readonly string[] = [];
@@ -39,13 +35,17 @@ export class EphemeralKeys {
    * The keys that the end of the last lease has deleted, and that are not written again yet. Each end makes a new set.
    */
   #lostKeys = new Set<string>();
+  #lossReason: LossReason = "ended";
   #isRestoring = false;
 
-  constructor(context: ClientContext) {
+  /** The keys under `ownPrefix` are the library's, and their loss is not reported. */
+  constructor(context: ClientContext, ownPrefix: string) {
     this.#context = context;
+    this.#ownPrefix = ownPrefix;
+    this.#intents = new KeyIntents(context.clock, (key) => this.#reportIfEnded(key));
   }
 
-  /** Executes a transaction that has ephemeral writes. */
+  /** Executes a transaction that has ephemeral writes. `noteTransaction` must follow. */
   transact(transaction: Transaction, name?: string, signal?: AbortSignal): Promise<Result> {
     signal?.throwIfAborted(); // An aborted call must not request a lease.
     return this.#watched(this.#context.lease()).execute((lease) => ({ transaction: { ...transaction, lease } }), {
@@ -60,7 +60,7 @@ export class EphemeralKeys {
     const sendAgain = (error: unknown): Promise<Result> =>
       hasCode(error, "LEASE_EXPIRED") && this.#kept(write.key) === write ? send() : Promise.reject(error);
     const sent = send().catch(sendAgain);
-    this.#noteIntent([write.key], write, sent, () => true);
+    this.#intents.note([[write.key, { type: "keep", write }]], sent, () => true);
     return sent;
   }
 
@@ -69,47 +69,67 @@ export class EphemeralKeys {
    * `replacesKeys` is false for its result.
    */
   noteWrite<T>(keys: readonly string[], sent: Promise<T>, replacesKeys: (result: T) => boolean): void {
-    const kept = keys.filter((key) => this.#intents.has(key));
-    if (kept.length > 0) this.#noteIntent(kept, null, sent, replacesKeys);
+    this.#intents.note(
+      keys.map((key) => [key, GIVE_UP]),
+      sent,
+      replacesKeys,
+    );
+  }
+
+  /** Works like `noteWrite`, and remembers the ephemeral keys among `writes`, so that their loss can be reported. */
+  noteTransaction(
+    writes: readonly CheckedWrite[],
+    sent: Promise<Result>,
+    replacesKeys: (result: Result) => boolean,
+  ): void {
+    const lease = this.#lease;
+    const intentOf = ({ key, ephemeral, ttlMs }: CheckedWrite): Intent =>
+      ephemeral && lease !== null && !key.startsWith(this.#ownPrefix)
+        ? { type: "report", lease, expiresAtMs: this.#context.clock.nowMs() + (ttlMs || Number.POSITIVE_INFINITY) }
+        : GIVE_UP;
+    this.#intents.note(
+      writes.map((write) => [write.key, intentOf(write)]),
+      sent,
+      replacesKeys,
+    );
+  }
+
+  /** Notes an increment that has just been sent. The key stays ephemeral, but its value is no longer known. */
+  noteIncrement(key: string, sent: Promise<Result>): void {
+    const intent = this.#intents.latest(key);
+    const lease = this.#lease;
+    if (intent === undefined || lease === null) return;
+    const next: Intent =
+      intent.type === "keep" ? { type: "report", lease, expiresAtMs: Number.POSITIVE_INFINITY } : intent;
+    this.#intents.note([[key, next]], sent, () => true);
   }
 
   /** Notes a deletion of a prefix whose first step has just been sent. */
   noteDeletion(prefix: string, deleted: Promise<unknown>): void {
     this.noteWrite(
-      [...this.#intents.keys()].filter((key) => key.startsWith(prefix)),
+      this.#intents.keys().filter((key) => key.startsWith(prefix)),
       deleted,
       () => true,
     );
   }
 
-  #noteIntent<T>(
-    keys: readonly string[],
-    write: CheckedWrite | null,
-    sent: Promise<T>,
-    replacesKeys: (result: T) => boolean,
-  ): void {
-    const intents = keys.map((key) => [key, { write, earlier: this.#intents.get(key), hasFailed: false }] as const);
-    for (const [key, intent] of intents) this.#intents.set(key, intent);
-    const settle = (mayHaveChanged: boolean): void => {
-      for (const [key, intent] of intents) this.#settle(key, intent, mayHaveChanged);
-    };
-    sent.then(
-      (result) => settle(replacesKeys(result)),
-      (error: unknown) => settle(hasCode(error, "UNCERTAIN")),
-    );
-  }
-
-  #settle(key: string, intent: Intent, mayHaveChanged: boolean): void {
-    if (mayHaveChanged) intent.earlier = undefined;
-    else intent.hasFailed = true;
-    let latest = this.#intents.get(key);
-    while (latest?.hasFailed) latest = latest.earlier;
-    if (latest === undefined || (latest.write === null && latest.earlier === undefined)) this.#intents.delete(key);
-    else this.#intents.set(key, latest);
-  }
-
   #kept(key: string): CheckedWrite | null {
-    return this.#intents.get(key)?.write ?? null;
+    const intent = this.#intents.latest(key);
+    return intent?.type === "keep" ? intent.write : null;
+  }
+
+  /** Reports a key that is not written again, once its lease has ended and no write of it is in flight. */
+  #reportIfEnded(key: string): void {
+    const intent = this.#intents.latest(key);
+    if (intent?.type !== "report" || !intent.lease.hasEnded || this.#intents.isInFlight(key)) return;
+    this.#intents.forget(key);
+    if (this.#context.clock.nowMs() < intent.expiresAtMs) this.#report(key, intent.lease.lossReason);
+  }
+
+  /** A closed client has given up all its keys, so it reports no loss. */
+  #report(key: string, reason = this.#lossReason): void {
+    const { monitor, closed } = this.#context;
+    if (!closed.aborted && !key.startsWith(this.#ownPrefix)) monitor.claimLost("key", key, lockLost(key, reason));
   }
 
   #watched(lease: ClientLease): ClientLease {
@@ -118,6 +138,8 @@ export class EphemeralKeys {
     lease.onChange(() => {
       if (!lease.hasEnded) return;
       this.#endedLeaseIds = [...this.#endedLeaseIds, lease.id].slice(-ENDED_LEASES_MAX);
+      this.#lossReason = lease.lossReason;
+      for (const key of this.#intents.keys()) this.#reportIfEnded(key);
       this.#lostKeys = new Set(this.#intents.keys());
       if (this.#isRestoring) return;
       this.#isRestoring = true;
@@ -129,6 +151,7 @@ export class EphemeralKeys {
   /** Tries, with growing pauses, until all lost keys are written again, or until the client closes. */
   async #restore(): Promise<void> {
     const { store, clock, closing } = this.#context;
+    let reported: Set<string> | null = null;
     for (let failures = 0; ; failures += 1) {
       await abortablePause(clock, backoffMs(RESTORE_PAUSE, failures), closing);
       if (closing.aborted || this.#intents.size === 0) break;
@@ -139,22 +162,43 @@ export class EphemeralKeys {
         // After a rollback the cluster may still have an old lease, whose keys would fail the
         // condition and then vanish.
         await Promise.all(this.#endedLeaseIds.map((id) => store.execute({ revokeLease: { id } })));
-        await Promise.all([...lostKeys].map((key) => this.#writeIfAbsent(key, lostKeys)));
+        const writes = [...lostKeys].map((key) => this.#writeIfAbsent(key, lostKeys));
+        await Promise.all(writes).finally(() => Promise.allSettled(writes));
         if (this.#lostKeys.size === 0) break;
       } catch (error) {
+        if (isTemporary(error) || hasCode(error, "LEASE_EXPIRED")) continue;
+        // A limit or a permission is in the way, perhaps for good.
+        if (reported !== lostKeys) for (const key of lostKeys) if (this.#kept(key) !== null) this.#report(key);
+        reported = lostKeys;
         if (hasCode(error, "NATS_CLOSED")) break;
-        // The cluster cannot be reached, or a limit is in the way.
       }
     }
     this.#isRestoring = false;
   }
 
   async #writeIfAbsent(key: string, lostKeys: Set<string>): Promise<void> {
-    const write = this.#intents.get(key)?.write;
+    const write = this.#kept(key);
     // Another write of the key is in flight. If that changes nothing, the key is still to be kept alive.
-    if (write === null) return;
-    if (write !== undefined)
-      await this.transact({ conditions: [{ key, kind: ConditionKind.ABSENT }], writes: [write] });
+    if (write === null && this.#intents.isInFlight(key)) return;
+    if (write !== null) {
+      const { transaction } = await this.transact({
+        conditions: [{ key, kind: ConditionKind.ABSENT }],
+        writes: [write],
+      });
+      if (transaction?.done !== true && !(await this.#reportIfTaken(write))) return;
+    }
     lostKeys.delete(key);
+  }
+
+  /**
+   * Handles a lost key that exists again, and returns false if it has vanished once more. If it has this client's
+   * value, it may come from a later put, or from an attempt whose answer was lost.
+   */
+  async #reportIfTaken(write: CheckedWrite): Promise<boolean> {
+    const { key, value } = write;
+    const entry = await this.#context.reader.get(key);
+    if (entry === null) return false;
+    if (this.#kept(key) === write && Buffer.compare(entry.value, value ?? Buffer.of()) !== 0) this.#report(key);
+    return true;
   }
 }

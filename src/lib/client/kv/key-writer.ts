@@ -126,7 +126,7 @@ export class KeyWriter {
     const increment = { key, by, ttlMs: checkedTtlMs(ttlMs), fence: this.#claim?.fence() ?? null };
     const send = (): Promise<Result> => {
       const sent = this.#deps.context.store.execute({ increment }, this.#claim?.name, signal);
-      this.#deps.ephemeralKeys.noteWrite([key], sent, () => true);
+      this.#deps.ephemeralKeys.noteIncrement(key, sent);
       return sent;
     };
     const { counter } = await this.#noticingLoss(this.#inOrder(signal, send), signal);
@@ -207,8 +207,7 @@ export class KeyWriter {
       const sent = writes.some(({ ephemeral }) => ephemeral)
         ? ephemeralKeys.transact(transaction, claim?.name, signal)
         : context.store.execute({ transaction }, claim?.name, signal);
-      const keys = writes.map(({ key }) => key);
-      ephemeralKeys.noteWrite(keys, sent, replacesKeys);
+      ephemeralKeys.noteTransaction(writes, sent, replacesKeys);
       return sent;
     };
     return await this.#noticingLoss(this.#inOrder(signal, send), signal);

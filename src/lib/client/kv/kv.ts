@@ -1,4 +1,4 @@
-/** The key-value store of the coordination client. It adds lifetimes, transactions, watches and fencing to `KvClient`. */
+/** The key-value store of the client. It adds lifetimes, transactions, watches and fencing to `KvClient`. */
 
 import type { Consistency } from "../../raft/ports/client-listener.ts";
 import type { Expectation } from "../../store/keys/format.ts";
@@ -113,7 +113,7 @@ export class Kv extends KvClient {
 
   /**
    * Atomically writes the value if the key meets the expectation. An ephemeral key is not written again
-   * after its lease has ended.
+   * after its lease has ended: the event `claimLost` reports its loss.
    * @example
    * const { done } = await graft.kv.compareAndSet("seen/42", { type: "absent" }, "1", { ttlMs: 60_000 });
    */

@@ -6,7 +6,6 @@ import { emitWarning } from "../../platform/stderr.ts";
 import { thrownText } from "../../platform/thrown-text.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import type { Logger } from "../../raft/ports/log.ts";
-import { LockKind } from "../../wire/store-messages.ts";
 import type { ShortTtl } from "../lease/lease-ttl.ts";
 import type { SessionActivity } from "../session/activity.ts";
 import type { ClusterTiming } from "../session/cluster-timing.ts";
@@ -25,9 +24,12 @@ export interface GraftEvents {
    * AMBIGUOUS_CLUSTER, CLIENT_CLOSED or one of NATS_*.
    */
   readonly state: { readonly state: ClientState; readonly cause: GraftError | null };
-  /** A claim that the client held is lost. A claim that is released, or that ends with `close`, causes no event. */
+  /**
+   * A claim that the client held is lost, or an ephemeral key has ended with the lease and is not written again. A
+   * claim that is released, and whatever ends with `close`, causes no event.
+   */
   readonly claimLost: {
-    readonly kind: "lock" | "election" | "once";
+    readonly kind: "lock" | "election" | "once" | "key";
     readonly name: string;
     readonly cause: GraftError;
   };
@@ -193,8 +195,7 @@ export class ClientMonitor {
     if (TIMEOUTS.includes(error.code) && error.values.cluster !== undefined) this.reachability.timedOut();
   }
 
-  claimLost(lockKind: LockKind, name: string, cause: GraftError): void {
-    const kind = lockKind === LockKind.ELECTION ? "election" : lockKind === LockKind.ONCE ? "once" : "lock";
+  claimLost(kind: GraftEvents["claimLost"]["kind"], name: string, cause: GraftError): void {
     this.counts.claimsLost += 1;
     this.#log?.write("warn", { kind, claim: name, reason: cause.values.reason }, "the client has lost a claim");
     this.listeners.claimLost.emit({ kind, name, cause });
