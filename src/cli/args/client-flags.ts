@@ -1,7 +1,7 @@
 /** The flags by which a client finds a running cluster, and the settings that they are parsed to. */
 import type { NatsSecurity } from "../../lib/node/options.ts";
 import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
-import { type GivenValues, parseName, required, serversOf } from "./arguments.ts";
+import { type GivenValues, optionalFlag, parseName, required, serversOf } from "./arguments.ts";
 import { parseDuration } from "./duration.ts";
 import type { EnvVars } from "./env-vars.ts";
 import { type Flag, NAME_SYNONYMS, NATS_SYNONYMS, valueFlag } from "./flags.ts";
@@ -13,6 +13,7 @@ export const clientFlags = (timeout: string, ...own: readonly Flag[]): readonly 
   valueFlag("nats", "URL[,URL]", "nats://127.0.0.1:4222", { help: "command.help.nats", synonyms: NATS_SYNONYMS }),
   ...NATS_FLAGS,
   valueFlag("name", "NAME", "graft", { synonyms: NAME_SYNONYMS }),
+  valueFlag("cluster-id", "ID", null, { help: "command.help.cluster-id", allowed: "allowed.cluster-id" }),
   valueFlag("timeout", "TIME", timeout, { allowed: "allowed.duration" }),
   ...own,
 ];
@@ -21,24 +22,28 @@ export interface ClusterTarget {
   readonly nats: readonly string[];
   readonly security: NatsSecurity;
   readonly name: string;
+  readonly clusterId?: string;
   readonly timeoutMs: number;
 }
 
 /** Returns the options with which a client of the library connects to `target`. */
-export const connectionOptions = ({ nats, security, name, timeoutMs }: ClusterTarget) => ({
+export const connectionOptions = ({ nats, security, name, clusterId, timeoutMs }: ClusterTarget) => ({
   ...security,
   servers: nats,
   cluster: name,
+  ...(clusterId && { clusterId }),
   callTimeoutMs: timeoutMs,
 });
 
 /** Parses the values of `clientFlags`. */
 export function targetOf({ given, env }: { readonly given: GivenValues; readonly env: EnvVars }): ClusterTarget {
   const nats = serversOf(given, env);
+  const clusterId = optionalFlag(given, "cluster-id", parseName);
   return {
     nats,
     security: natsSecurityOf(given, nats, env),
     name: required(given, "name", parseName),
+    ...(clusterId && { clusterId }),
     timeoutMs: required(given, "timeout", parseDuration),
   };
 }

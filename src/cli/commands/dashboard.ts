@@ -6,7 +6,7 @@ import { GraftError, invalidOption } from "../../lib/errors.ts";
 import { type OperatorChannel, openOperatorChannel } from "../../lib/operations/operator/channel.ts";
 import { requestStatus } from "../../lib/operations/operator/status.ts";
 import { required, wholeNumber } from "../args/arguments.ts";
-import { clientFlags, targetOf } from "../args/client-flags.ts";
+import { clientFlags, connectionOptions, targetOf } from "../args/client-flags.ts";
 import { valueFlag } from "../args/flags.ts";
 import type { StoppableEnvironment } from "../environment.ts";
 import { defineCommand } from "../framework/define-command.ts";
@@ -40,10 +40,11 @@ export const DASHBOARD_COMMAND = defineCommand({
   examples: [["--nats nats://127.0.0.1:4222 --name orders", text("example")]],
   exit: text("exit"),
   settingsOf: (typed) => ({ ...targetOf(typed), port: required(typed.given, "port", wholeNumber(0, PORT_MAX)) }),
-  async perform(run, { nats: servers, security, name: cluster, timeoutMs, port }, environment) {
+  async perform(run, settings, environment) {
+    const { name: cluster, timeoutMs, port } = settings;
     const { language } = run;
     const { attachDashboard } = await import("../../lab/dashboard/attached.ts");
-    const channel = await openOperatorChannel({ ...security, servers, cluster, name: "graft-dashboard" });
+    const channel = await openOperatorChannel({ ...connectionOptions(settings), name: "graft-dashboard" });
     const signals = new StopSignals(environment, () => {});
     const ended = new Promise<GraftError>((onEnded) => channel.link.watch({ onEnded }));
     try {

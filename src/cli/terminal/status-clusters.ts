@@ -21,18 +21,26 @@ export const clustersById = (status: ClusterStatus): AnsweringCluster[] =>
 export function conflictLines(status: ClusterStatus, language: Language): string[] {
   const translate = statusTranslator(language);
   const clusters = clustersById(status);
-  const lines = clusters.map(({ clusterId, hasQuorum, newest, uptimeMs }) => {
+  const lines = clusters.flatMap(({ clusterId, hasQuorum, newest, uptimeMs }) => {
     const { voters, leader, term } = newest;
     const leadership = leader === null ? translate("clusters.noLeader") : translate("clusters.leads", { leader, term });
-    return translate("clusters.one", {
+    const summary = translate("clusters.one", {
       clusterId,
       voters: voters.map(({ id }) => id).join(", "),
       leadership: hasQuorum ? leadership : translate("clusters.noQuorum"),
       time: formatSpan(uptimeMs),
     });
+    return [summary, ...serverLines(status, clusterId, language)];
   });
   const count = clusters.length;
   return [translate("clusters.several", { count, cluster: status.cluster }), ...lines, translate("clusters.advice")];
+}
+
+/** Names the NATS server of each node, which tells where a stray node has come from. */
+function serverLines(status: ClusterStatus, clusterId: string, language: Language): string[] {
+  return answersIn(status).flatMap(({ id: node, report, natsServer: server }) =>
+    report?.clusterId === clusterId && server ? [statusTranslator(language)("clusters.server", { node, server })] : [],
+  );
 }
 
 /**
@@ -46,9 +54,10 @@ export function otherClusterLines(status: ClusterStatus, language: Language): st
   const hasQuorum = state !== "noQuorum";
   const isLeftOver = (other: OtherCluster): boolean => hasQuorum && !other.hasQuorum;
   if (otherClusters.every(isLeftOver))
-    return otherClusters.map((other) =>
+    return otherClusters.flatMap((other) => [
       translate("stranger.cluster", { otherId: other.clusterId, nodes: other.nodes.join(", ") }),
-    );
+      ...serverLines(status, other.clusterId, language),
+    ]);
   const replaced = otherClusters.map((other) => other.clusterId).filter((otherId) => supersedes(clusterId, otherId));
   const described =
     replaced.length === 0

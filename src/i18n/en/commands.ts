@@ -31,6 +31,7 @@ export const EN = {
   "usage.hint": " See {program} --help.",
 
   "allowed.size": "a whole number from 1 to 99",
+  "allowed.cluster-id": "the id of a cluster, as graft status --json shows it",
   "allowed.name": "1 to 64 letters, digits, _ or -",
   "allowed.nats": "nats://HOST:PORT or tls://HOST:PORT, several separated by commas",
   "allowed.user": "a user name",
@@ -255,6 +256,7 @@ export const EN = {
   "kv.help.command.get": "print a value, byte for byte",
   "kv.help.command.cas": "write a value if the key is at that revision, or absent",
   "kv.help.command.list": "print the keys that begin with PREFIX",
+  "command.help.cluster-id": "id of the cluster; no other cluster of that name is then used",
   "command.help.nats": "NATS servers of the cluster (or NATS_URL)",
   "help.consistency": "for get and list; stale is faster, but may return an old value",
   "help.timeout": "give up after this time, such as 500ms or 10s",

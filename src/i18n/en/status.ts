@@ -58,11 +58,12 @@ export const STATUS_EN = {
 
   "clusters.several": "{count} clusters answer under the name {cluster}, and a client may reach any of them.",
   "clusters.one": "  {clusterId}: voters {voters}; {leadership}; longest uptime {time}",
+  "clusters.server": "    {node} is connected to NATS at {server}",
   "clusters.leads": "{leader} leads term {term}",
   "clusters.noLeader": "no leader",
   "clusters.noQuorum": "no quorum",
   "clusters.advice":
-    "Each may have accepted writes and granted the same locks. Find out which one belongs here. Stop the other nodes, and keep their data folders, which may hold the only copy of some writes.",
+    "Each may have accepted writes and granted the same locks. While two have a leader, new clients are refused. Find out which one belongs here. Stop the other nodes, and keep their data folders, which may hold the only copy of some writes.",
   "clusters.described": "The rest of this status describes {clusterId}.",
   "clusters.restored":
     "The rest of this status describes {clusterId}, because it was restored or rescued, and so replaces {others} unless it is a stray copy.",

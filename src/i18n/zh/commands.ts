@@ -30,6 +30,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "usage.hint": "详见 {program} --help。",
 
   "allowed.size": " 1 到 99 的整数",
+  "allowed.cluster-id": "集群的 ID，即 graft status --json 显示的那个",
   "allowed.name": " 1 到 64 个字母、数字、_ 或 -",
   "allowed.nats": " nats://主机:端口 或 tls://主机:端口，多个之间用逗号分隔",
   "allowed.user": "用户名",
@@ -240,6 +241,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "kv.help.command.get": "按原样输出一个值",
   "kv.help.command.cas": "仅当键处于给定版本或不存在时才写入",
   "kv.help.command.list": "列出以 PREFIX 开头的键",
+  "command.help.cluster-id": "集群的 ID；指定后不会使用其他同名集群",
   "command.help.nats": "集群所用的 NATS 服务器（或用 NATS_URL）",
   "help.consistency": "用于 get 和 list；stale 更快，但可能读到旧值",
   "help.timeout": "最多等待多久，例如 500ms、10s",

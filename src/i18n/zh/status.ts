@@ -50,11 +50,12 @@ export const STATUS_ZH = {
 
   "clusters.several": "有 {count} 个集群以 {cluster} 这个名称应答，客户端可能访问到其中任何一个。",
   "clusters.one": "  {clusterId}：投票成员 {voters}；{leadership}；节点最长已运行 {time}",
+  "clusters.server": "    {node} 连接的 NATS 服务器是 {server}",
   "clusters.leads": "{leader} 是任期 {term} 的领导者",
   "clusters.noLeader": "没有领导者",
   "clusters.noQuorum": "没有多数派",
   "clusters.advice":
-    "每个集群都可能已经接受了写入，并授予了同一把锁。请查明哪个集群才该在这里运行，然后停止其余节点，并保留它们的数据目录：有些写入可能只存在于其中。",
+    "每个集群都可能已经接受了写入，并授予了同一把锁。只要两个集群都有领导者，新的客户端就会被拒绝。请查明哪个集群才该在这里运行，然后停止其余节点，并保留它们的数据目录：有些写入可能只存在于其中。",
   "clusters.described": "本状态的其余内容描述的是 {clusterId}。",
   "clusters.restored":
     "本状态的其余内容描述的是 {clusterId}：它是恢复或抢救出来的，只要不是误启动的副本，就取代了 {others}。",

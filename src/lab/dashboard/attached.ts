@@ -5,6 +5,7 @@ import { clockWithSleep } from "./clock-with-sleep.ts";
 import type { ObserverEnvironment } from "./lab-observer.ts";
 import { RemoteObserver } from "./remote-observer.ts";
 import { type Dashboard, openDashboard } from "./server.ts";
+import { ShownCluster } from "./shown-cluster.ts";
 
 export interface AttachOptions {
   readonly port: number;
@@ -35,11 +36,19 @@ export async function attachDashboard(
       if (action.type === "jobs") observer.poller.filter = action.filter;
     },
   });
-  const observer = new RemoteObserver(channel, environment, server, language);
+  const shown = new ShownCluster(channel.pin.id);
+  const observe = (): RemoteObserver => new RemoteObserver(channel, environment, server, language, shown);
+  let observer = observe();
+  shown.onReplaced = () => {
+    observer.close();
+    server.startAfresh();
+    observer = observe();
+  };
   return {
     url: server.url,
     close() {
-      observer.setWatched(false);
+      shown.onReplaced = () => undefined;
+      observer.close();
       return server.close();
     },
   };

@@ -7,7 +7,7 @@ import { randomBytes } from "node:crypto";
 import type { Language } from "../../i18n/language.ts";
 import { translatorFor } from "../../i18n/messages.ts";
 import { WhyLineFilter } from "../../i18n/why-sentence.ts";
-import type { LinkFrame } from "../../lib/nats/link.ts";
+import type { LinkFrame, LinkSubscription } from "../../lib/nats/link.ts";
 import { eventSender, subscriptionToEvents } from "../../lib/nats/subjects.ts";
 import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
 import { WhyHistory, type WhyUpdate } from "../../lib/operations/diagnostics/leader-change/history.ts";
@@ -25,6 +25,7 @@ import type { BlindSpot, EventLine } from "./protocol.ts";
 import { RemoteNodes } from "./remote-nodes.ts";
 import { REPLY_MS, RemoteRequests } from "./remote-requests.ts";
 import type { Dashboard } from "./server.ts";
+import type { ShownCluster } from "./shown-cluster.ts";
 import { Silence } from "./silence.ts";
 import { StatusPoller } from "./status-poller.ts";
 
@@ -48,6 +49,8 @@ export class RemoteObserver {
   readonly #environment: ObserverEnvironment;
   readonly #server: Pages;
   readonly #language: Language;
+  readonly #shown: ShownCluster;
+  readonly #events: LinkSubscription;
   readonly #nodes: RemoteNodes;
   readonly #requests: RemoteRequests;
   readonly #name = randomBytes(8).toString("hex");
@@ -57,22 +60,31 @@ export class RemoteObserver {
   #stopTicking: (() => void) | null = null;
   readonly #silence = new Silence();
   #periods = 0;
+  #isClosed = false;
 
-  constructor(channel: OperatorChannel, environment: ObserverEnvironment, server: Pages, language: Language) {
+  constructor(
+    channel: OperatorChannel,
+    environment: ObserverEnvironment,
+    server: Pages,
+    language: Language,
+    shown: ShownCluster,
+  ) {
+    this.#shown = shown;
     this.#channel = channel;
     this.#environment = environment;
     this.#server = server;
     this.#language = language;
     this.feed = new Feed((message) => server.trace(message));
-    this.poller = new StatusPoller(this.feed, environment, async () => channel);
+    this.poller = new StatusPoller(this.feed, environment, async () => channel, shown);
     this.#nodes = new RemoteNodes(this.feed);
     this.#requests = new RemoteRequests(channel, environment.nowMs);
     const whys = new WhyHistory((update) => this.#explained(update));
     const onEvent = ({ subject, bytes }: LinkFrame): void => {
-      const observation = parseObservation(eventSender(subject) ?? "", objectIn(bytes, EVENT_BYTES_MAX)?.testimony);
-      if (observation !== null) whys.handle(observation);
+      const { testimony, clusterId } = objectIn(bytes, EVENT_BYTES_MAX) ?? {};
+      const observation = parseObservation(eventSender(subject) ?? "", testimony);
+      if (observation !== null && !this.#isClosed && shown.shows(clusterId)) whys.handle(observation);
     };
-    channel.link.subscribe(subscriptionToEvents(channel.cluster), onEvent, () => {
+    this.#events = channel.link.subscribe(subscriptionToEvents(channel.cluster), onEvent, () => {
       this.#mayReadEvents = false;
     });
   }
@@ -86,6 +98,12 @@ export class RemoteObserver {
     this.#periods = 0;
     this.feed.restartSample(nowMs);
     this.#requests.endExpired(Number.POSITIVE_INFINITY);
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.setWatched(false);
+    this.#events.drain();
   }
 
   #tick(): void {
@@ -112,7 +130,7 @@ export class RemoteObserver {
       // Unlike silence, the answer of NATS that nobody listens shows that the nodes are gone.
       if (isNoResponders) return this.feed.observed(atMs);
       const reply = traceFrom(bytes);
-      if (reply === null || this.poller.isFromNonMember(reply)) return;
+      if (reply === null || !this.#shown.shows(reply.clusterId) || this.poller.isFromNonMember(reply)) return;
       this.#silence.traceArrived(atMs);
       this.#timing = reply.timing;
       this.#nodes.addTrace(reply, atMs);
@@ -141,7 +159,9 @@ export class RemoteObserver {
     if (this.feed.leaderships.at(-1)?.why !== null) return;
     this.#requests.send("status", EMPTY, ({ bytes }) => {
       const status = statusFrom(bytes);
-      const why = status === null || this.poller.isFromNonMember(status) ? null : status.lastLeaderChange;
+      if (status === null || !this.#shown.shows(status.report?.clusterId) || this.poller.isFromNonMember(status))
+        return;
+      const why = status.lastLeaderChange;
       if (why?.evidence) this.feed.explain(why, this.#timing.heartbeatMs);
     });
   }

@@ -58,6 +58,8 @@ export interface Dashboard {
   broadcast(message: DashboardMessage): void;
   /** Sends a message to the browsers that have requested the trace. */
   trace(message: PageMessage): void;
+  /** Forgets the messages so far, and ends the stream of every browser, which then loads the page again. */
+  startAfresh(): void;
   /** Ends the stream of every browser and stops listening. */
   close(): Promise<void>;
 }
@@ -136,6 +138,12 @@ class DashboardServer implements Dashboard {
     if (this.#tracing.size === 0) return;
     const line = lineOf(message);
     for (const page of this.#tracing) if (!isFarBehind(page) || !isRoutine(message)) this.#write(page, line);
+  }
+
+  startAfresh(): void {
+    this.#latest.clear();
+    this.#lines = [];
+    for (const page of this.#pages) page.destroy();
   }
 
   async close(): Promise<void> {

@@ -8,9 +8,10 @@ import type { OperatorChannel } from "../../lib/operations/operator/channel.ts";
 import { isNonMember, type MemberStatus } from "../../lib/operations/operator/cluster-status.ts";
 import { requestJobs } from "../../lib/operations/operator/jobs.ts";
 import type { NodeStatus } from "../../lib/operations/operator/node-status.ts";
-import { requestStatus } from "../../lib/operations/operator/status.ts";
+import { requestStatus, STATUS_TIMEOUT_MS } from "../../lib/operations/operator/status.ts";
 import { type Feed, inBothLanguages } from "./feed.ts";
 import type { ObserverEnvironment } from "./lab-observer.ts";
+import { ShownCluster } from "./shown-cluster.ts";
 
 const PERIOD_MS = 1000;
 const JOBS_TIMEOUT_MS = 5000;
@@ -23,12 +24,19 @@ export class StatusPoller {
   readonly #feed: Feed;
   readonly #environment: ObserverEnvironment;
   readonly #channel: () => Promise<OperatorChannel>;
+  readonly #shown: ShownCluster;
   #stopPolling: (() => void) | null = null;
   #isPolling = false;
   #refusedUntilMs = 0;
   #nodes: readonly MemberStatus[] = [];
 
-  constructor(feed: Feed, environment: ObserverEnvironment, channel: () => Promise<OperatorChannel>) {
+  constructor(
+    feed: Feed,
+    environment: ObserverEnvironment,
+    channel: () => Promise<OperatorChannel>,
+    shown = new ShownCluster(null),
+  ) {
+    this.#shown = shown;
     this.#feed = feed;
     this.#environment = environment;
     this.#channel = channel;
@@ -54,7 +62,8 @@ export class StatusPoller {
     this.#isPolling = true;
     try {
       const channel = await this.#channel();
-      const status = await requestStatus(channel);
+      const status = await requestStatus(channel, STATUS_TIMEOUT_MS, this.#shown.expectedId);
+      if (!this.#shown.follow(status)) return this.#feed.set({ type: "jobs", filter, view: null });
       this.#nodes = status.nodes;
       const alarms = status.alarms.map((alarm) => inBothLanguages((language) => alarmText(alarm, language)));
       this.#feed.set({ type: "alarms", alarms });

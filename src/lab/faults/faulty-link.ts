@@ -85,6 +85,10 @@ export class FaultyLink implements NatsLink {
     return !this.#isCutOff && this.#inner.isUp;
   }
 
+  get server(): string | undefined {
+    return this.#inner.server;
+  }
+
   get connection(): string {
     return this.#isCutOff ? "" : this.#inner.connection;
   }

@@ -26,6 +26,10 @@ export class GatedLink implements NatsLink {
     return this.#inner.isUp;
   }
 
+  get server(): string | undefined {
+    return this.#inner.server;
+  }
+
   get connection(): string {
     return this.#inner.connection;
   }

@@ -25,8 +25,8 @@ export interface ConnectOptions extends Omit<NatsOptions, "servers" | "name"> {
   /** The name of the cluster. */
   readonly cluster: string;
   /**
-   * The id of the cluster, as `graft status` shows it. No other cluster of that name is then used, not even a restored
-   * one. By default the client stays with the first cluster that serves it, and follows that through a restore.
+   * The id of the cluster, as `graft status --json` shows it. No other cluster of that name is then used, not even a
+   * restored one. By default the client stays with the first cluster that serves it, and follows it through a restore.
    */
   readonly clusterId?: string | undefined;
   /**

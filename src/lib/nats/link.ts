@@ -47,6 +47,8 @@ export interface LinkSubscription {
 export interface NatsLink {
   /** The server URLs, without credentials. */
   readonly servers: readonly string[];
+  /** The host and port of the server that the link is connected to. A link without real servers omits this. */
+  readonly server?: string | undefined;
   readonly isUp: boolean;
   /** The server's name for this connection (see `connectionName`), or "" if there is no connection. */
   readonly connection: string;

@@ -96,6 +96,7 @@ export function assembleDriver(
   if (environment.serviceVersion !== undefined)
     node.inspector.delays = new DelayMonitor(state, environment.clock.nowMs());
   const rivals = new Rivals(clusterId, environment.clock, node.options.timing.heartbeatMs);
+  node.inspector.rivals = rivals;
   answerRollCalls({ link: node.link, clusterName, clusterId, rivals });
   const { firstTerm } = descentOf(clusterId);
   const driver = new Driver({
@@ -255,7 +256,15 @@ function openService(node: NodeParts, clusterId: string, rivals: Rivals): Client
   if (version === undefined) return listener;
   const metered = new MeteredListener(listener, clock, node.inspector.metrics);
   startNatsService({ link: node.link, clusterName, nodeId, version, listener: metered, clock, log });
-  return new MembersListener({ listener: metered, link: node.link, clusterName, host: node.members, log });
+  return new MembersListener({
+    listener: metered,
+    link: node.link,
+    clusterName,
+    clusterId,
+    rivals,
+    host: node.members,
+    log,
+  });
 }
 
 function recorderOf(

@@ -31,12 +31,13 @@ import type { Store } from "../store/store.ts";
 import type { FormationWait } from "../wire/formation-types.ts";
 import type { NatsClientListener } from "./server/client-listener.ts";
 import type { StoreCoordinator } from "./server/coordinator/coordinator.ts";
+import type { Rivals } from "./transport/rivals.ts";
 
 export interface InspectorDeps {
   readonly id: NodeId;
   readonly incarnation: string;
   readonly version: string;
-  readonly link: Pick<NatsLink, "isUp">;
+  readonly link: Pick<NatsLink, "isUp" | "server">;
   readonly store: Store;
   readonly clock: Clock & WallClock;
 }
@@ -59,6 +60,7 @@ export class NodeInspector {
   running: RunningParts | null = null;
   coordinator: StoreCoordinator | null = null;
   listener: Pick<NatsClientListener, "load" | "commandWaitMs" | "readWaitMs" | "useOfLease"> | null = null;
+  rivals: Pick<Rivals, "current"> | null = null;
   delays: DelayMonitor | null = null;
   diskLag: DiskLagMonitor | null = null;
   waitingFor: FormationWait | null = null;
@@ -109,7 +111,17 @@ export class NodeInspector {
     const { running } = this;
     const store = usageOf(this.#deps.store.state);
     const namespaces = namespacesOf(this.#deps.store, this.listener?.load().namespacesRefused ?? null);
-    const known = { id, incarnation, version, store, namespaces, lastLeaderChange: this.#lastLeaderChange };
+    const rivalId = this.rivals?.current;
+    const known = {
+      id,
+      incarnation,
+      version,
+      ...(link.server && { natsServer: link.server }),
+      ...(rivalId && { rivalId }),
+      store,
+      namespaces,
+      lastLeaderChange: this.#lastLeaderChange,
+    };
     if (running === null) {
       const notReady = link.isUp ? "forming" : "disconnected";
       return { ...known, notReady, report: null, waitingFor: this.waitingFor, alarms: [] };

@@ -124,7 +124,10 @@ export class OpenNode {
         delays: (_, reply) => reply(encodeDelays(this.inspector.delays?.read(this.#environment.clock.nowMs()))),
         [MANAGE_VERB]: manageHandler(() => this.#managedNode()),
         status: (_, reply) => reply(encodeStatus(this.inspector.status())),
-        trace: traceHandler(() => this.#tracing, this.#environment.clock),
+        trace: traceHandler(
+          () => this.#tracing && this.#driver && { ...this.#driver.formation(), tracing: this.#tracing },
+          this.#environment.clock,
+        ),
       },
     );
   }

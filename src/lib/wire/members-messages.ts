@@ -10,10 +10,14 @@
  *                {"type":"done"}
  *                {"type":"error","code":...,"message":...,"values":{...}}
  *
+ * A request may name a `clusterId`, and the list of members states one. A leader for whose cluster a request may not be
+ * meant answers {"type":"otherCluster","clusterId":...,"rivalId":...}, and executes nothing.
+ *
  * The decoders return null for anything else.
  */
 import { type ErrorCode, type ErrorValues, GraftError, isGraftError, reasonOf } from "../errors.ts";
 import type { MemberReport, MembersReport, MembersRequest } from "../raft/ports/members.ts";
+import type { Responder } from "./cluster-ids.ts";
 import { isCount } from "./counts.ts";
 import { objectIn } from "./json.ts";
 import {
@@ -31,7 +35,9 @@ import {
 import { isName } from "./names.ts";
 
 export type MembersAnswer =
-  | ({ readonly type: "members" } & MembersReport)
+  /** A leader of the previous release states no `clusterId`. */
+  | ({ readonly type: "members"; readonly clusterId?: string } & MembersReport)
+  | ({ readonly type: "otherCluster" } & Responder)
   | { readonly type: "done" }
   | { readonly type: "error"; readonly code: ErrorCode; readonly message: string; readonly values: ErrorValues };
 
@@ -43,14 +49,23 @@ export const REMOVAL_TIMEOUT_MS_MAX = 3_600_000;
 
 const LIST: MembersRequest = { type: "list" };
 
-export const encodeMembersMessage = (message: MembersRequest | MembersAnswer): Uint8Array =>
+/** A request, and the cluster that it is meant for. */
+export type AddressedRequest = MembersRequest & { readonly clusterId?: string | undefined };
+
+export const encodeMembersMessage = (message: AddressedRequest | MembersAnswer): Uint8Array =>
   new TextEncoder().encode(JSON.stringify(message));
 
-export function requestFrom(bytes: Uint8Array): MembersRequest | null {
+export function requestFrom(bytes: Uint8Array): AddressedRequest | null {
   if (bytes.length === 0) return LIST;
   const message = objectIn(bytes, REQUEST_BYTES_MAX);
   if (message === null) return null;
-  const { type, id = null, timeoutMs } = message;
+  const { clusterId } = message;
+  const request = requestIn(message);
+  if (request === null || clusterId === undefined) return request;
+  return isName(clusterId) ? { ...request, clusterId } : null;
+}
+
+function requestIn({ type, id = null, timeoutMs }: Readonly<Record<string, unknown>>): MembersRequest | null {
   if (type === "list") return LIST;
   if (type === "remove" && isName(id)) {
     if (timeoutMs === undefined) return { type, id };
@@ -72,6 +87,7 @@ const isMemberReport = shaped<MemberReport>({
 const isAnswer = tagged<MembersAnswer>({
   members: {
     cluster: isText,
+    clusterId: optional(isName),
     term: isCount,
     featureLevel: isCount,
     leaseMs: isNumber,
@@ -79,6 +95,7 @@ const isAnswer = tagged<MembersAnswer>({
     drainLeftMs: optional(isNumber),
   },
   done: {},
+  otherCluster: { clusterId: isName, rivalId: orNull(isName) },
   error: { code: isKnownOrLater, message: isText, values: isValues },
 });
 

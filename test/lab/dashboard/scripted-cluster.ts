@@ -3,6 +3,7 @@ import { onTestFinished, vi } from "vitest";
 import { FEED_PERIOD_MS } from "../../../src/lab/dashboard/feed.ts";
 import { Model } from "../../../src/lab/dashboard/page/model.ts";
 import { RemoteObserver } from "../../../src/lab/dashboard/remote-observer.ts";
+import { ShownCluster } from "../../../src/lab/dashboard/shown-cluster.ts";
 import { noMeasurements } from "../../../src/lib/operations/diagnostics/trace/sampling.ts";
 import { DEFAULT_TIMING } from "../../../src/lib/raft/core/types.ts";
 import { view } from "./scripted-page.ts";
@@ -95,7 +96,7 @@ export function scriptedCluster() {
 
   const environment = { nowMs: () => state.nowMs, timers: { every, after: every } };
   const pages = { trace: (message) => isPageOpen && model.apply(message), broadcast: () => {} };
-  const observer = new RemoteObserver(channel as never, environment, pages, "en");
+  const observer = new RemoteObserver(channel as never, environment, pages, "en", new ShownCluster(null));
 
   function readEvents(): void {
     for (const event of events.splice(0)) onEvent(event);

@@ -1,6 +1,6 @@
 /** `graft backup`: writes a backup of a running cluster to a file, or to the standard output. */
 import { BACKUP_TIMEOUT_MS, backup } from "../../../lib/operations/backup/backup.ts";
-import { clientFlags, targetOf } from "../../args/client-flags.ts";
+import { clientFlags, connectionOptions, targetOf } from "../../args/client-flags.ts";
 import { destinationOf, isStandardOutput } from "../../args/standard-streams.ts";
 import type { StoppableEnvironment } from "../../environment.ts";
 import { defineCommand } from "../../framework/define-command.ts";
@@ -21,10 +21,10 @@ const COMMAND = defineCommand({
   ],
   exit: text("backup.exit"),
   settingsOf: (typed) => ({ file: pathOf(typed), ...targetOf(typed) }),
-  async perform(run, { file, nats: servers, security, name: cluster, timeoutMs: callTimeoutMs }, environment) {
-    const destination = destinationOf(file);
+  async perform(run, settings, environment) {
+    const destination = destinationOf(settings.file);
     if (refuseTerminal(destination, run)) return 2;
-    const target = { ...security, servers, cluster, callTimeoutMs, name: "graft-backup" };
+    const target = { ...connectionOptions(settings), name: "graft-backup" };
     return runAndDescribe(run, environment, "backup", (options) => backup(destination, { ...target, ...options }));
   },
   processEnvironment: (): StoppableEnvironment => thisProcess,

@@ -24,6 +24,7 @@ export interface MembersOperations {
 export interface MembersTarget extends NatsSecurity {
   readonly servers: readonly string[];
   readonly cluster: string;
+  readonly clusterId?: string;
   readonly callTimeoutMs: number;
 }
 

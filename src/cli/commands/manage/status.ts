@@ -6,13 +6,13 @@ import { failureMessage } from "../../../i18n/error-message.ts";
 import { formatTime } from "../../../i18n/format.ts";
 import { textsOf } from "../../../i18n/messages.ts";
 import { statusTranslator } from "../../../i18n/status-messages.ts";
-import { isGraftError } from "../../../lib/errors.ts";
+import { type ErrorCode, isGraftError } from "../../../lib/errors.ts";
 import { openOperatorChannel } from "../../../lib/operations/operator/channel.ts";
 import type { ClusterStatus } from "../../../lib/operations/operator/cluster-status.ts";
 import { cutOffMembers, unreachedFollowers } from "../../../lib/operations/operator/findings.ts";
 import { requestStatusWithJobs } from "../../../lib/operations/operator/status.ts";
 import { abortable, unlessAborted } from "../../../lib/platform/signals.ts";
-import { type ClusterTarget, clientFlags, targetOf } from "../../args/client-flags.ts";
+import { type ClusterTarget, clientFlags, connectionOptions, targetOf } from "../../args/client-flags.ts";
 import { switchFlag } from "../../args/flags.ts";
 import type { JobEnvironment, WallClockSource } from "../../environment.ts";
 import { type ExitCode, reportFailure } from "../../framework/command.ts";
@@ -69,9 +69,9 @@ export const STATUS_COMMAND = defineCommand<StatusSettings, StatusEnvironment>({
     ...thisProcess,
     isInBackground,
     suspend: suspendSelf,
-    async connect({ nats: servers, security, name: cluster, timeoutMs }) {
-      const channel = await openOperatorChannel({ ...security, servers, cluster, name: "graft-status" });
-      return { status: () => requestStatusWithJobs(channel, timeoutMs), close: () => channel.close() };
+    async connect(target) {
+      const channel = await openOperatorChannel({ ...connectionOptions(target), name: "graft-status" });
+      return { status: () => requestStatusWithJobs(channel, target.timeoutMs), close: () => channel.close() };
     },
   }),
 });
@@ -150,7 +150,9 @@ async function watch(run: CommandRun, source: StatusSource, environment: StatusE
   return last?.exitCode ?? 130;
 }
 
-/** The connection returns by itself, so a watch outlasts the loss of NATS. */
+/** A watch outlasts these errors, because the connection returns by itself, and so may the expected cluster. */
+const PASSING: readonly ErrorCode[] = ["NATS_UNREACHABLE", "WRONG_CLUSTER"];
+
 async function nextRound(run: CommandRun, source: StatusSource): Promise<Round> {
   try {
     const status = await source.status();
@@ -172,7 +174,7 @@ async function nextRound(run: CommandRun, source: StatusSource): Promise<Round> 
     ]);
     return { exitCode: exitCodeOf(status), json: ["status", status], lines: linesOf(run, status), essence };
   } catch (error) {
-    if (!isGraftError(error) || error.code !== "NATS_UNREACHABLE") throw error;
+    if (!isGraftError(error) || !PASSING.includes(error.code)) throw error;
     return {
       exitCode: 1,
       json: ["error", failureFields(error)],

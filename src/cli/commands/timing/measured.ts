@@ -4,6 +4,8 @@ import { tableLines } from "../../../i18n/text-width.ts";
 import { type ClusterDelays, type DelayName, readDelays } from "../../../lab/timing/cluster-delays.ts";
 import type { TimingConditions } from "../../../lab/timing/conditions.ts";
 import { openOperatorChannel } from "../../../lib/operations/operator/channel.ts";
+import { chooseCluster } from "../../../lib/operations/operator/chosen-cluster.ts";
+import { answersIn } from "../../../lib/operations/operator/cluster-status.ts";
 import { requestStatus } from "../../../lib/operations/operator/status.ts";
 import type { GivenValues } from "../../args/arguments.ts";
 import { type ClusterTarget, clientFlags, connectionOptions, targetOf } from "../../args/client-flags.ts";
@@ -39,6 +41,7 @@ export async function measureCluster(run: CommandRun, target: ClusterTarget): Pr
       run.fail("NO_LEADER", timingText("noCluster", { cluster }), { cluster });
       return null;
     }
+    chooseCluster(channel, answersIn(status));
     const delays = await readDelays(channel, status, timeoutMs);
     printDelays(run, cluster, delays);
     return delays;

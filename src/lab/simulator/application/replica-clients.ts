@@ -74,7 +74,9 @@ export class ReplicaClients {
   /** Each client needs a link of its own, which is closed with it. */
   open(link: SimulatedLink, options: ReplicaClientOptions): Graft {
     const { name, clientDeps } = this.#owner;
-    const deps = graftDepsOver({ name, ...options, ...clientDeps, link, logger: this.#logger(options.logger) });
+    const logger = this.#logger(options.logger);
+    // The simulated cluster stands in for the one that the application names, whatever its id.
+    const deps = graftDepsOver({ name, ...options, ...clientDeps, clusterId: undefined, link, logger });
     const graft = new Graft({
       ...deps,
       client: this.#observed(deps.client),

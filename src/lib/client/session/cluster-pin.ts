@@ -27,14 +27,15 @@ const SILENCE_MS = 2000;
 export interface RollCaller {
   /** Resolves with true if no node of the cluster has answered, although the connection works. */
   callRoll(clusterId: string): Promise<boolean>;
-  onMoved(): void;
+  onMoved?(): void;
 }
 
 export interface ClusterPinOptions {
   readonly cluster: string;
   /** The id that the application has named. */
   readonly clusterId?: string | undefined;
-  readonly timing: ClusterTiming;
+  /** By default the cluster is taken to have the default timeouts. */
+  readonly timing?: ClusterTiming;
   /** Is called when the client has left the cluster `from`. */
   readonly onMoved?: ((from: string, to: string) => void) | undefined;
 }
@@ -55,8 +56,15 @@ export class ClusterPin {
     this.#field = encodeExpectedCluster(this.#id);
   }
 
-  get isSet(): boolean {
-    return this.#id !== null;
+  /** Null until a cluster has served the client. */
+  get id(): string | null {
+    return this.#id;
+  }
+
+  /** Notes that the cluster `id` has served the client, which pins it if it is the first. */
+  servedBy(id: string): void {
+    if (this.#id === null) this.#set(id);
+    if (this.#id === id) this.#signsOfLife += 1;
   }
 
   /** Returns a copy of an encoded ClientRequest that names the pinned cluster, or asks for the id. */
@@ -84,7 +92,7 @@ export class ClusterPin {
   refuserIn(response: Uint8Array): Responder | null {
     const responder = responderIn(response);
     if (responder === null) return null;
-    if (this.#id === null && !responder.isFailure) this.#set(responder.clusterId);
+    if (!responder.isFailure) this.servedBy(responder.clusterId);
     const isForeign = this.#id !== null && responder.clusterId !== this.#id;
     return isForeign || responder.rivalId !== null ? responder : null;
   }
@@ -106,7 +114,7 @@ export class ClusterPin {
 
   async #moveIfAlone(id: string, caller: RollCaller): Promise<void> {
     const { timing, onMoved } = this.#options;
-    const rounds = hasTemporaryData(id) ? 1 : timing.scaled(SILENCE_MS) / ROLL_CALL_MS;
+    const rounds = hasTemporaryData(id) ? 1 : (timing?.scaled(SILENCE_MS) ?? SILENCE_MS) / ROLL_CALL_MS;
     const signsOfLife = this.#signsOfLife;
     let isSilent = true;
     this.#isCallingRoll = true;
@@ -117,7 +125,7 @@ export class ClusterPin {
     if (!isSilent || successor === null || !this.#mayMoveTo(id, successor)) return;
     this.#set(successor.clusterId);
     onMoved?.(id, successor.clusterId);
-    caller.onMoved();
+    caller.onMoved?.();
   }
 
   #set(id: string): void {

@@ -37,8 +37,8 @@ export interface ClientConnectionOptions extends NatsOptions {
   /** The name of the cluster. */
   readonly cluster: string;
   /**
-   * The id of the cluster, as `graft status` shows it. No other cluster of that name is then used, not even a restored
-   * one. By default the client stays with the first cluster that serves it, and follows that through a restore.
+   * The id of the cluster, as `graft status --json` shows it. No other cluster of that name is then used, not even a
+   * restored one. By default the client stays with the first cluster that serves it, and follows it through a restore.
    */
   readonly clusterId?: string | undefined;
   /**
@@ -122,10 +122,11 @@ const MEMBERS_TIMEOUT_MS = 10_000;
  * await close();
  */
 export async function connectMembers(options: ClientConnectionOptions): Promise<ClientConnection<MembersClient>> {
-  const { link, cluster, callTimeoutMs } = await openLink(options);
+  const { link, cluster, clusterId, callTimeoutMs } = await openLink(options);
   const client = new MembersClient({
     link,
     cluster,
+    clusterId,
     timeoutMs: callTimeoutMs ?? MEMBERS_TIMEOUT_MS,
     removalTimeoutMs: callTimeoutMs ?? REMOVAL_TIMEOUT_MS,
   });
@@ -155,7 +156,7 @@ export function checkClientOptions(
   const { cluster, clusterId, callTimeoutMs = 1 } = options;
   if (!isName(cluster)) throw invalidOption("cluster", cluster, "1 to 64 letters, digits, _ or -");
   if (clusterId !== undefined && !isName(clusterId))
-    throw invalidOption("clusterId", clusterId, "the id of a cluster, as graft status shows it");
+    throw invalidOption("clusterId", clusterId, "the id of a cluster, as graft status --json shows it");
   if (typeof callTimeoutMs !== "number" || !(callTimeoutMs > 0))
     throw invalidOption("callTimeoutMs", callTimeoutMs, "ms, above 0");
   if ("connection" in known && Reflect.get(options, "connection") !== undefined)

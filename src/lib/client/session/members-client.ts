@@ -5,6 +5,10 @@
  * A request that was certainly not executed is retried until the deadline. A change that got no answer is never sent
  * again, and may still commit. An error says that nothing was changed only if that is certain. So NATS gets the chance
  * to refuse the subject and the inbox before a change is sent, and a later refusal leaves the outcome open.
+ *
+ * The leaders of all clusters of one name receive each request. So a change names the cluster that the client has
+ * pinned (`cluster-pin.ts`). It is sent only after that cluster's leader has listed the members, because with another
+ * leader listening, NATS no longer says that the right one is absent.
  */
 
 import { clientClosed, type ErrorCode, GraftError, invalidOption, NO_LEADER_CAUSES } from "../../errors.ts";
@@ -26,6 +30,8 @@ import {
   REMOVAL_TIMEOUT_MS_MAX,
 } from "../../wire/members-messages.ts";
 import { isName } from "../../wire/names.ts";
+import { ClusterPin } from "./cluster-pin.ts";
+import { operatorRollCaller } from "./operator-roll-call.ts";
 
 /** How long one attempt of `list` waits. A frozen leader never answers, and a retry can reach the next leader. */
 const LIST_WAIT_MS = 1000;
@@ -40,11 +46,12 @@ const DRAIN_POLL_MS = 500;
 /** The next leader refuses a second copy of a removal with these codes, if it has the first copy in its log. */
 const AFTER_REMOVAL: readonly ErrorCode[] = ["UNKNOWN_NODE", "TIMED_OUT"];
 
-type Done = Exclude<MembersAnswer, { type: "error" }>;
+type Done = Extract<MembersAnswer, { type: "members" | "done" }>;
 
 export interface MembersClientOptions {
   readonly link: NatsLink;
   readonly cluster: string;
+  readonly clusterId?: string | undefined;
   /** The time limit of each call. The time that the leader spends draining its `lead()` work does not count. */
   readonly timeoutMs: number;
   /** The time limit of `remove`. Default: `timeoutMs`. */
@@ -61,12 +68,14 @@ export interface MembersClientOptions {
 export class MembersClient {
   readonly #options: MembersClientOptions;
   readonly #calls = new Set<Call>();
+  readonly #pin: ClusterPin;
   #isClosed = false;
 
   /** Use `connectMembers` instead. */
   constructor(options: MembersClientOptions) {
     this.#options = options;
-    const { link, cluster } = options;
+    const { link, cluster, clusterId } = options;
+    this.#pin = new ClusterPin({ cluster, clusterId });
     link.watch({
       onPublicationRefused: (subject, reason) => {
         if (subject === members(cluster))
@@ -123,10 +132,20 @@ export class MembersClient {
   }
 
   async #request(request: MembersRequest): Promise<Done> {
+    const endsAtMs = hostNowMs() + this.#timeoutOf(request);
+    if (request.type !== "list") await this.#send({ type: "list" }, endsAtMs);
+    return this.#send(request, endsAtMs);
+  }
+
+  #encoded(request: MembersRequest): Uint8Array {
+    return encodeMembersMessage({ ...request, clusterId: this.#pin.id ?? undefined });
+  }
+
+  async #send(request: MembersRequest, endsAtMs: number): Promise<Done> {
     if (this.#isClosed) throw clientClosed();
     const { link, cluster } = this.#options;
     const timeoutMs = this.#timeoutOf(request);
-    const call = new Call(request.type, hostNowMs() + timeoutMs);
+    const call = new Call(request.type, endsAtMs);
     let answers: { drain(): void } | undefined;
     this.#calls.add(call);
     try {
@@ -135,13 +154,13 @@ export class MembersClient {
       const inbox = newInbox();
       answers = link.subscribe(
         inbox,
-        (frame) => call.handleFrame(frame),
+        (frame) => this.#receive(call, frame),
         (reason) => call.abandon(natsRefused(link.servers, "an inbox", reason)),
       );
       for (;;) {
         const isSent =
           (request.type === "list" || (await this.#mayChange(call))) &&
-          link.publish(members(cluster), encodeMembersMessage(withTimeLeft(request, call)), inbox);
+          link.publish(members(cluster), this.#encoded(withTimeLeft(request, call)), inbox);
         call.mayBeDone = request.type !== "list" && (isSent || call.isInDoubt);
         const answer = isSent ? await this.#answerTo(request, call, newInbox()) : "retry";
         if (typeof answer === "object") return answer;
@@ -149,7 +168,7 @@ export class MembersClient {
         const isOver = call.leftMs <= 2 * RETRY_MS;
         if (request.type !== "list" && (answer === "late" || (isOver && call.isInDoubt)))
           throw uncertain(`no answer within ${timeoutMs} ms`);
-        if (isOver) throw noLeader(cluster, isSent ? answer : "unsent");
+        if (isOver) throw call.refusal ?? noLeader(cluster, isSent ? answer : "unsent");
         if (answer === "retry") call.mayBeDone &&= call.isInDoubt;
         const meanwhile = answer === "retry" ? await within(call.answered, RETRY_MS) : answer;
         if (meanwhile !== "late") return meanwhile;
@@ -160,6 +179,23 @@ export class MembersClient {
       this.#calls.delete(call);
       answers?.drain();
     }
+  }
+
+  #receive(call: Call, { bytes, isNoResponders }: LinkFrame): void {
+    if (isNoResponders) return call.retry();
+    const answer = answerFrom(bytes);
+    if (answer === null) return;
+    if (answer.type === "otherCluster") {
+      const { link, cluster } = this.#options;
+      call.refusal = this.#pin.refusedBy(answer, operatorRollCaller(link, cluster));
+      return;
+    }
+    if (answer.type === "members" && answer.clusterId !== undefined) {
+      this.#pin.servedBy(answer.clusterId);
+      // Two leaders that have not heard each other yet both serve a request that names no cluster.
+      if (answer.clusterId !== this.#pin.id) return;
+    }
+    call.handleAnswer(answer);
   }
 
   /**
@@ -216,7 +252,7 @@ export class MembersClient {
       for (;;) {
         const answer = await within(next, Math.min(call.leftMs, timeoutMs / 2, DRAIN_POLL_MS));
         if (answer !== "late" || call.leftMs <= 0) return answer;
-        if (!call.isExtended) link.publish(members(cluster), encodeMembersMessage({ type: "list" }), inbox);
+        if (!call.isExtended) link.publish(members(cluster), this.#encoded({ type: "list" }), inbox);
       }
     } finally {
       reports.drain();
@@ -239,6 +275,8 @@ class Call {
   mayBeDone = false;
   /** True once the deadline has been extended because the leader is draining. */
   isExtended = false;
+  /** The latest refusal by another cluster, unless the client's own cluster has answered since. */
+  refusal: GraftError | null = null;
   readonly #type: MembersRequest["type"];
   #endsAtMs: number;
   #retry: () => void = () => undefined;
@@ -275,11 +313,13 @@ class Call {
     this.#answer.reject(this.mayBeDone ? uncertain(cause.message, { cause }) : cause);
   }
 
-  handleFrame(frame: LinkFrame): void {
-    const answer = frame.isNoResponders ? null : answerFrom(frame.bytes);
-    if (frame.isNoResponders) this.#retry();
-    else if (answer === null) return;
-    else if (answer.type !== "error") this.#answer.resolve(answer);
+  retry(): void {
+    this.#retry();
+  }
+
+  handleAnswer(answer: Exclude<MembersAnswer, { type: "otherCluster" }>): void {
+    this.refusal = null;
+    if (answer.type !== "error") this.#answer.resolve(answer);
     else if (answer.code === "NOT_LEADER") setTimeout(() => this.#retryInDoubt(), RETRY_MS);
     else if (answer.code === "CHANGE_UNDER_WAY" && this.isInDoubt) this.#retry();
     else if (this.#type === "remove" && this.isInDoubt && AFTER_REMOVAL.includes(answer.code))

@@ -440,7 +440,7 @@ export class Requester {
   #onRefusedByCluster(token: string, sent: SentMessage, refuser: Responder): void {
     const pin = this.#pin;
     if (pin === undefined) return;
-    if (pin.isSet && !this.#isOwnClusterSilent && sent.refusals < RESENDS_MAX) {
+    if (pin.id !== null && !this.#isOwnClusterSilent && sent.refusals < RESENDS_MAX) {
       this.#sent.delete(token);
       return this.#sendTo(this.#listener, sent.subject, unsettled(sent.all), sent.refusals + 1);
     }

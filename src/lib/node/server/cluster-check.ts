@@ -6,6 +6,10 @@
  */
 import { type ClientResponse, failureResponse } from "../../raft/ports/client-listener.ts";
 
+/** `expectedId` is the id that the message names, and null or empty if it names none. */
+export const isMeantFor = (ownId: string, expectedId: string | null, rivalId: string | null): boolean =>
+  expectedId ? expectedId === ownId : rivalId === null;
+
 /**
  * Returns the refusal of a message that names `expectedId`, or null if it may be served. Its code makes every client
  * try again, because the right cluster may get the next attempt.
@@ -15,9 +19,8 @@ export function clusterRefusal(
   ownId: string,
   rivalId: string | null,
 ): ClientResponse | null {
-  if (expectedId === ownId) return null;
+  if (isMeantFor(ownId, expectedId, rivalId)) return null;
   if (expectedId) return failureResponse("NOT_LEADER", `this node belongs to the cluster ${ownId}, not ${expectedId}`);
-  if (rivalId === null) return null;
   const reason = `two clusters of this name have a leader (${ownId} and ${rivalId}), and the request names neither`;
   return failureResponse("NOT_LEADER", reason);
 }

@@ -3,22 +3,32 @@
  *
  * This listener wraps the client listener, and opens and closes with it. It uses no queue group, so a frozen leader
  * cannot swallow a request. A former leader answers NOT_LEADER. If the server forbids the subscription, the node only
- * logs that.
+ * logs that. Every leader of the cluster's name receives a request, so each checks that the request is meant for it.
  */
 
 import type { LinkFrame, LinkSubscription, NatsLink } from "../../nats/link.ts";
 import { type OnceLog, onceLog, type TransportLog } from "../../nats/log.ts";
 import { mayReplyTo, members } from "../../nats/subjects.ts";
 import type { ClientListener, OnRequest } from "../../raft/ports/client-listener.ts";
-import type { MembersHost, MembersRequest } from "../../raft/ports/members.ts";
+import type { MembersHost } from "../../raft/ports/members.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
-import { encodeMembersMessage, errorAnswer, type MembersAnswer, requestFrom } from "../../wire/members-messages.ts";
+import {
+  type AddressedRequest,
+  encodeMembersMessage,
+  errorAnswer,
+  type MembersAnswer,
+  requestFrom,
+} from "../../wire/members-messages.ts";
+import type { Rivals } from "../transport/rivals.ts";
+import { isMeantFor } from "./cluster-check.ts";
 
 export interface MembersListenerOptions {
   /** The client listener to wrap. */
   readonly listener: ClientListener;
   readonly link: NatsLink;
   readonly clusterName: string;
+  readonly clusterId: string;
+  readonly rivals: Pick<Rivals, "current">;
   readonly host: MembersHost;
   readonly log: TransportLog;
 }
@@ -74,9 +84,11 @@ export class MembersListener implements ClientListener {
     this.#options.link.publish(reply, encodeMembersMessage(answer));
   }
 
-  async #execute(request: MembersRequest): Promise<MembersAnswer> {
-    const { host } = this.#options;
-    if (request.type === "list") return { type: "members", ...(await host.list()) };
+  async #execute(request: AddressedRequest): Promise<MembersAnswer> {
+    const { host, clusterId, rivals } = this.#options;
+    const rivalId = rivals.current;
+    if (!isMeantFor(clusterId, request.clusterId ?? null, rivalId)) return { type: "otherCluster", clusterId, rivalId };
+    if (request.type === "list") return { type: "members", clusterId, ...(await host.list()) };
     await (request.type === "remove" ? host.remove(request.id, request.timeoutMs) : host.lead(request.id));
     return { type: "done" };
   }

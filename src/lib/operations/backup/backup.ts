@@ -16,7 +16,8 @@ import type { NodeId } from "../../raft/core/types.ts";
 import type { StoreCounts } from "../../store/namespaces.ts";
 import { addresseeOf } from "../operator/addressing.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
-import { type ClusterStatus, isNonMember, type MemberStatus } from "../operator/cluster-status.ts";
+import { chooseCluster } from "../operator/chosen-cluster.ts";
+import { answersIn, type ClusterStatus, isNonMember, type MemberStatus } from "../operator/cluster-status.ts";
 import type { NodeStatus } from "../operator/node-status.ts";
 import { requestStatus } from "../operator/status.ts";
 import { checkPath, checkProgressOptions, type ProgressOptions, withProgress } from "./arguments.ts";
@@ -110,6 +111,13 @@ async function copyFromAnyNode(
     signal?.throwIfAborted();
     const status = await abortable(requestStatus(channel, STATUS_MS), signal);
     onStep(`its state is ${status.state}`);
+    try {
+      chooseCluster(channel, answersIn(status));
+    } catch (error) {
+      // The right cluster may still come back, or the stray one stop.
+      if (hostNowMs() >= endsAtMs) throw error;
+      continue;
+    }
     for (const source of sourcesIn(status).filter(isUntried)) {
       const { id } = source;
       onStep(`${id} has not sent all of it`);

@@ -19,8 +19,10 @@ import { abortable, abortablePause, sharedController } from "../../platform/sign
 import { hostNowMs } from "../../platform/timers.ts";
 import { type Addressee, addresseeOf } from "../operator/addressing.ts";
 import type { OperatorChannel } from "../operator/channel.ts";
-import { statusFrom } from "../operator/node-status.ts";
-import { requestStatus } from "../operator/status.ts";
+import { chooseCluster } from "../operator/chosen-cluster.ts";
+import { answersIn } from "../operator/cluster-status.ts";
+import { type NodeStatus, statusFrom } from "../operator/node-status.ts";
+import { ANSWERS_MAX, GRACE_MS, requestStatus } from "../operator/status.ts";
 import { isManageAnswer, MANAGE_VERB } from "./messages.ts";
 
 /** A frozen leader never answers, so each attempt ends after this time. Each further attempt gets twice as long. */
@@ -34,7 +36,14 @@ const RETRY_MS = 100;
 const LEADER_KNOWN_MS = 250;
 
 /** After these errors the request was certainly not executed, and may succeed later. */
-const NOT_EXECUTED: readonly string[] = ["NOT_LEADER", "NO_LEADER", "OVERLOADED", "NODE_STOPPED"];
+const NOT_EXECUTED: readonly string[] = [
+  "NOT_LEADER",
+  "NO_LEADER",
+  "OVERLOADED",
+  "NODE_STOPPED",
+  "WRONG_CLUSTER",
+  "AMBIGUOUS_CLUSTER",
+];
 const IN_DOUBT: readonly string[] = ["TIMED_OUT", "UNCERTAIN", "NATS_UNREACHABLE"];
 /** These errors end a request, but say nothing about a copy that has been sent. */
 const ABANDONED: readonly string[] = ["CLIENT_CLOSED", "NATS_REFUSED"];
@@ -59,7 +68,7 @@ export class LeaderRequests {
 
   /**
    * @throws GraftError UNCERTAIN if a change may have been executed; otherwise NO_LEADER, FEATURE_NOT_ENABLED,
-   * NATS_REFUSED, NATS_UNREACHABLE, CLIENT_CLOSED or the leader's error
+   * WRONG_CLUSTER, AMBIGUOUS_CLUSTER, NATS_REFUSED, NATS_UNREACHABLE, CLIENT_CLOSED or the leader's error
    */
   async send(bytes: Uint8Array, kind: RequestKind): Promise<Uint8Array> {
     const endsAtMs = hostNowMs() + this.#timeoutMs;
@@ -132,26 +141,48 @@ export class LeaderRequests {
     return result;
   }
 
-  /** The first node that says that it leads is taken at its word. A deposed leader then refuses the request. */
+  /**
+   * The first node of the pinned cluster that says that it leads is taken at its word. A deposed leader then refuses the
+   * request.
+   */
   async #findLeader(leftMs: () => number): Promise<Addressee> {
-    let end = (): void => undefined;
-    const found = new Promise<Addressee | null>((resolve, onError) => {
-      const onReply = ({ bytes, isNoResponders }: LinkFrame): void => {
-        const status = statusFrom(bytes);
-        if (isNoResponders) resolve(null);
-        else if (status?.report?.role === "leader") resolve(addresseeOf(status));
-      };
-      end = this.#channel.send("status", null, new Uint8Array(), { onReply, onError });
-    });
-    const first = await within(found, Math.min(SEARCH_MS, leftMs())).finally(end);
-    if (first !== "late" && first !== null) return first;
+    const { pin } = this.#channel;
+    const statuses = await this.#statusesUntilLeader(Math.min(SEARCH_MS, leftMs()));
+    if (pin.id === null && statuses.some((status) => leads(status, null))) chooseCluster(this.#channel, statuses);
+    const first = pin.id === null ? undefined : statuses.find((status) => leads(status, pin.id));
+    if (first !== undefined) return addresseeOf(first);
     // The whole status says why no leader has answered.
     this.#closing.signal.throwIfAborted();
-    const { state, leader, nodes } = await requestStatus(this.#channel, Math.min(2 * SEARCH_MS, leftMs()));
+    const status = await requestStatus(this.#channel, Math.min(2 * SEARCH_MS, leftMs()));
+    chooseCluster(this.#channel, answersIn(status));
+    const { state, leader, nodes } = status;
     if (leader === null) throw noLeader(this.#channel.cluster, state === "noCluster" ? NO_CLUSTER : state);
     const detail = nodes.find(({ id }) => id === leader)?.detail;
     if (detail) return addresseeOf(detail);
     throw noLeader(this.#channel.cluster, `${leader} leads, but sends no status; check its NATS permissions`);
+  }
+
+  /** Collects statuses until a leader has answered. Before the first pin, other clusters get a moment more. */
+  async #statusesUntilLeader(waitMs: number): Promise<NodeStatus[]> {
+    const { pin } = this.#channel;
+    const statuses: NodeStatus[] = [];
+    let end = (): void => undefined;
+    const isFound = new Promise<boolean>((resolve, onError) => {
+      const onReply = ({ bytes, isNoResponders }: LinkFrame): void => {
+        if (isNoResponders) return resolve(false);
+        const status = statusFrom(bytes);
+        if (status === null || statuses.length >= ANSWERS_MAX) return;
+        statuses.push(status);
+        if (leads(status, pin.id)) resolve(true);
+      };
+      end = this.#channel.send("status", null, new Uint8Array(), { onReply, onError });
+    });
+    try {
+      if ((await within(isFound, waitMs)) === true && pin.id === null) await this.sleep(GRACE_MS);
+      return statuses;
+    } finally {
+      end();
+    }
   }
 
   #final(error: GraftError): GraftError {
@@ -159,6 +190,10 @@ export class LeaderRequests {
     return isLeaderless ? noLeader(this.#channel.cluster, error.message) : error;
   }
 }
+
+/** Whether the sender of `status` leads the cluster `clusterId`, or any cluster if that is null. */
+const leads = ({ report }: NodeStatus, clusterId: string | null): boolean =>
+  report?.role === "leader" && (clusterId === null || report.clusterId === clusterId);
 
 const NO_CLUSTER = "no node subscribes to the operator's requests";
 

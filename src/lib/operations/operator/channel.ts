@@ -3,6 +3,7 @@
  * and receives the replies.
  */
 import { randomBytes } from "node:crypto";
+import { ClusterPin } from "../../client/session/cluster-pin.ts";
 import { checkClientOptions, OPTIONS } from "../../client/session/connect.ts";
 import { clientClosed, GraftError, invalidOption } from "../../errors.ts";
 import type { NatsClientConnection } from "../../nats/client-connection.ts";
@@ -18,6 +19,11 @@ import { type Addressee, addressed, unmarked } from "./addressing.ts";
 export interface OperatorOptions extends Omit<NatsOptions, "servers" | "name"> {
   /** The name of the cluster. */
   readonly cluster: string;
+  /**
+   * The id of the cluster, as `graft status --json` shows it. No other cluster of that name is then used, not even a
+   * restored one. By default the client stays with the first cluster that serves it, and follows it through a restore.
+   */
+  readonly clusterId?: string | undefined;
   /** The NATS servers. The default is the environment variable NATS_URL, or else nats://127.0.0.1:4222. */
   readonly servers?: string | readonly string[] | undefined;
   /** A connection of `nats` 2.x or `@nats-io/transport-node` 3.x, instead of `servers`. It is left open. */
@@ -45,23 +51,26 @@ export async function openOperatorChannel(
   signal?: AbortSignal,
 ): Promise<OperatorChannel> {
   checkClientOptions(options, { ...OPTIONS, connection: true, ...ownOptions });
-  const { cluster, connection, callTimeoutMs: _timeout, name = "graft-operator", ...nats } = options;
+  const { cluster, clusterId, connection, callTimeoutMs: _timeout, name = "graft-operator", ...nats } = options;
   if (connection !== undefined && nats.servers !== undefined)
     throw invalidOption("servers", nats.servers, "either servers or connection");
-  if (connection !== undefined) return new OperatorChannel(adoptNats(connection), cluster);
+  if (connection !== undefined) return new OperatorChannel(adoptNats(connection), cluster, clusterId);
   const servers = nats.servers ?? (process.env.NATS_URL || "nats://127.0.0.1:4222");
-  return new OperatorChannel(await connectNats({ ...nats, servers, name }, signal), cluster);
+  return new OperatorChannel(await connectNats({ ...nats, servers, name }, signal), cluster, clusterId);
 }
 
 export class OperatorChannel {
   readonly link: NatsLink;
   readonly cluster: string;
+  /** The cluster whose nodes are addressed. Asking for the status pins none (see `chosen-cluster.ts`). */
+  readonly pin: ClusterPin;
   readonly #open = new Set<{ readonly subject: string; readonly handlers: ReplyHandlers }>();
 
   /** The channel closes `link` when it is closed. */
-  constructor(link: NatsLink, cluster: string) {
+  constructor(link: NatsLink, cluster: string, clusterId?: string) {
     this.link = link;
     this.cluster = cluster;
+    this.pin = new ClusterPin({ cluster, clusterId });
     link.watch({
       // A reply that is sent while the connection is down is lost.
       onDown: () => {

@@ -73,12 +73,13 @@ export interface Answers {
   readonly hasSubscribers: boolean;
 }
 
-export function judgeCluster(name: string, answers: Answers): ClusterStatus {
+/** If the cluster `expectedId` has answered, the result describes that one. */
+export function judgeCluster(name: string, answers: Answers, expectedId: string | null = null): ClusterStatus {
   const { statuses } = answers;
-  const [cluster, ...otherClusters] = clustersIn(statuses);
+  const [cluster, ...otherClusters] = clustersIn(statuses, expectedId);
   const newest = cluster?.newest ?? null;
   const own = statuses.filter((status) => !isFromStranger(status, newest));
-  // The list of members has no cluster id, so it is of no use if the leader of another cluster may have sent it.
+  // The list of members is of no use if the leader of another cluster may have sent it.
   const isListOwn = !otherClusters.some((other) => other.hasQuorum || other.newest.role === "leader");
   // A deposed leader may not know yet that its term is over.
   const isListCurrent = newest !== null && (answers.members?.term ?? 0) >= newest.term;
@@ -141,8 +142,8 @@ export function latestAnswer({ nodes }: ClusterStatus): NodeStatus | null {
 }
 
 /** Returns true if the members are known and all of them have answered, also those of other clusters with a quorum. */
-export function isComplete(statuses: readonly NodeStatus[]): boolean {
-  const awaited = clustersIn(statuses).filter(({ hasQuorum }, at) => at === 0 || hasQuorum);
+export function isComplete(statuses: readonly NodeStatus[], expectedId: string | null = null): boolean {
+  const awaited = clustersIn(statuses, expectedId).filter(({ hasQuorum }, at) => at === 0 || hasQuorum);
   return awaited.length > 0 && awaited.every(({ newest }) => haveAllAnswered(statuses, newest));
 }
 

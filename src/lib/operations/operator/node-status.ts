@@ -107,6 +107,10 @@ export interface NodeStatus {
   readonly incarnation: string;
   /** The version of graft-ts. */
   readonly version: string;
+  /** The host and port of the NATS server that the node is connected to. Absent if the node does not say. */
+  readonly natsServer?: string;
+  /** The id of another cluster of this name whose leader the node hears. */
+  readonly rivalId?: string;
   /** Null if the node is ready. */
   readonly notReady: NotReadyReason | null;
   /** Null until the node belongs to a cluster. */
@@ -146,6 +150,8 @@ const isStatus = shaped<NodeStatus>({
   id: isName,
   incarnation: isText,
   version: isText,
+  natsServer: optional(isText),
+  rivalId: optional(isName),
   notReady: orNull(isKnownOrLater<NotReadyReason>),
   report: orNull(isReport),
   waitingFor: orNull(isFormationWait),

@@ -5,6 +5,7 @@
  * down, or only out of this connection's reach.
  */
 
+import { wrongCluster } from "../../client/session/cluster-errors.ts";
 import type { GraftError } from "../../errors.ts";
 import type { LinkFrame } from "../../nats/link.ts";
 import { members as membersSubject } from "../../nats/subjects.ts";
@@ -21,9 +22,9 @@ export const STATUS_TIMEOUT_MS = 2000;
 /** A call must end, even if a node never answers. */
 const TIMEOUT_MS_MAX = 60_000;
 /** After all members have answered, nodes that are not members have this long to answer. */
-const GRACE_MS = 25;
+export const GRACE_MS = 25;
 /** This is more than the nodes of the largest cluster. Further answers are ignored. */
-const ANSWERS_MAX = 256;
+export const ANSWERS_MAX = 256;
 
 const EMPTY = new Uint8Array();
 
@@ -31,7 +32,8 @@ const EMPTY = new Uint8Array();
  * Asks every node of a cluster for its status, and judges the cluster's health. It waits up to
  * `callTimeoutMs` (default 2000, at most 60,000) for nodes that do not answer. A cluster that is down or does
  * not exist is a result, not an error.
- * @throws GraftError INVALID_OPTION, NATS_UNREACHABLE; NATS_REFUSED if this user may not send the operator's requests
+ * @throws GraftError INVALID_OPTION, NATS_UNREACHABLE; NATS_REFUSED if this user may not send the operator's requests;
+ * WRONG_CLUSTER if `clusterId` is given, and only another cluster answers
  * @example
  * const { state, nodes } = await clusterStatus({ cluster: "billing", servers: "nats://localhost:4222" });
  * if (state !== "healthy") console.table(nodes, ["id", "role", "problem"]);
@@ -51,6 +53,9 @@ export async function requestStatusWithJobs(
   timeoutMs = STATUS_TIMEOUT_MS,
 ): Promise<ClusterStatus> {
   const status = await requestStatus(channel, timeoutMs);
+  const expectedId = channel.pin.id;
+  if (expectedId !== null && status.clusterId !== null && status.clusterId !== expectedId)
+    throw wrongCluster(channel.cluster, expectedId, status.clusterId);
   const view = await requestJobs(
     channel,
     status,
@@ -60,22 +65,31 @@ export async function requestStatusWithJobs(
   return { ...status, jobs: view?.totals ?? null };
 }
 
-/** Leaves out the jobs, which take a second request. */
-export async function requestStatus(channel: OperatorChannel, timeoutMs = STATUS_TIMEOUT_MS): Promise<ClusterStatus> {
+/**
+ * Leaves out the jobs, which take a second request. The result describes the cluster `expectedId` if any of its nodes
+ * answers in time.
+ */
+export async function requestStatus(
+  channel: OperatorChannel,
+  timeoutMs = STATUS_TIMEOUT_MS,
+  expectedId = channel.pin.id,
+): Promise<ClusterStatus> {
   const halfMs = Math.min(timeoutMs, TIMEOUT_MS_MAX) / 2;
   const endsAtMs = hostNowMs() + 2 * halfMs;
   const round = new StatusRound(channel);
+  const isExpected = ({ report }: NodeStatus): boolean => expectedId === null || report?.clusterId === expectedId;
+  const haveAllAnswered = (): boolean => round.statuses.some(isExpected) && isComplete(round.statuses, expectedId);
   try {
-    await round.wait(() => isComplete(round.statuses) || !round.hasSubscribers, halfMs);
-    if (!isComplete(round.statuses) && round.hasSubscribers) {
+    await round.wait(() => haveAllAnswered() || !round.hasSubscribers, halfMs);
+    if (!haveAllAnswered() && round.hasSubscribers) {
       round.requestMembers();
-      await round.wait(() => isComplete(round.statuses), halfMs);
+      await round.wait(haveAllAnswered, halfMs);
     }
-    const wasComplete = isComplete(round.statuses);
+    const wasComplete = haveAllAnswered();
     await round.wait(() => false, GRACE_MS);
     // If the first node of another cluster has answered only now, its other members would be taken for down.
-    if (wasComplete) await round.wait(() => isComplete(round.statuses), endsAtMs - hostNowMs());
-    return judgeCluster(channel.cluster, round);
+    if (wasComplete) await round.wait(haveAllAnswered, endsAtMs - hostNowMs());
+    return judgeCluster(channel.cluster, round, expectedId);
   } finally {
     round.end();
   }

@@ -36,18 +36,21 @@ export const isStranger = (report: NodeReport, newest: NodeReport): boolean =>
   report.clusterId !== newest.clusterId || !membersIn(newest).some((member) => sameMember(member, report));
 
 /**
- * Returns the clusters that have answered. The first one is taken for the real cluster: one with a quorum goes before
- * one without, unless it has been replaced by a restored cluster that answers too. Otherwise the higher term decides,
- * and a restored cluster has a higher term than the one that it replaces.
+ * Returns the clusters that have answered. The first one is taken for the real cluster. That is `expectedId`, if it has
+ * answered. Otherwise one with a quorum goes before one without, unless it has been replaced by a restored cluster that
+ * answers too. After that the higher term decides, and a restored cluster has a higher term than the one that it
+ * replaces.
  */
-export function clustersIn(statuses: readonly NodeStatus[]): AnsweringCluster[] {
+export function clustersIn(statuses: readonly NodeStatus[], expectedId: string | null = null): AnsweringCluster[] {
   const clusterIds = new Set(statuses.flatMap(({ report }) => report?.clusterId ?? []));
   const clusters = [...clusterIds].flatMap(
     (clusterId) => clusterOf(statuses.filter(({ report }) => report?.clusterId === clusterId)) ?? [],
   );
   const isPreferred = ({ clusterId, hasQuorum }: OtherCluster): boolean =>
     hasQuorum && !clusters.some((other) => supersedes(other.clusterId, clusterId));
-  return clusters.sort((a, b) => Number(isPreferred(b)) - Number(isPreferred(a)) || newestFirst(a.newest, b.newest));
+  const rankOf = (cluster: OtherCluster): number =>
+    cluster.clusterId === expectedId ? 2 : Number(isPreferred(cluster));
+  return clusters.sort((a, b) => rankOf(b) - rankOf(a) || newestFirst(a.newest, b.newest));
 }
 
 function clusterOf(statuses: readonly NodeStatus[]): AnsweringCluster | null {

@@ -8,7 +8,7 @@ import { configurationIn } from "../../raft/core/state.ts";
 import type { NodeId, Timing } from "../../raft/core/types.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
 import { objectIn } from "../../wire/json.ts";
-import { isNumber, isText, listOf, oneOf, shaped } from "../../wire/json-checks.ts";
+import { isNumber, isText, listOf, oneOf, optional, shaped } from "../../wire/json-checks.ts";
 import { isName } from "../../wire/names.ts";
 import type { NodeTrace } from "../diagnostics/trace/node-tracer.ts";
 import type { Tracing } from "../diagnostics/trace/tracing.ts";
@@ -32,6 +32,8 @@ export interface TraceReply extends NodeTrace {
   readonly type: "trace";
   readonly id: NodeId;
   readonly incarnation: string;
+  /** Nodes of the previous release do not send this. */
+  readonly clusterId?: string;
   readonly sentAtMs: number;
   readonly nowMs: number;
   readonly members: readonly NodeId[];
@@ -43,19 +45,23 @@ export interface TraceReply extends NodeTrace {
 export const TRACE_KEEP_MS = 2000;
 
 /**
- * `tracing` returns null until the node has started. The node does not reply until then, or if
+ * `started` returns null until the node has started. The node does not reply until then, or if
  * it has too many observers.
  */
 export const traceHandler =
-  (tracing: () => Tracing | null, clock: Pick<Clock, "nowMs">): OperatorHandler =>
+  (
+    started: () => { readonly tracing: Tracing; readonly clusterId: string } | null,
+    clock: Pick<Clock, "nowMs">,
+  ): OperatorHandler =>
   (request, reply) => {
     const { observer, sentAtMs, storeOf, prefix, namespace } = objectIn(request) ?? {};
     if (!isName(observer) || typeof sentAtMs !== "number" || typeof prefix !== "string") {
       const reason = "a trace request is a JSON object with observer, sentAtMs, storeOf and prefix";
       throw reasonError("INVALID_REQUEST", reason);
     }
-    const running = tracing();
-    if (running === null) return;
+    const node = started();
+    if (node === null) return;
+    const { tracing: running, clusterId } = node;
     const { self, timing } = running.state;
     const trace = running.collect(
       { id: `operator ${observer}`, nowMs: () => clock.nowMs(), keepMs: TRACE_KEEP_MS },
@@ -64,7 +70,16 @@ export const traceHandler =
     if (trace === null) return;
     const { voters, outgoing, learners } = configurationIn(running.state);
     const members = [...new Set([...voters, ...outgoing, ...learners].map(({ id }) => id))];
-    const head = { type: "trace", ...self, sentAtMs, nowMs: clock.nowMs(), members, timing, prefix } as const;
+    const head = {
+      type: "trace",
+      ...self,
+      clusterId,
+      sentAtMs,
+      nowMs: clock.nowMs(),
+      members,
+      timing,
+      prefix,
+    } as const;
     reply(Buffer.from(JSON.stringify({ ...head, ...trace } satisfies TraceReply)));
   };
 
@@ -75,6 +90,7 @@ const isTraceReply = shaped<TraceReply>({
   type: oneOf("trace"),
   id: isName,
   incarnation: isText,
+  clusterId: optional(isName),
   sentAtMs: isNumber,
   nowMs: isNumber,
   members: listOf(isName),

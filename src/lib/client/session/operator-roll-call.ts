@@ -1,0 +1,34 @@
+/**
+ * The roll call of an operator's client. NATS does not let an operator use the subjects of clients, so it asks all nodes
+ * for their status.
+ */
+import { isRecord } from "../../errors.ts";
+import type { LinkFrame, NatsLink } from "../../nats/link.ts";
+import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
+import { sleep } from "../../platform/timers.ts";
+import { objectIn } from "../../wire/json.ts";
+import type { RollCaller } from "./cluster-pin.ts";
+import { ROLL_CALL_MS } from "./roll-call.ts";
+
+export function operatorRollCaller(link: NatsLink, cluster: string): RollCaller {
+  return {
+    async callRoll(clusterId) {
+      // The answers of another cluster show that the connection works, and that NATS permits the request.
+      let hasOtherAnswered = false;
+      let hasOwnAnswered = false;
+      const onReply = ({ bytes }: LinkFrame): void => {
+        const report = objectIn(bytes)?.report;
+        if (!isRecord(report)) return;
+        if (report.clusterId === clusterId) hasOwnAnswered = true;
+        else hasOtherAnswered = true;
+      };
+      if (!link.isUp) return false;
+      const inbox = operatorInbox(cluster, link.newInbox());
+      const replies = link.subscribe(inbox, onReply, () => undefined);
+      link.publish(operatorRequest(cluster, "status", null), new Uint8Array(), inbox);
+      await sleep(ROLL_CALL_MS, undefined, { ref: false });
+      replies.drain();
+      return hasOtherAnswered && !hasOwnAnswered;
+    },
+  };
+}
