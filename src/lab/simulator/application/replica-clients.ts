@@ -76,7 +76,7 @@ export class ReplicaClients {
     const { name, clientDeps } = this.#owner;
     const logger = this.#logger(options.logger);
     // The simulated cluster stands in for the one that the application names, whatever its id.
-    const deps = graftDepsOver({ name, ...options, ...clientDeps, clusterId: undefined, link, logger });
+    const deps = graftDepsOver({ name, ...options, ...clientDeps, link, logger });
     const graft = new Graft({
       ...deps,
       client: this.#observed(deps.client),

@@ -58,6 +58,8 @@ const SERVER_ID = "SIM";
 const DISCONNECTS = "graft.disconnect";
 
 export class SimulatedBroker implements LinkServer {
+  /** The option `clusterId` of the clients that connect from now on. */
+  configuredClusterId: string | undefined;
   readonly options: SimulatedBrokerOptions;
   readonly #subscriptions = new Subscriptions<SimulatedSubscription>();
   readonly #links = new Set<SimulatedLink>();

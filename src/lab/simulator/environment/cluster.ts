@@ -92,6 +92,10 @@ export class SimulatedCluster {
     for (const node of this.nodes) this.start(node);
   }
 
+  get clusterId(): string | undefined {
+    return this.#formation?.clusterId;
+  }
+
   get isSelfFormed(): boolean {
     return this.#selfFormed !== null;
   }

@@ -41,7 +41,7 @@ export class SimulatedEnvironment {
   readonly onDelivery: ((to: string, bytes: Uint8Array) => void)[] = [];
   onSend: NodeSurroundings["onSend"] = () => undefined;
   protected intercept: (transit: InTransit) => boolean = () => false;
-  protected readonly surroundings: NodeSurroundings;
+  readonly surroundings: NodeSurroundings;
 
   /** `onLine` receives every line of the trace. */
   constructor(site: Site, rng: Rng, onLine: ((line: string) => void) | null) {

@@ -12,7 +12,7 @@ export class SimulatedProcess {
   readonly link: SimulatedLink;
   readonly rng: Rng;
   /** What a production client needs to run in this process. */
-  readonly clientDeps: Pick<GraftOverDeps, "cluster" | "link" | "clock" | "random">;
+  readonly clientDeps: Pick<GraftOverDeps, "cluster" | "clusterId" | "link" | "clock" | "random">;
   readonly #broker: SimulatedBroker;
 
   /** `hostName` names the process in link rules and in bandwidth limits. */
@@ -26,7 +26,13 @@ export class SimulatedProcess {
     this.host = new Host({ loop: broker.options.loop, ...options });
     this.link = broker.connect(hostName, this.host);
     this.rng = typeof rng === "function" ? rng(this.link.connection) : rng;
-    this.clientDeps = { cluster: CLUSTER_NAME, link: this.link, clock: this.host.clock, random: () => this.rng.unit() };
+    this.clientDeps = {
+      cluster: CLUSTER_NAME,
+      clusterId: broker.configuredClusterId,
+      link: this.link,
+      clock: this.host.clock,
+      random: () => this.rng.unit(),
+    };
   }
 
   get isAlive(): boolean {

@@ -7,6 +7,7 @@
  * 4. Single faults strike the sound cluster, and each time that the manual promises is measured (`drills/`).
  *
  * In some mixed seeds the nodes first found the cluster themselves, under faults of their own (`faults/founding.ts`).
+ * In others a stray cluster of the same name runs beside it for the first three phases (`faults/stray.ts`).
  *
  * The seed and the options determine everything, so two runs have the same trace on any host.
  */
@@ -19,6 +20,7 @@ import { newLine } from "../environment/line.ts";
 import { beginEpisode, FULL_SPEED } from "../faults/episodes.ts";
 import type { WorkloadName } from "../faults/profiles.ts";
 import { Faults } from "../faults/random-faults.ts";
+import { Stray } from "../faults/stray.ts";
 import { BystanderWorkload } from "../workloads/bystander.ts";
 import { CoordinationWorkload } from "../workloads/coordination/workload.ts";
 import { runDrills } from "../workloads/drills/drills.ts";
@@ -98,6 +100,8 @@ export async function runWorkloads(
   tend();
   if (setup.isSelfFormed)
     await awaitFounding(environment, faults, Math.min(FOUNDING_FAULT_MS_MAX, faultMs ?? Infinity));
+  const stray = setup.strayId === null ? null : new Stray(environment, setup.strayId);
+  await stray?.start();
   if (!setup.hasFaults) await environment.pass(CALM_MS_MAX, () => cluster.leader?.holdsLease === true);
   await environment.awaitFormation(Promise.all(workloads.map((workload) => workload.start())), CALM_MS_MAX);
 
@@ -109,6 +113,7 @@ export async function runWorkloads(
 
   const recoveryMs = await checkLiveness(deps, workloads, (kind) => faults.count(kind));
   await finish(environment, workloads);
+  stray?.stop();
   await runDrills(environment, setup, setup.drills);
   for (const node of cluster.nodes) node.reportLease();
   return { operations: workloads.reduce((sum, one) => sum + one.operations, 0), recoveryMs, faults: faults.counts };

@@ -29,6 +29,8 @@ export interface Setup extends EpisodeSite {
   readonly featureLevel: number;
   /** Whether the nodes found and join the cluster by the formation protocol. Otherwise the operator forms it. */
   readonly isSelfFormed: boolean;
+  /** The id of the node of a stray cluster that runs beside the real one, or null if there is none. */
+  readonly strayId: string | null;
   /** The bandwidth of each node's line in bytes per second. */
   readonly nodeRate: number;
   /** Whether the first phase has faults, and how long it lasts. */
@@ -74,6 +76,9 @@ const ADAPTABLE: readonly WorkloadName[] = ["bystander", "keys", "locks"];
 /** The chance that a mixed seed at the highest feature level runs the formation protocol. */
 const SELF_FORMED_SHARE = 0.4;
 
+/** The chance that a mixed seed which the operator forms has a stray cluster. */
+const STRAY_SHARE = 0.1;
+
 /** A longer run of the profile `degraded` has a lower rate, which keeps it cheap. */
 const DEGRADED_PUTS = 300;
 
@@ -83,7 +88,9 @@ export function drawSetup(options: SetupChoices, rng: Rng): Setup {
   const drawn = drawMixed(options, rng, profile, workloads);
   // A cluster below the highest level stands for one that an older release has formed.
   const mayFormItself = profile !== options.profile && drawn.featureLevel === FEATURE_LEVEL_MAX;
-  const mixed = { ...drawn, isSelfFormed: mayFormItself && rng.fork("formation").chance(SELF_FORMED_SHARE) };
+  const isSelfFormed = mayFormItself && rng.fork("formation").chance(SELF_FORMED_SHARE);
+  const strayId = profile === options.profile || isSelfFormed ? null : drawStray(rng.fork("stray"));
+  const mixed = { ...drawn, isSelfFormed, strayId };
   if (!workloads.some((name) => LOADS.includes(name))) return mixed;
   const loaded = { ...mixed, ...drawForLoad(mixed, rng) };
   if (profile !== "greedy" && profile !== "degraded") return loaded;
@@ -111,12 +118,14 @@ export function drawSetup(options: SetupChoices, rng: Rng): Setup {
   return { ...gentle, episodes, writes, nodeRate: 125e6, mayFail: episodes.some(({ minority }) => minority) };
 }
 
+const drawStray = (rng: Rng): string | null => (rng.chance(STRAY_SHARE) ? rng.pick(["n1", "s1"]) : null);
+
 function drawMixed(
   options: SetupChoices,
   rng: Rng,
   profile: string,
   workloads: readonly WorkloadName[],
-): Omit<Setup, "isSelfFormed"> {
+): Omit<Setup, "isSelfFormed" | "strayId"> {
   const { isTight, isShort } = profileNamed(profile);
   const isAdaptable = workloads.every((name) => ADAPTABLE.includes(name) || name === "machine");
   const timings = isTight && rng.chance(0.8) ? HARDLY_SPREAD : TIMINGS;
