@@ -76,6 +76,8 @@ const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   CLIENT_CLOSED: {},
   UNCERTAIN: { reason: "no answer in time" },
   NO_LEADER: {},
+  WRONG_CLUSTER: { cluster: "orders", expected: "a1", found: "b2" },
+  AMBIGUOUS_CLUSTER: { cluster: "orders", clusterIds: "a1, b2" },
   LOCK_LOST: { name: "invoice/42" },
   LEASE_EXPIRED: {},
   UNKNOWN_NAMESPACE: { namespace: "shop" },

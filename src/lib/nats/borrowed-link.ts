@@ -9,12 +9,14 @@ import { endStatuses, inboxPrefixOf, onClosed, type Statuses } from "./clients.t
 import { isInbox } from "./subjects.ts";
 
 export class BorrowedLink extends ClientLink {
+  readonly #borrowed: NatsClientConnection;
   readonly #stopListening: () => void;
 
   constructor(client: NatsClientConnection) {
     const prefix = inboxPrefixOf(client);
     // Nodes do not reply to the cluster's own subjects or to system subjects, so such a prefix cannot be used.
     super(client, [client.getServer()], prefix && isInbox(`${prefix}.`) ? prefix : undefined);
+    this.#borrowed = client;
     const statuses = client.status();
     const cancel = onClosed(client, () => this.#handleClosed());
     this.#stopListening = () => {
@@ -22,6 +24,10 @@ export class BorrowedLink extends ClientLink {
       endStatuses(statuses);
     };
     void this.#followStatus(statuses);
+  }
+
+  get server(): string {
+    return this.#borrowed.getServer();
   }
 
   /** Removes the link's subscriptions and listeners, and leaves the connection open. */

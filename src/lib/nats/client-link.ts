@@ -53,10 +53,6 @@ export abstract class ClientLink implements NatsLink {
     return this.#isUp && isConnected(this.#client);
   }
 
-  get server(): string {
-    return this.#client.getServer();
-  }
-
   get connection(): string {
     const { info } = this.#client;
     return info === undefined ? "" : connectionName(info.server_id, info.client_id);

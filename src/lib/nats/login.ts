@@ -26,6 +26,8 @@ const FALLBACK_SHARE = 0.8;
 
 export interface OwnConnection extends Dialed {
   readonly client: NatsClientConnection;
+  /** The server's host and port. The client does not know them, because it gets a connected socket. */
+  readonly server: string;
   bytesReceived(): number;
   /** Whether the operating system has taken all that was published. */
   isDrained(): boolean;
@@ -76,6 +78,7 @@ export function prepareLogin(
       });
       return {
         client,
+        server: `${address.host}:${address.port}`,
         isShuttingDown: client.info?.ldm === true,
         bytesReceived: () => greeted.socket.bytesRead,
         isDrained: () => greeted.socket.writableLength === 0 && unwrittenBytesOf(client) === 0,

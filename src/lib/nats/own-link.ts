@@ -44,6 +44,10 @@ export class OwnLink extends ClientLink {
     return isSent;
   }
 
+  get server(): string | undefined {
+    return this.#current?.connection.server;
+  }
+
   get isDrained(): boolean {
     return this.#current?.connection.isDrained() ?? false;
   }

@@ -15,7 +15,7 @@ export const TTL_MS = 2000;
 
 interface ClientOptions
   extends Partial<
-    Pick<GraftOverDeps, "cluster" | "namespace" | "maxRuns" | "logger" | "onUnnoticed" | "onHandledError">
+    Pick<GraftOverDeps, "cluster" | "clusterId" | "namespace" | "maxRuns" | "logger" | "onUnnoticed" | "onHandledError">
   > {
   ttlMs?: number | undefined;
   callTimeoutMs?: number;
@@ -164,15 +164,24 @@ function countTraffic(link: NatsLink) {
 
 export type Client = ReturnType<Simulation["client"]>;
 
-/** Makes a test function that runs `body` on a new cluster. */
+/**
+ * Makes a test function that runs `body` on a new cluster. `prepare` advances the time itself, and `body` gets its
+ * result.
+ */
 export const simulated =
-  (body: (simulation: Simulation) => Promise<void>, cluster = "cluster of 3", seed = 1) =>
+  <Prepared>(
+    body: (simulation: Simulation, prepared?: Prepared) => Promise<void>,
+    cluster = "cluster of 3",
+    seed = 1,
+    prepare?: (simulation: Simulation) => Promise<Prepared>,
+  ) =>
   async () => {
     const simulation = new Simulation(cluster, seed);
     const { environment } = simulation;
     await environment.form();
+    const prepared = await prepare?.(simulation);
     let isOver = false;
-    const outcome = simulation.leader().then(() => body(simulation));
+    const outcome = simulation.leader().then(() => body(simulation, prepared));
     outcome
       .finally(() => {
         isOver = true;

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { proposalOf } from "../../../src/lib/wire/client-codec.ts";
+import { CLUSTER_FIELD_BYTES_MAX } from "../../../src/lib/wire/cluster-ids.ts";
 import { createClientCodec, type DecodedRequest } from "../../../src/lib/wire/listener-codec.ts";
 import { ClientProposal } from "../../../src/lib/wire/proposal.ts";
 import { request, response } from "./arbitraries.ts";
@@ -150,8 +151,12 @@ describe("responses to clients", () => {
 
   test("that exceed the size limit are refused by encoder and decoder", () => {
     const small = createClientCodec({ responseBytesMax: 100 });
-    const large = { type: "ok", index: 1, result: new Uint8Array(100) } as const;
-    expect(() => small.encodeResponse(large)).toThrow(RangeError);
-    expect(small.decodeResponse(codec.encodeResponse(large))).toEqual({ ok: false, problem: "tooLarge" });
+    const sized = (bytes: number) => ({ type: "ok", index: 1, result: new Uint8Array(bytes) }) as const;
+    expect(() => small.encodeResponse(sized(100))).toThrow(RangeError);
+    // The listener appends the cluster's id to an encoded response.
+    expect(small.decodeResponse(codec.encodeResponse(sized(100 + CLUSTER_FIELD_BYTES_MAX)))).toEqual({
+      ok: false,
+      problem: "tooLarge",
+    });
   });
 });

@@ -15,7 +15,7 @@ import { hasTemporaryData, supersedes } from "../../wire/lineage.ts";
 import { clusterIdIn, listenerIn } from "../../wire/listener-events.ts";
 import { ambiguousCluster, wrongCluster } from "./cluster-errors.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
-import { ROLL_CALL_MS } from "./roll-call.ts";
+import { ROLL_CALL_ROUND_MS } from "./roll-call.ts";
 
 /**
  * With the default timeouts, roll calls must stay unanswered for this long. It lets nodes reconnect after a restart of
@@ -114,7 +114,7 @@ export class ClusterPin {
 
   async #moveIfAlone(id: string, caller: RollCaller): Promise<void> {
     const { timing, onMoved } = this.#options;
-    const rounds = hasTemporaryData(id) ? 1 : (timing?.scaled(SILENCE_MS) ?? SILENCE_MS) / ROLL_CALL_MS;
+    const rounds = hasTemporaryData(id) ? 1 : (timing?.scaled(SILENCE_MS) ?? SILENCE_MS) / ROLL_CALL_ROUND_MS;
     const signsOfLife = this.#signsOfLife;
     let isSilent = true;
     this.#isCallingRoll = true;

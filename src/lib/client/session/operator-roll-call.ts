@@ -1,6 +1,6 @@
 /**
- * The roll call of an operator's client. NATS does not let an operator use the subjects of clients, so it asks all nodes
- * for their status.
+ * The roll call of an operator's client. NATS does not let an operator use the subjects of clients, so it asks all
+ * nodes for their status.
  */
 import { isRecord } from "../../errors.ts";
 import type { LinkFrame, NatsLink } from "../../nats/link.ts";
@@ -8,7 +8,7 @@ import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { sleep } from "../../platform/timers.ts";
 import { objectIn } from "../../wire/json.ts";
 import type { RollCaller } from "./cluster-pin.ts";
-import { ROLL_CALL_MS } from "./roll-call.ts";
+import { ROLL_CALL_ROUND_MS } from "./roll-call.ts";
 
 export function operatorRollCaller(link: NatsLink, cluster: string): RollCaller {
   return {
@@ -26,7 +26,7 @@ export function operatorRollCaller(link: NatsLink, cluster: string): RollCaller 
       const inbox = operatorInbox(cluster, link.newInbox());
       const replies = link.subscribe(inbox, onReply, () => undefined);
       link.publish(operatorRequest(cluster, "status", null), new Uint8Array(), inbox);
-      await sleep(ROLL_CALL_MS, undefined, { ref: false });
+      await sleep(ROLL_CALL_ROUND_MS, undefined, { ref: false });
       replies.drain();
       return hasOtherAnswered && !hasOwnAnswered;
     },

@@ -5,7 +5,7 @@ import { encodeRollCall } from "../../wire/listener-events.ts";
 import type { RequestOutcome } from "./transport.ts";
 
 /** How long the nodes have to answer. */
-export const ROLL_CALL_MS = 500;
+export const ROLL_CALL_ROUND_MS = 500;
 
 export interface RollCallDeps {
   readonly link: NatsLink;
@@ -16,8 +16,8 @@ export interface RollCallDeps {
 
 /** Resolves with true if no node of the cluster has answered, although the connection works. */
 export async function isRollCallUnanswered({ link, clock, ask }: RollCallDeps, clusterId: string): Promise<boolean> {
-  const endsAtMs = clock.nowMs() + ROLL_CALL_MS;
-  const { kind } = await ask(encodeRollCall(clusterId), ROLL_CALL_MS);
+  const endsAtMs = clock.nowMs() + ROLL_CALL_ROUND_MS;
+  const { kind } = await ask(encodeRollCall(clusterId), ROLL_CALL_ROUND_MS);
   // A request that NATS has refused times out at once, and proves nothing.
   if (kind !== "timedOut" || clock.nowMs() < endsAtMs) return false;
   // The answer to a ping follows all answers that are in transit.

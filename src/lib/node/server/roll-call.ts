@@ -11,7 +11,7 @@ import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { encodePresent, rollCallIn } from "../../wire/listener-events.ts";
 import type { Rivals } from "../transport/rivals.ts";
 
-export interface RollCallDeps {
+interface RollCallDeps {
   readonly link: NatsLink;
   readonly clusterName: string;
   readonly clusterId: string;

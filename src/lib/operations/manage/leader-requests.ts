@@ -142,8 +142,8 @@ export class LeaderRequests {
   }
 
   /**
-   * The first node of the pinned cluster that says that it leads is taken at its word. A deposed leader then refuses the
-   * request.
+   * The first node of the pinned cluster that says that it leads is taken at its word. A deposed leader then refuses
+   * the request.
    */
   async #findLeader(leftMs: () => number): Promise<Addressee> {
     const { pin } = this.#channel;

@@ -11,6 +11,7 @@ import * as pools from "../../../../src/lab/simulator/search/pool.ts";
 import { usedHeartbeatMs } from "../../../../src/lab/timing/conditions.ts";
 import * as live from "../../../../src/lab/timing/live.ts";
 import * as channels from "../../../../src/lib/operations/operator/channel.ts";
+import * as choices from "../../../../src/lib/operations/operator/chosen-cluster.ts";
 import { encodeDelays } from "../../../../src/lib/operations/operator/node-delays.ts";
 import * as statuses from "../../../../src/lib/operations/operator/status.ts";
 
@@ -138,6 +139,7 @@ test("graft timing --measure shows the worst delay of any node, and the time tha
   ];
   const nodes = ["n1", "n2"].map((id) => ({ id, detail: { id, report: { voters: ["n1", "n2"] } } }));
   vi.spyOn(statuses, "requestStatus").mockResolvedValue({ state: "healthy", leader: "n1", nodes } as never);
+  vi.spyOn(choices, "chooseCluster").mockReturnValue();
   const channel = { request: async () => encodeDelays(reports.shift()), close: async () => undefined };
   vi.spyOn(channels, "openOperatorChannel").mockResolvedValue(channel as never);
   const text = await timing("--measure --election-timeout 2s");

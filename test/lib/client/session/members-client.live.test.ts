@@ -3,7 +3,7 @@
  * broker.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { type Broker, startBroker } from "../../../../src/lab/broker/server.ts";
 import { connectMembers } from "../../../../src/lib/client/session/connect.ts";
 import { MembersClient } from "../../../../src/lib/client/session/members-client.ts";
@@ -42,7 +42,7 @@ const notLeader = (): Promise<never> => Promise.reject(new GraftError("NOT_LEADE
 const never = (): Promise<never> => new Promise(() => undefined);
 
 /** Starts a node that listens for requests about members. `asked` records the changes that it receives. */
-async function node(name: string, host: Partial<MembersHost> = {}) {
+async function node(name: string, host: Partial<MembersHost> = {}, clusterId = "c1") {
   const link = await linkTo(name);
   const asked: string[] = [];
   const all: MembersHost = {
@@ -56,6 +56,8 @@ async function node(name: string, host: Partial<MembersHost> = {}) {
     listener: clients,
     link,
     clusterName: "zy",
+    clusterId,
+    rivals: { current: null },
     host: all,
     log: () => undefined,
   });
@@ -152,18 +154,29 @@ test("a removal of a member succeeds when the client's timeout is infinite", asy
 });
 
 test("closing the client rejects a pending list with CLIENT_CLOSED and a pending removal with UNCERTAIN", async () => {
-  await node("n1", { list: never, remove: never });
+  const list = vi.fn(never).mockResolvedValueOnce(REPORT);
+  const remove = vi.fn(never);
+  await node("n1", { list, remove });
   const { client: admin, close } = await connectMembers({
     servers: broker.url,
     name: "admin",
     cluster: "zy",
     callTimeoutMs: Number.POSITIVE_INFINITY,
   });
-  const codes = Promise.all([codeOf(admin.list()), codeOf(admin.remove("n3"))]);
-  await pause(50);
+  const removal = codeOf(admin.remove("n3"));
+  await expect.poll(() => remove).toHaveBeenCalled();
+  const codes = Promise.all([codeOf(admin.list()), removal]);
   await close();
   expect(await codes).toEqual(["CLIENT_CLOSED", "UNCERTAIN"]);
   expect(await codeOf(admin.list())).toBe("CLIENT_CLOSED");
+});
+
+test("a removal reaches one cluster, even if two leaders have not heard each other yet", async () => {
+  const leaders = [await node("n1"), await node("n1", {}, "c2")];
+  const admin = await client();
+  await admin.remove("n2");
+  await admin.remove("n3");
+  expect(leaders.map(({ asked }) => asked).sort()).toEqual([[], ["remove n2", "remove n3"]]);
 });
 
 test("an invalid node name is refused with INVALID_OPTION", async () => {
@@ -184,7 +197,7 @@ test("a plain NATS request in JSON gets a JSON answer, and a malformed one gets 
       );
       link.publish("graft.zy.members", Buffer.from(text), reply);
     });
-  expect(await request("")).toEqual({ type: "members", ...REPORT });
+  expect(await request("")).toEqual({ type: "members", clusterId: "c1", ...REPORT });
   expect(await request('{"type":"remove","id":"n3"}')).toEqual({ type: "done" });
   for (const text of ["remove n3", '{"type":"remove"}', '{"type":"remove","id":"n.3"}', "null", "[]", "7"])
     expect(await request(text)).toMatchObject({ type: "error", code: "INVALID_REQUEST" });

@@ -81,7 +81,10 @@ test("after the leader is replaced by a new node with the same id, an operator's
   const link = nats.connect();
   listen(nats, statusOf("n1"), async () => "{}", link);
   // Time stands still during the calls, so an attempt that gets no answer would never end.
-  const operator = new Operator(new OperatorChannel(nats.connect(), "graft"), PATIENCE_MS);
+  const operator = new Operator(
+    new OperatorChannel(nats.connect(), "graft", statusOf("n1").report.clusterId),
+    PATIENCE_MS,
+  );
   onTestFinished(() => operator.close());
   await operator.evict({ namespace: "default", leaseId: "first" });
   await link.close();

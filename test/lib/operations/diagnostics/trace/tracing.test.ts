@@ -156,7 +156,10 @@ test("the handler of the operator's trace request answers a valid request, and r
   const { tracing, nowMs } = traced();
   const replies: Uint8Array[] = [];
   const ask = (query: object) =>
-    traceHandler(() => tracing, { nowMs })(Buffer.from(JSON.stringify(query)), (bytes) => replies.push(bytes) > 0);
+    traceHandler(() => ({ tracing, clusterId: "c1" }), { nowMs })(
+      Buffer.from(JSON.stringify(query)),
+      (bytes) => replies.push(bytes) > 0,
+    );
   ask({ observer: "a", sentAtMs: 5, storeOf: "n1", prefix: "" });
   expect(replies.map(traceFrom)).toMatchObject([
     { id: "n1", sentAtMs: 5, members: ["n1", "n2"], store: { keyCount: 0 } },
