@@ -60,16 +60,13 @@ test("the operator's tools stay with their cluster or the named one, and refuse 
   const strayId = status.otherClusters[0].clusterId;
   const stray = await clientsOf({ ...target, clusterId: strayId });
   await pinned.operator.createNamespace("shop");
-  await stray.members.remove("n3");
-  const contentsOf = async ({ operator, members }) => [
-    (await operator.namespaces()).map(({ name }) => name),
-    (await members.list()).members.map(({ id }) => id),
-  ];
-  expect(await contentsOf(pinned)).toEqual([
-    ["default", "shop"],
-    ["n1", "n2", "n3"],
-  ]);
-  expect(await contentsOf(stray)).toEqual([["default"], ["n1", "n2"]]);
+  const namespacesOf = async ({ operator }) => (await operator.namespaces()).map(({ name }) => name);
+  expect([await namespacesOf(pinned), await namespacesOf(stray)]).toEqual([["default", "shop"], ["default"]]);
+  const termOf = async ({ members }) => (await members.list()).term;
+  const [ownTerm, strayTerm] = [await termOf(pinned), await termOf(stray)];
+  await stray.members.lead();
+  await expect.poll(() => termOf(stray)).toBeGreaterThan(strayTerm);
+  expect(await termOf(pinned)).toBe(ownTerm);
   for (const id of [clusterId, strayId])
     expect(await backup(join(folder, `${id}.backup`), { ...target, clusterId: id })).toMatchObject({ clusterId: id });
 
@@ -83,5 +80,5 @@ test("the operator's tools stay with their cluster or the named one, and refuse 
     clusterStatus(options),
   ];
   expect(await Promise.all(calls.map(codeOf))).toEqual(calls.map(() => "WRONG_CLUSTER"));
-  expect(await contentsOf(stray)).toEqual([["default"], ["n1", "n2"]]);
+  expect(await namespacesOf(stray)).toEqual(["default"]);
 }, 120_000);
