@@ -313,8 +313,8 @@ export type ErrorCode =
   /** The recording could not be written. Give the name of a file that does not exist yet, in a writable folder. */
   | "RECORDING_NOT_WRITTEN"
   /**
-   * The recording is damaged, or was made by another version. Nothing was replayed. Use an intact copy and the version
-   * that made it.
+   * The recording is damaged, or has the format of a later version. Nothing was replayed. Use an intact copy and the
+   * version that made it.
    */
   | "RECORDING_UNREADABLE"
   /**

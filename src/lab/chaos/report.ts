@@ -60,7 +60,7 @@ export interface ChaosReport {
   /** How often the leases of all nodes were sampled, and in how many samples a lease was held. */
   readonly leases: { readonly samples: number; readonly held: number };
   readonly sighted: WatchStats;
-  /** What the clients that use locks and watches did. All counts are 0 below feature level 2. */
+  /** What the clients that use locks and watches did. */
   readonly coordination: Readonly<CoordinationCounts>;
   /** The error that cut the history file short. null if the file is complete or none was requested. */
   readonly historyFailure: string | null;

@@ -53,8 +53,8 @@ export interface ClusterOptions {
    */
   readonly leaseMs?: number;
   /**
-   * The highest feature level that the nodes agree to. Pass 2 while you may still want to go back to version 0.2, or 1
-   * for version 0.1. The level of a cluster never decreases. Default: 3, the highest.
+   * The highest feature level that the nodes agree to. The level of a cluster never decreases. At least 3.
+   * Default: the highest.
    */
   readonly featureLevel?: number;
   /**

@@ -66,8 +66,8 @@ export interface RaftNodeOptions {
   readonly leaseMs?: number;
   /**
    * The highest feature level that this node agrees to. The cluster raises its level as soon as all members agree,
-   * and older versions cannot run in it afterwards. Pass 2 to keep it open to version 0.2, or 1 for version 0.1.
-   * Default: 3, the highest.
+   * and older versions cannot run in it afterwards. Pass the present level during an upgrade to keep a downgrade
+   * possible. At least 3. Default: the highest.
    */
   readonly featureLevel?: number;
   /** A whole number from 0. Leadership moves to the caught-up node with the highest priority. Default 0. */

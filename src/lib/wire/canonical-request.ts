@@ -4,7 +4,7 @@
  * Protobuf has many encodings of one message: unknown fields may come first, a tag may be padded, and the last member
  * of a oneof counts. A query is therefore decoded here, and replaced by the encoding of what was decoded.
  *
- * Invariant: a canonical query is in the key-value format, is empty, or is one body that begins with its tag. So its
+ * Invariant: a canonical query is in the compact format, is empty, or is one body that begins with its tag. So its
  * priority, its permission and its feature level, which follow from that tag, are those of the body that is executed.
  */
 import type { ClientRequest } from "../raft/ports/client-listener.ts";

@@ -172,7 +172,7 @@ export class KeyWriter {
     return this.#deps.context.writeOrder.inOrder(signal, send);
   }
 
-  /** Without a claim, a plain write is sent in the compact key-value format, which has no fence. */
+  /** Without a claim, a plain write is sent in the compact format, which has no fence. */
   #write(command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
     const key = textOf(command.key);
     if (this.#claim !== null) return this.#sendAsTransaction(key, command, signal);

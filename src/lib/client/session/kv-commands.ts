@@ -1,4 +1,4 @@
-/** Builds the commands of the key-value format from a caller's arguments, and reads their results. */
+/** Builds the commands of the compact format from a caller's arguments, and reads their results. */
 import { invalidOption, limitExceeded, reasonError } from "../../errors.ts";
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
@@ -64,7 +64,7 @@ export function checkedResult(
   namespace = DEFAULT_NAMESPACE,
 ): KvResult {
   const decoded = decodeResult(result);
-  if (decoded === null) throw reasonError(code, "the answer is not of the key-value format");
+  if (decoded === null) throw reasonError(code, "the answer is not in the compact format");
   if (decoded.type === "invalid") throw reasonError("INVALID_REQUEST", "the state machine does not know this command");
   if (decoded.type === "full")
     throw limitExceeded(decoded.allowed === 0 ? "memory" : "storeBytes", decoded.bytes, decoded.allowed, namespace);
