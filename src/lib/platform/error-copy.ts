@@ -4,14 +4,14 @@
  * copies of the `cause` and of the `errors` of an AggregateError. Nothing here throws.
  */
 import { aggregatedErrorsOf, type GraftError, propertyOf, textPropertyOf } from "../errors.ts";
-import { causeText, errorCodeOf, isObject, thrownText } from "./thrown-text.ts";
+import { causeText, errorCodeOf, isObjectOrFunction, thrownText } from "./thrown-text.ts";
 
 /** The most causes and aggregated errors that one copy holds, at all depths together. */
 const CAUSES_MAX = 100;
 
 /** Returns an Error for any object, and the text of any other value. The result has no cycle. */
 export const errorCopy = (thrown: unknown): Error | string =>
-  isObject(thrown) ? copyOf(thrown, thrownText(thrown), new Set()) : thrownText(thrown);
+  isObjectOrFunction(thrown) ? copyOf(thrown, thrownText(thrown), new Set()) : thrownText(thrown);
 
 /** For a node's own error, whose `values` name a file, a node or an index. Its cause may be the application's. */
 export const nodeErrorCopy = (error: GraftError): Error =>

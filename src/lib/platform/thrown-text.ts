@@ -27,7 +27,7 @@ export function errorCodeOf(thrown: unknown): string | number | undefined {
   return typeof code === "string" || typeof code === "number" ? code : undefined;
 }
 
-export const isObject = (value: unknown): value is object => Object(value) === value;
+export const isObjectOrFunction = (value: unknown): value is object => Object(value) === value;
 
 function textOf(thrown: unknown, code: string | number | undefined): string {
   try {
@@ -39,7 +39,7 @@ function textOf(thrown: unknown, code: string | number | undefined): string {
 }
 
 function itemText(item: unknown, code: string | number | undefined): string {
-  if (!isObject(item)) return reasonOf(item);
+  if (!isObjectOrFunction(item)) return reasonOf(item);
   const message = textPropertyOf(item, "message");
   if (message !== undefined) return message;
   if (ArrayBuffer.isView(item)) return "a byte array";
