@@ -90,7 +90,8 @@ export class NodeHandle<Worker extends NodeWorker = NodeWorker> {
 
   /**
    * Reports whether this node holds the lease at this moment. If it does, no other node does, provided that clocks
-   * drift by less than 1%. The answer comes from shared memory, and becomes false if the worker hangs.
+   * drift by less than 1%, or by 8.3% on one host. The answer comes from shared memory, and becomes false if the worker
+   * hangs.
    * @example const holders = cluster.nodeIds.filter((id) => cluster.node(id).isLeader());
    */
   isLeader(): boolean {
