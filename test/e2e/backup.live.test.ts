@@ -3,7 +3,7 @@
  * cluster, and take its nodes away one by one.
  */
 import { execFile } from "node:child_process";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -35,6 +35,15 @@ test("a backup includes the latest write, and verify reports the same details as
   expect(info).toMatchObject({ type: "backup", file, cluster: "graft", keys: 1, voters: ["n1", "n2", "n3"] });
   expect(info.index).toBeGreaterThanOrEqual(revision);
   expect((await cluster.run("verify", file, "--json")).json).toMatchObject([info]);
+});
+
+test("a backup keeps that of another cluster under a new name, and says so", async () => {
+  const shared = join(await testFolder(), "nightly.backup");
+  copyFileSync(join(import.meta.dirname, "../lib/operations/backup/fixtures/version-1.backup"), shared);
+  const { code, json, stderr } = await cluster.run("backup", shared, "--json", ...PATIENT);
+  const keptAs = json[0]?.keptAs;
+  expect([code, stderr]).toEqual([0, expect.stringContaining(`kept as ${keptAs}`)]);
+  expect((await cluster.run("verify", keptAs, "--json")).json).toMatchObject([{ cluster: "fixture", keys: 94 }]);
 });
 
 test.skipIf(process.platform === "win32")("a shell passes backups through gzip, pipes and a named pipe", async () => {

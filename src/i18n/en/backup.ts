@@ -3,7 +3,7 @@ export const BACKUP_EN = {
   "backup.summary": "write a backup of a running cluster to a file",
   "backup.intro":
     "Writes the whole state of a running cluster to FILE, with every write that was acknowledged before.\n" +
-    "An older backup of that name is replaced only when the new one is complete.\n" +
+    "An older backup of that name is replaced only when the new one is complete. One of another cluster is kept under a new name.\n" +
     "If FILE is -, the backup goes to standard output, and the report to standard error.",
   "backup.timeout": "how long to wait for a leader or a silent node; it does not limit the transfer",
   "backup.example": "back up the cluster orders",
@@ -11,6 +11,8 @@ export const BACKUP_EN = {
   "backup.exit": "Exit codes: 0 success, 1 failure, 2 wrong usage, 130 interrupted.",
   "backup.progress": "copying",
   "backup.done": "Wrote the backup {path}.",
+  "backup.kept":
+    "{path} held a backup that is not known to be of this cluster, so it was kept as {keptAs}. If you expected the same cluster, its nodes may have lost their data; compare both files with graft verify.",
   "verify.summary": "check a backup or a data folder without changing it",
   "verify.intro":
     "Checks a backup, or the data folder of a stopped node, and says what it holds.\n" +

@@ -68,6 +68,8 @@ export async function runAndDescribe(
   run.print(translate(found.type === "folder" ? "verify.folder" : `${command}.done`, { path }));
   const rows = found.type === "backup" ? backupRows(translate, found) : folderRows(translate, found);
   for (const line of columns(rows)) run.print(printable(line));
+  if (found.type === "backup" && found.keptAs !== undefined)
+    run.printError(translate("backup.kept", { path, keptAs: printable(found.keptAs) }));
   return 0;
 }
 

@@ -14,13 +14,15 @@ import { realFileSystem } from "../../storage/real-file-system.ts";
 import { backupNotWritten, notReplaced } from "./backup-errors.ts";
 import { type BackupWriter, encodeBackup } from "./backup-format.ts";
 import { BACKUP_MAGIC } from "./backup-header.ts";
+import { keepOtherBackup } from "./other-backup.ts";
 
 /** The file is synced after this many bytes. One sync at the end would delay the log of a node on the same disk. */
 const UNSYNCED_BYTES_MAX = 8 * 1024 * 1024;
 
 /**
- * Prepares to write the backup `file`, which only its owner will be able to read. An existing backup or an empty file
- * will be replaced. Any other file is refused, because its name was probably given by mistake.
+ * Prepares to write the backup `file`, which only its owner will be able to read. An empty file or a backup of the same
+ * cluster will be replaced, and a backup of another cluster renamed. Any other file is refused, because its name was
+ * probably given by mistake.
  * @throws GraftError BACKUP_NOT_WRITTEN
  */
 export async function createBackup(file: string): Promise<BackupWriter> {
@@ -30,7 +32,9 @@ export async function createBackup(file: string): Promise<BackupWriter> {
     });
   const target = await onDisk(replaceablePath(file));
   // The name is cut, because the system limits its length.
-  const temporary = join(dirname(target), `${basename(target).slice(0, 50)}.${randomBytes(4).toString("hex")}.partial`);
+  const stem = join(dirname(target), `${basename(target).slice(0, 50)}.${randomBytes(4).toString("hex")}`);
+  const temporary = `${stem}.partial`;
+  const keptAs = `${stem}.kept`;
   const handle = await onDisk(open(temporary, "ax", PRIVATE_FILE));
 
   const write: BackupWriter["write"] = async (header, chunks) => {
@@ -45,9 +49,10 @@ export async function createBackup(file: string): Promise<BackupWriter> {
     });
     await onDisk(handle.sync());
     await onDisk(handle.close());
+    const hasKept = await onDisk(keepOtherBackup(target, keptAs, header));
     await onDisk(rename(temporary, target));
     await onDisk(realFileSystem.syncFolder(dirname(target)));
-    return summary;
+    return hasKept ? { ...summary, keptAs } : summary;
   };
   const close = async (): Promise<void> => {
     await handle.close().catch(() => undefined);

@@ -22,6 +22,8 @@ export interface BackupSummary {
   readonly stateHash: string;
   /** The size without compression. */
   readonly fileBytes: number;
+  /** The new path of another cluster's backup, which the file held before. */
+  readonly keptAs?: string;
 }
 
 export interface BackupWriter {

@@ -33,6 +33,8 @@ export interface BackupInfo {
   readonly hasStateMachine: boolean;
   /** The hash that `stateHash()` of a node gives at `index`. */
   readonly stateHash: string;
+  /** Set by `backup` if `file` held a backup of another cluster: the path to which that backup was moved. */
+  readonly keptAs?: string;
 }
 
 /** During a change of members, both the old and the new voters are listed. */
@@ -51,7 +53,7 @@ export async function backupInfo(
   summary: BackupSummary,
   counts: Promise<StoreCounts>,
 ): Promise<BackupInfo> {
-  const { header, stateHash, fileBytes } = summary;
+  const { header, stateHash, fileBytes, keptAs } = summary;
   const { keys, namespaces } = await counts.catch((error: unknown) => {
     throw codeOf(error) === "SNAPSHOT_UNREADABLE" ? backupUnreadable(file, reasonOf(error)) : error;
   });
@@ -70,5 +72,6 @@ export async function backupInfo(
     namespaces,
     hasStateMachine: header.hasStateMachine,
     stateHash,
+    ...(keptAs !== undefined && { keptAs }),
   };
 }

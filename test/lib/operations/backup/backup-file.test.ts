@@ -9,6 +9,7 @@ import { type BackupHeader, decodeHead, encodeHead } from "../../../../src/lib/o
 import { openBackup } from "../../../../src/lib/operations/backup/backup-reader.ts";
 import { verify } from "../../../../src/lib/operations/backup/verify.ts";
 import { configurationOfVoters, FEATURE_LEVEL_MAX } from "../../../../src/lib/raft/core/types.ts";
+import { successorId } from "../../../../src/lib/wire/lineage.ts";
 import { testFolder } from "../../../support/live-cluster.ts";
 import { skipOnWindows } from "../../../support/platform.ts";
 
@@ -146,6 +147,52 @@ describe("the reader refuses", () => {
     await expect(openBackup(file)).rejects.toMatchObject(refusal(file, "foreign"));
     const folder = await testFolder();
     await expect(openBackup(folder)).rejects.toMatchObject(refusal(folder, "foreign"));
+  });
+});
+
+describe("a file that holds an older backup", () => {
+  const formed = "ab".repeat(16);
+  const restored = successorId(formed, 1000, "ef".repeat(16));
+  const writeFor = (file: string, cluster: Partial<BackupHeader>, data: string) =>
+    write(file, { ...headerFor(data.length), ...cluster }, [Buffer.from(data)]);
+
+  test.each([
+    ["the same cluster", formed],
+    ["a cluster that was restored from its own", restored],
+  ])("is replaced by a backup of %s", async (_, clusterId) => {
+    const file = await newFile();
+    await writeFor(file, { clusterId: formed }, "old");
+    expect(await writeFor(file, { clusterId }, "new")).not.toHaveProperty("keptAs");
+    expect(readdirSync(join(file, ".."))).toEqual(["orders.backup"]);
+  });
+
+  test.each([
+    ["an unrelated cluster", formed, { clusterId: "12".repeat(16) }],
+    ["the cluster that its own has replaced", restored, { clusterId: formed }],
+    ["a copy under another name", formed, { clusterId: restored, clusterName: "trial" }],
+  ])("is kept under another name by the backups of %s", async (_, clusterId, other) => {
+    const file = await newFile();
+    await writeFor(file, { clusterId }, "old");
+    const { keptAs = "" } = await writeFor(file, other, "new");
+    await writeFor(file, other, "newer");
+    expect((await read(keptAs)).data.toString()).toBe("old");
+    expect((await read(file)).data.toString()).toBe("newer");
+    expect(readdirSync(join(file, ".."))).toHaveLength(2);
+  });
+
+  test("is kept if this version cannot read whose backup it is", async () => {
+    const file = await newFile();
+    const head = encodeHead(headerFor(0, FEATURE_LEVEL_MAX + 1));
+    writeFileSync(file, head);
+    const { keptAs = "" } = await writeFor(file, {}, "new");
+    expect(readFileSync(keptAs)).toEqual(head);
+  });
+
+  test("stays in its place if the backup of an unrelated cluster fails", async () => {
+    const file = await newFile();
+    await writeFor(file, {}, "old");
+    await expect(writeFor(file, { clusterId: "12".repeat(16), bytes: 9 }, "new")).rejects.toThrow();
+    expect(readdirSync(join(file, ".."))).toEqual(["orders.backup"]);
   });
 });
 
