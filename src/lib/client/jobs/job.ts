@@ -15,7 +15,6 @@ import type { Kv } from "../kv/kv.ts";
 import type { BatcherDeps } from "../kv/write-batcher.ts";
 import { ClientLog } from "../monitor/client-log.ts";
 import { errorText, WARNINGS } from "../monitor/log-text.ts";
-import type { JobLabel } from "../monitor/monitor.ts";
 import { checkedOptions, checkedSignal, checkFunction } from "../values/arguments.ts";
 import { checkedText } from "../values/kv-arguments.ts";
 
@@ -165,26 +164,24 @@ export class JobRun<Given> extends JobTask {
   readonly work: (given: Given) => unknown;
   readonly drainMs: number;
   readonly onError: JobOptions<Given>["onError"];
-  readonly #label: JobLabel;
 
-  constructor(deps: JobDeps, label: JobLabel, work: (given: Given) => unknown, options: JobOptions<Given> | undefined) {
+  constructor(deps: JobDeps, labels: object, work: (given: Given) => unknown, options: JobOptions<Given> | undefined) {
     checkFunction("work", work);
     const { signal, onError, ...given } = checkedOptions("options", options, ["signal", "drainMs", "onError"]);
     if (onError !== undefined) checkFunction("onError", onError);
     const drainMs = checkedDrainMs(given.drainMs);
     deps.context.closing.throwIfAborted();
-    super(deps, label, checkedSignal(signal));
+    super(deps, labels, checkedSignal(signal));
     deps.context.monitor.hasEndlessCall = true;
     this.work = work;
     this.drainMs = drainMs;
     this.onError = onError;
-    this.#label = label;
   }
 
   workFailed(error: unknown, given: Given, values: object): void {
     const { onError } = this;
     if (onError === undefined) return this.log("error", { ...values, err: error }, "the work of a job has failed");
-    this.deps.context.monitor.simulator.onHandledError?.(error, this.#label);
+    this.deps.context.monitor.simulator.onHandledError?.(error);
     new Promise((resolve) => resolve(onError(error, given))).catch(this.deps.context.monitor.onListenerError);
   }
 

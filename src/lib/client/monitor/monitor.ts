@@ -56,8 +56,6 @@ export interface ClientStats {
   readonly queuedBytes: number;
 }
 
-export type JobLabel = { readonly schedule: string } | { readonly shards: string };
-
 export interface MonitorDeps {
   readonly cluster: string;
   readonly clock: Clock;
@@ -75,7 +73,7 @@ export interface MonitorDeps {
    */
   readonly onDroppedError?: ((error: unknown, signal: AbortSignal, hasHandler: boolean) => void) | undefined;
   /** Lets the simulator see each error that a job passes to its `onError`. */
-  readonly onHandledError?: ((error: unknown, job: JobLabel) => void) | undefined;
+  readonly onHandledError?: ((error: unknown) => void) | undefined;
   /**
    * While this returns true, a failed call never settles. That ends the retry loops of a
    * simulated process that is gone.
