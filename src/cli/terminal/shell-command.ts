@@ -1,6 +1,6 @@
 /**
  * Formats a command for the user to paste into a shell, and reads such a command back. `shell-quote` and `shlex` do not
- * serve: they print control characters as they are, and read `$HOME/keys` or `~/keys` as another path than a shell does.
+ * serve: they print control characters as they are, and read `$HOME/keys` or `~/keys` differently from a shell.
  */
 import { printable } from "../../i18n/text-width.ts";
 

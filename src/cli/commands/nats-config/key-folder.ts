@@ -21,8 +21,8 @@ import { seedIn } from "../../../lib/nats/credentials.ts";
 import { isSeed, newSeed, publicKeyIn, publicKeyOf } from "../../../lib/nats/nkeys.ts";
 import { readKeyFile } from "../../../lib/platform/text-file.ts";
 import { ConfigFileError } from "./file-error.ts";
-import { KeyRecord, type UsersByKey } from "./key-record.ts";
 import { type NatsConfigMessage, natsConfigText as text, unreadableText } from "./text.ts";
+import { UsedKeys, type UsersByKey } from "./used-keys.ts";
 
 type Notify = (message: NatsConfigMessage) => void;
 
@@ -53,7 +53,7 @@ interface StoredKey {
 export function providePublicKeys(folder: string, request: KeyRequest, notify: Notify): Map<string, string> {
   const { cluster, users, earlier } = request;
   const names = namesIn(folder);
-  const record = new KeyRecord(folder, cluster, earlier);
+  const record = new UsedKeys(folder, cluster, earlier);
   const existing = new Set(names.map((name) => join(folder, name)));
   const found = users.map((user) => {
     const files = { user, seedFile: join(folder, `${user}.nk`), publicFile: join(folder, `${user}.pub`) };

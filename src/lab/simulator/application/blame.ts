@@ -59,7 +59,7 @@ export function assertionIn(error: unknown, depth = 0): unknown {
 export const mayBeGivingUp = (error: unknown): boolean =>
   !(isAssertion(error) || isGraftError(error) || isProgrammingError(error));
 
-/** Remembers whether a replica or a fake has thrown an error, and so tells the application's bugs from a fake's faults. */
+/** Remembers whether a replica or a fake has thrown an error, to tell the application's bugs from a fake's faults. */
 export class ErrorOrigins {
   readonly #origins = new WeakMap<object, "replica" | "fake">();
 
@@ -78,7 +78,7 @@ export class ErrorOrigins {
 
   /**
    * Whether an error that the client drops, because the work's claim is lost or the work is stopping, should fail the
-   * seed. `fetch` wraps a broken request in a TypeError, so an error that comes from the abort of `signal` never counts.
+   * seed. `fetch` wraps a broken request in a TypeError, so an error caused by the abort of `signal` never counts.
    */
   isMistakeDespiteAbort(error: unknown, signal: AbortSignal): boolean {
     const cause = propertyOf(error, "cause");

@@ -27,7 +27,7 @@ interface Entry {
   readonly key: string;
 }
 
-export class KeyRecord {
+export class UsedKeys {
   readonly #file: string;
   readonly #cluster: string;
   readonly #entries: readonly Entry[];
