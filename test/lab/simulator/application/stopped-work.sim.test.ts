@@ -6,7 +6,6 @@ import type { ScriptedApplication } from "../../../../src/lab/simulator/applicat
 
 type Work = (grant: Grant) => Promise<void>;
 
-const INVOICES = 10;
 const OPTIONS = { seeds: 1, replicas: 2, forMs: 0, calmMs: 20_000, startAt: "2030-01-01T02:59:59Z" };
 
 const CALLS: [string, (graft: Graft, work: Work) => Promise<unknown>][] = [
@@ -27,19 +26,22 @@ const stoppedDuring = (
 });
 
 describe.each(CALLS)("when simulate stops a replica during %s", (_, call) => {
-  test("whose loop under a lock returns at the lock's signal, another replica does the rest", async () => {
+  test.each([
+    ["needs less than drainMs, that replica finishes the loop", 10, 1],
+    ["outlasts drainMs and returns at the lock's signal, another replica does the rest", 20, 2],
+  ])("whose loop under a lock %s", async (_, invoices, expectedCalls) => {
     let calls = 0;
     let sent = 0;
     const send = (graft: Graft) =>
       graft.locks.request("invoices", async ({ signal }) => {
-        for (calls += 1; !signal.aborted && sent < INVOICES; sent++) await sleep(1000);
+        for (calls += 1; !signal.aborted && sent < invoices; sent++) await sleep(1000);
       });
     await simulate(() => {
       calls = 0;
       sent = 0;
       return stoppedDuring(call, send);
     }, OPTIONS);
-    expect({ calls, sent }).toEqual({ calls: 2, sent: INVOICES });
+    expect({ calls, sent }).toEqual({ calls: expectedCalls, sent: invoices });
   });
 
   test("that throws a TypeError after its watch has ended, the seed fails with that error", async () => {
