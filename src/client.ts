@@ -16,7 +16,13 @@ export type { Schedule, ScheduleOptions, TriggerOptions } from "./lib/client/job
 export type { ScheduleRun, ScheduleStatus } from "./lib/client/jobs/schedules/state.ts";
 export type { CatchUp } from "./lib/client/jobs/schedules/ticks.ts";
 export type { Shards } from "./lib/client/jobs/shards/shards.ts";
-export type { ShardFailure, ShardOwner, ShardStatus, ShardsStatus } from "./lib/client/jobs/shards/state.ts";
+export type {
+  ShardFailure,
+  ShardOwner,
+  ShardStatus,
+  ShardsStatus,
+  WaitingReplica,
+} from "./lib/client/jobs/shards/state.ts";
 export type { ShardGrant } from "./lib/client/jobs/shards/worker.ts";
 export type { ScheduleTimes } from "./lib/client/jobs/timetable.ts";
 export type { DeletePrefixOptions } from "./lib/client/kv/delete-prefix.ts";

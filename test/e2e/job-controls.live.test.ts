@@ -114,6 +114,19 @@ test("graft shards shows each shard's owner and failures, and lists the shards a
   await allNodesShow("graft_shards", 0);
 });
 
+test("graft shards names a replica that waits for the end of another count", async () => {
+  const [old, young] = await Promise.all(["web-4", "web-5"].map(replica));
+  const shown = async (): Promise<string> => (await cluster.run("shards", "users")).stdout;
+  void old.shards("users", 2).run(({ signal }) => once(signal, "abort"));
+  await expect.poll(shown).toMatch(/web-4 +0, 1\n$/);
+  void young.shards("users", 3).run(({ signal }) => once(signal, "abort"));
+  await expect.poll(shown).toMatch(/waiting +web-5 has the count 3, .* the count 2 have stopped\n$/);
+  await old.close();
+  await expect.poll(shown).toMatch(/^group users, 3 shards.*\n +web-5 +0, 1, 2\n$/);
+  await young.close();
+  expect((await cluster.run("shards", "users", "--remove")).code).toBe(0);
+});
+
 test("`graft job trigger` reruns a failed run with --failed, and warns if --due-at is not a scheduled time", async () => {
   const graft = await replica("web-4");
   const times = { cron: FAR_AWAY, timeZone: "Asia/Shanghai" };

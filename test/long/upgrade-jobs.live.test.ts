@@ -78,4 +78,22 @@ describe.skipIf(releasedMissing).each(["released", "current"] as const)(SUITE, (
     await old.close();
     await expect.poll(owners).toEqual(Array(6).fill("new"));
   });
+
+  test("never serve two counts of shards at once: the current replica waits until the old one has drained", async () => {
+    const { old, current } = await oldAndNew(nodes);
+    const stop = new AbortController();
+    const drain = new AbortController();
+    const shards = current.shards("group", 4);
+    const served = { old: 0, new: 0, newBeforeDrain: 0 };
+    const oldWork = ({ shard, signal }) => ++served.old && aborted(shard === 7 ? drain.signal : signal);
+    void old.shards("group", 8).run(oldWork, { signal: stop.signal, drainMs: 600_000 });
+    await expect.poll(() => served.old).toBe(8);
+    void shards.run(({ signal }) => ++served[drain.signal.aborted ? "new" : "newBeforeDrain"] && aborted(signal));
+    await expect.poll(shards.status).toMatchObject({ waiting: [{ client: "new", count: 4, waitsFor: 8 }] });
+    stop.abort();
+    await expect.poll(() => current.kv.get("_graft/shards/group/count")).not.toBeNull();
+    await expect.poll(shards.status).toMatchObject({ unserved: [0, 1, 2, 3], waiting: [{ waitsFor: 8 }] });
+    drain.abort();
+    await expect.poll(() => served).toEqual({ old: 8, new: 4, newBeforeDrain: 0 });
+  });
 });

@@ -126,5 +126,8 @@ export const SCHEDULE_EN = {
   "shards.unserved": "unserved",
   "shards.failing": "failing",
   "shards.failure": "{shard} on {client}, {failures} {failures|time|times}: {error}",
+  "shards.waiting": "waiting",
+  "shards.waiter":
+    "{client} has the count {count}, and takes no shards until the replicas with the count {waitsFor} have stopped",
   "shards.inUse": "shards of {name} still have owners. Stop its replicas first.",
 } as const;

@@ -137,5 +137,7 @@ export const SCHEDULE_ZH: Readonly<Record<keyof typeof SCHEDULE_EN, string>> = {
   "shards.unserved": "无人处理",
   "shards.failing": "出错",
   "shards.failure": "{shard} 在 {client} 上出错 {failures} 次：{error}",
+  "shards.waiting": "等待中",
+  "shards.waiter": "{client} 的分片数为 {count}，要等分片数为 {waitsFor} 的实例全部停止后才接手分片",
   "shards.inUse": "{name} 的分片仍有持有者，请先停止其实例。",
 };

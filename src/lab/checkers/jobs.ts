@@ -97,15 +97,22 @@ export class ScheduleChecker {
 export interface JobWork {
   readonly subject: string;
   readonly replica: string;
+  /** The count of the shards, if the subject is one of a count. */
+  readonly count?: number | undefined;
   /** Whether its process lives, and may still rely on its claim. */
   isValid(): boolean;
 }
+
+const haveTwoCounts = (a: JobWork, b: JobWork): boolean =>
+  a.count !== undefined && b.count !== undefined && a.count !== b.count;
+
+const described = ({ replica, subject, count }: JobWork): string => `${replica} owns ${subject} of ${count}`;
 
 export class JobOwners {
   readonly #running = new Set<JobWork>();
   readonly #report: ReportViolation;
 
-  /** `report` learns of two valid owners of one subject. */
+  /** `report` learns of two valid owners of one subject, and of valid owners of shards of two counts. */
   constructor(report: ReportViolation) {
     this.#report = report;
   }
@@ -114,6 +121,8 @@ export class JobOwners {
   begin(work: JobWork): () => void {
     const other = this.#ownerOf(work.subject);
     if (other !== undefined && work.isValid()) this.#report(`${work.replica} and ${other} both own ${work.subject}`);
+    const rival = [...this.#running].find((each) => haveTwoCounts(each, work) && each.isValid());
+    if (rival !== undefined && work.isValid()) this.#report(`${described(work)} while ${described(rival)}`);
     this.#running.add(work);
     return () => this.#running.delete(work);
   }

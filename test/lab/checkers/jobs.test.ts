@@ -1,6 +1,6 @@
-/** The checker of schedules accepts correct histories of a scheduled job, and reports wrong ones. */
+/** The checkers of schedules and shards accept correct histories, and report wrong ones. */
 import { expect, test } from "vitest";
-import { ScheduleChecker } from "../../../src/lab/checkers/jobs.ts";
+import { JobOwners, ScheduleChecker } from "../../../src/lab/checkers/jobs.ts";
 import { NO_CONTROL, type ScheduleControl } from "../../../src/lib/client/jobs/schedules/state.ts";
 
 type Step =
@@ -85,5 +85,21 @@ test.each([
     const checker = new ScheduleChecker((name) => found.push(name));
     for (const step of [ended(1, 3), ...steps]) step(checker);
     expect(found).toEqual(expected);
+  },
+);
+
+test.each([
+  ["another count", 4, true, ["b owns shard 5 of 8 while a owns shard 1 of 4"]],
+  ["another count whose claim has lapsed", 4, false, []],
+  ["the same count", 8, true, []],
+  ["a list of names", undefined, true, []],
+])(
+  "a shard is reported only beside a valid shard of another count: here it begins beside one of %s",
+  (_, count, isValid, expected) => {
+    const reports: string[] = [];
+    const owners = new JobOwners((what) => reports.push(what));
+    owners.begin({ subject: "shard 1", replica: "a", count, isValid: () => isValid });
+    owners.begin({ subject: "shard 5", replica: "b", count: 8, isValid: () => true });
+    expect(reports).toEqual(expected);
   },
 );

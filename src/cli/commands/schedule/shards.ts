@@ -1,6 +1,6 @@
 /**
- * `graft shards`: shows the owners of each group's shards and those that are unserved or failing, or
- * removes a retired group.
+ * `graft shards`: shows the owners of each group's shards and those that are unserved or failing, and the
+ * replicas that wait for the end of another count. It also removes a retired group.
  */
 import { columns, printable } from "../../../i18n/text-width.ts";
 import { connect } from "../../../lib/client/connect.ts";
@@ -85,7 +85,7 @@ async function list(run: CommandRun, graft: Graft, prefix: string, namespace: st
 }
 
 function described(translate: ReturnType<typeof scheduleTranslator>, group: ShardsStatus): string[] {
-  const { name, shards, unserved, failing } = group;
+  const { name, shards, unserved, failing, waiting } = group;
   const clients = [...new Set(shards.flatMap(({ owner }) => owner?.client ?? []))].sort();
   const ownedBy = (client: string): string[] =>
     shards.flatMap(({ shard, owner }) => (owner?.client === client ? shard : []));
@@ -93,6 +93,7 @@ function described(translate: ReturnType<typeof scheduleTranslator>, group: Shar
   if (unserved.length > 0) rows.push([translate("shards.unserved"), unserved.join(", ")]);
   for (const { shard, failure } of shards)
     if (failure !== null) rows.push([translate("shards.failing"), translate("shards.failure", { shard, ...failure })]);
+  for (const replica of waiting) rows.push([translate("shards.waiting"), translate("shards.waiter", { ...replica })]);
   const counts = { count: shards.length, unserved: unserved.length, failing: failing.length };
   return [translate("shards.title", { name, ...counts }), ...columns(rows)].map(printable);
 }

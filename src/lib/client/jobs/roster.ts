@@ -22,7 +22,7 @@ const REMEMBERED_MS = 300_000;
 const PROVEN_MS = 1000;
 const PROVEN_AFTER_DEATHS: Backoff = { firstMs: 5000, maxMs: 40_000 };
 
-export const marksOf = (jobPrefix: string): string => `${JOBS_PREFIX}starts/${jobPrefix.slice(JOBS_PREFIX.length)}`;
+const marksOf = (jobPrefix: string): string => `${JOBS_PREFIX}starts/${jobPrefix.slice(JOBS_PREFIX.length)}`;
 
 export class ReplicaRoster {
   readonly id: string;
@@ -32,8 +32,8 @@ export class ReplicaRoster {
   protected readonly task: JobTask;
   readonly #prefix: string;
 
-  constructor(task: JobTask, jobPrefix: string) {
-    this.id = task.deps.context.randomId();
+  constructor(task: JobTask, jobPrefix: string, id = task.deps.context.randomId()) {
+    this.id = id;
     this.task = task;
     this.#prefix = marksOf(jobPrefix);
   }

@@ -183,6 +183,7 @@ test(
       ],
       unserved: [],
       failing: ["bad"],
+      waiting: [],
     });
   }),
 );

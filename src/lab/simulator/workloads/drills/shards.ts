@@ -37,6 +37,7 @@ export async function shardMove(drill: Drill): Promise<void> {
     "the release": clientMs + commitMs,
     "the pushed grant": clientMs,
     "a new stream": readMs,
+    "the read of the count": readMs,
   };
   await drill.within("the move of a shard whose work has returned", bound, () => begun > 2);
 }

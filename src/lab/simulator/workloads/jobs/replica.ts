@@ -7,6 +7,7 @@ import { type Grant, remainingMsOf } from "../../../../lib/client/claims/work.ts
 import { type Graft, graftOver } from "../../../../lib/client/graft.ts";
 import type { TickGrant } from "../../../../lib/client/jobs/schedules/job.ts";
 import type { CatchUp } from "../../../../lib/client/jobs/schedules/ticks.ts";
+import type { Shards } from "../../../../lib/client/jobs/shards/shards.ts";
 import type { ShardGrant } from "../../../../lib/client/jobs/shards/worker.ts";
 import { abortablePause } from "../../../../lib/platform/signals.ts";
 import { DRIFT_MAX } from "../../../../lib/raft/core/types.ts";
@@ -23,11 +24,15 @@ export interface JobsWorkload {
   readonly retries: number;
   /** Empty in a run without shards. */
   readonly shards: readonly string[];
+  /** The count that new replicas are given, or null if they list the shards by name. */
+  count: number | null;
   readonly owners: JobOwners;
   readonly ticks: ScheduleChecker;
   /** Once the faults have ended, all work behaves well. */
   isCalm: boolean;
 }
+
+export const shardName = (at: number): string => `shard ${at}`;
 
 const FOREVER_MS = 3_600_000;
 
@@ -35,6 +40,7 @@ export class JobReplica extends SimulatedProcess {
   readonly name: string;
   /** Some replicas list only a part of the shards, as during a deployment. */
   readonly listed: readonly string[];
+  readonly count: number | null;
   isLeaving = false;
   /** All its work throws, as with a wrong configuration. */
   isBroken = false;
@@ -43,14 +49,16 @@ export class JobReplica extends SimulatedProcess {
   readonly #stop = new AbortController();
   #skewMs = 0;
 
-  constructor(name: string, workload: JobsWorkload) {
+  constructor(name: string, workload: JobsWorkload, count = workload.count) {
     const { environment, ttlMs, everyMs, catchUp, retries, shards, isCalm } = workload;
     const { broker, checkers } = environment;
     const rng = environment.rng.fork(name);
     super(broker, name, rng, { clockRate: 1 + rng.pick([-DRIFT_MAX, 0, DRIFT_MAX]) });
     this.name = name;
     this.#workload = workload;
-    this.listed = !isCalm && rng.chance(0.2) ? rng.shuffled(shards).slice(rng.below(shards.length)) : shards;
+    this.count = count;
+    this.listed =
+      count === null && !isCalm && rng.chance(0.2) ? rng.shuffled(shards).slice(rng.below(shards.length)) : shards;
     if (!isCalm) this.skewClock(everyMs * rng.between(-1, 1));
     const logger = environment.loggerOf(name);
     this.#graft = graftOver({ ...this.clientDeps, name, ttlMs, logger, callTimeoutMs: ttlMs });
@@ -62,7 +70,7 @@ export class JobReplica extends SimulatedProcess {
         this.#graft
           .schedule("schedule", { ...times, catchUp, retries, timeoutMs: 3 * everyMs })
           .run((tick) => this.#runTick(tick), options),
-      shards.length > 0 && this.#graft.shards("shards", this.listed).run((grant) => this.#runShard(grant), options),
+      shards.length > 0 && this.#group().run((grant) => this.#runShard(grant), options),
     ]).catch((error: unknown) => checkers.report("client", `${name} threw ${String(error)}`));
   }
 
@@ -81,6 +89,10 @@ export class JobReplica extends SimulatedProcess {
   stop(): void {
     this.isLeaving = true;
     this.host.input(() => this.#stop.abort());
+  }
+
+  #group(): Pick<Shards<string | number>, "run"> {
+    return this.count === null ? this.#graft.shards("shards", this.listed) : this.#graft.shards("shards", this.count);
   }
 
   async #runTick(tick: TickGrant): Promise<void> {
@@ -105,11 +117,12 @@ export class JobReplica extends SimulatedProcess {
     if (this.#misbehaves(chance)) await new Promise(() => {});
   }
 
-  async #runShard(grant: ShardGrant): Promise<void> {
+  async #runShard(grant: ShardGrant<string | number>): Promise<void> {
     const { ttlMs } = this.#workload;
     const { shard, signal, lost } = grant;
     if (this.isBroken) throw new Error("the replica is broken");
-    const end = this.#begin(shard, grant, shard);
+    const subject = typeof shard === "number" ? shardName(shard) : shard;
+    const end = this.#begin(subject, grant, subject, this.count ?? undefined);
     await this.#goWrong(0.01);
     await abortablePause(this.host.clock, this.#misbehaves(0.2) ? ttlMs * this.rng.unit() : FOREVER_MS, signal);
     if (this.#misbehaves(0.3)) await abortablePause(this.host.clock, 2 * ttlMs * this.rng.unit(), lost);
@@ -117,10 +130,11 @@ export class JobReplica extends SimulatedProcess {
     if (this.#misbehaves(0.3)) throw new Error("the shard has failed");
   }
 
-  #begin(subject: string, grant: Grant, what: string): () => void {
+  #begin(subject: string, grant: Grant, what: string, count?: number): () => void {
     const { environment, owners } = this.#workload;
     environment.trace.write(`${this.name} begins ${what} with token ${grant.fencingToken}`);
-    return owners.begin({ subject, replica: this.name, isValid: () => this.host.isAlive && remainingMsOf(grant) > 0 });
+    const isValid = (): boolean => this.host.isAlive && remainingMsOf(grant) > 0;
+    return owners.begin({ subject, replica: this.name, count, isValid });
   }
 
   #misbehaves(chance: number): boolean {

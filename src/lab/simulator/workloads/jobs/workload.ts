@@ -1,6 +1,6 @@
 /**
  * Replicas share a schedule, a group of shards or both. After the faults the schedule must go on, and all
- * shards must be owned and even.
+ * shards must be owned and even. In half of the runs the shards are a count, which rolling deployments keep changing.
  */
 import { JobOwners, ScheduleChecker } from "../../../checkers/jobs.ts";
 import { Host } from "../../environment/host.ts";
@@ -8,7 +8,7 @@ import type { FaultTable, FaultTools } from "../../faults/tools.ts";
 import type { Workload, WorkloadDeps } from "../workload.ts";
 import { jobFaults } from "./faults.ts";
 import { observe, operate } from "./operator.ts";
-import { JobReplica, type JobsWorkload } from "./replica.ts";
+import { JobReplica, type JobsWorkload, shardName } from "./replica.ts";
 
 /** How often dead replicas are replaced. */
 const TEND_MS = 250;
@@ -22,6 +22,8 @@ export class Jobs implements Workload {
   readonly #wantedReplicas: number;
   readonly #replicas: JobReplica[] = [];
   readonly #pauses: boolean;
+  /** The count of the last deployment, or null if the shards are listed by name. */
+  readonly #lastCount: number | null;
   #badReplica: "crashes" | "throws" | null;
   #disturbedMs = 0;
   #calmWallMs = Number.POSITIVE_INFINITY;
@@ -39,14 +41,17 @@ export class Jobs implements Workload {
       everyMs: scale.pick([1000, 1000, 2000]),
       catchUp: scale.pick(["all", "all", "latest", "none"] as const),
       retries: scale.below(3),
-      shards: Array.from(
-        { length: setup.workloads.includes("shards") ? 1 + scale.below(9) : 0 },
-        (_, at) => `shard ${at}`,
+      shards: Array.from({ length: setup.workloads.includes("shards") ? 1 + scale.below(9) : 0 }, (_, at) =>
+        shardName(at),
       ),
+      count: null,
       owners: new JobOwners((what) => checkers.report("one owner", what)),
       ticks: new ScheduleChecker((checker, what) => environment.report(checker, what)),
       isCalm: false,
     };
+    const { length } = this.#workload.shards;
+    this.#lastCount = length > 0 && scale.chance(0.5) ? length : null;
+    this.#workload.count = this.#lastCount;
   }
 
   get operations(): number {
@@ -91,9 +96,10 @@ export class Jobs implements Workload {
     const { shards, hasSchedule } = this.#workload;
     if (!hasSchedule) this.#calmWallMs = this.#observer.clock.wallMs();
     this.#workload.isCalm = true;
+    this.#workload.count = this.#lastCount;
     for (const replica of this.#alive) {
       replica.skewClock(0);
-      if (replica.listed !== shards) replica.close();
+      if (replica.listed !== shards || replica.count !== this.#lastCount) replica.close();
     }
   }
 
@@ -111,11 +117,20 @@ export class Jobs implements Workload {
   /** Replaces the replicas that have died or left. */
   #tend(): void {
     const { environment, isCalm } = this.#workload;
+    if (!isCalm && this.#lastCount !== null) this.#deploy(this.#lastCount);
     if (this.#active.length < this.#wantedReplicas && (isCalm || environment.rng.chance(0.4)))
       this.#replicas.push(new JobReplica(`r${this.#replicas.length + 1}`, this.#workload));
     if (!isCalm || !this.#isAllWorkDone) this.#disturbedMs = environment.loop.nowMs;
     if (environment.loop.nowMs - this.#disturbedMs > UNDISTURBED_MS) this.#badReplica = null;
     environment.loop.after(TEND_MS, () => this.#tend());
+  }
+
+  /** Takes a step of a rolling deployment. The next one may begin before it has ended, and may be a rollback. */
+  #deploy(lastCount: number): void {
+    const { rng } = this.#workload.environment;
+    if (rng.chance(0.08)) this.#workload.count = rng.pick([lastCount, lastCount + 1, 2 * lastCount + 1]);
+    const outdated = this.#alive.find(({ count, isLeaving }) => count !== this.#workload.count && !isLeaving);
+    if (outdated !== undefined && rng.chance(0.3)) outdated.close();
   }
 
   get #isAllWorkDone(): boolean {
@@ -128,7 +143,7 @@ export class Jobs implements Workload {
     const { environment } = this.#workload;
     const lifeMs = environment.rng.fork("bad replica").between(500, 3000);
     for (let life = 1; this.#badReplica !== null; life++) {
-      const replica = new JobReplica(`bad${life}`, this.#workload);
+      const replica = new JobReplica(`bad${life}`, this.#workload, this.#lastCount);
       replica.skewClock(0);
       replica.isBroken = this.#badReplica === "throws";
       do await environment.sleep(lifeMs);

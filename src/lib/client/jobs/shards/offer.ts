@@ -8,7 +8,7 @@ import { abortablePause } from "../../../platform/signals.ts";
 import { type Backoff, backoffMs } from "../../../raft/ports/backoff.ts";
 import type { JobTask } from "../job.ts";
 import { ReplicaRoster } from "../roster.ts";
-import { parseShardList } from "./state.ts";
+import { countOf, parseShardList, replicaIdOf } from "./state.ts";
 
 const REST: Backoff = { firstMs: 30_000, maxMs: 600_000 };
 /**
@@ -29,7 +29,7 @@ export class ShardOffer<Shard> extends ReplicaRoster {
   #lastTroubleMs = Number.NEGATIVE_INFINITY;
 
   constructor(task: JobTask, prefix: string, list: readonly Shard[]) {
-    super(task, prefix);
+    super(task, prefix, replicaIdOf(task.deps.context.randomId(), countOf(list)));
     this.list = list;
   }
 

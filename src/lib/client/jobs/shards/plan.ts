@@ -5,7 +5,7 @@
  * the oldest unproven replica (a *newcomer*) does, so that a replica in a crash loop cannot hold up the plan.
  *
  * The plan only says which claims a replica requests. The claims ensure that a shard has one owner, so an outdated plan
- * does no harm.
+ * does no harm. A replica with a count offers nothing while another count is in force (`count-gate.ts`).
  */
 
 import { jsonOrUndefined } from "../../../platform/json.ts";
@@ -16,8 +16,9 @@ import type { StoredEntry } from "../../values/kv-entry.ts";
 import type { JobTask } from "../job.ts";
 import { arrayOrEmpty } from "../records.ts";
 import { balance, preferFirst, type Share } from "./balance.ts";
+import { CountGate } from "./count-gate.ts";
 import { ShardOffer } from "./offer.ts";
-import { parseShardList } from "./state.ts";
+import { countInId, countOf, parseShardList } from "./state.ts";
 
 type Plan = Readonly<Record<string, unknown>>;
 
@@ -33,6 +34,8 @@ export class ShardPlan<Shard> {
   readonly #job: JobTask;
   readonly #prefix: string;
   readonly offer: ShardOffer<Shard>;
+  /** Null if the shards are given as names. */
+  readonly gate: CountGate | null;
   #keys: ReadonlyMap<string, StoredEntry> = new Map();
   /** Caches the result of `#shares` until the next change. */
   #knownShares: ReadonlyMap<string, Share> | undefined;
@@ -42,6 +45,8 @@ export class ShardPlan<Shard> {
     this.#job = job;
     this.#prefix = prefix;
     this.offer = new ShardOffer(job, prefix, list);
+    const count = countOf(list);
+    this.gate = count === null ? null : new CountGate(job, prefix, this.offer.id, count);
   }
 
   /** Joins the group, and calls `onShare` with this replica's shards after each change. Rejects when the job stops. */
@@ -52,13 +57,14 @@ export class ShardPlan<Shard> {
     let failure: unknown = null;
     this.#keys = keys;
     this.offer.onChange = () => wake();
+    if (this.gate !== null) this.gate.onDue = () => wake();
     keys.on("error", (error) => (failure = error));
     for (const event of ["change", "error"] as const) keys.on(event, () => wake());
     try {
       while (failure === null) {
         const changed = new Promise<void>((resolve) => (wake = resolve));
         this.#knownShares = undefined;
-        onShare(shardsAt(this.#plan[this.offer.id], this.#offered));
+        onShare(this.#mayTakeShards ? shardsAt(this.#plan[this.offer.id], this.#offered) : new Set());
         await this.#job.persist(() => this.#writeWhatIsDue());
         await abortable(changed, signal);
       }
@@ -69,7 +75,8 @@ export class ShardPlan<Shard> {
   }
 
   async leave(): Promise<void> {
-    if (this.#hasJoined) await this.#job.cleanUp(this.#offerKey(true), this.#offerKey(false));
+    const withdrawn = this.#hasJoined && this.#job.cleanUp(this.#offerKey(true), this.#offerKey(false));
+    await Promise.all([withdrawn, this.gate?.leave()]);
   }
 
   failureKeyOf(shard: Shard | string): string {
@@ -95,6 +102,7 @@ export class ShardPlan<Shard> {
   }
 
   async #writeWhatIsDue(): Promise<void> {
+    await this.gate?.advance(this.#keys);
     const stored = this.#storedOffer;
     const ownKey = this.#offerKey(this.offer.isProven);
     // Move the offer from the outdated key to the right one. Both keys exist if this replica became proven before the
@@ -102,7 +110,7 @@ export class ShardPlan<Shard> {
     const outdatedKey = this.#offerKey(!this.offer.isProven);
     if (stored !== undefined && this.#keys.has(outdatedKey))
       return await this.#write([{ delete: outdatedKey }, { put: ownKey, value: stored.string(), ephemeral: true }]);
-    const offer = this.offer.shards(this.#replicas.filter((entry) => entry !== stored));
+    const offer = this.#mayTakeShards ? this.offer.shards(this.#replicas.filter((entry) => entry !== stored)) : [];
     if (JSON.stringify(offer) !== (stored?.string() ?? "[]")) return await this.#writeOffer(ownKey, offer);
     if (this.#replicas[0]?.key === ownKey) await this.#rebalance();
   }
@@ -160,6 +168,10 @@ export class ShardPlan<Shard> {
     return `${this.#prefix}${isProven ? "replicas" : "newcomers"}/${id}`;
   }
 
+  get #mayTakeShards(): boolean {
+    return this.gate?.isOpen(this.#keys) ?? true;
+  }
+
   get #plan(): Plan {
     return Object(jsonOrUndefined(this.#keys.get(`${this.#prefix}plan`)?.string() ?? "{}"));
   }
@@ -173,10 +185,15 @@ export class ShardPlan<Shard> {
     return this.offer.list.filter((shard) => stored.has(String(shard)));
   }
 
-  /** The offers of all replicas: first the proven ones by id, and then the newcomers, oldest first. */
+  /**
+   * The offers of all replicas: first the proven ones by id, and then the newcomers, oldest first. An offer of another
+   * count is left out, because its replica is about to withdraw it.
+   */
   get #replicas(): StoredEntry[] {
+    const count = countOf(this.offer.list);
+    const fits = (key: string): boolean => count === null || (countInId(key) ?? count) === count;
     const under = (folder: string): StoredEntry[] =>
-      [...this.#keys.values()].filter(({ key }) => key.startsWith(this.#prefix + folder));
+      [...this.#keys.values()].filter(({ key }) => key.startsWith(this.#prefix + folder) && fits(key));
     const proven = under("replicas/").sort((a, b) => (a.key < b.key ? -1 : 1));
     return [...proven, ...under("newcomers/").sort((a, b) => a.revision - b.revision)];
   }

@@ -93,11 +93,17 @@ export class Shards<Shard extends string | number = string> {
     const { context, kv } = this.#deps;
     return context.tracer.call("shards.status", this.name, async () => {
       const signal = signalIn(checkedOptions("options", options, ["signal"]));
-      const [owners, failures] = await Promise.all([
+      const [owners, failures, counts] = await Promise.all([
         this.#ownersOfClaims(signal),
         textsUnder(kv, `${this.#prefix}failures/`, signal),
+        textsUnder(kv, `${this.#prefix}counts/`, signal),
       ]);
-      return shardsStatusOf(this.name, this.#list, failures, (claim) => owners.get(claim) ?? null);
+      return shardsStatusOf(
+        this.name,
+        this.#list,
+        new Map([...failures, ...counts]),
+        (claim) => owners.get(claim) ?? null,
+      );
     });
   }
 

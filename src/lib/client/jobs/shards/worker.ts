@@ -54,9 +54,21 @@ export class ShardWorker<Shard> {
     const { signal: stop, unlink } = linkSignals(job.stop, moved);
     while (!stop.aborted) {
       const claim = await job.acquire(groupPrefixOf(name) + this.#shard, stop);
-      if (claim !== null) await this.#serve(claim, moved).finally(() => claim.release());
+      if (claim !== null) await this.#serveIfAdmitted(claim, stop, moved).finally(() => claim.release());
     }
     unlink();
+  }
+
+  /** The mirror may be outdated, so a count is checked again under the claim. */
+  async #serveIfAdmitted(claim: ClientClaim, stop: AbortSignal, moved: AbortSignal): Promise<void> {
+    const { job, plan } = this.#group;
+    if (plan.gate === null) return await this.#serve(claim, moved);
+    const { signal, unlink } = linkSignals(stop, claim.lost.signal);
+    const isAdmitted = await plan.gate.admits(signal).finally(unlink);
+    // The lease may have lapsed during the read.
+    if (isAdmitted && !signal.aborted && claim.remainingMs > 0) return await this.#serve(claim, moved);
+    await claim.release();
+    await job.deps.context.store.pauseBeforeRetry(stop);
   }
 
   async #serve(claim: ClientClaim, moved: AbortSignal): Promise<void> {
