@@ -168,6 +168,12 @@ describe("importing an export", () => {
     expect(errors).toMatch(/had a TTL: 3.*running replicas: 4/s);
   });
 
+  test("an import leaves out the count that the replicas of a group of shards had agreed on", async () => {
+    const keys = ["count", "counts/x-of-4", "list"].map((key) => `_graft/shards/users/${key}`);
+    const { stored } = await runImport(lines(keys.map((key) => ({ key, value: "" }))));
+    expect([...stored.keys()]).toEqual(["_graft/shards/users/list"]);
+  });
+
   test("keys and values that only look like base64 are stored undecoded, with a warning", async () => {
     const { stored, errors } = await runImport('{"key":"Y29uZmlnL21vZGU=","value":"ZmFzdA=="}');
     expect([[...stored.keys()], errors]).toEqual([["Y29uZmlnL21vZGU="], expect.stringContaining("look like base64")]);

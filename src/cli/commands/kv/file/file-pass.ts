@@ -21,9 +21,10 @@ import { SeenKeys } from "./seen-keys.ts";
 const KEYS_MAX = 12_000_000;
 
 /**
- * The keys that stand for a live replica of a job. They are recognized by name, because older exports do not mark them.
+ * The keys that stand for live replicas of a job, and the count of shards that those have agreed on. They are
+ * recognized by name, because older exports do not mark them.
  */
-const REPLICA_KEY = /^_graft\/(?:starts|shards\/[^/]+\/(?:replicas|newcomers|failures))\//;
+const REPLICA_KEY = /^_graft\/(?:starts\/|shards\/[^/]+\/(?:(?:replicas|newcomers|failures|counts)\/|count$))/;
 
 type CountedWarning = "leasedSkipped" | "ephemeralSkipped" | "replicasSkipped" | "noLifetimes" | "flagsDropped";
 
