@@ -235,9 +235,9 @@ export class Graft {
   /**
    * Closes the client in two phases, each of which waits for at most `drainMs` (by default 10 s). First the running
    * ticks and `once` calls finish, while the client works as usual but takes no new tick, election or shard. Then it
-   * ends all waiting, aborts all work, and waits for that work. A tick or a `once` that is aborted runs again. At last it
-   * releases all claims and ephemeral keys at once, and closes the connection. Work that awaits this keeps its claim,
-   * and continues when the other work of its phase has returned. May be called more than once.
+   * ends all waiting, aborts all work, and waits for that work. A tick or a `once` that is aborted runs again. At last
+   * it releases all claims and ephemeral keys at once, and closes the connection. Work that awaits this keeps its
+   * claim, and continues when the other work of its phase has returned. May be called more than once.
    * @throws GraftError INVALID_OPTION, and the client stays open
    * @example
    * for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
@@ -281,7 +281,7 @@ export class Graft {
     return untilAborted(this.#context.closing);
   }
 
-  /** Begins the second phase of `close` at once. Without its connection, the client could complete no work. @internal */
+  /** Begins the second phase of `close` at once. Without its connection, the client can complete no work. @internal */
   interruptWork(): void {
     this.beginDrain();
     this.#finishingPhase.end();
