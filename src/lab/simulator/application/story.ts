@@ -211,6 +211,9 @@ export function toldEvents(events: readonly StoryEvent[], countMax = EVENTS_MAX)
     }
     if (isFaultEvent(point) || ["wokenDead", "jobFails", "arrivesLate"].includes(point.type)) offer(point, -1);
     if (point.type === "fails") offer(point, -3);
+    // A call that an exit follows at once is left unrecorded in the store, so another replica may repeat it.
+    const before = lane[lane.indexOf(point) - 1];
+    if (point.type === "exits" && before?.type === "arrives") offer(before, -0.5);
   }
   for (const event of events) if (event.total !== undefined || event.type === "recordFull") offer(event, -3);
   for (const outward of nearestOutward(events, points)) offer(outward, outward.type === "log" ? -2 : 0);
