@@ -165,7 +165,8 @@ describe("lock grants that the leader pushes to a waiting client", () => {
         await sim.until(() => client.traffic.sent > sent);
         await sim.sleep(100);
         const messages = await messagesDuring(sim, () => sim.sleep(5.5 * HOLD_MS), client);
-        expect(client.traffic.sent - sent).toBeLessThan(500);
+        // Each of the six messages also names the cluster, which takes 34 bytes.
+        expect(client.traffic.sent - sent).toBeLessThan(500 + 6 * 34);
         return messages;
       };
       expect([await idle(1), await idle(10_000)]).toEqual([5, 5]);

@@ -63,7 +63,8 @@ test("the operator's tools stay with their cluster or the named one, and refuse 
   const namespacesOf = async ({ operator }) => (await operator.namespaces()).map(({ name }) => name);
   expect([await namespacesOf(pinned), await namespacesOf(stray)]).toEqual([["default", "shop"], ["default"]]);
   const termOf = async ({ members }) => (await members.list()).term;
-  const [ownTerm, strayTerm] = [await termOf(pinned), await termOf(stray)];
+  const ownTerm = await termOf(pinned);
+  const strayTerm = await termOf(stray);
   await stray.members.lead();
   await expect.poll(() => termOf(stray)).toBeGreaterThan(strayTerm);
   expect(await termOf(pinned)).toBe(ownTerm);
