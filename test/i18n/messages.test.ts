@@ -187,6 +187,7 @@ describe("the English and Chinese message catalogs", () => {
       "error.successorSilent",
       "error.memberDataLost",
       "error.fullAndSupervised",
+      "error.sizeNeeded",
       "error.idTaken",
       "error.unexpected",
       "error.unexpectedAt",

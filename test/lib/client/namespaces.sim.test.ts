@@ -107,7 +107,7 @@ test(
     const error = await client.kv.get("k").catch((failure: unknown) => failure);
     expect(error).toMatchObject({ code: "NO_LEADER", values: { namespace: "shop" } });
     for (const message of [String(error), failureMessage("en", error), failureMessage("zh", error)])
-      expect(message).toMatch(/ shop.* 0\.2 .*NATS/);
+      expect(message).toMatch(/ shop.*NATS.*graft status.*NATS/);
   }),
 );
 
