@@ -87,7 +87,7 @@ test.each([
   `${QUEUE}; crash leader; expect b waits for x for 2s`,
   "clients 3; wait 500ms; expect no acknowledged write lost; expect no acknowledged write lost",
   'write "load-1" = mine; clients 3; wait 1s; expect no acknowledged write lost',
-  'put note this fails; expect read note = "this fails"',
+  'put note "this fails"; expect read note = "this fails"',
   "crash followers; write k = v fails within 1s",
   "crash n1; write 3 keys on n1 fails with NODE_STOPPED",
   "disk all slow 100ms; write 10 keys one by one within 500ms",

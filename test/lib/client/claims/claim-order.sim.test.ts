@@ -13,24 +13,20 @@ const backlog = ({ locks }: Client) => Array.from({ length: 60 }, (_, at) => loc
 const lastToken = async (locks: ReturnType<typeof backlog>) => (await Promise.all(locks)).at(-1)?.fencingToken ?? 0;
 
 describe("when a client has a backlog of lock requests to send", () => {
-  test.each([2, 3])("the release of another lock is sent ahead of them, at feature level %i", (level) =>
-    simulated(
-      async (sim) => {
-        const client = sim.client(OPTIONS);
-        const other = sim.client();
-        const lock = await client.locks.acquire("a", { limit: 1 });
-        const next = other.locks.acquire("a");
-        await sim.sleep(100);
-        const requests = backlog(client);
-        await lock.release();
-        expect((await next).fencingToken).toBeLessThan(await lastToken(requests));
-        await sim.sleep(OPTIONS.ttlMs);
-        expect((await Promise.all(requests)).filter(({ lost }) => lost.aborted)).toEqual([]);
-      },
-      "cluster of 1",
-      1,
-      level,
-    )(),
+  test(
+    "the release of another lock is sent ahead of them",
+    onOneNode(async (sim) => {
+      const client = sim.client(OPTIONS);
+      const other = sim.client();
+      const lock = await client.locks.acquire("a", { limit: 1 });
+      const next = other.locks.acquire("a");
+      await sim.sleep(100);
+      const requests = backlog(client);
+      await lock.release();
+      expect((await next).fencingToken).toBeLessThan(await lastToken(requests));
+      await sim.sleep(OPTIONS.ttlMs);
+      expect((await Promise.all(requests)).filter(({ lost }) => lost.aborted)).toEqual([]);
+    }),
   );
 
   test(

@@ -66,10 +66,16 @@ test(
   simulated(async (sim) => {
     const warnings = recordWarnings();
     const client = sim.client();
-    client.on("state", forever);
+    const states: string[] = [];
+    client.on("state", ({ state }) => {
+      states.push(state);
+      return state === "ready" ? forever() : undefined;
+    });
     await reconnect(sim, client);
     await sim.sleep(10_000);
     await client.close();
+    await sim.sleep(1);
+    expect(states.slice(-2)).toEqual(["ready", "closed"]);
     expect(warnings()).toEqual([]);
   }, "cluster of 1"),
 );

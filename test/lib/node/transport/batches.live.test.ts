@@ -252,7 +252,7 @@ describe("a new leader", () => {
     sendRequest(proposal(1));
     await settled(requesting, link);
     expect(requester.waiting).toBe(0);
-    expect(reported).toEqual(["graft.zy.events.n1", '{"type":"listens","node":"n1"}']);
+    expect(reported).toEqual(["graft.zy.events.n1", '{"type":"listens","node":"n1","clusterId":"c1"}']);
     expect(outcomes.map(responseOf)).toEqual([done(7)]);
   });
 
