@@ -58,7 +58,7 @@ export const EN = {
   "allowed.duration": "a time from 1ms to 500h, as in 500ms, 10s, 1m30s or 1h",
   "allowed.log-level": "trace, debug, info, warn, error, fatal or silent",
   "allowed.feature-level":
-    "3 (a cluster can no longer stay at level 1 or 2, so leave the flag out: see docs/upgrading.md)",
+    "3 or 4 (a cluster can no longer stay at level 1 or 2, so leave the flag out: see docs/upgrading.md)",
   "allowed.snapshot-every": "a whole number from 100 to 1000000000",
   "allowed.lang": "en or zh, or a tag such as en-US or zh-CN",
   "allowed.consistency": "linearizable or stale",

@@ -56,7 +56,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "allowed.dashboard": " 0 到 65535 之间的端口号，0 表示任选空闲端口",
   "allowed.duration": " 1ms 到 500h 之间的时长，例如 500ms、10s、1m30s、1h",
   "allowed.log-level": " trace、debug、info、warn、error、fatal 或 silent",
-  "allowed.feature-level": " 3（集群已不能停留在级别 1 或 2，请去掉此选项，见 docs/zh/upgrading.md）",
+  "allowed.feature-level": " 3 或 4（集群已不能停留在级别 1 或 2，请去掉此选项，见 docs/zh/upgrading.md）",
   "allowed.snapshot-every": " 100 到 1000000000 的整数",
   "allowed.lang": " en 或 zh，也可写成 en-US、zh-CN 等",
   "allowed.consistency": " linearizable 或 stale",

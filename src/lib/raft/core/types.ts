@@ -43,7 +43,7 @@ export interface Configuration {
 }
 
 /** The highest feature level that this code understands. `extensions/feature-level.ts` lists the levels. */
-export const FEATURE_LEVEL_MAX = 3;
+export const FEATURE_LEVEL_MAX = 4;
 
 /**
  * The feature level that every supported release understands. A leader raises a cluster to it without asking the
