@@ -20,7 +20,9 @@ export const ALTERATIONS = {
     "its timers, clocks and Math.random are replaced, its test for ReadableStream always succeeds, and JetStream,\n" +
     "the services, typed subscriptions and the benchmark are left out",
   comlink: "its Math.random is replaced",
-  immer: 'process.env.NODE_ENV is replaced with "development", so its checks are always on',
+  immer:
+    'process.env.NODE_ENV is replaced with "development", so its checks are always on, and a draft reports when a\n' +
+    "minified copy of Immer reads it",
   "string-width": "it is evaluated on its first call, and not when it is loaded",
 };
 
@@ -104,6 +106,27 @@ const realTimerPromises = {
     ),
 };
 
+const DRAFT_STATE_START = "const state = {\n";
+const FOREIGN_READS = `
+const FOREIGN_READS = {};
+for (const name of "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ")
+  Object.defineProperty(FOREIGN_READS, name, { get() { this.scope_.immer_.onForeignRead?.(); } });
+`;
+
+/**
+ * All copies of Immer find a draft's state under one symbol, but the production build gives its fields names of one
+ * letter. It would read undefined from our drafts, and lose data. src/lib/store/machine/calls.ts handles the report.
+ */
+const guardedDrafts = {
+  name: "guarded-drafts",
+  setup: (bundler) =>
+    bundler.onLoad({ filter: /node_modules[\\/]immer[\\/]dist[\\/]immer\.mjs$/ }, ({ path }) => {
+      const parts = readFileSync(path, "utf8").split(DRAFT_STATE_START);
+      if (parts.length !== 2) throw new Error(`${path} no longer creates the state of a draft in one known place`);
+      return { contents: `${FOREIGN_READS}${parts.join(`${DRAFT_STATE_START}__proto__: FOREIGN_READS,\n`)}` };
+    }),
+};
+
 /**
  * A command starts as a launcher that enables Node's compile cache (Node 22.8 and later) and then imports the
  * command. The import is dynamic because Node compiles static imports before it runs any code. Worker threads find
@@ -163,7 +186,7 @@ export const moduleOptions = (version, plugins = []) => ({
     js: 'import __nodeModule from "node:module"; const require = __nodeModule.createRequire(process.execPath);',
   },
   inject: [join(PLATFORM, "bundled-globals.ts")],
-  plugins: [...plugins, withoutUnusedModules, ownRandomness, lazyStringWidth, realTimerPromises],
+  plugins: [...plugins, withoutUnusedModules, ownRandomness, lazyStringWidth, realTimerPromises, guardedDrafts],
   logLevel: "warning",
 });
 

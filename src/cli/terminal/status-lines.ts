@@ -82,7 +82,12 @@ function notesOf(status: ClusterStatus, language: Language): string[] {
   const translate = statusTranslator(language);
   const notes = waitNotes(status, language);
   const latest = latestAnswer(status);
-  if (latest) notes.push(...storeNotes(latest, language), ...jobNotes(status, language));
+  if (latest)
+    notes.push(
+      ...storeNotes(latest, language),
+      ...machineNotes(latest, nodes, language),
+      ...jobNotes(status, language),
+    );
   for (const { id, detail } of nodes) {
     const subject = detail?.namespaces.refusedSubject;
     if (subject) notes.push(translate("namespacesRefused", { node: id, subject }));
@@ -118,6 +123,16 @@ function storeNotes({ store, namespaces }: NodeStatus, language: Language): stri
     ...shown.map((usage) => translate("namespace", { namespace: usage.name, usage: usageText(usage) })),
     ...(count > 0 ? [translate("moreNamespaces", { count })] : []),
   ];
+}
+
+/** Each node must have left its commands behind before the handlers may change, so all of them are asked. */
+function machineNotes(latest: NodeStatus, nodes: readonly MemberStatus[], language: Language): string[] {
+  const translate = statusTranslator(language);
+  const logs = nodes.flatMap(({ detail }) => detail?.machine?.logs ?? []);
+  const bytes = latest.machine?.bytes ?? null;
+  const size = bytes === null ? [] : [translate("machine", { size: formatSize(bytes) })];
+  if (logs.includes("commands")) return [...size, translate("machine.commands")];
+  return logs.length > 0 && !logs.includes("outcomes") ? [translate("machine.waits")] : size;
 }
 
 function jobNotes({ jobs }: ClusterStatus, language: Language): string[] {

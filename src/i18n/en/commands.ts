@@ -385,7 +385,7 @@ export const EN = {
   "error.MACHINE_UNUSABLE": "the state machine {file} cannot be used: {reason}.",
   "file.garbled": "line {line} is not text in UTF-8, or in UTF-16 with a byte order mark; save the file as UTF-8",
   "error.machineAddedLater":
-    "{folder} was written without a state machine, and one cannot be added later; nothing was changed. If the other nodes run the state machine, start this node with --join on an empty folder. Otherwise start a new cluster with another --name on empty folders, or leave out --state-machine.",
+    "{folder} was written without a state machine, and a state machine of bytes cannot be added later; nothing was changed. If the other nodes run the state machine, start this node with --join on an empty folder. Otherwise start a new cluster with another --name on empty folders, or leave out --state-machine.",
   "error.MACHINE_REJECTED": "the state machine rejected {handler} ({reason}); nothing was changed.",
   "error.SIMULATION_FAILED": "The simulation of the application fails with seed {seed}.",
   "error.NOT_DETERMINISTIC":

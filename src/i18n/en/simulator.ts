@@ -15,6 +15,7 @@ export const SIMULATOR_EN = {
   repeatConfiguration: "{node} repeats its configuration, before it removes a voter or replaces a damaged snapshot",
   changeMembers: "{node} receives a request to {change} the member {member}",
   applied: "{node} has applied all entries up to {index}",
+  dropEntries: "{node} drops the entries up to {index}",
   snapshotSaved: "{node} has saved a snapshot up to {position}",
   snapshotChunkSaved: "{node} has saved {bytes} {bytes|byte|bytes} of the snapshot up to {position}",
   snapshotReceived: "{node} has received the snapshot up to {position}",

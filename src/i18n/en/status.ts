@@ -102,6 +102,10 @@ export const STATUS_EN = {
     "No details or alarms from {nodes}: the request for the status got no answer. If that lasts, check that the node's NATS permissions include the operator's subjects.",
   waits: "{node}: {wait}",
   store: "Store: {usage}",
+  machine: "State machine: {size}",
+  "machine.commands":
+    "The state machine logs commands, and a restart runs them again. Keep its handlers unchanged and deterministic until the cluster is at feature level 4 and this note is gone.",
+  "machine.waits": "The state machine starts once every member runs with it (--state-machine FILE).",
   namespace: "Namespace {namespace}: {usage}",
   moreLines: "{count} more lines do not fit. graft status without --watch shows them.",
   moreNamespaces: "graft namespaces shows {count} more.",

@@ -364,7 +364,7 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.MACHINE_UNUSABLE": "状态机 {file} 无法使用：{reason}。",
   "file.garbled": "第 {line} 行既不是 UTF-8 文本，也不是带 BOM 的 UTF-16 文本，请把文件另存为 UTF-8",
   "error.machineAddedLater":
-    "{folder} 是在没有状态机的情况下写入的，而状态机不能事后添加；未作任何改动。如果其他节点运行着该状态机，请用空目录加上 --join 启动本节点。否则请换一个 --name，在空目录上启动新集群，或者去掉 --state-machine。",
+    "{folder} 是在没有状态机的情况下写入的，而字节状态机不能事后添加；未作任何改动。如果其他节点运行着该状态机，请用空目录加上 --join 启动本节点。否则请换一个 --name，在空目录上启动新集群，或者去掉 --state-machine。",
   "error.MACHINE_REJECTED": "状态机拒绝了 {handler}（{reason}）；未作任何改动。",
   "error.SIMULATION_FAILED": "应用的模拟在种子 {seed} 上失败。",
   "error.NOT_DETERMINISTIC": "状态机不是确定性的：同一份日志执行两次，{step} 之后 {path} 不一致。",

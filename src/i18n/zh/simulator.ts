@@ -17,6 +17,7 @@ export const SIMULATOR_ZH: Readonly<Record<keyof typeof SIMULATOR_EN, string>> =
   repeatConfiguration: "{node} 在移除投票成员或替换损坏的快照之前，重复追加当前配置",
   changeMembers: "{node} 被要求变更成员：{change} {member}",
   applied: "{node} 已应用到第 {index} 条",
+  dropEntries: "{node} 丢弃到 {index} 为止的日志条目",
   snapshotSaved: "{node} 已保存到 {position} 为止的快照",
   snapshotChunkSaved: "{node} 已收下 {position} 快照的 {bytes} 字节",
   snapshotReceived: "{node} 已收全到 {position} 为止的快照",

@@ -16,10 +16,10 @@ import { saveAs, saveInFolder } from "../operations/diagnostics/recorder/recordi
 import { SlownessMonitor } from "../operations/diagnostics/slowness.ts";
 import { Tracing } from "../operations/diagnostics/trace/tracing.ts";
 import { createViewer } from "../operations/diagnostics/trace/viewer.ts";
-import { lastPosition } from "../raft/core/log.ts";
+import { entryAt, lastPosition } from "../raft/core/log.ts";
 import { BATCH_BYTES_MAX } from "../raft/core/replication.ts";
 import { configurationIn, initialState, type ServerState } from "../raft/core/state.ts";
-import type { Configuration, Member } from "../raft/core/types.ts";
+import { type Configuration, type Member, sameMember } from "../raft/core/types.ts";
 import { Driver } from "../raft/driver/driver.ts";
 import { ENVELOPE_BYTES_MAX } from "../raft/driver/requests/admission.ts";
 import { SNAPSHOT_CHUNK_BYTES } from "../raft/driver/snapshots/snapshot-manager.ts";
@@ -71,6 +71,7 @@ export function assembleDriver(
   const { openMemoryMeter } = environment;
   const { id: nodeId, incarnation } = node.self;
   const state = stateOf(node, configuration);
+  node.machine.followLog((index) => entryAt(state.log, index), isFoundedWithMachine(node, configuration));
   const randomHex = (): string => environment.randomHex();
   const boot = randomHex();
   const bus = createEventBus({ link: node.link, clusterName, nodeId, log: warningsOf(node.options) });
@@ -157,11 +158,17 @@ export function assembleDriver(
     applyObserver: divergenceMonitor(node, clusterId, state, bus),
   });
   node.inspector.running = { state, report: () => driver.report(), memory: () => driver.memory };
+  node.inspector.typedMachine = node.own?.commandNames ?? null;
   environment.onReplica?.({
     state: comparedState(node.store, node.own, node.storage.snapshots),
     index: () => driver.stateIndex,
   });
   return { driver, tracing };
+}
+
+function isFoundedWithMachine({ options, storage, self }: NodeParts, { voters }: Configuration): boolean {
+  if (options.hasAlwaysHadMachine !== true || storage.snapshots.latest !== null) return false;
+  return voters.some((voter) => sameMember(voter, self));
 }
 
 /** `first` is the configuration that the cluster was formed with. */

@@ -145,6 +145,8 @@ export interface NodeOptions {
   readonly memoryLimitBytes?: number | undefined;
   /** Default: the built-in key-value store. */
   readonly createStateMachine?: StateMachineFactory;
+  /** Whether the folder is known never to have been used without the state machine. Default: false. */
+  readonly hasAlwaysHadMachine?: boolean;
   /** A whole number from 0. Leadership moves to the caught-up voter with the highest priority. */
   readonly priority: number;
   /** The cluster-wide settings that this node requests. Without them, it requests those that it starts with. */

@@ -12,6 +12,7 @@ import { NodeMetrics } from "../operations/diagnostics/metrics/node-metrics.ts";
 import { JobMonitor } from "../operations/jobs/monitor.ts";
 import type {
   Alarm,
+  MachineStatus,
   NamespacesStatus,
   NodeStatus,
   NotReadyReason,
@@ -25,6 +26,7 @@ import { configurationIn, type ServerState } from "../raft/core/state.ts";
 import { type NodeId, sameMember } from "../raft/core/types.ts";
 import type { NodeReport } from "../raft/driver/report.ts";
 import type { Clock, WallClock } from "../raft/ports/clock.ts";
+import type { CommandNames } from "../raft/ports/command-names.ts";
 import type { MemoryUsage } from "../raft/ports/memory.ts";
 import type { StoreState } from "../store/state.ts";
 import type { Store } from "../store/store.ts";
@@ -61,6 +63,7 @@ export class NodeInspector {
   coordinator: StoreCoordinator | null = null;
   listener: Pick<NatsClientListener, "load" | "commandWaitMs" | "readWaitMs" | "useOfLease"> | null = null;
   rivals: Pick<Rivals, "current"> | null = null;
+  typedMachine: CommandNames | null = null;
   delays: DelayMonitor | null = null;
   diskLag: DiskLagMonitor | null = null;
   waitingFor: FormationWait | null = null;
@@ -131,7 +134,16 @@ export class NodeInspector {
     const alarms = [...own, ...this.#alarmSources.flatMap((source) => source())];
     const memory = running.memory();
     const notReady = whyNotReady(running.state, report, alarms, this.diskLag?.isLagging);
-    return { ...known, notReady, report, waitingFor: null, alarms, ...(memory && { memory }) };
+    const machine = this.typedMachine && machineStatusOf(this.typedMachine, running.state);
+    return {
+      ...known,
+      notReady,
+      report,
+      waitingFor: null,
+      alarms,
+      ...(memory && { memory }),
+      ...(machine && { machine }),
+    };
   }
 }
 
@@ -162,6 +174,11 @@ export function whyNotReady(
 }
 
 const applyLagOf = (state: ServerState): number => knownCommitIndex(state) - state.appliedIndex;
+
+function machineStatusOf(machine: CommandNames, { log }: ServerState): MachineStatus {
+  if (!machine.hasOutcomes) return { logs: machine.hasCommands ? "commands" : "nothing", bytes: null };
+  return { logs: log.base.index < machine.commandsEndIndex ? "commands" : "outcomes", bytes: machine.stateBytes };
+}
 
 function namespacesOf({ namespaces }: Store, refusedSubject: string | null): NamespacesStatus {
   const shareOf = ({ bytes, quotaBytes }: StoreUsage): number => (quotaBytes === 0 ? 0 : bytes / quotaBytes);

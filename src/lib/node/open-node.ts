@@ -17,7 +17,13 @@ import { encodeDelays } from "../operations/operator/node-delays.ts";
 import { encodeStatus } from "../operations/operator/node-status.ts";
 import { traceHandler } from "../operations/operator/trace.ts";
 import { within } from "../platform/deadline.ts";
-import { type Configuration, configurationOfVoters, type LogPosition, type Member } from "../raft/core/types.ts";
+import {
+  type Configuration,
+  configurationOfVoters,
+  FEATURE_LEVEL_FLOOR,
+  type LogPosition,
+  type Member,
+} from "../raft/core/types.ts";
 import type { Driver } from "../raft/driver/driver.ts";
 import { supervised, withErrorCode } from "../raft/driver/driver-errors.ts";
 import type { MembersHost } from "../raft/ports/members.ts";
@@ -111,7 +117,7 @@ export class OpenNode {
     const { clusterName } = this.#options;
     const backups = new BackupSource({
       ...this.#options,
-      hasStateMachine: this.#options.createStateMachine !== undefined,
+      hasStateMachine: () => this.#resources.machine.hasMachineState,
       link: this.#link,
       clock: this.#environment.clock,
       running: () => this.#driver && { ...this.#driver.formation(), snapshots: this.#driver.snapshotSupplier },
@@ -163,6 +169,7 @@ export class OpenNode {
     const file = this.formation === null ? await openFormationFile({ fileSystem, folder, incarnation }) : NO_RECORD;
     const deps: FormationDeps = {
       ...request,
+      featureLevel: this.#options.preferences?.featureLevel ?? FEATURE_LEVEL_FLOOR,
       onWait: (on) => {
         this.inspector.waitingFor = on;
         request.onWait(on);

@@ -83,7 +83,8 @@ export class NodeRuntime implements NodeApi {
       stateMachine === null ? null : await loadMachine(stateMachine, this.#deps.environment.onHandlerError);
     const options = this.#nodeOptions(natsServers, machine);
     if (this.#isClosing) throw this.#notRunning();
-    const open = (): Promise<OpenNode> => openNode(options, this.#deps.environment);
+    const open = (wasStore: boolean): Promise<OpenNode> =>
+      openNode({ ...options, hasAlwaysHadMachine: machine !== null && !wasStore }, this.#deps.environment);
     this.#node = await openWithMachineCheck(folder, machine?.kind ?? "store", open);
     if (this.#isClosing) await this.#node.close();
     const { identity, formation, latest } = this.#opened();

@@ -12,7 +12,13 @@ import { GraftError, invalidOption, isRecord, reasonOf } from "../errors.ts";
 import { PRIVATE_FILE } from "../platform/permissions.ts";
 import type { StateMachine, StateMachineFactory } from "../raft/ports/state-machine.ts";
 import { isMachineDefinition, type MachineDefinition } from "../store/machine/definition.ts";
-import { MARKERS, type MachineKind, markedKind } from "../store/machine/folder-marker.ts";
+import {
+  hasRunWithoutMachine,
+  MARKERS,
+  type MachineKind,
+  markedKind,
+  mayOpen,
+} from "../store/machine/folder-marker.ts";
 import { type HandlerErrorListener, reportingDefinition, reportingMachine } from "./handler-errors.ts";
 import { importModule } from "./import-module.ts";
 import { needsLoader, TYPESCRIPT_ADVICE } from "./typescript-module.ts";
@@ -108,12 +114,14 @@ function bytesFactory(url: string, create: () => unknown, onError?: HandlerError
 export async function openWithMachineCheck<Node>(
   folder: string,
   kind: MachineKind,
-  open: () => Promise<Node>,
+  open: (wasStore: boolean) => Promise<Node>,
 ): Promise<Node> {
-  const found = markedKind((name) => existsSync(join(folder, name)));
-  if (found !== null && found !== kind)
+  const hasFile = (name: string): boolean => existsSync(join(folder, name));
+  const found = markedKind(hasFile);
+  const wasStore = hasRunWithoutMachine(hasFile);
+  if (found !== null && !mayOpen(kind, found, wasStore))
     throw found === "store" ? machineAddedLater(folder, kind) : wrongKind(folder, kind, found);
-  const node = await open();
+  const node = await open(wasStore);
   try {
     for (const marker of MARKERS[kind])
       if (!existsSync(join(folder, marker))) writeFileSync(join(folder, marker), "", { mode: PRIVATE_FILE });
@@ -134,7 +142,7 @@ export function wrongKind(folder: string, given: MachineKind, found: MachineKind
 function machineAddedLater(folder: string, given: MachineKind): GraftError {
   const { message, values } = wrongKind(folder, given, "store");
   const advice =
-    "A state machine cannot be added later. If the other nodes run it, start this node with `join: true` on an empty folder. " +
+    "A state machine of bytes cannot be added later. If the other nodes run it, start this node with `join: true` on an empty folder. " +
     "Otherwise start a new cluster of another name on empty folders, or leave the option out.";
   return new GraftError("INVALID_OPTION", `${message} ${advice}`, { ...values, folder, reason: "machineAddedLater" });
 }

@@ -17,13 +17,14 @@ import { isRecord } from "../errors.ts";
 import type { Member } from "../raft/core/types.ts";
 import type { FormationProposal, FormationRecord } from "../wire/formation-types.ts";
 import { objectIn } from "../wire/json.ts";
-import { isNumber, isText, listOf, shaped } from "../wire/json-checks.ts";
+import { isNumber, isText, listOf, optional, shaped } from "../wire/json-checks.ts";
 import type { FileSystem } from "./file-system.ts";
 import { readSmallFile, replaceSmallFile } from "./small-file.ts";
 import { logDamaged, onDisk, otherVersion, storageFailed } from "./storage-errors.ts";
 
 export const FORMATION_FILE = "formation.json";
-const VERSION = 1;
+/** Only a proposal with a feature level gets version 2. An older release would found its cluster at another level. */
+const VERSION = 2;
 
 export interface FormationFileOptions {
   readonly fileSystem: FileSystem;
@@ -78,7 +79,8 @@ class Writer {
 
 function textOf(record: FormationRecord, incarnation: string): string {
   const body = { incarnation, stance: record.type, proposal: record.type === "free" ? null : record.proposal };
-  return `${JSON.stringify({ version: VERSION, checksum: crc32(JSON.stringify(body)), record: body })}\n`;
+  const version = body.proposal?.featureLevel === undefined ? 1 : VERSION;
+  return `${JSON.stringify({ version, checksum: crc32(JSON.stringify(body)), record: body })}\n`;
 }
 
 function parsed(bytes: Uint8Array, folder: string, path: string, incarnation: string): FormationRecord {
@@ -100,4 +102,5 @@ const isProposal = shaped<FormationProposal>({
   proposer: isMember,
   members: listOf(isMember),
   leaseMs: isNumber,
+  featureLevel: optional(isNumber),
 });

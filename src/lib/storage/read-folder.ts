@@ -8,7 +8,7 @@ import { GraftError, isGraftError } from "../errors.ts";
 import type { Configuration, LogPosition } from "../raft/core/types.ts";
 import type { SnapshotStore } from "../raft/ports/snapshots.ts";
 import type { Recovered } from "../raft/ports/storage.ts";
-import { type MachineKind, markedKind } from "../store/machine/folder-marker.ts";
+import { hasRunWithoutMachine, type MachineKind, markedKind } from "../store/machine/folder-marker.ts";
 import type { File, FileSystem } from "./file-system.ts";
 import { FORMATION_FILE, readFormationFile } from "./formation-file.ts";
 import { joinLogAndSnapshot } from "./open-storage.ts";
@@ -27,6 +27,8 @@ export interface FolderContents {
   /** The newest configuration, whether committed or not. Null if the node belongs to no cluster yet. */
   readonly configuration: Configuration | null;
   readonly machine: MachineKind | null;
+  /** Whether a node without a state machine has run on the folder. */
+  readonly wasStore: boolean;
   /** The size of the segments and of the snapshot. */
   readonly bytes: number;
   close(): Promise<void>;
@@ -87,6 +89,7 @@ async function readContents(
     last: { index, term },
     configuration: change?.configuration ?? snapshots.latest?.configuration ?? formation?.configuration ?? null,
     machine: markedKind((name) => names.includes(name)),
+    wasStore: hasRunWithoutMachine((name) => names.includes(name)),
     bytes: segments.reduce((sum, { bytes }) => sum + bytes.length, snapshots.bytesOnDisk),
   };
 }

@@ -10,7 +10,13 @@ import { boundsProblem, PROTOCOL_VERSION } from "./bounds.ts";
 import type { DecodeProblem } from "./codec-types.ts";
 import { membersFrom, wireMembers } from "./configurations.ts";
 import { checkedCount, isCount } from "./counts.ts";
-import type { FormationBody, FormationMessage, FormationProposal, FormedBody } from "./formation-types.ts";
+import {
+  type FormationBody,
+  type FormationMessage,
+  type FormationProposal,
+  type FormedBody,
+  foundingLevel,
+} from "./formation-types.ts";
 import { envelopeOf } from "./frame.ts";
 import { checkedName, isName } from "./names.ts";
 import { tryDecode } from "./protobuf.ts";
@@ -39,13 +45,17 @@ export const createFormationCodec = (cluster: string, keys: KeySource): Formatio
   },
 });
 
-const wireOf = (cluster: string, { from, size, leaseMs, body }: FormationMessage): WireFormationMessage => ({
+const wireOf = (
+  cluster: string,
+  { from, size, leaseMs, featureLevel, body }: FormationMessage,
+): WireFormationMessage => ({
   version: PROTOCOL_VERSION,
   cluster: checkedName(cluster, "cluster"),
   from: checkedName(from.id, "from"),
   incarnation: checkedName(from.incarnation, "incarnation"),
   size: checkedCount(size, "size"),
   leaseMs: checkedCount(leaseMs, "leaseMs"),
+  ...(featureLevel === undefined ? {} : { featureLevel: checkedCount(featureLevel, "featureLevel") }),
   ...wireBody(body),
 });
 
@@ -94,16 +104,16 @@ function decoded(frame: Uint8Array, cluster: string, keys: readonly Uint8Array[]
 }
 
 function messageFrom(wire: InstanceType<typeof Schema>, cluster: string): FormationMessage | DecodeProblem {
-  const { from: id, incarnation, size, leaseMs } = wire;
+  const { from: id, incarnation, size, leaseMs, featureLevel } = wire;
   if (wire.cluster !== cluster || !isName(id) || !isName(incarnation)) return "malformed";
-  if (!isCount(size) || !isCount(leaseMs)) return "outOfRange";
+  if (!isCount(size) || !isCount(leaseMs) || !isCount(featureLevel)) return "outOfRange";
   const from = { id, incarnation };
   const body = bodyFrom(wire, from, leaseMs);
-  return typeof body === "string" ? body : { from, size, leaseMs, body };
+  return typeof body === "string" ? body : { from, size, leaseMs, ...foundingLevel(featureLevel), body };
 }
 
 function bodyFrom(
-  { body, joining, bound, proposing, formed, abandoned }: InstanceType<typeof Schema>,
+  { body, joining, bound, proposing, formed, abandoned, featureLevel: level }: InstanceType<typeof Schema>,
   from: Member,
   leaseMs: number,
 ): FormationBody | DecodeProblem {
@@ -124,7 +134,9 @@ function bodyFrom(
     }
     case "proposing": {
       const proposal = proposalFrom(proposing?.clusterId, proposing?.members, from, leaseMs);
-      return proposal === null ? "malformed" : { type: "proposing", proposal };
+      return proposal === null
+        ? "malformed"
+        : { type: "proposing", proposal: { ...proposal, ...foundingLevel(level) } };
     }
     case "formed":
       return isCount(formed?.changeIndex ?? 0) ? (formedFrom(formed) ?? "malformed") : "outOfRange";

@@ -167,6 +167,7 @@ async function nextRound(run: CommandRun, source: StatusSource): Promise<Round> 
       unreachedFollowers(status),
       nodes.map(isShortOfMemory),
       nodes.map(({ detail }) => detail?.waitingFor),
+      nodes.map(({ detail }) => detail?.machine?.logs),
       nodes.map(({ detail }) => detail?.namespaces.refusedSubject),
       alarms.map(({ type, node, values }) => [type, node, values.namespace]),
       lastLeaderChange?.cause,

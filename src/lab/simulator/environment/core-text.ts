@@ -51,6 +51,8 @@ export class CoreText {
       case "snapshotSaved":
       case "snapshotReceived":
         return this.#translate(event.type, { node, position: position(event.snapshot.last) });
+      case "dropEntries":
+        return this.#translate("dropEntries", { node, index: event.index });
       case "snapshotChunkSaved":
         return this.#translate("snapshotChunkSaved", { node, position: position(event.last), bytes: event.offset });
       case "peerGone":

@@ -47,6 +47,8 @@ export interface Participant {
 }
 
 export interface FormationDeps extends FormationRequest {
+  /** The highest feature level that the node agrees to. The default is FEATURE_LEVEL_FLOOR. */
+  readonly featureLevel?: number;
   readonly clusterName: string;
   readonly self: Member;
   /** The stored formation, or null if the data folder is new. */
@@ -78,9 +80,9 @@ export class FormationDriver {
 
   constructor(deps: FormationDeps) {
     this.#deps = deps;
-    const { self, size, leaseMs, aim, formation, store } = deps;
+    const { self, size, leaseMs, aim, featureLevel, formation, store } = deps;
     const status = formation === null ? store.record : ({ type: "formed", formation } as const);
-    this.#state = initialFormation(self, { size: size ?? 0, leaseMs, aim }, status);
+    this.#state = initialFormation(self, { size: size ?? 0, leaseMs, aim, featureLevel }, status);
     this.#departures = new Departures({
       ...deps,
       isSupervised: aim === "answer",

@@ -50,11 +50,15 @@ export const recentProposals = (view: PeerView, nowMs: number): FormationProposa
 export interface FormedPeer extends FormedBody {
   readonly from: Member;
   readonly leaseMs: number;
+  /** The level at which the cluster was founded. */
+  readonly featureLevel?: number | undefined;
 }
 
 /** Returns the peers that have announced a cluster. Messages of any age count, because a cluster does not expire. */
 export const formedOf = (view: PeerView): FormedPeer[] =>
-  messagesOf(view).flatMap(({ from, leaseMs, body }) => (body.type === "formed" ? [{ ...body, from, leaseMs }] : []));
+  messagesOf(view).flatMap(({ from, leaseMs, featureLevel, body }) =>
+    body.type === "formed" ? [{ ...body, from, leaseMs, featureLevel }] : [],
+  );
 
 export const latestChangeOf = (view: PeerView): Index =>
   Math.max(0, ...formedOf(view).map(({ changeIndex }) => changeIndex));
@@ -83,11 +87,18 @@ function mayHold({ self, peers }: PeerView, proposer: Member, clusterId: string)
   return message.body.type === "proposing" && message.body.proposal.clusterId === clusterId;
 }
 
-export function hasAccepted({ self, peers }: PeerView, { clusterId }: FormationProposal, member: Member): boolean {
+export function hasAccepted({ self, peers }: PeerView, proposal: FormationProposal, member: Member): boolean {
+  const { clusterId, featureLevel = 0 } = proposal;
   if (sameMember(member, self)) return true;
   const message = peers.get(member.id)?.message;
+  // An older release accepts a proposal without seeing its level.
+  if ((message?.featureLevel ?? 0) < featureLevel) return false;
   return message?.body.type === "bound" && message.body.clusterId === clusterId && sameMember(message.from, member);
 }
+
+/** Returns the highest feature level that a peer has announced, or 0. */
+export const announcedLevelOf = ({ peers }: PeerView, { id }: Member): number =>
+  peers.get(id)?.message.featureLevel ?? 0;
 
 export const hasSameSettings = ({ size, leaseMs }: PeerView, message: FormationMessage): boolean =>
   message.size === size && message.leaseMs === leaseMs;

@@ -18,6 +18,8 @@
  * - A proposer forms the cluster only while it holds the proposal and after all members have accepted that exact
  *   proposal. It never returns to a proposal that it has durably abandoned. So no node belongs to two clusters, and a
  *   cluster id has one set of initial members.
+ * - A cluster is founded at a feature level only if every founder has confirmed that level with its acceptance. Nodes
+ *   that join learn the level from the members, because the log has no entry that raises the cluster to it.
  * - A node neither announces its status nor decides anything during a write, so its messages always match its disk.
  * - No node proposes before the others have had time to reply that a cluster already exists.
  * - A joining node belongs to the cluster only once the members have committed it as a learner. Until then the leader
@@ -34,6 +36,7 @@ import { allMembers } from "../../raft/core/quorum.ts";
 import {
   type Configuration,
   configurationOfVoters,
+  FEATURE_LEVEL_FLOOR,
   FEATURE_LEVEL_MAX,
   type Index,
   type Member,
@@ -49,8 +52,10 @@ import type {
   FormationRecord,
   FormationWait,
 } from "../../wire/formation-types.ts";
+import { foundingLevel } from "../../wire/formation-types.ts";
 import {
   ANNOUNCE_PERIOD_MS,
+  announcedLevelOf,
   byId,
   type FormedPeer,
   formedOf,
@@ -79,6 +84,10 @@ export type FormationStatus = FormationRecord | { readonly type: "formed"; reado
 
 export interface FormationState extends WaitView {
   readonly aim: FormationAim;
+  /** The highest feature level that this node agrees to. */
+  readonly featureLevel: number;
+  /** The level of the configuration with which this node was formed, once it is a member. */
+  foundedAtLevel: number | undefined;
   /** The status that is on disk. */
   status: FormationStatus;
   /** The index of the latest committed membership change, or 0 if this node does not run Raft yet. */
@@ -141,15 +150,21 @@ export type FormationEffect =
   | { readonly type: "duplicateId" }
   | { readonly type: "waits"; readonly on: FormationWait };
 
+type FormationSettings = Pick<FormationState, "size" | "leaseMs" | "aim"> & {
+  readonly featureLevel?: number | undefined;
+};
+
 export const initialFormation = (
   self: Member,
-  { size, leaseMs, aim }: Pick<FormationState, "size" | "leaseMs" | "aim">,
+  { size, leaseMs, aim, featureLevel = FEATURE_LEVEL_FLOOR }: FormationSettings,
   status: FormationStatus,
 ): FormationState => ({
   self,
   size,
   leaseMs,
   aim,
+  featureLevel,
+  foundedAtLevel: status.type === "formed" ? status.formation.configuration.featureLevel : undefined,
   status,
   changeIndex: 0,
   memberAtIndex: status.type === "formed" ? firstMemberAtIndex(status.formation, self) : null,
@@ -351,7 +366,8 @@ function decideFree(state: FormationState, context: FormationContext, effects: F
   if (proposer !== state.self) return wait(state, waitForProposer(state, proposer, context.nowMs), effects);
   if (context.nowMs - state.firstAnnouncedAtMs < ANNOUNCE_PERIOD_MS) return;
   const members = free.slice(0, state.size);
-  const proposal = { clusterId: context.freshId, proposer, members, leaseMs: state.leaseMs };
+  const level = Math.min(state.featureLevel, ...members.slice(1).map((member) => announcedLevelOf(state, member)));
+  const proposal = { clusterId: context.freshId, proposer, members, leaseMs: state.leaseMs, ...foundingLevel(level) };
   save(state, { type: "proposing", proposal }, effects);
 }
 
@@ -388,31 +404,34 @@ function decideProposing(
 }
 
 /** A node accepts only a proposal that includes it and matches its own settings. */
-const canTake = ({ self, size, leaseMs }: FormationState, proposal: FormationProposal): boolean =>
-  isAmong(proposal.members, self) && proposal.members.length === size && proposal.leaseMs === leaseMs;
+function canTake({ self, size, leaseMs, featureLevel }: FormationState, proposal: FormationProposal): boolean {
+  if ((proposal.featureLevel ?? 0) > featureLevel) return false;
+  return isAmong(proposal.members, self) && proposal.members.length === size && proposal.leaseMs === leaseMs;
+}
 
 function save(state: FormationState, record: FormationRecord, effects: FormationEffect[]): void {
   state.saving = record;
   effects.push({ type: "save", record });
 }
 
-const proposed = ({ clusterId, members, leaseMs }: FormationProposal): Formation => ({
+const proposed = ({ clusterId, members, leaseMs, featureLevel }: FormationProposal): Formation => ({
   clusterId,
-  configuration: configurationOfVoters(members, leaseMs),
+  configuration: configurationOfVoters(members, leaseMs, featureLevel),
 });
 
 /**
  * Returns what a new learner needs: the members to accept messages from, and the index of its admission. The log
  * supplies the rest.
  */
-const joined = ({ clusterId, members, learners, leaseMs, changeIndex }: FormedPeer): Formation => ({
+const joined = ({ clusterId, members, learners, leaseMs, featureLevel, changeIndex }: FormedPeer): Formation => ({
   clusterId,
-  configuration: { ...configurationOfVoters(members, leaseMs), learners },
+  configuration: { ...configurationOfVoters(members, leaseMs, featureLevel), learners },
   admittedIndex: changeIndex,
 });
 
 function form(state: FormationState, formation: Formation, effects: FormationEffect[]): void {
   state.memberAtIndex = firstMemberAtIndex(formation, state.self);
+  state.foundedAtLevel = formation.configuration.featureLevel;
   state.saving = { type: "formed", formation };
   effects.push({ type: "form", formation });
 }
@@ -439,12 +458,15 @@ function announceStatus(state: FormationState, { nowMs }: FormationContext, effe
 /** Returns the message that announces this node's current status. */
 export const statusMessageOf = (state: FormationState): FormationMessage => broadcast(state, bodyOf(state)).message;
 
-function broadcast(
-  { self, size, leaseMs: configuredLeaseMs, status }: FormationState,
-  body: FormationBody,
-): Extract<FormationEffect, { type: "send" }> {
-  const leaseMs = status.type === "formed" ? status.formation.configuration.leaseMs : configuredLeaseMs;
-  return { type: "send", message: { from: self, size, leaseMs, body } };
+function broadcast(state: FormationState, body: FormationBody): Extract<FormationEffect, { type: "send" }> {
+  const { self, size, status } = state;
+  const leaseMs = status.type === "formed" ? status.formation.configuration.leaseMs : state.leaseMs;
+  return { type: "send", message: { from: self, size, leaseMs, ...foundingLevel(levelToAnnounce(state)), body } };
+}
+
+function levelToAnnounce({ status, featureLevel, foundedAtLevel }: FormationState): number | undefined {
+  if (status.type === "formed") return foundedAtLevel;
+  return status.type === "proposing" ? status.proposal.featureLevel : featureLevel;
 }
 
 function bodyOf(state: FormationState): FormationBody {

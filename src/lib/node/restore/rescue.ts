@@ -19,10 +19,11 @@ import {
 } from "../../operations/backup/arguments.ts";
 import { type FolderInfo, folderInfo } from "../../operations/backup/verify.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
+import { sameMember } from "../../raft/core/types.ts";
 import { CheckedStateMachine } from "../../raft/driver/apply/checked-state-machine.ts";
 import { Sessions } from "../../raft/driver/apply/sessions.ts";
 import { latestChunks } from "../../raft/driver/snapshots/snapshot-manager.ts";
-import type { StateMachine } from "../../raft/ports/state-machine.ts";
+import type { NamedStateMachine } from "../../raft/ports/command-names.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { takeLock } from "../../storage/open-storage.ts";
 import { type FolderContents, readFolder } from "../../storage/read-folder.ts";
@@ -34,6 +35,7 @@ import {
 } from "../../storage/restore-marker.ts";
 import { folderUnreadable, needingSpace, onDisk } from "../../storage/storage-errors.ts";
 import { isMachineDefinition, type MachineDefinition } from "../../store/machine/definition.ts";
+import { mayOpen } from "../../store/machine/folder-marker.ts";
 import { Store } from "../../store/store.ts";
 import { must } from "../option-checks.ts";
 import { type LoadedMachine, loadMachine, machineUrl, wrongKind } from "../state-machine-module.ts";
@@ -142,12 +144,15 @@ async function rescueLocked(
   const { configuration } = contents;
   const kind = machine?.kind ?? "store";
   const store = new Store();
-  let own: StateMachine | null;
+  let own: NamedStateMachine | null;
   try {
     if (formation === null || configuration === null) throw nothingToRescue(folder);
-    if (contents.machine !== null && contents.machine !== kind) throw wrongKind(folder, kind, contents.machine);
+    if (contents.machine !== null && !mayOpen(kind, contents.machine, contents.wasStore))
+      throw wrongKind(folder, kind, contents.machine);
     own = machine?.() ?? null;
-    await replay(contents, new Sessions(own, store), progressOf(options));
+    const sessions = new Sessions(own, store);
+    await replay(contents, sessions, progressOf(options));
+    if (!sessions.hasMachineState) own = null;
   } finally {
     await contents.close();
   }
@@ -163,8 +168,16 @@ async function rescueLocked(
     onProgress?.({ bytes: Math.min(bytes, info.bytes), totalBytes: info.bytes });
   if (!isResumed) await duringStep({ step: "copy", folder }, keepOldFiles(environment, folder, keptIn, onCopied));
   const machineData = own === null ? null : new CheckedStateMachine(own).snapshot();
-  const old = { store, machineData, clusterId: formation.clusterId, configuration, last };
-  const writing = writeSuccessor(environment, { ...identity, folder, marker, machine: kind, old, maxTtlMs });
+  const hasOutcomes = own?.commandNames?.hasOutcomeData === true;
+  const old = { store, machineData, hasOutcomes, clusterId: formation.clusterId, configuration, last };
+  const writing = writeSuccessor(environment, {
+    ...identity,
+    folder,
+    marker,
+    machine: own === null ? "store" : kind,
+    old,
+    maxTtlMs,
+  });
   return { plan, rescued: await duringStep({ step: "rescue", folder, keptIn }, writing) };
 }
 
@@ -181,14 +194,18 @@ const nothingToRescue = (folder: string): GraftError =>
 
 /** @throws GraftError SNAPSHOT_UNREADABLE, APPLY_FAILED */
 async function replay(
-  { snapshots, recovered }: FolderContents,
+  { snapshots, recovered, wasStore }: FolderContents,
   sessions: Sessions,
   progress: ProgressOptions,
 ): Promise<void> {
   const { latest } = snapshots;
   if (latest !== null) await sessions.restore(withProgress(latestChunks(snapshots), latest.bytes, progress));
   const snapshotIndex = latest?.last.index ?? 0;
-  for (const entry of recovered.entries) {
+  const { base, entries, formation, identity } = recovered;
+  const self = { id: identity.nodeId, incarnation: identity.incarnation };
+  const isFounder = formation?.configuration.voters.some((voter) => sameMember(voter, self)) === true;
+  sessions.followLog((index) => entries[index - base.index - 1], isFounder && !wasStore && latest === null);
+  for (const entry of entries) {
     const { index } = entry;
     try {
       if (entry.type === "command" && index > snapshotIndex) sessions.apply(entry.command, index);

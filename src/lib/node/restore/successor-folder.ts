@@ -16,6 +16,7 @@ import {
   type LogPosition,
   type NodeId,
 } from "../../raft/core/types.ts";
+import { OUTCOME_LEVEL } from "../../raft/ports/outcomes.ts";
 import type { FileSystem } from "../../storage/file-system.ts";
 import { FORMATION_FILE } from "../../storage/formation-file.ts";
 import { DEFAULT_SEGMENT_BYTES, firstSegment } from "../../storage/open-storage.ts";
@@ -119,7 +120,8 @@ export async function writeSuccessor(
   const clusterId = successorId(old.clusterId, term, randomHex());
   const identity = { clusterName, nodeId, incarnation: randomHex() };
   const self = { id: nodeId, incarnation: identity.incarnation };
-  const configuration = configurationOfVoters([self], old.configuration.leaseMs, FEATURE_LEVEL_FLOOR);
+  const featureLevel = old.hasOutcomes ? OUTCOME_LEVEL : FEATURE_LEVEL_FLOOR;
+  const configuration = configurationOfVoters([self], old.configuration.leaseMs, featureLevel);
   const state = { identity, formation: { clusterId, configuration }, hardState: { term, votedFor: null } };
   const leases = leaseSummary(old.store, maxTtlMs);
   const data = successorData(old, index, leases.lockWaitMs);

@@ -33,7 +33,8 @@ export const BACKUP_READS_MAX = 16;
 export interface BackupSourceDeps {
   readonly clusterName: string;
   readonly nodeId: NodeId;
-  readonly hasStateMachine: boolean;
+  /** Whether the state includes that of a state machine. A cluster may get one while the node runs. */
+  hasStateMachine(): boolean;
   readonly link: Pick<NatsLink, "payloadBytesMax">;
   readonly clock: WallClock;
   readonly log: Logger;
@@ -69,10 +70,11 @@ export class BackupSource {
   };
 
   async #open(name: string, clusterId: string, snapshots: SnapshotSupplier): Promise<TransferReply> {
-    const { clusterName, nodeId, hasStateMachine, link } = this.#deps;
+    const { clusterName, nodeId, link } = this.#deps;
     const { pinned, createdAtMs } = this.#transfers.get(name) ?? this.#begin(name, snapshots);
     const snapshot = await within(pinned, OPEN_HOLD_MS);
     if (snapshot === "late") return { type: "preparing", bytes: snapshots.writtenBytes };
+    const hasStateMachine = this.#deps.hasStateMachine();
     const header = { ...snapshot.meta, clusterName, clusterId, nodeId, createdAtMs, hasStateMachine };
     const chunkBytesMax = Math.min(CHUNK_BYTES_MAX, Math.max(1, link.payloadBytesMax - DATA_OVERHEAD_BYTES));
     return { type: "ready", header, dataCrc: snapshot.dataCrc, chunkBytesMax };

@@ -101,6 +101,17 @@ export interface NamespacesStatus {
   readonly refusedSubject: string | null;
 }
 
+/** The state of a node's typed state machine. */
+export interface MachineStatus {
+  /**
+   * What the node's log holds for the machine. With `commands`, a restart runs them again, so the handlers must not
+   * change. With `nothing`, the machine waits until every member has it.
+   */
+  readonly logs: "outcomes" | "commands" | "nothing";
+  /** About the size of the state as JSON. Null until the first outcome. */
+  readonly bytes: number | null;
+}
+
 export interface NodeStatus {
   readonly id: NodeId;
   /** The incarnation of the node's data folder. */
@@ -122,6 +133,8 @@ export interface NodeStatus {
   readonly namespaces: NamespacesStatus;
   /** Absent until the node belongs to a cluster. */
   readonly memory?: MemoryUsage;
+  /** Present if the node belongs to a cluster and has a typed state machine. */
+  readonly machine?: MachineStatus;
   readonly alarms: readonly Alarm[];
   /** The latest leader change that the node has seen since its start. */
   readonly lastLeaderChange: Why | null;
@@ -162,6 +175,7 @@ const isStatus = shaped<NodeStatus>({
     refusedSubject: orNull(isText),
   }),
   memory: optional(isMemoryUsage),
+  machine: optional(shaped<MachineStatus>({ logs: isKnownOrLater, bytes: orNull(isNumber) })),
   alarms: listOf(shaped<Alarm>({ type: isKnownOrLater, node: orNull(isName), message: isText, values: isValues })),
   lastLeaderChange: orNull(isWhy),
 });

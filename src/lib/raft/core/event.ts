@@ -55,6 +55,8 @@ export type Event =
   | { readonly type: "applied"; readonly index: Index }
   /** A snapshot of this server's own state machine is durable, so the log can be compacted (§7). */
   | { readonly type: "snapshotSaved"; readonly snapshot: SnapshotMeta }
+  /** No follower may get the entries up to `index` any more, so they leave the log if a snapshot covers them. */
+  | { readonly type: "dropEntries"; readonly index: Index }
   /** The first `offset` bytes of the snapshot that ends at `last` have been stored. */
   | { readonly type: "snapshotChunkSaved"; readonly last: LogPosition; readonly offset: number }
   /** A snapshot from the leader is complete and durable. */

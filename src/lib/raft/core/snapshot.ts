@@ -31,10 +31,15 @@ export function snapshotSaved(turn: Turn, snapshot: SnapshotMeta): void {
   const { state } = turn;
   if (snapshot.last.index <= (state.snapshot?.last.index ?? 0)) return;
   state.snapshot = snapshot;
+  dropEntries(turn, snapshot.last.index - trailingCount(state, snapshot.last.index));
+}
+
+/** Compacts the log up to `index`, or as far as the latest snapshot reaches. */
+export function dropEntries(turn: Turn, index: Index): void {
+  const { state } = turn;
   const before = state.log.base.index;
-  const baseIndex = snapshot.last.index - trailingCount(state, snapshot.last.index);
   // A leader's snapshot can be ahead of its log on disk, and storage can drop only entries that it has.
-  compactTo(state.log, Math.min(baseIndex, state.log.durableIndex));
+  compactTo(state.log, Math.min(index, state.snapshot?.last.index ?? 0, state.log.durableIndex));
   if (state.log.base.index > before) turn.effects.push({ type: "compactLog", base: state.log.base });
 }
 

@@ -52,6 +52,7 @@ import { addRead, readIndex } from "./read-index.ts";
 import { countAppendAck, handleAppendRefusal, replicate } from "./replication.ts";
 import {
   countSnapshotAck,
+  dropEntries,
   handleInstallSnapshot,
   installSnapshot,
   snapshotChunkSaved,
@@ -134,6 +135,8 @@ function handle(turn: Turn, event: Event): void {
       return readIndex(turn, event.requestIds);
     case "snapshotSaved":
       return snapshotSaved(turn, event.snapshot);
+    case "dropEntries":
+      return dropEntries(turn, event.index);
     case "snapshotChunkSaved":
       return snapshotChunkSaved(turn, event.last, event.offset);
     case "snapshotReceived":

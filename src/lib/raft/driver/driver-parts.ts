@@ -106,13 +106,15 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
     requestPoll: hooks.requestDrain,
   });
   const parts = { requests, host, coordinator, snapshots, diskSpace, memory };
+  const gate = names === undefined ? null : new CommandGate(state, names, deps.announcedByAll);
+  const trialDeps = { state, clock, requests, host, sessions, slowCalls, isDiskFull: () => diskSpace.full };
   const admission = new Admission({
     ...parts,
     state,
     clock,
-    gate: names === undefined ? null : new CommandGate(state, names, deps.announcedByAll),
-    trials:
-      names === undefined ? null : new CommandTrials({ state, clock, names, requests, host, sessions, slowCalls }),
+    gate,
+    trials: names === undefined || gate === null ? null : new CommandTrials({ ...trialDeps, names, gate }),
+    hasOwnMachine: sessions.hasOwnMachine,
     clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
     leader: hooks.announcedLeader,
     onWaiting: hooks.requestDrain,

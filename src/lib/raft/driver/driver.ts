@@ -155,6 +155,7 @@ export class Driver {
       admission.afterDrain();
       this.#inbox.wakeAt(Math.min(state.wakeAtMs, requests.expiresAtMs, coordinator.wakeAtMs), nowMs);
       this.#parts.snapshots.poll(nowMs);
+      this.#parts.snapshots.dropCommands();
       this.#parts.snapshotRepair.poll(nowMs);
       diskSpace.watch();
       this.#deps.afterDrain?.(nowMs, diskSpace.full);

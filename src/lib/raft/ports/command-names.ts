@@ -1,7 +1,8 @@
 /**
- * What a leader must know about a state machine whose commands have names. A node stops at a committed command whose
- * name it does not know, so the leader checks each name before it logs the command.
+ * What a leader must know about a state machine whose commands have names. Below feature level 4, a node stops at a
+ * committed command whose name it does not know, so the leader checks each name before it logs the command.
  */
+import type { OutcomeMachine } from "./outcomes.ts";
 import type { StateMachine } from "./state-machine.ts";
 
 /** Runs a command on the state that the earlier calls have left. `problem` says why the command would stop a node. */
@@ -24,12 +25,14 @@ export interface Placeholder {
   readonly reportedResult: Uint8Array;
 }
 
-export interface CommandNames {
+export interface CommandNames extends OutcomeMachine {
   /** The names that this node knows, in the short form that its heartbeat acknowledgements carry. */
   readonly announcement: string;
   /** The names that this node knows, and that are not in use yet. */
   readonly unused: readonly string[];
   readonly placeholder: Placeholder;
+  /** Whether a name is in use, which means that the state is the work of logged commands. */
+  readonly hasCommands: boolean;
   /** Returns the name of a client's command, or the reason why the bytes are not a command. */
   nameOf(command: Uint8Array): { readonly name: string } | { readonly problem: string };
   /** Returns the name of the handler that runs `call`, or undefined if this node has none for it. */

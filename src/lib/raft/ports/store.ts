@@ -20,7 +20,7 @@ export const unknownNamespace = (name: string): ClientResponse =>
 
 /** Why a node that has only the built-in store cannot answer a call for the user's state machine. */
 export const NO_STATE_MACHINE =
-  "the node that answered has no state machine: every node needs the option stateMachine (--state-machine FILE) from its first start";
+  "the node that answered has no state machine: every node needs the option stateMachine (--state-machine FILE)";
 
 /** The limits for the sessions of one namespace. */
 export interface SessionLimits {

@@ -25,7 +25,31 @@ const REASON_CHARACTERS_MAX = 1024;
  * Freezing is left to `canonicalJson`, which freezes its own copy. Immer would also freeze the application's objects
  * that a handler puts into the state.
  */
-const immer = new Immer({ autoFreeze: false });
+const replayingImmer = new Immer({ autoFreeze: false });
+
+/**
+ * Runs the commands that are not in the log yet. A minified copy of Immer mistakes our drafts for its own, and its
+ * `current` and `original` would return undefined. The build makes a draft call `onForeignRead` when such a copy reads
+ * it (scripts/bundles.mjs). A logged command must still do what it did under the release that logged it.
+ */
+const checkingImmer = Object.assign(new Immer({ autoFreeze: false }), {
+  onForeignRead(): never {
+    throw new ForeignImmer();
+  },
+});
+
+class ForeignImmer extends Error {
+  constructor() {
+    super(
+      "another copy of Immer cannot read the state: copy it with JSON.parse(JSON.stringify(value)) instead of current or original",
+    );
+  }
+}
+
+/**
+ * Why a command runs: it is in the log, or it will be logged if it passes this trial, or its outcome will be logged.
+ */
+export type Purpose = "replay" | "trial" | "outcome";
 
 const promised = (source: string): string => `the ${source} returned a promise, but it must be synchronous`;
 
@@ -42,14 +66,16 @@ class Rejected extends Error {
 
 /**
  * Runs a command, and returns the next state and the encoded result.
- * @throws the command's error, if that depends on the host
+ * @throws the command's error, if that depends on the host, or if a trial fails in a way that a replay would not
  */
 export function runMachineCommand(
   handler: Handler,
   schema: InputSchema | undefined,
   state: Json,
   input: unknown,
+  purpose: Purpose,
 ): CommandResult & { readonly state: Json } {
+  const immer = purpose === "replay" ? replayingImmer : checkingImmer;
   try {
     const validInput = schema === undefined ? input : validated(schema, input);
     let returned: Json | undefined;
@@ -61,6 +87,7 @@ export function runMachineCommand(
   } catch (error) {
     const cause = hostErrorIn(error);
     if (cause !== null) throw cause;
+    if (purpose === "trial" && error instanceof ForeignImmer) throw error;
     const rejection = rejectionOf(error);
     const isUnchecked = rejection.cause === "async" && rejection.reason === VALIDATOR_PROMISED;
     return { state, result: encodeMachineResult(rejection), isUnchecked };
@@ -75,6 +102,9 @@ export function runQuery(handler: Handler, state: Json, input: unknown): Uint8Ar
     return encodeMachineResult(rejectionOf(error));
   }
 }
+
+export const rejected = (cause: RejectionCause, reason: string): Uint8Array =>
+  encodeMachineResult({ ok: false, cause, reason });
 
 function accepted(value: Json | undefined): Uint8Array {
   const bytes = encodeMachineResult({ ok: true, value });

@@ -19,3 +19,15 @@ export const MARKERS = {
 /** Returns the kind of state machine that a folder's markers show, or null if it has no marker. */
 export const markedKind = (hasFile: (name: string) => boolean): MachineKind | null =>
   (["typed", "bytes", "store"] as const).find((kind) => hasFile(MARKERS[kind][0])) ?? null;
+
+/** Whether a node without a state machine has run on the folder. The store's marker stays when a machine is added. */
+export const hasRunWithoutMachine = (hasFile: (name: string) => boolean): boolean => hasFile(MARKERS.store[0]);
+
+/**
+ * Whether a node of the kind `given` may open a folder. A folder of the store may get a typed machine, and lose it
+ * again. If that machine has started meanwhile, a node without it stops at the machine's data.
+ */
+export function mayOpen(given: MachineKind, found: MachineKind | null, wasStore: boolean): boolean {
+  if (found === null || found === given) return true;
+  return wasStore && given !== "bytes" && found !== "bytes";
+}

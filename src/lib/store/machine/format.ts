@@ -29,7 +29,7 @@ export interface Problem {
 }
 
 /** Why a call was rejected. Nothing was changed in any of these cases. */
-export type RejectionCause = "threw" | "invalidInput" | "async" | "notJson" | "tooLarge" | "malformed";
+export type RejectionCause = "threw" | "invalidInput" | "async" | "notJson" | "tooLarge" | "tooSlow" | "malformed";
 
 export interface Rejection {
   readonly ok: false;

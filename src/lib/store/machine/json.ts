@@ -6,8 +6,16 @@
  * no object occurs twice. Its objects have no prototype, so `__proto__` and `toString` are keys like any other. It
  * holds neither `undefined` nor -0.
  */
+import { alignedSources, NO_SOURCE } from "./alignment.ts";
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
+
+export type JsonObject = Readonly<Record<string, Json>>;
+
+export const isJsonArray = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
+
+export const isJsonObject = (value: Json | undefined): value is JsonObject =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** The deepest nesting of objects and arrays. The limit also stops the walk of a value that contains itself. */
 export const DEPTH_MAX = 64;
@@ -35,8 +43,8 @@ export class NotJson extends Error {
 export const JSON_ALLOWED = `a JSON value (null, a boolean, a finite number, a string of at most ${STRING_CHARACTERS_MAX} characters, or arrays and plain objects of these, at most ${DEPTH_MAX} levels deep)`;
 
 /**
- * Returns the canonical copy of `value`. Parts that are identical to the part of `previous` at the same place are not
- * walked again, so `previous` must be canonical. `name` begins the path in an error.
+ * Returns the canonical copy of `value`. Parts that `previous` has at the same place, or elsewhere in the same array,
+ * are not walked again, so `previous` must be canonical. `name` begins the path in an error.
  * @throws NotJson
  */
 export const canonicalJson = (name: string, value: unknown, previous?: Json): Json => copy(value, previous, [name]);
@@ -70,23 +78,25 @@ function scalar(value: unknown, path: readonly (string | number)[]): Json {
 }
 
 function copyArray(array: readonly unknown[], previous: Json | undefined, path: (string | number)[]): Json {
-  const before: readonly Json[] = Array.isArray(previous) ? previous : [];
+  const before = isJsonArray(previous) ? previous : [];
+  // An array with holes is refused at the first one. It may be far too long to be aligned.
+  const sources = before.length === 0 || array.includes(undefined) ? [] : alignedSources(before, array);
   const result: Json[] = [];
   for (let index = 0; index < array.length; index += 1) {
+    const source = sources[index] ?? NO_SOURCE;
     path.push(index);
-    result.push(copy(array[index], before[index], path));
+    result.push(copy(array[index], source === NO_SOURCE ? undefined : before[source], path));
     path.pop();
   }
   return Object.freeze(result);
 }
 
-const NO_PROPERTIES: Readonly<Record<string, Json>> = Object.create(null);
+const NO_PROPERTIES: JsonObject = Object.create(null);
 
 function copyObject(object: object, previous: Json | undefined, path: (string | number)[]): Json {
   if (!isPlain(object)) throw new NotJson(path, kindOf(object));
   if (Object.getOwnPropertySymbols(object).length > 0) throw new NotJson(path, "an object with a symbol as a key");
-  const isObject = typeof previous === "object" && previous !== null && !Array.isArray(previous);
-  const before = isObject ? (previous as Readonly<Record<string, Json>>) : NO_PROPERTIES;
+  const before = isJsonObject(previous) ? previous : NO_PROPERTIES;
   const result: Record<string, Json> = Object.create(null);
   for (const key of Object.keys(object)) {
     const value: unknown = Reflect.get(object, key);

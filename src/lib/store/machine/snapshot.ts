@@ -8,29 +8,56 @@
  *     [depth, key, value, depth, key, value, ...]    any number of such lines
  *     null                                           the end
  *
+ * Version 2 needs feature level 4, and is written once the log has held an outcome or a part of one. Its first line
+ * also has the field `"chain": {"head": ID, "stateBytes": N, "commandsEndIndex": N, "partsOf": ID}`, where an ID is
+ * `{"term": N, "serial": N}`. The next lines are strings, each with one part of the outcome `partsOf` in base64.
+ *
  * The triples list the state's tree, each parent before its children. The value of an object or array is `{}` or `[]`,
  * and its children follow with a depth that is greater by one. The key of the root and of an array's element is null.
  */
 import { GraftError, isRecord } from "../../errors.ts";
 import { jsonOrUndefined } from "../../platform/json.ts";
+import type { Index } from "../../raft/core/types.ts";
+import type { OutcomeId } from "../../raft/ports/outcomes.ts";
+import { isNumber, shaped } from "../../wire/json-checks.ts";
 import { isHandlerName } from "./definition.ts";
-import type { Json } from "./json.ts";
+import { isJsonArray, type Json } from "./json.ts";
+
+interface ChainHeader {
+  readonly head: OutcomeId;
+  readonly stateBytes: number;
+  readonly commandsEndIndex: Index;
+  readonly partsOf: OutcomeId;
+}
+
+/** What `outcome-chain.ts` keeps beside the state. */
+export interface ChainSnapshot extends ChainHeader {
+  readonly parts: readonly Uint8Array[];
+}
 
 export interface MachineSnapshot {
   /** The state must be canonical (see `json.ts`), which also makes it immutable. */
   readonly state: Json;
   readonly inUse: readonly string[];
+  readonly chain: ChainSnapshot | null;
 }
 
-const VERSION = 1;
+/** How a snapshot of version 2 begins. */
+export const CHAIN_SNAPSHOT_START = '{"typedMachine":2,';
+
 /** A chunk ends with the first value that brings it to this size. */
 const CHUNK_CHARACTERS = 64 * 1024;
 const NEWLINE = 0x0a;
 
 const line = (text: string): Uint8Array => Buffer.from(`${text}\n`);
 
-export function* writeSnapshot({ state, inUse }: MachineSnapshot): Generator<Uint8Array> {
-  yield line(JSON.stringify({ typedMachine: VERSION, inUse }));
+export function* writeSnapshot({ state, inUse, chain }: MachineSnapshot): Generator<Uint8Array> {
+  if (chain === null) yield line(JSON.stringify({ typedMachine: 1, inUse }));
+  else {
+    const { parts, ...header } = chain;
+    yield line(JSON.stringify({ typedMachine: 2, inUse, chain: header }));
+    for (const part of parts) yield line(`"${Buffer.from(part).toString("base64")}"`);
+  }
   let text = "";
   for (const triple of triplesOf(state, null, 0)) {
     text += text === "" ? triple : `,${triple}`;
@@ -45,7 +72,7 @@ function* triplesOf(value: Json, key: string | null, depth: number): Generator<s
   const place = `${depth},${JSON.stringify(key)}`;
   if (typeof value !== "object" || value === null) {
     yield `${place},${JSON.stringify(value)}`;
-  } else if (isArray(value)) {
+  } else if (isJsonArray(value)) {
     yield `${place},[]`;
     for (const element of value) yield* triplesOf(element, null, depth + 1);
   } else {
@@ -54,45 +81,68 @@ function* triplesOf(value: Json, key: string | null, depth: number): Generator<s
   }
 }
 
-const isArray = (value: Json): value is readonly Json[] => Array.isArray(value);
-
 /** @throws GraftError SNAPSHOT_UNREADABLE */
 export async function readSnapshot(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<MachineSnapshot> {
-  const tree = new TreeBuilder();
-  let inUse: readonly string[] | null = null;
-  let hasEnded = false;
-  for await (const value of linesOf(chunks)) {
-    if (hasEnded) throw unreadable("it goes on after its end");
-    if (inUse === null) inUse = namesIn(value);
-    else if (value === null) hasEnded = true;
-    else if (!Array.isArray(value) || value.length % 3 !== 0) throw unreadable(MALFORMED);
-    else for (let at = 0; at < value.length; at += 3) tree.add(value[at], value[at + 1], value[at + 2]);
-  }
-  if (inUse === null) throw unreadable(FOREIGN);
-  if (!hasEnded) throw unreadable("it ends early");
-  return { state: tree.finish(), inUse };
+  const reader = new SnapshotReader();
+  for await (const chunk of chunks) reader.add(chunk);
+  return reader.finish();
 }
 
-function namesIn(header: unknown): readonly string[] {
-  if (!isRecord(header) || typeof header.typedMachine !== "number") throw unreadable(FOREIGN);
-  if (header.typedMachine !== VERSION) throw unreadable(`its version ${header.typedMachine} is unknown here`);
-  if (!Array.isArray(header.inUse) || !header.inUse.every(isHandlerName)) throw unreadable(MALFORMED);
-  return header.inUse;
+interface Header {
+  readonly inUse: readonly string[];
+  readonly chain: ChainHeader | null;
 }
 
-/** Yields the value of each complete line, or undefined for a line that is not JSON. */
-async function* linesOf(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): AsyncGenerator<unknown> {
-  let pieces: Uint8Array[] = [];
-  for await (const chunk of chunks) {
+/** Reads a snapshot from chunks that may end anywhere. Both methods throw GraftError SNAPSHOT_UNREADABLE. */
+export class SnapshotReader {
+  readonly #tree = new TreeBuilder();
+  readonly #parts: Uint8Array[] = [];
+  /** The pieces of the line that is not complete yet. */
+  #pieces: Uint8Array[] = [];
+  #header: Header | null = null;
+  #hasEnded = false;
+
+  add(chunk: Uint8Array): void {
     let start = 0;
     for (let end = chunk.indexOf(NEWLINE); end >= 0; end = chunk.indexOf(NEWLINE, start)) {
-      yield jsonOrUndefined(Buffer.concat([...pieces, chunk.subarray(start, end)]).toString());
-      pieces = [];
+      this.#addLine(jsonOrUndefined(Buffer.concat([...this.#pieces, chunk.subarray(start, end)]).toString()));
+      this.#pieces = [];
       start = end + 1;
     }
-    if (start < chunk.length) pieces.push(chunk.subarray(start));
+    if (start < chunk.length) this.#pieces.push(chunk.subarray(start));
   }
-  if (pieces.length > 0) yield undefined;
+
+  finish(): MachineSnapshot {
+    if (this.#pieces.length > 0) this.#addLine(undefined);
+    if (this.#header === null) throw unreadable(FOREIGN);
+    if (!this.#hasEnded) throw unreadable("it ends early");
+    const { inUse, chain } = this.#header;
+    return { state: this.#tree.finish(), inUse, chain: chain && { ...chain, parts: this.#parts } };
+  }
+
+  /** `value` is undefined for a line that is not JSON. */
+  #addLine(value: unknown): void {
+    if (this.#hasEnded) throw unreadable("it goes on after its end");
+    if (this.#header === null) this.#header = headerIn(value);
+    else if (value === null) this.#hasEnded = true;
+    else if (typeof value === "string" && this.#header.chain !== null) this.#parts.push(Buffer.from(value, "base64"));
+    else if (!Array.isArray(value) || value.length % 3 !== 0) throw unreadable(MALFORMED);
+    else for (let at = 0; at < value.length; at += 3) this.#tree.add(value[at], value[at + 1], value[at + 2]);
+  }
+}
+
+const isId = shaped<OutcomeId>({ term: isNumber, serial: isNumber });
+
+const isChain = shaped<ChainHeader>({ head: isId, stateBytes: isNumber, commandsEndIndex: isNumber, partsOf: isId });
+
+function headerIn(header: unknown): Header {
+  if (!isRecord(header) || typeof header.typedMachine !== "number") throw unreadable(FOREIGN);
+  const { typedMachine: version, inUse, chain } = header;
+  if (version !== 1 && version !== 2) throw unreadable(`its version ${version} is unknown here`);
+  if (!Array.isArray(inUse) || !inUse.every(isHandlerName)) throw unreadable(MALFORMED);
+  if (version === 1) return { inUse, chain: null };
+  if (!isChain(chain)) throw unreadable(MALFORMED);
+  return { inUse, chain };
 }
 
 /** Builds a canonical value from its triples. */

@@ -2,17 +2,24 @@
  * Runs a user's `MachineDefinition` behind the `StateMachine` interface, whose commands and results are bytes. This
  * file loads Immer, so other files import it with `import()`.
  *
+ * From feature level 4 on, only the leader runs a command (`outcome-run.ts`), and every node applies its outcome
+ * (`outcome-chain.ts`). Below that level the log holds the command, and every node runs it in `apply`.
+ *
  * Invariant: `apply` throws, and so stops the node, only for a well-formed command whose name this node does not
  * know, or which fails for a reason that depends on the host. Other nodes may execute that command, so skipping it
  * would make the states differ.
  */
 import { invalidOption, reasonOf } from "../../errors.ts";
-import type { CommandNames, CommandTrial, NamedStateMachine } from "../../raft/ports/command-names.ts";
+import type { Index, Term } from "../../raft/core/types.ts";
+import type { CommandNames, CommandResult, CommandTrial, NamedStateMachine } from "../../raft/ports/command-names.ts";
+import type { OutcomeEntries, OutcomeId, OutcomeRun } from "../../raft/ports/outcomes.ts";
 import { announcementOf, hashOfName } from "./announcement.ts";
-import { type Handler, runMachineCommand, runQuery } from "./calls.ts";
+import { type Handler, type Purpose, rejected, runMachineCommand, runQuery } from "./calls.ts";
 import type { InputSchema, MachineDefinition } from "./definition.ts";
-import { type CallKind, decodeCall, decodeInUse, encodeInUse, encodeMachineResult } from "./format.ts";
+import { type CallKind, decodeCall, decodeInUse, encodeInUse, encodeMachineResult, type Problem } from "./format.ts";
 import { canonicalJson, type Json } from "./json.ts";
+import { OutcomeChain } from "./outcome-chain.ts";
+import { ChainRun, firstOutcome } from "./outcome-run.ts";
 import { PLACEHOLDER } from "./placeholder.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
 
@@ -25,6 +32,8 @@ const STACK_RESERVE: readonly number[] = Array.from({ length: 16 * 1024 }, () =>
 const WAY_BACK =
   "Correct its handler or validator so that it finishes or throws an error of its own for this input, and start the node with the new module";
 
+const AFTER_OUTCOMES = "the command was logged by a node without the state machine";
+
 const hostFailure = (name: string, cause: unknown): string =>
   `the command ${JSON.stringify(name)} failed for a reason that depends on the host: ${reasonOf(cause)}`;
 
@@ -36,10 +45,11 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   readonly #queries: ReadonlyMap<string, Handler>;
   readonly #schemas: ReadonlyMap<string, InputSchema>;
   readonly #hashes: ReadonlyMap<string, string>;
-  #state: Json;
+  #chain: OutcomeChain;
+  #lastSerial = 0;
   /**
    * The command names that are *in use*: the log has shown that all members knew them. They are replicated state, and
-   * may include names that this version of the definition no longer has.
+   * may include names that this version of the definition no longer has. The first outcome empties the set.
    */
   #inUse: ReadonlySet<string> = new Set();
   #unused: readonly string[];
@@ -54,7 +64,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     this.announcement = announcementOf(this.#unused);
     const state = initial();
     if (typeof state !== "object" || state === null) throw invalidOption("state", state, "an object or an array");
-    this.#state = canonicalJson("state", state);
+    this.#chain = new OutcomeChain(canonicalJson("state", state));
   }
 
   get commandNames(): CommandNames {
@@ -62,50 +72,84 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   }
 
   get state(): Json {
-    return this.#state;
+    return this.#chain.state;
   }
 
   get unused(): readonly string[] {
     return this.#unused;
   }
 
+  get hasCommands(): boolean {
+    return this.#inUse.size > 0;
+  }
+
+  get hasOutcomes(): boolean {
+    return this.#chain.hasBegun;
+  }
+
+  get hasOutcomeData(): boolean {
+    return this.#chain.snapshot() !== null;
+  }
+
+  get commandsEndIndex(): Index {
+    return this.#chain.commandsEndIndex;
+  }
+
+  get stateBytes(): number {
+    return this.#chain.stateBytes;
+  }
+
   apply(command: Uint8Array): Uint8Array {
+    if (this.hasOutcomes) return rejected("malformed", AFTER_OUTCOMES);
     const call = decodeCall("command", command);
     if ("problem" in call) return this.#applyOther(command, call.problem);
-    const handler = this.#commands.get(call.name);
+    const { name, input } = call;
+    const handler = this.#commands.get(name);
     if (handler === undefined)
-      throw new Error(
-        `this node's state machine has no command ${JSON.stringify(call.name)}: deploy a version that has it`,
-      );
-    if (!this.#inUse.has(call.name)) this.#setInUse([...this.#inUse, call.name]);
+      throw new Error(`this node's state machine has no command ${JSON.stringify(name)}: deploy a version that has it`);
+    if (!this.#inUse.has(name)) this.#setInUse([...this.#inUse, name]);
     try {
-      const { state, result } = runMachineCommand(handler, this.#schemas.get(call.name), this.#state, call.input);
-      this.#state = state;
+      const { state, result } = runMachineCommand(handler, this.#schemas.get(name), this.state, input, "replay");
+      this.#chain.state = state;
       return result;
     } catch (cause) {
-      throw new Error(`${hostFailure(call.name, cause)}. ${WAY_BACK}`, { cause });
+      throw new Error(`${hostFailure(name, cause)}. ${WAY_BACK}`, { cause });
     }
   }
 
   beginTrial(): CommandTrial {
-    let state = this.#state;
+    let { state } = this;
     return (command) => {
-      const call = decodeCall("command", command);
-      if ("problem" in call) return call;
-      const { name, input } = call;
-      const handler = this.#commands.get(name);
-      if (handler === undefined) return { problem: `the state machine has no command ${JSON.stringify(name)}` };
-      const run = (): ReturnType<CommandTrial> => {
-        const next = runMachineCommand(handler, this.#schemas.get(name), state, input);
-        state = next.state;
-        return next;
-      };
-      try {
-        return Reflect.apply(run, null, STACK_RESERVE);
-      } catch (cause) {
-        return { problem: hostFailure(name, cause) };
-      }
+      const next = this.#run(state, command, "trial");
+      if ("state" in next) state = next.state;
+      return next;
     };
+  }
+
+  beginRun(): OutcomeRun {
+    return new ChainRun(
+      this.#chain,
+      (state, command) => this.#run(state, command, "outcome"),
+      (term) => this.#nextId(term),
+    );
+  }
+
+  firstOutcome(term: Term): OutcomeEntries {
+    return firstOutcome(this.state, this.#nextId(term));
+  }
+
+  applyPart(part: Uint8Array): void {
+    this.#chain.addPart(part);
+  }
+
+  fits(outcome: Uint8Array): boolean {
+    return this.#chain.fits(outcome);
+  }
+
+  applyOutcome(outcome: Uint8Array, index: Index): Uint8Array {
+    const result = this.#chain.apply(outcome, this.hasCommands ? index : 0);
+    if (this.hasCommands) this.#setInUse([]);
+    return result;
   }
 
   query(query: Uint8Array): Uint8Array {
@@ -113,16 +157,16 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     if ("problem" in call) throw new Error(call.problem);
     const handler = this.#queries.get(call.name);
     if (handler === undefined) throw new Error(`the state machine has no query ${JSON.stringify(call.name)}`);
-    return runQuery(handler, this.#state, call.input);
+    return runQuery(handler, this.state, call.input);
   }
 
   snapshot(): Iterable<Uint8Array> {
-    return writeSnapshot({ state: this.#state, inUse: [...this.#inUse] });
+    return writeSnapshot({ state: this.state, inUse: [...this.#inUse], chain: this.#chain.snapshot() });
   }
 
   async restore(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
-    const { state, inUse } = await readSnapshot(chunks);
-    this.#state = state;
+    const { state, inUse, chain } = await readSnapshot(chunks);
+    this.#chain = new OutcomeChain(state, chain);
     this.#setInUse(inUse);
   }
 
@@ -149,10 +193,30 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     return encodeInUse(names);
   }
 
+  /** Runs a command that is not in the log. */
+  #run(state: Json, command: Uint8Array, purpose: Purpose): (CommandResult & { readonly state: Json }) | Problem {
+    const call = decodeCall("command", command);
+    if ("problem" in call) return call;
+    const { name, input } = call;
+    const handler = this.#commands.get(name);
+    if (handler === undefined) return { problem: `the state machine has no command ${JSON.stringify(name)}` };
+    const run = () => runMachineCommand(handler, this.#schemas.get(name), state, input, purpose);
+    try {
+      return purpose === "trial" ? Reflect.apply(run, null, STACK_RESERVE) : run();
+    } catch (cause) {
+      return { problem: hostFailure(name, cause) };
+    }
+  }
+
+  #nextId(term: Term): OutcomeId {
+    this.#lastSerial += 1;
+    return { term, serial: this.#lastSerial };
+  }
+
   /** Applies bytes that are not a call: the leader's list of names, its placeholder, or something malformed. */
   #applyOther(command: Uint8Array, problem: string): Uint8Array {
     const names = decodeInUse(command);
-    if (names === null) return encodeMachineResult({ ok: false, cause: "malformed", reason: problem });
+    if (names === null) return rejected("malformed", problem);
     this.#setInUse([...this.#inUse, ...names]);
     return encodeMachineResult({ ok: true });
   }

@@ -39,10 +39,13 @@ export function comparedState(
     return { isWrittenInChunks: true, isBusy, capture: () => [captureStore()], bytes: () => store.footprint().bytes };
   // Only a typed state machine has command names. Its snapshots are written by this library, a chunk at a time.
   const isTypedMachine = own.commandNames !== undefined;
+  // Until the log has shaped the state of a typed machine, each node has what its own `initial` has returned.
+  const isShared = (): boolean => own.commandNames?.hasOutcomes !== false || own.commandNames.hasCommands;
   return {
     isWrittenInChunks: isTypedMachine,
     isBusy,
-    capture: () => [captureStore(), ["machine", new CheckedStateMachine(own).snapshot()]],
+    capture: () =>
+      isShared() ? [captureStore(), ["machine", new CheckedStateMachine(own).snapshot()]] : [captureStore()],
     bytes: () => Math.max(store.footprint().bytes, snapshots.latest?.bytes ?? 0),
   };
 }

@@ -94,6 +94,7 @@ function describe(entry: Entry): Description {
   if (entry.type !== "command") return [entry.type === "noOp" ? "noOp" : "members"];
   const envelope = decodeEnvelope(entry.command);
   if (envelope === null || envelope.type === "logged") return ["command"];
+  if (envelope.type === "outcome" || envelope.type === "outcomePart") return ["command"];
   if (envelope.type !== "propose") return [envelope.type === "register" ? "session" : "expiry"];
   const { command, pipelining } = envelope;
   if (!isKvFormat(command))

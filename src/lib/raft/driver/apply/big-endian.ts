@@ -1,4 +1,4 @@
-/** Reads and writes the 64-bit numbers of envelopes and session snapshots. */
+/** Reads and writes the numbers of envelopes, outcomes and session snapshots. */
 
 const HIGH = 2 ** 32;
 
@@ -18,5 +18,11 @@ function writeU32(bytes: Uint8Array, value: number, at: number): void {
 export function readU64(bytes: Uint8Array, at: number): number {
   let value = 0;
   for (let place = at; place < at + 8; place += 1) value = value * 256 + (bytes[place] ?? 0);
+  return value;
+}
+
+export function readU32(bytes: Uint8Array, at: number): number {
+  let value = 0;
+  for (let place = at; place < at + 4; place += 1) value = value * 256 + (bytes[place] ?? 0);
   return value;
 }

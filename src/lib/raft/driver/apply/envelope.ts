@@ -17,6 +17,11 @@
  *     logged      7 | client id u64 | sequence u64 | floor u64 | namespace length u8 | namespace |
  *                     LoggedCommand of proto/store.proto
  *
+ * From feature level 4 on, for a typed state machine (store/machine/outcome-format.ts):
+ *
+ *     outcome     8 | client id u64 | sequence u64 | floor u64 | outcome      (client id 0: no session)
+ *     part        9 | part of an outcome
+ *
  * A client's ExtendedCommand is the field `client_command` of the LoggedCommand, so its bytes are never read as a
  * command of the leader. A registration in a namespace is the field `register_client`, with sequence and floor 0.
  * The namespace `default` is written as an empty one. The commands of the leader have no session and no namespace,
@@ -36,20 +41,38 @@ const REGISTER_WITH_ID = 4;
 const PIPELINED = 5;
 const LEADER = 6;
 const LOGGED = 7;
+const OUTCOME = 8;
+const OUTCOME_PART = 9;
 const REGISTER_WITH_ID_BYTES = 9;
 const IN_SESSION_HEADER_BYTES = 17;
 const PIPELINED_HEADER_BYTES = 26;
 const LOGGED_HEADER_BYTES = 26;
+const OUTCOME_HEADER_BYTES = 25;
 /** The protobuf tag of `LoggedCommand.client_command`. */
 const CLIENT_COMMAND_TAG = (3 << 3) | 2;
 /** The LoggedCommand whose body is `register_client`. */
 const REGISTER_CLIENT = Uint8Array.of((4 << 3) | 2, 0);
 
+/** A command's place in its session. */
+export interface SessionPlace {
+  readonly clientId: number;
+  readonly sequence: number;
+  /** Without a floor, the command is the only one that its client waits for. */
+  readonly pipelining?: Pick<Pipelining, "floor">;
+}
+
+export interface OutcomeEnvelope extends SessionPlace {
+  readonly type: "outcome";
+  readonly outcome: Uint8Array;
+}
+
 export type CommandEnvelope =
   /** At feature level 1 a registration holds no id. */
   | { readonly type: "register"; readonly clientId: number | null; readonly namespace?: string }
   | Extract<ClientRequest, { type: "propose" }>
-  | { readonly type: "leader" | "logged"; readonly command: Uint8Array };
+  | { readonly type: "leader" | "logged"; readonly command: Uint8Array }
+  | OutcomeEnvelope
+  | { readonly type: "outcomePart"; readonly part: Uint8Array };
 
 /** Copies a request into the envelope that the log stores. A request of a namespace must be an extended command. */
 export function encodeEnvelope(request: Exclude<ClientRequest, { type: "read" }>): Uint8Array {
@@ -107,6 +130,20 @@ export const encodeLeaderCommand = (command: Uint8Array): Uint8Array => wrapped(
 
 export const encodeLoggedCommand = (command: Uint8Array): Uint8Array => wrapped(LOGGED, LOGGED_HEADER_BYTES, command);
 
+export function encodeOutcomeEnvelope(
+  { clientId, sequence, pipelining }: SessionPlace,
+  outcome: Uint8Array,
+): Uint8Array {
+  const envelope = wrapped(OUTCOME, OUTCOME_HEADER_BYTES, outcome);
+  if (clientId === 0) return envelope;
+  writeU64(envelope, clientId, 1);
+  writeU64(envelope, sequence, 9);
+  writeU64(envelope, pipelining?.floor ?? sequence, 17);
+  return envelope;
+}
+
+export const encodePartEnvelope = (part: Uint8Array): Uint8Array => wrapped(OUTCOME_PART, 1, part);
+
 function wrapped(kind: number, headerBytes: number, command: Uint8Array): Uint8Array {
   const envelope = allocateEntry(headerBytes + command.length);
   envelope[0] = kind;
@@ -131,6 +168,10 @@ export function decodeEnvelope(envelope: Uint8Array): CommandEnvelope | null {
       return { type: "leader", command: envelope.subarray(1) };
     case LOGGED:
       return decodeLogged(envelope);
+    case OUTCOME:
+      return decodeOutcome(envelope);
+    case OUTCOME_PART:
+      return { type: "outcomePart", part: envelope.subarray(1) };
     default:
       return null;
   }
@@ -150,6 +191,14 @@ function decodePipelined(envelope: Uint8Array): CommandEnvelope | null {
   const sequence = readU64(envelope, 9);
   const pipelining: Pipelining = { floor: readU64(envelope, 17), target: envelope[25] === 1 ? "store" : "machine" };
   return { type: "propose", clientId, sequence, command: envelope.subarray(PIPELINED_HEADER_BYTES), pipelining };
+}
+
+function decodeOutcome(envelope: Uint8Array): CommandEnvelope | null {
+  if (envelope.length < OUTCOME_HEADER_BYTES) return null;
+  const clientId = readU64(envelope, 1);
+  const sequence = readU64(envelope, 9);
+  const pipelining = { floor: readU64(envelope, 17) };
+  return { type: "outcome", clientId, sequence, pipelining, outcome: envelope.subarray(OUTCOME_HEADER_BYTES) };
 }
 
 function decodeLogged(envelope: Uint8Array): CommandEnvelope | null {

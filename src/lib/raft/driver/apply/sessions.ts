@@ -12,11 +12,17 @@
  * A registration entry holds the client's id. At feature level 1 it holds none, and its index serves as the id (see
  * `client-ids.ts`).
  *
+ * Until a typed state machine has started (`machine-start.ts`), a node with its module has the same state and writes the
+ * same snapshots as a node without. A node without the module stops at the start, so it never holds a state that lacks
+ * the machine's.
+ *
  * `session.ts` holds the rules of one session, and `session-table.ts` those of their expiry.
  */
 import { GraftError, reasonError } from "../../../errors.ts";
+import type { Entry } from "../../core/entry.ts";
+import type { Index } from "../../core/types.ts";
 import { type ClientRequest, type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
-import type { StateMachine } from "../../ports/state-machine.ts";
+import type { CommandNames, NamedStateMachine } from "../../ports/command-names.ts";
 import {
   DEFAULT_NAMESPACE,
   isKvFormat,
@@ -27,7 +33,8 @@ import {
   unknownNamespace,
 } from "../../ports/store.ts";
 import { CheckedStateMachine, type SnapshotStream } from "./checked-state-machine.ts";
-import { type CommandEnvelope, decodeEnvelope } from "./envelope.ts";
+import { type CommandEnvelope, decodeEnvelope, type OutcomeEnvelope } from "./envelope.ts";
+import { EarlyCommands, isMachineRecord, looksTyped } from "./machine-start.ts";
 import { Session } from "./session.ts";
 import { SessionTable } from "./session-table.ts";
 import { encodeSessions, encodeStore, SectionReader, type SnapshotVersion } from "./snapshot-sections.ts";
@@ -37,19 +44,39 @@ const NOTHING = new Uint8Array();
 type Command = Extract<ClientRequest, { type: "propose" }>;
 
 export class Sessions {
-  /** The application's state machine, or the store's keys if the application has none. */
-  readonly #stateMachine: CheckedStateMachine;
-  readonly #hasOwnMachine: boolean;
+  /** The application's state machine, if it has one. */
+  readonly #own: CheckedStateMachine | null;
+  /** The same machine, if it is a typed one. */
+  readonly #typed: CommandNames | null;
+  /** Stands in for the state machine while none has started. */
+  readonly #keys: CheckedStateMachine;
   readonly #store: ReplicatedStore;
   /** The tables by namespace. A namespace gets its table with its first session. */
   #tables = new Map<string, SessionTable>();
   /** The version of a snapshot while only `default` has sessions. */
   #snapshotVersion: SnapshotVersion = 1;
+  /** The application's state machine once it has started. One of bytes runs from the first entry on. */
+  #started: CheckedStateMachine | null;
+  /** Whether `#keys` was used. Version 1 has only one section, so it cannot hold both them and a state machine. */
+  #hasKeys = false;
+  /** If this is null, every typed command starts the machine. */
+  #earlyCommands: EarlyCommands | null = null;
 
-  constructor(stateMachine: StateMachine | null, store: ReplicatedStore) {
-    this.#stateMachine = new CheckedStateMachine(stateMachine ?? store.kv);
-    this.#hasOwnMachine = stateMachine !== null;
+  constructor(stateMachine: NamedStateMachine | null, store: ReplicatedStore) {
+    this.#own = stateMachine && new CheckedStateMachine(stateMachine);
+    this.#typed = stateMachine?.commandNames ?? null;
+    this.#keys = new CheckedStateMachine(store.kv);
     this.#store = store;
+    this.#started = this.#typed?.hasCommands === false ? null : this.#own;
+  }
+
+  /**
+   * Gives access to the log that will be applied. `isFoundedWithMachine` says that the log is applied from its first
+   * entry, and that the cluster is known to have had the node's state machine from then on.
+   */
+  followLog(entryAt: (index: Index) => Entry | undefined, isFoundedWithMachine: boolean): void {
+    this.#earlyCommands = new EarlyCommands(entryAt);
+    if (isFoundedWithMachine) this.#started = this.#own;
   }
 
   get count(): number {
@@ -57,7 +84,22 @@ export class Sessions {
   }
 
   get hasOwnMachine(): boolean {
-    return this.#hasOwnMachine;
+    return this.#own !== null;
+  }
+
+  /** Whether the state, and so a snapshot, includes that of the application's state machine. */
+  get hasMachineState(): boolean {
+    return this.#started !== null;
+  }
+
+  /** Whether commands and queries in the compact format reach the store's keys. A machine of bytes gets them itself. */
+  get servesKeys(): boolean {
+    return this.#own === null || this.#typed !== null;
+  }
+
+  /** The entries up to this index may hold typed commands, although the machine now logs outcomes. */
+  get commandsEndIndex(): Index {
+    return this.#typed?.commandsEndIndex ?? 0;
   }
 
   /** Returns null if the store does all work at once. */
@@ -90,16 +132,23 @@ export class Sessions {
   apply(bytes: Uint8Array, index: number): ClientResponse {
     const envelope = decodeEnvelope(bytes);
     if (envelope === null) return NOT_UNDERSTOOD;
+    if (this.#started === null && envelope.type === "propose") this.#startIfDue(envelope, bytes, index);
     if (envelope.type === "register" || envelope.type === "propose") return this.#applyRequest(envelope, index);
     this.#snapshotVersion = 2;
+    if (envelope.type === "outcome") return this.#applyOutcome(envelope, index);
+    if (envelope.type === "outcomePart") {
+      this.#start().applyPart(envelope.part);
+      return done(index, NOTHING);
+    }
     if (envelope.type === "logged") return done(index, this.#applyLogged(envelope.command, index));
     this.#store.applyLeaderCommand(envelope.command, index);
     return done(index, NOTHING);
   }
 
   query(query: Uint8Array): Uint8Array {
-    if (!this.#hasOwnMachine && !isKvFormat(query)) throw reasonError("INVALID_REQUEST", NO_STATE_MACHINE);
-    return this.#stateMachine.query(query);
+    if (this.servesKeys && isKvFormat(query)) return this.#keys.query(query);
+    if (this.#own === null) throw reasonError("INVALID_REQUEST", NO_STATE_MACHINE);
+    return this.#own.query(query);
   }
 
   /** Captures the sessions, the store and the state machine's state now. The returned stream can be read later. */
@@ -107,9 +156,10 @@ export class Sessions {
     const tables = new Map([...this.#tables].map(([namespace, table]) => [namespace, table.copy()]));
     const ofDefault = tables.get(DEFAULT_NAMESPACE) ?? [];
     tables.delete(DEFAULT_NAMESPACE);
+    if (this.#hasKeys && this.#started !== null) this.#snapshotVersion = 2;
     const version = tables.size > 0 ? 3 : this.#snapshotVersion;
     const store = version === 1 ? null : new CheckedStateMachine(this.#store).snapshot();
-    const stateMachine = version === 1 || this.#hasOwnMachine ? this.#stateMachine.snapshot() : null;
+    const stateMachine = (this.#started ?? (version === 1 ? this.#keys : null))?.snapshot() ?? null;
     const chunks = (async function* () {
       yield* encodeSessions(version, ofDefault, tables);
       if (store !== null) yield* encodeStore(store);
@@ -146,10 +196,42 @@ export class Sessions {
   async #restoreSections(reader: SectionReader): Promise<void> {
     const { version, tables } = await reader.sessions();
     if (version > 1) await this.#store.restore(reader.store());
-    if (version === 1 || this.#hasOwnMachine) await this.#stateMachine.restore(reader.rest());
-    else for await (const _ of reader.rest()) throw machineMissing();
+    const start = await reader.peek();
+    const isOfMachine = !this.servesKeys || (start !== null && (version > 1 || looksTyped(start)));
+    // Such a snapshot comes from a node of an older release that was started without the module.
+    if (!isOfMachine && (this.#typed?.hasCommands || this.#typed?.hasOutcomes)) throw unrestorable(LACKS_MACHINE);
+    this.#started = isOfMachine ? this.#own : null;
+    this.#hasKeys = !isOfMachine && version === 1;
+    if (isOfMachine && this.#started === null) throw unrestorable(`it holds the data of a state machine, ${NO_MODULE}`);
+    if (isOfMachine || this.#hasKeys) await (this.#started ?? this.#keys).restore(reader.rest());
     this.#snapshotVersion = version === 1 ? 1 : 2;
     this.#tables = new Map([...tables].map(([namespace, sessions]) => [namespace, new SessionTable(sessions)]));
+  }
+
+  #startIfDue({ command, pipelining }: Command, bytes: Uint8Array, index: Index): void {
+    if ((pipelining?.target ?? "machine") !== "machine" || !looksTyped(command)) return;
+    if (isMachineRecord(bytes)) {
+      this.#earlyCommands?.checkRecord(index);
+      this.#start();
+    } else if (this.#typed !== null && this.#earlyCommands?.isFromTypedLeader(index) !== false) this.#start();
+  }
+
+  #start(): CommandNames {
+    if (this.#typed === null)
+      throw new Error(`the cluster has a typed state machine, ${this.#own === null ? NO_MODULE : OTHER_MODULE}`);
+    this.#started = this.#own;
+    return this.#typed;
+  }
+
+  /** A duplicate gets its stored result even if it is stale. Otherwise a stale outcome leaves its session as it is. */
+  #applyOutcome(envelope: OutcomeEnvelope, index: Index): ClientResponse {
+    const { clientId, sequence, outcome } = envelope;
+    const machine = this.#start();
+    if (!machine.fits(outcome)) return this.outcomeOf(clientId, sequence) ?? STALE_OUTCOME;
+    if (sequence === 0) return done(index, machine.applyOutcome(outcome, index));
+    const limits = this.#store.sessionLimits(DEFAULT_NAMESPACE);
+    if (limits === null) return unknownNamespace(DEFAULT_NAMESPACE);
+    return this.#inSession(this.#tables.get(DEFAULT_NAMESPACE), envelope, index, limits);
   }
 
   /** The sessions of a deleted namespace are dropped as one table, so their number does not matter. */
@@ -177,7 +259,12 @@ export class Sessions {
     return done(clientId, NOTHING);
   }
 
-  #inSession(table: SessionTable | undefined, command: Command, index: number, limits: SessionLimits): ClientResponse {
+  #inSession(
+    table: SessionTable | undefined,
+    command: Command | OutcomeEnvelope,
+    index: number,
+    limits: SessionLimits,
+  ): ClientResponse {
     const { clientId, sequence, pipelining } = command;
     const session = table?.get(clientId);
     if (session === undefined) return SESSION_EXPIRED;
@@ -192,9 +279,14 @@ export class Sessions {
     return isNext ? outcomeIn(session, sequence) : NOT_NEXT;
   }
 
-  #execute({ command, pipelining, namespace }: Command, index: number): Uint8Array {
+  #execute(request: Command | OutcomeEnvelope, index: number): Uint8Array {
+    if (request.type === "outcome") return this.#start().applyOutcome(request.outcome, index);
+    const { command, pipelining, namespace } = request;
     if (pipelining?.target === "extended") return this.#store.applyExtendedCommand(command, index, namespace);
-    return (pipelining?.target === "store" ? this.#store : this.#stateMachine).apply(command, index);
+    if (pipelining?.target === "store") return this.#store.apply(command, index);
+    if (this.#started !== null && !(this.servesKeys && isKvFormat(command))) return this.#started.apply(command, index);
+    this.#hasKeys = true;
+    return this.#keys.apply(command, index);
   }
 }
 
@@ -225,14 +317,18 @@ export const NOT_NEXT = failureResponse(
   "an earlier command of the session is not done yet: send this one again after it",
 );
 
+/** The client sends the command again, and the leader runs it on the right state. */
+const STALE_OUTCOME = failureResponse("NOT_LEADER", "the state has changed since the command was run: try again");
+
 /** Returns the response for a `sequence` that is not above the session's highest. */
 function outcomeIn(session: Session, sequence: number): ClientResponse {
   const result = session.resultOf(sequence);
   return result === null ? OVERTAKEN : done(result.index, result.bytes);
 }
 
-function machineMissing(): GraftError {
-  const reason =
-    "it holds the data of a state machine, and this node was started without the option stateMachine (--state-machine FILE)";
-  return new GraftError("SNAPSHOT_UNREADABLE", `the snapshot cannot be restored: ${reason}`, { reason });
-}
+const NO_MODULE = "and this node was started without the option stateMachine (--state-machine FILE)";
+const OTHER_MODULE = "and the option stateMachine of this node names a state machine of bytes";
+const LACKS_MACHINE = "it lacks the data of the state machine";
+
+const unrestorable = (reason: string): GraftError =>
+  new GraftError("SNAPSHOT_UNREADABLE", `the snapshot cannot be restored: ${reason}`, { reason });

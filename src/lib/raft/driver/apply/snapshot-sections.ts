@@ -159,6 +159,16 @@ export class SectionReader {
     }
   }
 
+  /** Returns at least `length` bytes from the start of `rest`, or as many as it has. Returns null if it is empty. */
+  async peek(length = 1): Promise<Uint8Array | null> {
+    while (this.#buffered.length < length) {
+      const next = await this.#next();
+      if (next.done === true) break;
+      this.#buffered = this.#buffered.length === 0 ? next.value : Buffer.concat([this.#buffered, next.value]);
+    }
+    return this.#buffered.length === 0 ? null : this.#buffered;
+  }
+
   async *rest(): AsyncGenerator<Uint8Array> {
     if (this.#buffered.length > 0) yield this.#buffered;
     for (let next = await this.#next(); next.done !== true; next = await this.#next()) yield next.value;

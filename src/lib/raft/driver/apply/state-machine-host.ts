@@ -86,6 +86,11 @@ export class StateMachineHost {
     return { index: this.#appliedIndex, bytes: this.#appliedBytes };
   }
 
+  /** The entries up to this index may hold typed commands, although the state machine now logs outcomes. */
+  get commandsEndIndex(): Index {
+    return this.#stateMachine.commandsEndIndex;
+  }
+
   /** Whether entries or a backlog are waiting for a later turn. */
   get isBehind(): boolean {
     return this.#restores === 0 && (this.#waiting.length > 0 || this.hasBacklog);
@@ -141,7 +146,7 @@ export class StateMachineHost {
 
   /** While this is true, `query` would finish the backlog in one turn. */
   get isQueryBehindBacklog(): boolean {
-    return !this.#stateMachine.hasOwnMachine && this.#backlog?.has(DEFAULT_NAMESPACE) === true;
+    return this.#stateMachine.servesKeys && this.#backlog?.has(DEFAULT_NAMESPACE) === true;
   }
 
   query(query: Uint8Array): ClientResponse {
@@ -204,6 +209,7 @@ export class StateMachineHost {
   #mayPassBacklog(entry: Entry): boolean {
     if (entry.type !== "command" || this.#passed >= PASSING_ENTRIES_MAX) return false;
     const envelope = decodeEnvelope(entry.command);
+    if (envelope?.type === "outcome" || envelope?.type === "outcomePart") return !this.#backlog?.has(DEFAULT_NAMESPACE);
     if (envelope?.type !== "propose") return envelope?.type === "register";
     return !this.#backlog?.has(envelope.namespace ?? DEFAULT_NAMESPACE);
   }

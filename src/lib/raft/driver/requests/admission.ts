@@ -22,10 +22,12 @@ import {
   type Coordinator,
   DEFAULT_NAMESPACE,
   isKvFormat,
+  NO_STATE_MACHINE,
   type StoreRead,
   unknownNamespace,
 } from "../../ports/store.ts";
 import { encodeEnvelope, encodeLeaderCommand, encodeLoggedCommand, encodeRegistration } from "../apply/envelope.ts";
+import { looksTyped } from "../apply/machine-start.ts";
 import { SESSION_EXPIRED } from "../apply/sessions.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import type { DiskSpace } from "../disk-space.ts";
@@ -36,7 +38,7 @@ import type { CommandGate } from "./command-gate.ts";
 import type { CommandTrials } from "./command-trials.ts";
 import { FairBudget } from "./fair-budget.ts";
 import { levelRefusal } from "./level-refusal.ts";
-import { isForStateMachine } from "./log-forecast.ts";
+import { isForStateMachine, type ProposeRequest } from "./log-forecast.ts";
 import { type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
 
 /** The maximum size of a command together with its session header. */
@@ -96,6 +98,7 @@ export interface AdmissionDeps {
   /** These two are null unless the user's state machine is a typed one. */
   readonly gate: CommandGate | null;
   readonly trials: CommandTrials | null;
+  readonly hasOwnMachine: boolean;
   readonly host: StateMachineHost;
   readonly coordinator: Coordinator;
   readonly diskSpace: DiskSpace;
@@ -130,7 +133,7 @@ export class Admission {
 
   /** Handles a client request. `respond` gets exactly one last response, possibly synchronously. */
   request(request: ClientRequest, respond: Respond, enqueue: Enqueue): void {
-    const { clientIds, state, clock, trials } = this.#deps;
+    const { clientIds, state, clock } = this.#deps;
     const level = levelOf(request);
     const refusal = level > 1 ? levelRefusal(state, level, clock.nowMs()) : null;
     if (refusal !== null) return respond(refusal);
@@ -139,11 +142,29 @@ export class Admission {
     if (request.type === "read") return this.#admitRead(request, respond, enqueue);
     if (request.type === "register")
       return this.#admitCommand(request, respond, () => encodeRegistration(clientIds.draw(), request.namespace));
-    const answer = trials !== null && isForStateMachine(request) ? trials.explaining(respond) : respond;
-    if (request.clientId === 0) return this.#admitCommand(request, answer);
+    if (isForStateMachine(request)) this.#admitForMachine(request, respond);
+    else this.#admitInSession(request, respond);
+  }
+
+  #admitForMachine(request: ProposeRequest, respond: Respond): void {
+    const { trials, hasOwnMachine } = this.#deps;
+    const { command, sequence, pipelining } = request;
+    if (!hasOwnMachine && looksTyped(command)) return respond(failureResponse("INVALID_REQUEST", NO_STATE_MACHINE));
+    if (trials === null) return this.#admitInSession(request, respond);
+    if (!isKvFormat(command)) return this.#admitInSession(request, trials.explaining(respond));
+    // The clients of a cluster of keys must go on working when the cluster gets a typed state machine.
+    this.#admitInSession(
+      { ...request, pipelining: { floor: pipelining?.floor ?? sequence, target: "store" } },
+      respond,
+    );
+  }
+
+  #admitInSession(request: ProposeRequest, respond: Respond): void {
+    const { clientIds } = this.#deps;
+    if (request.clientId === 0) return this.#admitCommand(request, respond);
     const clientId = clientIds.sessionIdOf(request.clientId);
     if (clientId === null) return respond(SESSION_EXPIRED);
-    this.#admitCommand(clientId === request.clientId ? request : { ...request, clientId }, answer);
+    this.#admitCommand(clientId === request.clientId ? request : { ...request, clientId }, respond);
   }
 
   /**
@@ -288,7 +309,8 @@ export class Admission {
     const { requests, host } = this.#deps;
     this.#isStateMachineSlow = host.isBehind && nowMs - requests.oldestCommandMs > EXECUTED_WITHIN_MS;
     const requestIds = this.#reads;
-    if ((this.#proposals.length === 0 && requestIds.length === 0) || this.#shouldHold(nowMs)) return NOTHING;
+    const isIdle = this.#proposals.length === 0 && requestIds.length === 0 && this.#deps.trials?.hasOwnEntries !== true;
+    if (isIdle || this.#shouldHold(nowMs)) return NOTHING;
     const proposals = this.#takeProposals();
     this.#reads = [];
     const events: Event[] = [];
@@ -316,7 +338,8 @@ export class Admission {
     const { trials, state, onWaiting } = this.#deps;
     if (trials === null) return;
     trials.afterDrain();
-    if (this.#proposals.length > 0 && state.role.name !== "candidate" && !trials.isWaiting) onWaiting();
+    const mayGoOn = this.#proposals.length > 0 && state.role.name !== "candidate" && !trials.isWaiting;
+    if (mayGoOn || trials.hasOwnEntries) onWaiting();
   }
 
   /** The alarm goes before the clients' commands, which would otherwise take all the space for uncommitted entries. */

@@ -1,6 +1,7 @@
 /**
- * Tries each command of a typed state machine on the leader, just before it is appended. A logged command that
- * overflows the stack would stop every node, and again after each restart.
+ * Runs each command of a typed state machine on the leader, just before it is appended. From feature level 4 on, this
+ * trial is the command's only run, and the leader logs its outcome. Below that level it logs the command, and the trial
+ * only keeps out a command that would overflow the stack of every node, and again after each restart.
  *
  * A trial runs on the state at the end of the log (`log-forecast.ts`). Whenever the log may go another way, that state
  * is discarded, and typed commands wait until the last typed entry is applied. The applied state is then the right one.
@@ -8,23 +9,31 @@
  * Invariants:
  * - A client's typed command is logged only after it has passed its trial. Only a slow trial may have
  *   run on an earlier state.
+ * - No command is logged once outcomes are needed, and no other outcome before the first one has been applied.
+ * - No other outcome comes between the parts of a large one.
  * - When both are slow, trials and applying take turns, so heartbeats wait for only one run of a handler.
  * - A trial never changes the replicated state.
  * - The commands of one session keep their order. Other sessions' commands for the store never wait here.
  */
+import { entryBytes } from "../../core/entry.ts";
 import type { Proposal } from "../../core/event.ts";
 import { lastPosition, slice } from "../../core/log.ts";
+import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propose.ts";
 import type { ServerState } from "../../core/state.ts";
 import type { Index } from "../../core/types.ts";
 import { type ClientResponse, failureResponse, type Respond } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
-import type { CommandNames } from "../../ports/command-names.ts";
-import { type CommandEnvelope, decodeEnvelope, encodeEnvelope } from "../apply/envelope.ts";
+import type { CommandNames, CommandTrial } from "../../ports/command-names.ts";
+import type { OutcomeEntries, OutcomeRun } from "../../ports/outcomes.ts";
+import { type CommandEnvelope, decodeEnvelope, encodeEnvelope, encodeOutcomeEnvelope } from "../apply/envelope.ts";
 import { NOT_NEXT, SESSION_EXPIRED, type Sessions } from "../apply/sessions.ts";
 import type { StateMachineHost } from "../apply/state-machine-host.ts";
 import type { SlowCalls } from "../slow-calls.ts";
+import type { CommandGate } from "./command-gate.ts";
+import { LargeOutcome, type OutcomeRequest } from "./large-outcome.ts";
 import { commandIn, isForStateMachine, LogForecast, type ProposeRequest } from "./log-forecast.ts";
 import type { PendingProposals } from "./pending-proposals.ts";
+import { SlowOutcomes } from "./slow-outcomes.ts";
 import { TrialOrder } from "./trial-order.ts";
 
 /** Trials run for about this long in one turn of the event loop. */
@@ -33,6 +42,9 @@ const SLICE_MS = 10;
 const VERDICTS_KEPT = 256;
 
 const UNCONFIRMED = failureResponse("NOT_LEADER", "the log has changed since the command was checked: try again");
+
+/** Stands for the command of the first outcome, which no client has sent. */
+const NO_COMMAND: ProposeRequest = { type: "propose", clientId: 0, sequence: 0, command: new Uint8Array() };
 
 const keyOf = ({ clientId, sequence }: ProposeRequest): string => `${clientId} ${sequence}`;
 
@@ -44,6 +56,8 @@ interface TrialDeps {
   readonly host: StateMachineHost;
   readonly sessions: Sessions;
   readonly slowCalls: SlowCalls | null;
+  readonly gate: CommandGate;
+  readonly isDiskFull: () => boolean;
 }
 
 export class CommandTrials {
@@ -54,7 +68,9 @@ export class CommandTrials {
    */
   readonly #verdicts = new Map<string, ClientResponse | "passed">();
   readonly #order = new TrialOrder();
+  readonly #slowOutcomes: SlowOutcomes;
   #forecast: LogForecast | null = null;
+  #large: LargeOutcome | null = null;
   /** The proposals that the current call of `take` will return. */
   readonly #passed: Proposal[] = [];
   /** No entry after this index changes the typed state. */
@@ -67,6 +83,7 @@ export class CommandTrials {
 
   constructor(deps: TrialDeps) {
     this.#deps = deps;
+    this.#slowOutcomes = new SlowOutcomes(deps.state.timing);
   }
 
   /**
@@ -76,7 +93,13 @@ export class CommandTrials {
   get isWaiting(): boolean {
     const { state, host } = this.#deps;
     if (state.role.name !== "leader") return false;
+    if (this.#large !== null || this.#lacksFirstOutcome) return true;
     return host.appliedIndex < state.role.firstIndex || (this.#forecast?.isUsable !== true && !this.#isCaughtUp);
+  }
+
+  /** Whether `take` has entries to return even if no proposal waits. */
+  get hasOwnEntries(): boolean {
+    return (this.#large?.hasRoom ?? this.#isFirstOutcomeDue) && this.#logHasRoom;
   }
 
   /** Call this after `beginTurn` of the host. */
@@ -93,6 +116,8 @@ export class CommandTrials {
     const { log, role } = this.#deps.state;
     this.#typedIndex = Math.min(this.#typedIndex, lastPosition(log).index);
     if (role.name !== "leader" || this.#isCaughtUp) this.#forecast = null;
+    this.#dropLostOutcome();
+    this.#slowOutcomes.forget(({ clientId, sequence }) => this.#deps.sessions.outcomeOf(clientId, sequence) !== null);
   }
 
   /**
@@ -104,14 +129,16 @@ export class CommandTrials {
     const yields = !this.#hasTurn && host.needsTurn;
     const endsMs = clock.nowMs() + SLICE_MS;
     const heldClients = new Set<number>();
+    const isHeld = ({ clientId }: ProposeRequest): boolean =>
+      heldClients.has(clientId) || (clientId !== 0 && clientId === this.#large?.request.command.clientId);
+    this.#passOwnEntries(endsMs);
     const decoded = waiting.splice(0).map((proposal) => ({ proposal, envelope: decodeEnvelope(proposal.command) }));
     let isTurnOver = false;
     for (const { proposal, envelope } of this.#order.beginTurn(decoded, (one) => commandIn(one.envelope)?.clientId)) {
       // A request that has expired meanwhile was answered as not executed.
       if (requests.openSinceMs(proposal.requestId) === null) continue;
       const command = commandIn(envelope);
-      if (command === null || !(isForStateMachine(command) || heldClients.has(command.clientId)))
-        this.#pass(proposal, envelope);
+      if (command === null || !(isForStateMachine(command) || isHeld(command))) this.#pass(proposal, envelope);
       else if (isTurnOver || yields || this.isWaiting) {
         waiting.push(proposal);
         if (command.clientId !== 0) heldClients.add(command.clientId);
@@ -156,16 +183,66 @@ export class CommandTrials {
     return this.#deps.host.appliedIndex >= this.#typedIndex;
   }
 
+  get #lacksFirstOutcome(): boolean {
+    return !this.#deps.names.hasOutcomes && this.#deps.gate.needsOutcomes;
+  }
+
+  /** The first outcome holds the applied state, so every logged command must have been applied. */
+  get #isFirstOutcomeDue(): boolean {
+    const { state, host, gate } = this.#deps;
+    if (state.role.name !== "leader" || !this.#lacksFirstOutcome) return false;
+    return host.appliedIndex >= state.role.firstIndex && this.#isCaughtUp && gate.allHaveMachine(state.role);
+  }
+
+  /** Whether the core would accept one more entry after those that have passed. */
+  get #logHasRoom(): boolean {
+    const { role, commitIndex } = this.#deps.state;
+    if (role.name !== "leader" || role.transfer !== null || this.#deps.isDiskFull()) return false;
+    const bytes = this.#passed.reduce(
+      (sum, { command }) => sum + entryBytes({ type: "command", index: 0, term: 0, command }),
+      role.uncommittedBytes,
+    );
+    return bytes < UNCOMMITTED_BYTES_MAX && this.#lastIndex - commitIndex < UNCOMMITTED_ENTRIES_MAX;
+  }
+
   /** The index of the last entry, once the proposals that have passed are appended. */
   get #lastIndex(): Index {
     return lastPosition(this.#deps.state.log).index + this.#passed.length;
   }
 
+  /** Begins the first outcome if it is due, and goes on with a large one. */
+  #passOwnEntries(endsMs: number): void {
+    const { clock, names, requests, state } = this.#deps;
+    this.#dropLostOutcome();
+    if (this.#large === null && this.hasOwnEntries) {
+      this.#forecast = null;
+      const requestId = requests.openCommand(clock.nowMs(), () => {}, null);
+      this.#passOutcome({ requestId, command: NO_COMMAND, result: new Uint8Array() }, names.firstOutcome(state.term));
+    }
+    while (this.#large !== null && this.hasOwnEntries) {
+      const { request } = this.#large;
+      const next = this.#large.next(clock.nowMs());
+      if (next instanceof Uint8Array) {
+        this.#large = null;
+        this.#passOutcome(request, next);
+      } else this.#passed.push(next);
+      if (clock.nowMs() >= endsMs) return;
+    }
+  }
+
+  #dropLostOutcome(): void {
+    const { state, requests } = this.#deps;
+    if (this.#large === null || (state.role.name === "leader" && !this.#large.isLost(state.term))) return;
+    requests.refuse(this.#large.request.requestId, UNCONFIRMED);
+    this.#large = null;
+    this.#forecast = null;
+  }
+
   #decide(proposal: Proposal, command: ProposeRequest): void {
-    const { host, requests, sessions } = this.#deps;
+    const { host, names, requests, sessions } = this.#deps;
     const known = host.outcomeOf(command) ?? this.#verdicts.get(keyOf(command));
-    if (known === "passed") return this.#passUntried(proposal);
-    if (known !== undefined) return requests.refuse(proposal.requestId, known);
+    if (known === "passed" && !names.hasOutcomes) return this.#passUntried(proposal);
+    if (known !== "passed" && known !== undefined) return requests.refuse(proposal.requestId, known);
     if (this.#forecast === null || this.#isCaughtUp) this.#forecast = this.#newForecast();
     if (this.#forecast.isNext(command)) return this.#try(proposal, command, this.#forecast);
     // The client sends this command again once an earlier one is answered, so the refusal needs no confirmation.
@@ -178,24 +255,67 @@ export class CommandTrials {
   }
 
   #try(proposal: Proposal, command: ProposeRequest, forecast: LogForecast): void {
-    const { clock, requests, state } = this.#deps;
-    const startMs = clock.nowMs();
-    const outcome = forecast.run(command.command);
-    const endMs = clock.nowMs();
-    this.#order.charge(command.clientId, startMs, endMs);
-    this.#deps.slowCalls?.tried(command.command, endMs - startMs);
-    // A slow trial may cost this node its leadership, and each successor too, so the entry that
-    // follows it may never commit.
-    const isSlow = endMs - startMs > state.timing.heartbeatMs;
-    if ("problem" in outcome) {
-      const response = failureResponse("INVALID_REQUEST", `${outcome.problem}. The leader has not logged it`);
-      const refusal = (): ClientResponse => this.#remember(command, response);
-      if (isSlow) return requests.refuse(proposal.requestId, refusal());
-      return this.#refuseOnceConfirmed(proposal, forecast, refusal);
+    const { machine } = forecast;
+    if (typeof machine === "function") this.#tryCommand(proposal, command, forecast, machine);
+    else this.#runForOutcome(proposal, command, forecast, machine);
+  }
+
+  #runForOutcome(proposal: Proposal, command: ProposeRequest, forecast: LogForecast, run: OutcomeRun): void {
+    const { names, state } = this.#deps;
+    let outcome = this.#slowOutcomes.recall(command, run);
+    if (outcome === null) {
+      const { value, tookMs, isSlow } = this.#timed(command, () => run.run(command.command));
+      if ("problem" in value) return this.#refuseFailed(proposal, command, forecast, value.problem, isSlow);
+      if (isSlow)
+        this.#slowOutcomes.remember(command, value, names.handlerOf("command", command.command) ?? "", tookMs);
+      outcome = value;
     }
-    if (outcome.isUnchecked) return this.#rejectUnchecked(proposal, command, isSlow);
+    const request = { requestId: proposal.requestId, command, result: outcome.result };
+    this.#passOutcome(request, run.append(outcome, state.term));
+  }
+
+  #passOutcome(request: OutcomeRequest, entries: OutcomeEntries): void {
+    const { clock, requests, state } = this.#deps;
+    const { requestId, command, result } = request;
+    if (entries instanceof Uint8Array)
+      return this.#passTried({ requestId, command: encodeOutcomeEnvelope(command, entries) }, command, result);
+    requests.leftTrials(requestId, clock.nowMs());
+    this.#large = new LargeOutcome(request, entries, state.term, requests);
+  }
+
+  #tryCommand(proposal: Proposal, command: ProposeRequest, forecast: LogForecast, trial: CommandTrial): void {
+    const { value, isSlow } = this.#timed(command, () => trial(command.command));
+    if ("problem" in value) return this.#refuseFailed(proposal, command, forecast, value.problem, isSlow);
+    if (value.isUnchecked) return this.#rejectUnchecked(proposal, command, isSlow);
     if (isSlow) this.#remember(command, "passed");
-    this.#passTried(proposal, command, outcome.result);
+    this.#passTried(proposal, command, value.result);
+  }
+
+  /**
+   * A slow trial may cost this node its leadership, and each successor too, so the entry that follows it may never
+   * commit.
+   */
+  #timed<Value>(command: ProposeRequest, run: () => Value): { value: Value; tookMs: number; isSlow: boolean } {
+    const { clock, slowCalls, state } = this.#deps;
+    const startMs = clock.nowMs();
+    const value = run();
+    const tookMs = clock.nowMs() - startMs;
+    this.#order.charge(command.clientId, startMs, startMs + tookMs);
+    slowCalls?.tried(command.command, tookMs);
+    return { value, tookMs, isSlow: tookMs > state.timing.heartbeatMs };
+  }
+
+  #refuseFailed(
+    proposal: Proposal,
+    command: ProposeRequest,
+    forecast: LogForecast,
+    problem: string,
+    isSlow: boolean,
+  ): void {
+    const response = failureResponse("INVALID_REQUEST", `${problem}. The leader has not logged it`);
+    const refusal = (): ClientResponse => this.#remember(command, response);
+    if (isSlow) this.#deps.requests.refuse(proposal.requestId, refusal());
+    else this.#refuseOnceConfirmed(proposal, forecast, refusal);
   }
 
   /** A placeholder takes the command's place in its session, so the commands behind it go on. */
@@ -239,11 +359,16 @@ export class CommandTrials {
    * takes the command's place, and the client is refused when that entry is applied.
    */
   #refuseOnceConfirmed({ requestId }: Proposal, forecast: LogForecast, refusal: () => ClientResponse): void {
-    const { clock, names, requests } = this.#deps;
+    const { requests } = this.#deps;
     const respond: Respond = ({ type }) => {
       forecast.isWrong ||= type === "error";
       requests.refuse(requestId, forecast.isWrong ? UNCONFIRMED : refusal());
     };
+    this.#passEmptyRecord(respond);
+  }
+
+  #passEmptyRecord(respond: Respond): void {
+    const { clock, names, requests } = this.#deps;
     const command = encodeEnvelope({ type: "propose", clientId: 0, sequence: 0, command: names.encodeInUse([]) });
     this.#passed.push({ requestId: requests.openCommand(clock.nowMs(), respond, null), command });
     this.#typedIndex = this.#lastIndex;
@@ -258,7 +383,9 @@ export class CommandTrials {
   /** All typed entries must be applied. The entries after them can still advance sessions. */
   #newForecast(): LogForecast {
     const { host, names, sessions, state } = this.#deps;
-    const forecast = new LogForecast(names.beginTrial(), sessions);
+    const forecast = new LogForecast(names.hasOutcomes ? names.beginRun() : names.beginTrial(), sessions);
+    // A member takes typed commands for those of a cluster without a machine until it has seen a record.
+    if (!names.hasOutcomes && !names.hasCommands) this.#passEmptyRecord(() => {});
     const firstIndex = host.appliedIndex + 1;
     for (const [offset, entry] of [...slice(state.log, firstIndex), ...this.#passed].entries())
       if ("command" in entry) forecast.add(decodeEnvelope(entry.command), firstIndex + offset);

@@ -8,6 +8,7 @@
 import type { Index } from "../../core/types.ts";
 import type { ClientRequest } from "../../ports/client-listener.ts";
 import type { CommandTrial } from "../../ports/command-names.ts";
+import type { OutcomeRun } from "../../ports/outcomes.ts";
 import type { CommandEnvelope } from "../apply/envelope.ts";
 import { Session } from "../apply/session.ts";
 import type { Sessions } from "../apply/sessions.ts";
@@ -29,7 +30,8 @@ export const isForStateMachine = ({ pipelining }: ProposeRequest): boolean =>
 const UNKNOWN_RESULT = new Uint8Array();
 
 export class LogForecast {
-  readonly run: CommandTrial;
+  /** Runs the next command: as a trial if commands are logged, and otherwise for its outcome. */
+  readonly machine: CommandTrial | OutcomeRun;
   /** Set when an entry that the forecast has counted on was not executed, or may not be. */
   isWrong = false;
   readonly #applied: Sessions;
@@ -37,8 +39,8 @@ export class LogForecast {
   #registrationIndex: Index = 0;
   #costBytes = 0;
 
-  constructor(run: CommandTrial, applied: Sessions) {
-    this.run = run;
+  constructor(machine: CommandTrial | OutcomeRun, applied: Sessions) {
+    this.machine = machine;
     this.#applied = applied;
   }
 

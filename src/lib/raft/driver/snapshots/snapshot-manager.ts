@@ -153,6 +153,19 @@ export class SnapshotManager {
     this.takeNow();
   }
 
+  /**
+   * Takes the typed commands out of the log once the state machine logs outcomes. A restart or a new member would
+   * otherwise run them again, with handlers that may have changed since. Call this after each batch of steps.
+   */
+  dropCommands(): void {
+    const { log, snapshot } = this.#state;
+    const index = this.#host.commandsEndIndex;
+    if (log.base.index >= index || log.durableIndex < index || this.#host.restoring !== null) return;
+    if ((snapshot?.last.index ?? 0) >= index) this.#handlers.push({ type: "dropEntries", index });
+    else if ((this.#store.latest?.last.index ?? 0) < index && !this.#pace.hasMissed && !this.#host.hasBacklog)
+      this.takeNow();
+  }
+
   /** Retries a failed snapshot. It is called when the disk has space again. */
   retry(): void {
     if (this.#pace.hasMissed) this.takeNow();

@@ -1,0 +1,109 @@
+/** The leader's side of outcomes: runs commands on the state at the end of its log, and encodes what they did. */
+import type { Term } from "../../raft/core/types.ts";
+import type { Outcome, OutcomeEntries, OutcomeId, OutcomeRun } from "../../raft/ports/outcomes.ts";
+import { rejected } from "./calls.ts";
+import { diff, sizeOf } from "./diff.ts";
+import { encodeMachineResult, type Problem } from "./format.ts";
+import type { Json } from "./json.ts";
+import { changedState, type OutcomeChain } from "./outcome-chain.ts";
+import { encodeOutcome, encodePart, isSameId, NO_OUTCOME } from "./outcome-format.ts";
+import { writeSnapshot } from "./snapshot.ts";
+
+/** The largest change of one command, as JSON. Each node holds all of it in memory, and applies it in one step. */
+export const CHANGE_BYTES_MAX = 64 * 1024 * 1024;
+
+/** An entry holds this much of a change, or a result, or both if they are no larger together. */
+const PART_BYTES = 128 * 1024;
+
+const NOTHING = new Uint8Array();
+
+export type RunCommand = (state: Json, command: Uint8Array) => { state: Json; result: Uint8Array } | Problem;
+
+export class ChainRun implements OutcomeRun {
+  readonly #runCommand: RunCommand;
+  readonly #nextId: (term: Term) => OutcomeId;
+  #head: OutcomeId;
+  #state: Json;
+  #stateBytes: number;
+  /** The last outcome of `run` with the state that it leaves. */
+  #last: { readonly outcome: Outcome; readonly state: Json } | null = null;
+
+  constructor({ head, state, stateBytes }: OutcomeChain, runCommand: RunCommand, nextId: (term: Term) => OutcomeId) {
+    this.#runCommand = runCommand;
+    this.#nextId = nextId;
+    this.#head = head;
+    this.#state = state;
+    this.#stateBytes = stateBytes;
+  }
+
+  run(command: Uint8Array): Outcome | Problem {
+    const next = this.#runCommand(this.#state, command);
+    if ("problem" in next) return next;
+    const { delta, growthBytes } = diff(this.#state, next.state);
+    // The test of the growth spares the encoding of a change that is far too large.
+    const change = growthBytes > CHANGE_BYTES_MAX ? null : encodedDelta(delta);
+    if (change === null)
+      return this.#unchanged(rejected("tooLarge", `its change of the state exceeds ${CHANGE_BYTES_MAX} bytes`));
+    const outcome = { base: this.#head, result: next.result, change, stateBytes: this.#stateBytes + growthBytes };
+    this.#last = { outcome, state: next.state };
+    return outcome;
+  }
+
+  rejectAsSlow(reason: string): Outcome {
+    return this.#unchanged(rejected("tooSlow", reason));
+  }
+
+  fits({ base }: Outcome): boolean {
+    return isSameId(base, this.#head);
+  }
+
+  append(outcome: Outcome, term: Term): OutcomeEntries {
+    const { base, result, change, stateBytes } = outcome;
+    this.#state = outcome === this.#last?.outcome ? this.#last.state : changedState(this.#state, change);
+    this.#head = this.#nextId(term);
+    this.#stateBytes = stateBytes;
+    this.#last = null;
+    const id = this.#head;
+    const last = (partCount: number, end: Uint8Array): Uint8Array =>
+      encodeOutcome({ id, base, stateBytes, partCount, result, change: end });
+    if (change.length === 0 || result.length + change.length <= PART_BYTES) return last(0, change);
+    return inParts(id, [change], (partCount) => last(partCount, NOTHING));
+  }
+
+  #unchanged(result: Uint8Array): Outcome {
+    return { base: this.#head, result, change: NOTHING, stateBytes: this.#stateBytes };
+  }
+}
+
+/** Returns null if the delta is too large. */
+function encodedDelta(delta: unknown): Uint8Array | null {
+  if (delta === null) return NOTHING;
+  try {
+    const text = JSON.stringify(delta);
+    return Buffer.byteLength(text) > CHANGE_BYTES_MAX ? null : Buffer.from(text);
+  } catch (error) {
+    // The text would be longer than the longest string.
+    if (error instanceof RangeError) return null;
+    throw error;
+  }
+}
+
+/** Returns the first outcome of a chain, which holds the whole state. It has no limit, and is encoded as it is read. */
+export function firstOutcome(state: Json, id: OutcomeId): OutcomeEntries {
+  const result = encodeMachineResult({ ok: true });
+  return inParts(id, writeSnapshot({ state, inUse: [], chain: null }), (partCount) =>
+    encodeOutcome({ id, base: NO_OUTCOME, stateBytes: sizeOf(state), partCount, result, change: NOTHING }),
+  );
+}
+
+function* inParts(
+  id: OutcomeId,
+  chunks: Iterable<Uint8Array>,
+  last: (partCount: number) => Uint8Array,
+): Generator<Uint8Array, Uint8Array> {
+  let number = 0;
+  for (const chunk of chunks)
+    for (let at = 0; at < chunk.length; at += PART_BYTES)
+      yield encodePart({ id, number: number++, change: chunk.subarray(at, at + PART_BYTES) });
+  return last(number);
+}
