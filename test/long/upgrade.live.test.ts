@@ -15,6 +15,7 @@ import { expectRenewals, Holder, LONG_TTL_MS } from "./upgrade-holder.ts";
 import { Load } from "./upgrade-load.ts";
 
 const STATE_MACHINE = fileURLToPath(new URL("../released/ledger-machine.mjs", import.meta.url));
+const WITHOUT_COMMANDS = fileURLToPath(new URL("../released/ledger-reader.mjs", import.meta.url));
 const IDS = ["n1", "n2", "n3"];
 /** The number of writes that each client makes between two steps of the upgrade. */
 const ROUNDS = 5;
@@ -185,8 +186,14 @@ describe.skipIf(releasedMissing)(`an upgrade from the latest release${releasedSk
     expect(await oldWaiter.token).toBeGreaterThan(revision);
     await old.holder.sees({ key: current.holder.name, cause: "closed" });
 
+    const { clusterStatus } = await libraryOf("current");
+    await eventually(async () => {
+      const { nodes } = await clusterStatus({ cluster: CLUSTER, ...cluster.login("admin") });
+      expect(nodes.map(({ detail }) => detail?.machine?.logs)).toEqual(IDS.map(() => "outcomes"));
+    });
     await Promise.all(IDS.map((id) => cluster.node(id).kill()));
-    await Promise.all(IDS.map((id) => cluster.start(id, "current")));
+    // The nodes have left the old commands behind, so a state machine without any of them has the same state.
+    await Promise.all(IDS.map((id) => cluster.start(id, "current", { stateMachine: WITHOUT_COMMANDS })));
     await load.verify({ kv: old.graft.kv, ledger: old.ledger });
     const expectation = { type: "revision", revision: idleRevision } as const;
     expect(await idle.kv.compareAndSet("idle", expectation, "after")).toMatchObject({ done: true });

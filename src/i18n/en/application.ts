@@ -32,8 +32,6 @@ export const APPLICATION_EN = {
   "reason.deadlock":
     "the work of {who} never ends, because its nested request for {error} is in a deadlock. Name all locks in one request.",
   "reason.endlessLoop": "{who} is in an endless loop, in which it waits for neither a timer nor the cluster.",
-  "reason.diverges":
-    "the state machine is not deterministic: the nodes differ after {error}. It must not use the clock, random numbers or variables outside its state.",
   "reason.realIo":
     "{who} uses real I/O, which cannot be simulated. Replace sockets, files and threads with fakes in memory, and import all modules beforehand.",
   "reason.foreignClient":

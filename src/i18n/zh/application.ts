@@ -32,7 +32,6 @@ export const APPLICATION_ZH: Readonly<Record<keyof typeof APPLICATION_EN, string
   "reason.neverEnds": "{who} 的工作一直不结束。它没有理会 signal，或者在等待模拟中不会发生的事，例如真实的 I/O。",
   "reason.deadlock": "{who} 的工作一直不结束，因为它对 {error} 的嵌套请求陷入了死锁。请在一次请求中列出所有的锁。",
   "reason.endlessLoop": "{who} 陷入死循环，循环中既不等待定时器，也不等待集群。",
-  "reason.diverges": "状态机不是确定性的：{error} 之后各节点不一致。状态机不能使用时钟、随机数或状态之外的变量。",
   "reason.realIo": "{who} 使用了真实的 I/O，无法模拟。请用内存中的替身代替套接字、文件和线程，并事先导入所有模块。",
   "reason.foreignClient":
     "{who} 使用了真实的客户端，或者不是由本次运行的实例连接的客户端，调用已被拒绝。请使用 replica 收到的客户端，或者在 replica 每次启动时调用 connect。",

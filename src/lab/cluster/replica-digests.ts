@@ -46,7 +46,7 @@ export interface NodeDigest extends StateDigest {
 const LIKELY_CAUSES: Readonly<Record<StatePart, string>> = {
   machine:
     "The likely cause is a state machine that is not deterministic, because it uses Math.random(), the time, I/O or a variable outside " +
-    "its state. Find the handler with checkDeterminism, and pass such values in the command's input. Otherwise, check that all nodes " +
+    "its state. Pass such values in the command. Otherwise, check that all nodes " +
     "run the same version of it.",
   store:
     "The built-in store is deterministic, so the likely cause is a data folder that was changed, or a bug in graft-ts.",

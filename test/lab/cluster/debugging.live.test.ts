@@ -2,6 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
+import { connectClient } from "../../../src/index.ts";
 import { type ClusterOptions, startCluster } from "../../../src/lab/cluster/cluster.ts";
 import type { ClusterEvent } from "../../../src/lab/cluster/events.ts";
 import { STEADY, settledLeader, testFolder } from "../../support/live-cluster.ts";
@@ -27,6 +28,16 @@ const BYTES = `export const createStateMachine = () => ({
   restore: async () => {},
 });`;
 
+/** The source of a state machine of bytes whose state diverges at the command byte 2. Its query throws in line 4. */
+const RANDOM = `let sum = 0;
+export const createStateMachine = () => ({
+  apply(command) { sum += command[0] === 2 ? Math.random() : 1; return command; },
+  query: (query) => query.missing.field,
+  snapshot: () => [Buffer.from(String(sum))],
+  restore: async () => {},
+  hasCanonicalSnapshots: true,
+});`;
+
 async function started(source: string | null, options: ClusterOptions = {}) {
   const stateMachine = join(await testFolder(), "machine.mjs");
   await writeFile(stateMachine, source ?? "");
@@ -35,12 +46,25 @@ async function started(source: string | null, options: ClusterOptions = {}) {
   return cluster;
 }
 
-test("waitForSync passes while the nodes' states are equal, and names the nodes and the likely cause once they differ", async () => {
+async function startedRandom() {
+  const cluster = await started(RANDOM, { timing: STEADY });
+  const { servers } = (await cluster.access()).nats;
+  const client = await connectClient({ cluster: cluster.name, servers, callTimeoutMs: 50_000 });
+  onTestFinished(() => client.close());
+  return { cluster, client };
+}
+
+test("waitForSync passes although a typed handler draws random numbers", async () => {
   const cluster = await started(TYPED, { timing: STEADY });
-  const { commands } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
-  await commands.add(1);
+  await (await cluster.connect({ callTimeoutMs: 50_000 })).machine().commands.add();
   await cluster.waitForSync(PATIENT);
-  await commands.add();
+});
+
+test("waitForSync passes while the nodes' states are equal, and names the nodes and the likely cause once they differ", async () => {
+  const { cluster, client } = await startedRandom();
+  await client.propose(Uint8Array.of(1));
+  await cluster.waitForSync(PATIENT);
+  await client.propose(Uint8Array.of(2));
   await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject({
     code: "STATE_DIVERGED",
     message: expect.stringMatching(/n1 \| n2 \| n3\. .*not deterministic.*leads term/s),
@@ -48,10 +72,9 @@ test("waitForSync passes while the nodes' states are equal, and names the nodes 
 });
 
 test("the stack of a STATE_DIVERGED error points to the calling test, even if a state machine's handler has thrown earlier", async () => {
-  const cluster = await started(TYPED, { timing: STEADY });
-  const { commands } = (await cluster.connect({ callTimeoutMs: 50_000 })).machine();
-  await commands.broken().catch(() => undefined);
-  await commands.add();
+  const { cluster, client } = await startedRandom();
+  await client.read(Uint8Array.of(1)).catch(() => undefined);
+  await client.propose(Uint8Array.of(2));
   const error = await cluster.waitForSync(PATIENT).catch((thrown) => thrown);
   expect(error).toMatchObject({ code: "STATE_DIVERGED", message: expect.stringContaining("machine.mjs:4:") });
   expect(error.stack).not.toMatch(/^\s*at .*machine\.mjs/m);

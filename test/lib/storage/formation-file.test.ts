@@ -109,11 +109,22 @@ describe("the stored record of a node's part in forming a cluster", () => {
     await expect(opened(fileSystem)).rejects.toMatchObject({ code: "LOG_DAMAGED" });
   });
 
+  test("keeps the feature level of a proposal, in a version of the file that an older release refuses", async () => {
+    const fileSystem = await folder();
+    const record = { ...BOUND, proposal: { ...BOUND.proposal, featureLevel: 4 } };
+    await (await opened(fileSystem)).save(record);
+    expect((await opened(fileSystem)).record).toEqual(record);
+    await change(fileSystem, (text) => {
+      expect(text).toContain('"version":2');
+      return text;
+    });
+  });
+
   test("is refused if it has a later format version, or comes from another data folder", async () => {
     const fileSystem = await folder();
     await (await opened(fileSystem)).save(BOUND);
     await expect(opened(fileSystem, "f".repeat(32))).rejects.toMatchObject({ code: "LOG_DAMAGED" });
-    await change(fileSystem, (text) => text.replace('"version":1', '"version":2'));
+    await change(fileSystem, (text) => text.replace('"version":1', '"version":3'));
     await expect(opened(fileSystem)).rejects.toMatchObject({ code: "DATA_FOLDER_UNREADABLE" });
   });
 });

@@ -162,19 +162,19 @@ describe("decoding a frame", () => {
     }
   });
 
-  test("refuses every format version except 1 to 3, including 2^32 + 1, which would be truncated to 1", () => {
+  test("refuses every format version except 1 to 4, including 2^32 + 1, which would be truncated to 1", () => {
     const rest = head().slice(2);
     const given = bytesField(FIELD.timeoutNow, []);
     expect(problemOf(frameBytes(...varintField(1, 1n), ...rest, ...given))).toBe("accepted");
     expect(problemOf(frameBytes(...rest, ...given))).toBe("unknownVersion");
-    for (const version of [0n, 4n, 128n, 2n ** 31n, 2n ** 32n + 1n, 2n ** 64n - 1n]) {
+    for (const version of [0n, 5n, 128n, 2n ** 31n, 2n ** 32n + 1n, 2n ** 64n - 1n]) {
       expect(problemOf(frameBytes(...varintField(1, version), ...rest, ...given))).toBe("unknownVersion");
     }
   });
 
   test("reports unknownVersion for a newer version, even if other fields are invalid", () => {
     const tooLong = textField(FIELD.from, "x".repeat(500));
-    expect(problemOf(frameBytes(...varintField(1, 4n), ...tooLong))).toBe("unknownVersion");
+    expect(problemOf(frameBytes(...varintField(1, 5n), ...tooLong))).toBe("unknownVersion");
   });
 
   test("refuses an unknown message type, and a frame without a message body", () => {

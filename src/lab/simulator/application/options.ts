@@ -118,7 +118,7 @@ export interface SimulateOptions {
   readonly faults?: readonly SimulatedFault[] | boolean;
   /** The options of each replica's client, and the defaults for its own calls of `connect`. */
   readonly client?: Pick<ConnectOptions, "ttlMs" | "callTimeoutMs" | "releaseOnDisconnect" | "maxRuns" | "logger">;
-  /** The result of `defineMachine`. The nodes' states and results are compared after each command. */
+  /** The result of `defineMachine`. Its handlers run on the virtual clock. */
   readonly stateMachine?: MachineDefinition | undefined;
   /** Ends the search, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;

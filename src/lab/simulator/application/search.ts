@@ -74,12 +74,11 @@ async function tryPlan(settings: SimulateSettings, seed: number, plan: Applicati
     const second = await runApplication({ ...settings, isForStory: failure !== null }, seed, plan);
     if (hasLeftSimulation(second.failure)) return failedOutcome(seed, tally, second.failure);
     const difference = firstDifference(first.events, second.events);
-    // A state machine that keeps something outside its state diverges, which says more.
-    if (difference !== undefined && failure?.reason !== "diverges") {
+    if (difference !== undefined) {
       const cause = (first.failure ?? second.failure)?.cause;
       return failedOutcome(seed, tally, { reason: "notRepeatable", who: "setup", cause }, { difference });
     }
-    if (difference === undefined) told = second;
+    told = second;
   }
   if (first.failure === null) return { tally, failed: null };
   const shown = await withFewestFaults(told, first.failure, seed, plan);

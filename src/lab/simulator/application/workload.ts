@@ -17,7 +17,7 @@ import { runWorkloads } from "../search/run.ts";
 import { drawSetup, type Setup } from "../workloads/setup.ts";
 import { servedCall } from "./callbacks.ts";
 import { type ApplicationFault, injectFaults } from "./faults.ts";
-import { installComparedMachine } from "./machine.ts";
+import { installMachine } from "./machine.ts";
 import type { ReplicaMoment } from "./moments.ts";
 import type { ReplicaContext, SimulatedApplication, SimulateSettings } from "./options.ts";
 import { RunRecord } from "./record.ts";
@@ -113,7 +113,7 @@ function runOnCluster(
     const setup = { ...drawSetup({ seed, nodes: 3, profile: "jobs" }, rng.fork("setup")), ...SETUP };
     const environment = new SimulatedEnvironment(setup, rng, null);
     const record = new RunRecord(environment, settings);
-    if (settings.stateMachine !== undefined) installComparedMachine(settings.stateMachine, record);
+    if (settings.stateMachine !== undefined) installMachine(settings.stateMachine, record);
     let refusal: unknown;
     const workload = { operations: 0, isOver: false, start, stop: () => undefined, unfinished: () => null };
     const end = (error?: unknown): void => {

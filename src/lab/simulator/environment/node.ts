@@ -155,13 +155,17 @@ export class SimulatedNode {
    * needs no rolling restart.
    */
   preferLease(leaseMs: number): void {
-    this.#preferences = { ...this.#preferences, leaseMs };
-    if (this.state !== null) this.state.preferences = this.#preferences;
+    this.#prefer({ leaseMs });
   }
 
-  /** Sets the highest feature level that the node announces from its next start on. */
+  /** Sets the highest feature level that the node announces. A running node adopts it at once too. */
   preferFeatureLevel(featureLevel: number): void {
-    this.#preferences = { ...this.#preferences, featureLevel };
+    this.#prefer({ featureLevel });
+  }
+
+  #prefer(changes: Partial<Preferences>): void {
+    this.#preferences = { ...this.#preferences, ...changes };
+    if (this.state !== null) this.state.preferences = { ...this.state.preferences, ...changes };
   }
 
   /** Starts a new instance and opens its folder and connection. Rejects if the folder is refused. */

@@ -1,11 +1,16 @@
 /**
- * Clients send commands to a typed state machine without waiting in between. Each must be applied in its order, and on
- * one state only, on which a leader has tried it. Some overflow the stack on some states, and may be refused only
- * there. For others the validator returns a promise in the trial alone, as Zod does if only the leader lacks the stack.
- * These must never be applied.
+ * Clients send commands to a typed state machine without waiting in between. Each must be applied in its order, once,
+ * and on the state on which a leader has run it. Some overflow the stack on some states, and may be refused only there.
+ * For others the validator returns a promise on the leader alone, as Zod does if only the leader lacks the stack. These
+ * must never be applied.
+ *
+ * Each start of a node brings another version of the handler, and no two runs for an outcome give the same state. A
+ * cluster that begins below the level of outcomes is held there for a while, and logs commands meanwhile.
  */
 import type { Graft } from "../../../lib/client/graft.ts";
 import { codeOf, isGraftError } from "../../../lib/errors.ts";
+import { FEATURE_LEVEL_MAX, type Index } from "../../../lib/raft/core/types.ts";
+import { OUTCOME_LEVEL, type OutcomeRun } from "../../../lib/raft/ports/outcomes.ts";
 import { defineMachine } from "../../../lib/store/machine/definition.ts";
 import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
 import { times } from "../../workload/greedy/load-client.ts";
@@ -13,10 +18,11 @@ import { Loops, type Workload, type WorkloadDeps } from "./workload.ts";
 
 /** A fragile command overflows the stack if the count is a multiple of this. */
 const PERIOD = 4;
+const RECENT_MAX = 5;
+/** The chance that the leader counts on an outcome which never takes effect. */
+const WRONG_FORECAST_CHANCE = 0.1;
 
 const pages = (items: number, size: number): number => (items <= 0 ? 0 : 1 + pages(items - size, size));
-
-type OnRun = (id: number, count: number) => void;
 
 interface Input {
   readonly id: number;
@@ -24,15 +30,27 @@ interface Input {
   readonly isPromised?: boolean;
 }
 
-const counter = (onRun: OnRun, isApplying: () => boolean) =>
+interface State {
+  count: number;
+  recent: { readonly id: number; readonly stamp: string }[];
+}
+
+/** What the handler and its validator know of the node that runs them. */
+interface HandlerHost {
+  isReplaying(): boolean;
+  stamp(): string;
+  ran(state: State): void;
+}
+
+const counter = (host: HandlerHost) =>
   defineMachine({
-    initial: () => ({ count: 0 }),
+    initial: (): State => ({ count: 0, recent: [] }),
     schemas: {
       next: {
         "~standard": {
           validate(input: unknown) {
             const result = { value: input as Input };
-            return result.value.isPromised && !isApplying() ? Promise.resolve(result) : result;
+            return result.value.isPromised && !host.isReplaying() ? Promise.resolve(result) : result;
           },
         },
       },
@@ -40,30 +58,77 @@ const counter = (onRun: OnRun, isApplying: () => boolean) =>
     commands: {
       next(state, { id, isFragile }: Input) {
         if (isFragile) pages(1, state.count % PERIOD);
-        onRun(id, state.count);
-        return ++state.count;
+        state.count += 1;
+        if (state.recent.push({ id, stamp: host.stamp() }) > RECENT_MAX) state.recent.shift();
+        host.ran(state);
+        return state.count;
       },
     },
     queries: { count: ({ count }) => count },
   });
 
-/** Reports trials and applied commands separately. */
-class ObservedCounter extends TypedMachine {
-  #isApplying = false;
+interface Observer {
+  /** A leader's handler has left this state. */
+  tried(state: State): void;
+  applied(before: State, after: State): void;
+  isForecastWrong(): boolean;
+}
 
-  constructor(onTried: OnRun, onApplied: OnRun) {
+/** Reports the leader's runs and the applied commands separately. */
+class ObservedCounter extends TypedMachine {
+  readonly #observer: Observer;
+  #isReplaying = false;
+  #stamps = 0;
+
+  constructor(version: number, observer: Observer) {
     super(
-      counter(
-        (id, count) => (this.#isApplying ? onApplied : onTried)(id, count),
-        () => this.#isApplying,
-      ),
+      counter({
+        isReplaying: () => this.#isReplaying,
+        stamp: () => (this.hasOutcomes ? `${version}.${++this.#stamps}` : ""),
+        ran: (state) => this.#isReplaying || observer.tried(state),
+      }),
     );
+    this.#observer = observer;
   }
 
   override apply(command: Uint8Array): Uint8Array {
-    this.#isApplying = true;
-    const result = super.apply(command);
-    this.#isApplying = false;
+    this.#isReplaying = true;
+    const result = this.#observed(() => super.apply(command));
+    this.#isReplaying = false;
+    return result;
+  }
+
+  override applyOutcome(outcome: Uint8Array, index: Index): Uint8Array {
+    return this.#observed(() => super.applyOutcome(outcome, index));
+  }
+
+  /**
+   * A leader's forecast is wrong if a session that it counts on reaches a limit. That is too rare for the seeds, so
+   * this run sometimes moves on by an outcome that it then does not log.
+   */
+  override beginRun(): OutcomeRun {
+    const run = super.beginRun();
+    return {
+      run: (command) => {
+        const outcome = run.run(command);
+        if ("problem" in outcome || !this.#observer.isForecastWrong()) return outcome;
+        run.append(outcome, 1);
+        const stale = run.run(command);
+        // A refusal is confirmed without an outcome, so it must not rest on the state that was made up here.
+        return "problem" in stale ? run.rejectAsSlow("") : stale;
+      },
+      rejectAsSlow: (reason) => run.rejectAsSlow(reason),
+      fits: (outcome) => run.fits(outcome),
+      append: (outcome, term) => run.append(outcome, term),
+    };
+  }
+
+  #observed(apply: () => Uint8Array): Uint8Array {
+    const stateNow = (): State => JSON.parse(JSON.stringify(this.state));
+    const before = stateNow();
+    const result = apply();
+    const after = stateNow();
+    if (JSON.stringify(after) !== JSON.stringify(before)) this.#observer.applied(before, after);
     return result;
   }
 }
@@ -89,17 +154,26 @@ export class MachineWorkload extends Loops implements Workload {
 
   constructor(deps: WorkloadDeps) {
     super(deps);
-    const trials = new Set<string>();
-    const states = new Map<number, number>();
-    const onTried: OnRun = (id, count) => trials.add(`${id} ${count}`);
-    const onApplied: OnRun = (id, count) => {
-      const first = states.get(id) ?? count;
-      if (first !== count) this.#report(`command ${id} was applied on the states ${first} and ${count}`);
-      if (!trials.has(`${id} ${count}`)) this.#report(`command ${id} was applied on the untried state ${count}`);
-      states.set(id, count);
+    const tried = new Set<string>();
+    const counts = new Map<number, number>();
+    const forecastRng = deps.rng.fork("forecast");
+    const observer: Observer = {
+      tried: (state) => tried.add(JSON.stringify(state)),
+      applied: (before, after) => {
+        const id = after.recent.at(-1)?.id ?? 0;
+        const first = counts.get(id) ?? before.count;
+        counts.set(id, before.count);
+        if (first !== before.count)
+          this.#report(`command ${id} was applied on the states ${first} and ${before.count}`);
+        if (after.count !== before.count + 1 || !tried.has(JSON.stringify(after)))
+          this.#report(`command ${id} was applied on the untried state ${before.count}`);
+      },
+      isForecastWrong: () => forecastRng.chance(WRONG_FORECAST_CHANCE),
     };
+    let version = 0;
     for (const node of deps.environment.cluster.nodes)
-      node.createStateMachine = () => new ObservedCounter(onTried, onApplied);
+      node.createStateMachine = () => new ObservedCounter(++version, observer);
+    if (deps.setup.featureLevel < OUTCOME_LEVEL) this.#agreeTo(OUTCOME_LEVEL - 1);
   }
 
   start(): void {
@@ -107,6 +181,11 @@ export class MachineWorkload extends Loops implements Workload {
     const pauseMs = (): number => Math.max(300, setup.timing.electionTimeoutMaxMs) * rng.scaled(0.3, 4);
     for (const graft of [environment.connect("m1"), environment.connect("m2")])
       void this.repeat("a pipeline of commands", () => this.#pipeline(graft), pauseMs);
+    environment.loop.after(setup.faultMs * rng.between(0.2, 0.9), () => this.#agreeTo(FEATURE_LEVEL_MAX));
+  }
+
+  #agreeTo(featureLevel: number): void {
+    for (const node of this.deps.environment.cluster.nodes) node.preferFeatureLevel(featureLevel);
   }
 
   async #pipeline(graft: Graft): Promise<void> {

@@ -135,7 +135,7 @@ function drawMixed(
   const voters = options.nodes ?? rng.pick(isAdaptable ? [3, 3, 3, 4, 5, 5, 7] : [3, 3, 3, 3, 5]);
   const hasLocks = workloads.includes("locks");
   const pair = hasLocks && rng.chance(1 / 3) ? ["shop", rng.pick([DEFAULT_NAMESPACE, "billing"])] : null;
-  const mayBeOld = pair === null && workloads.every((name) => ADAPTABLE.includes(name));
+  const mayBeOld = pair === null && isAdaptable;
   return {
     profile,
     workloads,

@@ -108,24 +108,34 @@ const uncertainWrites = (isFixed) => () => {
   };
 };
 
-/** The mistake: a handler reads the clock to see whether a reservation has run out. */
+/** The mistake: a replica asks whether a seat is free, and then takes it with a command that does not check again. */
 const seats = (isFixed) => ({
-  initial: () => ({ untilMs: 0 }),
+  initial: () => ({ owners: {} }),
   commands: {
-    reserve(state, nowMs) {
-      if (state.untilMs <= (isFixed ? nowMs : Date.now())) state.untilMs = nowMs + 900_000;
+    reserve({ owners }, { seat, owner }) {
+      if (isFixed && seat in owners) return false;
+      owners[seat] = owner;
+      return true;
     },
   },
+  queries: { firstFree: ({ owners }) => Object.keys(owners).length },
 });
 
-const reservations = () => ({
-  async replica({ graft, signal }) {
-    for (;;) {
-      await graft.machine().commands.reserve(Date.now());
-      await sleep(5000 * Math.random(), null, { signal });
-    }
-  },
-});
+function reservations() {
+  const sold = [];
+  return {
+    async replica({ graft, signal }) {
+      const { commands, queries } = graft.machine();
+      for (;;) {
+        const seat = await queries.firstFree();
+        await sleep(1000 * Math.random(), null, { signal });
+        if (await commands.reserve({ seat, owner: Math.random() })) sold.push(seat);
+        await sleep(5000 * Math.random(), null, { signal });
+      }
+    },
+    check: () => assert.ok(new Set(sold).size === sold.length, "a seat was sold twice"),
+  };
+}
 
 /**
  * The mistake: a payment that has timed out is repeated with a new idempotency key, although only its
@@ -263,7 +273,7 @@ export const applications = (isFixed, { connect, defineMachine }) => ({
   locks: [locks(isFixed), {}, "a number was issued twice"],
   elections: [elections(isFixed), {}, "a former leader gave a command"],
   uncertainWrites: [uncertainWrites(isFixed), {}, "an order was counted twice"],
-  machine: [reservations, { stateMachine: defineMachine(seats(isFixed)) }, "the nodes differ after reserve"],
+  machine: [reservations, { stateMachine: defineMachine(seats(isFixed)) }, "a seat was sold twice"],
   schedules: [schedules(isFixed), { startAt: "2030-01-01T02:59:50Z" }, /the report was sent [2-9] times/],
   shards: [shards(isFixed), {}, "a message was lost"],
   lostReplies: [lostReplies(isFixed), {}, "an invoice was paid twice"],

@@ -193,9 +193,18 @@ describe("after check has returned", () => {
     expect([tally.wokenDead, failure]).toEqual([0, null]);
   });
 
-  test("nodes that diverge still fail the seed", async () => {
-    const stateMachine = defineMachine({ initial: () => ({}), commands: { now: () => Date.now() } });
-    const check = ({ graft }) => later(1000, () => graft.machine().commands.now());
-    await expect(runCheck(check, { stateMachine })).rejects.toMatchObject({ values: { reason: "diverges" } });
+  test("a handler of the state machine may read the clock and draw random numbers", async () => {
+    const stateMachine = defineMachine({
+      initial: () => ({ id: Math.random(), atMs: 0 }),
+      commands: { stamp: (state) => (state.atMs = Date.now()) },
+      queries: { atMs: (state) => state.atMs },
+    });
+    const check = async ({ graft }) => {
+      const beforeMs = Date.now();
+      const atMs = await graft.machine().commands.stamp();
+      expect(Math.abs(atMs - beforeMs)).toBeLessThan(60_000);
+      expect(await graft.machine().queries.atMs()).toBe(atMs);
+    };
+    await runCheck(check, { stateMachine });
   });
 });

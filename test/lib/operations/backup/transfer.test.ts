@@ -44,7 +44,7 @@ function fixture(bytes = 300_000) {
   const names = { clusterName: "c", nodeId: "n1", link };
   const source = new BackupSource({
     ...names,
-    hasStateMachine: false,
+    hasStateMachine: () => false,
     clock: { wallMs: () => 1000.5 },
     log: QUIET,
     running: () => ({ clusterId: "new", snapshots: { writtenBytes: 77, pinCurrent } }),

@@ -7,7 +7,7 @@ test(
   simulated(async (sim) => {
     const { commands, queries } = sim.client().machine();
     const message = expect.stringMatching(/has no state machine: .*stateMachine.*--state-machine/);
-    await expect(commands.add(1)).rejects.toMatchObject({ code: "UNCERTAIN", message });
+    await expect(commands.add(1)).rejects.toMatchObject({ code: "INVALID_REQUEST", message });
     await expect(queries.sum()).rejects.toMatchObject({ code: "INVALID_REQUEST", message });
   }),
 );

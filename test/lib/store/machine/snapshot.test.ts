@@ -22,16 +22,27 @@ function described(value: unknown): unknown {
 }
 
 test("a state machine's snapshot is written and read in exactly the bytes of snapshot format 1", async () => {
-  const snapshot = { state: { left: { tea: 3 }, log: ["é"] }, inUse: ["take"] };
+  const snapshot = { state: { left: { tea: 3 }, log: ["é"] }, inUse: ["take"], chain: null };
   expect(Buffer.concat([...writeSnapshot(snapshot)]).toString()).toBe(FIXTURE);
   expect(await readSnapshot([Buffer.from(FIXTURE)])).toEqual(snapshot);
+});
+
+test("a snapshot with outcomes is written and read in exactly the bytes of snapshot format 2", async () => {
+  const header = { head: { term: 3, serial: 7 }, stateBytes: 6, commandsEndIndex: 9, partsOf: { term: 3, serial: 8 } };
+  const snapshot = { state: { n: 1 }, inUse: [], chain: { ...header, parts: [Buffer.from('["o"')] } };
+  const text =
+    '{"typedMachine":2,"inUse":[],"chain":{"head":{"term":3,"serial":7},"stateBytes":6,"commandsEndIndex":9,"partsOf":{"term":3,"serial":8}}}\n"WyJvIg=="\n[0,null,{},1,"n",1]\nnull\n';
+  expect(Buffer.concat([...writeSnapshot(snapshot)]).toString()).toBe(text);
+  expect(await readSnapshot([Buffer.from(text)])).toEqual(snapshot);
 });
 
 test("any state is restored as it was, however the chunks are cut", async () => {
   const values = fc.array(fc.oneof(fc.jsonValue({ stringUnit: "binary" }), fc.constantFrom(-0, "\ud800", "\n")));
   const property = fc.asyncProperty(values, fc.integer({ min: 1, max: 200 }), async (value, size) => {
     const state = canonicalJson("state", value);
-    const restored = await readSnapshot(cut(Buffer.concat([...writeSnapshot({ state, inUse: [] })]), size));
+    const restored = await readSnapshot(
+      cut(Buffer.concat([...writeSnapshot({ state, inUse: [], chain: null })]), size),
+    );
     expect(described(restored.state)).toEqual(described(state));
   });
   await fc.assert(property, { numRuns: 50 });
@@ -66,14 +77,15 @@ test("the snapshot of a large state is split into chunks of bounded size, which 
   const chunks = [...snapshot];
   expect(chunks.length).toBeGreaterThan(5);
   expect(Math.max(...chunks.map(({ length }) => length))).toBeLessThan(66_000);
-  expect(await readSnapshot(chunks)).toEqual({ state: initial(), inUse: [] });
+  expect(await readSnapshot(chunks)).toEqual({ state: initial(), inUse: [], chain: null });
 });
 
 test.each([
   ["is empty", "", /another kind/],
   ["comes from a counter", "11300", /another kind/],
   ["comes from another JSON state machine", '{"left":{}}\n', /another kind/],
-  ["has a later version", FIXTURE.replace(":1,", ":2,"), /version 2/],
+  ["has a later version", FIXTURE.replace(":1,", ":3,"), /version 3/],
+  ["lacks the chain of its version", FIXTURE.replace(":1,", ":2,"), /malformed/],
   ["lacks its end", FIXTURE.replace("null\n", ""), /ends early/],
   ["goes on after its end", `${FIXTURE}[]`, /after its end/],
   ["skips a level", FIXTURE.replace('2,"tea"', '3,"tea"'), /malformed/],

@@ -313,34 +313,30 @@ describe("a node's report of its digests", () => {
   });
 
   test("has the same digests for the same log in every release, so that an upgrade raises no false alarm", async () => {
-    const reports: unknown[] = [];
-    cluster.nats.connect().subscribe(
-      ">",
-      ({ bytes }) => reports.push(decodeDigestReport(JSON.parse(Buffer.from(bytes).toString()), [])),
-      () => undefined,
-    );
-    cluster.start("n1", null);
-    cluster.commit(PUT);
-    await cluster.pass(1);
-    cluster.stop("n1");
-    cluster.start("n2", typed(1));
-    cluster.commit('{"command":"local"}');
-    cluster.start("n1", null);
-    await cluster.pass();
-    expect(
-      (reports as DigestReport[])
-        .flatMap(({ results, states }) => [results?.digests.join(), ...states.map(({ digest }) => digest)])
-        .filter((digest, at, all) => digest !== undefined && all.indexOf(digest) === at),
-    ).toMatchInlineSnapshot(`
-      [
-        "4180438743",
-        "804215951,954041199",
-        "4180438743,3675837175",
-        "804215951",
-        "5f402099196f8295",
-        "abe74d9bc39a86ff",
-        "ab3ababdd2bd0567",
-      ]
-    `);
+    async function digestsOf(own: StateMachine | null, commands: readonly (string | Uint8Array)[]) {
+      const replicas = new Replicas();
+      const reports: DigestReport[] = [];
+      replicas.nats.connect().subscribe(
+        ">",
+        ({ bytes }) => reports.push(decodeDigestReport(JSON.parse(Buffer.from(bytes).toString()), [])),
+        () => undefined,
+      );
+      replicas.start("n1", own);
+      replicas.members.set("n2", { id: "n2", incarnation: "first" });
+      for (const command of commands) replicas.commit(command);
+      await replicas.pass();
+      const digests = reports.flatMap(({ results, states }) => [
+        results?.digests.join(),
+        ...states.map(({ digest }) => digest),
+      ]);
+      return [...new Set(digests.filter((digest) => digest !== undefined))];
+    }
+    const local = '{"command":"local"}';
+    expect(await digestsOf(null, [PUT, local])).toEqual(["4180438743,3675837175", "5f402099196f8295"]);
+    expect(await digestsOf(typed(1), ["{}", local])).toEqual([
+      "804215951,954041199",
+      "abe74d9bc39a86ff",
+      "ab3ababdd2bd0567",
+    ]);
   });
 });

@@ -315,7 +315,7 @@ describe("a snapshot of the sessions", () => {
 test("an entry of an unknown kind gives an error and does not reach the state machine", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 30 }), (noise) => {
-      fc.pre(![3, 4, 5, 6].includes(noise[0] ?? 0) && !(noise[0] === 1 && noise.length === 1));
+      fc.pre(![3, 4, 5, 6, 8, 9].includes(noise[0] ?? 0) && !(noise[0] === 1 && noise.length === 1));
       const { machine, sessions } = rig();
       const response = sessions.apply(noise, 1);
       expect(response).toMatchObject({ type: "error", code: expect.stringMatching(/INVALID_REQUEST|SESSION_EXPIRED/) });

@@ -1,0 +1,289 @@
+/** A node that applies a logged outcome gets exactly the state that the leader's handler has left. */
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import type { OutcomeRun } from "../../../../src/lib/raft/ports/outcomes.ts";
+import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
+import { applyDelta } from "../../../../src/lib/store/machine/delta.ts";
+import { diff, sizeOf } from "../../../../src/lib/store/machine/diff.ts";
+import { decodeMachineResult, encodeCall } from "../../../../src/lib/store/machine/format.ts";
+import { canonicalJson } from "../../../../src/lib/store/machine/json.ts";
+import { CHANGE_BYTES_MAX } from "../../../../src/lib/store/machine/outcome-run.ts";
+import { TypedMachine } from "../../../../src/lib/store/machine/typed-machine.ts";
+import { repeats } from "../../../support/repeats.ts";
+import { entriesOf } from "./logged-outcomes.ts";
+
+function applyAll(machine: TypedMachine, { parts, last }: ReturnType<typeof entriesOf>) {
+  for (const part of parts) machine.applyPart(part);
+  expect(machine.fits(last)).toBe(true);
+  return decodeMachineResult(machine.applyOutcome(last, 1));
+}
+
+/** Returns a leader that runs any function as its command, and a follower that has no handler and another `initial`. */
+function pair<State extends object>(initial: State) {
+  let handler = (_: State): unknown => undefined;
+  const leader = new TypedMachine(
+    defineMachine({ initial: () => initial, commands: { run: (state) => handler(state) } }),
+  );
+  const follower = new TypedMachine(defineMachine({ initial: () => ({ other: true }), commands: {} }));
+  const first = entriesOf(leader.firstOutcome(1));
+  for (const machine of [leader, follower]) applyAll(machine, first);
+  const ownRun = leader.beginRun();
+  function log(change: typeof handler, run: OutcomeRun = ownRun, term = 1) {
+    handler = change;
+    const outcome = run.run(encodeCall("command", "run", undefined));
+    if ("problem" in outcome) throw new Error(outcome.problem);
+    return { ...entriesOf(run.append(outcome, term)), changeBytes: outcome.change.length };
+  }
+  return { leader, follower, log, execute: (change: typeof handler) => applyAll(follower, log(change)) };
+}
+
+/** Returns all objects and arrays in a value, the value itself included. */
+const containersIn = (value: unknown): object[] =>
+  typeof value === "object" && value !== null ? [value, ...Object.values(value).flatMap(containersIn)] : [];
+
+function expectCanonical(value: unknown): void {
+  const all = containersIn(value);
+  expect(new Set(all).size).toBe(all.length);
+  expect(all.every((one) => Object.isFrozen(one) && (Array.isArray(one) || Object.getPrototypeOf(one) === null))).toBe(
+    true,
+  );
+}
+
+const KEYS = fc.constantFrom("a", "b", "c", "d", "0", "7", "10", "toString", "茶");
+const TEXTS = fc
+  .array(fc.constantFrom("x".repeat(20), "a line of some length\n", "\ud83d", "\ude00", '"'))
+  .map((all) => all.join(""));
+const { value: VALUES } = fc.letrec((tie) => ({
+  value: fc.oneof(
+    { maxDepth: 3 },
+    fc.oneof(fc.nat(3), fc.constantFrom(null, true, 0.1, -1e300), TEXTS),
+    fc.array(fc.nat(2), { maxLength: 40, size: "max" }),
+    fc.array(tie("value")),
+    fc.dictionary(KEYS, tie("value")),
+  ),
+}));
+
+const copyOf = (value: unknown) => JSON.parse(JSON.stringify(value));
+
+/** Ways to change an array or an object. `n` selects an item. */
+const ARRAY_EDITS = [
+  (list, _, value) => list.push(value),
+  (list, _, value) => list.unshift(value),
+  (list) => list.shift(),
+  (list) => list.reverse(),
+  (list, n) => list.splice(n % (list.length + 1), n % 3),
+  (list, n, value) => list.splice(n % (list.length + 1), 1, value),
+  (list, n) => list.push(...list.splice(0, n % 12)),
+  (list) => list.sort((a, b) => JSON.stringify(a).length - JSON.stringify(b).length),
+  (list, n) => list.push(...copyOf(list.slice(0, n % 12))),
+];
+const OBJECT_EDITS = [
+  (object, key, value) => Object.assign(object, { [key]: value }),
+  (object, key) => delete object[key],
+  (object, key, value) =>
+    Object.assign(object, {
+      [key]:
+        Object.hasOwn(object, key) && typeof object[key] === "string"
+          ? `${object[key].slice(5)}${JSON.stringify(value)}`
+          : "",
+    }),
+  (object) => {
+    const [[key, value] = ["a", 1]] = Object.entries(object);
+    delete object[key];
+    object[key] = value;
+  },
+];
+const EDITS = fc.record({ place: fc.nat(), kind: fc.nat(), n: fc.nat(), key: KEYS, value: VALUES });
+
+function edit(state: object, { place, kind, n, key, value }): void {
+  const all = containersIn(state);
+  const target = all[place % all.length];
+  if (Array.isArray(target)) ARRAY_EDITS[kind % ARRAY_EDITS.length](target, n, copyOf(value));
+  else OBJECT_EDITS[kind % OBJECT_EDITS.length](target, key, copyOf(value));
+}
+
+describe("the applied outcomes", () => {
+  test("give the state that the same handlers give on plain objects, down to the order of keys", () => {
+    const commands = fc.array(fc.array(EDITS, { minLength: 1, maxLength: 4 }), { maxLength: 8 });
+    const property = fc.property(fc.dictionary(KEYS, VALUES), commands, (initial, all) => {
+      const plain = copyOf(initial);
+      const { follower, execute } = pair(copyOf(initial));
+      for (const edits of all) {
+        const handler = (state: object): void => {
+          for (const one of edits) edit(state, one);
+        };
+        handler(plain);
+        expect(execute(handler)).toEqual({ ok: true });
+        expect(JSON.stringify(follower.state)).toBe(JSON.stringify(plain));
+        expect(follower.stateBytes).toBe(sizeOf(follower.state));
+        expectCanonical(follower.state);
+      }
+    });
+    fc.assert(property, { numRuns: repeats(300, 5000) });
+  });
+
+  test("turn any value into any other", () => {
+    const values = fc.oneof(
+      VALUES,
+      fc.jsonValue({ stringUnit: "binary" }),
+      fc.constant(JSON.parse('{"__proto__":[1]}')),
+    );
+    const property = fc.property(values, values, (one, other) => {
+      const before = canonicalJson("state", one);
+      const after = canonicalJson("state", other);
+      const { delta, growthBytes } = diff(before, after);
+      expect(JSON.stringify(delta === null ? before : applyDelta(before, copyOf(delta)))).toBe(JSON.stringify(after));
+      expect(growthBytes).toBe(sizeOf(after) - sizeOf(before));
+    });
+    fc.assert(property, { numRuns: repeats(500, 20_000) });
+  });
+
+  test("keep the state a tree if a handler stores a moved record twice", () => {
+    const { follower, execute } = pair({ list: [{ tags: [1] }, { tags: [2] }, { tags: [3] }] });
+    execute(({ list }) => list.unshift(list[2], list[2], { ...list[2] }));
+    expect(follower.state).toEqual({ list: [3, 3, 3, 1, 2, 3].map((tag) => ({ tags: [tag] })) });
+    expectCanonical(follower.state);
+  });
+
+  test("reject a handler that leaves holes in a long array, without visiting them", () => {
+    const { execute } = pair({ list: [1] });
+    expect(execute(({ list }) => (list[4_000_000_000] = 1))).toMatchObject({ ok: false, cause: "notJson" });
+  });
+});
+
+describe("the change that is logged", () => {
+  const range = (length: number) => Array.from({ length }, (_, n) => n);
+  const large = () => ({
+    records: range(1000).map((id) => ({ id, lines: range(20) })),
+    numbers: range(1000).map((n) => (n * 7919) % 13),
+    users: Object.fromEntries(range(1000).map((n) => [`user${n}`, { n }])),
+    byId: Object.fromEntries(range(1000).map((n) => [2 * n, n])),
+    text: range(10_000).join("\n"),
+  });
+
+  test.each<[string, (state: ReturnType<typeof large>) => unknown]>([
+    ["a shift of records", ({ records }) => records.push({ ...records.shift(), lines: [] })],
+    ["a shift that changes the new head", ({ records }) => records.shift() && records[0].lines.push(1)],
+    ["a move of one record", ({ records }) => records.splice(700, 0, ...records.splice(200, 1))],
+    ["a filter", (state) => void Object.assign(state, { records: state.records.filter(({ id }) => id % 400 !== 7) })],
+    ["a shift of numbers", ({ numbers }) => numbers.push(numbers.shift())],
+    ["two changed numbers", ({ numbers }) => void Object.assign(numbers, { 10: 12, 900: 12 })],
+    [
+      "a key that moves to the front",
+      (state) => void Object.assign(state, { users: { user500: { n: 0 }, ...state.users } }),
+    ],
+    [
+      "a key that moves to the end",
+      ({ users }) => delete users.user3 && void Object.assign(users, { user3: { n: 3 } }),
+    ],
+    ["a number as a new key", ({ byId }) => (byId[501] = 1)],
+    ["an append to a string", (state) => (state.text += "more")],
+    ["a string that loses its start", (state) => (state.text = `${state.text.slice(100)}more`)],
+    ["an equal copy of everything", (state) => void Object.assign(state, copyOf(state))],
+  ])("is small for %s", (_, handler) => {
+    const { follower, log } = pair(large());
+    const logged = log(handler);
+    const plain = large();
+    handler(plain);
+    applyAll(follower, logged);
+    expect(JSON.stringify(follower.state)).toBe(JSON.stringify(plain));
+    expect(logged.changeBytes).toBeLessThan(150);
+  });
+
+  test("shares the records that have only moved with the previous state", () => {
+    const before = canonicalJson("state", large().records) as readonly unknown[];
+    const after = canonicalJson("state", before.slice(1), before as never) as readonly unknown[];
+    expect(after.every((record, at) => record === before[at + 1])).toBe(true);
+  });
+
+  test("has a limit, beyond which the command is rejected", () => {
+    const { follower, execute } = pair({ texts: [] as string[] });
+    const text = "x".repeat(CHANGE_BYTES_MAX / 8);
+    const result = execute(({ texts }) => texts.push(...Array(9).fill(text)));
+    expect([result, follower.state]).toMatchObject([
+      { cause: "tooLarge", reason: expect.stringContaining(`${CHANGE_BYTES_MAX}`) },
+      { texts: [] },
+    ]);
+  });
+
+  test("has exactly the bytes of feature level 4", () => {
+    const { log } = pair({ list: [{ n: 1 }, 2], text: "x".repeat(40) });
+    const { last } = log((state) => {
+      state.list[0].n = 5;
+      state.list.push(3);
+      state.text += "y";
+    });
+    const header = Buffer.from(last.subarray(0, 48))
+      .toString("hex")
+      .match(/.{16}/g)
+      ?.map((word) => Number.parseInt(word, 16));
+    expect(header).toEqual([1, 2, 1, 1, 73, 11]);
+    expect(Buffer.from(last.subarray(48)).toString()).toBe(
+      '{"ok":true}["o",[["d",0,["a",[["d",0,["o",[["d",0,["=",5]]]]],["c",1,1],["n",[3]]]]],["d",1,["s",[["c",0,40],["n","y"]]]]]]',
+    );
+  });
+});
+
+describe("an outcome", () => {
+  const add = (state: { n: number }) => ++state.n;
+
+  test("does not fit once another one has been applied to its base, even a rejection", () => {
+    const { leader, follower, log, execute } = pair({ n: 0 });
+    const { last } = log(add, leader.beginRun());
+    expect(follower.fits(last)).toBe(true);
+    execute(() => new Date());
+    expect(follower.fits(last)).toBe(false);
+  });
+
+  test("does not fit after an outcome that has its base's same serial in another term", () => {
+    const old = pair({ n: 0 });
+    const next = pair({ n: 0 });
+    old.log(add);
+    applyAll(old.follower, next.log(add, next.leader.beginRun(), 2));
+    expect(old.follower.fits(old.log(add).last)).toBe(false);
+  });
+});
+
+describe("a large outcome", () => {
+  const fill = (state: { text: string }) => Object.assign(state, { text: "茶".repeat(200_000) }).text.length;
+
+  test("takes effect with its last entry, also after a snapshot between its parts", async () => {
+    const { follower, log } = pair({ text: "" });
+    const { parts, last } = log(fill);
+    expect(parts.length).toBeGreaterThan(3);
+    for (const part of parts) {
+      follower.applyPart(part);
+      await follower.restore(follower.snapshot());
+      expect(follower.state).toEqual({ text: "" });
+    }
+    expect(applyAll(follower, { parts: [], last })).toEqual({ ok: true, value: 200_000 });
+    expect(follower.state).toEqual({ text: "茶".repeat(200_000) });
+  });
+
+  test.each([0, 2, 4])("does not fit if a part is missing (%i)", (missing) => {
+    const { follower, log } = pair({ text: "" });
+    const { parts, last } = log(fill);
+    for (const part of parts.toSpliced(missing, 1)) follower.applyPart(part);
+    expect(follower.fits(last)).toBe(false);
+  });
+
+  test("that was cut off leaves nothing behind once the next outcome is applied", () => {
+    const { leader, follower, log, execute } = pair({ text: "" });
+    follower.applyPart(log(fill, leader.beginRun()).parts[0]);
+    execute((state) => (state.text = "short"));
+    expect(Buffer.concat([...follower.snapshot()]).length).toBeLessThan(300);
+  });
+
+  test("may be the first one, and then replaces the state that logged commands have left", async () => {
+    const definition = (text: string) => defineMachine({ initial: () => ({ text }), commands: { touch() {} } });
+    const { parts, last } = entriesOf(new TypedMachine(definition("x".repeat(400_000))).firstOutcome(1));
+    const follower = new TypedMachine(definition("other"));
+    follower.apply(encodeCall("command", "touch", undefined));
+    for (const part of parts) {
+      follower.applyPart(part);
+      await follower.restore(follower.snapshot());
+    }
+    follower.applyOutcome(last, 42);
+    expect([follower.state, follower.commandsEndIndex]).toEqual([{ text: "x".repeat(400_000) }, 42]);
+  });
+});
