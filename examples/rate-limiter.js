@@ -14,8 +14,7 @@ const WINDOW_MS = Number(process.env.WINDOW_MS ?? 10_000);
 const graft = await connect({ cluster: "graft" });
 for (const name of ["SIGINT", "SIGTERM"]) process.on(name, () => graft.close());
 
-// The write that creates the counter sets its TTL, and later ones do not extend that, so no clocks need agree. A refund
-// may be that first write, so it passes the TTL too. A reset deletes, because a `put` would leave a key without a TTL.
+// The write that creates the counter sets its TTL, and later ones do not extend that, so no clocks need agree.
 const count = (user, by) => graft.kv.increment(`rate/${user}`, by, { ttlMs: WINDOW_MS });
 
 const isAllowed = async (user) => (await count(user, 1)) <= LIMIT;

@@ -35,6 +35,7 @@ export type {
   PutOptions,
   TransactOutcome,
 } from "./lib/client/kv/transactions.ts";
+export type { UpdateOptions } from "./lib/client/kv/update-options.ts";
 export type { Limits } from "./lib/client/limits.ts";
 export type { CommandMethod, MachineClient } from "./lib/client/machine.ts";
 export type { TracedCall } from "./lib/client/monitor/call-tracer.ts";

@@ -5,7 +5,7 @@ export const KV_EN = {
   "help.delete": "delete a key, or with --prefix all keys that begin with it",
   "help.increment": "add BY (default 1) to a counter and print the sum; a negative BY follows --",
   "help.prefix": "make delete remove all keys that begin with KEY, in several steps",
-  "help.ttl": "delete the key after this time; increment sets it only on a new key (or GRAFT_KV_TTL)",
+  "help.ttl": "delete the key after this time; increment sets it only on a new or permanent key (or GRAFT_KV_TTL)",
   "help.after": "make watch resume from a cursor that watch --json printed",
   "help.duration": "stop watch after this time (default: on Ctrl-C)",
   "help.partial": "make import accept a list from which lines were removed",

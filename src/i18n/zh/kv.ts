@@ -5,7 +5,7 @@ export const KV_ZH = {
   "help.delete": "删除一个键；加上 --prefix 则删除以它开头的所有键",
   "help.increment": "给计数器加上 BY（默认为 1）并输出结果；负数要写在 -- 之后",
   "help.prefix": "让 delete 分步删除以 KEY 开头的所有键",
-  "help.ttl": "在这段时间后删除该键；increment 只对新建的键设置（或 GRAFT_KV_TTL）",
+  "help.ttl": "在这段时间后删除该键；increment 只对新键或永久键设置（或 GRAFT_KV_TTL）",
   "help.after": "让 watch 从 watch --json 输出的游标处继续",
   "help.duration": "在这段时间后结束 watch（默认：按 Ctrl-C 时）",
   "help.partial": "让 import 接受删减过的列表",

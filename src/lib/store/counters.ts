@@ -3,6 +3,7 @@
  * `put` work on it too.
  */
 
+import { LifetimeRule } from "../raft/ports/lifetime-rule.ts";
 import type { Decoded, Increment, StoreResult } from "../wire/store-codec.ts";
 import { storedBytes } from "./keys/state-machine.ts";
 import { KEY_TTL_MS_MAX } from "./limits.ts";
@@ -15,7 +16,12 @@ const COUNTER = /^(0|-?[1-9]\d{0,15})$/;
 /** Only this many bytes of a value are read, which bounds the work on a large value. Every valid counter is shorter. */
 const READ_BYTES_MAX = 32;
 
-export function increment(state: StoreState, command: Decoded<Increment>, revision: number): StoreResult {
+export function increment(
+  state: StoreState,
+  command: Decoded<Increment>,
+  revision: number,
+  rule?: LifetimeRule,
+): StoreResult {
   const { by, ttlMs, fence } = command;
   if (fence !== null) checkFence(state, fence);
   const key = checkedNameBytes("key", command.key);
@@ -28,7 +34,8 @@ export function increment(state: StoreState, command: Decoded<Increment>, revisi
   if (!Number.isSafeInteger(sum)) throw notACounter(command.key, String(BigInt(text) + BigInt(by)));
   const value = Buffer.from(String(sum));
   state.checkGrowth(storedBytes(key, value) - storedBytes(key, stored?.value));
-  if (stored === null) state.write([{ key, value, ttlMs, lease: null }], revision);
+  const lacksTtl = rule === LifetimeRule.SET_MISSING_TTL && !state.keyExpiries.has(key) && !state.leases.hasKey(key);
+  if (stored === null || lacksTtl) state.write([{ key, value, ttlMs, lease: null }], revision);
   else state.replaceValue(key, value, revision);
   return { counter: { value: sum, revision } };
 }

@@ -4,6 +4,7 @@
  */
 
 import type { NodeId } from "../raft/core/types.ts";
+import { keepsLease, keepsTtl, type LifetimeRule } from "../raft/ports/lifetime-rule.ts";
 import { ChangeKind, type Decoded, type LeaderStoreCommand } from "../wire/store-codec.ts";
 import { Backlog, type Steps } from "./backlog.ts";
 import { Expiries, type Expiry } from "./expiries.ts";
@@ -160,10 +161,10 @@ export class StoreState {
   }
 
   /** Makes the writes of one transaction. */
-  write(writes: readonly KeyWrite[], revision: number): void {
+  write(writes: readonly KeyWrite[], revision: number, rule?: LifetimeRule): void {
     const effective = writes.filter(({ key, value }) => value !== null || this.keys.get(key) !== null);
     for (const { key, value } of effective) this.keys.set(key, value, revision);
-    this.#written(effective, revision);
+    this.#written(effective, revision, rule);
   }
 
   /** Gives a key that exists a new value. Unlike a write, this keeps its TTL and its lease. */
@@ -228,14 +229,15 @@ export class StoreState {
 
   /**
    * Updates the TTLs, the leases and the history after `writes`. Each write replaces its key's TTL and lease, so an old
-   * TTL never deletes a new value.
+   * TTL never deletes a new value, except for what `rule` keeps.
    */
-  #written(writes: readonly KeyWrite[], revision: number): void {
-    for (const { key, ttlMs, lease } of writes) {
-      this.leases.attach(key, lease);
+  #written(writes: readonly KeyWrite[], revision: number, rule?: LifetimeRule): void {
+    for (const { key, value, ttlMs, lease } of writes) {
+      const ruleOfKey = value === null ? undefined : rule;
+      if (lease !== null || !keepsLease(ruleOfKey)) this.leases.attach(key, lease);
       if (lease !== null) this.shardCounts.keyWritten(key);
-      if (ttlMs === 0) this.keyExpiries.delete(key);
-      else this.keyExpiries.set(key, { ttlMs, expiresAtMs: 0 });
+      if (ttlMs > 0) this.keyExpiries.set(key, { ttlMs, expiresAtMs: 0 });
+      else if (!keepsTtl(ruleOfKey)) this.keyExpiries.delete(key);
     }
     if (writes.length > 0) this.history?.add(revision, writes.map(changeOf));
   }

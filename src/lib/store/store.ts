@@ -7,6 +7,7 @@
  */
 
 import type { NodeId } from "../raft/core/types.ts";
+import { LifetimeRule } from "../raft/ports/lifetime-rule.ts";
 import type { Footprint, GuardedStore } from "../raft/ports/memory.ts";
 import type { StateMachine } from "../raft/ports/state-machine.ts";
 import {
@@ -94,11 +95,18 @@ export class Store implements ReplicatedStore, GuardedStore {
     return storeResults.encode(resultOrRefusal(() => execute(state, storeCommands.decode(command), index, setLimits)));
   }
 
-  applyExtendedCommand(command: Uint8Array, index: number, name: string = DEFAULT_NAMESPACE): Uint8Array {
+  applyExtendedCommand(
+    command: Uint8Array,
+    index: number,
+    name: string = DEFAULT_NAMESPACE,
+    rule?: LifetimeRule,
+  ): Uint8Array {
     const namespace = this.#reachable(name);
     const state = this.#settled(namespace);
     state.chosenLimits ??= state.limits;
     this.namespaces.changed(namespace);
+    if (rule !== undefined)
+      return storeResults.encode(resultOrRefusal(() => executeWithRule(state, command, index, rule)));
     if (isKvFormat(command)) return state.keys.apply(command, index);
     const setLimits: SetLimits = (changes) => this.#setLimits(namespace, changes, index);
     const decoded = extendedCommands.decode(command);
@@ -192,6 +200,14 @@ export class Store implements ReplicatedStore, GuardedStore {
     changeLimits(namespace, changes, "client", (event) => this.onEvent?.(event, index));
     return limitsOf(namespace.state);
   }
+}
+
+function executeWithRule(state: StoreState, bytes: Uint8Array, revision: number, rule: LifetimeRule): StoreResult {
+  const command = isKvFormat(bytes) ? null : extendedCommands.decode(bytes);
+  const isForIncrement = rule === LifetimeRule.SET_MISSING_TTL;
+  if (command?.increment && isForIncrement) return increment(state, command.increment, revision, rule);
+  if (command?.transaction && !isForIncrement) return transact(state, command.transaction, revision, rule);
+  throw invalid("lifetimeRule", rule, "1 to 3 for a Transaction, 4 for an Increment, and 0 for any other command");
 }
 
 function executeExtended(

@@ -3,6 +3,7 @@
  * fence are transactions too.
  */
 
+import type { LifetimeRule } from "../raft/ports/lifetime-rule.ts";
 import {
   type Condition,
   ConditionKind,
@@ -20,7 +21,12 @@ import { KEY_TTL_MS_MAX } from "./limits.ts";
 import { checkedNameBytes, checkLimit, checkRange, checkSize, invalid, lockLostRefusal } from "./refusal.ts";
 import type { KeyWrite, StoreState } from "./state.ts";
 
-export function transact(state: StoreState, transaction: Decoded<Transaction>, revision: number): StoreResult {
+export function transact(
+  state: StoreState,
+  transaction: Decoded<Transaction>,
+  revision: number,
+  rule?: LifetimeRule,
+): StoreResult {
   const { keys, limits } = state;
   checkLimit(limits, "transactionOperations", transaction.conditions.length + transaction.writes.length);
   if (transaction.fence !== null) checkFence(state, transaction.fence);
@@ -34,9 +40,14 @@ export function transact(state: StoreState, transaction: Decoded<Transaction>, r
   if (!conditions.every(([key, expectation]) => isMet(expectation, keys.get(key))))
     return { transaction: { done: false, revision, previous } };
   checkGrowth(state, writes, lease);
-  state.write(writes, revision);
+  state.write(writes, revision, rule);
   if (lease !== null) lease.version += 1;
-  return { transaction: { done: true, revision, previous }, leaseVersion: lease?.version ?? 0 };
+  const keptLease =
+    rule !== undefined && writes.some((write) => write.lease === null && state.leases.hasKey(write.key));
+  return {
+    transaction: { done: true, revision, previous, ...(keptLease && { keptLease }) },
+    leaseVersion: lease?.version ?? 0,
+  };
 }
 
 /**

@@ -5,9 +5,11 @@
  * Missing information never means "not executed". An absent flag promises nothing, and a client treats an unreadable
  * response like a missing one.
  */
+
 import { types } from "node:util";
 import { invalidOption, tooLarge } from "../errors.ts";
 import type { ClientErrorCode, ClientRequest, ClientResponse } from "../raft/ports/client-listener.ts";
+import type { LifetimeRule } from "../raft/ports/lifetime-rule.ts";
 import { boundsProblem } from "./bounds.ts";
 import { requestEncoder, responseDecoder } from "./client-schema.ts";
 import { CLUSTER_FIELD_BYTES_MAX } from "./cluster-ids.ts";
@@ -74,8 +76,8 @@ export const proposalOf = (command: Uint8Array, bytesMax = COMMAND_BYTES_MAX): C
  * Works like `proposalOf`, without a copy, for a command that the library has encoded itself.
  * @throws GraftError TOO_LARGE
  */
-export const ownProposalOf = (command: Uint8Array, hooks?: ProposalHooks): ClientProposal =>
-  new ClientProposal(bounded(command, COMMAND_BYTES_MAX), hooks);
+export const ownProposalOf = (command: Uint8Array, hooks?: ProposalHooks, rule?: LifetimeRule): ClientProposal =>
+  new ClientProposal(bounded(command, COMMAND_BYTES_MAX), hooks, rule);
 
 /** @throws GraftError TOO_LARGE, or INVALID_OPTION if `query` is not bytes */
 export const copiedQuery = (query: Uint8Array): Uint8Array =>

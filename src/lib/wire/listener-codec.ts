@@ -5,6 +5,7 @@
  * Decoding never throws, and checks the bounds first. A decoded command is a view of the input, because the log makes
  * its own copy. A decoded query is a copy.
  */
+
 import {
   type ClientRequest,
   type ClientResponse,
@@ -13,6 +14,7 @@ import {
   type Target,
   WINDOW_MAX,
 } from "../raft/ports/client-listener.ts";
+import { isLifetimeRule } from "../raft/ports/lifetime-rule.ts";
 import { boundsProblem } from "./bounds.ts";
 import type { BatchAnswer } from "./client-batches.ts";
 import {
@@ -113,7 +115,7 @@ function requestFrom(wire: WireRequest): ClientRequest | DecodeProblem {
     case "submit":
       return submitFrom(submit, submit?.store ? "store" : "machine");
     case "submitExtended":
-      return submitFrom(submitExtended, "extended");
+      return submitFrom(submitExtended, "extended", submitExtended?.lifetimeRule ?? 0);
     case "read":
       return readFrom(read);
     case "storeRead":
@@ -133,13 +135,19 @@ function proposeFrom(wire: WireRequest["propose"]): Extract<ClientRequest, { typ
   return { type: "propose", clientId, sequence, command: bytesFrom(wire?.command) };
 }
 
-function submitFrom(wire: WireRequest["submitExtended"], target: Target): ClientRequest | DecodeProblem {
+function submitFrom(
+  wire: WireRequest["submit" | "submitExtended"],
+  target: Target,
+  lifetimeRule = 0,
+): ClientRequest | DecodeProblem {
   const request = proposeFrom(wire);
   if (typeof request === "string") return request;
   const { clientId, sequence, command } = request;
   const floor = wire?.floor ?? 0;
   if ((floor === 0) !== (sequence === 0) || floor > sequence || sequence - floor >= WINDOW_MAX) return "outOfRange";
-  return { type: "propose", clientId, sequence, command, pipelining: { floor, target } };
+  if (lifetimeRule === 0) return { type: "propose", clientId, sequence, command, pipelining: { floor, target } };
+  if (!isLifetimeRule(lifetimeRule)) return "outOfRange";
+  return { type: "propose", clientId, sequence, command, pipelining: { floor, target, lifetimeRule } };
 }
 
 /** Optional fields are assigned, because V8 is slow at spreading an object and adding a field. */

@@ -1,5 +1,7 @@
 /** Holds a client's command from the moment of the call until a session is free to send it. */
+
 import type { Pipelining } from "../raft/ports/client-listener.ts";
+import type { LifetimeRule } from "../raft/ports/lifetime-rule.ts";
 import { requestEncoder } from "./client-schema.ts";
 import { checkedCount } from "./counts.ts";
 import { writerFor } from "./protobuf.ts";
@@ -30,11 +32,14 @@ export interface ProposalHooks {
 export class ClientProposal {
   readonly command: Uint8Array;
   readonly hooks: ProposalHooks | undefined;
+  /** A command with a rule must have the target "extended". */
+  readonly lifetimeRule: LifetimeRule | undefined;
 
   /** The bytes of `command` must not change afterwards. */
-  constructor(command: Uint8Array, hooks?: ProposalHooks) {
+  constructor(command: Uint8Array, hooks?: ProposalHooks, lifetimeRule?: LifetimeRule) {
     this.command = command;
     this.hooks = hooks;
+    this.lifetimeRule = lifetimeRule;
   }
 
   /**
@@ -49,8 +54,11 @@ export class ClientProposal {
     if (pipelining === undefined)
       return requestEncoder.encode({ propose: { clientId, sequence, command } }, writer).finish(true);
     const floor = checkedCount(pipelining.floor, "floor");
-    if (pipelining.target === "extended")
-      return requestEncoder.encode({ submitExtended: { clientId, sequence, floor, command } }, writer).finish(true);
+    if (pipelining.target === "extended") {
+      const lifetimeRule = this.lifetimeRule ?? pipelining.lifetimeRule ?? null;
+      const submitExtended = { clientId, sequence, floor, command, lifetimeRule };
+      return requestEncoder.encode({ submitExtended }, writer).finish(true);
+    }
     const store = pipelining.target === "store";
     return requestEncoder.encode({ submit: { clientId, sequence, floor, store, command } }, writer).finish(true);
   }

@@ -8,8 +8,11 @@ import { CLUSTER_NAME } from "../../../src/lab/simulator/scenario/environment.ts
 import { StoreAccess } from "../../../src/lib/client/calls/store-access.ts";
 import { commandsOver } from "../../../src/lib/client/session/connect.ts";
 import { decodeEnvelope, encodeEnvelope } from "../../../src/lib/raft/driver/apply/envelope.ts";
+import { LifetimeRule } from "../../../src/lib/raft/ports/lifetime-rule.ts";
 import { ownProposalOf } from "../../../src/lib/wire/client-codec.ts";
+import { createClientCodec } from "../../../src/lib/wire/listener-codec.ts";
 import { extendedCommands, loggedCommands, storeResults } from "../../../src/lib/wire/store-codec.ts";
+import { fromHex, toHex } from "../wire/bytes.ts";
 import { type Simulation, simulated } from "./simulated.ts";
 
 function rawClient(sim: Simulation) {
@@ -46,3 +49,16 @@ test(
     await sim.expectEqualStates();
   }),
 );
+
+test("a lifetime rule travels beside its command, and an unknown one is refused", () => {
+  const pipelining = { floor: 2, target: "extended", lifetimeRule: LifetimeRule.KEEP_TTL } as const;
+  const request = { type: "propose", clientId: 9, sequence: 3, command: Uint8Array.of(7), pipelining } as const;
+  const message = ownProposalOf(request.command, undefined, pipelining.lifetimeRule).inSession(9, 3, pipelining);
+  expect(toHex(message)).toBe("3a0b0809100318022a01073001");
+  const codec = createClientCodec();
+  expect(codec.decodeRequest(message)).toMatchObject({ request: { pipelining } });
+  expect(codec.decodeRequest(fromHex("3a0b0809100318022a01073005"))).toEqual({ ok: false, problem: "outOfRange" });
+  const envelope = encodeEnvelope({ ...request, namespace: "shop" });
+  expect(decodeEnvelope(envelope)).toEqual({ ...request, namespace: "shop" });
+  expect(decodeEnvelope(envelope.fill(5, 1, 2))).toBeNull();
+});

@@ -6,6 +6,7 @@
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { ServerState } from "../../../lib/raft/core/state.ts";
 import type { Index, LogPosition, Member, Timing } from "../../../lib/raft/core/types.ts";
+import type { LifetimeRule } from "../../../lib/raft/ports/lifetime-rule.ts";
 import type { Recovered } from "../../../lib/raft/ports/storage.ts";
 import { DEFAULT_NAMESPACE } from "../../../lib/raft/ports/store.ts";
 import { textOf } from "../../../lib/store/keys/bytes.ts";
@@ -50,6 +51,7 @@ export interface ExecutedCommand {
   readonly kind: CommandKind;
   /** The namespace in the command's envelope. A command of the kind "logged" carries its own namespace instead. */
   readonly namespace: string;
+  readonly rule?: LifetimeRule | undefined;
 }
 
 export class Checkers {
@@ -144,9 +146,10 @@ export class Checkers {
     result: Uint8Array,
     kind: CommandKind = "client",
     namespace: string = DEFAULT_NAMESPACE,
+    rule?: LifetimeRule,
   ): void {
     this.machines.executes(instance, index, command, result);
-    for (const listener of this.onExecuted) listener({ index, command, kind, namespace });
+    for (const listener of this.onExecuted) listener({ index, command, kind, namespace, rule });
   }
 
   /** Runs the checks that need the complete history. */

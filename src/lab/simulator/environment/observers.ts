@@ -6,6 +6,7 @@
 
 import type { Message } from "../../../lib/raft/core/message.ts";
 import type { LogPosition, Member } from "../../../lib/raft/core/types.ts";
+import type { LifetimeRule } from "../../../lib/raft/ports/lifetime-rule.ts";
 import type { SnapshotStore } from "../../../lib/raft/ports/snapshots.ts";
 import type { StateMachine } from "../../../lib/raft/ports/state-machine.ts";
 import type { Storage, StorageBatch } from "../../../lib/raft/ports/storage.ts";
@@ -105,8 +106,9 @@ export class ObservedStore extends Store {
     return this.#executed(index, command, super.apply(command, index));
   }
 
-  override applyExtendedCommand(command: Uint8Array, index: number, name?: string): Uint8Array {
-    return this.#executed(index, command, super.applyExtendedCommand(command, index, name), "extended", name);
+  override applyExtendedCommand(command: Uint8Array, index: number, name?: string, rule?: LifetimeRule): Uint8Array {
+    const result = super.applyExtendedCommand(command, index, name, rule);
+    return this.#executed(index, command, result, "extended", name, rule);
   }
 
   override applyLeaderCommand(command: Uint8Array, index: number): void {
@@ -138,9 +140,16 @@ export class ObservedStore extends Store {
     return super.restore(chunks).then(() => this.#checkers.machines.restored(this.#instance));
   }
 
-  #executed(index: number, command: Uint8Array, result: Uint8Array, kind?: CommandKind, name?: string): Uint8Array {
+  #executed(
+    index: number,
+    command: Uint8Array,
+    result: Uint8Array,
+    kind?: CommandKind,
+    name?: string,
+    rule?: LifetimeRule,
+  ): Uint8Array {
     this.#host.work(command.length);
-    this.#checkers.executes(this.#instance, index, command, result, kind, name);
+    this.#checkers.executes(this.#instance, index, command, result, kind, name, rule);
     return result;
   }
 }

@@ -13,6 +13,7 @@ import {
 } from "../../errors.ts";
 import { abortable, abortablePause } from "../../platform/signals.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
+import type { LifetimeRule } from "../../raft/ports/lifetime-rule.ts";
 import { hasExtendedBody } from "../../raft/ports/store.ts";
 import { byteStringOf } from "../../store/keys/bytes.ts";
 import { encodeQuery } from "../../store/keys/format.ts";
@@ -147,6 +148,18 @@ export class StoreAccess {
     const encoded = hooks && new EncodedHooks(hooks);
     const { result } = await this.#client.submit(ownProposalOf(bytes, encoded), target, signal);
     return this.#checked(encoded?.result ?? decodeStoreResult(result), "UNCERTAIN", name);
+  }
+
+  /** Works like `execute`. Below feature level 4, the cluster executes the command without the rule. */
+  async executeWithRule(
+    command: ExtendedCommand,
+    rule: LifetimeRule,
+    name = "",
+    signal?: AbortSignal,
+  ): Promise<Result> {
+    const proposal = ownProposalOf(encodeStoreCommand(command), undefined, rule);
+    const { result } = await this.#client.submit(proposal, "extended", signal);
+    return this.#checked(decodeStoreResult(result), "UNCERTAIN", name);
   }
 
   async query(query: StoreQuery, options?: StoreQueryOptions): Promise<QueryResult> {

@@ -94,14 +94,21 @@ export class EphemeralKeys {
     );
   }
 
-  /** Notes an increment that has just been sent. The key stays ephemeral, but its value is no longer known. */
-  noteIncrement(key: string, sent: Promise<Result>): void {
+  /**
+   * Notes an increment or an update that has just been sent, and that may leave the key with its lease. The key is then
+   * not written again, because its value came from the one before.
+   */
+  noteChange(key: string, sent: Promise<Result>, keptLease: (result: Result) => boolean, endsTtl = false): void {
     const intent = this.#intents.latest(key);
-    const lease = this.#lease;
-    if (intent === undefined || lease === null) return;
+    if (intent === undefined || this.#lease === null) return;
+    const expiresAtMs = Number.POSITIVE_INFINITY;
     const next: Intent =
-      intent.type === "keep" ? { type: "report", lease, expiresAtMs: Number.POSITIVE_INFINITY } : intent;
-    this.#intents.note([[key, next]], sent, () => true);
+      intent.type === "keep"
+        ? { type: "report", lease: this.#lease, expiresAtMs }
+        : { ...intent, ...(endsTtl && { expiresAtMs }) };
+    // Of these two, the later one counts if the key has kept its lease.
+    this.noteWrite([key], sent, ({ transaction }) => transaction?.done !== false);
+    this.#intents.note([[key, next]], sent, keptLease);
   }
 
   /** Notes a deletion of a prefix whose first step has just been sent. */

@@ -19,6 +19,7 @@ import type { OnCurrent } from "../watch-stream/watch-subscription.ts";
 import { CarryOver, type OutputOf } from "./carry-over/carry-over.ts";
 import type { KeyWriter } from "./key-writer.ts";
 import type { PutOptions } from "./transactions.ts";
+import type { UpdateOptions } from "./update-options.ts";
 
 /** A change that a typed watch reports. A put of a value that fails the schema has the type "invalid". */
 export type JsonChange<Value> =
@@ -102,7 +103,7 @@ export class JsonKv<Input, Output = Input> {
   update(
     key: string,
     compute: (entry: JsonEntry<Output> | null) => Input | Promise<Input>,
-    options?: PutOptions & CallOptions,
+    options?: UpdateOptions,
   ): Promise<JsonEntry<Output>> {
     return this.#context.tracer.call("kv.json.update", key, async () => {
       const fullKey = this.#full("key", key);

@@ -4,6 +4,7 @@
  */
 
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
+import { keepsTtl, LifetimeRule } from "../../raft/ports/lifetime-rule.ts";
 import { textOf } from "../../store/keys/bytes.ts";
 import type { Expectation, KvCommand, KvResult } from "../../store/keys/format.ts";
 import { encodeCommand } from "../../store/keys/format.ts";
@@ -41,10 +42,13 @@ import {
   type TransactOutcome,
 } from "./transactions.ts";
 import { type UpdateDeps, update } from "./update.ts";
+import { lifetimeRuleOf, type UpdateOptions } from "./update-options.ts";
 
 /** The options of `Kv.increment`. */
 export interface IncrementOptions extends CallOptions {
-  /** The TTL of the key, if this call creates it. A key that exists keeps its own TTL, or none. */
+  /**
+   * The TTL of the key, if it is absent or has neither a TTL nor a lease. Below feature level 4, only if it is absent.
+   */
   readonly ttlMs?: number;
 }
 
@@ -125,8 +129,12 @@ export class KeyWriter {
     checkedWhole("by", by, Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER);
     const increment = { key, by, ttlMs: checkedTtlMs(ttlMs), fence: this.#claim?.fence() ?? null };
     const send = (): Promise<Result> => {
-      const sent = this.#deps.context.store.execute({ increment }, this.#claim?.name, signal);
-      this.#deps.ephemeralKeys.noteIncrement(key, sent);
+      const { store } = this.#deps.context;
+      const sent =
+        ttlMs === undefined
+          ? store.execute({ increment }, this.#claim?.name, signal)
+          : store.executeWithRule({ increment }, LifetimeRule.SET_MISSING_TTL, this.#claim?.name, signal);
+      this.#deps.ephemeralKeys.noteChange(key, sent, () => true);
       return sent;
     };
     const { counter } = await this.#noticingLoss(this.#inOrder(signal, send), signal);
@@ -136,16 +144,19 @@ export class KeyWriter {
   async update(
     key: string,
     compute: (entry: StoredEntry | null) => Value | Promise<Value>,
-    options?: PutOptions & CallOptions,
+    options?: UpdateOptions,
   ): Promise<StoredEntry> {
     const given = checkedKvOptions("update", options, PUT_OPTIONS);
     const signal = signalIn(given);
     checkFunction("compute", compute);
-    checkedTtlMs(given.ttlMs);
-    checkedFlag("ephemeral", given.ephemeral);
+    const ttlMs = checkedTtlMs(given.ttlMs ?? undefined);
+    const replacing = { ephemeral: checkedFlag("ephemeral", given.ephemeral), signal, ...(ttlMs > 0 && { ttlMs }) };
+    const rule = lifetimeRuleOf(given);
     const read = (): Promise<StoredEntry | null> => this.#deps.context.reader.get(key, { signal });
     const write = (expectation: Expectation, value: Value): Promise<CasOutcome> =>
-      this.compareAndSet(key, expectation, value, given);
+      rule === null || expectation.type === "absent"
+        ? this.compareAndSet(key, expectation, value, replacing)
+        : this.#replaceValue(conditionOf(key, expectation), value, rule, signal);
     return await update(this.#deps, key, { read, compute, write }, signal);
   }
 
@@ -165,6 +176,25 @@ export class KeyWriter {
       ephemeralKeys.noteDeletion(prefix, deleted);
       return deleted;
     });
+  }
+
+  /** The node keeps the lifetime. A TTL that the client read and sent back would begin anew with every update. */
+  async #replaceValue(
+    condition: KvCondition,
+    value: Value,
+    rule: LifetimeRule,
+    signal: AbortSignal | undefined,
+  ): Promise<CasOutcome> {
+    const { context, ephemeralKeys } = this.#deps;
+    const { key } = condition;
+    const { conditions, writes } = checkedTransaction({ expect: [condition], write: [{ put: key, value }] });
+    const transaction = { conditions, writes, fence: this.#claim?.fence() ?? null };
+    const send = (): Promise<Result> => {
+      const sent = context.store.executeWithRule({ transaction }, rule, this.#claim?.name, signal);
+      ephemeralKeys.noteChange(key, sent, (result) => result.transaction?.keptLease === true, !keepsTtl(rule));
+      return sent;
+    };
+    return outcomeOf(await this.#noticingLoss(this.#inOrder(signal, send), signal));
   }
 
   /** The caller must have copied its arguments, because `send` may be called later. */

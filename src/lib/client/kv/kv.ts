@@ -25,6 +25,7 @@ import type { DeletePrefixOptions } from "./delete-prefix.ts";
 import { JsonKv } from "./json-kv.ts";
 import { type IncrementOptions, KeyWriter, type KvDeps } from "./key-writer.ts";
 import type { KvTransaction, PutOptions, TransactOutcome } from "./transactions.ts";
+import type { UpdateOptions } from "./update-options.ts";
 
 export type { IncrementOptions };
 
@@ -174,7 +175,8 @@ export class Kv extends KvClient {
 
   /**
    * Reads a key, and writes what `compute` returns if the key is still unchanged. After a conflict it waits a random
-   * time and starts over, so `compute` may be called again. Returns the new entry.
+   * time and starts over, so `compute` may be called again. The key keeps its TTL and its lease, unless `options`
+   * changes them. Returns the new entry.
    * @throws what `compute` throws; GraftError OVERLOADED after 100 conflicts; the errors of `get` and `compareAndSet`
    * @example
    * await graft.kv.update("cart/7", (entry) => JSON.stringify([...(entry?.json<string[]>() ?? []), "tea"]));
@@ -182,7 +184,7 @@ export class Kv extends KvClient {
   update(
     key: string,
     compute: (entry: StoredEntry | null) => Value | Promise<Value>,
-    options?: PutOptions & CallOptions,
+    options?: UpdateOptions,
   ): Promise<StoredEntry> {
     return this.#context.tracer.call("kv.update", key, () => this.#writer.update(key, compute, options));
   }

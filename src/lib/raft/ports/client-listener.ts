@@ -5,6 +5,7 @@
  * gets a request. A request is size-checked and validated before use, and gets at most one response, unless it is a
  * stream. A client that times out must assume that its command may still commit.
  */
+import type { LifetimeRule } from "./lifetime-rule.ts";
 
 /**
  * A "linearizable" read reflects every write that completed before the read began. A "stale" read skips the
@@ -31,6 +32,8 @@ export interface Pipelining {
   /** The lowest sequence that the client still waits for. */
   readonly floor: number;
   readonly target: Target;
+  /** Only for the target "extended". */
+  readonly lifetimeRule?: LifetimeRule;
 }
 
 export type ClientRequest = RequestBody & {

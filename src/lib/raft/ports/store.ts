@@ -2,7 +2,9 @@
  * The ports of the built-in store: its replicated state, and the coordinator that does the leader's work for it. The
  * driver passes commands and queries on as bytes (proto/store.proto).
  */
+
 import { type ClientResponse, type Enqueue, failureResponse, type Respond } from "./client-listener.ts";
+import type { LifetimeRule } from "./lifetime-rule.ts";
 import type { StateMachine } from "./state-machine.ts";
 
 /** Whether a command or query for the store begins with a field from 10 up, and so is an extended one. */
@@ -45,7 +47,7 @@ export interface ReplicatedStore extends StateMachine {
    */
   readonly kv: StateMachine;
   /** Works like `apply`, for a client's ExtendedCommand. `sessionLimits` must not be null for `namespace`. */
-  applyExtendedCommand(command: Uint8Array, index: number, namespace?: string): Uint8Array;
+  applyExtendedCommand(command: Uint8Array, index: number, namespace?: string, rule?: LifetimeRule): Uint8Array;
   /**
    * Returns null if the namespace does not exist or is being deleted. Only `applyLoggedCommand` and a
    * restore change the result.

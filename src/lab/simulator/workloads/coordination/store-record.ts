@@ -83,13 +83,13 @@ export class StoreRecorder {
   }
 
   /** Called for each command that any node executes. */
-  executes({ index, command, kind, namespace }: ExecutedCommand): void {
+  executes({ index, command, kind, namespace, rule }: ExecutedCommand): void {
     if (index <= this.#index || (kind !== "logged" && namespace !== this.namespace)) return;
     this.#index = index;
     const { position } = this.#history;
     if (kind === "leader") this.#store.applyLeaderCommand(command, index);
     else if (kind === "logged") this.#store.applyLoggedCommand(command, index);
-    else if (kind === "extended") this.#store.applyExtendedCommand(command, index, namespace);
+    else if (kind === "extended") this.#store.applyExtendedCommand(command, index, namespace, rule);
     else this.#store.apply(command, index);
     if (kind === "logged") this.#observe();
     const decoded = kind === "client" || kind === "extended" ? extendedCommands.decode(command) : null;

@@ -6,7 +6,7 @@
  * may remain and every watcher must catch up. At last the clients close, and no lease may remain.
  */
 
-import { FEATURE_LEVEL_MAX } from "../../../../lib/raft/core/types.ts";
+import { FEATURE_LEVEL_MAX, featureLevelOf } from "../../../../lib/raft/core/types.ts";
 import { DEFAULT_NAMESPACE } from "../../../../lib/raft/ports/store.ts";
 import type { CoordinationEvent } from "../../../checkers/coordination/events.ts";
 import { type Activity, type CreateActivity, GIVEN_UP, repeatActivity } from "../../../workload/activity.ts";
@@ -25,6 +25,7 @@ import type { FaultTable, FaultTools } from "../../faults/tools.ts";
 import type { Workload, WorkloadDeps } from "../workload.ts";
 import { Evidence } from "./evidence.ts";
 import { clientFaults } from "./faults.ts";
+import { changingLifetimes } from "./lifetime-activity.ts";
 import { MEMBER_PREFIX, member } from "./member-activity.ts";
 import { NamespaceOperator } from "./namespace-operator.ts";
 import { runOnce } from "./once-activity.ts";
@@ -39,8 +40,8 @@ const CLAIM_GROUPS: readonly Group[] = [[lock], [semaphore], [election, observer
 /** These claims need feature level 3. A third of the runs has one of these groups instead. */
 const EXTENDED_CLAIM_GROUPS: readonly Group[] = [[readWrite, mixedLimits], [severalNames]];
 const KEY_GROUPS: readonly Group[] = [[member], [expiring, member, watcher], [burst, watcher], [transfer, watcher]];
-/** These calls need feature level 3. A quarter of the runs has them in place of a key group. */
-const EXTENDED_KEY_GROUP: Group = [counting, sweeping, watcher];
+/** These calls need feature level 3 or 4. A quarter of the runs has them in place of a key group. */
+const EXTENDED_KEY_GROUP: Group = [counting, sweeping, watcher, changingLifetimes];
 
 const TEND_MS = 100;
 /** A shorter lease would often run out on a healthy cluster with slow disks. */
@@ -175,6 +176,7 @@ export class CoordinationWorkload implements Workload {
     const deps: SimulatedActivityDeps = {
       process,
       store: evidence.store,
+      featureLevel: () => featureLevelOf(environment.cluster.configuration()),
       prefix: "",
       ttlMs,
       calm: calm.signal,

@@ -22,6 +22,7 @@
  *   sessions of a namespace.
  * - Level 4 adds the leader's frames 4, envelopes 8 and 9, snapshot files 5, and version 2 of a typed state machine's
  *   snapshot.
+ *   It also adds envelope 12, which gives a command of the store a lifetime rule.
  */
 import { configurationAt } from "../log.ts";
 import type { Body, Message } from "../message.ts";

@@ -22,6 +22,10 @@
  *     outcome     8 | client id u64 | sequence u64 | floor u64 | outcome      (client id 0: no session)
  *     part        9 | part of an outcome
  *
+ * Also from feature level 4 on, for a client's ExtendedCommand:
+ *
+ *     with rule  12 | lifetime rule u8 | envelope 7
+ *
  * A client's ExtendedCommand is the field `client_command` of the LoggedCommand, so its bytes are never read as a
  * command of the leader. A registration in a namespace is the field `register_client`, with sequence and floor 0.
  * The namespace `default` is written as an empty one. The commands of the leader have no session and no namespace,
@@ -30,7 +34,9 @@
  * Invariant: the meaning of an envelope never changes once it is released. A leader of any version puts a client's
  * bytes into envelope 2, 3 or 5 without parsing them, so whatever a client must not do needs another envelope.
  */
+
 import type { ClientRequest, Pipelining, Target } from "../../ports/client-listener.ts";
+import { isLifetimeRule } from "../../ports/lifetime-rule.ts";
 import { readU64, writeU64 } from "./big-endian.ts";
 import { allocateEntry } from "./entry-pages.ts";
 
@@ -43,6 +49,8 @@ const LEADER = 6;
 const LOGGED = 7;
 const OUTCOME = 8;
 const OUTCOME_PART = 9;
+const WITH_RULE = 12;
+const WITH_RULE_HEADER_BYTES = 2;
 const REGISTER_WITH_ID_BYTES = 9;
 const IN_SESSION_HEADER_BYTES = 17;
 const PIPELINED_HEADER_BYTES = 26;
@@ -88,7 +96,10 @@ export function encodeEnvelope(request: Exclude<ClientRequest, { type: "read" }>
   writeU64(envelope, clientId, 1);
   writeU64(envelope, sequence, 9);
   if (pipelining !== undefined) writeU64(envelope, pipelining.floor, 17);
-  return envelope;
+  if (pipelining?.lifetimeRule === undefined) return envelope;
+  const withRule = wrapped(WITH_RULE, WITH_RULE_HEADER_BYTES, envelope);
+  withRule[1] = pipelining.lifetimeRule;
+  return withRule;
 }
 
 function wrappedFor(target: Target, command: Uint8Array, namespace = ""): Uint8Array {
@@ -172,6 +183,8 @@ export function decodeEnvelope(envelope: Uint8Array): CommandEnvelope | null {
       return decodeOutcome(envelope);
     case OUTCOME_PART:
       return { type: "outcomePart", part: envelope.subarray(1) };
+    case WITH_RULE:
+      return decodeWithRule(envelope);
     default:
       return null;
   }
@@ -220,6 +233,14 @@ function decodeLogged(envelope: Uint8Array): CommandEnvelope | null {
   if (sequence !== 0 || floor !== 0) return null;
   if (namespace === "") return clientId === 0 ? { type: "logged", command: body } : null;
   return Buffer.compare(body, REGISTER_CLIENT) === 0 ? { type: "register", clientId, namespace } : null;
+}
+
+function decodeWithRule(envelope: Uint8Array): CommandEnvelope | null {
+  const lifetimeRule = envelope[1];
+  const inner = envelope.subarray(WITH_RULE_HEADER_BYTES);
+  const request = inner[0] === LOGGED ? decodeLogged(inner) : null;
+  if (!isLifetimeRule(lifetimeRule) || request?.type !== "propose" || request.pipelining === undefined) return null;
+  return { ...request, pipelining: { ...request.pipelining, lifetimeRule } };
 }
 
 /** Returns null unless the field `client_command` fills the whole LoggedCommand. */

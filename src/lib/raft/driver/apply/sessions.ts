@@ -282,7 +282,8 @@ export class Sessions {
   #execute(request: Command | OutcomeEnvelope, index: number): Uint8Array {
     if (request.type === "outcome") return this.#start().applyOutcome(request.outcome, index);
     const { command, pipelining, namespace } = request;
-    if (pipelining?.target === "extended") return this.#store.applyExtendedCommand(command, index, namespace);
+    if (pipelining?.target === "extended")
+      return this.#store.applyExtendedCommand(command, index, namespace, pipelining.lifetimeRule);
     if (pipelining?.target === "store") return this.#store.apply(command, index);
     if (this.#started !== null && !(this.servesKeys && isKvFormat(command))) return this.#started.apply(command, index);
     this.#hasKeys = true;

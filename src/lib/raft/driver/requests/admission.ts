@@ -6,6 +6,7 @@
  * - A command that is refused here was not executed, neither now nor as an earlier copy.
  * - The node admits no more commands than the state machine can execute while their clients still wait.
  */
+
 import type { Event, Proposal } from "../../core/event.ts";
 import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propose.ts";
 import type { ServerState } from "../../core/state.ts";
@@ -18,6 +19,7 @@ import {
   type Respond,
 } from "../../ports/client-listener.ts";
 import type { Clock } from "../../ports/clock.ts";
+import { LIFETIME_RULE_LEVEL } from "../../ports/lifetime-rule.ts";
 import {
   type Coordinator,
   DEFAULT_NAMESPACE,
@@ -37,7 +39,7 @@ import type { ClientIds } from "./client-ids.ts";
 import type { CommandGate } from "./command-gate.ts";
 import type { CommandTrials } from "./command-trials.ts";
 import { FairBudget } from "./fair-budget.ts";
-import { levelRefusal } from "./level-refusal.ts";
+import { levelRefusal, withUsableRule } from "./level-refusal.ts";
 import { isForStateMachine, type ProposeRequest } from "./log-forecast.ts";
 import { type PendingProposals, refused, type WriteRequest } from "./pending-proposals.ts";
 
@@ -86,6 +88,7 @@ type ReadRequest = Extract<ClientRequest, { type: "read" }>;
  * answers it as a stale read before it has learned what is committed.
  */
 function levelOf(request: ClientRequest): number {
+  if (request.type === "propose" && request.pipelining?.lifetimeRule !== undefined) return LIFETIME_RULE_LEVEL;
   if (request.type !== "read" || request.namespace !== undefined) return FEATURE_LEVEL_FLOOR;
   return request.store === undefined || isKvFormat(request.query) ? 1 : FEATURE_LEVEL_FLOOR;
 }
@@ -132,10 +135,12 @@ export class Admission {
   }
 
   /** Handles a client request. `respond` gets exactly one last response, possibly synchronously. */
-  request(request: ClientRequest, respond: Respond, enqueue: Enqueue): void {
+  request(received: ClientRequest, respond: Respond, enqueue: Enqueue): void {
     const { clientIds, state, clock } = this.#deps;
+    const nowMs = clock.nowMs();
+    const request = withUsableRule(state, received, nowMs);
     const level = levelOf(request);
-    const refusal = level > 1 ? levelRefusal(state, level, clock.nowMs()) : null;
+    const refusal = level > 1 ? levelRefusal(state, level, nowMs) : null;
     if (refusal !== null) return respond(refusal);
     if (request.namespace !== undefined && !this.#deps.host.hasNamespace(request.namespace))
       return this.#refuseNamespace(request.namespace, respond);

@@ -2,6 +2,7 @@
  * Refuses a request that needs a higher feature level than the cluster has. If the level is about to be raised, the
  * client tries again by itself. Otherwise the refusal names the nodes that hold the level back.
  */
+
 import {
   agreedLevelOf,
   awaitsFirstResponses,
@@ -9,7 +10,8 @@ import {
   isFeatureLevelImminent,
 } from "../../core/extensions/feature-level.ts";
 import type { ServerState } from "../../core/state.ts";
-import { type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
+import { type ClientRequest, type ClientResponse, failureResponse } from "../../ports/client-listener.ts";
+import { LIFETIME_RULE_LEVEL } from "../../ports/lifetime-rule.ts";
 import { refused } from "./pending-proposals.ts";
 
 const LEVEL_UNSETTLED = failureResponse(
@@ -18,6 +20,18 @@ const LEVEL_UNSETTLED = failureResponse(
   false,
   null,
 );
+
+/**
+ * Returns the request without its lifetime rule, if the cluster stays below the level for that. If the level is about to
+ * be enabled, the rule remains and `levelRefusal` lets the client try again. That also covers a new leader that does not
+ * know yet that the raise is committed.
+ */
+export function withUsableRule(state: ServerState, request: ClientRequest, nowMs: number): ClientRequest {
+  if (request.type !== "propose" || request.pipelining?.lifetimeRule === undefined) return request;
+  if (isFeatureLevelImminent(state, LIFETIME_RULE_LEVEL, nowMs)) return request;
+  const { floor, target } = request.pipelining;
+  return { ...request, pipelining: { floor, target } };
+}
 
 /** Returns null if the cluster has `level`. */
 export function levelRefusal(state: ServerState, level: number, nowMs: number): ClientResponse | null {

@@ -1,0 +1,39 @@
+/** The activity that changes keys with `update` and `increment`, and checks what becomes of their lifetimes. */
+import { LIFETIME_RULE_LEVEL } from "../../../../lib/raft/ports/lifetime-rule.ts";
+import type { CreateActivity } from "../../../workload/activity.ts";
+import type { SimulatedActivityDeps } from "./process.ts";
+
+/**
+ * Puts a key of its own with or without a TTL and a lease, and changes it once. Below feature level 4 it only makes the
+ * calls, so that they meet the raise of the level.
+ */
+export const changingLifetimes: CreateActivity<SimulatedActivityDeps> = (deps) => ({
+  async step() {
+    const { process, report } = deps;
+    const { rng } = process;
+    const { kv } = process.graft;
+    const key = `lifetime/${process.name}`;
+    const ttlMs = Math.ceil(deps.ttlMs * rng.scaled(0.2, 1.5));
+    const given = { ephemeral: rng.chance(0.4), ...(rng.chance(0.6) && { ttlMs }) };
+    const isIncrement = rng.chance(0.4);
+    // The key may end at any moment, and then begins again at 1. A large number shows that it has not.
+    const first = 1000 + rng.below(2 ** 30);
+    const levelBefore = deps.featureLevel();
+    await kv.put(key, String(first), given);
+    if (isIncrement) await kv.increment(key, 1, { ttlMs });
+    else await kv.update(key, (entry) => String((entry?.json<number>() ?? 0) + 1));
+    const entry = await kv.getWithTtl(key, "linearizable");
+    if (entry?.json() !== first + 1 || Math.min(levelBefore, deps.featureLevel()) < LIFETIME_RULE_LEVEL) return true;
+    const expected = lifetimeText(given.ttlMs !== undefined || (isIncrement && !given.ephemeral), given.ephemeral);
+    const found = lifetimeText(entry.ttlMs > 0, entry.ephemeral);
+    if (found !== expected)
+      report(
+        "lifetimes",
+        `${key} has ${found} after an ${isIncrement ? "increment" : "update"}, but should have ${expected}`,
+      );
+    return true;
+  },
+});
+
+const lifetimeText = (hasTtl: boolean, hasLease: boolean): string =>
+  `${hasTtl ? "a" : "no"} TTL and ${hasLease ? "a" : "no"} lease`;
