@@ -74,6 +74,7 @@ export type { ClusterState, ClusterStatus, MemberStatus } from "./lib/operations
 export type { MissingQuorum } from "./lib/operations/operator/missing-quorum.ts";
 export type {
   Alarm,
+  MachineStatus,
   NamespacesStatus,
   NodeStatus,
   NotReadyReason,

@@ -137,8 +137,8 @@ export type ErrorCode =
   | "MACHINE_UNUSABLE"
   /**
    * A typed state machine rejected the call. Nothing was changed. `values.cause` is "threw" (the handler
-   * did; `values.reason` holds its message), "invalidInput", "async", "notJson" or "tooLarge". Correct
-   * the input or the handler.
+   * did; `values.reason` holds its message), "invalidInput", "async", "notJson", "tooLarge" or "tooSlow".
+   * Correct the input or the handler.
    */
   | "MACHINE_REJECTED"
   /**

@@ -101,7 +101,7 @@ test("commands that were logged at level 3 never run again after the raise, not 
   const { orders } = await shop.queries.all();
   expect(orders.map(Math.floor)).toEqual([5, 7]);
   const query = Buffer.from('{"query":"all"}');
-  const read = async () => JSON.parse(Buffer.from(await joined.read(query)).toString()).value.orders;
+  const read = async () => JSON.parse(Buffer.from((await joined.read(query, "stale")).result).toString()).value.orders;
   await expect.poll(read).toEqual(orders);
 });
 

@@ -518,7 +518,7 @@ describe("a node from startNode", () => {
     const node = await start("n1", { thread: "same", dataDir, cluster: { name: "zy", size: 1 } });
     await node.close();
     const record: unknown = JSON.parse(await readFile(join(dataDir, "formation.json"), "utf8"));
-    expect(record).toMatchObject({ version: 1, record: { stance: "proposing" } });
+    expect(record).toMatchObject({ version: 2, record: { stance: "proposing" } });
   });
 
   test("neither reads nor rewrites formation.json once the cluster has formed, so a damaged file does not stop it", async () => {

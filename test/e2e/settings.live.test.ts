@@ -37,7 +37,7 @@ test("the cluster's lease duration grows and shrinks with the election timeouts 
       nodes[at] = await start(id, options);
     }
     await eventually(async () => {
-      for (const node of nodes) expect(await node.report()).toMatchObject({ leaseMs, featureLevel: 3 });
+      for (const node of nodes) expect(await node.report()).toMatchObject({ leaseMs, featureLevel: 4 });
     });
   };
   await roll({ timing: { electionTimeoutMinMs: 1000, electionTimeoutMaxMs: 1500, heartbeatMs: 150 } }, 600);
@@ -48,7 +48,7 @@ test("the cluster's lease duration grows and shrinks with the election timeouts 
 test("a node warns at its start if its option size or leaseMs has no effect in the existing cluster", async () => {
   const { start, warnings } = await setUp();
   const [first] = await Promise.all(IDS.map((id) => start(id)));
-  await eventually(async () => expect((await first?.report())?.featureLevel).toBe(3));
+  await eventually(async () => expect((await first?.report())?.featureLevel).toBe(4));
   await first?.close();
   const again = await start("n1", { cluster: { name: "zy", size: 5 }, leaseMs: 400 });
   expect(warnings()).toEqual([

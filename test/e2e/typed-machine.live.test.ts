@@ -93,7 +93,7 @@ describe("a cluster with a typed state machine", () => {
     expect((await kv("get", "a")).stdout).toContain("hello");
     const { client, close } = await connectClient({ servers, name: "test", cluster: "graft" });
     onTestFinished(close);
-    await expect(client.execute(Uint8Array.of(1, 0, 1, 97))).rejects.toMatchObject({ code: "INVALID_REQUEST" });
+    await expect(client.execute(Buffer.from("add 1"))).rejects.toMatchObject({ code: "INVALID_REQUEST" });
     expect(await commands.add(2)).toBe(2);
     await cluster.node("n1").stop();
     await cluster.node("n1").restart();

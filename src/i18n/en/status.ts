@@ -137,5 +137,5 @@ export const STATUS_EN = {
   "alarm.memory":
     "{node} is short of memory, so the store refuses to grow. Delete keys, or give the nodes more memory.",
   "alarm.diverged":
-    'the state of {node} differs from that of {others}, first seen at entry {index}. The usual causes are a node that was started without its --state-machine, a handler that a deployment has changed, and a state machine that is not deterministic. See "Nodes have diverged" in docs/recovery.md.',
+    'the state of {node} differs from that of {others}, first seen at entry {index}. The usual causes are a node that was started without its --state-machine, and a state machine of bytes (or a typed one below feature level 4) that a deployment has changed or that is not deterministic. See "Nodes have diverged" in docs/recovery.md.',
 } as const;

@@ -124,5 +124,5 @@ export const STATUS_ZH = {
   "alarm.permissions": "已有命名空间，但其客户端无法访问领导者。请更新 NATS 服务器的配置。",
   "alarm.memory": "{node} 内存不足，存储已拒绝增长。请删除一些键，或给节点更多内存。",
   "alarm.diverged":
-    "{node} 的状态与 {others} 不一致，最早发现于第 {index} 条日志。常见原因有：节点启动时漏掉了 --state-machine，某次部署改动了处理函数，或者状态机不是确定性的。请看 docs/zh/recovery.md 的“节点出现分歧”。",
+    "{node} 的状态与 {others} 不一致，最早发现于第 {index} 条日志。常见原因有：节点启动时漏掉了 --state-machine，或者字节状态机（以及特性级别 4 以下的带类型的状态机）被某次部署改动过，或不是确定性的。请看 docs/zh/recovery.md 的“节点出现分歧”。",
 } as const;

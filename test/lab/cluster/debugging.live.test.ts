@@ -49,8 +49,8 @@ async function started(source: string | null, options: ClusterOptions = {}) {
 async function startedRandom() {
   const cluster = await started(RANDOM, { timing: STEADY });
   const { servers } = (await cluster.access()).nats;
-  const client = await connectClient({ cluster: cluster.name, servers, callTimeoutMs: 50_000 });
-  onTestFinished(() => client.close());
+  const { client, close } = await connectClient({ cluster: cluster.name, servers, callTimeoutMs: 50_000 });
+  onTestFinished(close);
   return { cluster, client };
 }
 

@@ -68,7 +68,7 @@ describe.each(["same", "worker"] as const)("a node with thread: %s", (thread) =>
     const node = await start("n1", 1, { snapshotEvery: 100, record });
     await Promise.all(Array.from({ length: 120 }, () => node.client.kv.put("key", Buffer.alloc(100))));
     await expect.poll(async () => (await node.report()).snapshotIndex).toBeGreaterThanOrEqual(100);
-    await expect.poll(() => node.report()).toMatchObject({ leaseMs: 0.6 * CALM.electionTimeoutMinMs, featureLevel: 3 });
+    await expect.poll(() => node.report()).toMatchObject({ leaseMs: 0.6 * CALM.electionTimeoutMinMs, featureLevel: 4 });
     for (let count = 0; count < 30; count += 1) await node.client.kv.put("key", Buffer.alloc(8000));
     const file = await node.dumpRecording();
     expect(dirname(file)).toBe(folder);
@@ -140,7 +140,7 @@ test("a restarted node has replayed its log when its start resolves, and warns o
   const { start } = await setUp("same");
   const first = await start("n1", 1);
   const revision = await first.client.kv.put("key", "value");
-  await expect.poll(() => first.report()).toMatchObject({ featureLevel: 3 });
+  await expect.poll(() => first.report()).toMatchObject({ featureLevel: 4 });
   await first.close();
   const warnings: unknown[] = [];
   const onLog = (line: string): void => void warnings.push(JSON.parse(line));

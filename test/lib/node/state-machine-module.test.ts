@@ -13,30 +13,37 @@ const INVALID = { code: "INVALID_OPTION", values: { option: "stateMachine" } };
 
 const KINDS = ["store", "bytes", "typed"] as const;
 
-test.each(KINDS)("a data folder opens only with the kind of state machine that wrote it (%s)", async (kind) => {
-  const folder = await testFolder();
-  let opened = 0;
-  const open = async (): Promise<number> => ++opened;
-  expect(await openWithMachineCheck(folder, kind, open)).toBe(1);
-  const before = await readdir(folder);
-  for (const other of KINDS.filter((each) => each !== kind))
-    await expect(openWithMachineCheck(folder, other, open)).rejects.toMatchObject(INVALID);
-  expect([opened, await readdir(folder)]).toEqual([1, before]);
-  expect(await openWithMachineCheck(folder, kind, open)).toBe(2);
-});
-
 test.each(["bytes", "typed"] as const)(
-  "a folder that has held only the store refuses a state machine (%s), and names both ways to get one",
+  "a data folder opens only with the kind of state machine that wrote it (%s)",
   async (kind) => {
     const folder = await testFolder();
-    await openWithMachineCheck(folder, "store", async () => {});
-    const error = await openWithMachineCheck(folder, kind, async () => {}).catch((failure: unknown) => failure);
-    expect(error).toMatchObject(INVALID);
-    expect(String(error)).toMatch(/other nodes.*`join: true` on an empty folder.*new cluster of another name/);
-    expect(failureMessage("en", error)).toMatch(/other nodes.*--join on an empty folder.*new cluster.*--name/);
-    expect(failureMessage("zh", error)).toMatch(/其他节点.*--join.*--name.*新集群/);
+    let opened = 0;
+    const open = async (): Promise<number> => ++opened;
+    expect(await openWithMachineCheck(folder, kind, open)).toBe(1);
+    const before = await readdir(folder);
+    for (const other of KINDS.filter((each) => each !== kind))
+      await expect(openWithMachineCheck(folder, other, open)).rejects.toMatchObject(INVALID);
+    expect([opened, await readdir(folder)]).toEqual([1, before]);
+    expect(await openWithMachineCheck(folder, kind, open)).toBe(2);
   },
 );
+
+test("a folder that has held only the store refuses a state machine of bytes, and names both ways to get one", async () => {
+  const folder = await testFolder();
+  await openWithMachineCheck(folder, "store", async () => {});
+  const error = await openWithMachineCheck(folder, "bytes", async () => {}).catch((failure: unknown) => failure);
+  expect(error).toMatchObject(INVALID);
+  expect(String(error)).toMatch(/other nodes.*`join: true` on an empty folder.*new cluster of another name/);
+  expect(failureMessage("en", error)).toMatch(/other nodes.*--join on an empty folder.*new cluster.*--name/);
+  expect(failureMessage("zh", error)).toMatch(/其他节点.*--join.*--name.*新集群/);
+});
+
+test("a folder that has held only the store may get a typed state machine and lose it again, but never one of bytes", async () => {
+  const folder = await testFolder();
+  const open = (kind: (typeof KINDS)[number]) => openWithMachineCheck(folder, kind, async (wasStore) => wasStore);
+  expect([await open("store"), await open("typed"), await open("store")]).toEqual([false, true, true]);
+  await expect(open("bytes")).rejects.toMatchObject(INVALID);
+});
 
 test("a folder that fails to open is not marked with a kind of state machine", async () => {
   const folder = await testFolder();

@@ -45,6 +45,8 @@ export interface BackupSourceDeps {
 interface Transfer {
   readonly pinned: Promise<PinnedSnapshot>;
   readonly createdAtMs: number;
+  /** Whether the state included that of a state machine when the transfer began. */
+  readonly hasStateMachine: boolean;
   readonly idleTimer: NodeJS.Timeout;
   reads: number;
 }
@@ -71,10 +73,14 @@ export class BackupSource {
 
   async #open(name: string, clusterId: string, snapshots: SnapshotSupplier): Promise<TransferReply> {
     const { clusterName, nodeId, link } = this.#deps;
-    const { pinned, createdAtMs } = this.#transfers.get(name) ?? this.#begin(name, snapshots);
+    const { pinned, createdAtMs, hasStateMachine } = this.#transfers.get(name) ?? this.#begin(name, snapshots);
     const snapshot = await within(pinned, OPEN_HOLD_MS);
     if (snapshot === "late") return { type: "preparing", bytes: snapshots.writtenBytes };
-    const hasStateMachine = this.#deps.hasStateMachine();
+    // The state machine has started meanwhile, perhaps after the snapshot. The client's next `open` begins again.
+    if (hasStateMachine !== this.#deps.hasStateMachine()) {
+      this.#end(name);
+      return { type: "preparing", bytes: snapshots.writtenBytes };
+    }
     const header = { ...snapshot.meta, clusterName, clusterId, nodeId, createdAtMs, hasStateMachine };
     const chunkBytesMax = Math.min(CHUNK_BYTES_MAX, Math.max(1, link.payloadBytesMax - DATA_OVERHEAD_BYTES));
     return { type: "ready", header, dataCrc: snapshot.dataCrc, chunkBytesMax };
@@ -90,7 +96,13 @@ export class BackupSource {
       this.#end(name);
     };
     const idleTimer = setTimeout(onIdle, IDLE_MS).unref();
-    const transfer = { pinned: snapshots.pinCurrent(), createdAtMs: Math.floor(clock.wallMs()), idleTimer, reads: 0 };
+    const transfer = {
+      pinned: snapshots.pinCurrent(),
+      createdAtMs: Math.floor(clock.wallMs()),
+      hasStateMachine: this.#deps.hasStateMachine(),
+      idleTimer,
+      reads: 0,
+    };
     transfer.pinned.catch(() => undefined); // The client gets the error with its next `open`.
     this.#transfers.set(name, transfer);
     return transfer;

@@ -68,9 +68,9 @@ const BRAND = Symbol.for("graft-ts.machine");
  * Defines a replicated state machine whose state, inputs and results are JSON values. Export the result as the default
  * of a module, and pass that module as the option `stateMachine`.
  *
- * Handlers must be synchronous and deterministic. A command changes `state` in place. If it throws, nothing is changed,
- * and only that call is rejected. The exception is an error that depends on the host, such as a stack overflow, which
- * can stop a node.
+ * Handlers must be synchronous. A command changes `state` in place. If it throws, nothing is changed, and only that
+ * call is rejected. Only the leader runs a command, and it logs the result and the change of the state. Below feature
+ * level 4 every node runs the command, so its handler must then be deterministic and must not change.
  * @throws GraftError INVALID_OPTION
  * @example
  * export default defineMachine({

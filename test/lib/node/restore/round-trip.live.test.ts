@@ -30,7 +30,7 @@ async function setUp(options: Partial<RaftNodeOptions> = {}) {
   const dataDir = join(folder, "n1");
   const node = await start("zy", dataDir);
   const revision = await node.client.kv.put("color", "red");
-  await expect.poll(() => node.report()).toMatchObject({ featureLevel: 3 });
+  await expect.poll(() => node.report()).toMatchObject({ featureLevel: 4 });
   const target = { cluster: "zy", servers: broker.url, callTimeoutMs: 30_000 };
   return { folder, dataDir, node, revision, start, target };
 }

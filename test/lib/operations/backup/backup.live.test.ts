@@ -77,7 +77,7 @@ test("a backup is taken from a follower, and has the same state hash as that nod
   const { leader } = await healthy();
   const progress: unknown[] = [];
   const info = await backup(await newFile(), { ...target, onProgress: (step) => progress.push(step) });
-  expect(info).toMatchObject({ keys: 3, voters: ["n1", "n2", "n3"], featureLevel: 3, hasStateMachine: false });
+  expect(info).toMatchObject({ keys: 3, voters: ["n1", "n2", "n3"], featureLevel: 4, hasStateMachine: false });
   expect(info.node).not.toBe(leader);
   expect(await cluster.node(info.node).stateHash()).toEqual({ appliedIndex: info.index, hash: info.stateHash });
   expect(progress.at(-1)).toSatisfy(({ bytes, totalBytes }) => bytes === totalBytes && bytes > 300_000);

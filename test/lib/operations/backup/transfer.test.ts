@@ -25,7 +25,14 @@ function fixture(bytes = 300_000) {
   const nats = new MemoryNats({ afterInput: queueMicrotask });
   const link = nats.connect();
   const channel = new OperatorChannel(nats.connect(), "c");
-  const node = { pins: 0, reads: [] as number[], prepared: Promise.resolve(), diskReady: Promise.resolve() };
+  const node = {
+    pins: 0,
+    releases: 0,
+    hasStateMachine: false,
+    reads: [] as number[],
+    prepared: Promise.resolve(),
+    diskReady: Promise.resolve(),
+  };
   const snapshot: PinnedSnapshot = {
     meta: { last: { index: 9, term: 2 }, configuration: configurationOfVoters([]), bytes },
     dataCrc: crc32(data),
@@ -34,7 +41,10 @@ function fixture(bytes = 300_000) {
       await node.diskReady;
       return data.subarray(offset, offset + length);
     },
-    release: async () => void node.pins--,
+    async release() {
+      node.pins -= 1;
+      node.releases += 1;
+    },
   };
   const pinCurrent = async (): Promise<PinnedSnapshot> => {
     await node.prepared;
@@ -44,7 +54,7 @@ function fixture(bytes = 300_000) {
   const names = { clusterName: "c", nodeId: "n1", link };
   const source = new BackupSource({
     ...names,
-    hasStateMachine: () => false,
+    hasStateMachine: () => node.hasStateMachine,
     clock: { wallMs: () => 1000.5 },
     log: QUIET,
     running: () => ({ clusterId: "new", snapshots: { writtenBytes: 77, pinCurrent } }),
@@ -87,6 +97,18 @@ test("a download receives the whole snapshot, and closing the download releases 
   one.close();
   await settled();
   expect(node.pins).toBe(0);
+});
+
+test("a transfer begins again if the state machine starts while its snapshot is prepared", async () => {
+  const { node, download } = fixture();
+  let finish = (): void => undefined;
+  node.prepared = new Promise((resolve) => (finish = resolve));
+  const opening = download().open();
+  await settled();
+  node.hasStateMachine = true;
+  finish();
+  expect((await opening).header.hasStateMachine).toBe(true);
+  expect(node).toMatchObject({ pins: 1, releases: 1 });
 });
 
 test("a download fails if the snapshot's data has changed on the node's disk", async () => {

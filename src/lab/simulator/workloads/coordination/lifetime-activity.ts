@@ -23,9 +23,10 @@ export const changingLifetimes: CreateActivity<SimulatedActivityDeps> = (deps) =
     if (isIncrement) await kv.increment(key, 1, { ttlMs });
     else await kv.update(key, (entry) => String((entry?.json<number>() ?? 0) + 1));
     const entry = await kv.getWithTtl(key, "linearizable");
-    if (entry?.json() !== first + 1 || Math.min(levelBefore, deps.featureLevel()) < LIFETIME_RULE_LEVEL) return true;
+    if (entry === null || Buffer.from(entry.value).toString() !== String(first + 1)) return true;
+    if (Math.min(levelBefore, deps.featureLevel()) < LIFETIME_RULE_LEVEL) return true;
     const expected = lifetimeText(given.ttlMs !== undefined || (isIncrement && !given.ephemeral), given.ephemeral);
-    const found = lifetimeText(entry.ttlMs > 0, entry.ephemeral);
+    const found = lifetimeText((entry.ttlMs ?? 0) > 0, entry.ephemeral === true);
     if (found !== expected)
       report(
         "lifetimes",

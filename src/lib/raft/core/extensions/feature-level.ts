@@ -20,9 +20,8 @@
  *   data has version 2 from the first envelope 5 or 6 on.
  * - Level 3 adds the leader's frames 3, envelope 7, snapshot files 4, and snapshot data of version 3 with
  *   sessions of a namespace.
- * - Level 4 adds the leader's frames 4, envelopes 8 and 9, snapshot files 5, and version 2 of a typed state machine's
- *   snapshot.
- *   It also adds envelope 12, which gives a command of the store a lifetime rule.
+ * - Level 4 adds the leader's frames 4, envelopes 8, 9 and 12, snapshot files 5, and version 2 of a typed state
+ *   machine's snapshot.
  */
 import { configurationAt } from "../log.ts";
 import type { Body, Message } from "../message.ts";

@@ -6,7 +6,6 @@
  * - A command that is refused here was not executed, neither now nor as an earlier copy.
  * - The node admits no more commands than the state machine can execute while their clients still wait.
  */
-
 import type { Event, Proposal } from "../../core/event.ts";
 import { UNCOMMITTED_BYTES_MAX, UNCOMMITTED_ENTRIES_MAX } from "../../core/propose.ts";
 import type { ServerState } from "../../core/state.ts";

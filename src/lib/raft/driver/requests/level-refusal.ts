@@ -2,7 +2,6 @@
  * Refuses a request that needs a higher feature level than the cluster has. If the level is about to be raised, the
  * client tries again by itself. Otherwise the refusal names the nodes that hold the level back.
  */
-
 import {
   agreedLevelOf,
   awaitsFirstResponses,

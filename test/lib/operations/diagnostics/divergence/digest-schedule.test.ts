@@ -72,7 +72,7 @@ describe("a state that differs under a slow, steady load", () => {
     await load({ everyMs: 400, forMs: 8_000 });
     expect(named()).toEqual(["n3", "n3", "n3"]);
     expect(errors).toEqual([
-      expect.stringMatching(/--state-machine.*a handler that a deployment has changed.*not deterministic/),
+      expect.stringMatching(/--state-machine.*that a deployment has changed.*not deterministic/),
     ]);
   });
 
