@@ -40,7 +40,7 @@ describe("valid arguments of graft cluster", () => {
         dataDir: null,
         timing: DEFAULT_TIMING,
         snapshotEvery: 100_000,
-        featureLevel: 3,
+        featureLevel: 4,
         record: false,
         chaos: null,
         durationMs: null,
@@ -116,7 +116,7 @@ describe("valid arguments of graft cluster", () => {
 });
 
 const badValues: [string, string[]][] = [
-  ["feature-level", ["0", "1", "2", "4", "x"]],
+  ["feature-level", ["0", "1", "2", "5", "x"]],
   ["snapshot-every", ["99", "0", "x", "1e6", "-100", "1000000001", "100.5"]],
   ["size", ["0", "x", "100", "3.5", "-1", "1e1", "0x3", " 3", "三", "99999999999"]],
   ["name", ["a.b", "a b", "集群", "n".repeat(65), "a\n", "*"]],

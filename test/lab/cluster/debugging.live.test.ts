@@ -62,9 +62,9 @@ test("waitForSync passes although a typed handler draws random numbers", async (
 
 test("waitForSync passes while the nodes' states are equal, and names the nodes and the likely cause once they differ", async () => {
   const { cluster, client } = await startedRandom();
-  await client.propose(Uint8Array.of(1));
+  await client.execute(Uint8Array.of(1));
   await cluster.waitForSync(PATIENT);
-  await client.propose(Uint8Array.of(2));
+  await client.execute(Uint8Array.of(2));
   await expect(cluster.waitForSync(PATIENT)).rejects.toMatchObject({
     code: "STATE_DIVERGED",
     message: expect.stringMatching(/n1 \| n2 \| n3\. .*not deterministic.*leads term/s),
@@ -73,8 +73,8 @@ test("waitForSync passes while the nodes' states are equal, and names the nodes 
 
 test("the stack of a STATE_DIVERGED error points to the calling test, even if a state machine's handler has thrown earlier", async () => {
   const { cluster, client } = await startedRandom();
-  await client.read(Uint8Array.of(1)).catch(() => undefined);
-  await client.propose(Uint8Array.of(2));
+  await client.query(Uint8Array.of(1), "linearizable").catch(() => undefined);
+  await client.execute(Uint8Array.of(2));
   const error = await cluster.waitForSync(PATIENT).catch((thrown) => thrown);
   expect(error).toMatchObject({ code: "STATE_DIVERGED", message: expect.stringContaining("machine.mjs:4:") });
   expect(error.stack).not.toMatch(/^\s*at .*machine\.mjs/m);

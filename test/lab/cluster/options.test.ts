@@ -24,7 +24,7 @@ describe("valid cluster options", () => {
   test("get their defaults", () => {
     expect(checkOptions({ size: 3 })).toEqual({
       size: 3,
-      featureLevel: 3,
+      featureLevel: 4,
       name: "graft",
       drainMs: 10_000,
       nats: [],

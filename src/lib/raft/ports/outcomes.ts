@@ -17,7 +17,7 @@ export interface OutcomeId {
 }
 
 /** What a command did, before it is logged. */
-export interface Outcome {
+export interface CommandOutcome {
   /** The outcome that produced the state on which the command ran. */
   readonly base: OutcomeId;
   readonly result: Uint8Array;
@@ -34,13 +34,13 @@ export type OutcomeEntries = Uint8Array | OutcomeParts;
 /** Follows the state at the end of the leader's log. It never changes the applied state. */
 export interface OutcomeRun {
   /** Runs a command, but leaves the state as it is until `append`. `problem` says why the command has no outcome. */
-  run(command: Uint8Array): Outcome | { readonly problem: string };
+  run(command: Uint8Array): CommandOutcome | { readonly problem: string };
   /** Returns the outcome that rejects a command because it is too slow. */
-  rejectAsSlow(reason: string): Outcome;
+  rejectAsSlow(reason: string): CommandOutcome;
   /** Whether the outcome was computed on the current state, in this run or in another. */
-  fits(outcome: Outcome): boolean;
+  fits(outcome: CommandOutcome): boolean;
   /** Moves on to the state after an outcome that fits, and returns what must be logged. */
-  append(outcome: Outcome, term: Term): OutcomeEntries;
+  append(outcome: CommandOutcome, term: Term): OutcomeEntries;
 }
 
 export interface OutcomeMachine {

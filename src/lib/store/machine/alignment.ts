@@ -6,7 +6,7 @@
  * alignment is correct, and a better one only saves copies and bytes.
  */
 
-export const NO_SOURCE = -1;
+export const UNMATCHED = -1;
 
 /** Equal numbers or strings may be unrelated, so they count as moved only if this many follow each other. */
 const RUN_MIN = 8;
@@ -17,7 +17,7 @@ const CANDIDATES_MAX = 8;
 
 /**
  * Returns an index of `before` for each element of `after`: that of the same element, or else that of the element which
- * it has probably replaced, or else NO_SOURCE.
+ * it has probably replaced, or else UNMATCHED.
  */
 export function alignedSources(before: readonly unknown[], after: readonly unknown[]): readonly number[] {
   const alignment = new Alignment(before, after);
@@ -37,7 +37,7 @@ class Alignment {
   constructor(before: readonly unknown[], after: readonly unknown[]) {
     this.#before = before;
     this.#after = after;
-    this.sources = new Array<number>(after.length).fill(NO_SOURCE);
+    this.sources = new Array<number>(after.length).fill(UNMATCHED);
     this.#isTaken = new Array<boolean>(before.length).fill(false);
   }
 
@@ -54,7 +54,7 @@ class Alignment {
     if (start === end + shift) return;
     for (let at = start, expected = start; at < end; at += 1, expected += 1) {
       const source = this.#matches(at, expected) ? expected : this.#search(at, expected);
-      if (source === NO_SOURCE) continue;
+      if (source === UNMATCHED) continue;
       this.#take(at, source);
       expected = source;
     }
@@ -63,13 +63,13 @@ class Alignment {
   /** An element without a source gets the one beside its neighbour's, if that is free. */
   matchReplaced(): void {
     const { sources } = this;
-    for (let at = sources.findIndex((source) => source !== NO_SOURCE) - 1; at >= 0; at -= 1) {
+    for (let at = sources.findIndex((source) => source !== UNMATCHED) - 1; at >= 0; at -= 1) {
       const source = (sources[at + 1] ?? 0) - 1;
       if (this.#isFree(source)) this.#take(at, source);
     }
     for (let at = 0, expected = 0; at < sources.length; at += 1, expected += 1) {
-      const source = sources[at] ?? NO_SOURCE;
-      if (source !== NO_SOURCE) expected = source;
+      const source = sources[at] ?? UNMATCHED;
+      if (source !== UNMATCHED) expected = source;
       else if (this.#isFree(expected)) this.#take(at, expected);
     }
   }
@@ -78,12 +78,12 @@ class Alignment {
     const value = this.#after[at];
     const isRecord = typeof value === "object" && value !== null;
     const isUnique = isRecord || (typeof value === "string" && value.length >= UNIQUE_CHARACTERS_MIN);
-    if (!isUnique && this.#beginsRun(at + 1, expected + 1)) return NO_SOURCE;
+    if (!isUnique && this.#beginsRun(at + 1, expected + 1)) return UNMATCHED;
     const fits = (source: number): boolean => (isUnique ? this.#matches(at, source) : this.#beginsRun(at, source));
     if (fits(expected + 1)) return expected + 1;
     const places = this.#placesOf(value);
-    while (places.length > 0 && !this.#isFree(places.at(-1) ?? NO_SOURCE)) places.pop();
-    return places.slice(-CANDIDATES_MAX).findLast(fits) ?? NO_SOURCE;
+    while (places.length > 0 && !this.#isFree(places.at(-1) ?? UNMATCHED)) places.pop();
+    return places.slice(-CANDIDATES_MAX).findLast(fits) ?? UNMATCHED;
   }
 
   #placesOf(value: unknown): number[] {

@@ -16,7 +16,7 @@
  *
  * Invariant: the meaning of a delta never changes, because logs hold them.
  */
-import { canonicalJson, isJsonArray, isJsonObject, type Json, type JsonObject } from "./json.ts";
+import { type CanonicalObject, canonicalJson, isJsonArray, isJsonObject, type Json } from "./json.ts";
 
 export type Piece<New> =
   | readonly [type: "c", from: number, count: number]
@@ -61,7 +61,7 @@ function changedArray(before: readonly Json[], pieces: readonly Piece<readonly J
   return Object.freeze(after);
 }
 
-function changedObject(before: JsonObject, pieces: readonly Piece<readonly Json[]>[]): Json {
+function changedObject(before: CanonicalObject, pieces: readonly Piece<readonly Json[]>[]): Json {
   const keys = Object.keys(before);
   const after: Record<string, Json> = Object.create(null);
   for (const piece of pieces) {

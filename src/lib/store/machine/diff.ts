@@ -2,24 +2,24 @@
  * Computes the delta (`delta.ts`) between two canonical values, and by how much the value has grown. Parts that both
  * values share are not walked, so the cost is that of the objects and arrays which a command has copied anyway.
  */
-import { alignedSources, NO_SOURCE } from "./alignment.ts";
+import { alignedSources, UNMATCHED } from "./alignment.ts";
 import type { Delta, Piece } from "./delta.ts";
-import { isJsonArray, isJsonObject, type Json, type JsonObject } from "./json.ts";
+import { type CanonicalObject, isJsonArray, isJsonObject, type Json } from "./json.ts";
 
-export interface Difference {
+export interface ValueDifference {
   /** Null if the values are equal, down to the order of their keys. */
   readonly delta: Delta | null;
-  /** `sizeOf(after) - sizeOf(before)` */
+  /** `jsonBytesOf(after) - jsonBytesOf(before)` */
   readonly growthBytes: number;
 }
 
 /** A part of a string is copied only if it has this length. A shorter one costs less than its piece. */
 const COPIED_CHARACTERS_MIN = 32;
 
-const EQUAL: Difference = { delta: null, growthBytes: 0 };
+const EQUAL: ValueDifference = { delta: null, growthBytes: 0 };
 
 /** Returns about the size of `value` as JSON. Escapes are not counted. */
-export function sizeOf(value: Json): number {
+export function jsonBytesOf(value: Json): number {
   if (typeof value === "string") return Buffer.byteLength(value) + 2;
   if (typeof value !== "object" || value === null) return String(value).length;
   let bytes = 1;
@@ -29,23 +29,23 @@ export function sizeOf(value: Json): number {
 }
 
 const sizeOfItem = (key: string | undefined, value: Json): number =>
-  (key === undefined ? 0 : sizeOf(key) + 1) + sizeOf(value) + 1;
+  (key === undefined ? 0 : jsonBytesOf(key) + 1) + jsonBytesOf(value) + 1;
 
-export function diff(before: Json, after: Json): Difference {
+export function diff(before: Json, after: Json): ValueDifference {
   if (before === after) return EQUAL;
   if (isJsonArray(before) && isJsonArray(after)) return diffArrays(before, after);
   if (isJsonObject(before) && isJsonObject(after)) return diffObjects(before, after);
   const delta = typeof before === "string" && typeof after === "string" ? stringDelta(before, after) : null;
-  return { delta: delta ?? ["=", after], growthBytes: sizeOf(after) - sizeOf(before) };
+  return { delta: delta ?? ["=", after], growthBytes: jsonBytesOf(after) - jsonBytesOf(before) };
 }
 
-function diffArrays(before: readonly Json[], after: readonly Json[]): Difference {
+function diffArrays(before: readonly Json[], after: readonly Json[]): ValueDifference {
   const sources = alignedSources(before, after);
   const pieces = new PieceList(before.length);
   for (let at = 0; at < after.length; at += 1) {
-    const source = sources[at] ?? NO_SOURCE;
+    const source = sources[at] ?? UNMATCHED;
     const value = after[at] ?? null;
-    const change = source === NO_SOURCE ? null : diff(before[source] ?? null, value);
+    const change = source === UNMATCHED ? null : diff(before[source] ?? null, value);
     if (change === null) pieces.addNew(undefined, value);
     // New elements that follow each other share a piece, which is shorter than a delta for each.
     else if (change.delta?.[0] === "=") pieces.addReplacement(source, value, change.growthBytes);
@@ -54,7 +54,7 @@ function diffArrays(before: readonly Json[], after: readonly Json[]): Difference
   return pieces.finish("a", after, (source) => sizeOfItem(undefined, before[source] ?? null));
 }
 
-function diffObjects(before: JsonObject, after: JsonObject): Difference {
+function diffObjects(before: CanonicalObject, after: CanonicalObject): ValueDifference {
   const keys = Object.keys(before);
   const pieces = new PieceList(keys.length);
   let places: Map<string, number> | null = null;
@@ -87,7 +87,7 @@ class PieceList {
     this.#isKept = new Array<boolean>(oldCount).fill(false);
   }
 
-  addOld(source: number, { delta, growthBytes }: Difference): void {
+  addOld(source: number, { delta, growthBytes }: ValueDifference): void {
     this.#isKept[source] = true;
     this.#growthBytes += growthBytes;
     const last = this.#pieces.at(-1);
@@ -108,7 +108,7 @@ class PieceList {
     this.#addItem(value);
   }
 
-  finish(type: "a" | "o", after: Json, sizeOfOld: (source: number) => number): Difference {
+  finish(type: "a" | "o", after: Json, sizeOfOld: (source: number) => number): ValueDifference {
     const pieces = this.#pieces;
     const isKept = this.#isKept;
     const [first] = pieces;

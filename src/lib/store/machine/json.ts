@@ -6,15 +6,15 @@
  * no object occurs twice. Its objects have no prototype, so `__proto__` and `toString` are keys like any other. It
  * holds neither `undefined` nor -0.
  */
-import { alignedSources, NO_SOURCE } from "./alignment.ts";
+import { alignedSources, UNMATCHED } from "./alignment.ts";
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-export type JsonObject = Readonly<Record<string, Json>>;
+export type CanonicalObject = Readonly<Record<string, Json>>;
 
 export const isJsonArray = (value: Json | undefined): value is readonly Json[] => Array.isArray(value);
 
-export const isJsonObject = (value: Json | undefined): value is JsonObject =>
+export const isJsonObject = (value: Json | undefined): value is CanonicalObject =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
 /** The deepest nesting of objects and arrays. The limit also stops the walk of a value that contains itself. */
@@ -83,15 +83,15 @@ function copyArray(array: readonly unknown[], previous: Json | undefined, path: 
   const sources = before.length === 0 || array.includes(undefined) ? [] : alignedSources(before, array);
   const result: Json[] = [];
   for (let index = 0; index < array.length; index += 1) {
-    const source = sources[index] ?? NO_SOURCE;
+    const source = sources[index] ?? UNMATCHED;
     path.push(index);
-    result.push(copy(array[index], source === NO_SOURCE ? undefined : before[source], path));
+    result.push(copy(array[index], source === UNMATCHED ? undefined : before[source], path));
     path.pop();
   }
   return Object.freeze(result);
 }
 
-const NO_PROPERTIES: JsonObject = Object.create(null);
+const NO_PROPERTIES: CanonicalObject = Object.create(null);
 
 function copyObject(object: object, previous: Json | undefined, path: (string | number)[]): Json {
   if (!isPlain(object)) throw new NotJson(path, kindOf(object));

@@ -12,7 +12,7 @@
  * `base` is the id of the outcome that produced the state from which this one was computed. The first outcome has the
  * base zero, and its change is the whole state in the format of `snapshot.ts`.
  */
-import { readU32, readU64, writeU64 } from "../../raft/driver/apply/big-endian.ts";
+import { readU32, readU64, writeU64 } from "../../raft/ports/big-endian.ts";
 import type { OutcomeId } from "../../raft/ports/outcomes.ts";
 
 export const NO_OUTCOME: OutcomeId = { term: 0, serial: 0 };
@@ -23,7 +23,7 @@ export const isSameId = (one: OutcomeId, other: OutcomeId): boolean =>
 export interface LoggedOutcome {
   readonly id: OutcomeId;
   readonly base: OutcomeId;
-  /** The size of the state after the outcome, as `sizeOf` counts it. */
+  /** The size of the state after the outcome, as `jsonBytesOf` counts it. */
   readonly stateBytes: number;
   readonly partCount: number;
   readonly result: Uint8Array;

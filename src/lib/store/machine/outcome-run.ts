@@ -1,8 +1,8 @@
 /** The leader's side of outcomes: runs commands on the state at the end of its log, and encodes what they did. */
 import type { Term } from "../../raft/core/types.ts";
-import type { Outcome, OutcomeEntries, OutcomeId, OutcomeRun } from "../../raft/ports/outcomes.ts";
+import type { CommandOutcome, OutcomeEntries, OutcomeId, OutcomeRun } from "../../raft/ports/outcomes.ts";
 import { rejected } from "./calls.ts";
-import { diff, sizeOf } from "./diff.ts";
+import { diff, jsonBytesOf } from "./diff.ts";
 import { encodeMachineResult, type Problem } from "./format.ts";
 import type { Json } from "./json.ts";
 import { changedState, type OutcomeChain } from "./outcome-chain.ts";
@@ -26,7 +26,7 @@ export class ChainRun implements OutcomeRun {
   #state: Json;
   #stateBytes: number;
   /** The last outcome of `run` with the state that it leaves. */
-  #last: { readonly outcome: Outcome; readonly state: Json } | null = null;
+  #last: { readonly outcome: CommandOutcome; readonly state: Json } | null = null;
 
   constructor({ head, state, stateBytes }: OutcomeChain, runCommand: RunCommand, nextId: (term: Term) => OutcomeId) {
     this.#runCommand = runCommand;
@@ -36,7 +36,7 @@ export class ChainRun implements OutcomeRun {
     this.#stateBytes = stateBytes;
   }
 
-  run(command: Uint8Array): Outcome | Problem {
+  run(command: Uint8Array): CommandOutcome | Problem {
     const next = this.#runCommand(this.#state, command);
     if ("problem" in next) return next;
     const { delta, growthBytes } = diff(this.#state, next.state);
@@ -49,15 +49,15 @@ export class ChainRun implements OutcomeRun {
     return outcome;
   }
 
-  rejectAsSlow(reason: string): Outcome {
+  rejectAsSlow(reason: string): CommandOutcome {
     return this.#unchanged(rejected("tooSlow", reason));
   }
 
-  fits({ base }: Outcome): boolean {
+  fits({ base }: CommandOutcome): boolean {
     return isSameId(base, this.#head);
   }
 
-  append(outcome: Outcome, term: Term): OutcomeEntries {
+  append(outcome: CommandOutcome, term: Term): OutcomeEntries {
     const { base, result, change, stateBytes } = outcome;
     this.#state = outcome === this.#last?.outcome ? this.#last.state : changedState(this.#state, change);
     this.#head = this.#nextId(term);
@@ -70,7 +70,7 @@ export class ChainRun implements OutcomeRun {
     return inParts(id, [change], (partCount) => last(partCount, NOTHING));
   }
 
-  #unchanged(result: Uint8Array): Outcome {
+  #unchanged(result: Uint8Array): CommandOutcome {
     return { base: this.#head, result, change: NOTHING, stateBytes: this.#stateBytes };
   }
 }
@@ -92,7 +92,7 @@ function encodedDelta(delta: unknown): Uint8Array | null {
 export function firstOutcome(state: Json, id: OutcomeId): OutcomeEntries {
   const result = encodeMachineResult({ ok: true });
   return inParts(id, writeSnapshot({ state, inUse: [], chain: null }), (partCount) =>
-    encodeOutcome({ id, base: NO_OUTCOME, stateBytes: sizeOf(state), partCount, result, change: NOTHING }),
+    encodeOutcome({ id, base: NO_OUTCOME, stateBytes: jsonBytesOf(state), partCount, result, change: NOTHING }),
   );
 }
 

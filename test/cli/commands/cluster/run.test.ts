@@ -21,7 +21,7 @@ describe("the options passed to the cluster", () => {
     const { fake } = await started();
     expect(fake.startOptions).toMatchObject({
       snapshotEvery: 100_000,
-      featureLevel: 3,
+      featureLevel: 4,
       name: "graft",
       broker: "embedded",
       timing: DEFAULT_TIMING,

@@ -1,4 +1,4 @@
-/** Founders announce their feature level, so that their cluster begins at it. These tests play the peers of one node. */
+/** Founders announce their feature level, so their cluster begins at it. These tests play the peers of one node. */
 import { expect, test } from "vitest";
 import { type FormationEffect, initialFormation, stepFormation } from "../../../../src/lib/node/bootstrap/formation.ts";
 import { ANNOUNCE_PERIOD_MS } from "../../../../src/lib/node/bootstrap/formation-peers.ts";

@@ -17,14 +17,14 @@ const FITS_A_WORKER = 250_000;
 const FITS_NO_THREAD = 2_000_000;
 const OVERFLOW = { code: "APPLY_FAILED", message: expect.stringContaining("Maximum call stack size exceeded") };
 
-/** Returns a data folder, and a function that starts a one-node cluster on it. */
+/** Returns a data folder, and a function that starts a one-node cluster on it, at a level that logs commands. */
 async function cluster() {
   const broker = await startBroker({ port: 0 });
   onTestFinished(() => broker.close());
   const dataDir = join(await testFolder(), "n1");
   const start = async (thread: "worker" | "same", stateMachine = MODULE) => {
     const place = { cluster: { name: "c", size: 1 }, nats: { servers: broker.url }, dataDir };
-    const node = await startNode({ ...place, thread, stateMachine, logLevel: "silent" });
+    const node = await startNode({ ...place, thread, stateMachine, featureLevel: 3, logLevel: "silent" });
     onTestFinished(() => node.close());
     const failed = new Promise<GraftError>((resolve) => node.on("error", resolve));
     return { node, failed, ...node.client.machine<typeof definition>() };

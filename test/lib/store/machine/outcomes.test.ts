@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { OutcomeRun } from "../../../../src/lib/raft/ports/outcomes.ts";
 import { defineMachine } from "../../../../src/lib/store/machine/definition.ts";
 import { applyDelta } from "../../../../src/lib/store/machine/delta.ts";
-import { diff, sizeOf } from "../../../../src/lib/store/machine/diff.ts";
+import { diff, jsonBytesOf } from "../../../../src/lib/store/machine/diff.ts";
 import { decodeMachineResult, encodeCall } from "../../../../src/lib/store/machine/format.ts";
 import { canonicalJson } from "../../../../src/lib/store/machine/json.ts";
 import { CHANGE_BYTES_MAX } from "../../../../src/lib/store/machine/outcome-run.ts";
@@ -115,7 +115,7 @@ describe("the applied outcomes", () => {
         handler(plain);
         expect(execute(handler)).toEqual({ ok: true });
         expect(JSON.stringify(follower.state)).toBe(JSON.stringify(plain));
-        expect(follower.stateBytes).toBe(sizeOf(follower.state));
+        expect(follower.stateBytes).toBe(jsonBytesOf(follower.state));
         expectCanonical(follower.state);
       }
     });
@@ -133,7 +133,7 @@ describe("the applied outcomes", () => {
       const after = canonicalJson("state", other);
       const { delta, growthBytes } = diff(before, after);
       expect(JSON.stringify(delta === null ? before : applyDelta(before, copyOf(delta)))).toBe(JSON.stringify(after));
-      expect(growthBytes).toBe(sizeOf(after) - sizeOf(before));
+      expect(growthBytes).toBe(jsonBytesOf(after) - jsonBytesOf(before));
     });
     fc.assert(property, { numRuns: repeats(500, 20_000) });
   });

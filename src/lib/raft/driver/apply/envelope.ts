@@ -34,9 +34,10 @@
  * Invariant: the meaning of an envelope never changes once it is released. A leader of any version puts a client's
  * bytes into envelope 2, 3 or 5 without parsing them, so whatever a client must not do needs another envelope.
  */
+
+import { readU64, writeU64 } from "../../ports/big-endian.ts";
 import type { ClientRequest, Pipelining, Target } from "../../ports/client-listener.ts";
 import { isLifetimeRule } from "../../ports/lifetime-rule.ts";
-import { readU64, writeU64 } from "./big-endian.ts";
 import { allocateEntry } from "./entry-pages.ts";
 
 const REGISTER = 1;

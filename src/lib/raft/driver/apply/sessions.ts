@@ -12,9 +12,9 @@
  * A registration entry holds the client's id. At feature level 1 it holds none, and its index serves as the id (see
  * `client-ids.ts`).
  *
- * Until a typed state machine has started (`machine-start.ts`), a node with its module has the same state and writes the
- * same snapshots as a node without. A node without the module stops at the start, so it never holds a state that lacks
- * the machine's.
+ * Until a typed state machine has started (`machine-start.ts`), a node with its module has the same state and writes
+ * the same snapshots as a node without. A node without the module stops at the start, so it never holds a state that
+ * lacks the machine's.
  *
  * `session.ts` holds the rules of one session, and `session-table.ts` those of their expiry.
  */

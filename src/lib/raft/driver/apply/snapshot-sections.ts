@@ -19,8 +19,8 @@
  * the order of their names.
  */
 import { GraftError } from "../../../errors.ts";
+import { readU64, writeU64 } from "../../ports/big-endian.ts";
 import { DEFAULT_NAMESPACE } from "../../ports/store.ts";
-import { readU64, writeU64 } from "./big-endian.ts";
 import { Session, type SessionResult } from "./session.ts";
 
 export type SnapshotVersion = 1 | 2 | 3;

@@ -21,9 +21,9 @@ const LEVEL_UNSETTLED = failureResponse(
 );
 
 /**
- * Returns the request without its lifetime rule, if the cluster stays below the level for that. If the level is about to
- * be enabled, the rule remains and `levelRefusal` lets the client try again. That also covers a new leader that does not
- * know yet that the raise is committed.
+ * Returns the request without its lifetime rule, if the cluster stays below the level for that. If the level is about
+ * to be enabled, the rule remains and `levelRefusal` lets the client try again. That also covers a new leader that does
+ * not know yet that the raise is committed.
  */
 export function withUsableRule(state: ServerState, request: ClientRequest, nowMs: number): ClientRequest {
   if (request.type !== "propose" || request.pipelining?.lifetimeRule === undefined) return request;

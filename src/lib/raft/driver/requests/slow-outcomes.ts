@@ -1,13 +1,13 @@
 /**
- * Remembers the outcomes of slow commands. A command that outlasts the election timeout deposes the leader that runs it,
- * and its outcome is lost with that leader's uncommitted entries. If the node leads again when the client retries, it
- * logs the remembered outcome without another run.
+ * Remembers the outcomes of slow commands. A command that outlasts the election timeout deposes the leader that runs
+ * it, and its outcome is lost with that leader's uncommitted entries. If the node leads again when the client retries,
+ * it logs the remembered outcome without another run.
  *
  * That works only while the state stays the same. Under other clients' commands each leader would run the command and
  * lose leadership, for ever. So such a command is rejected once its outcome is stale, but never for its duration alone.
  */
 import type { Timing } from "../../core/types.ts";
-import type { Outcome, OutcomeRun } from "../../ports/outcomes.ts";
+import type { CommandOutcome, OutcomeRun } from "../../ports/outcomes.ts";
 import type { SessionPlace } from "../apply/envelope.ts";
 
 /** The oldest outcome is forgotten when the count or the total size exceeds these, and its command may run again. */
@@ -15,7 +15,7 @@ const COUNT_MAX = 256;
 const BYTES_MAX = 64 * 1024 * 1024;
 
 interface SlowOutcome extends SessionPlace {
-  readonly outcome: Outcome;
+  readonly outcome: CommandOutcome;
   readonly handler: string;
   readonly tookMs: number;
 }
@@ -33,7 +33,7 @@ export class SlowOutcomes {
   }
 
   /** A command without a session is not remembered, because its retry cannot be recognized. */
-  remember({ clientId, sequence }: SessionPlace, outcome: Outcome, handler: string, tookMs: number): void {
+  remember({ clientId, sequence }: SessionPlace, outcome: CommandOutcome, handler: string, tookMs: number): void {
     if (clientId === 0) return;
     const slow = { clientId, sequence, outcome, handler, tookMs };
     const kept = [...this.#outcomes.filter((other) => !isSameCommand(other, slow)), slow];
@@ -43,7 +43,7 @@ export class SlowOutcomes {
   }
 
   /** Returns the outcome to log for a command that has run here before, or null if the command should run. */
-  recall(command: SessionPlace, run: OutcomeRun): Outcome | null {
+  recall(command: SessionPlace, run: OutcomeRun): CommandOutcome | null {
     const slow = this.#outcomes.find((one) => isSameCommand(one, command));
     if (slow === undefined) return null;
     if (run.fits(slow.outcome)) return slow.outcome;

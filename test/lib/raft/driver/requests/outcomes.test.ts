@@ -1,4 +1,4 @@
-/** From feature level 4 on, the leader runs a typed command once and logs its outcome. These tests play the other members. */
+/** From feature level 4 on, the leader logs the outcome of a typed command. These tests play the other members. */
 import { describe, expect, test } from "vitest";
 import { lastPosition } from "../../../../../src/lib/raft/core/log.ts";
 import { decodeEnvelope } from "../../../../../src/lib/raft/driver/apply/envelope.ts";
