@@ -15,7 +15,7 @@ import type { ClientMonitor } from "./monitor/monitor.ts";
 import { KvClient } from "./session/kv-client.ts";
 import { type ProposalClient, storeClientOf } from "./session/session-client.ts";
 import type { LossReason } from "./values/lock-lost.ts";
-import { SharedReads } from "./watch-stream/shared-read.ts";
+import { SharedReads } from "./watch-stream/shared-reads.ts";
 
 export interface LeaseSettings extends TtlSettings {
   /** The name under which others see the client. */
@@ -69,7 +69,7 @@ export class ClientContext {
     this.clock = clock;
     this.writeOrder = new WriteOrder(clock);
     this.releases = new ReleaseRetries(store, this.closed);
-    this.sharedReads = new SharedReads({ store, clock, randomId: () => this.randomId() });
+    this.sharedReads = new SharedReads({ store, clock, closing: this.closing, randomId: () => this.randomId() });
     this.claimWaits = new ClaimWaits(store, clock);
     this.#random = random;
     this.#settings = settings;

@@ -1,6 +1,6 @@
 /**
  * One stream for many watches of a client (`WatchMany` in proto/store.proto). The client receives a change once,
- * however many of its watches match it.
+ * however many of its watches match it. `shared-reads.ts` says when a client has more than one.
  *
  * Each watch keeps its own cursor. It subscribes when it has caught up, and is dropped when its consumer falls behind
  * or when the read cannot go on. It then continues from its cursor by itself, so dropping a watch never loses a change.
@@ -11,41 +11,37 @@
 import { isGraftError } from "../../errors.ts";
 import { type Clock, nextTurn } from "../../raft/ports/clock.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../../store/limits.ts";
-import type { Change, Decoded, WatchResult } from "../../wire/store-messages.ts";
+import type { Change, Decoded, StoreQuery, WatchResult } from "../../wire/store-messages.ts";
 import type { QueryResult, StoreAccess } from "../calls/store-access.ts";
 import { WatchRounds } from "./watch-rounds.ts";
-import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.ts";
+import type { WatchSubscription } from "./watch-subscription.ts";
 
 /** Every request repeats the prefixes, so more than this many characters of them get a further read. */
 const PREFIXES_LENGTH_MAX = 32 * 1024;
 
-interface SharedReadDeps {
+/** What a watch adds to a request besides its prefix, if it has a cursor of its own. */
+const WATCH_OVERHEAD_BYTES = 16;
+
+/** The leader ends a held request when another has the same id. It answers this one with a reset, without a search. */
+const cancellationOf = (id: string): StoreQuery => ({ watchMany: { id, keys: ["-"], after: [{}] } });
+
+export interface SharedReadDeps {
   readonly store: StoreAccess;
   readonly clock: Clock;
   readonly randomId: () => string;
+  readonly closing: AbortSignal;
+  /** Is called before a held request is sent, when further watches can be added at no cost. */
+  readonly beforeHold: (read: SharedRead) => void;
+  /** Is called at the limit `watchers`. Resolves to true if another attempt may succeed. */
+  readonly freePlaces: (refused: SharedRead) => Promise<boolean>;
 }
 
-/** The shared reads of one client. It has one, unless it has very many watches. */
-export class SharedReads {
-  readonly #deps: SharedReadDeps;
-  readonly #reads: SharedRead[] = [];
-
-  constructor(deps: SharedReadDeps) {
-    this.#deps = deps;
-  }
-
-  /** `hadPlace` says that the watch has waited on the leader before, so that the limit `watchers` does not end it. */
-  subscribe(start: SubscriptionStart): WatchSubscription {
-    let read = this.#reads.find((each) => each.hasRoomFor(start.prefix));
-    if (read === undefined) {
-      read = new SharedRead(this.#deps);
-      this.#reads.push(read);
-    }
-    return read.subscribe(start);
-  }
+interface WatchTotals {
+  readonly count: number;
+  readonly prefixesLength: number;
 }
 
-class SharedRead {
+export class SharedRead implements WatchTotals {
   readonly #deps: SharedReadDeps;
   readonly #id: string;
   /** The oldest first. */
@@ -55,30 +51,69 @@ class SharedRead {
   /** The request that is under way. */
   #request: { readonly stop: AbortController; readonly isHeld: boolean } | null = null;
   #isRunning = false;
+  /** The leader goes on holding a request that the client has given up. */
+  #mayBeHeld = false;
+  /** The limit `watchers` has refused this read, and no held request has had a result since. */
+  #wasRefused = false;
+  #cancelled: Promise<unknown> = Promise.resolve();
 
   constructor(deps: SharedReadDeps) {
     this.#deps = deps;
     this.#id = deps.randomId();
   }
 
-  hasRoomFor(prefix: string): boolean {
-    return (
-      this.#subscriptions.size < WATCH_MANY_PREFIXES_MAX && this.#prefixesLength + prefix.length <= PREFIXES_LENGTH_MAX
-    );
+  get count(): number {
+    return this.#subscriptions.size;
   }
 
-  subscribe(start: SubscriptionStart): WatchSubscription {
-    const { prefix } = start;
-    const subscription = new WatchSubscription(start, this.#deps.clock, () => {
-      this.#subscriptions.delete(subscription);
-      this.#prefixesLength -= prefix.length;
-      if (this.#subscriptions.size === 0) this.#request?.stop.abort();
-    });
+  get prefixesLength(): number {
+    return this.#prefixesLength;
+  }
+
+  get requestBytes(): number {
+    return this.#prefixesLength + this.count * WATCH_OVERHEAD_BYTES;
+  }
+
+  /** False if the read will soon send its keys anyway, or waits for places that new watches must not take first. */
+  get isSettled(): boolean {
+    return this.#request?.isHeld === true && !this.#request.stop.signal.aborted && !this.#wasRefused;
+  }
+
+  /** Resolves when the leader has been asked to end the request that `handOver` has given up. */
+  get cancelled(): Promise<unknown> {
+    return this.#cancelled;
+  }
+
+  hasRoomFor(others: readonly WatchTotals[]): boolean {
+    const count = others.reduce((sum, other) => sum + other.count, this.count);
+    const length = others.reduce((sum, other) => sum + other.prefixesLength, this.#prefixesLength);
+    return count <= WATCH_MANY_PREFIXES_MAX && length <= PREFIXES_LENGTH_MAX;
+  }
+
+  add(subscription: WatchSubscription): void {
     this.#subscriptions.add(subscription);
-    this.#prefixesLength += prefix.length;
+    this.#prefixesLength += subscription.prefix.length;
     if (this.#request?.isHeld) this.#request.stop.abort();
     if (!this.#isRunning) void this.#run();
-    return subscription;
+  }
+
+  remove(subscription: WatchSubscription): void {
+    if (!this.#subscriptions.delete(subscription)) return;
+    this.#prefixesLength -= subscription.prefix.length;
+    if (this.#subscriptions.size > 0) return;
+    this.#request?.stop.abort();
+    this.#wasRefused = false;
+  }
+
+  /** Gives up all subscriptions, and frees their places on the leader, which would otherwise count them twice. */
+  handOver(): WatchSubscription[] {
+    const { store, closing } = this.#deps;
+    const subscriptions = [...this.#subscriptions];
+    for (const subscription of subscriptions) this.remove(subscription);
+    // If the cancellation fails, the places are free after `HOLD_MS`.
+    if (this.#mayBeHeld) this.#cancelled = store.query(cancellationOf(this.#id), { signal: closing }).catch(() => null);
+    this.#mayBeHeld = false;
+    return subscriptions;
   }
 
   /**
@@ -94,6 +129,7 @@ class SharedRead {
       const stop = new AbortController();
       const inRound = this.#rounds.next(this.#subscriptions);
       isHeld &&= inRound === null;
+      if (isHeld && this.#subscriptions.size > 0) this.#deps.beforeHold(this);
       this.#request = { stop, isHeld };
       await this.#read(inRound ?? [...this.#subscriptions], isHeld, stop.signal);
       this.#request = null;
@@ -111,6 +147,8 @@ class SharedRead {
     const after = [...new Set(subscriptions.map(({ cursor }) => cursor))];
     const query = { watchMany: { id: this.#id, prefixes, keys, after } };
     const receive = ({ watch, sentAtMs }: QueryResult): void => {
+      if (signal.aborted) return;
+      if (isHeld) this.#wasRefused = false;
       if (watch?.reset) for (const subscription of subscriptions) subscription.end();
       else if (watch !== null) {
         const bytes = distribute(watch, subscriptions, isHeld, sentAtMs);
@@ -118,8 +156,10 @@ class SharedRead {
       }
     };
     try {
+      this.#mayBeHeld ||= isHeld;
       if (isHeld) await store.stream(query, signal, receive);
       else receive(await store.read(query, signal));
+      this.#mayBeHeld = false;
     } catch (error) {
       if (!signal.aborted) await this.#handleRefusal(error, subscriptions, signal);
     }
@@ -138,6 +178,10 @@ class SharedRead {
       for (const subscription of subscriptions) subscription.end(error);
       return;
     }
+    const isFirstRefusal = !this.#wasRefused;
+    this.#wasRefused = true;
+    if (isFirstRefusal && (await this.#deps.freePlaces(this))) return;
+    if (signal.aborted) return;
     const excess = Number(error.values.value) - Number(error.values.allowed);
     const refused = subscriptions.filter(({ hadPlace }) => !hadPlace).slice(-excess);
     for (const subscription of refused) subscription.end(error);
