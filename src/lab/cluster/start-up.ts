@@ -18,6 +18,7 @@ import { type ClusterNodes, firstIds } from "./cluster-nodes.ts";
 import type { ClusterEvent } from "./events.ts";
 import { newFormation, refuseOtherSize, rosterOf, wipedMembers } from "./formation.ts";
 import { type CheckedOptions, SIZE_DEFAULT } from "./options.ts";
+import { isNatsAway } from "./restarts.ts";
 
 export interface StartDeps {
   /** One node for each existing folder, or the nodes of a new cluster if there are no folders. */
@@ -32,17 +33,23 @@ export interface StartDeps {
   readonly emit: (event: ClusterEvent) => void;
 }
 
+/**
+ * A node's connect timeout runs while the threads of the other nodes load, which on a busy host can take all of it. A
+ * broker that the cluster has started is known to listen, so a node tries again, for about a minute in all.
+ */
+const OWN_BROKER_ATTEMPTS = 24;
+
 type Opened = Map<NodeId, OpenedNode>;
 
 /** Resolves once all members run. Returns the members that restarted with an empty folder and must be re-added. */
 export async function startNodes(deps: StartDeps): Promise<readonly Member[]> {
   const { nodes, folder, isTemporary, options, servers, emit } = deps;
   const { name, size } = options;
-  const opened = await openAll(nodes.all);
+  const opened = await openAll(nodes.all, options);
   const roster = rosterOf(folder, opened);
   if (roster !== null) refuseOtherSize(folder, roster, size ?? roster.members.length);
   // An earlier start may have left unformed folders. Those within the size are used, and the others are left alone.
-  await keepOnly(roster?.members ?? firstIds(size ?? SIZE_DEFAULT), nodes, opened);
+  await keepOnly(roster?.members ?? firstIds(size ?? SIZE_DEFAULT), deps, opened);
   const randomHex = randomBytes(16).toString("hex");
   const formation =
     roster?.formation ?? newFormation(opened, options, isTemporary ? temporaryId(randomHex) : randomHex);
@@ -76,14 +83,26 @@ function warnOfOverridden(options: CheckedOptions, configuration: Configuration)
   warnOfIneffectiveOptions(log, { featureLevel }, found);
 }
 
-const openAll = async (nodes: readonly ClusterNode[]): Promise<Opened> =>
-  new Map(await allOrFirstError(nodes.map(async (node) => [node.id, await node.open()] as const)));
+async function openAll(nodes: readonly ClusterNode[], { nats }: CheckedOptions): Promise<Opened> {
+  const attempts = nats.length === 0 ? OWN_BROKER_ATTEMPTS : 1;
+  return new Map(await allOrFirstError(nodes.map(async (node) => [node.id, await open(node, attempts)] as const)));
+}
+
+async function open(node: ClusterNode, attempts: number): Promise<OpenedNode> {
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return await node.open();
+    } catch (error) {
+      if (!isNatsAway(error) || attempt === attempts) throw error;
+    }
+  }
+}
 
 /** Drops the nodes that are not `wanted`, and opens an empty folder for each wanted node that has none. */
-async function keepOnly(wanted: readonly NodeId[], nodes: ClusterNodes, opened: Opened): Promise<void> {
+async function keepOnly(wanted: readonly NodeId[], { nodes, options }: StartDeps, opened: Opened): Promise<void> {
   const surplus = nodes.all.filter(({ id }) => !wanted.includes(id));
   await Promise.all(surplus.map((node) => nodes.drop(node)));
   for (const { id } of surplus) opened.delete(id);
   const missing = wanted.filter((id) => nodes.find(id) === undefined).map((id) => nodes.spawn(id));
-  for (const [id, node] of await openAll(missing)) opened.set(id, node);
+  for (const [id, node] of await openAll(missing, options)) opened.set(id, node);
 }
