@@ -21,9 +21,8 @@ import { wrapSpans } from "../../src/lab/console/wrap.ts";
 import { codeOf } from "../../src/lib/errors.ts";
 import { axisOfTicks, type ChartAxis, linearAxis, logAxis, shortFigure } from "./axis.ts";
 import type { BenchTranslate } from "./messages.ts";
+import { type CurvePicture, type Panel, panelsOf } from "./panels.ts";
 import type { Curve, Picture } from "./picture.ts";
-
-type CurvePicture = Exclude<Picture, { type: "bars" }>;
 
 /** The rectangle in which the data is drawn, in pixels. */
 interface Plot {
@@ -38,6 +37,8 @@ const ROW_HEIGHT = 18;
 /** Text cannot be measured without its font, so this is a generous width of one column. */
 const COLUMN_PIXELS = 7;
 const CURVE_PLOT: Plot = { left: 70, right: CHART_WIDTH - 40, top: 80, bottom: 420 };
+/** Each of several panels has a heading, and a plot this far below it. */
+const PANEL = { firstTop: 60, plotOffset: 48, plotHeight: 200, gap: 28 };
 /** The ticks and the name of the x axis take this much space below the plot. */
 const X_AXIS_HEIGHT = 64;
 const LEGEND = { strokeRight: MARGIN + 26, textLeft: MARGIN + 34 };
@@ -50,11 +51,13 @@ const COLORS = Object.values(CHART_COLORS);
 const DASHES = ["none", "7 4", "2 3"];
 const GRID_COLOR = "#e2e2e2";
 const CENTERED = { "text-anchor": "middle" };
+const HEADING = { "font-size": 14 };
+const HEADING_COLUMN_PIXELS = 8;
 const RIGHT_ALIGNED = { "text-anchor": "end" };
 
 /** `notes` say how the figures were measured, and stand at the bottom. */
 export function drawSvg(picture: Picture, translate: BenchTranslate, notes: readonly string[] = []): string {
-  const { elements, bottom } = picture.type === "bars" ? drawBars(picture) : drawCurves(picture, translate);
+  const { elements, bottom } = picture.type === "bars" ? drawBars(picture) : drawPanels(picture, translate);
   const lines = notes.flatMap((note) => wrapped(note, (CHART_WIDTH - 2 * MARGIN) / COLUMN_PIXELS));
   const footer = lines.map((line, row) => svgText(MARGIN, bottom + 8 + row * ROW_HEIGHT, line, { fill: "#555" }));
   return svgChart(picture.title, bottom + 4 + lines.length * ROW_HEIGHT, [...elements, ...footer]);
@@ -142,15 +145,19 @@ function axesOf(picture: CurvePicture): { readonly x: ChartAxis; readonly y: Cha
   return { x, y: (picture.yLog ? logAxis : linearAxis)(ys) };
 }
 
-const colorOf = (curve: number): string => COLORS[curve % COLORS.length] ?? CHART_COLORS.black;
+const colorOf = (style: number): string => COLORS[style % COLORS.length] ?? CHART_COLORS.black;
 
 /** The colours repeat, so later curves are dashed. */
-const strokeOf = (curve: number): SvgAttributes => ({
+const strokeOf = (style: number): SvgAttributes => ({
   "stroke-width": 1.8,
-  "stroke-dasharray": DASHES[Math.floor(curve / COLORS.length) % DASHES.length] ?? "none",
+  "stroke-dasharray": DASHES[Math.floor(style / COLORS.length) % DASHES.length] ?? "none",
 });
 
-function drawLegend({ curves, marks = [] }: CurvePicture, top: number, translate: BenchTranslate): Drawing {
+function drawLegend(
+  { picture: { curves, marks = [] }, styles }: Panel,
+  top: number,
+  translate: BenchTranslate,
+): Drawing {
   const elements: string[] = [];
   let y = top;
   const addText = (left: number, text: string): void => {
@@ -162,7 +169,7 @@ function drawLegend({ curves, marks = [] }: CurvePicture, top: number, translate
   for (const [at, { group, name }] of curves.entries()) {
     if (group !== undefined && group !== curves[at - 1]?.group) addText(MARGIN, group);
     const ends = [MARGIN, LEGEND.strokeRight].map((x): SvgPoint => [x, y]);
-    elements.push(svgLine(ends, colorOf(at), strokeOf(at)));
+    elements.push(svgLine(ends, colorOf(styles[at] ?? 0), strokeOf(styles[at] ?? 0)));
     addText(LEGEND.textLeft, name);
   }
   if (marks.length > 0) {
@@ -172,9 +179,30 @@ function drawLegend({ curves, marks = [] }: CurvePicture, top: number, translate
   return { elements, bottom: y + 4 };
 }
 
-function drawCurves(picture: CurvePicture, translate: BenchTranslate): Drawing {
-  const plot = CURVE_PLOT;
-  const axes = axesOf(picture);
+/** The panels stand below each other. They share the x axis, and each has its own y axis and legend. */
+function drawPanels(picture: CurvePicture, translate: BenchTranslate): Drawing {
+  // Dots that are not joined have no dashes, so only their colours tell them apart.
+  const dashes = picture.type === "lines" && picture.isUnordered === true ? 1 : DASHES.length;
+  const panels = panelsOf(picture, COLORS.length * dashes);
+  const { x } = axesOf(picture);
+  if (panels.length === 1 && panels[0] !== undefined) return drawCurves(panels[0], CURVE_PLOT, x, translate);
+  const elements: string[] = [];
+  let bottom = PANEL.firstTop - PANEL.gap;
+  for (const panel of panels) {
+    const headingY = bottom + PANEL.gap;
+    const lines = wrapped(panel.heading, (CHART_WIDTH - 2 * MARGIN) / HEADING_COLUMN_PIXELS);
+    const top = headingY + (lines.length - 1) * ROW_HEIGHT + PANEL.plotOffset;
+    const drawing = drawCurves(panel, { ...CURVE_PLOT, top, bottom: top + PANEL.plotHeight }, x, translate);
+    const heading = lines.map((line, row) => svgText(MARGIN, headingY + row * ROW_HEIGHT, line, HEADING));
+    elements.push(...heading, ...drawing.elements);
+    bottom = drawing.bottom;
+  }
+  return { elements, bottom };
+}
+
+function drawCurves(panel: Panel, plot: Plot, xAxis: ChartAxis, translate: BenchTranslate): Drawing {
+  const { picture, styles } = panel;
+  const axes = { x: xAxis, y: axesOf(picture).y };
   const pixelOf = (x: number, y: number): SvgPoint => [xOn(plot, axes.x, x), yOn(plot, axes.y, y)];
   const { curves, marks = [] } = picture;
   const isDistribution = picture.type === "distribution";
@@ -183,10 +211,12 @@ function drawCurves(picture: CurvePicture, translate: BenchTranslate): Drawing {
   /** The share of samples at or below x rises in steps, from 0 at the smallest sample. */
   const drawSteps = ({ points }: Curve, curve: number): string[] => {
     const corners = points.flatMap(([x, y], at) => [pixelOf(x, points[at - 1]?.[1] ?? 0), pixelOf(x, y)]);
-    return [svgLine(corners, colorOf(curve), strokeOf(curve))];
+    const style = styles[curve] ?? 0;
+    return [svgLine(corners, colorOf(style), strokeOf(style))];
   };
   const drawLine = ({ points }: Curve, curve: number): string[] => {
-    const color = colorOf(curve);
+    const style = styles[curve] ?? 0;
+    const color = colorOf(style);
     const hasRanges = points.some(([, , upTo]) => upTo !== undefined);
     const gap = hasRanges ? Math.min(RANGE_SHIFT.each, RANGE_SHIFT.total / curves.length) : 0;
     const shifted = ([x, y]: SvgPoint): SvgPoint => [x + gap * (curve - (curves.length - 1) / 2), y];
@@ -196,11 +226,11 @@ function drawCurves(picture: CurvePicture, translate: BenchTranslate): Drawing {
       const [endX, endY] = shifted(pixelOf(x, upTo));
       return [svgLine([shifted(pixelOf(x, y)), [endX, endY]], color), svgBox(endX - 4, endY - 0.75, 8, 1.5, color)];
     });
-    const line = isUnordered ? [] : [svgLine(dots, color, strokeOf(curve))];
+    const line = isUnordered ? [] : [svgLine(dots, color, strokeOf(style))];
     return [...ranges, ...line, ...dots.map((dot) => svgDot(dot, color))];
   };
 
-  const legend = drawLegend(picture, plot.bottom + X_AXIS_HEIGHT, translate);
+  const legend = drawLegend(panel, plot.bottom + X_AXIS_HEIGHT, translate);
   const published = marks.flatMap(({ name, x, y }) => {
     const [dotX, dotY] = pixelOf(x, y);
     return [svgDot([dotX, dotY], CHART_COLORS.black), svgText(dotX, dotY - 7, name, { ...CENTERED, "font-size": 10 })];

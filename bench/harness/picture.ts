@@ -3,7 +3,7 @@ import type { AxisTick } from "./axis.ts";
 import type { Recorded } from "./record.ts";
 
 export interface Curve {
-  /** A heading in the legend, which consecutive curves share. */
+  /** A heading that consecutive curves share: in the legend, or above their panel if lines have several groups. */
   readonly group?: string;
   readonly name: string;
   /** With `upTo`, a line has a range at that point, such as from a median up to a p99. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { drawPng, drawSvg } from "../../../bench/harness/chart.ts";
 import { benchTranslatorFor } from "../../../bench/harness/messages.ts";
-import { distributionOf, linesOf, type Picture } from "../../../bench/harness/picture.ts";
+import { type Curve, distributionOf, linesOf, type Picture } from "../../../bench/harness/picture.ts";
 import { BenchRecorder } from "../../../bench/harness/record.ts";
 
 const draw = (picture: Picture): string => drawSvg(picture, benchTranslatorFor("en"));
@@ -105,5 +105,53 @@ describe("the points of a chart", () => {
         ],
       },
     ]);
+  });
+});
+
+describe("the panels of a chart", () => {
+  const curveOf = (group: string, name: string): Curve => ({
+    group,
+    name,
+    points: [
+      [1, 10],
+      [2, 20],
+    ],
+  });
+  const lines = (curves: Curve[], isUnordered = false): Picture => ({
+    type: "lines",
+    title: "",
+    xName: "x axis",
+    yName: "",
+    isUnordered,
+    curves,
+  });
+  /** Returns the entries of each panel's legend. A legend follows the name of its x axis. */
+  const legendsOf = (svg: string) =>
+    svg
+      .split(">x axis<")
+      .slice(1)
+      .map((panel) =>
+        Array.from(panel.matchAll(/<polyline points="[^"]*"([^>]*)>\n<text[^>]*>(line \d+)</g), ([, style, name]) => ({
+          style,
+          name,
+        })),
+      );
+
+  test("each show one case, and a line has the same style in all of them", () => {
+    const cases = ["crash", "kill", "pause", "isolate", "close", "transfer"];
+    const svg = draw(lines(cases.flatMap((group) => [3, 5, 7, 9].map((nodes) => curveOf(group, `line ${nodes}`)))));
+    const legends = legendsOf(svg);
+    expect(new Set(legends[0]?.map(({ style }) => style)).size).toBe(4);
+    expect(legends).toEqual(cases.map(() => legends[0]));
+    for (const heading of cases) expect(svg.split(`>${heading}<`)).toHaveLength(2);
+  });
+
+  test.each([
+    [false, [21, 4]],
+    [true, [7, 7, 7, 4]],
+  ])("never hold two lines that look the same (dots without lines: %s)", (isUnordered, sizes) => {
+    const curves = Array.from({ length: 25 }, (_, at) => curveOf("crash", `line ${at}`));
+    const legends = legendsOf(draw(lines(curves, isUnordered)));
+    expect(legends.map((legend) => new Set(legend.map(({ style }) => style)).size)).toEqual(sizes);
   });
 });
