@@ -120,6 +120,12 @@ describe.concurrent("graft schedule", () => {
     expect(startsOf(replica).slice(0, 3)).toMatchObject([{ attempt: 1 }, { attempt: 2 }, { attempt: 1 }]);
   });
 
+  test("names the signal that has killed a program", async () => {
+    const replica = schedule("killed --every 500ms", "kill -KILL $$");
+    await replica.prints(/the program was killed by SIGKILL \(exit code 137\)/);
+    await replica.kill();
+  });
+
   test("kills a program that ignores SIGTERM after --time-limit, records a failure, and goes on", async () => {
     const replica = schedule("limited --every 1s --time-limit 3s --grace 200ms", "trap '' TERM; exec sleep 600");
     await replica.prints(/"started".*"stopped".*"started"/s);

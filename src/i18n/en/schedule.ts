@@ -2,7 +2,6 @@
 import { CRON_PROBLEMS } from "../../lib/client/jobs/cron/problems.ts";
 
 export const SCHEDULE_EN = {
-  "run.summary": "run a program on a schedule, on one host at a time",
   "run.intro":
     "Takes turns with other hosts at running a program, once for each tick of a schedule, until it is stopped.\n" +
     "The program is guarded as by graft lock, and gets the time of its tick in GRAFT_DUE_AT.",
@@ -53,8 +52,8 @@ export const SCHEDULE_EN = {
   unknownName: "there is no {name} in the namespace {namespace}. These names exist: {names}",
   noNames: "there is no {name} in the namespace {namespace}, nor any other job of its kind.",
   failed: "the program ended with exit code {exitCode} for the tick {dueAt}.",
+  killed: "the program was killed by {signal} (exit code {exitCode}) for the tick {dueAt}.",
 
-  "list.summary": "show the last run and the next tick of each schedule",
   "list.intro": "Shows the last run and the next tick of each schedule whose name begins with PREFIX.",
   "list.example": "the schedules of reports",
   "list.exit": "Exit codes: 0 success, 1 failure, 2 wrong usage.",
@@ -79,7 +78,6 @@ export const SCHEDULE_EN = {
   "list.triggers": "open triggers",
   "list.paused": "none while it is paused",
 
-  "job.summary": "rerun, pause, cancel or remove a schedule, or show its runs",
   "job.intro": "Controls the schedule NAME, whichever replicas run it. graft schedules lists the names.",
   "job.history": "show the latest 20 runs, newest first",
   "job.trigger": "ask for one extra run",
@@ -117,7 +115,6 @@ export const SCHEDULE_EN = {
   "outcome.failed": "failed",
   "outcome.interrupted": "interrupted",
 
-  "shards.summary": "show who owns each shard, and which are unserved or failing",
   "shards.intro": "Shows the shards of each group whose name begins with PREFIX.",
   "shards.example": "the groups for mail",
   "shards.exit": "Exit codes: 0 success, 1 failure, 2 wrong usage or an unknown name, 3 the group is still in use.",

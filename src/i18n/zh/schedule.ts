@@ -2,7 +2,6 @@
 import type { SCHEDULE_EN } from "../en/schedule.ts";
 
 export const SCHEDULE_ZH: Readonly<Record<keyof typeof SCHEDULE_EN, string>> = {
-  "run.summary": "定时运行程序，每次只在一台主机上运行",
   "run.intro":
     "与其他主机轮流运行程序，定时任务的每个触发点运行一次，直到被停止。\n" +
     "程序受到与 graft lock 相同的保护，并可从 GRAFT_DUE_AT 读到触发时间。",
@@ -65,8 +64,8 @@ export const SCHEDULE_ZH: Readonly<Record<keyof typeof SCHEDULE_EN, string>> = {
   unknownName: "命名空间 {namespace} 中没有 {name}。现有的名称：{names}",
   noNames: "命名空间 {namespace} 中没有 {name}，也没有其他同类任务。",
   failed: "触发点 {dueAt} 的程序以退出码 {exitCode} 结束。",
+  killed: "触发点 {dueAt} 的程序被信号 {signal} 终止（退出码 {exitCode}）。",
 
-  "list.summary": "显示各定时任务的上次运行和下次触发时间",
   "list.intro": "显示名称以 PREFIX 开头的各定时任务的上次运行和下次触发时间。",
   "list.example": "报表相关的定时任务",
   "list.exit": "退出码：0 成功，1 失败，2 用法错误。",
@@ -91,7 +90,6 @@ export const SCHEDULE_ZH: Readonly<Record<keyof typeof SCHEDULE_EN, string>> = {
   "list.triggers": "未完成的手动触发",
   "list.paused": "已暂停，不会触发",
 
-  "job.summary": "重跑、暂停、取消或删除定时任务，或查看其运行记录",
   "job.intro": "控制定时任务 NAME，无论它由哪些实例运行。graft schedules 可列出名称。",
   "job.history": "显示最近 20 次运行，最新的在前",
   "job.trigger": "请求额外运行一次",
@@ -128,7 +126,6 @@ export const SCHEDULE_ZH: Readonly<Record<keyof typeof SCHEDULE_EN, string>> = {
   "outcome.failed": "失败",
   "outcome.interrupted": "被中断",
 
-  "shards.summary": "显示各分片的持有者，以及无人处理或出错的分片",
   "shards.intro": "显示名称以 PREFIX 开头的各分片组的分片。",
   "shards.example": "邮件相关的分片组",
   "shards.exit": "退出码：0 成功，1 失败，2 用法错误或名称不存在，3 分片组仍在使用。",

@@ -41,7 +41,6 @@ const SHARED = {
 export const LOCK_COMMAND = defineCommand({
   ...SHARED,
   name: "graft lock",
-  summary: text("lock.summary"),
   intro: text("lock.intro"),
   flags: LOCK_FLAGS,
   examples: [
@@ -62,7 +61,6 @@ export const LOCK_COMMAND = defineCommand({
 export const ELECT_COMMAND = defineCommand({
   ...SHARED,
   name: "graft elect",
-  summary: text("elect.summary"),
   intro: text("elect.intro"),
   flags: ELECT_FLAGS,
   examples: [["mailer --value 10.0.0.7:8080 -- node mailer.js", text("elect.example")]],
@@ -180,7 +178,7 @@ export async function reportOutcome(
   return status.exitCode;
 }
 
-const statusOfSignal = (signal: NodeJS.Signals | number): { exitCode: ExitCode; signal: string } =>
+export const statusOfSignal = (signal: NodeJS.Signals | number): { exitCode: ExitCode; signal: string } =>
   typeof signal === "number"
     ? { exitCode: 128 + signal, signal: `SIG${signal}` }
     : { exitCode: 128 + constants.signals[signal], signal };

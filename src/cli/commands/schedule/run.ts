@@ -20,14 +20,13 @@ import { type ExitCode, reportFailure } from "../../framework/command.ts";
 import { type CommandRun, defineCommand } from "../../framework/define-command.ts";
 import { thisProcess } from "../../framework/this-process.ts";
 import { runGuarded } from "../lock/guarded-program.ts";
-import { connectForProgram, reportOutcome } from "../lock/hold.ts";
+import { connectForProgram, reportOutcome, statusOfSignal } from "../lock/hold.ts";
 import { SCHEDULE_FLAGS, type ScheduledProgram, scheduledProgramOf } from "./arguments.ts";
 import { whyNotExecutable } from "./find-program.ts";
 import { scheduleText, scheduleTranslator } from "./text.ts";
 
 export const SCHEDULE_COMMAND = defineCommand({
   name: "graft schedule",
-  summary: scheduleText("run.summary"),
   intro: scheduleText("run.intro"),
   operands: "NAME -- PROGRAM [ARG...]",
   flags: SCHEDULE_FLAGS,
@@ -156,6 +155,11 @@ class ProgramSchedule {
     if (outcome.end?.type === "notStarted")
       throw new TickInterrupted(`the program ${this.#program} cannot be started (${outcome.end.reason})`);
     if (this.#exitCode !== null) throw new TickInterrupted();
+    if (outcome.end?.type === "signalled") {
+      const { signal } = statusOfSignal(outcome.end.signal);
+      run.printError(translate("killed", { dueAt: shown, signal, exitCode }));
+      throw new Error(`killed by ${signal} (exit code ${exitCode})`);
+    }
     run.printError(translate("failed", { dueAt: shown, exitCode }));
     throw new Error(`exit code ${exitCode}`);
   }
