@@ -5,9 +5,9 @@
  *     nats-server                                  in one terminal
  *     node dist/examples/graft-example.js 1        in three others, with 1, 2 and 3
  *
- * Each process logs its id, state changes and errors to `graft-<n>.log` in the temporary folder, and the leader and
- * term once a second. Ctrl-C stops a process gracefully. Its vote stays in `graft-example-<n>` beside the log, so that
- * it cannot vote twice.
+ * Each process logs its id, state, state changes and errors to `graft-<n>.log` in the temporary folder, and its state,
+ * the leader and the term once a second. Ctrl-C stops a process gracefully. Its vote stays in `graft-example-<n>`
+ * beside the log, so that it cannot vote twice.
  */
 import { appendFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -34,13 +34,15 @@ const node = await startNode({
   dataDir: join(tmpdir(), `graft-example-${number}`),
 });
 log(`id ${node.id}, logging to ${logFile}`);
+// A node starts as a follower, and one that stays a follower has no change to report.
+log(`state ${node.state}, term ${node.term}`);
 
 node.on("stateChange", ({ from, to, term, cause }) => log(`state ${from} -> ${to}, term ${term} (${cause})`));
 node.on("error", (error) => log(`error ${error.code}: ${error.message}`));
 
 const everySecond = setInterval(() => {
   const leader = node.leader ?? "none";
-  log(`leader ${leader}, term ${node.term}${node.isLeader() ? ", that is this node" : ""}`);
+  log(`${node.state}: leader ${leader}, term ${node.term}${node.isLeader() ? ", that is this node" : ""}`);
 }, 1000);
 
 node.on("stopped", () => clearInterval(everySecond));

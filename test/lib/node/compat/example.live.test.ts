@@ -42,7 +42,7 @@ class Terminal {
   }
 }
 
-test("three example processes agree on a leader, and each logs its id, its state changes, the leader and the term", async () => {
+test("three example processes agree on a leader, and each logs its id, its state and its changes, the leader and the term", async () => {
   const broker = await startBroker();
   const folder = await mkdtemp(join(tmpdir(), "graft-test-"));
   const terminals = ["1", "2", "3"].map((number) => new Terminal(number, { NATS_URL: broker.url, TMPDIR: folder }));
@@ -61,6 +61,8 @@ test("three example processes agree on a leader, and each logs its id, its state
   await terminals[leader]?.see(/state candidate -> leader, term \d+ \(electionWon\)/);
   await terminals[leader]?.see(/, that is this node/);
   for (const [index, terminal] of terminals.entries()) {
+    expect(terminal.lines[1]).toMatch(/ state (follower|candidate|leader), term \d+$/);
+    await terminal.see(index === leader ? / leader: leader \w{26}/ : / follower: leader \w{26}/);
     expect(await terminal.interrupt()).toBe(0);
     const log = await readFile(join(folder, `graft-${index + 1}.log`), "utf8");
     expect(log.split("\n").slice(0, -1)).toEqual(terminal.lines);
