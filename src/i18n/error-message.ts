@@ -136,10 +136,20 @@ const BY_STEP = new Map<unknown, MessageKey>([
   ["rescue", "backupError.rescueUnfinished"],
 ]);
 
+/** The messages of TOO_LARGE that name a key or an election, keyed by `what`. */
+const BY_OVERSIZED = new Map<unknown, MessageKey>([
+  ["value", "tooLarge.value"],
+  ["expectedValue", "tooLarge.expectedValue"],
+  ["write", "tooLarge.write"],
+  ["transaction", "tooLarge.transaction"],
+  ["electionValue", "tooLarge.electionValue"],
+]);
+
 /** NODE_STOPPED has a `reason` when it reports a crashed worker, and none when it rejects a call. */
 function keyOf(code: ErrorCode, values: ErrorValues): MessageKey {
   const { reason, limit, operation, counter, namespace, thread, login, step, temporaryFolder } = values;
   if (code === "DISK_FULL" || code === "STORAGE_FAILED") return BY_STEP.get(step) ?? `error.${code}`;
+  if (code === "TOO_LARGE") return BY_OVERSIZED.get(values.what) ?? "error.TOO_LARGE";
   if (code === "DATA_FOLDER_LOST" && temporaryFolder !== undefined) return "folderLost.temporary";
   if (code === "LIMIT_EXCEEDED" && limit === "memory") return "error.memoryAlarm";
   if (code === "INVALID_VALUE" && counter !== undefined) return "error.notACounter";

@@ -567,5 +567,32 @@ export function causedError(code: ErrorCode, what: string, cause: unknown, value
 
 export const clientClosed = (): GraftError => reasonError("CLIENT_CLOSED", "the client was closed");
 
-export const tooLarge = (bytes: number, allowedBytes: number): GraftError =>
-  new GraftError("TOO_LARGE", `${bytes} bytes, but at most ${allowedBytes} are allowed`, { bytes, allowedBytes });
+/** What exceeds a size limit. A transaction is named by the key of its largest value. */
+export type Oversized =
+  | { readonly what: "value" | "expectedValue" | "write" | "transaction"; readonly key: string }
+  | { readonly what: "electionValue"; readonly name: string }
+  | { readonly what: "command" | "query" | "request" };
+
+function describeOversized(oversized: Oversized): string {
+  switch (oversized.what) {
+    case "value":
+      return `the value for the key ${JSON.stringify(oversized.key)}`;
+    case "expectedValue":
+      return `the expected value for the key ${JSON.stringify(oversized.key)}`;
+    case "write":
+      return `the write of the key ${JSON.stringify(oversized.key)}, with its expected value,`;
+    case "transaction":
+      return `the transaction, whose largest value is for the key ${JSON.stringify(oversized.key)},`;
+    case "electionValue":
+      return `the value for the election ${JSON.stringify(oversized.name)}`;
+    case "request":
+      return "the request to the NATS server";
+    default:
+      return `the ${oversized.what}`;
+  }
+}
+
+export function tooLarge(oversized: Oversized, bytes: number, allowedBytes: number): GraftError {
+  const message = `${describeOversized(oversized)} has ${bytes} bytes, but at most ${allowedBytes} are allowed`;
+  return new GraftError("TOO_LARGE", message, { ...oversized, bytes, allowedBytes });
+}

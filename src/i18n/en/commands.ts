@@ -420,6 +420,16 @@ export const EN = {
   "error.OVERLOADED": "the cluster is not accepting commands now ({reason}); nothing was executed.",
   "error.TOO_LARGE":
     "the request has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
+  "tooLarge.value":
+    "the value for the key {key} has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
+  "tooLarge.expectedValue":
+    "the expected value for the key {key} has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
+  "tooLarge.write":
+    "the write of the key {key}, with its expected value, has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
+  "tooLarge.transaction":
+    "the transaction, whose largest value is for the key {key}, has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
+  "tooLarge.electionValue":
+    "the value for the election {name} has {bytes} {bytes|byte|bytes}, but the limit is {allowedBytes}; nothing was executed.",
   "error.SESSION_EXPIRED": "the session of this client has expired; the command was not executed. Try again.",
   "error.LOCK_LOST": "The claim on {name} is over, and another client may hold it.",
   "lockLost.notRenewed":

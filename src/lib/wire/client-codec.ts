@@ -55,7 +55,7 @@ function encodeRequest(request: ClientRequest, commandBytesMax: number, accepted
       request.sequence,
       request.pipelining,
     );
-  const query = bounded(checkedBytes("query", request.query), commandBytesMax);
+  const query = bounded("query", checkedBytes("query", request.query), commandBytesMax);
   const stale = request.consistency === "stale";
   const resultBytesMax = checkedCount(acceptedBytes ?? request.resultBytesMax ?? 0, "resultBytesMax");
   if (request.store === undefined)
@@ -70,21 +70,21 @@ function encodeRequest(request: ClientRequest, commandBytesMax: number, accepted
  * @throws GraftError TOO_LARGE, or INVALID_OPTION if `command` is not bytes
  */
 export const proposalOf = (command: Uint8Array, bytesMax = COMMAND_BYTES_MAX): ClientProposal =>
-  new ClientProposal(copyOf(bounded(checkedBytes("command", command), bytesMax)));
+  new ClientProposal(copyOf(bounded("command", checkedBytes("command", command), bytesMax)));
 
 /**
  * Works like `proposalOf`, without a copy, for a command that the library has encoded itself.
  * @throws GraftError TOO_LARGE
  */
 export const ownProposalOf = (command: Uint8Array, hooks?: ProposalHooks, rule?: LifetimeRule): ClientProposal =>
-  new ClientProposal(bounded(command, COMMAND_BYTES_MAX), hooks, rule);
+  new ClientProposal(bounded("command", command, COMMAND_BYTES_MAX), hooks, rule);
 
 /** @throws GraftError TOO_LARGE, or INVALID_OPTION if `query` is not bytes */
 export const copiedQuery = (query: Uint8Array): Uint8Array =>
-  copyOf(bounded(checkedBytes("query", query), COMMAND_BYTES_MAX));
+  copyOf(bounded("query", checkedBytes("query", query), COMMAND_BYTES_MAX));
 
-function bounded(bytes: Uint8Array, bytesMax: number): Uint8Array {
-  if (bytes.length > bytesMax) throw tooLarge(bytes.length, bytesMax);
+function bounded(what: "command" | "query", bytes: Uint8Array, bytesMax: number): Uint8Array {
+  if (bytes.length > bytesMax) throw tooLarge({ what }, bytes.length, bytesMax);
   return bytes;
 }
 

@@ -8,8 +8,10 @@ import {
   isGraftError,
   limitExceeded,
   numberIfNumeric,
+  type Oversized,
   reasonError,
   reasonOf,
+  tooLarge,
 } from "../../errors.ts";
 import { abortable, abortablePause } from "../../platform/signals.ts";
 import type { Clock } from "../../raft/ports/clock.ts";
@@ -17,7 +19,7 @@ import type { LifetimeRule } from "../../raft/ports/lifetime-rule.ts";
 import { hasExtendedBody } from "../../raft/ports/store.ts";
 import { byteStringOf } from "../../store/keys/bytes.ts";
 import { encodeQuery } from "../../store/keys/format.ts";
-import { ownProposalOf } from "../../wire/client-codec.ts";
+import { COMMAND_BYTES_MAX, ownProposalOf } from "../../wire/client-codec.ts";
 import type { ProposalHooks } from "../../wire/proposal.ts";
 import {
   type Decoded,
@@ -144,6 +146,7 @@ export class StoreAccess {
    */
   async execute(command: ExtendedCommand, name = "", signal?: AbortSignal, hooks?: CommandHooks): Promise<Result> {
     const bytes = encodeStoreCommand(command);
+    if (bytes.length > COMMAND_BYTES_MAX) throw tooLarge(oversizedIn(command), bytes.length, COMMAND_BYTES_MAX);
     const target = hasExtendedBody(bytes) ? "extended" : "store";
     const encoded = hooks && new EncodedHooks(hooks);
     const { result } = await this.#client.submit(ownProposalOf(bytes, encoded), target, signal);
@@ -228,6 +231,12 @@ export class StoreAccess {
     if (result.refusal !== null) throw errorOf(result.refusal, name, this.#client.namespace);
     return result;
   }
+}
+
+function oversizedIn({ transaction }: ExtendedCommand): Oversized {
+  const operations = [...(transaction?.writes ?? []), ...(transaction?.conditions ?? [])];
+  const [largest] = operations.toSorted((a, b) => (b.value?.length ?? 0) - (a.value?.length ?? 0));
+  return largest === undefined ? { what: "command" } : { what: "transaction", key: largest.key ?? "" };
 }
 
 function errorOf({ code, name, value, allowed }: Decoded<StoreRefusal>, lock: string, namespace: string): GraftError {

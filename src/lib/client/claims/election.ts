@@ -77,7 +77,8 @@ export class Election {
     return this.#context.tracer.call("election.run", this.name, async () => {
       checkFunction("work", work);
       const given = checkedOptions("options", options, ["signal", "value", "drainMs"]);
-      const value = new Uint8Array(checkedValue(given.value ?? "", CLAIM_VALUE_BYTES_MAX));
+      const described = { what: "electionValue", name: this.name } as const;
+      const value = new Uint8Array(checkedValue(given.value ?? "", described, CLAIM_VALUE_BYTES_MAX));
       const drainMs = checkedDrainMs(given.drainMs);
       const request = { kind: LockKind.ELECTION, name: this.name, value };
       const { store, clock, closing, finishing } = this.#context;

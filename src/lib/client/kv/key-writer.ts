@@ -7,7 +7,6 @@ import { checkedStoreOptions } from "../../platform/unknown-options.ts";
 import { keepsTtl, LifetimeRule } from "../../raft/ports/lifetime-rule.ts";
 import { textOf } from "../../store/keys/bytes.ts";
 import type { Expectation, KvCommand, KvResult } from "../../store/keys/format.ts";
-import { encodeCommand } from "../../store/keys/format.ts";
 import { ownProposalOf } from "../../wire/client-codec.ts";
 import type { DeletePrefix, Fence } from "../../wire/store-messages.ts";
 import { hasCode, type Result } from "../calls/store-access.ts";
@@ -22,6 +21,7 @@ import {
   type DeleteOptions,
   deleteCommand,
   deletedRevision,
+  encodeWrite,
   putCommand,
   writtenRevision,
 } from "../session/kv-commands.ts";
@@ -101,7 +101,7 @@ export class KeyWriter {
     const signal = signalIn(options);
     if (ttlMs === undefined && ephemeral === false)
       return casOutcomeOf(await this.#write(compareAndSetCommand(key, expectation, value), signal));
-    const expect = [conditionOf(key, checkedExpectation(expectation))];
+    const expect = [conditionOf(key, checkedExpectation(key, expectation))];
     const write = [putOf(key, value, ttlMs, ephemeral)];
     const result = await this.#execute(checkedTransaction({ expect, write }), signal);
     const { done, revision } = outcomeOf(result);
@@ -207,7 +207,7 @@ export class KeyWriter {
     const key = textOf(command.key);
     if (this.#claim !== null) return this.#sendAsTransaction(key, command, signal);
     const { client } = this.#deps;
-    const proposal = ownProposalOf(encodeCommand(command));
+    const proposal = ownProposalOf(encodeWrite(command));
     return this.#inOrder(signal, () => {
       const sent = client
         .submit(proposal, "store", signal)

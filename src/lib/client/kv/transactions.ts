@@ -84,7 +84,11 @@ function conditionOf(condition: AnyCondition): Condition {
   if (given === 1 && absent === true) return { key, kind: ConditionKind.ABSENT };
   // A transaction with ephemeral writes may be encoded again for a later attempt, so the bytes are copied.
   if (given === 1 && value !== undefined)
-    return { key, kind: ConditionKind.VALUE, value: new Uint8Array(checkedValue(value)) };
+    return {
+      key,
+      kind: ConditionKind.VALUE,
+      value: new Uint8Array(checkedValue(value, { what: "expectedValue", key })),
+    };
   if (given === 1 && revision !== undefined)
     return {
       key,
@@ -109,7 +113,7 @@ function writeOf(write: KvWrite): CheckedWrite {
   return {
     key: write.put,
     // An ephemeral key may be written again later, so the bytes are copied.
-    value: new Uint8Array(checkedValue(write.value)),
+    value: new Uint8Array(checkedValue(write.value, { what: "value", key: write.put })),
     ttlMs: checkedTtlMs(ttlMs),
     ephemeral: checkedFlag("ephemeral", ephemeral),
   };

@@ -67,7 +67,8 @@ async function attemptUpdate(
   const entry = await read();
   const expectation: Expectation = entry === null ? { type: "absent" } : { type: "revision", revision: entry.revision };
   const startMs = clock.nowMs();
-  const value = new Uint8Array(checkedValue(await abortable(Promise.resolve(compute(entry)), signal)));
+  const computed = await abortable(Promise.resolve(compute(entry)), signal);
+  const value = new Uint8Array(checkedValue(computed, { what: "value", key }));
   const computeMs = clock.nowMs() - startMs;
   const { done, revision } = await write(expectation, value);
   return done ? { type: "written", entry: entryOf(key, revision, value) } : { type: "conflict", computeMs };

@@ -6,7 +6,6 @@ import type { Consistency } from "../../raft/ports/client-listener.ts";
 import { textOf } from "../../store/keys/bytes.ts";
 import {
   type Expectation,
-  encodeCommand,
   encodeQuery,
   type KvCommand,
   type KvQuery,
@@ -25,6 +24,7 @@ import {
   type DeleteOptions,
   deleteCommand,
   deletedRevision,
+  encodeWrite,
   putCommand,
   unexpected,
   writtenRevision,
@@ -171,7 +171,7 @@ export class KvClient {
   }
 
   async #write(command: KvCommand, signal?: AbortSignal): Promise<KvResult> {
-    return checkedResult(await this.#client.execute(encodeCommand(command), { signal }));
+    return checkedResult(await this.#client.execute(encodeWrite(command), { signal }));
   }
 
   async #query(query: KvQuery, options: QueryOptions): Promise<{ result: KvResult; revision: number }> {

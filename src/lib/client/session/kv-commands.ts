@@ -1,8 +1,16 @@
 /** Builds the commands of the compact format from a caller's arguments, and reads their results. */
-import { invalidOption, limitExceeded, reasonError } from "../../errors.ts";
+import { invalidOption, limitExceeded, reasonError, tooLarge } from "../../errors.ts";
 import { checkedStoreOptions } from "../../platform/unknown-options.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
-import { decodeResult, type Expectation, type KvCommand, type KvResult } from "../../store/keys/format.ts";
+import { textOf } from "../../store/keys/bytes.ts";
+import {
+  decodeResult,
+  type Expectation,
+  encodeCommand,
+  type KvCommand,
+  type KvResult,
+} from "../../store/keys/format.ts";
+import { COMMAND_BYTES_MAX } from "../../wire/client-codec.ts";
 import { checkedExpectation, checkedKey, checkedValue, type Value } from "../values/kv-arguments.ts";
 import type { CallOptions } from "./arguments.ts";
 
@@ -21,7 +29,7 @@ export interface DeleteOptions extends CallOptions {
 export const putCommand = (key: string, value: Value): KvCommand => ({
   type: "put",
   key: checkedKey(key),
-  value: checkedValue(value),
+  value: checkedValue(value, { what: "value", key }),
 });
 
 export function deleteCommand(key: string, options: DeleteOptions | undefined): KvCommand {
@@ -31,14 +39,22 @@ export function deleteCommand(key: string, options: DeleteOptions | undefined): 
 }
 
 export function compareAndSetCommand(key: string, given: Expectation<Value>, value: Value): KvCommand {
-  const expectation = checkedExpectation(given);
-  return { type: "cas", key: checkedKey(key), expectation, value: checkedValue(value) };
+  const expectation = checkedExpectation(key, given);
+  return { type: "cas", key: checkedKey(key), expectation, value: checkedValue(value, { what: "value", key }) };
 }
 
 export function compareAndDeleteCommand(key: string, given: Expectation<Value>): KvCommand {
-  const expectation = checkedExpectation(given);
+  const expectation = checkedExpectation(key, given);
   if (expectation.type === "absent") throw invalidOption("expectation.type", expectation.type, "revision, value");
   return { type: "cad", key: checkedKey(key), expectation };
+}
+
+/** A value and an expected value may each be small enough, and yet too large together. */
+export function encodeWrite(command: KvCommand): Uint8Array {
+  const bytes = encodeCommand(command);
+  if (bytes.length > COMMAND_BYTES_MAX)
+    throw tooLarge({ what: "write", key: textOf(command.key) }, bytes.length, COMMAND_BYTES_MAX);
+  return bytes;
 }
 
 export const writtenRevision = (result: KvResult): number =>

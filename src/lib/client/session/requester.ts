@@ -270,7 +270,7 @@ export class Requester {
     if (this.#endedBy !== null) throw this.#endedBy;
     if (!this.#link.isUp) return settle(this.#notSent);
     if (!this.#refusals.isEmpty) this.#checkRefusals(subject);
-    if (bytes.length > this.#bytesMax) throw tooLarge(bytes.length, this.#bytesMax);
+    if (bytes.length > this.#bytesMax) throw tooLarge({ what: "request" }, bytes.length, this.#bytesMax);
     const deadlineMs = this.#clock.nowMs() + timeoutMs;
     const { deadlineMs: finalDeadlineMs = deadlineMs, postponedToMs, takePush } = options ?? {};
     const request = { bytes, deadlineMs, finalDeadlineMs, postponedToMs, takePush, pingsLeft: 2, settle };

@@ -4,7 +4,7 @@
  */
 
 import { types } from "node:util";
-import { invalidOption, tooLarge } from "../../errors.ts";
+import { invalidOption, type Oversized, tooLarge } from "../../errors.ts";
 import { checkOptionNames } from "../../platform/unknown-options.ts";
 import { type ByteString, byteStringOf, textOf } from "../../store/keys/bytes.ts";
 import { type Expectation, KEY_BYTES_MAX, VALUE_BYTES_MAX } from "../../store/keys/format.ts";
@@ -29,7 +29,7 @@ const EXPECTATION_FIELDS = new Map([
 ]);
 
 /** An unknown expectation would be encoded as "absent" and might be met, so it is rejected. */
-export function checkedExpectation(expectation: Expectation<Value>): Expectation {
+export function checkedExpectation(key: string, expectation: Expectation<Value>): Expectation {
   const fields = EXPECTATION_FIELDS.get(expectation?.type);
   if (fields !== undefined) checkOptionNames("an expectation", expectation, fields, ["ttlMs", "ephemeral"]);
   switch (expectation?.type) {
@@ -39,7 +39,7 @@ export function checkedExpectation(expectation: Expectation<Value>): Expectation
       if (Number.isSafeInteger(expectation.revision) && expectation.revision >= 0) return expectation;
       throw invalidOption("expectation.revision", expectation.revision, "a revision");
     case "value":
-      return { type: "value", value: checkedValue(expectation.value) };
+      return { type: "value", value: checkedValue(expectation.value, { what: "expectedValue", key }) };
     default:
       throw invalidOption("expectation.type", Object(expectation).type, "absent, revision, value");
   }
@@ -47,7 +47,8 @@ export function checkedExpectation(expectation: Expectation<Value>): Expectation
 
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
-export function checkedValue(value: Value, bytesMax = VALUE_BYTES_MAX): Uint8Array {
+/** `described` says what the value is for, in case it is too large. */
+export function checkedValue(value: Value, described: Oversized, bytesMax = VALUE_BYTES_MAX): Uint8Array {
   if (typeof value === "string" && LONE_SURROGATE.test(value))
     throw invalidOption("value", "a string with a lone surrogate", "a well-formed string, or bytes");
   const bytes = typeof value === "string" ? Buffer.from(value) : value;
@@ -57,6 +58,6 @@ export function checkedValue(value: Value, bytesMax = VALUE_BYTES_MAX): Uint8Arr
       Object.prototype.toString.call(value).slice("[object ".length, -1),
       "string, Uint8Array, Buffer",
     );
-  if (bytes.length > bytesMax) throw tooLarge(bytes.length, bytesMax);
+  if (bytes.length > bytesMax) throw tooLarge(described, bytes.length, bytesMax);
   return bytes;
 }

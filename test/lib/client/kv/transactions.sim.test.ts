@@ -1,6 +1,7 @@
 /** Transactions, pipelined writes, limits and bad input. */
 
 import { expect, test } from "vitest";
+import { failureMessage } from "../../../../src/i18n/error-message.ts";
 import { checkedTransaction } from "../../../../src/lib/client/kv/transactions.ts";
 import { type Client, follow, hold, present, simulated } from "../simulated.ts";
 
@@ -255,3 +256,34 @@ test("a transaction copies the value in a condition, so the caller may change it
   value[0] = 2;
   expect(conditions).toMatchObject([{ value: Uint8Array.of(1) }]);
 });
+
+test(
+  "TOO_LARGE says what is too large and names its key, in the library and in both languages of the commands",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const { kv } = client;
+    const huge = new Uint8Array(300_000);
+    const large = new Uint8Array(200_000);
+    const write = [
+      { put: "other", value: new Uint8Array(100_000) },
+      { put: "my/key", value: large },
+    ];
+    const calls: [what: string, words: string, call: () => Promise<unknown>][] = [
+      ["value", "the value for the key", () => kv.put("my/key", huge)],
+      ["value", "the value for the key", () => kv.put("my/key", huge, { ttlMs: 1000 })],
+      ["value", "the value for the key", () => kv.update("my/key", () => huge)],
+      ["expectedValue", "the expected value", () => kv.compareAndSet("my/key", { type: "value", value: huge }, "")],
+      ["expectedValue", "the expected value", () => kv.transact({ expect: [{ key: "my/key", value: huge }] })],
+      ["write", "with its expected value", () => kv.compareAndSet("my/key", { type: "value", value: large }, large)],
+      ["transaction", "the transaction", () => kv.transact({ write })],
+      ["electionValue", "the election", () => client.election("my/key").run(work, { value: large })],
+    ];
+    for (const [what, words, call] of calls) {
+      const error = await (async () => call())().catch((thrown) => thrown);
+      expect(error).toMatchObject({ code: "TOO_LARGE", values: { what } });
+      for (const message of [error.message, failureMessage("en", error)])
+        expect(message).toMatch(new RegExp(`${words}.*my/key|my/key.*${words}`));
+      expect(failureMessage("zh", error)).toMatch(/my\/key.*字节/);
+    }
+  }, "cluster of 1"),
+);
