@@ -21,7 +21,6 @@ export const npmBenchCommand = (benches: Benches, createSignal = stopSignal): Cl
   defineCommand<BenchTask, CommandEnvironment>({
     ...benchSyntax(benches, ["timing"]),
     name: "npm run bench --",
-    summary: benchText("summary"),
     intro: benchText("all.intro"),
     operands: "[NAME]",
     defaultSubcommand: "quick",

@@ -16,7 +16,6 @@ const BENCHES = { quick: quickBench, failover, election: electionBench, heartbea
 export const BENCH_COMMAND = defineCommand({
   ...benchSyntax(BENCHES),
   name: "graft bench",
-  summary: benchText("summary"),
   intro: benchText("intro"),
   operands: "[NAME]",
   defaultSubcommand: "quick",

@@ -6,7 +6,7 @@ import { clientFlags, NAMESPACE_FLAG } from "./args/client-flags.ts";
 import { COMMON_FLAGS } from "./args/flags.ts";
 import { type CliCommand, runCommand } from "./framework/command.ts";
 import { exitWith, setSignalDefaults, thisProcess } from "./framework/this-process.ts";
-import { loadCommand, loadSubcommands, SUBCOMMAND_NAMES, type SubcommandName } from "./subcommands.ts";
+import { loadCommand, SUBCOMMAND_NAMES, type SubcommandName } from "./subcommands.ts";
 
 /** A command, with the name by which it was called and the arguments that are left for it. */
 export interface Selection {
@@ -32,9 +32,7 @@ export async function select(args: readonly string[]): Promise<Selection> {
   const { overviewCommand } = await import("./commands/overview.ts");
   // The options after a mistyped subcommand belong to that subcommand, so they must not be reported as unknown.
   const own = at < 0 ? args : [...args.slice(0, at + 1), ...reportOptions(args.slice(at + 1))];
-  // Loading all subcommands would double the time of `graft --version`.
-  const subcommands = args.length === 1 && args[0] === "--version" ? [] : await loadSubcommands();
-  return { command: overviewCommand(subcommands, LEADING_FLAGS), program: "graft", args: own };
+  return { command: overviewCommand(SUBCOMMAND_NAMES, LEADING_FLAGS), program: "graft", args: own };
 }
 
 /** Returns the options that decide how wrong usage is reported. */

@@ -72,7 +72,7 @@ export function loadCommand(name: SubcommandName, args: readonly string[]): Prom
 
 export const SUBCOMMAND_NAMES = Object.keys(SUBCOMMANDS) as readonly SubcommandName[];
 
-/** Loads every subcommand, for the overview and for completion. */
+/** Loads every subcommand, for completion. */
 export function loadSubcommands(): Promise<LoadedSubcommand[]> {
   const rows: [string, Subcommand][] = Object.entries(SUBCOMMANDS);
   return Promise.all(

@@ -6,9 +6,9 @@ import { GivenValues } from "../../src/cli/args/given-values.ts";
 import { allowedText } from "../../src/cli/args/usage.ts";
 import { runCommand } from "../../src/cli/framework/command.ts";
 import { select } from "../../src/cli/main.ts";
-import { loadSubcommands } from "../../src/cli/subcommands.ts";
+import { loadSubcommands, type SubcommandName } from "../../src/cli/subcommands.ts";
 import { LANGUAGES } from "../../src/i18n/language.ts";
-import { translateText, translatorFor } from "../../src/i18n/messages.ts";
+import { translatorFor } from "../../src/i18n/messages.ts";
 import { FakeStream, jsonLines } from "./fake-environment.ts";
 
 /** Runs `graft` in this process. Use it only for command lines that start nothing, such as --help or a usage error. */
@@ -34,7 +34,7 @@ describe.each(subcommands)("graft $name", ({ name, command }) => {
     "has a summary line, accepts --json, and has a help text with every flag and a valid example, in the language %s",
     async (language) => {
       const translate = translatorFor(language);
-      const summary = translateText(translate, command.summary ?? (() => ""));
+      const summary = translate(`summary.${name as SubcommandName}`);
       expect(summary).toMatch(language === "zh" ? HAN : /^[a-z][ -~]+$/);
       expect((await graft(`--lang ${language} --help`)).out).toContain(summary);
 

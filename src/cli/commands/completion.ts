@@ -12,7 +12,6 @@ const text = textsOf(createTranslator({ en: COMPLETION_EN, zh: COMPLETION_ZH }))
 export const completionCommand = (loadSubcommands: () => Promise<LoadedSubcommand[]>): CliCommand =>
   defineCommand({
     name: "graft completion",
-    summary: text("summary"),
     intro: text("intro"),
     subcommands: SHELLS.map((shell) => ({ name: shell, synopsis: shell, help: text("shell", { shell }) })),
     flags: [],

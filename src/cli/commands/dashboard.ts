@@ -32,7 +32,6 @@ function asPortError(error: unknown): never {
 
 export const DASHBOARD_COMMAND = defineCommand({
   name: "graft dashboard",
-  summary: text("summary"),
   intro: text("intro"),
   flags: clientFlags("2s", valueFlag("port", "PORT", "0", { help: text("port"), allowed: "allowed.dashboard" })).map(
     (flag) => (flag.name === "timeout" ? { ...flag, help: text("timeout") } : flag),

@@ -4,9 +4,10 @@ import type { Synonyms } from "../../i18n/suggest.ts";
 import { parseCommandLine } from "../args/arguments.ts";
 import { COMMON_FLAGS, type Flag } from "../args/flags.ts";
 import { type HelpPage, helpText } from "../args/help.ts";
-import type { CliCommand, LoadedSubcommand } from "../framework/command.ts";
+import type { CliCommand } from "../framework/command.ts";
 import { knownCommand } from "../framework/define-command.ts";
 import { thisProcess } from "../framework/this-process.ts";
+import type { SubcommandName } from "../subcommands.ts";
 
 const SYNONYMS: Synonyms = {
   put: "kv put",
@@ -27,14 +28,9 @@ const GUESSES: ReadonlyMap<string, Text> = new Map([
   ["restart", "graft.howToRestart"],
 ]);
 
-/** `leadingFlags` are accepted before a subcommand. */
-export function overviewCommand(loaded: readonly LoadedSubcommand[], leadingFlags: readonly Flag[]): CliCommand {
-  const subcommands = loaded.map(({ name, command }) => ({
-    name,
-    synopsis: name,
-    help: command.summary ?? (() => ""),
-  }));
-  const names = loaded.map(({ name }) => name);
+/** `leadingFlags` are accepted before a subcommand. No subcommand is loaded, so that the help appears quickly. */
+export function overviewCommand(names: readonly SubcommandName[], leadingFlags: readonly Flag[]): CliCommand {
+  const subcommands = names.map((name) => ({ name, synopsis: name, help: `summary.${name}` as const }));
   const page: HelpPage = {
     intro: "graft.intro",
     subcommands,

@@ -1,7 +1,7 @@
 /** What a command consists of, and what all commands share: help, version, wrong usage, failure and lost output. */
 import { failureExitCode, failureMessage } from "../../i18n/error-message.ts";
 import type { Language } from "../../i18n/language.ts";
-import { type Text, type Translate, translatorFor } from "../../i18n/messages.ts";
+import { type Translate, translatorFor } from "../../i18n/messages.ts";
 import { VERSION } from "../../lib/platform/version.ts";
 import type { Invocation } from "../args/arguments.ts";
 import type { EnvVars } from "../args/env-vars.ts";
@@ -42,8 +42,6 @@ export interface CliCommand<Settings = unknown, Environment extends CommandEnvir
   extends CommandSyntax {
   /** The name by which messages refer to the command, unless it was called by another. */
   readonly name: string;
-  /** The command's line in `graft --help`. */
-  readonly summary?: Text;
   /** The operands in the usage line. Completion offers paths if they mention FILE or DIR. */
   readonly operands?: string;
   /** The option that selects this command, with its value, such as `--replay FILE`. */

@@ -5,11 +5,11 @@
  * Stdout carries only the requested result, and other text for people goes to stderr. With `--json`, stdout has one
  * object per line, and the last object reports the outcome.
  *
- * To add a subcommand to `graft`, define it in commands/ and add a row to the table in subcommands.ts. A command that
- * needs more than one file gets a folder. commands/completion.ts is a short example with a catalog of its own.
+ * To add a subcommand to `graft`, define it in commands/, add a row to the table in subcommands.ts, and add its line of
+ * `graft --help` to i18n/en/graft.ts. A command that needs more than one file gets a folder. commands/completion.ts is
+ * a short example with a catalog of its own.
  */
 import type { Language } from "../../i18n/language.ts";
-import type { Text } from "../../i18n/messages.ts";
 import { type Synonyms, suggest } from "../../i18n/suggest.ts";
 import { type GivenValues, parseCommandLine } from "../args/arguments.ts";
 import type { EnvVars } from "../args/env-vars.ts";
@@ -58,8 +58,6 @@ export interface CommandRun extends Omit<CommandRequest<unknown>, "settings"> {
 export interface CommandDefinition<Settings, Environment extends CommandEnvironment> extends HelpPage {
   /** The full name, such as `graft status`. */
   readonly name: string;
-  /** The command's line in `graft --help`. A command with a `mode` has none. */
-  readonly summary?: Text;
   /** The default is `result`. */
   readonly output?: OutputKind;
   readonly examples: NonNullable<HelpPage["examples"]>;

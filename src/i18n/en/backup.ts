@@ -1,6 +1,5 @@
 /** English messages of `graft backup` and `graft verify`. */
 export const BACKUP_EN = {
-  "backup.summary": "write a backup of a running cluster to a file",
   "backup.intro":
     "Writes the whole state of a running cluster to FILE, with every write that was acknowledged before.\n" +
     "An older backup of that name is replaced only when the new one is complete. One of another cluster is kept under a new name.\n" +
@@ -13,7 +12,6 @@ export const BACKUP_EN = {
   "backup.done": "Wrote the backup {path}.",
   "backup.kept":
     "{path} held a backup that is not known to be of this cluster, so it was kept as {keptAs}. If you expected the same cluster, its nodes may have lost their data; compare both files with graft verify.",
-  "verify.summary": "check a backup or a data folder without changing it",
   "verify.intro":
     "Checks a backup, or the data folder of a stopped node, and says what it holds.\n" +
     "Nothing is changed, and no NATS server is needed. A backup may be gzipped, and - is standard input.",

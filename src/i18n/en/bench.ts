@@ -147,7 +147,6 @@ export const BENCH_EN = {
   noNatsServer: "{name}: skipped, there is no nats-server on PATH",
   "against.cell": "{ratio} times ({verdict})",
   "against.new": "not in the earlier run",
-  summary: "measure elections, failover and heartbeats on this host",
   intro:
     "Measures elections and heartbeats on a cluster that it starts on this host. The default is quick.\nIt connects to no server of yours. If flags list several values, every combination is measured.\nSee docs/comparing-settings.md, and docs/reference/running-benchmarks.md for the cases.",
   "about.quick": "a first result for crash, freeze and heartbeats in about half a minute",

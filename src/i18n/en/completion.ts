@@ -1,6 +1,5 @@
 /** English messages of `graft completion`. */
 export const COMPLETION_EN = {
-  summary: "print the completion script for bash or zsh",
   intro:
     "Prints the script with which a shell completes the subcommands and options of graft.\n" +
     "To load it, add this line to ~/.bashrc: source <(graft completion bash)\n" +

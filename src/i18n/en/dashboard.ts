@@ -1,6 +1,5 @@
 /** English messages of `graft dashboard`. The messages of its page are in page.ts. */
 export const DASHBOARD_EN = {
-  summary: "show a running cluster in a browser",
   intro:
     "Serves a page that shows a running cluster: its nodes, messages, logs, elections and store.\n" +
     "The page only reads, and only browsers on this machine can open it. Log in to NATS as the operator.",

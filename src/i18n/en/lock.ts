@@ -4,7 +4,6 @@ const GUARANTEE =
   "the program's process group gets SIGTERM, and then SIGKILL, before the claim passes to anybody else.";
 
 export const LOCK_EN = {
-  "lock.summary": "run a program while holding a lock",
   "lock.intro": `Waits for a lock, runs a program, and releases the lock when the program has ended.\n${GUARANTEE}`,
   "lock.example": "migrate on one host at a time",
   "lock.exampleNoWait": "skip the report if it is already running",
@@ -12,7 +11,6 @@ export const LOCK_EN = {
   "lock.exit":
     "Exit codes: that of the program, or 1 failure or lost lock, 2 wrong usage, 3 not granted within --wait,\n" +
     "126 program not executable, 127 program not found, 130 stopped while waiting.",
-  "elect.summary": "run a program while leading an election",
   "elect.intro": `Campaigns, also during an outage, runs a program once elected, and resigns when the program has ended.\n${GUARANTEE}`,
   "elect.example": "one mailer runs, and the others stand by",
   "elect.exit":
@@ -43,7 +41,6 @@ export const LOCK_EN = {
     '{program} left processes in the background, which were stopped. Let it wait for them, as the shell\'s "wait" does.',
   watchdogDied: "the watchdog process ended ({reason}), so the program was killed.",
 
-  "locks.summary": "show who holds and who waits for each lock and election",
   "locks.intro": "Shows the holders and the waiters of each lock, election and once whose name begins with PREFIX.",
   "locks.example": "the locks of invoices",
   "locks.exit": "Exit codes: 0 success, 1 failure, 2 wrong usage.",

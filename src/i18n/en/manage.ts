@@ -1,6 +1,5 @@
 /** English messages of `graft namespaces`, `graft limits` and `graft clients`. */
 export const MANAGE_EN = {
-  "namespaces.summary": "list, create and delete namespaces",
   "namespaces.intro": "Manages the namespaces that keep applications apart. It needs the operator's NATS user.",
   "namespaces.list": "show each namespace with its use and its quota (the default)",
   "namespaces.create": "create a namespace; graft limits --help names the limits",
@@ -19,7 +18,6 @@ export const MANAGE_EN = {
   "help.yes": "confirm the deletion",
   badNamespace: 'a namespace cannot be called "{value}"; allowed: 1 to 64 letters, digits, _ or -.',
 
-  "limits.summary": "show and change the limits of a namespace",
   "limits.intro":
     "Shows and changes the limits of a namespace. Sizes are written as 4GiB, and times as 1m30s. The limits are:\n{names}.",
   "limits.show": "show each limit and its use (the default)",
@@ -39,7 +37,6 @@ export const MANAGE_EN = {
   "capacity.unlimited":
     "warning: a namespace has no quota, and {node} has memory for a store of about {capacity}. That namespace could raise the memory alarm for all.",
 
-  "clients.summary": "list the clients that have a lease, and evict one",
   "clients.intro":
     "Shows the clients that have a lease, with their claims and their recent load on the leader. It needs the operator's NATS user.",
   "clients.list": "show the clients (the default)",

@@ -1,6 +1,5 @@
 /** English messages of `graft nats-config`. */
 export const NATS_CONFIG_EN = {
-  summary: "print the users and permissions for a nats-server",
   intro:
     "Prints the accounts and permissions of a nats-server for the nodes, the applications and the operator of a cluster.\n" +
     "It connects to nothing. The output holds no secret: each user has a public key with --keys, or else a variable.\n" +

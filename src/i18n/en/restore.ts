@@ -1,6 +1,5 @@
 /** English messages of `graft restore` and `graft rescue`. */
 export const RESTORE_EN = {
-  "restore.summary": "make a new one-node cluster of a backup",
   "restore.intro":
     "Makes a one-node cluster of a backup, under a new cluster id, in an empty folder. The other nodes then --join it.\n" +
     "Stop the members of the old cluster, or lock them out of NATS, before you start the new one.\n" +
@@ -12,7 +11,6 @@ export const RESTORE_EN = {
   "restore.exampleCopy": "make a copy for a test",
   "restore.exit": "Exit codes: 0 restored, 1 refused or failed, 2 wrong usage.",
   "restore.progress": "restoring",
-  "rescue.summary": "make a new cluster of a survivor's folder, after a majority is lost",
   "rescue.intro":
     "Makes a one-node cluster of a stopped member's data folder, after a majority is lost for good. The other nodes then --join it.\n" +
     "It first shows what the folder holds and what may be lost, and it keeps the old files.\n" +

@@ -1,6 +1,5 @@
 /** English messages of `graft status`. */
 export const STATUS_EN = {
-  summary: "show the health of a cluster and of each of its nodes",
   intro: "Asks every node of a cluster for its status, so it works without a leader.",
   "help.watch": "keep asking once a second, until Ctrl-C",
   "help.timeout": "how long to wait for nodes that do not answer, up to 60s",

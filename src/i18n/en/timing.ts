@@ -1,6 +1,5 @@
 /** English messages of `graft timing`. */
 export const TIMING_EN = {
-  summary: "find the election timeout and heartbeat for your network",
   intro:
     "Simulates election timeouts and heartbeats on your network, recommends a setting, and checks it on\nworker threads. A cluster that only serves clients may get a second, shorter one, only simulated.\nWithout --measure it connects to no server of yours. See docs/timing.md.",
   example: "three regions, on cloud volumes",

@@ -1,6 +1,5 @@
 /** Chinese messages of `graft backup` and `graft verify`. */
 export const BACKUP_ZH = {
-  "backup.summary": "把运行中的集群备份到文件",
   "backup.intro":
     "把运行中集群的全部状态写入 FILE，此前已确认的写入都包含在内。\n" +
     "新备份写完之后，才会替换同名的旧备份；旧备份若属于其他集群，则改名保留。\n" +
@@ -13,7 +12,6 @@ export const BACKUP_ZH = {
   "backup.done": "已写入备份 {path}。",
   "backup.kept":
     "{path} 中原有的备份无法确认属于本集群，已改名保留为 {keptAs}。如果它们本该是同一个集群，节点可能丢失了数据，请用 graft verify 比较这两个文件。",
-  "verify.summary": "检查备份或数据目录，不做任何改动",
   "verify.intro":
     "检查一份备份或已停止节点的数据目录，并列出其中的内容。\n" +
     "不做任何改动，也不需要 NATS 服务器。备份可以经过 gzip 压缩；- 表示标准输入。",

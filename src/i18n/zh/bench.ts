@@ -142,7 +142,6 @@ export const BENCH_ZH: Readonly<Record<keyof typeof BENCH_EN, string>> = {
   noNatsServer: "{name}：已跳过，PATH 中没有 nats-server",
   "against.cell": "{ratio} 倍（{verdict}）",
   "against.new": "以前那次没有",
-  summary: "在本机测量选举、故障转移和心跳",
   intro:
     "在本机启动一个集群，测量它的选举和心跳，不会连接你的任何服务器。默认运行 quick。\n参数列出多个值时，会测量每一种组合。\n详见 docs/zh/comparing-settings.md，各用例见 docs/zh/reference/running-benchmarks.md。",
   "about.quick": "约半分钟内给出崩溃、冻结和心跳的初步结果",

@@ -1,6 +1,5 @@
 /** Chinese messages of `graft completion`. */
 export const COMPLETION_ZH = {
-  summary: "输出 bash 或 zsh 的补全脚本",
   intro:
     "输出补全脚本，供 shell 补全 graft 的子命令和选项。\n" +
     "要启用它，请在 ~/.bashrc 中加入：source <(graft completion bash)\n" +

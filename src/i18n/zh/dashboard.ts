@@ -1,6 +1,5 @@
 /** Chinese messages of `graft dashboard`. The messages of its page are in page.ts. */
 export const DASHBOARD_ZH = {
-  summary: "在浏览器中查看运行中的集群",
   intro:
     "提供一个页面，显示运行中的集群：节点、消息、日志、选举和存储。\n" +
     "页面是只读的，而且只有本机的浏览器能打开。请以运维用户的身份登录 NATS。",

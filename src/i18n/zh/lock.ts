@@ -4,7 +4,6 @@ const GUARANTEE =
   "程序的进程组会先收到 SIGTERM，再收到 SIGKILL，之后才会轮到其他客户端。";
 
 export const LOCK_ZH = {
-  "lock.summary": "持有锁期间运行一个程序",
   "lock.intro": `等待获得锁，运行程序，并在程序结束后释放锁。\n${GUARANTEE}`,
   "lock.example": "同一时间只有一台主机执行迁移",
   "lock.exampleNoWait": "报表已在运行时直接跳过",
@@ -12,7 +11,6 @@ export const LOCK_ZH = {
   "lock.exit":
     "退出码：程序自己的退出码；或 1 失败或锁已丢失，2 用法错误，3 未在 --wait 内获得锁，\n" +
     "126 程序无法执行，127 找不到程序，130 等待时被中止。",
-  "elect.summary": "当选期间运行一个程序",
   "elect.intro": `参加选举（集群故障期间也继续等待），当选后运行程序，并在程序结束后卸任。\n${GUARANTEE}`,
   "elect.example": "只有一个 mailer 运行，其余待命",
   "elect.exit":
@@ -40,7 +38,6 @@ export const LOCK_ZH = {
   leftProcesses: "{program} 退出时留下了后台进程，这些进程已被终止。请让程序等待它们结束，例如使用 shell 的 wait。",
   watchdogDied: "看门狗进程已退出（{reason}），因此程序已被终止。",
 
-  "locks.summary": "显示每个锁和选举的持有者与等待者",
   "locks.intro": "显示名称以 PREFIX 开头的每个锁、选举和 once 的持有者与等待者。",
   "locks.example": "发票相关的锁",
   "locks.exit": "退出码：0 成功，1 失败，2 用法错误。",

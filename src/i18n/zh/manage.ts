@@ -1,6 +1,5 @@
 /** Chinese messages of `graft namespaces`, `graft limits` and `graft clients`. */
 export const MANAGE_ZH = {
-  "namespaces.summary": "列出、创建和删除命名空间",
   "namespaces.intro": "管理用来分隔各应用的命名空间。需要使用运维人员的 NATS 用户。",
   "namespaces.list": "显示每个命名空间的用量和配额（默认）",
   "namespaces.create": "创建命名空间；各项限额见 graft limits --help",
@@ -18,7 +17,6 @@ export const MANAGE_ZH = {
   "help.yes": "确认删除",
   badNamespace: "命名空间不能叫“{value}”，应为 1 到 64 个字母、数字、_ 或 -。",
 
-  "limits.summary": "查看和修改命名空间的限额",
   "limits.intro": "查看和修改命名空间的限额。大小写作 4GiB，时间写作 1m30s。限额包括：\n{names}。",
   "limits.show": "显示各项限额及其用量（默认）",
   "limits.set": "修改这些限额；已经超出的内容保持不变",
@@ -37,7 +35,6 @@ export const MANAGE_ZH = {
   "capacity.unlimited":
     "警告：有命名空间未设配额，而 {node} 的内存只够容纳约 {capacity} 的数据。该命名空间可能触发影响所有人的内存告警。",
 
-  "clients.summary": "列出持有租约的客户端，或驱逐其中一个",
   "clients.intro": "显示持有租约的客户端、它们的占位，以及近期给领导者带来的负载。需要使用运维人员的 NATS 用户。",
   "clients.list": "显示客户端（默认）",
   "clients.evict": "按名称或租约找到客户端，拒绝其续约，让租约自然到期",

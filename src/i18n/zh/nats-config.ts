@@ -1,6 +1,5 @@
 /** Chinese messages of `graft nats-config`. */
 export const NATS_CONFIG_ZH = {
-  summary: "输出 nats-server 的用户和权限配置",
   intro:
     "为集群的节点、应用和运维人员输出 nats-server 的账户与权限配置。\n" +
     "该命令不建立任何连接。输出中不含机密：加上 --keys 时直接写出各用户的公钥，否则以变量代替。\n" +

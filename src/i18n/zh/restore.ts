@@ -2,7 +2,6 @@
 import type { RESTORE_EN } from "../en/restore.ts";
 
 export const RESTORE_ZH: Readonly<Record<keyof typeof RESTORE_EN, string>> = {
-  "restore.summary": "用备份建立新的单节点集群",
   "restore.intro":
     "用备份在空目录中建立一个单节点集群，它有新的集群 ID。其他节点随后用 --join 加入。\n" +
     "启动新集群之前，请先停止旧集群的所有成员，或禁止它们连接 NATS。\n" +
@@ -14,7 +13,6 @@ export const RESTORE_ZH: Readonly<Record<keyof typeof RESTORE_EN, string>> = {
   "restore.exampleCopy": "建立测试用的副本",
   "restore.exit": "退出码：0 已恢复，1 被拒绝或失败，2 用法错误。",
   "restore.progress": "正在恢复",
-  "rescue.summary": "多数节点丢失后，用幸存节点的目录建立新集群",
   "rescue.intro":
     "多数节点永久丢失后，用一个已停止成员的数据目录建立单节点集群。其他节点随后用 --join 加入。\n" +
     "命令会先显示目录中有什么、可能丢失什么，并保留旧文件。\n" +

@@ -1,6 +1,5 @@
 /** Chinese messages of `graft status`. */
 export const STATUS_ZH = {
-  summary: "查看集群及各节点的健康状况",
   intro: "向集群的每个节点查询状态，因此没有领导者时也能使用。",
   "help.watch": "每秒查询一次，直到按下 Ctrl-C",
   "help.timeout": "等待未应答节点的时长，最多 60s",

@@ -2,7 +2,6 @@
 import type { TIMING_EN } from "../en/timing.ts";
 
 export const TIMING_ZH: Readonly<Record<keyof typeof TIMING_EN, string>> = {
-  summary: "为你的网络找出合适的选举超时和心跳间隔",
   intro:
     "按你的网络状况模拟多种选举超时和心跳间隔，推荐其中一组，再用工作线程验证。\n只服务客户端的集群可能另有一组更短的推荐，它只经过模拟。\n不带 --measure 时不会连接你的任何服务器。详见 docs/zh/timing.md。",
   example: "三个地域，使用云盘",

@@ -9,7 +9,6 @@ import { pathOf, refuseTerminal, runAndDescribe, backupText as text } from "./ba
 
 const COMMAND = defineCommand({
   name: "graft backup",
-  summary: text("backup.summary"),
   intro: text("backup.intro"),
   operands: "FILE",
   flags: clientFlags(`${BACKUP_TIMEOUT_MS / 1000}s`).map((flag) =>

@@ -35,7 +35,6 @@ export interface RescueEnvironment extends CommandEnvironment {
 
 export const RESCUE_COMMAND: CliCommand<RescueSettings, RescueEnvironment> = defineCommand({
   name: "graft rescue",
-  summary: text("rescue.summary"),
   intro: text("rescue.intro"),
   flags: [
     valueFlag("data", "DIR", null, { help: text("rescue.data"), synonyms: DATA_SYNONYMS }),

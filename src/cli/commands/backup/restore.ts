@@ -16,7 +16,6 @@ import { folderSettingsOf, MAX_TTL_FLAG, reportCluster, restoreText as text } fr
 
 export const RESTORE_COMMAND: CliCommand = defineCommand({
   name: "graft restore",
-  summary: text("restore.summary"),
   intro: text("restore.intro"),
   operands: "FILE",
   flags: [

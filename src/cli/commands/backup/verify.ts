@@ -8,7 +8,6 @@ import { pathOf, refuseTerminal, runAndDescribe, backupText as text } from "./ba
 
 export const VERIFY_COMMAND = defineCommand({
   name: "graft verify",
-  summary: text("verify.summary"),
   intro: text("verify.intro"),
   operands: "DIR|FILE",
   flags: [],

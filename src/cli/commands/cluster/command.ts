@@ -18,7 +18,6 @@ import { ClusterRun } from "./run.ts";
 
 export const CLUSTER_COMMAND = defineCommand<ClusterCommandSettings, ClusterCommandEnvironment>({
   name: PROGRAM,
-  summary: "summary.cluster",
   intro: "help.intro",
   flags: FLAGS.filter((flag) => !COMMON_FLAGS.some(({ name }) => name === flag.name)),
   flagHelp: { json: "help.json" },

@@ -64,7 +64,6 @@ export type KvSettings = StoreTarget & KvOperation;
 
 export const KV_SYNTAX = {
   name: "graft-kv",
-  summary: "summary.kv",
   intro: "kv.help.intro",
   subcommands: [
     { name: "put", synopsis: "put KEY VALUE|--file FILE", help: "kv.help.command.put" },

@@ -23,7 +23,6 @@ interface Found {
 
 export const LOCKS_COMMAND = defineCommand({
   name: "graft locks",
-  summary: text("locks.summary"),
   intro: text("locks.intro"),
   operands: "[PREFIX]",
   flags: clientFlags("5s", NAMESPACE_FLAG),

@@ -17,7 +17,6 @@ const COLUMNS = ["client", "namespace", "ttl", "age", "claims", "requests", "tra
 
 export const CLIENTS_COMMAND = defineCommand({
   name: "graft clients",
-  summary: text("clients.summary"),
   intro: text("clients.intro"),
   subcommands: [
     { name: "list", synopsis: "list", help: text("clients.list") },

@@ -20,7 +20,6 @@ interface LimitsAndUse {
 
 export const LIMITS_COMMAND = defineCommand({
   name: "graft limits",
-  summary: text("limits.summary"),
   intro: text("limits.intro", { names: LIMIT_NAMES.join(", ") }),
   subcommands: [
     { name: "show", synopsis: "show", help: text("limits.show") },

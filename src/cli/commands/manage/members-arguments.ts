@@ -11,7 +11,6 @@ export type MembersSettings = ClusterTarget & { readonly request: MembersRequest
 
 export const MEMBERS_SYNTAX = {
   name: "graft-members",
-  summary: "summary.members",
   intro: "members.help.intro",
   subcommands: [
     { name: "list", synopsis: "list", help: "members.help.command.list" },

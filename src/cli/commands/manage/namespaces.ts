@@ -26,7 +26,6 @@ const COLUMNS = ["namespace", "size", "quota", "keys", "leases", "holders", "wai
 
 export const NAMESPACES_COMMAND = defineCommand<ClusterTarget & { readonly request: Request }, StoppableEnvironment>({
   name: "graft namespaces",
-  summary: text("namespaces.summary"),
   intro: text("namespaces.intro"),
   subcommands: [
     { name: "list", synopsis: "list", help: text("namespaces.list") },

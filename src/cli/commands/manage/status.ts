@@ -45,7 +45,6 @@ const text = textsOf(statusTranslator);
 
 export const STATUS_COMMAND = defineCommand<StatusSettings, StatusEnvironment>({
   name: "graft status",
-  summary: text("summary"),
   intro: text("intro"),
   flags: clientFlags("2s", switchFlag("watch", { help: text("help.watch"), synonyms: ["follow"] })),
   flagHelp: { timeout: text("help.timeout") },

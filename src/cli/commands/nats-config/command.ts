@@ -29,7 +29,6 @@ interface Settings {
 
 export const NATS_CONFIG_COMMAND = defineCommand({
   name: "graft nats-config",
-  summary: text("summary"),
   intro: text("intro"),
   flags: [
     // The flag writes keys, so it must be typed.

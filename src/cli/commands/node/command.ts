@@ -77,7 +77,6 @@ export interface NodeStart {
 
 export const NODE_COMMAND = defineCommand<NodeCommandSettings, NodeCommandEnvironment>({
   name: NODE_PROGRAM,
-  summary: "summary.node",
   intro: "node.help.intro",
   flags: NODE_FLAGS,
   flagHelp: { size: "node.help.size", nats: "node.help.nats", data: "node.help.data", json: "help.json" },

@@ -51,7 +51,6 @@ interface TriggerRequest {
 
 export const JOB_COMMAND = defineCommand({
   name: "graft job",
-  summary: scheduleText("job.summary"),
   intro: scheduleText("job.intro"),
   subcommands: VERBS.map((name) => ({ name, synopsis: `${name} NAME`, help: scheduleText(`job.${name}`) })),
   synonyms: {

@@ -24,7 +24,6 @@ import { scheduleText, scheduleTranslator } from "./text.ts";
 
 export const SCHEDULES_COMMAND = defineCommand({
   name: "graft schedules",
-  summary: scheduleText("list.summary"),
   intro: scheduleText("list.intro"),
   operands: "[PREFIX]",
   flags: clientFlags(

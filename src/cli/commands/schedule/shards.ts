@@ -25,7 +25,6 @@ import { scheduleText, scheduleTranslator } from "./text.ts";
 
 export const SHARDS_COMMAND = defineCommand({
   name: "graft shards",
-  summary: scheduleText("shards.summary"),
   intro: scheduleText("shards.intro"),
   operands: "[PREFIX | NAME --remove]",
   flags: clientFlags("5s", NAMESPACE_FLAG, switchFlag("remove", { help: scheduleText("help.remove"), variable: null })),

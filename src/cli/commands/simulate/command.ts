@@ -84,7 +84,6 @@ const MODE_FLAGS: readonly Flag[] = [
 
 export const CAMPAIGN_COMMAND = defineCommand<CampaignSettings, CampaignCommandEnvironment>({
   name: SIMULATE_PROGRAM,
-  summary: "summary.simulate",
   intro: "simulate.intro",
   flags: [
     SEEDS_FLAG,

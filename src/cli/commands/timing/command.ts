@@ -80,7 +80,6 @@ const parseWatchTime = durationWithin(1000, 24 * 3_600_000);
 
 export const TIMING_COMMAND = defineCommand({
   name: "graft timing",
-  summary: timingText("summary"),
   intro: timingText("intro"),
   flags: [
     ...conditionFlags({ rtt: "1ms", pause: "100ms" }),
