@@ -92,3 +92,20 @@ test(
     await sim.until(() => late.state.size === 1, 100);
   }, "cluster of 1"),
 );
+
+test(
+  "watches that move between reads while leaders are replaced see every change once and in order",
+  simulated(async (sim) => {
+    const writer = sim.client();
+    const client = sim.client();
+    const all = followSessions(client, 50).slice(0, 1);
+    for (let value = 0; value < 80; value++) {
+      all.push(follow(client, session(0)));
+      await Promise.all([writer.kv.put(session(0), String(value)), value % 20 === 10 && sim.replaceLeader()]);
+      await sim.sleep(50);
+    }
+    await sim.until(() => all.every(({ state }) => state.get(session(0)) === "79"));
+    for (const { lines } of all)
+      expect(lines).toEqual(["reset", ...times(lines.length - 1, (at) => `${session(0)}=${81 - lines.length + at}`)]);
+  }),
+);
