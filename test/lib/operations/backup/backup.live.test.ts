@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { PassThrough, Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { type Cluster, type Graft, startCluster } from "../../../../src/index.ts";
+import { type Cluster, type Graft, restore, startCluster } from "../../../../src/index.ts";
 import { backup, backupOver, sourcesIn } from "../../../../src/lib/operations/backup/backup.ts";
 import { TRANSFERS_MAX } from "../../../../src/lib/operations/backup/backup-source.ts";
 import { Download } from "../../../../src/lib/operations/backup/download.ts";
@@ -175,4 +175,21 @@ test("a backup switches to another node if the first node dies during the transf
   expect(disturbedNode).toBeDefined();
   expect(info.node).not.toBe(disturbedNode);
   expect(info.stateHash).toBe((await cluster.node(info.node).stateHash()).hash);
+});
+
+test("a value that was deleted before a backup is in no file of the restored folder", async () => {
+  const secret = "stored by mistake";
+  const filesWithSecret = (folder: string): string[] =>
+    readdirSync(folder, { withFileTypes: true })
+      .filter((file) => file.isFile() && readFileSync(join(folder, file.name)).includes(secret))
+      .map(({ name }) => name);
+  await graft.kv.put("secret", secret);
+  // This backup leaves a snapshot with the value, which the next backup must not use.
+  await backup(await newFile(), target);
+  await graft.kv.delete("secret");
+  const file = await newFile();
+  await backup(file, target);
+  expect(filesWithSecret(join(dataDir, await cluster.waitForLeader()))).not.toEqual([]);
+  const { folder } = await restore(file, { dataDir: join(await testFolder(), "n1") });
+  expect(filesWithSecret(folder)).toEqual([]);
 });
