@@ -32,7 +32,8 @@ export async function select(args: readonly string[]): Promise<Selection> {
   const { overviewCommand } = await import("./commands/overview.ts");
   // The options after a mistyped subcommand belong to that subcommand, so they must not be reported as unknown.
   const own = at < 0 ? args : [...args.slice(0, at + 1), ...reportOptions(args.slice(at + 1))];
-  return { command: overviewCommand(SUBCOMMAND_NAMES, LEADING_FLAGS), program: "graft", args: own };
+  const summaries = SUBCOMMAND_NAMES.map((name) => ({ name, summary: `summary.${name}` as const }));
+  return { command: overviewCommand(summaries, LEADING_FLAGS), program: "graft", args: own };
 }
 
 /** Returns the options that decide how wrong usage is reported. */

@@ -7,7 +7,6 @@ import { type HelpPage, helpText } from "../args/help.ts";
 import type { CliCommand } from "../framework/command.ts";
 import { knownCommand } from "../framework/define-command.ts";
 import { thisProcess } from "../framework/this-process.ts";
-import type { SubcommandName } from "../subcommands.ts";
 
 const SYNONYMS: Synonyms = {
   put: "kv put",
@@ -28,9 +27,16 @@ const GUESSES: ReadonlyMap<string, Text> = new Map([
   ["restart", "graft.howToRestart"],
 ]);
 
+/** A line of `graft --help`. */
+interface SubcommandSummary {
+  readonly name: string;
+  readonly summary: Text;
+}
+
 /** `leadingFlags` are accepted before a subcommand. No subcommand is loaded, so that the help appears quickly. */
-export function overviewCommand(names: readonly SubcommandName[], leadingFlags: readonly Flag[]): CliCommand {
-  const subcommands = names.map((name) => ({ name, synopsis: name, help: `summary.${name}` as const }));
+export function overviewCommand(summaries: readonly SubcommandSummary[], leadingFlags: readonly Flag[]): CliCommand {
+  const subcommands = summaries.map(({ name, summary }) => ({ name, synopsis: name, help: summary }));
+  const names = summaries.map(({ name }) => name);
   const page: HelpPage = {
     intro: "graft.intro",
     subcommands,
