@@ -94,7 +94,7 @@ export class Graft {
     this.#client = client;
     this.#context = context;
     this.#runner = new WorkRunner(clock, (claim) => new Kv(kvDeps, claim), deps.onWork);
-    this.#finishingPhase = new FinishingPhase(clock, () => context.beginClosing());
+    this.#finishingPhase = new FinishingPhase(this.#runner, () => context.beginClosing());
     this.kv = new Kv(kvDeps, null);
     this.locks = new Locks(context, this.#runner);
     this.limits = new Limits(context);
@@ -143,7 +143,7 @@ export class Graft {
    */
   once(name: string, work: GrantedWork<unknown>, options?: OnceOptions): Promise<{ readonly ran: boolean }> {
     return this.#context.tracer.call("once", name, () =>
-      once({ context: this.#context, runner: this.#runner }, name, work, options),
+      once({ context: this.#context, runner: this.#runner, finishingPhase: this.#finishingPhase }, name, work, options),
     );
   }
 
@@ -263,7 +263,7 @@ export class Graft {
     this.#closing ??= Promise.resolve().then(() => this.#close());
     if (drainMs !== null) {
       this.#runner.limitAllDrains(drainMs);
-      this.#finishingPhase.limit(drainMs);
+      this.#finishingPhase.restartLimit();
     }
     this.beginDrain();
     await this.#closing;
@@ -273,7 +273,7 @@ export class Graft {
   beginDrain(): void {
     if (this.#context.finishing.aborted) return;
     this.#context.beginFinishing();
-    this.#finishingPhase.begin(this.#runner);
+    this.#finishingPhase.begin();
   }
 
   /** Resolves when the second phase of `close` has begun. @internal */

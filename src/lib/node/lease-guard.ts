@@ -12,10 +12,11 @@ import { checkFunction } from "../client/values/arguments.ts";
 import { GraftError } from "../errors.ts";
 import { awaitersAmong, callInFrame } from "../platform/call-chain.ts";
 import { within } from "../platform/deadline.ts";
+import { LazyAbort } from "../platform/lazy-abort.ts";
 import { newRunningJob, type RunningJob, workFailure } from "../platform/running-jobs.ts";
 import { abortable, unlessAborted } from "../platform/signals.ts";
 import { clearTimeout, setImmediate, setTimeout } from "../platform/timers.ts";
-import { asWorkSignal } from "../platform/work-signals.ts";
+import { asWorkSignal, workEnded } from "../platform/work-signals.ts";
 import type { MemberChange } from "../raft/core/event.ts";
 import { signalOf } from "./arguments.ts";
 import type { LeaseCell, LeaseReading } from "./lease-cell.ts";
@@ -71,6 +72,7 @@ interface Job extends RunningJob {
   readonly revocations: bigint;
   readonly stop: AbortController;
   readonly lost: AbortController;
+  readonly settled: LazyAbort;
   /** A drain waits for the job only while this is 0. Each hand-over that the job itself is waiting for adds 1. */
   exemptions: number;
 }
@@ -249,6 +251,7 @@ export class LeaseGuard {
       revocations: this.#cell.revocations(),
       stop: new AbortController(),
       lost: new AbortController(),
+      settled: new LazyAbort(),
       exemptions: 0,
     };
     this.#jobs.add(job);
@@ -261,6 +264,7 @@ export class LeaseGuard {
   #unregister(job: Job): void {
     this.#jobs.delete(job);
     job.onYield();
+    job.settled.abort(workEnded);
     this.#publishCounts();
   }
 
@@ -351,9 +355,9 @@ export class LeaseGuard {
   }
 }
 
-const leadOf = ({ stop, lost, term }: Job): Lead => ({
-  signal: asWorkSignal(stop.signal),
-  lost: asWorkSignal(lost.signal),
+const leadOf = ({ stop, lost, term, settled }: Job): Lead => ({
+  signal: asWorkSignal(stop.signal, settled),
+  lost: asWorkSignal(lost.signal, settled),
   fencingToken: term,
 });
 

@@ -17,7 +17,7 @@ export type Listener<E> = (event: E) => unknown;
 
 /** The client or the node that emits the events. */
 export interface ListenerOwner {
-  readonly clock: Pick<Clock, "nowMs" | "at">;
+  readonly clock: Pick<Clock, "nowMs" | "at" | "atInBackground">;
   /** A long call is expected while the owner closes, because a listener may itself be waiting for `close`. */
   isClosing(): boolean;
   onError(error: unknown): void;
@@ -149,9 +149,11 @@ export class Listeners<E> {
     if (call === null || queue.waiting.length === 0) return;
     const { clock } = this.#owner;
     const longAtMs = call.calledAtMs + LONG_CALL_MS;
-    if (clock.nowMs() >= longAtMs) this.#handleLongCall(queue, call);
+    const onLong = (): void => this.#handleLongCall(queue, call);
+    if (clock.nowMs() >= longAtMs) onLong();
+    // A call that never settles must not keep the process alive after its owner has closed.
     else if (!this.#options.waitsForLongCalls)
-      call.timer ??= clock.at(longAtMs, () => this.#handleLongCall(queue, call));
+      call.timer ??= clock.atInBackground?.(longAtMs, onLong) ?? clock.at(longAtMs, onLong);
   }
 
   #handleLongCall(queue: Queue<E>, call: Call): void {

@@ -6,7 +6,7 @@
  */
 import type { Clock, WallClock } from "../raft/ports/clock.ts";
 import { SharedTimer } from "./shared-timer.ts";
-import { hostNowMs, hostWallMs, setImmediate } from "./timers.ts";
+import { clearTimeout, hostNowMs, hostWallMs, setImmediate, setTimeout } from "./timers.ts";
 
 const timer = new SharedTimer(hostNowMs);
 
@@ -14,6 +14,10 @@ export const realClock: Clock & WallClock = {
   nowMs: hostNowMs,
   wallMs: hostWallMs,
   at: (atMs, callback) => timer.at(atMs, callback),
+  atInBackground(atMs, callback) {
+    const timeout = setTimeout(callback, Math.ceil(atMs - hostNowMs()) + 1).unref();
+    return { cancel: () => clearTimeout(timeout) };
+  },
   afterInput(callback) {
     setImmediate(callback);
   },

@@ -3,13 +3,27 @@
  * any other may be a time limit for the mirror's first load.
  */
 
-const workSignals = new WeakSet<AbortSignal>();
+/** The signal of work that returns does not abort, so its end has a signal of its own. */
+export interface WorkEnd {
+  readonly signal: AbortSignal;
+}
+
+const ends = new WeakMap<AbortSignal, WorkEnd>();
+
+/** The reason with which a `WorkEnd` aborts. */
+export const workEnded = (): Error => new DOMException("the work whose signal was given has ended", "AbortError");
 
 /** Returns `signal`. */
-export function asWorkSignal(signal: AbortSignal): AbortSignal {
-  workSignals.add(signal);
+export function asWorkSignal(signal: AbortSignal, end: WorkEnd): AbortSignal {
+  ends.set(signal, end);
   return signal;
 }
 
-export const isWorkSignal = (signal: AbortSignal | undefined): boolean =>
-  signal !== undefined && workSignals.has(signal);
+/** Returns undefined unless work was given this signal. */
+export const endOfWork = (signal: AbortSignal): WorkEnd | undefined => ends.get(signal);
+
+/** Returns `derived`, which now belongs to the same work as `signal`. */
+export function derivedSignal(signal: AbortSignal, derived: AbortSignal): AbortSignal {
+  const end = endOfWork(signal);
+  return end === undefined ? derived : asWorkSignal(derived, end);
+}

@@ -2,6 +2,7 @@
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { Listeners } from "../../../src/lib/platform/listeners.ts";
+import { realClock } from "../../../src/lib/platform/real-clock.ts";
 import { withResolvers } from "../../../src/lib/platform/with-resolvers.ts";
 
 function setUp() {
@@ -127,4 +128,16 @@ test("a listener that begins to lose events causes one warning, and another only
   await turn();
   emit(10_001);
   expect(warnings).toHaveLength(2);
+});
+
+test("events that wait for a call which never settles do not keep the process alive", async () => {
+  const timeouts = () => process.getActiveResourcesInfo().filter((kind) => kind === "Timeout").length;
+  const listeners = new Listeners<number>({ clock: realClock, isClosing: () => true, onError() {}, warn() {} }, {});
+  listeners.add(() => new Promise(() => {}));
+  listeners.emit(1);
+  await turn();
+  const before = timeouts();
+  listeners.emit(2);
+  expect(timeouts()).toBe(before);
+  listeners.discardWaiting();
 });

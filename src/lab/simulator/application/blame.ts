@@ -70,7 +70,7 @@ export class ErrorOrigins {
 
   /**
    * Whether an error that a job passes to `onError` should fail the seed. That is so if it is or wraps a failed
-   * assertion, or a TypeError or ReferenceError of the application's own code.
+   * assertion, or a TypeError, a ReferenceError or an INVALID_OPTION of the application's own code.
    */
   isBug(error: unknown): boolean {
     return assertionIn(error) !== undefined || this.#hasOwnBug(error, 0);
@@ -89,7 +89,8 @@ export class ErrorOrigins {
 
   #hasOwnBug(error: unknown, depth: number): boolean {
     if (!isObject(error) || depth > CAUSE_DEPTH_MAX || this.#origins.get(error) === "fake") return false;
-    if (BUGS.test(nameOf(error) ?? "") && !this.#isFromOutside(error, depth)) return true;
+    const isOfBugKind = BUGS.test(nameOf(error) ?? "") || hasCode(error, "INVALID_OPTION");
+    if (isOfBugKind && !this.#isFromOutside(error, depth)) return true;
     return wrappedIn(error).some((one) => this.#hasOwnBug(one, depth + 1));
   }
 

@@ -14,6 +14,7 @@
 import { GraftError, reasonOf } from "../../errors.ts";
 import { withoutStack } from "../../platform/call-chain.ts";
 import { Latch } from "../../platform/latch.ts";
+import { LazyAbort } from "../../platform/lazy-abort.ts";
 import { onAbort } from "../../platform/signals.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
 import { nextTurn } from "../../raft/ports/clock.ts";
@@ -25,7 +26,6 @@ import type { ClaimNews } from "../lease/grant-stream.ts";
 import type { ClientLease } from "../lease/lease.ts";
 import { acquireCommandFor, type ClaimRequest } from "../values/claim-request.ts";
 import { type LossReason, lockLost } from "../values/lock-lost.ts";
-import { LazyAbort } from "./lazy-abort.ts";
 
 /**
  * "refused": the lock is busy and `ifAvailable` is set, or the `once` is complete. "gone": the claim was

@@ -5,39 +5,50 @@
  * return without having done its task, and nobody can tell in general what a piece of work waits for. So the client
  * works as usual in this phase, except that it begins no tick, and takes no election and no shard.
  *
+ * A `once` may still begin, because the running work may wait for it. When the work from before the close has returned,
+ * the phase *winds down*: it waits for those late calls, which would otherwise be cut short and run twice, and lets no
+ * further one begin. Their `drainMs` counts from the start of the phase, so the phase lasts no longer than without them.
+ *
  * Invariant: the second phase aborts all work that is left, and no tick or `once` that returns in it is complete.
  *
  * Work that has outlasted its `drainMs` holds the phase no longer, but is not aborted before the phase ends. Other work
  * may use its signal, and would take that abort for a reason to return.
  */
-import type { Clock, Timer } from "../../raft/ports/clock.ts";
+import { awaitersAmong } from "../../platform/call-chain.ts";
+import type { Timer } from "../../raft/ports/clock.ts";
 import type { RunningWork, WorkRunner } from "./work.ts";
 
 export class FinishingPhase {
-  readonly #clock: Clock;
+  /** True once all work from before the close has returned or had its time. */
+  isWindingDown = false;
+  readonly #runner: WorkRunner;
   readonly #beginSecondPhase: () => void;
-  /** The work that holds the phase, with the timer of its `drainMs`. Work that begins in the phase is not added. */
+  /** The work that holds the phase, with the timer of its `drainMs`. */
   readonly #awaited = new Map<RunningWork<unknown>, Timer>();
   readonly #overdue: RunningWork<unknown>[] = [];
+  /** The time from which each `drainMs` counts. */
+  #startMs = 0;
 
-  constructor(clock: Clock, beginSecondPhase: () => void) {
-    this.#clock = clock;
+  constructor(runner: WorkRunner, beginSecondPhase: () => void) {
+    this.#runner = runner;
     this.#beginSecondPhase = beginSecondPhase;
   }
 
   /** The phase ends within this call if no work is left to finish. */
-  begin({ running, closingDrainMs }: WorkRunner): void {
-    for (const work of running) {
-      if (!work.isLeftToFinish) continue;
-      this.#await(work, closingDrainMs ?? work.drainMs);
-      void work.drained.then(() => this.#stopAwaiting(work));
-    }
-    if (this.#awaited.size === 0) this.end();
+  begin(): void {
+    this.#startMs = this.#runner.clock.nowMs();
+    this.#awaitRunning();
   }
 
-  /** Waits for at most `drainMs` from now, instead of any earlier limit. */
-  limit(drainMs: number): void {
-    for (const work of this.#awaited.keys()) this.#await(work, drainMs);
+  /** Waits for at most the runner's `closingDrainMs` from now, instead of any earlier limit. */
+  restartLimit(): void {
+    this.#startMs = this.#runner.clock.nowMs();
+    for (const work of this.#awaited.keys()) this.#limit(work);
+  }
+
+  /** Whether the phase waits for work that awaits the caller. If that is missed, the work is interrupted in the end. */
+  async isWaitingForCaller(): Promise<boolean> {
+    return (await awaitersAmong(this.#awaited.keys())).length > 0;
   }
 
   /** Begins the second phase. Overdue work has had its time, so that phase does not wait for it again. */
@@ -48,18 +59,32 @@ export class FinishingPhase {
     for (const work of this.#overdue.splice(0)) work.endDrain();
   }
 
-  #await(work: RunningWork<unknown>, drainMs: number): void {
-    const onOverdue = (): void => {
-      this.#overdue.push(work);
+  #awaitRunning(): void {
+    for (const work of this.#runner.running) {
+      if (!work.isLeftToFinish || this.#overdue.includes(work)) continue;
+      this.#limit(work);
+      void work.drained.then(() => this.#stopAwaiting(work));
+    }
+    if (this.#awaited.size === 0) this.end();
+  }
+
+  #limit(work: RunningWork<unknown>): void {
+    const { clock, closingDrainMs } = this.#runner;
+    const onTimeUp = (): void => {
+      // Late work has not had a whole `drainMs`, so the second phase still waits for it.
+      if (!this.isWindingDown) this.#overdue.push(work);
       work.onYield();
       this.#stopAwaiting(work);
     };
     this.#awaited.get(work)?.cancel();
-    this.#awaited.set(work, this.#clock.at(this.#clock.nowMs() + drainMs, onOverdue));
+    this.#awaited.set(work, clock.at(this.#startMs + (closingDrainMs ?? work.drainMs), onTimeUp));
   }
 
   #stopAwaiting(work: RunningWork<unknown>): void {
     this.#awaited.get(work)?.cancel();
-    if (this.#awaited.delete(work) && this.#awaited.size === 0) this.end();
+    if (!this.#awaited.delete(work) || this.#awaited.size > 0) return;
+    if (this.isWindingDown) return this.end();
+    this.isWindingDown = true;
+    this.#awaitRunning();
   }
 }

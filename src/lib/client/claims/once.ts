@@ -1,10 +1,12 @@
 /** Lets one of all replicas run the work for a name. It is a lock whose holder records that the work is complete. */
 import { type GraftError, reasonError } from "../../errors.ts";
+import { abortable, untilAborted } from "../../platform/signals.ts";
 import { KEY_TTL_MS_MAX } from "../../store/limits.ts";
 import { LockKind } from "../../wire/store-messages.ts";
 import type { ClientContext } from "../context.ts";
 import { checkedClaimName, checkedOptions, checkedSignal, checkedWhole, checkFunction } from "../values/arguments.ts";
 import { acquire } from "./claim.ts";
+import type { FinishingPhase } from "./finishing-phase.ts";
 import { checkNotLazy } from "./lazy-result.ts";
 import { checkedDrainMs, type GrantedWork, type WorkRunner } from "./work.ts";
 
@@ -20,8 +22,14 @@ export interface OnceOptions {
 
 const KEEP_MS = 86_400_000;
 
+interface OnceDeps {
+  readonly context: ClientContext;
+  readonly runner: WorkRunner;
+  readonly finishingPhase: FinishingPhase;
+}
+
 export async function once(
-  { context, runner }: { readonly context: ClientContext; readonly runner: WorkRunner },
+  { context, runner, finishingPhase }: OnceDeps,
   name: string,
   work: GrantedWork<unknown>,
   options?: OnceOptions,
@@ -32,8 +40,15 @@ export async function once(
   const drainMs = checkedDrainMs(given.drainMs);
   const keepMs = checkedWhole("keepMs", given.keepMs ?? KEEP_MS, 1, KEY_TTL_MS_MAX);
   const { closing } = context;
-  const claim = await acquire(context, request, closing, checkedSignal(given.signal));
+  const signal = checkedSignal(given.signal);
+  const claim = await acquire(context, request, closing, signal);
   if (claim === null) return { ran: false };
+  if (finishingPhase.isWindingDown && (!(await finishingPhase.isWaitingForCaller()) || closing.aborted)) {
+    await claim.release();
+    // The refusal waits for the second phase, because work that could still complete might catch it.
+    await abortable(untilAborted(closing), signal);
+    throw closing.reason;
+  }
   const complete = (): Promise<void> => claim.complete(keepMs);
   const perform: GrantedWork<void> = async (grant) => checkNotLazy(await work(grant));
   const running = runner.start(claim, perform, { stop: closing, drainMs, interruptedBy: closing, complete });

@@ -5,15 +5,15 @@
 
 import { callInFrame, newFrameName } from "../../platform/call-chain.ts";
 import { Latch } from "../../platform/latch.ts";
+import { LazyAbort } from "../../platform/lazy-abort.ts";
 import { type RunningJob, workFailure } from "../../platform/running-jobs.ts";
 import { onAbort } from "../../platform/signals.ts";
-import { asWorkSignal } from "../../platform/work-signals.ts";
+import { asWorkSignal, workEnded } from "../../platform/work-signals.ts";
 import { WAIT_MS_MAX } from "../../raft/core/types.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import type { Kv } from "../kv/kv.ts";
 import { checkedWhole } from "../values/arguments.ts";
 import type { ClientClaim } from "./claim.ts";
-import { LazyAbort } from "./lazy-abort.ts";
 
 /**
  * What work receives when it holds a lock, leads an election, or runs as a `once`.
@@ -94,9 +94,7 @@ export const remainingMsOf = (grant: Grant & { readonly [SOURCE]?: RunningWork<u
 
 /** Copies a grant without reading its lazy parts, and gives the copy another signal. */
 export const withSignal = <Given extends Grant>(grant: Given, signal: AbortSignal): Given =>
-  Object.assign(Object.create(Object.prototype, Object.getOwnPropertyDescriptors(grant)), {
-    signal: asWorkSignal(signal),
-  });
+  Object.assign(Object.create(Object.prototype, Object.getOwnPropertyDescriptors(grant)), { signal });
 
 /** Lets the simulator follow each run of work. The result is called when the work has settled. */
 export type WorkObserver = (claim: Pick<ClientClaim, "kind" | "name">) => () => void;
@@ -146,6 +144,7 @@ export class RunningWork<T> implements RunningJob {
   readonly #runner: WorkRunner;
   readonly #drained = new Latch();
   readonly #yielded = new Latch();
+  readonly #ended = new LazyAbort();
   #kv: Kv | undefined;
   #timer: Timer | undefined;
 
@@ -186,13 +185,14 @@ export class RunningWork<T> implements RunningJob {
   endDrain(): void {
     this.#runner.running.delete(this);
     this.#timer?.cancel();
+    this.#ended.abort(workEnded);
     this.#drained.open();
     this.onYield();
   }
 
   read(part: LazyPart): Grant[LazyPart] {
     this.mayKnowOfLoss = true;
-    if (part !== "kv") return asWorkSignal((part === "lost" ? this.claim.lost : this.signal).signal);
+    if (part !== "kv") return asWorkSignal((part === "lost" ? this.claim.lost : this.signal).signal, this.#ended);
     this.#kv ??= this.#runner.fencedKv(this.claim);
     return this.#kv;
   }

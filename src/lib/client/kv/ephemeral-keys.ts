@@ -37,6 +37,8 @@ export class EphemeralKeys {
   #lostKeys = new Set<string>();
   #lossReason: LossReason = "ended";
   #isRestoring = false;
+  /** The last lease under which each write may have been executed. */
+  readonly #sentUnder = new WeakMap<CheckedWrite, ClientLease>();
 
   /** The keys under `ownPrefix` are the library's, and their loss is not reported. */
   constructor(context: ClientContext, ownPrefix: string) {
@@ -56,7 +58,11 @@ export class EphemeralKeys {
 
   /** Writes a key and keeps it alive. */
   put(write: CheckedWrite, signal?: AbortSignal): Promise<Result> {
-    const send = (): Promise<Result> => this.transact({ writes: [write] }, "", signal);
+    const send = (): Promise<Result> => {
+      const sent = this.transact({ writes: [write] }, "", signal);
+      this.#noteSent(write);
+      return sent;
+    };
     const sendAgain = (error: unknown): Promise<Result> =>
       hasCode(error, "LEASE_EXPIRED") && this.#kept(write.key) === write ? send() : Promise.reject(error);
     const sent = send().catch(sendAgain);
@@ -118,6 +124,10 @@ export class EphemeralKeys {
       deleted,
       () => true,
     );
+  }
+
+  #noteSent(write: CheckedWrite): void {
+    if (this.#lease !== null) this.#sentUnder.set(write, this.#lease);
   }
 
   #kept(key: string): CheckedWrite | null {
@@ -188,9 +198,10 @@ export class EphemeralKeys {
     // Another write of the key is in flight. If that changes nothing, the key is still to be kept alive.
     if (write === null && this.#intents.isInFlight(key)) return;
     if (write !== null) {
-      const { transaction } = await this.transact({
-        conditions: [{ key, kind: ConditionKind.ABSENT }],
-        writes: [write],
+      const conditions = [{ key, kind: ConditionKind.ABSENT }];
+      const { transaction } = await this.transact({ conditions, writes: [write] }).catch((error: unknown) => {
+        if (hasCode(error, "UNCERTAIN")) this.#noteSent(write);
+        throw error;
       });
       if (transaction?.done !== true && !(await this.#reportIfTaken(write))) return;
     }
@@ -198,14 +209,16 @@ export class EphemeralKeys {
   }
 
   /**
-   * Handles a lost key that exists again, and returns false if it has vanished once more. If it has this client's
-   * value, it may come from a later put, or from an attempt whose answer was lost.
+   * Handles a lost key that exists again, and returns false if it has vanished once more. It can be this client's only
+   * if a put, or an attempt whose answer was lost, has sent its value under the new lease.
    */
   async #reportIfTaken(write: CheckedWrite): Promise<boolean> {
     const { key, value } = write;
     const entry = await this.#context.reader.get(key);
     if (entry === null) return false;
-    if (this.#kept(key) === write && Buffer.compare(entry.value, value ?? Buffer.of()) !== 0) this.#report(key);
+    const wasSent = this.#sentUnder.get(write)?.hasEnded === false;
+    const isOwn = wasSent && Buffer.compare(entry.value, value ?? Buffer.of()) === 0;
+    if (this.#kept(key) === write && !isOwn) this.#report(key);
     return true;
   }
 }

@@ -9,7 +9,7 @@ import { type Listener, Listeners, type ListenersOf, listenersFor } from "../../
 import { abortable, abortablePause, linkSignals, onAbort } from "../../platform/signals.ts";
 import { emitWarning } from "../../platform/stderr.ts";
 import { explainTimeout } from "../../platform/timeouts.ts";
-import { isWorkSignal } from "../../platform/work-signals.ts";
+import { endOfWork } from "../../platform/work-signals.ts";
 import { type Backoff, backoffMs } from "../../raft/ports/backoff.ts";
 import { hasCode } from "../calls/store-access.ts";
 import type { ClientContext } from "../context.ts";
@@ -28,8 +28,8 @@ export interface MirrorOptions {
   /** Mirrors this key alone, in place of a prefix. */
   readonly key?: string;
   /**
-   * Ends the waiting for the first state. The `signal` or `lost` that work has received also ends the mirror later,
-   * and reading the mirror then throws the signal's reason. Any other signal has no effect after the first state.
+   * Ends the waiting for the first state. With the `signal` or `lost` that work has received, the mirror also ends when
+   * that signal aborts or the work returns, and reading it then throws. Any other signal has no later effect.
    */
   readonly signal?: AbortSignal | undefined;
 }
@@ -106,7 +106,7 @@ export async function openMirror<Entry extends object>(
   const mirror = new LiveMap<Entry>(context, given);
   try {
     await abortable(mirror.follow(source, given), signal);
-    if (isWorkSignal(signal)) mirror.endWith(signal);
+    if (signal !== undefined) mirror.endWithWorkOf(signal);
     return mirror;
   } catch (error) {
     mirror.close();
@@ -127,8 +127,8 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
   readonly #stop = new AbortController();
   /** Null until the first state has arrived. */
   #currentAtMs: number | null = null;
-  /** The signal of the work that the mirror belongs to. */
-  #workSignal: AbortSignal | undefined;
+  /** Aborts when the work that the mirror belongs to is asked to stop, or has ended. */
+  readonly #workOver = new AbortController();
   #unlinkWork: (() => void) | undefined;
 
   constructor(context: ClientContext, { key, prefix = "" }: MirrorOptions) {
@@ -151,37 +151,37 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
   }
 
   get invalid(): ReadonlyMap<string, GraftError> {
-    this.#workSignal?.throwIfAborted();
+    this.#workOver.signal.throwIfAborted();
     return this.#invalid;
   }
 
   override get size(): number {
-    this.#workSignal?.throwIfAborted();
+    this.#workOver.signal.throwIfAborted();
     return super.size;
   }
 
   override get(key: string): Entry | undefined {
-    this.#workSignal?.throwIfAborted();
+    this.#workOver.signal.throwIfAborted();
     return super.get(key);
   }
 
   override has(key: string): boolean {
-    this.#workSignal?.throwIfAborted();
+    this.#workOver.signal.throwIfAborted();
     return super.has(key);
   }
 
   override keys(): MapIterator<string> {
-    this.#workSignal?.throwIfAborted();
+    this.#workOver.signal.throwIfAborted();
     return super.keys();
   }
 
   override values(): MapIterator<Entry> {
-    this.#workSignal?.throwIfAborted();
+    this.#workOver.signal.throwIfAborted();
     return super.values();
   }
 
   override entries(): MapIterator<[string, Entry]> {
-    this.#workSignal?.throwIfAborted();
+    this.#workOver.signal.throwIfAborted();
     return super.entries();
   }
 
@@ -190,7 +190,7 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
   }
 
   override forEach(...given: Parameters<Map<string, Entry>["forEach"]>): void {
-    this.#workSignal?.throwIfAborted();
+    this.#workOver.signal.throwIfAborted();
     super.forEach(...given);
   }
 
@@ -207,16 +207,20 @@ class LiveMap<Entry extends object> extends Map<string, Entry> implements Mirror
   close(): void {
     this.#stop.abort();
     this.#unlinkWork?.();
-    if (!this.#workSignal?.aborted) this.#workSignal = undefined;
   }
 
-  /** Once `signal` has aborted, the listeners get no more events, and reading the map throws. */
-  endWith(signal: AbortSignal | undefined): void {
-    this.#workSignal = signal;
-    this.#unlinkWork = onAbort(signal, () => {
-      this.#stop.abort();
+  /** If work was given `signal`, the mirror ends with that work: its listeners get no more events, and reads throw. */
+  endWithWorkOf(signal: AbortSignal): void {
+    const workEnd = endOfWork(signal);
+    if (workEnd === undefined) return;
+    const end = (reason: unknown): void => {
+      this.#workOver.abort(reason);
+      this.close();
       for (const listeners of Object.values(this.#listeners)) listeners.discardWaiting();
-    });
+    };
+    const over = linkSignals(signal, workEnd.signal);
+    this.#unlinkWork = over.unlink;
+    onAbort(over.signal, end);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

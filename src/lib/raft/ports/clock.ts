@@ -12,6 +12,8 @@ export interface Clock {
   nowMs(): number;
   /** Calls `callback` once, not before `atMs` of this clock. */
   at(atMs: number, callback: () => void): Timer;
+  /** Works like `at`, but does not keep the process alive. A virtual clock needs no such method. */
+  atInBackground?(atMs: number, callback: () => void): Timer;
   /** Calls `callback` after the input that is ready now has been read. */
   afterInput(callback: () => void): void;
 }

@@ -8,6 +8,7 @@ import { simulateSettings } from "../../../../src/lab/simulator/application/opti
 import { reportOfTally } from "../../../../src/lab/simulator/application/report.ts";
 import { emptyTally } from "../../../../src/lab/simulator/application/tally.ts";
 import { runApplication } from "../../../../src/lab/simulator/application/workload.ts";
+import { invalidOption } from "../../../../src/lib/errors.ts";
 
 expect.extend({ toBePaid: (state) => ({ pass: state === "paid", message: () => "not paid" }) });
 
@@ -79,6 +80,7 @@ describe.each([
     ["wraps one", rejecting(new Error("gave up", { cause: new AggregateError([new Error("down"), failed]) }))],
     ["is a TypeError of the work", readsNothing],
     ["wraps such a TypeError", (db) => readsNothing(db).catch(wrappedIn(Error))],
+    ["is INVALID_OPTION", rejecting(invalidOption("ttlMs", -1, "a positive number"))],
     ["is a ReferenceError", rejecting(new ReferenceError("total is not defined"))],
     ["is a TypeError of a callback that a service passes on", (db) => db.transaction(() => readsNothing(db))],
   ])("fails the seed if it %s", (_, work) =>

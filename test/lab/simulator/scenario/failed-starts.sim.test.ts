@@ -14,15 +14,20 @@ async function failureOf(faults) {
 }
 
 test.each([
-  "crash n2 for 1s; wait 1005ms; disconnect n2 for 4s",
-  "crash n2 for 1s; wait 1010ms; broker restart for 3s",
-  "isolate n2; crash n2 for 1s; wait 1200ms; broker restart for 3s",
-])("a member of a self-formed cluster that loses NATS during its start runs once NATS is back: %s", async (faults) => {
-  const formations = vi.spyOn(FormationDriver.prototype, "run");
-  expect(await failureOf(faults)).toBeNull();
-  // If the timing of a start changes, the fault can miss the formation, and the run would pass without a failed start.
-  expect(formations.mock.settledResults.map(({ value }) => value?.code)).toContain("NATS_UNREACHABLE");
-});
+  ["crash n2 for 1s", 1000, "disconnect n2 for 4s"],
+  ["crash n2 for 1s", 1000, "broker restart for 3s"],
+  ["isolate n2; crash n2 for 1s", 1200, "broker restart for 3s"],
+])(
+  "a member of a self-formed cluster that loses NATS during its start runs once NATS is back: %s, %i ms, %s",
+  async (crash, firstWaitMs, loss) => {
+    const formations = vi.spyOn(FormationDriver.prototype, "run");
+    const hasHit = () => formations.mock.settledResults.some(({ value }) => value?.code === "NATS_UNREACHABLE");
+    // The formation lasts only a few ms, so the fault moves until it hits.
+    for (let waitMs = firstWaitMs; waitMs < firstWaitMs + 30 && !hasHit(); waitMs += 1)
+      expect(await failureOf(`${crash}; wait ${waitMs}ms; ${loss}`)).toBeNull();
+    expect(hasHit()).toBe(true);
+  },
+);
 
 test("a formation that NATS refuses is a violation", async () => {
   vi.spyOn(FormationDriver.prototype, "run").mockRejectedValueOnce(natsRefused([], "a subscription", "not allowed"));

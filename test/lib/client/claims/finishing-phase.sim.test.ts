@@ -270,12 +270,56 @@ describe("while a once finishes at a close", () => {
   );
 
   test(
-    "a once that begins does not extend the phase, and is not complete if it returns after it",
+    "a once that begins has until drainMs after the close, and is not complete if it returns later",
     onOneNode(async (sim) => {
       const client = sim.client();
       const { closed } = await finishing(sim, client);
-      const late = client.once("late", () => untilKey(client).then(() => sim.sleep(500))).catch(({ code }) => code);
-      await expectToTake(sim, closed, 4500);
+      await sim.sleep(3000);
+      const work = () => untilKey(client).then(() => sim.sleep(500));
+      const late = client.once("late", work, { drainMs: 6000 }).catch(({ code }) => code);
+      await expectToTake(sim, closed, 3500);
+      expect([await late, await sim.client().once("late", ignore)]).toEqual(["CLIENT_CLOSED", { ran: true }]);
+    }),
+  );
+
+  test.each([false, true])("busy loops of once end soon, and no task runs twice (nested: %s)", (isNested) =>
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const done: number[] = [];
+      let count = 0;
+      const handle = async (by: Client, id: number) =>
+        await by.once(`mail/${id}`, async () => {
+          await sim.sleep(100 + ((id * 137) % 400));
+          done.push(id);
+          if (isNested) await by.once(`receipt/${id}`, () => sim.sleep(50));
+        });
+      const loops = Array.from({ length: 8 }, async () => {
+        for (;;) {
+          const id = count++;
+          const error = await handle(client, id).then(ignore, ({ code }) => code);
+          if (error !== undefined) return { id, error };
+        }
+      });
+      await sim.sleep(1000);
+      const startMs = sim.now;
+      await client.close();
+      expect(sim.now - startMs).toBeLessThan(1500);
+      for (const { id, error } of await Promise.all(loops)) {
+        expect(error).toBe("CLIENT_CLOSED");
+        await handle(sim.client(), id);
+      }
+      expect(done.toSorted((a, b) => a - b)).toEqual([...Array(count).keys()]);
+    })(),
+  );
+
+  test(
+    "a late once that catches the refusal of a further one, which it awaits unseen, is not complete",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const { closed } = await finishing(sim, client);
+      const inner = () => new Promise((resolve) => void client.once("inner", ignore).catch(() => resolve("refused")));
+      const late = client.once("late", () => sim.sleep(5000).then(inner)).catch(({ code }) => code);
+      await expectToTake(sim, closed, 10_000);
       expect([await late, await sim.client().once("late", ignore)]).toEqual(["CLIENT_CLOSED", { ran: true }]);
     }),
   );

@@ -3,6 +3,7 @@
  * of that order for a while, so that healthy replicas get the ticks.
  */
 import { expect, test } from "vitest";
+import { simulated } from "../simulated.ts";
 import { recordingClient } from "./recording-client.ts";
 import { hang, onOneNode, replica, untilSecond } from "./schedule-replicas.ts";
 
@@ -51,15 +52,15 @@ test(
 );
 
 /**
- * The time to record that a run has started: a read and a write take eight hops of at most 1 ms, and a disk sync of 2
- * ms.
+ * The time to record that a run has started: a read and a write take eight hops and a disk sync of 2 ms. The test
+ * uses the network of one machine, because a spike of the default network adds tens of ms.
  */
 const STORING_MS = 10;
 
 for (const count of [2, 4])
   test(
     `while all ${count} replicas of a frequent job keep failing, each tick still starts within about 40% of the interval`,
-    onOneNode(async (sim) => {
+    simulated(async (sim) => {
       const lateMs = [];
       const work = () => lateMs.push(sim.now % 500) && fail();
       for (let at = 0; at < count; at++) replica(sim, { everyMs: 500, catchUp: "none" }, work);
@@ -68,7 +69,7 @@ for (const count of [2, 4])
       expect(Math.max(...lateMs)).toBeLessThanOrEqual(0.4 * 500 + STORING_MS);
       // Check that the upper bound above is tight: some tick does wait for more than 30% of the interval.
       expect(Math.max(...lateMs)).toBeGreaterThan(0.3 * 500 + STORING_MS);
-    }),
+    }, "cluster of 1, network machine"),
   );
 
 /** Starts a replica of the job that never runs a tick, because another job occupies its only place under `maxRuns`. */

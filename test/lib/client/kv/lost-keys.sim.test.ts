@@ -73,11 +73,14 @@ test(
   simulated(async (sim) => {
     const client = sim.client();
     const lost = lostKeysOf(client);
-    for (const key of ["taken", "own"]) await client.kv.put(key, "mine", { ephemeral });
+    for (const key of ["taken", "same", "own"]) await client.kv.put(key, "mine", { ephemeral });
     await register(client.kv, "trigger");
     client.on("claimLost", ({ name }) => name === "trigger" && client.kv.put("own", "new", { ephemeral }));
-    await endLease(sim, client, () => sim.client().kv.put("taken", "theirs"));
-    expect(lost).toEqual(["trigger", "taken"]);
+    await endLease(sim, client, () => {
+      const { kv } = sim.client();
+      return Promise.all([kv.put("taken", "theirs"), kv.put("same", "mine", { ephemeral })]);
+    });
+    expect(lost).toEqual(["trigger", "taken", "same"]);
   }, "cluster of 1"),
 );
 

@@ -90,6 +90,41 @@ test.each<[string, (client: Client, work: Work, signal: AbortSignal) => Promise<
   }, "cluster of 1")(),
 );
 
+test.each<[string, (client: Client, work: Work) => Promise<unknown>]>([
+  ["a lock", (client, work) => client.locks.request("l", work)],
+  ["a once", (client, work) => client.once("o", work)],
+])("a mirror that has the signal of %s ends when the work returns", (_, run) =>
+  simulated(async (sim) => {
+    const client = sim.client();
+    const mirrors: Mirror<unknown>[] = [];
+    await run(client, async ({ signal, lost }) => {
+      mirrors.push(await client.kv.mirror({ signal }), await client.kv.mirror({ signal: lost }));
+      expect(mirrors.map(({ size }) => size)).toEqual([0, 0]);
+    });
+    await sim.sleep(100);
+    expect(client.stats().watches).toBe(0);
+    for (const mirror of mirrors) expect(() => mirror.size).toThrow(/has ended|has released/);
+  }, "cluster of 1")(),
+);
+
+test(
+  "a leader can read a mirror that has its lost signal while it drains",
+  simulated(async (sim) => {
+    const client = sim.client();
+    await client.kv.put("target", "archive");
+    const seen: unknown[] = [];
+    void client.election("e").run(async ({ kv, signal, lost }) => {
+      const config = await kv.mirror({ signal: lost });
+      seen.push("leads");
+      await aborted(signal);
+      seen.push(config.get("target")?.string());
+    });
+    await sim.until(() => seen.length > 0);
+    await client.close();
+    expect(seen).toEqual(["leads", "archive"]);
+  }, "cluster of 1"),
+);
+
 test(
   "the loss of a lock ends a mirror that has its lost signal, but no mirror that was closed before or has no signal",
   simulated(async (sim) => {

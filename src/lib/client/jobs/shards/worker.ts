@@ -5,6 +5,7 @@
 
 import { workFailure } from "../../../platform/running-jobs.ts";
 import { abortablePause, linkSignals, onAbort, sharedController } from "../../../platform/signals.ts";
+import { derivedSignal } from "../../../platform/work-signals.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
 import { type Grant, withSignal } from "../../claims/work.ts";
 import { errorText } from "../../monitor/log-text.ts";
@@ -100,7 +101,7 @@ export class ShardWorker<Shard> {
     let calls = sharedController();
     onAbort(ofClaim.signal, (reason) => calls.abort(reason));
     for (let failures = 0; !over.aborted; ) {
-      const grant = withSignal(ofClaim, calls.signal);
+      const grant = withSignal(ofClaim, derivedSignal(ofClaim.signal, calls.signal));
       const startedMs = clock.nowMs();
       const recovery = failures === 0 ? null : clock.at(startedMs + RECOVERED_MS, () => this.#clearFailure());
       try {

@@ -2,7 +2,7 @@
  * An abort controller that creates its signal and its reason only when somebody asks for them. Work under a lock seldom
  * reads all of its signals, and signals and errors are the most expensive objects that a client creates for a lock.
  */
-import { sharedController } from "../../platform/signals.ts";
+import { sharedController } from "./signals.ts";
 
 export class LazyAbort {
   #controller: AbortController | null = null;

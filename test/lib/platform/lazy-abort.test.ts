@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
-import { LazyAbort } from "../../../../src/lib/client/claims/lazy-abort.ts";
-import { WorkRunner } from "../../../../src/lib/client/claims/work.ts";
+import { WorkRunner } from "../../../src/lib/client/claims/work.ts";
+import { LazyAbort } from "../../../src/lib/platform/lazy-abort.ts";
 
 test("LazyAbort keeps the reason of the first abort, and creates that reason once, when it is first needed", () => {
   const lazy = new LazyAbort();
