@@ -74,7 +74,7 @@ const SYNCS = { fast: [0.0002, 0.002], typical: [0.001, 0.03], barelyAdequate: [
 const ADAPTABLE: readonly WorkloadName[] = ["bystander", "keys", "locks"];
 
 /** The chance that a mixed seed at the highest feature level runs the formation protocol. */
-const SELF_FORMED_SHARE = 0.4;
+const SELF_FORMED_SHARE = 0.55;
 
 /** The chance that a mixed seed which the operator forms has a stray cluster. */
 const STRAY_SHARE = 0.1;
