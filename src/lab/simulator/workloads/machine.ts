@@ -21,6 +21,8 @@ const PERIOD = 4;
 const RECENT_MAX = 5;
 /** The chance that the leader counts on an outcome which never takes effect. */
 const WRONG_FORECAST_CHANCE = 0.1;
+/** The term of such an outcome. With a term that has had a leader, its id could equal that of a logged outcome. */
+const UNREACHED_TERM = Number.MAX_SAFE_INTEGER;
 
 const pages = (items: number, size: number): number => (items <= 0 ? 0 : 1 + pages(items - size, size));
 
@@ -112,7 +114,7 @@ class ObservedCounter extends TypedMachine {
       run: (command) => {
         const outcome = run.run(command);
         if ("problem" in outcome || !this.#observer.isForecastWrong()) return outcome;
-        run.append(outcome, 1);
+        run.append(outcome, UNREACHED_TERM);
         const stale = run.run(command);
         // A refusal is confirmed without an outcome, so it must not rest on the state that was made up here.
         return "problem" in stale ? run.rejectAsSlow("") : stale;

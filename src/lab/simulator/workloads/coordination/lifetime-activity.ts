@@ -16,14 +16,15 @@ export const changingLifetimes: CreateActivity<SimulatedActivityDeps> = (deps) =
     const ttlMs = Math.ceil(deps.ttlMs * rng.scaled(0.2, 1.5));
     const given = { ephemeral: rng.chance(0.4), ...(rng.chance(0.6) && { ttlMs }) };
     const isIncrement = rng.chance(0.4);
-    // The key may end at any moment, and then begins again at 1. A large number shows that it has not.
-    const first = 1000 + rng.below(2 ** 30);
+    // The key may end at any moment. The sum shows that it has not, and no value is written twice if it has.
+    const first = 1 + rng.below(2 ** 30);
+    const added = 1 + rng.below(2 ** 30);
     const levelBefore = deps.featureLevel();
     await kv.put(key, String(first), given);
-    if (isIncrement) await kv.increment(key, 1, { ttlMs });
-    else await kv.update(key, (entry) => String((entry?.json<number>() ?? 0) + 1));
+    if (isIncrement) await kv.increment(key, added, { ttlMs });
+    else await kv.update(key, (entry) => String((entry?.json<number>() ?? 0) + added));
     const entry = await kv.getWithTtl(key, "linearizable");
-    if (entry === null || Buffer.from(entry.value).toString() !== String(first + 1)) return true;
+    if (entry === null || Buffer.from(entry.value).toString() !== String(first + added)) return true;
     if (Math.min(levelBefore, deps.featureLevel()) < LIFETIME_RULE_LEVEL) return true;
     const expected = lifetimeText(given.ttlMs !== undefined || (isIncrement && !given.ephemeral), given.ephemeral);
     const found = lifetimeText((entry.ttlMs ?? 0) > 0, entry.ephemeral === true);
