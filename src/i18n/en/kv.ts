@@ -44,8 +44,7 @@ export const KV_EN = {
     "only {count} of {total} {total|key|keys} {count|is|are} known to be written; run the import again to complete it.",
 
   badFile: "{file}, line {line}: {problem}. Nothing was imported.",
-  notUnicode:
-    "this line or a later one is not text in UTF-8, or in UTF-16 with a byte order mark; save the file as UTF-8",
+  notUnicode: "this line is not text in UTF-8, or in UTF-16 with a byte order mark; save the file as UTF-8",
   gzipTruncated: "the gzipped file is cut off",
   gzipDamaged: "the gzipped file is damaged",
   largeFile: "the file is larger than the limit of {gibMax} GiB; split it",

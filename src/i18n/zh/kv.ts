@@ -41,7 +41,7 @@ export const KV_ZH = {
   incomplete: "{total} 个键中只有 {count} 个确认已写入；请再次运行导入以完成。",
 
   badFile: "{file} 第 {line} 行：{problem}。没有导入任何内容。",
-  notUnicode: "这一行或其后的某一行既不是 UTF-8 文本，也不是带 BOM 的 UTF-16 文本，请把文件另存为 UTF-8",
+  notUnicode: "这一行既不是 UTF-8 文本，也不是带 BOM 的 UTF-16 文本，请把文件另存为 UTF-8",
   gzipTruncated: "gzip 文件被截断",
   gzipDamaged: "gzip 文件已损坏",
   largeFile: "文件超过了 {gibMax} GiB 的上限，请拆分",

@@ -41,6 +41,10 @@ export const readTextFile = (option: string, file: string, bytesMax = TEXT_FILE_
 export const readKeyFile = (option: string, file: string): string =>
   readWithout(/\0/, option, file, TEXT_FILE_BYTES_MAX);
 
+/** Works like `readTextFile`, but a line that begins with `#` is a comment, and may be in a legacy encoding. */
+export const readCommentedFile = (option: string, file: string): string =>
+  readWithout(/\0|^(?![ \t]*#).*\uFFFD/m, option, file, TEXT_FILE_BYTES_MAX);
+
 /**
  * @param garbled Matches what a wrong encoding leaves in the text. Invalid bytes become U+FFFD. UTF-32, and UTF-16
  * without a mark, may be valid bytes, but leave U+0000.

@@ -60,6 +60,7 @@ describe("the options that nats-config --from reads from an earlier output", () 
   test.each<[string, (text: string) => string | Buffer]>([
     ["CRLF and a byte order mark", (text) => `\uFEFF${text.replaceAll("\n", "\r\n")}`],
     ["UTF-16", (text) => Buffer.from(`\uFEFF${text}`, "utf16le")],
+    ["a comment in Latin-1", (text) => Buffer.concat([Buffer.from("# für Müller\n", "latin1"), Buffer.from(text)])],
     ["tabs and trailing blanks", (text) => text.replace(/^/gm, "\t").replaceAll("\n", " \n")],
     ["the command at its end", (text) => text.replace(COMMAND_LINE, "") + text.match(COMMAND_LINE)],
     ["the command twice", (text) => `${text.match(COMMAND_LINE)}\n${text}`],

@@ -113,10 +113,13 @@ describe("the simulator", () => {
   test.each([
     ["is saved in UTF-16", asWindowsSaves("cluster of 1\nwait leader\n")],
     ["is joined from files with byte order marks", "\uFEFFcluster of 1\n\uFEFFwait leader\n\uFEFFput a 1\n"],
+    ["has a comment in GBK", Buffer.concat([GBK_COMMENT, Buffer.from("cluster of 1\nwait leader\n")])],
   ])("runs a scenario file that %s", (_, content) => expect(play(content)).resolves.toMatchObject({ stderr: "" }));
 
   test("refuses a scenario file in GBK, and names the line in the user's language", () =>
-    expect(play(Buffer.concat([Buffer.from("cluster of 1\n"), GBK_COMMENT]), "--lang", "zh")).rejects.toMatchObject({
+    expect(
+      play(Buffer.concat([Buffer.from("cluster of 1\nput a "), GBK_COMMENT.subarray(2)]), "--lang", "zh"),
+    ).rejects.toMatchObject({
       code: 2,
       stderr: expect.stringMatching(/第 2 行.*另存为 UTF-8/),
     }));

@@ -8,7 +8,7 @@ import { dirname, resolve } from "node:path";
 import type { Language } from "../../../i18n/language.ts";
 import { translatorFor } from "../../../i18n/messages.ts";
 import { codeOf } from "../../../lib/errors.ts";
-import { readTextFile } from "../../../lib/platform/text-file.ts";
+import { readKeyFile } from "../../../lib/platform/text-file.ts";
 import { parseCommandLine } from "../../args/arguments.ts";
 import { problemSentence } from "../../args/usage.ts";
 import { shellWords } from "../../terminal/shell-command.ts";
@@ -49,9 +49,10 @@ export function requireKeyFolder({ file, settings: { keyFolder: folder } }: Earl
   }
 }
 
+/** A comment may be in a legacy encoding. Only keys, subjects and the command are read, and no text is copied. */
 function contentOf(file: string): string {
   try {
-    return readTextFile("from", file);
+    return readKeyFile("from", file);
   } catch (error) {
     throw new ConfigFileError("from", file, unreadableText(file, error));
   }

@@ -19,7 +19,7 @@ import { parseScenario } from "../../../lab/scenario/language/parse.ts";
 import type { Scenario, Statement } from "../../../lab/scenario/language/syntax.ts";
 import { type ScenarioResult, unfitFor } from "../../../lab/scenario/play.ts";
 import { type ErrorCode, isGraftError, reasonOf } from "../../../lib/errors.ts";
-import { readTextFile } from "../../../lib/platform/text-file.ts";
+import { readCommentedFile } from "../../../lib/platform/text-file.ts";
 import { fileName, optionalFlag, wholeNumber } from "../../args/arguments.ts";
 import { PROGRAM, sharedFlags, valueFlag } from "../../args/flags.ts";
 import { NATS_FLAGS } from "../../args/nats-flags.ts";
@@ -101,7 +101,7 @@ export function scenarioCommand(
     processEnvironment: async () => ({
       ...thisProcess,
       backend,
-      readFile: async (path) => readTextFile("--scenario", path),
+      readFile: async (path) => readCommentedFile("--scenario", path),
       writeFile: (path, text) => writeFile(path, text),
       play: await loadPlayer(backend),
     }),

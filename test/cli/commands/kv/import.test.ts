@@ -240,11 +240,18 @@ describe("importing a bad file writes nothing, and the error message names the l
     [`${LIST}{"key":"${"键".repeat(342)}","value":""}`, 'line 5: the field "key" must be a string of 1 to 1024 bytes'],
     [`${LIST}{"key":"n","value":"${"x".repeat(256_001)}"}`, "line 5: the value of n has 256001 bytes"],
     ...[
-      Buffer.concat([Buffer.from(LIST), Buffer.from('{"key":"n","value":"é"}', "latin1")]),
-      Buffer.from('{"key":"n","value":""}', "utf16le"),
-      Buffer.from("fffe00007b000000", "hex"),
-    ].map((file): [Buffer, string] => [file, "line 1: this line or a later one is not text in UTF-8"]),
-    [Buffer.from(`${LIST}键`).subarray(0, -1), "line 5: this line or a later one is not text in UTF-8"],
+      Buffer.concat([Buffer.from(LIST), Buffer.from('{"key":"n","value":"é"}\n\n', "latin1")]),
+      Buffer.from(`\uFEFF${LIST}\uDC00\n\n`, "utf16le"),
+      Buffer.from(`${LIST}\0\n\n`),
+    ].map((file): [Buffer, string] => [file, "line 5: this line is not text in UTF-8"]),
+    [
+      Buffer.concat([Buffer.from('{"key":"n","value":"键\uFFFD"}\r\n'.repeat(6000)), Buffer.from("é\n\n", "latin1")]),
+      "line 6001: this line is not text in UTF-8",
+    ],
+    ...[Buffer.from('{"key":"n","value":""}', "utf16le"), Buffer.from("fffe00007b000000", "hex")].map(
+      (file): [Buffer, string] => [file, "line 1: this line is not text in UTF-8"],
+    ),
+    [Buffer.from(`${LIST}键`).subarray(0, -1), "line 5: this line is not text in UTF-8"],
   ])("malformed file number %#", async (file, message) => {
     expect(await runImport(file)).toMatchObject({
       code: 2,
