@@ -28,16 +28,20 @@ class Client:
     def __init__(self, connection):
         self.connection = connection
         self.client_id = self.sequence = 0
+        self.cluster_id = ""  # An empty id asks the cluster for its own.
 
     async def request(self, subject, wait_ms=0, **body):
-        """Sends the same bytes until the leader answers. The session executes a repeated command only once."""
-        data = raft.ClientRequest(**body).SerializeToString()
+        """Sends the same request until the leader answers. The session executes a repeated command only once."""
         while True:
+            data = raft.ClientRequest(cluster_id=self.cluster_id, **body).SerializeToString()
             try:
                 reply = await self.connection.request(f"graft.{CLUSTER}.{subject}", data, timeout=1 + wait_ms / 1000)
                 response = raft.ClientResponse.FromString(reply.data)
                 if response.HasField("done"):
-                    return response.done
+                    # Stay with the first cluster that serves a request. Any other of its name then answers NOT_LEADER.
+                    self.cluster_id = self.cluster_id or response.cluster_id
+                    if response.cluster_id in ("", self.cluster_id):
+                        return response.done
                 if response.failure.code in [raft.Failure.Code.Value(name) for name in FINAL]:
                     raise RuntimeError(response.failure.message)
             except (nats.errors.NoRespondersError, nats.errors.TimeoutError):

@@ -55,7 +55,7 @@ export const STATUS_EN = {
   "cutOff.keyOrNats":
     "{node} is not in touch with the leader, although other members are. It has dropped messages since its start, so it may have another cluster key, or none: compare its --cluster-key-file with theirs. If they match, check its connection to NATS, and the routes and the configuration of its NATS server.",
 
-  "clusters.several": "{count} clusters answer under the name {cluster}, and a client may reach any of them.",
+  "clusters.several": "{count} clusters answer under the name {cluster}.",
   "clusters.one": "  {clusterId}: voters {voters}; {leadership}; longest uptime {time}",
   "clusters.server": "    {node} is connected to NATS at {server}",
   "clusters.leads": "{leader} leads term {term}",

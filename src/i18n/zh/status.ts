@@ -47,7 +47,7 @@ export const STATUS_ZH = {
   "cutOff.keyOrNats":
     "其他成员能联系上领导者，{node} 却联系不上。它启动以来丢弃过消息，可能是集群密钥不同或没有配置密钥：请对比它与其他成员的 --cluster-key-file。如果一致，请检查它与 NATS 的连接，以及它所连 NATS 服务器的路由和配置。",
 
-  "clusters.several": "有 {count} 个集群以 {cluster} 这个名称应答，客户端可能访问到其中任何一个。",
+  "clusters.several": "有 {count} 个集群以 {cluster} 这个名称应答。",
   "clusters.one": "  {clusterId}：投票成员 {voters}；{leadership}；节点最长已运行 {time}",
   "clusters.server": "    {node} 连接的 NATS 服务器是 {server}",
   "clusters.leads": "{leader} 是任期 {term} 的领导者",

@@ -133,7 +133,15 @@ async function openClient(
   signal: AbortSignal,
 ): Promise<ClientConnection<ProposalClient>> {
   const link = "connection" in nats ? adoptNats(nats.connection) : await connectOwn(id, clusterName, nats, signal);
-  return commandsOver({ cluster: clusterName, clusterId, link, clock: realClock, random: Math.random, activity });
+  return commandsOver({
+    cluster: clusterName,
+    clusterId,
+    isIdConfirmed: true,
+    link,
+    clock: realClock,
+    random: Math.random,
+    activity,
+  });
 }
 
 function connectOwn(

@@ -2,6 +2,7 @@
  * Encodes and decodes the JSON event in which a node announces that it listens to clients. The node publishes the event
  * on its `events` subject when it starts to listen, and sends it in reply to a request on `whoListens`.
  */
+import type { Responder } from "./cluster-ids.ts";
 import { objectIn } from "./json.ts";
 import { isName } from "./names.ts";
 
@@ -20,7 +21,7 @@ const encode = (event: object): Uint8Array => new TextEncoder().encode(JSON.stri
 
 export const encodeListensEvent = (
   node: string,
-  details?: ListenerTimes & { readonly clusterId: string },
+  details?: ListenerTimes & { readonly clusterId: string; readonly rivalId?: string | undefined },
 ): Uint8Array => encode({ type: "listens", node, ...details });
 
 /**
@@ -36,9 +37,15 @@ export const rollCallIn = (bytes: Uint8Array): string | null => clusterIdIn(byte
 export const encodePresent = (clusterId: string): Uint8Array => encode({ type: "present", clusterId });
 
 /** Returns null unless `bytes` are of that type and name a cluster. */
-export function clusterIdIn(bytes: Uint8Array, type: "listens" | "rollCall" | "present"): string | null {
+export function clusterIdIn(bytes: Uint8Array, type: "rollCall" | "present"): string | null {
   const event = isJsonObject(bytes) ? objectIn(bytes, BYTES_MAX) : null;
   return event?.type === type && isName(event.clusterId) ? event.clusterId : null;
+}
+
+/** Returns the cluster that an announcement names, and its rival. One of the previous release names none. */
+export function announcerIn(bytes: Uint8Array): Responder | null {
+  const { clusterId, rivalId } = objectIn(bytes, BYTES_MAX) ?? {};
+  return isName(clusterId) ? { clusterId, rivalId: isName(rivalId) ? rivalId : null } : null;
 }
 
 /** Most replies are protobuf, and a failed parse is slow. */

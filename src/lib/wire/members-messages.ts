@@ -10,8 +10,9 @@
  *                {"type":"done"}
  *                {"type":"error","code":...,"message":...,"values":{...}}
  *
- * A request may name a `clusterId`, and the list of members states one. A leader for whose cluster a request may not be
- * meant answers {"type":"otherCluster","clusterId":...,"rivalId":...}, and executes nothing.
+ * A request may name a `clusterId`, and the list of members states one, with a `rivalId` if there is a rival. A leader
+ * for whose cluster a request may not be meant answers {"type":"otherCluster","clusterId":...,"rivalId":...}, and
+ * executes nothing.
  *
  * The decoders return null for anything else.
  */
@@ -36,7 +37,7 @@ import { isName } from "./names.ts";
 
 export type MembersAnswer =
   /** A leader of the previous release states no `clusterId`. */
-  | ({ readonly type: "members"; readonly clusterId?: string } & MembersReport)
+  | ({ readonly type: "members"; readonly clusterId?: string; readonly rivalId?: string } & MembersReport)
   | ({ readonly type: "otherCluster" } & Responder)
   | { readonly type: "done" }
   | { readonly type: "error"; readonly code: ErrorCode; readonly message: string; readonly values: ErrorValues };
@@ -88,6 +89,7 @@ const isAnswer = tagged<MembersAnswer>({
   members: {
     cluster: isText,
     clusterId: optional(isName),
+    rivalId: optional(isName),
     term: isCount,
     featureLevel: isCount,
     leaseMs: isNumber,

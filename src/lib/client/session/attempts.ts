@@ -52,7 +52,7 @@ export interface Failure {
   readonly command?: string;
   /** Why NATS refused the last reconnect. */
   readonly refusal?: string;
-  /** For WRONG_CLUSTER and AMBIGUOUS_CLUSTER: the error, which names the clusters. */
+  /** If another cluster of the name is in the way: the error, which names the clusters. */
   readonly error?: GraftError;
   /** The size of a result that was larger than the read accepted. */
   readonly resultBytes?: number;

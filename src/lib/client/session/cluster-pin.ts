@@ -1,6 +1,7 @@
 /**
  * Keeps a client with one cluster, although others may run under the same name. The client *pins* the id of the first
- * cluster that serves it, and names that id in every message, so any other cluster refuses the message unexecuted.
+ * cluster that answers it, and names that id in every message, so any other cluster refuses the message unexecuted. A
+ * leader of the previous release does not, which `unchecking-leader.ts` deals with.
  *
  * Invariants:
  * - An id that the application has named never changes.
@@ -10,12 +11,15 @@
  *   stray copy. It does not move while that cluster has a rival of its own.
  */
 import type { GraftError } from "../../errors.ts";
+import { realClock } from "../../platform/real-clock.ts";
+import type { Clock } from "../../raft/ports/clock.ts";
 import { encodeExpectedCluster, type Responder, responderIn } from "../../wire/cluster-ids.ts";
 import { hasTemporaryData, supersedes } from "../../wire/lineage.ts";
-import { clusterIdIn, listenerIn } from "../../wire/listener-events.ts";
-import { ambiguousCluster, wrongCluster } from "./cluster-errors.ts";
+import { announcerIn, clusterIdIn, listenerIn } from "../../wire/listener-events.ts";
+import { ambiguousCluster, clusterBeingReplaced, wrongCluster } from "./cluster-errors.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
 import { ROLL_CALL_ROUND_MS } from "./roll-call.ts";
+import { type StatusAsker, UncheckingLeader } from "./unchecking-leader.ts";
 
 /**
  * With the default timeouts, roll calls must stay unanswered for this long. It lets nodes reconnect after a restart of
@@ -24,16 +28,19 @@ import { ROLL_CALL_ROUND_MS } from "./roll-call.ts";
 const SILENCE_MS = 2000;
 
 /** What a pin needs of the connection in order to move. */
-export interface RollCaller {
+export interface RollCaller extends StatusAsker {
   /** Resolves with true if no node of the cluster has answered, although the connection works. */
   callRoll(clusterId: string): Promise<boolean>;
-  onMoved?(): void;
 }
 
 export interface ClusterPinOptions {
   readonly cluster: string;
   /** The id that the application has named. */
   readonly clusterId?: string | undefined;
+  /** True if `clusterId` is known to be that of a running cluster, as it is for a node's own client. */
+  readonly isIdConfirmed?: boolean | undefined;
+  /** The default is the real clock. */
+  readonly clock?: Clock;
   /** By default the cluster is taken to have the default timeouts. */
   readonly timing?: ClusterTiming;
   /** Is called when the client has left the cluster `from`. */
@@ -42,21 +49,26 @@ export interface ClusterPinOptions {
 
 export class ClusterPin {
   readonly #options: ClusterPinOptions;
+  readonly #unchecking: UncheckingLeader;
   #id: string | null;
   #field: Uint8Array;
   /** How often the pinned cluster has been heard. A late answer to a roll call counts too. */
   #signsOfLife = 0;
-  /** The cluster that has last refused a message. */
-  #refuser: Responder | null = null;
+  /** The other cluster that was heard last. */
+  #other: Responder | null = null;
+  /** The other cluster for which the latest roll call was made in vain. */
+  #stayedDespiteId: string | null = null;
   #isCallingRoll = false;
 
   constructor(options: ClusterPinOptions) {
     this.#options = options;
     this.#id = options.clusterId ?? null;
     this.#field = encodeExpectedCluster(this.#id);
+    const { cluster, isIdConfirmed, clock = realClock } = options;
+    this.#unchecking = new UncheckingLeader(cluster, isIdConfirmed ? null : this.#id, clock);
   }
 
-  /** Null until a cluster has served the client. */
+  /** Null until a cluster has answered the client. */
   get id(): string | null {
     return this.#id;
   }
@@ -73,16 +85,39 @@ export class ClusterPin {
   }
 
   /**
-   * Returns whether `bytes` are an announcement, or an answer to a roll call, that comes from the pinned cluster. One
-   * that names no cluster counts as such, and so does any announcement before the pin is set.
+   * Returns whether `bytes` are an announcement, or an answer to a roll call, that comes from the pinned cluster.
+   * Before the pin is set, that of any cluster counts. The announcement of another cluster may start to move the pin.
    */
-  hears(bytes: Uint8Array): boolean {
-    const present = clusterIdIn(bytes, "present");
-    if (present === null && listenerIn(bytes) === null) return false;
-    const id = present ?? clusterIdIn(bytes, "listens");
-    if (id !== null && this.#id !== null && id !== this.#id) return false;
-    this.#signsOfLife += 1;
+  hears(bytes: Uint8Array, caller: RollCaller): boolean {
+    const node = listenerIn(bytes);
+    const isOwn =
+      node === null
+        ? this.#id !== null && clusterIdIn(bytes, "present") === this.#id
+        : this.hearsLeader(node, announcerIn(bytes), caller);
+    if (isOwn) this.#signsOfLife += 1;
+    return isOwn;
+  }
+
+  /** Returns whether `node` leads the client's cluster. `responder` is null if the node states no id. */
+  hearsLeader(node: string, responder: Responder | null, caller: RollCaller): boolean {
+    if (responder === null) return this.#unchecking.noteWithoutId(node, caller);
+    if (this.#id !== null && responder.clusterId !== this.#id) {
+      this.#considerMove(this.#id, responder, caller);
+      return false;
+    }
+    this.#unchecking.noteWithId(responder);
     return true;
+  }
+
+  /** Pins the cluster that has answered the client's question who listens, unless that cluster has a rival. */
+  discovered(announcement: Uint8Array): void {
+    const responder = announcerIn(announcement);
+    if (responder?.rivalId === null) this.servedBy(responder.clusterId);
+  }
+
+  /** Returns why a message must not be sent to `node`, which is null for any leader (`unchecking-leader.ts`). */
+  objectionTo(node: string | null): GraftError | null {
+    return this.#unchecking.objectionTo(this.#id === null ? null : node);
   }
 
   /**
@@ -102,9 +137,14 @@ export class ClusterPin {
     const { cluster } = this.#options;
     const { clusterId, rivalId } = refuser;
     if (this.#id === null) return ambiguousCluster(cluster, [clusterId, rivalId ?? clusterId]);
-    this.#refuser = refuser;
-    if (!this.#isCallingRoll && this.#mayMoveTo(this.#id, refuser)) void this.#moveIfAlone(this.#id, caller);
-    return wrongCluster(cluster, this.#id, clusterId);
+    this.#considerMove(this.#id, refuser, caller);
+    const mayMove = this.#mayMoveTo(this.#id, refuser) && this.#stayedDespiteId !== clusterId;
+    return (mayMove ? clusterBeingReplaced : wrongCluster)(cluster, this.#id, clusterId);
+  }
+
+  #considerMove(id: string, other: Responder, caller: RollCaller): void {
+    this.#other = other;
+    if (!this.#isCallingRoll && this.#mayMoveTo(id, other)) void this.#moveIfAlone(id, caller);
   }
 
   #mayMoveTo(id: string, { clusterId, rivalId }: Responder): boolean {
@@ -118,14 +158,16 @@ export class ClusterPin {
     const signsOfLife = this.#signsOfLife;
     let isSilent = true;
     this.#isCallingRoll = true;
-    for (let round = 0; round < rounds && isSilent; round += 1)
+    for (let round = 0; round < rounds && isSilent; round += 1) {
       isSilent = (await caller.callRoll(id)) && this.#signsOfLife === signsOfLife;
+      this.#stayedDespiteId = isSilent ? null : (this.#other?.clusterId ?? null);
+    }
     this.#isCallingRoll = false;
-    const successor = this.#refuser;
+    const successor = this.#other;
     if (!isSilent || successor === null || !this.#mayMoveTo(id, successor)) return;
     this.#set(successor.clusterId);
     onMoved?.(id, successor.clusterId);
-    caller.onMoved?.();
+    caller.resume?.();
   }
 
   #set(id: string): void {

@@ -72,6 +72,8 @@ export interface ClientDeps extends Pick<ClientConnectionOptions, "cluster" | "c
   readonly namespace?: string;
   /** The prefix of the reply subjects, each of which adds one token. The default is a new inbox. */
   readonly inbox?: string;
+  /** True if `clusterId` is known to be that of a running cluster. */
+  readonly isIdConfirmed?: boolean;
   /** The link is closed together with the client. */
   readonly link: NatsLink;
   readonly clock: Clock;
@@ -176,6 +178,7 @@ export function checkClientOptions(
 export function commandsOver({
   cluster,
   clusterId,
+  isIdConfirmed,
   namespace = DEFAULT_NAMESPACE,
   inbox,
   link,
@@ -186,13 +189,14 @@ export function commandsOver({
 }: ClientDeps): ClientConnection<ProposalClient> {
   const subjects = { propose: proposals(cluster, namespace), read: reads(cluster, namespace) };
   const timing = activity?.timing ?? new ClusterTiming();
+  const onMoved = (from: string, to: string): void => activity?.onClusterChange(from, to);
   const requester = new Requester({
     link,
     clusterName: cluster,
     namespace,
     inbox,
     route: activity?.route,
-    pin: new ClusterPin({ cluster, clusterId, timing, onMoved: (from, to) => activity?.onClusterChange(from, to) }),
+    pin: new ClusterPin({ cluster, clusterId, isIdConfirmed, clock, timing, onMoved }),
     clock,
     timing,
     isAnswer: isClientResponse,
@@ -208,6 +212,9 @@ export function commandsOver({
       onLeader: (callback) => requester.onLeader(callback),
       get leaderAnnouncements() {
         return requester.leaderAnnouncements;
+      },
+      get orderedBytesMax() {
+        return requester.orderedBytesMax;
       },
       get listener() {
         return requester.listener;

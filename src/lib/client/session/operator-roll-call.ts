@@ -7,28 +7,39 @@ import type { LinkFrame, NatsLink } from "../../nats/link.ts";
 import { operatorInbox, operatorRequest } from "../../nats/subjects.ts";
 import { sleep } from "../../platform/timers.ts";
 import { objectIn } from "../../wire/json.ts";
+import { isName } from "../../wire/names.ts";
 import type { RollCaller } from "./cluster-pin.ts";
 import { ROLL_CALL_ROUND_MS } from "./roll-call.ts";
 
 export function operatorRollCaller(link: NatsLink, cluster: string): RollCaller {
+  const askClusterIds = (): Promise<string[]> =>
+    clusterIdsInStatus(link, cluster, (ms) => sleep(ms, undefined, { ref: false }));
   return {
+    askClusterIds,
     async callRoll(clusterId) {
+      const ids = await askClusterIds();
       // The answers of another cluster show that the connection works, and that NATS permits the request.
-      let hasOtherAnswered = false;
-      let hasOwnAnswered = false;
-      const onReply = ({ bytes }: LinkFrame): void => {
-        const report = objectIn(bytes)?.report;
-        if (!isRecord(report)) return;
-        if (report.clusterId === clusterId) hasOwnAnswered = true;
-        else hasOtherAnswered = true;
-      };
-      if (!link.isUp) return false;
-      const inbox = operatorInbox(cluster, link.newInbox());
-      const replies = link.subscribe(inbox, onReply, () => undefined);
-      link.publish(operatorRequest(cluster, "status", null), new Uint8Array(), inbox);
-      await sleep(ROLL_CALL_ROUND_MS, undefined, { ref: false });
-      replies.drain();
-      return hasOtherAnswered && !hasOwnAnswered;
+      return ids.length > 0 && !ids.includes(clusterId);
     },
   };
+}
+
+/** Returns the ids of the clusters whose nodes answer a request for their status within one round. */
+export async function clusterIdsInStatus(
+  link: NatsLink,
+  cluster: string,
+  pause: (ms: number) => Promise<void>,
+): Promise<string[]> {
+  const ids = new Set<string>();
+  const onReply = ({ bytes }: LinkFrame): void => {
+    const report = objectIn(bytes)?.report;
+    if (isRecord(report) && isName(report.clusterId)) ids.add(report.clusterId);
+  };
+  if (!link.isUp) return [];
+  const inbox = operatorInbox(cluster, link.newInbox());
+  const replies = link.subscribe(inbox, onReply, () => undefined);
+  link.publish(operatorRequest(cluster, "status", null), new Uint8Array(), inbox);
+  await pause(ROLL_CALL_ROUND_MS);
+  replies.drain();
+  return [...ids];
 }

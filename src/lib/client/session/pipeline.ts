@@ -11,6 +11,9 @@
  * command's time limit counts from its call or from the last answer, whichever is later, so waiting behind the client's
  * own commands costs nothing.
  *
+ * While the transport may reorder messages, the next commands are sent only when all earlier ones have been answered,
+ * and only as many as fit into one message. Each command that overtook another would end the round.
+ *
  * Invariants:
  * - A command keeps its sequence number through all attempts in one session.
  * - The floor that a command carries is the sequence of the oldest unsettled command. An abandoned command that is
@@ -24,6 +27,7 @@ import type { Flight } from "../../platform/flow-window.ts";
 import { onAbort } from "../../platform/signals.ts";
 import { queueMicrotask } from "../../platform/timers.ts";
 import { type Target, WINDOW_MAX } from "../../raft/ports/client-listener.ts";
+import { BATCH_REQUESTS_MAX } from "../../wire/client-batches.ts";
 import type { ClientProposal } from "../../wire/proposal.ts";
 import {
   type AttemptDeps,
@@ -246,8 +250,13 @@ export class Pipeline {
   }
 
   #sendMore(round: Round): void {
+    const { orderedBytesMax } = this.#deps.transport;
+    if (orderedBytesMax !== undefined && round.inFlight > 0) return;
+    let bytes = 0;
     for (let call = round.unsent; call !== null && !round.hasFailed; call = round.unsent) {
-      if (!this.#maySend(call, round)) break;
+      bytes += call.proposal.command.length + 2 * REQUEST_OVERHEAD_BYTES;
+      const isFull = orderedBytesMax !== undefined && (bytes > orderedBytesMax || round.inFlight >= BATCH_REQUESTS_MAX);
+      if ((isFull && round.inFlight > 0) || !this.#maySend(call, round)) break;
       round.unsent = call.next;
       void this.#attempt(call, round);
     }

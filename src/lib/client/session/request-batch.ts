@@ -27,9 +27,9 @@ export class RequestBatch<QueuedRequest extends { readonly bytes: Uint8Array }> 
   #bytes = 0;
 
   /** `payloadBytesMax` is the limit of the NATS server. */
-  constructor(payloadBytesMax: number, holdsReads: boolean) {
+  constructor(payloadBytesMax: number, holdsReads: boolean, messageBytesMax = MESSAGE_BYTES_MAX) {
     this.#requestsMax = holdsReads ? MESSAGE_READS_MAX : BATCH_REQUESTS_MAX;
-    this.#bytesMax = Math.min(MESSAGE_BYTES_MAX, payloadBytesMax);
+    this.#bytesMax = Math.min(messageBytesMax, payloadBytesMax);
   }
 
   hasSpaceFor({ bytes }: QueuedRequest): boolean {

@@ -4,7 +4,7 @@
  * Invariant: each request settles once, with a truthful outcome. `noResponders` and `wasSent: false` mean that no node
  * received the request. After any other outcome except a reply, a node may or may not have received it. Nothing is sent
  * while the link is down, and a request that a node may have received is never sent twice. Requests on one subject are
- * sent in order, except those that are resent after a 503 ("no responders").
+ * sent in order, except those that are resent after a 503 ("no responders") or another cluster's refusal.
  *
  * Routing: requests go directly to the *listener*, the node that last announced that it accepts requests. The leaders'
  * queue group is less reliable, because a frozen former leader stays in it and would receive a share of the requests.
@@ -13,7 +13,8 @@
  *
  * Other clusters: another cluster of the same name shares the queue group, and even the direct subject if it uses the
  * same node ids. It refuses a message that names this client's cluster (`cluster-pin.ts`), which is then sent again at
- * once. Its announcements are ignored.
+ * once. That changes the order of messages, so for a while the commands of a turn share one message
+ * (`orderedBytesMax`). The announcements of such a cluster are left to the pin.
  *
  * Timeouts: on a slow connection, a request or its reply may still be in transit when its timeout ends, and a second
  * copy would only lengthen the queue. So if the request's deadline allows it, the requester first pings the NATS
@@ -35,11 +36,12 @@ import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
 import { CLUSTER_FIELD_BYTES_MAX, type Responder } from "../../wire/cluster-ids.ts";
-import { LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
+import { announcerIn, LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";
 import type { ClusterPin, RollCaller } from "./cluster-pin.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
 import { namespaceImported, newInboxIn } from "./namespace.ts";
+import { clusterIdsInStatus } from "./operator-roll-call.ts";
 import { PermissionRefusals } from "./permission-refusals.ts";
 import { ReplyRoute } from "./reply-route.ts";
 import { RequestBatch } from "./request-batch.ts";
@@ -104,6 +106,12 @@ const AFTER_QUEUE_MS = 500;
  */
 const RESENDS_MAX = 16;
 
+/** Another cluster counts as sharing the subject until this many replies in a row have been no refusal. */
+const SHARED_REPLIES = 256;
+
+/** The most bytes of commands in one message while the subject is shared. Each such message costs a round trip. */
+const ORDERED_BYTES_MAX = 512 * 1024;
+
 export interface RequesterOptions {
   readonly link: NatsLink;
   readonly clusterName: string;
@@ -129,6 +137,7 @@ export interface RequesterOptions {
 
 export class Requester {
   readonly #link: NatsLink;
+  readonly #clusterName: string;
   readonly #namespace: string;
   readonly #readSubject: string;
   readonly #discoverySubject: string;
@@ -156,6 +165,8 @@ export class Requester {
   #mayRequestDirectly = true;
   /** True from a message that only another cluster has answered, until the client's own cluster is heard again. */
   #isOwnClusterSilent = false;
+  /** Above 0 while another cluster receives a share of the messages. */
+  #sharedRepliesLeft = 0;
   #tokens = 0;
   #timer: Timer | null = null;
   #timerAtMs = Number.POSITIVE_INFINITY;
@@ -179,6 +190,7 @@ export class Requester {
     timing,
   }: RequesterOptions) {
     this.#link = link;
+    this.#clusterName = clusterName;
     this.#namespace = namespace;
     this.#readSubject = reads(clusterName, namespace);
     this.#discoverySubject = whoListens(clusterName, namespace);
@@ -244,6 +256,12 @@ export class Requester {
     return this.#listener;
   }
 
+  /** Implements `ClientTransport.orderedBytesMax`. */
+  get orderedBytesMax(): number | undefined {
+    if (this.#sharedRepliesLeft === 0) return undefined;
+    return this.#route.carriesMany ? Math.min(ORDERED_BYTES_MAX, this.#bytesMax) : 0;
+  }
+
   /** How many times a node has announced that it listens. */
   get leaderAnnouncements(): number {
     return this.#leaderAnnouncements;
@@ -274,7 +292,7 @@ export class Requester {
     const deadlineMs = this.#clock.nowMs() + timeoutMs;
     const { deadlineMs: finalDeadlineMs = deadlineMs, postponedToMs, takePush } = options ?? {};
     const request = { bytes, deadlineMs, finalDeadlineMs, postponedToMs, takePush, pingsLeft: 2, settle };
-    const isAlone = this.#waiting === 0;
+    const isAlone = this.#waiting === 0 && this.#sharedRepliesLeft === 0;
     this.#waiting += 1;
     this.#wakeAt(request.deadlineMs);
     if (isAlone || options?.isUrgent) this.#send(subject, [request]);
@@ -316,7 +334,8 @@ export class Requester {
     if (batch?.hasSpaceFor(request) === false) this.#flush(subject);
     batch = this.#batches.get(subject);
     if (batch === undefined) {
-      batch = new RequestBatch(this.#bytesMax, subject === this.#readSubject);
+      const holdsReads = subject === this.#readSubject;
+      batch = new RequestBatch(this.#bytesMax, holdsReads, holdsReads ? undefined : this.orderedBytesMax);
       this.#batches.set(subject, batch);
       if (this.#batches.size === 1) this.#clock.afterInput(() => this.#flushAll());
     }
@@ -344,6 +363,7 @@ export class Requester {
     this.#held = [];
     this.#askWhoListens(NOTHING, DISCOVERY_TIMEOUT_MS, (outcome) => {
       if (outcome.kind !== "reply") return this.#onListener(null);
+      this.#pin?.discovered(outcome.bytes);
       const isImported = this.#route.discovered(outcome.bytes);
       if (isImported && this.#namespace !== DEFAULT_NAMESPACE) {
         this.#endedBy = namespaceImported(this.#namespace);
@@ -380,6 +400,11 @@ export class Requester {
   #sendTo(to: string | null, subject: string, all: readonly QueuedRequest[], refusals = 0): void {
     const [first] = all;
     if (first === undefined) return;
+    const error = subject === this.#discoverySubject ? null : this.#objectionTo(to);
+    if (error !== null) {
+      for (const request of all) this.#settle(request, { kind: "otherCluster", error });
+      return;
+    }
     const message = all.length === 1 ? first.bytes : encodeBatch(all.map((request) => request.bytes));
     const bytes = subject === this.#discoverySubject ? message : (this.#pin?.addressed(message) ?? message);
     this.#tokens += 1;
@@ -390,6 +415,13 @@ export class Requester {
     if (!this.#link.publish(addressOf(sent), bytes, this.#inbox + token))
       this.#settleMessage(token, sent, this.#notSent);
     if (bytes !== message && this.#link.isDrained === true) freeIfLarge(bytes);
+  }
+
+  /** Returns why a message to `node` may be executed by the wrong cluster, and then asks again who listens. */
+  #objectionTo(node: string | null): GraftError | null {
+    const objection = this.#pin?.objectionTo(node) ?? null;
+    if (objection !== null) this.#forgetListener(node);
+    return objection;
   }
 
   /**
@@ -412,6 +444,9 @@ export class Requester {
     if (sent.subject !== this.#discoverySubject) {
       const refuser = this.#pin?.refuserIn(bytes) ?? null;
       if (refuser !== null) return this.#onRefusedByCluster(token, sent, refuser);
+      // The objection has arisen since the message was sent, so the answer may come from either cluster.
+      if (this.#objectionTo(sent.to) !== null) return this.#settleMessage(token, sent, { kind: "leaderChanged" });
+      if (this.#sharedRepliesLeft > 0) this.#sharedRepliesLeft -= 1;
       this.#route.answered();
       if (this.#isOwnClusterSilent) this.#findOwnCluster();
     }
@@ -427,8 +462,9 @@ export class Requester {
 
   /** Whether `bytes` are an announcement of the client's cluster, or its answer to a roll call. */
   #isFromOwnCluster(bytes: Uint8Array): boolean {
-    const isOwn = this.#pin?.hears(bytes) ?? listenerIn(bytes) !== null;
+    const isOwn = this.#pin?.hears(bytes, this.#rollCaller) ?? listenerIn(bytes) !== null;
     if (isOwn) this.#isOwnClusterSilent = false;
+    else if (this.#listener !== null && listenerIn(bytes) === this.#listener) this.#sharedRepliesLeft = SHARED_REPLIES;
     return isOwn;
   }
 
@@ -440,6 +476,7 @@ export class Requester {
   #onRefusedByCluster(token: string, sent: SentMessage, refuser: Responder): void {
     const pin = this.#pin;
     if (pin === undefined) return;
+    this.#sharedRepliesLeft = SHARED_REPLIES;
     if (pin.id !== null && !this.#isOwnClusterSilent && sent.refusals < RESENDS_MAX) {
       this.#sent.delete(token);
       return this.#sendTo(this.#listener, sent.subject, unsettled(sent.all), sent.refusals + 1);
@@ -460,7 +497,14 @@ export class Requester {
         new Promise((settle) => (this.#isClosed ? settle(CLOSED) : this.#askWhoListens(bytes, timeoutMs, settle)));
       return isRollCallUnanswered({ link: this.#link, clock: this.#clock, ask }, clusterId);
     },
-    onMoved: () => {
+    askClusterIds: () =>
+      clusterIdsInStatus(
+        this.#link,
+        this.#clusterName,
+        (ms) => new Promise((resolve) => this.#clock.at(this.#clock.nowMs() + ms, resolve)),
+      ),
+    resume: () => {
+      this.#sharedRepliesLeft = 0;
       this.#findOwnCluster();
       this.#notifyLeaderWaiters();
     },
@@ -507,6 +551,8 @@ export class Requester {
     this.#leaderAnnouncements += 1;
     if (this.#mayRequestDirectly) this.#listener = eventSender(subject);
     for (const [token, sent] of [...this.#sent]) this.#settleMessage(token, sent, { kind: "leaderChanged" });
+    // The rival's answer shows whether it checks the id of a message.
+    if (announcerIn(bytes)?.rivalId) this.#discoverListener();
     this.#notifyLeaderWaiters();
   }
 

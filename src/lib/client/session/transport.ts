@@ -65,6 +65,11 @@ export interface ClientTransport {
   readonly leaderAnnouncements: number;
   /** The node that requests go to, if it is known. */
   readonly listener?: string | null;
+  /**
+   * Present while two messages may reach the leader out of order. The commands of one event-loop turn then share one
+   * message, as long as they have at most this many bytes together.
+   */
+  readonly orderedBytesMax?: number | undefined;
   /** The name of the cluster, for error messages. */
   readonly cluster?: string;
   /** The namespace whose subjects the transport uses. Absent for `default`. */

@@ -282,7 +282,8 @@ export class NatsClientListener implements ClientListener {
 
   #announcement(commitMs?: number): Uint8Array {
     const electionTimeoutMaxMs = this.#electionTimeoutMaxMs;
-    return encodeListensEvent(this.#nodeId, { clusterId: this.#clusterId, commitMs, electionTimeoutMaxMs });
+    const rivalId = this.#rivals.current ?? undefined;
+    return encodeListensEvent(this.#nodeId, { clusterId: this.#clusterId, rivalId, commitMs, electionTimeoutMaxMs });
   }
 
   #answerWhoListens(subject: string): LinkSubscription {

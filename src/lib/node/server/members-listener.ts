@@ -88,7 +88,8 @@ export class MembersListener implements ClientListener {
     const { host, clusterId, rivals } = this.#options;
     const rivalId = rivals.current;
     if (!isMeantFor(clusterId, request.clusterId ?? null, rivalId)) return { type: "otherCluster", clusterId, rivalId };
-    if (request.type === "list") return { type: "members", clusterId, ...(await host.list()) };
+    if (request.type === "list")
+      return { type: "members", clusterId, ...(rivalId && { rivalId }), ...(await host.list()) };
     await (request.type === "remove" ? host.remove(request.id, request.timeoutMs) : host.lead(request.id));
     return { type: "done" };
   }

@@ -13,7 +13,7 @@ async function idAfterRefusal(own, other, { isSilent = () => true, isNamed = fal
   const pin = new ClusterPin({ cluster: "app", clusterId: isNamed ? own : undefined });
   pin.servedBy(own);
   const error = pin.refusedBy({ clusterId: other, rivalId }, { callRoll: async () => isSilent(pin) });
-  expect(error).toMatchObject({ code: "WRONG_CLUSTER", values: { expected: own, found: other } });
+  for (const id of [own, other]) expect(error.message).toContain(id);
   await new Promise(setImmediate);
   return pin.id;
 }
@@ -54,4 +54,14 @@ test("a client leaves a silent cluster with temporary data for any other", async
   const temporary = temporaryId(OWN);
   expect(await idAfterRefusal(temporary, UNRELATED)).toBe(UNRELATED);
   expect(await idAfterRefusal(temporary, UNRELATED, { isSilent: () => false })).toBe(temporary);
+});
+
+test("a refusal is WRONG_CLUSTER only once it is clear that the client stays", async () => {
+  const pin = new ClusterPin({ cluster: "app" });
+  pin.servedBy(OWN);
+  const refusalOf = (clusterId) => pin.refusedBy({ clusterId, rivalId: null }, { callRoll: async () => false });
+  expect(refusalOf(RESTORED).code).toBe("NO_LEADER");
+  await new Promise(setImmediate);
+  expect(refusalOf(RESTORED)).toMatchObject({ code: "WRONG_CLUSTER", values: { expected: OWN, found: RESTORED } });
+  expect(refusalOf(UNRELATED)).toMatchObject({ code: "WRONG_CLUSTER", values: { expected: OWN, found: UNRELATED } });
 });

@@ -9,6 +9,7 @@ import { connectMembers } from "../../../../src/lib/client/session/connect.ts";
 import { MembersClient } from "../../../../src/lib/client/session/members-client.ts";
 import { GraftError } from "../../../../src/lib/errors.ts";
 import { connectNats, type NatsLink } from "../../../../src/lib/nats/connection.ts";
+import { operatorRequest } from "../../../../src/lib/nats/subjects.ts";
 import { MembersListener } from "../../../../src/lib/node/server/members-listener.ts";
 import type { MembersHost, MembersReport } from "../../../../src/lib/raft/ports/members.ts";
 import { FakeListener } from "../../raft/driver/fake-listener.ts";
@@ -42,7 +43,7 @@ const notLeader = (): Promise<never> => Promise.reject(new GraftError("NOT_LEADE
 const never = (): Promise<never> => new Promise(() => undefined);
 
 /** Starts a node that listens for requests about members. `asked` records the changes that it receives. */
-async function node(name: string, host: Partial<MembersHost> = {}, clusterId = "c1") {
+async function node(name: string, host: Partial<MembersHost> = {}, clusterId = "c1", rivalId: string | null = null) {
   const link = await linkTo(name);
   const asked: string[] = [];
   const all: MembersHost = {
@@ -57,7 +58,7 @@ async function node(name: string, host: Partial<MembersHost> = {}, clusterId = "
     link,
     clusterName: "zy",
     clusterId,
-    rivals: { current: null },
+    rivals: { current: rivalId },
     host: all,
     log: () => undefined,
   });
@@ -177,6 +178,44 @@ test("a removal reaches one cluster, even if two leaders have not heard each oth
   await admin.remove("n2");
   await admin.remove("n3");
   expect(leaders.map(({ asked }) => asked).sort()).toEqual([[], ["remove n2", "remove n3"]]);
+});
+
+/** Starts a leader of the previous release, which ignores cluster ids. Returns the changes that it executes. */
+async function oldLeader(clusterId: string): Promise<string[]> {
+  const link = await linkTo("old");
+  const executed: string[] = [];
+  const serve = (subject: string, answerTo: (request: string) => object): unknown =>
+    link.subscribe(
+      subject,
+      ({ bytes, reply }) =>
+        reply && link.publish(reply, Buffer.from(JSON.stringify(answerTo(Buffer.from(bytes).toString())))),
+      () => undefined,
+    );
+  serve(operatorRequest("zy", "status", null), () => ({ report: { clusterId } }));
+  serve("graft.zy.members", (request) => {
+    if (!request.includes('"remove"')) return { type: "members", ...REPORT };
+    executed.push(JSON.parse(request).id);
+    return { type: "done" };
+  });
+  await link.flush();
+  return executed;
+}
+
+const clientOf = async (clusterId: string | undefined, timeoutMs: number): Promise<MembersClient> =>
+  new MembersClient({ link: await linkTo("admin"), cluster: "zy", clusterId, timeoutMs });
+
+test("a leader that ignores cluster ids gets a removal only if its status shows the named id", async () => {
+  const executed = await oldLeader("c1");
+  expect(await codeOf((await clientOf("c2", 2000)).remove("n2"))).toBe("WRONG_CLUSTER");
+  await (await clientOf("c1", 20_000)).remove("n3");
+  expect(executed).toEqual(["n3"]);
+});
+
+test.each([undefined, "c1"])("a stray that ignores cluster ids gets no removal for the id %s", async (clusterId) => {
+  await node("n1", {}, "c1", "c2");
+  const executed = await oldLeader("c2");
+  expect(await codeOf((await clientOf(clusterId, 2000)).remove("n2"))).toBe("AMBIGUOUS_CLUSTER");
+  expect(executed).toEqual([]);
 });
 
 test("an invalid node name is refused with INVALID_OPTION", async () => {

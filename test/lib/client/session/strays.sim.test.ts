@@ -73,3 +73,15 @@ test(
     expect(await planOf(client)).toBe("paid");
   }),
 );
+
+test(
+  "a burst of large writes needs no retry beside a stray whose leader has the same node id",
+  withStray(async ({ simulation, client, strays }) => {
+    const leaderId = (nodes) => nodes.findIndex(({ isLeader }) => isLeader);
+    while (leaderId(simulation.nodes) !== leaderId(strays)) await simulation.replaceLeader();
+    for (let round = 0; round < 10; round++) await planOf(client);
+    const { retries } = client.stats();
+    await Promise.all(Array.from({ length: 200 }, (_, at) => client.kv.put(`large/${at}`, "x".repeat(10_000))));
+    expect(client.stats().retries).toEqual(retries);
+  }),
+);

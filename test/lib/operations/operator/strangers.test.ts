@@ -111,7 +111,7 @@ describe("when a stray node leads a cluster of its own beside a healthy cluster,
   test.each([1, 9])("describes both clusters alike if the stray's term is %i", (term) => {
     const lines = statusLines(judged([strayOf(term), ...real]), "en");
     expect(lines.map((line) => line.replace(/(?<=\S) +/g, " "))).toEqual([
-      "2 clusters answer under the name graft, and a client may reach any of them.",
+      "2 clusters answer under the name graft.",
       "  11: voters n1, n2, n3; n1 leads term 2; longest uptime 3 h 00 m",
       `  22: voters n1; n1 leads term ${term}; longest uptime 5.0 s`,
       expect.stringMatching(/accepted writes and granted the same locks.*keep their data folders/),
