@@ -619,7 +619,8 @@ export class Requester {
     for (const [position, request] of all.entries()) {
       if (request === null || request.deadlineMs > untilMs) continue;
       all[position] = null;
-      this.#settle(request, { kind: "timedOut" });
+      const error = this.#pin?.objectionTo(null) ?? null;
+      this.#settle(request, error === null ? { kind: "timedOut" } : { kind: "otherCluster", error });
     }
   }
 

@@ -70,7 +70,7 @@ function scene() {
       if (outcome.kind === "reply") return "served";
       return outcome.kind === "otherCluster" ? outcome.error : outcome.kind;
     };
-    return { pin, call };
+    return { pin, call, requester };
   }
 
   return { leader, client, pass };
@@ -82,6 +82,14 @@ test("an old leader gets no request of a client that names another id", async ()
   const values = { expected: OWN, found: OTHER };
   expect(await client({ clusterId: OWN }).call()).toMatchObject({ code: "WRONG_CLUSTER", values });
   expect(old.executed).toBe(0);
+});
+
+test("a request that times out while the id is being confirmed says so", async () => {
+  const { leader, client, pass } = scene();
+  leader(OTHER, { isOld: true });
+  const outcome = client({ clusterId: OWN }).requester.request(PROPOSE, Uint8Array.of(0), 100);
+  await pass(100);
+  expect(await outcome).toMatchObject({ kind: "otherCluster", error: { code: "WRONG_CLUSTER" } });
 });
 
 test("an old leader serves a client that names the id in its status", async () => {
