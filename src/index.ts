@@ -44,6 +44,17 @@ export type { RestoredCluster } from "./lib/node/restore/successor-folder.ts";
 export { type ElectedNode, type InThread, startNode } from "./lib/node/start-node.ts";
 export type { NodeHandle } from "./lib/node/worker/node-handle.ts";
 export type { LogLevel } from "./lib/node/worker/protocol.ts";
+export type {
+  ApplicationFindings,
+  ClientFindings,
+  ExpiredLease,
+  FindingList,
+  FutureRun,
+  LongWait,
+  PausedSchedule,
+  ReachedLimit,
+  ScheduleFindings,
+} from "./lib/operations/application/findings.ts";
 export type { BackupProgress, ProgressOptions } from "./lib/operations/backup/arguments.ts";
 export type { BackupOptions } from "./lib/operations/backup/backup.ts";
 export type { BackupInfo } from "./lib/operations/backup/backup-info.ts";
@@ -74,6 +85,8 @@ export type { ClusterState, ClusterStatus, MemberStatus } from "./lib/operations
 export type { MissingQuorum } from "./lib/operations/operator/missing-quorum.ts";
 export type {
   Alarm,
+  CpuShortage,
+  EndedAlarm,
   MachineStatus,
   NamespacesStatus,
   NodeStatus,

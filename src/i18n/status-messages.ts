@@ -20,6 +20,12 @@ export function alarmText({ type, node, values, message }: Alarm, language: Lang
       others: values.differsFrom ?? "",
       index: values.index ?? "",
     });
+  if (type === "diskSlow" && (values.cause === "disk" || values.cause === "cpu"))
+    return translate(`alarm.diskSlow.${values.cause}`, {
+      node: node ?? "",
+      time: formatSpan(Number(values.syncMs)),
+      percent: values.waitedPercent ?? "",
+    });
   if (type === "diskSlow" || type === "diskHung" || type === "commandsQueued" || type === "readsQueued")
     return translate(`alarm.${type}`, { node: node ?? "", time: formatSpan(Number(values.syncMs ?? values.waitMs)) });
   if (type === "leaseTooShort")

@@ -20,7 +20,7 @@ const keys = Object.keys(EN) as (keyof typeof EN)[];
 const ERRORS: Readonly<Record<ErrorCode, ErrorValues>> = {
   INVALID_OPTION: { option: "size", value: 0, allowed: "1 to 99" },
   NATS_UNREACHABLE: { servers: "nats://127.0.0.1:1" },
-  NATS_REFUSED: { servers: "nats://127.0.0.1:1", reason: "Authorization Violation" },
+  NATS_REFUSED: { server: "nats://127.0.0.1:1", reason: "Authorization Violation" },
   NATS_PAYLOAD_TOO_SMALL: { servers: "nats://127.0.0.1:1", allowedBytes: 1024, neededBytes: 300_000 },
   NATS_SERVER_NOT_FOUND: {},
   WORKER_NOT_FOUND: { file: "raft-node.cjs" },
@@ -269,14 +269,14 @@ test.each([
 ])(
   "when NATS refuses %s with %s, the error message says what was refused, in English and in Chinese",
   (what, reason, english, chinese) => {
-    const error = natsRefused(["nats://h:1"], what, reason);
+    const error = natsRefused({ servers: ["nats://h:1"] }, what, reason);
     expect(operatingErrorMessage("en", error)).toMatch(english);
     expect(operatingErrorMessage("zh", error)).toMatch(chinese);
   },
 );
 
 test("a refused creds file is explained by its JWT, and not by the server's configuration, which has no users", () => {
-  const error = connectionRefused(["nats://h:1"], "'Authorization Violation'", "creds");
+  const error = connectionRefused({ servers: ["nats://h:1"] }, "'Authorization Violation'", "creds");
   expect(operatingErrorMessage("en", error)).toMatch(/expired.*revoked.*nsc push/);
   expect(operatingErrorMessage("zh", error)).toMatch(/过期.*吊销.*nsc push/);
   expect(operatingErrorMessage("en", error)).not.toContain("reload");

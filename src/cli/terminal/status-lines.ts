@@ -21,6 +21,7 @@ import type { NodeStatus, StoreUsage } from "../../lib/operations/operator/node-
 import { MEMORY_WARNING_PERCENT } from "../../lib/raft/ports/memory.ts";
 import { formatSize } from "../args/limit-values.ts";
 import { clustersById, conflictLines, hasRival, otherClusterLines } from "./status-clusters.ts";
+import { endedAlarmLines, findingLines } from "./status-findings.ts";
 import { memberLines, verdictOf } from "./status-verdict.ts";
 
 const COLUMNS = ["node", "role", "term", "applied", "lag", "version", "disk", "state"] as const;
@@ -95,10 +96,11 @@ function notesOf(status: ClusterStatus, language: Language): string[] {
   if (why !== null)
     notes.push(
       translate("lastChange", { time: formatTime(why.atMs), why: whySentence(translatorFor(language), why, false) }),
+      ...endedAlarmLines(status, language),
     );
   const limited = nodes.filter(({ detail, problem }) => detail === null && problem !== "down");
   if (limited.length > 0) notes.push(translate("limited", { nodes: limited.map(({ id }) => id).join(", ") }));
-  notes.push(...nodes.flatMap((node) => memoryWarning(node, language) ?? []));
+  notes.push(...nodes.flatMap((node) => memoryWarning(node, language) ?? []), ...findingLines(status, language));
   return [...notes, ...alarms.map((alarm) => translate("alarm", { text: alarmText(alarm, language) }))];
 }
 

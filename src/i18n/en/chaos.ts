@@ -36,7 +36,7 @@ export const CHAOS_EN = {
   "sentinel.protocol": "protocol of the cluster; graft is the election-only protocol of the Go library",
   "sentinel.listens": "listening to {name} on {nats}",
   "sentinel.notPermitted":
-    "the NATS user may not listen to the nodes at {servers}: {reason}. No user that graft nats-config prints may run the sentinel. Check --name, or add a user to the cluster's account that may subscribe to {observedSubjects}.",
+    "the NATS user may not listen to the nodes at {server}: {reason}. No user that graft nats-config prints may run the sentinel. Check --name, or add a user to the cluster's account that may subscribe to {observedSubjects}.",
   "sentinel.breach": "BROKEN, {law}: {what}",
   "sentinel.noReader": "the output has no reader any more, so the sentinel has stopped.",
   "sentinel.nothing":

@@ -308,19 +308,19 @@ export const EN = {
   "error.NATS_UNREACHABLE": "no NATS server answers at {servers}; start one there, or correct --nats.",
   "error.slowLogin":
     "the login did not reach the NATS server at {servers} in time ('Authentication Timeout'), so the credentials were not checked. Try again; if it happens often, look for a slow network or an overloaded host.",
-  "error.NATS_REFUSED": "the NATS server at {servers} refused the connection: {reason}.",
+  "error.NATS_REFUSED": "the NATS server at {server} refused the connection: {reason}.",
   "error.loginRefused":
-    "the NATS server at {servers} refused the login: {reason}. Give credentials that it knows, with --nkey, --creds, --user and --password, or --token.",
+    "the NATS server at {server} refused the login: {reason}. Give credentials that it knows, with --nkey, --creds, --user and --password, or --token.",
   "error.credentialsRefused":
-    "the NATS server at {servers} refused the login: {reason}. It does not accept the credentials that were given. If their user is new or has changed, check that the server's configuration has it, and that the server was reloaded since (nats-server --signal reload).",
+    "the NATS server at {server} refused the login: {reason}. It does not accept the credentials that were given. If their user is new or has changed, check that the server's configuration has it, and that the server was reloaded since (nats-server --signal reload).",
   "error.credsRefused":
-    "the NATS server at {servers} refused the login: {reason}. It does not accept the creds file. Check whether its JWT has expired or was revoked, and whether its account was sent to the server (nsc push).",
+    "the NATS server at {server} refused the login: {reason}. It does not accept the creds file. Check whether its JWT has expired or was revoked, and whether its account was sent to the server (nsc push).",
   "error.reconnectRefused": " An attempt to log in to NATS again failed: {refusal}.",
   "error.natsPermission":
-    "the NATS user lacks a permission at {servers}: {reason}. Check the user and --name; graft nats-config prints what each user needs.",
+    "the NATS user lacks a permission at {server}: {reason}. If other servers accept this user, that server has another configuration. Otherwise check the user and --name; graft nats-config prints what each user needs.",
   "error.namespacePermission":
-    "the NATS user lacks a permission for the namespace {namespace} at {servers}: {reason}. Check --name, and the kind of user: the operator and the nodes are not clients, and a reader cannot write. If the user belongs to another namespace, name it with --namespace; graft nats-config prints what each user needs.",
-  "error.natsOperation": "the NATS server at {servers} accepted the connection, but refused an operation: {reason}.",
+    "the NATS user lacks a permission at {server}: {reason}. If other servers accept this user, that server has another configuration. Otherwise check --name, and the kind of user: the operator and the nodes are not clients, and a reader cannot write. If the user belongs to another namespace than {namespace}, name it with --namespace; graft nats-config prints what each user needs.",
+  "error.natsOperation": "the NATS server at {server} accepted the connection, but refused an operation: {reason}.",
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS at {servers} accepts messages of at most {allowedBytes} bytes, but a node sends up to {neededBytes}; raise its max_payload.",
   "error.NATS_SERVER_NOT_FOUND": "there is no nats-server on PATH; install it, or use --broker embedded.",

@@ -121,6 +121,10 @@ export const STATUS_EN = {
   "alarm.diskFull": "the disk of {node} is full. Free some space there.",
   "alarm.diskSlow":
     "the disk of {node} is slow, or the node is short of CPU: a sync has taken {time}. If its event loop is late too (graft_event_loop_delay_seconds), give it more CPU. Otherwise check whether its volume is throttled or shared.",
+  "alarm.diskSlow.disk":
+    "{node} has a slow disk: a sync has taken {time}, while its event loop was on time. Check whether its volume is throttled or shared.",
+  "alarm.diskSlow.cpu":
+    "{node} is short of CPU: a sync has taken {time}, and its event loop was held up for {percent}% of the time. Give it more CPU. If it has CPU to spare, look for a slow state machine.",
   "alarm.diskHung":
     "the disk of {node} hangs: a sync has not ended within {time}. First start any voters that are down. Then repair its volume, or replace the node.",
   "alarm.leaseTooShort":

@@ -93,6 +93,12 @@ export const TIMING_EN = {
     "No node of the cluster {cluster} answers. Check --name and --nats, or pass --rtt, --sync and --pause without --measure.",
   silent: "These nodes are left out, because they are not serving: {nodes}",
   measured: "Measured on the cluster {cluster}:",
+  slowNode:
+    "{finding} Check the link between {node} and NATS, the routes of its NATS server, and its CPU, before you lengthen the timeouts. The advice below holds only if {node} has to stay that slow.",
+  "slowNode.leaders":
+    "Only the round trip to {node} is long: {time}, against at most {others} between the other nodes.",
+  "slowNode.command":
+    "Only the round trip to {node} is long: it answers this command in {time}, and the other nodes in at most {others}.",
   "measured.rtt": "the slowest round trips of the leader {node} in the last {span}",
   "measured.sync": "the slowest syncs of {node} in the last {span}",
   "measured.pause": "the longest that {node} may have stood still in the last {span}",

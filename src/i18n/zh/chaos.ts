@@ -35,7 +35,7 @@ export const CHAOS_ZH = {
   "sentinel.protocol": "集群所用的协议；graft：Go 库的协议，只有选举",
   "sentinel.listens": "正在 {nats} 上旁听 {name}",
   "sentinel.notPermitted":
-    "该 NATS 用户无权在 {servers} 上旁听节点：{reason}。graft nats-config 输出的用户都不能运行哨兵。请检查 --name，或者在集群的账户中添加一个有权订阅 {observedSubjects} 的用户。",
+    "该 NATS 用户无权在 {server} 上旁听节点：{reason}。graft nats-config 输出的用户都不能运行哨兵。请检查 --name，或者在集群的账户中添加一个有权订阅 {observedSubjects} 的用户。",
   "sentinel.breach": "违规，{law}：{what}",
   "sentinel.noReader": "已经没有程序在读取输出，哨兵因此停止。",
   "sentinel.nothing":

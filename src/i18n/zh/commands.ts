@@ -291,19 +291,19 @@ export const ZH: Readonly<Record<keyof typeof EN, string>> = {
   "error.NATS_UNREACHABLE": "{servers} 上没有 NATS 服务器应答；请先启动它，或改正 --nats。",
   "error.slowLogin":
     "登录请求没有及时到达 NATS 服务器 {servers}（'Authentication Timeout'），因此凭据并未经过检查。请重试；如果经常发生，请检查网络是否缓慢、主机是否过载。",
-  "error.NATS_REFUSED": "NATS 服务器 {servers} 拒绝了连接：{reason}。",
+  "error.NATS_REFUSED": "NATS 服务器 {server} 拒绝了连接：{reason}。",
   "error.loginRefused":
-    "NATS 服务器 {servers} 拒绝了登录：{reason}。请用 --nkey、--creds、--user 加 --password，或 --token 提供服务器认可的凭据。",
+    "NATS 服务器 {server} 拒绝了登录：{reason}。请用 --nkey、--creds、--user 加 --password，或 --token 提供服务器认可的凭据。",
   "error.credentialsRefused":
-    "NATS 服务器 {servers} 拒绝了登录：{reason}。它不接受所提供的凭据。如果该用户是新增的或有过改动，请确认服务器的配置里有它，并且服务器此后重新加载过配置（nats-server --signal reload）。",
+    "NATS 服务器 {server} 拒绝了登录：{reason}。它不接受所提供的凭据。如果该用户是新增的或有过改动，请确认服务器的配置里有它，并且服务器此后重新加载过配置（nats-server --signal reload）。",
   "error.credsRefused":
-    "NATS 服务器 {servers} 拒绝了登录：{reason}。它不接受这个 creds 文件。请检查其中的 JWT 是否已过期或被吊销，以及它的账户是否已推送到服务器（nsc push）。",
+    "NATS 服务器 {server} 拒绝了登录：{reason}。它不接受这个 creds 文件。请检查其中的 JWT 是否已过期或被吊销，以及它的账户是否已推送到服务器（nsc push）。",
   "error.reconnectRefused": "客户端曾尝试重新登录 NATS，但失败了：{refusal}。",
   "error.natsPermission":
-    "该 NATS 用户在 {servers} 上缺少权限：{reason}。请检查用户和 --name；graft nats-config 会输出每个用户所需的权限。",
+    "该 NATS 用户在 {server} 上缺少权限：{reason}。如果其他服务器接受该用户，说明这台服务器的配置不同；否则请检查用户和 --name；graft nats-config 会输出每个用户所需的权限。",
   "error.namespacePermission":
-    "该 NATS 用户在 {servers} 上缺少命名空间 {namespace} 的权限：{reason}。请检查 --name 和用户的类别：运维用户和节点用户不是客户端，只读用户不能写入。如果该用户属于别的命名空间，请用 --namespace 指定；graft nats-config 会输出每个用户所需的权限。",
-  "error.natsOperation": "NATS 服务器 {servers} 接受了连接，但拒绝了一项操作：{reason}。",
+    "该 NATS 用户在 {server} 上缺少权限：{reason}。如果其他服务器接受该用户，说明这台服务器的配置不同；否则请检查 --name 和用户的类别：运维用户和节点用户不是客户端，只读用户不能写入。如果该用户不属于命名空间 {namespace}，请用 --namespace 指定；graft nats-config 会输出每个用户所需的权限。",
+  "error.natsOperation": "NATS 服务器 {server} 接受了连接，但拒绝了一项操作：{reason}。",
   "error.NATS_PAYLOAD_TOO_SMALL":
     "NATS 服务器 {servers} 的单条消息上限为 {allowedBytes} 字节，而节点最多要发送 {neededBytes} 字节；请调大其 max_payload。",
   "error.NATS_SERVER_NOT_FOUND": "PATH 上找不到 nats-server；请先安装，或改用 --broker embedded。",

@@ -111,6 +111,10 @@ export const STATUS_ZH = {
   "alarm.diskFull": "{node} 的磁盘已满。请释放该节点的磁盘空间。",
   "alarm.diskSlow":
     "{node} 的磁盘很慢，或者该节点的 CPU 不足：一次同步已耗时 {time}。如果它的事件循环也有延迟（graft_event_loop_delay_seconds），请给它更多 CPU；否则请检查它的存储卷是否被限流或与其他程序共用。",
+  "alarm.diskSlow.disk":
+    "{node} 的磁盘很慢：一次同步已耗时 {time}，而它的事件循环没有延迟。请检查它的存储卷是否被限流或与其他程序共用。",
+  "alarm.diskSlow.cpu":
+    "{node} 的 CPU 不足：一次同步已耗时 {time}，它的事件循环有 {percent}% 的时间被耽搁。请给它更多 CPU；如果 CPU 尚有富余，请检查状态机是否太慢。",
   "alarm.diskHung":
     "{node} 的磁盘卡死：一次同步过了 {time} 仍未结束。请先启动已停止的投票成员，再修复它的存储卷或替换该节点。",
   "alarm.leaseTooShort":

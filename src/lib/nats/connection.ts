@@ -30,7 +30,7 @@ const PING_INTERVAL_MS = 1000;
  * Connects to one of the servers. The link then reconnects by itself until it is closed. `signal` ends only the wait
  * for the first connection, and the call then rejects with its reason.
  * @throws GraftError NATS_UNREACHABLE {servers} if no server answered within `timeoutMs`; NATS_REFUSED
- * {servers, reason} if one answered, but one side did not accept the other; INVALID_OPTION if an option, or a
+ * {servers, server, reason} if one answered, but one side did not accept the other; INVALID_OPTION if an option, or a
  * file that it names, is unusable
  */
 export async function connectNats(given: NatsOptions, signal?: AbortSignal): Promise<NatsLink> {
@@ -47,7 +47,7 @@ export async function connectNats(given: NatsOptions, signal?: AbortSignal): Pro
     .catch((error: unknown) => {
       signal?.throwIfAborted();
       throw error instanceof LoginRefused
-        ? connectionRefused(servers, error.message, loginKindOf(options, address))
+        ? connectionRefused({ servers, server: error.server }, error.message, loginKindOf(options, address))
         : natsUnreachable(servers, error);
     });
   return new OwnLink(connection, { servers, dialer, pingIntervalMs, inboxPrefix });

@@ -3,7 +3,10 @@
 /**
  * The server was reached, and the login or the TLS handshake failed. The message is the reason, and holds no secret.
  */
-export class LoginRefused extends Error {}
+export class LoginRefused extends Error {
+  /** The host and port of the server. The dialer sets this. */
+  server: string | undefined;
+}
 
 /** The login did not reach the server in time, which says nothing about the credentials. */
 export class LoginTimedOut extends Error {}

@@ -190,6 +190,7 @@ export class Dialer<Connection extends Dialed> {
       logIn({ ip, host, port, tlsName }, attemptSignal).catch((error: unknown) => {
         if (!(error instanceof LoginRefused) || attemptSignal.aborted) throw error;
         isRefused = true;
+        error.server = `${host}:${port}`;
         onRefused(error);
         throw error;
       });

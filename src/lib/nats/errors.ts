@@ -4,6 +4,7 @@
  */
 import { GraftError } from "../errors.ts";
 import { LoginTimedOut } from "./diagnosis.ts";
+import type { NatsLink } from "./link.ts";
 
 /** A server that gave up waiting for the login counts as one that did not answer. */
 export function natsUnreachable(servers: readonly string[], cause?: unknown): GraftError {
@@ -17,23 +18,30 @@ export function natsUnreachable(servers: readonly string[], cause?: unknown): Gr
 
 export const CONNECTION = "the connection";
 
-/** `what` is `CONNECTION`, or names an operation on a working connection, such as "a subscription". */
-export function natsRefused(servers: readonly string[], what: string, reason: string): GraftError {
+/** The configured servers, and the host and port of the one that has refused, if that is known. */
+type RefusingServer = Pick<NatsLink, "servers" | "server">;
+
+/**
+ * `what` is `CONNECTION`, or names an operation on a working connection, such as "a subscription". Each server has a
+ * configuration of its own, so the error names the one that has refused.
+ */
+export function natsRefused({ servers, server: address }: RefusingServer, what: string, reason: string): GraftError {
   const shown = servers.join(", ");
-  const values = { servers: shown, reason, ...(what === CONNECTION ? {} : { operation: what }) };
-  return new GraftError("NATS_REFUSED", `NATS at ${shown} refused ${what}: ${reason}`, values);
+  const server = address ? (servers.find((url) => url.endsWith(`//${address}`)) ?? address) : shown;
+  const values = { servers: shown, server, reason, ...(what === CONNECTION ? {} : { operation: what }) };
+  return new GraftError("NATS_REFUSED", `NATS at ${server} refused ${what}: ${reason}`, values);
 }
 
 /** `login` is the kind of credentials that were presented, or null. The advice of the commands depends on it. */
-export function connectionRefused(servers: readonly string[], reason: string, login: string | null): GraftError {
-  const refusal = natsRefused(servers, CONNECTION, reason);
+export function connectionRefused(by: RefusingServer, reason: string, login: string | null): GraftError {
+  const refusal = natsRefused(by, CONNECTION, reason);
   return login === null ? refusal : new GraftError("NATS_REFUSED", refusal.message, { ...refusal.values, login });
 }
 
-/** A client that is refused has usually named the wrong namespace, or logged in as the wrong kind of user. */
+/** A client cannot tell an outdated server from a wrong namespace or a wrong kind of user, so this names all. */
 export function refusedInNamespace(refusal: GraftError, namespace: string): GraftError {
   if (!String(refusal.values.reason).includes("Permissions Violation")) return refusal;
-  const advice = `The client uses the namespace ${namespace}; if its user belongs to another, pass the option namespace`;
+  const advice = `If other servers accept this user, that server has another configuration. Otherwise check the option namespace: the client uses the namespace ${namespace}`;
   const kinds = "The operator and the nodes are not clients, and a reader cannot write";
   return new GraftError("NATS_REFUSED", `${refusal.message}. ${advice}. ${kinds}`, { ...refusal.values, namespace });
 }

@@ -49,7 +49,7 @@ export function subjectChecker(link: NatsLink): (subject: string) => Promise<voi
     checks.add(check);
     const isComplete = await trySubject(link, subject);
     checks.delete(check);
-    if (check.refusal !== undefined) throw natsRefused(link.servers, "a request", check.refusal);
+    if (check.refusal !== undefined) throw natsRefused(link, "a request", check.refusal);
     if (!isComplete) throw natsUnreachable(link.servers);
   };
 }

@@ -90,10 +90,12 @@ export function assembleDriver(
   const slowness = new SlownessMonitor({
     state,
     log,
+    cpuWaits: node.inspector.cpuWaits,
     commandWaitMs: () => node.inspector.listener?.commandWaitMs ?? 0,
     readWaitMs: () => Math.max(node.inspector.listener?.readWaitMs ?? 0, node.inspector.coordinator?.readWaitMs ?? 0),
   });
   node.inspector.addAlarmSource(() => slowness.alarms);
+  node.inspector.slowness = slowness;
   if (environment.serviceVersion !== undefined)
     node.inspector.delays = new DelayMonitor(state, environment.clock.nowMs());
   const rivals = new Rivals(clusterId, environment.clock, node.options.timing.heartbeatMs);
@@ -231,10 +233,13 @@ function leaderChangeDeps(
     meter,
     boot,
     onObservation: (observation) => observer.onObservation?.(observation),
-    onEventLoopDelay: (ms) => {
+    onEventLoopDelay: (ms, waitedMs) => {
+      const nowMs = node.environment.clock.nowMs();
+      node.inspector.cpuWaits.note(nowMs, ms, waitedMs);
       node.inspector.metrics.eventLoopDelay.observe(ms);
-      node.inspector.delays?.noteEventLoopDelay(node.environment.clock.nowMs(), ms);
+      node.inspector.delays?.noteEventLoopDelay(nowMs, ms);
     },
+    needsDetail: () => node.inspector.slowness?.hasSlowSync === true,
     onWhy: (update) => {
       log.info({ why: update.why, refined: update.refined }, "the leader has changed");
       node.inspector.recordLeaderChange(update);

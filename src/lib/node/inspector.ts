@@ -4,12 +4,17 @@
  */
 
 import type { NatsLink } from "../nats/link.ts";
+import type { ClientFindings } from "../operations/application/findings.ts";
+import { surveyClients } from "../operations/application/survey.ts";
+import { CpuWaits } from "../operations/diagnostics/cpu-waits.ts";
 import type { DelayMonitor } from "../operations/diagnostics/delays.ts";
 import { type DiskLagMonitor, knownCommitIndex } from "../operations/diagnostics/disk-lag.ts";
 import type { Why } from "../operations/diagnostics/leader-change/explain.ts";
 import type { WhyUpdate } from "../operations/diagnostics/leader-change/history.ts";
 import { NodeMetrics } from "../operations/diagnostics/metrics/node-metrics.ts";
+import type { SlownessMonitor } from "../operations/diagnostics/slowness.ts";
 import { JobMonitor } from "../operations/jobs/monitor.ts";
+import { RepeatedReading } from "../operations/jobs/repeated-reading.ts";
 import type {
   Alarm,
   MachineStatus,
@@ -59,6 +64,7 @@ const REPORTED_NAMESPACES_MAX = 50;
 export class NodeInspector {
   readonly metrics: NodeMetrics;
   readonly jobs: JobMonitor;
+  readonly cpuWaits = new CpuWaits();
   running: RunningParts | null = null;
   coordinator: StoreCoordinator | null = null;
   listener: Pick<NatsClientListener, "load" | "commandWaitMs" | "readWaitMs" | "useOfLease"> | null = null;
@@ -66,10 +72,12 @@ export class NodeInspector {
   typedMachine: CommandNames | null = null;
   delays: DelayMonitor | null = null;
   diskLag: DiskLagMonitor | null = null;
+  slowness: SlownessMonitor | null = null;
   waitingFor: FormationWait | null = null;
   readonly #deps: InspectorDeps;
   readonly #alarmSources: (() => readonly Alarm[])[] = [];
   #lastLeaderChange: Why | null = null;
+  #clientSurvey: RepeatedReading<ClientFindings> | null = null;
 
   constructor(deps: InspectorDeps) {
     this.#deps = deps;
@@ -86,6 +94,14 @@ export class NodeInspector {
     const { why } = update;
     this.metrics.leaderChanged(update);
     if (why.term >= (this.#lastLeaderChange?.term ?? 0)) this.#lastLeaderChange = why;
+  }
+
+  async clientFindings(): Promise<ClientFindings> {
+    const { coordinator } = this;
+    const { store, clock } = this.#deps;
+    if (coordinator === null) return {};
+    this.#clientSurvey ??= new RepeatedReading(clock, () => surveyClients(store.namespaces, coordinator));
+    return this.#clientSurvey.refresh();
   }
 
   sample(): NodeSample {
@@ -109,6 +125,13 @@ export class NodeInspector {
     return all.slice(0, REPORTED_NAMESPACES_MAX);
   }
 
+  #slownessNotes(): Pick<NodeStatus, "endedAlarms" | "cpuShortage"> {
+    const nowMs = this.#deps.clock.nowMs();
+    const endedAlarms = this.slowness?.endedAlarmsAt(this.#lastLeaderChange?.term ?? 0, nowMs) ?? [];
+    const cpuShortage = this.cpuWaits.shortage(nowMs);
+    return { ...(endedAlarms.length > 0 && { endedAlarms }), ...(cpuShortage && { cpuShortage }) };
+  }
+
   status(): NodeStatus {
     const { id, incarnation, version, link } = this.#deps;
     const { running } = this;
@@ -124,6 +147,7 @@ export class NodeInspector {
       store,
       namespaces,
       lastLeaderChange: this.#lastLeaderChange,
+      ...this.#slownessNotes(),
     };
     if (running === null) {
       const notReady = link.isUp ? "forming" : "disconnected";

@@ -11,6 +11,7 @@ import { BackupSource } from "../operations/backup/backup-source.ts";
 import type { Tracing } from "../operations/diagnostics/trace/tracing.ts";
 import { type ManagedNode, manageHandler } from "../operations/manage/handler.ts";
 import { MANAGE_VERB } from "../operations/manage/messages.ts";
+import { findingsHandler } from "../operations/operator/client-findings.ts";
 import { jobsHandler } from "../operations/operator/jobs.ts";
 import { listenToOperator } from "../operations/operator/listener.ts";
 import { encodeDelays } from "../operations/operator/node-delays.ts";
@@ -126,6 +127,7 @@ export class OpenNode {
       { link: this.#link, clusterName, self: this.#self, log: this.#warn },
       {
         backup: backups.handle,
+        findings: findingsHandler(() => this.inspector.clientFindings()),
         jobs: jobsHandler((filter) => this.inspector.jobs.view(filter)),
         delays: (_, reply) => reply(encodeDelays(this.inspector.delays?.read(this.#environment.clock.nowMs()))),
         [MANAGE_VERB]: manageHandler(() => this.#managedNode()),

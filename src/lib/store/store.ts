@@ -57,6 +57,8 @@ export class Store implements ReplicatedStore, GuardedStore {
   namespaces = new Namespaces(this.backlog);
   /** Receives the events of the store. It is called while the entry at `index` is being applied. */
   onEvent: ((event: StoreEvent, index: number) => void) | null = null;
+  /** Is called before the entry at `index` ends leases that the leader has found expired. It must change nothing. */
+  onLeasesExpiring: ((namespace: Namespace, leaseIds: readonly string[], index: number) => void) | null = null;
 
   readonly kv: StateMachine = {
     apply: (command, index) => {
@@ -119,7 +121,10 @@ export class Store implements ReplicatedStore, GuardedStore {
 
   applyLeaderCommand(command: Uint8Array, index: number): void {
     const decoded = leaderCommands.decode(command);
-    if (decoded !== null) this.#settled().applyLeaderCommand(decoded, index);
+    if (decoded === null) return;
+    const state = this.#settled();
+    this.#reportExpiries(this.namespaces.default, decoded.expiredLeases, index);
+    state.applyLeaderCommand(decoded, index);
   }
 
   applyLoggedCommand(command: Uint8Array, revision: number): Uint8Array {
@@ -129,8 +134,11 @@ export class Store implements ReplicatedStore, GuardedStore {
     const emit: EmitStoreEvent = (event) => this.onEvent?.(event, revision);
     if (decoded?.raiseMemoryAlarm) namespaces.alarm.node = decoded.raiseMemoryAlarm.node;
     else if (decoded?.endMemoryAlarm) namespaces.alarm.node = null;
-    else if (decoded?.namespaceCommand) namespaces.applyLeaderCommand(decoded.namespaceCommand, revision, emit);
-    else
+    else if (decoded?.namespaceCommand) {
+      const { namespace, command: ofLeader } = decoded.namespaceCommand;
+      this.#reportExpiries(namespaces.get(namespace), ofLeader?.expiredLeases ?? [], revision);
+      namespaces.applyLeaderCommand(decoded.namespaceCommand, revision, emit);
+    } else
       return storeResults.encode(
         resultOrRefusal(() => executeOperatorCommand({ namespaces, revision, emit }, decoded)),
       );
@@ -191,6 +199,10 @@ export class Store implements ReplicatedStore, GuardedStore {
     const namespace = this.namespaces.reachable(name);
     if (namespace === null) throw new RangeError(`the store has no namespace ${name}`);
     return namespace;
+  }
+
+  #reportExpiries(namespace: Namespace | null, leaseIds: readonly string[], index: number): void {
+    if (namespace !== null && leaseIds.length > 0) this.onLeasesExpiring?.(namespace, leaseIds, index);
   }
 
   #setLimits(namespace: Namespace, changes: readonly NamedLimit[], index: number): StoreResult {

@@ -32,7 +32,7 @@ describe.skipIf(executable === null)("on a server with permissions", { timeout: 
       for (const args of [["kv", "get", "a"], ["locks"]])
         expect(await graft(as("shop"), ...args)).toMatchObject({
           code: 1,
-          stderr: expect.stringMatching(/for the namespace default.*name it with --namespace/),
+          stderr: expect.stringMatching(/another namespace than default, name it with --namespace/),
         });
       expect((await graft(as("admin"), "locks")).stderr).toMatch(/in the namespace default.*: shop\. .*--namespace/s);
       expect((await graft(as("admin"), "locks", "--namespace", "default")).stderr).not.toContain("shop");

@@ -88,6 +88,7 @@ test("clusterStatus reports a healthy cluster with its jobs, and an unknown name
       lastLeaderChange: { cause: "firstElection" },
       jobs: { schedules: 1, failed: 0, shards: 0 },
     });
+  expect(await clusterStatus(target)).not.toHaveProperty("application");
   expect(await clusterStatus({ ...target, cluster: "other" })).toMatchObject({ state: "noCluster", nodes: [] });
   await graft.close();
   await running;
@@ -260,3 +261,35 @@ test.each([
     expect(new Set(replies.map((reply) => reply.slice(0, under.length)))).toEqual(new Set([under]));
   },
 );
+
+test("clusterStatus names the client that has used up a limit, and a paused schedule, and the state stays the same", async () => {
+  const { state } = await clusterStatus(target);
+  await operator.createNamespace("leaky", { watchers: 10 });
+  const modest = await client({ namespace: "leaky", name: "modest" });
+  // The short TTL brings the first renewal soon, and the logger takes the warning about it.
+  const logger = { debug: () => {}, info: () => {}, warn: () => {}, error: () => {} };
+  const leak = await client({ namespace: "leaky", name: "leak", ttlMs: 3000, logger });
+  const watch = (graft: Graft, prefix: string): void => void graft.kv.mirror({ prefix }).catch(() => undefined);
+  watch(modest, "other/");
+  for (let count = 0; count < 9; count += 1) watch(leak, `config/${count}`);
+  const reached = {
+    namespace: "leaky",
+    limit: "watchers",
+    used: 10,
+    allowed: 10,
+    usedByClient: 9,
+    watched: "config/0",
+  };
+  const limits = async () => (await clusterStatus(target)).application?.limits?.items;
+  await expect.poll(limits).toEqual([{ ...reached, client: expect.stringMatching(/^graft-ns\.zy\.leaky\./) }]);
+  // A client's name is known once it renews a lease.
+  await leak.kv.put("here", "", { ephemeral: true });
+  await expect.poll(limits).toEqual([{ ...reached, client: "leak" }]);
+
+  const idle = await client({});
+  const schedule = idle.schedule("nightly", { everyMs: 3_600_000 });
+  void schedule.run(() => undefined);
+  await eventually(() => schedule.pause());
+  const pausedSchedules = { count: 1, items: [{ namespace: "default", name: "nightly" }] };
+  expect(await clusterStatus(target)).toMatchObject({ state, application: { pausedSchedules } });
+});

@@ -23,6 +23,7 @@ import { fitLines } from "../../terminal/fit-lines.ts";
 import { canMoveCursor } from "../../terminal/guarded-output.ts";
 import { failureFields } from "../../terminal/json-lines.ts";
 import { Screen, terminalSize } from "../../terminal/screen.ts";
+import { essenceOfFindings } from "../../terminal/status-findings.ts";
 import { isShortOfMemory, statusLines } from "../../terminal/status-lines.ts";
 import { StopSignals } from "../../terminal/stop-signals.ts";
 
@@ -171,6 +172,7 @@ async function nextRound(run: CommandRun, source: StatusSource): Promise<Round> 
       alarms.map(({ type, node, values }) => [type, node, values.namespace]),
       lastLeaderChange?.cause,
       status.jobs,
+      essenceOfFindings(status),
     ]);
     return { exitCode: exitCodeOf(status), json: ["status", status], lines: linesOf(run, status), essence };
   } catch (error) {

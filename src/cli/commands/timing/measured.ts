@@ -59,6 +59,10 @@ function printDelays(run: CommandRun, cluster: string, delays: ClusterDelays): v
     return [[`  --${name} ${ms}ms`, translate(`measured.${name}`, { node, span: formatSpan(coveredMs) })]];
   });
   if (rows.length > 0) run.print(`${translate("measured", { cluster })}\n${tableLines(rows).join("\n")}\n`);
+  if (delays.slowNode === undefined) return;
+  const { node, measuredBy, ms, othersMs } = delays.slowNode;
+  const finding = translate(`slowNode.${measuredBy}`, { node, time: formatSpan(ms), others: formatSpan(othersMs) });
+  run.print(`${translate("slowNode", { finding, node })}\n`);
 }
 
 /**

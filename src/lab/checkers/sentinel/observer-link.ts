@@ -9,7 +9,7 @@
 import { GraftError } from "../../../lib/errors.ts";
 import { connectNats } from "../../../lib/nats/connection.ts";
 import { natsRefused, natsUnreachable } from "../../../lib/nats/errors.ts";
-import type { LinkFrame } from "../../../lib/nats/link.ts";
+import type { LinkFrame, NatsLink } from "../../../lib/nats/link.ts";
 import { noLog } from "../../../lib/nats/log.ts";
 import type { NatsOptions } from "../../../lib/nats/options.ts";
 import { appliedSender, parseSubject, subscriptionToAllFrom } from "../../../lib/nats/subjects.ts";
@@ -128,16 +128,12 @@ async function listen(
   const [refusal] = refusals;
   if (refusal === undefined) return { counters, close: () => link.close() };
   await link.close();
-  throw subscriptionRefused(link.servers, refusal, handlers);
+  throw subscriptionRefused(link, refusal, handlers);
 }
 
 /** A missing permission needs its own advice, because none of a cluster's usual users may listen to all nodes. */
-function subscriptionRefused(
-  servers: readonly string[],
-  reason: string,
-  handlers: readonly SubjectHandler[],
-): GraftError {
-  const error = natsRefused(servers, "a subscription", reason);
+function subscriptionRefused(link: NatsLink, reason: string, handlers: readonly SubjectHandler[]): GraftError {
+  const error = natsRefused(link, "a subscription", reason);
   if (!reason.includes("Permissions Violation")) return error;
   const observedSubjects = handlers.map(([subject]) => subject).join(", ");
   return new GraftError(error.code, error.message, { ...error.values, observedSubjects });

@@ -87,7 +87,7 @@ export class MembersClient {
     link.watch({
       onPublicationRefused: (subject, reason) => {
         if (subject === members(cluster))
-          for (const call of this.#calls) call.abandon(natsRefused(link.servers, "a request", reason));
+          for (const call of this.#calls) call.abandon(natsRefused(link, "a request", reason));
       },
     });
   }
@@ -163,7 +163,7 @@ export class MembersClient {
       answers = link.subscribe(
         inbox,
         (frame) => this.#receive(call, frame),
-        (reason) => call.abandon(natsRefused(link.servers, "an inbox", reason)),
+        (reason) => call.abandon(natsRefused(link, "an inbox", reason)),
       );
       for (;;) {
         const isSent =

@@ -663,7 +663,7 @@ export class Requester {
   }
 
   #refuse(subject: string, what: string, reason: string): void {
-    this.#refusals.add(subject, refusedInNamespace(natsRefused(this.#link.servers, what, reason), this.#namespace));
+    this.#refusals.add(subject, refusedInNamespace(natsRefused(this.#link, what, reason), this.#namespace));
   }
 
   /** @throws GraftError NATS_REFUSED if the server has recently refused the subject or the inbox */

@@ -60,7 +60,7 @@ export class LinkFormationTransport implements FormationTransport {
       },
       onPublicationRefused: (subject, reason) => {
         if (!this.#isClosed && subject === formationSubject(clusterName, nodeId))
-          onRefused(natsRefused(link.servers, "a publication", reason));
+          onRefused(natsRefused(link, "a publication", reason));
       },
     });
     this.#subscription = link.subscribe(
@@ -68,7 +68,7 @@ export class LinkFormationTransport implements FormationTransport {
       (frame) => this.#receive(frame, onMessage, onKeyMismatch),
       (reason) => {
         if (this.#refused !== null) return; // The link retries, so refusals repeat.
-        this.#refused = natsRefused(link.servers, "a subscription", reason);
+        this.#refused = natsRefused(link, "a subscription", reason);
         this.#options.log(this.#refused.message, this.#refused.values);
       },
     );

@@ -169,7 +169,7 @@ class LinkElectionTransport implements ElectionTransport {
   #onRefused(what: string, reason: string): void {
     if (this.#handlers === null) return;
     const { link, clock = realClock } = this.#options;
-    this.#refusal = natsRefused(link.servers, what, reason);
+    this.#refusal = natsRefused(link, what, reason);
     this.#down(this.#refusal.message);
     this.#retry = clock.at(clock.nowMs() + RETRY_WAIT_MS, () => void this.#establish());
   }

@@ -241,7 +241,7 @@ export class LinkTransport implements Transport {
 
   /** A node that may not subscribe or publish is treated as disconnected. */
   #onRefused(what: string, reason: string): void {
-    const error = natsRefused(this.#options.link.servers, what, reason);
+    const error = natsRefused(this.#options.link, what, reason);
     this.#logOnce(`NATS refused ${what}`, reason, error.values);
     this.#failStart(error);
     this.#down(reason);

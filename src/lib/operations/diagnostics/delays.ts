@@ -7,7 +7,8 @@
  */
 import type { Progress } from "../../raft/core/progress.ts";
 import type { ServerState } from "../../raft/core/state.ts";
-import type { NodeDelays } from "../operator/node-delays.ts";
+import type { NodeId } from "../../raft/core/types.ts";
+import type { FollowerDelay, NodeDelays } from "../operator/node-delays.ts";
 import { eventLoopPeriodMs } from "./leader-change/event-loop-monitor.ts";
 
 const MINUTE_MS = 60_000;
@@ -20,7 +21,7 @@ const SYNC_GAP_MS = 10;
 export class DelayMonitor {
   readonly #state: ServerState;
   readonly #startedMs: number;
-  readonly #roundTrip = new HourlyMaximum();
+  readonly #byFollower = new Map<NodeId, HourlyMaximum>();
   readonly #sync = new HourlyMaximum();
   readonly #lateness = new HourlyMaximum();
   readonly #syncs = new MovingMedian(SYNC_GAP_MS, this.#sync);
@@ -37,11 +38,11 @@ export class DelayMonitor {
     if (disk !== undefined && disk.lastSyncAtMs > this.#startedMs)
       this.#syncs.offer(disk.lastSyncAtMs - disk.lastSyncMs, disk.lastSyncMs);
     if (role.name !== "leader") return;
-    for (const progress of role.progress.values()) {
+    for (const [id, progress] of role.progress) {
       if (progress.answeredRound === 0) continue;
       let median = this.#roundTrips.get(progress);
       if (median === undefined) {
-        median = new MovingMedian(ROUND_TRIP_GAP_MS, this.#roundTrip);
+        median = new MovingMedian(ROUND_TRIP_GAP_MS, { note: (atMs, ms) => this.#noteRoundTrip(id, atMs, ms) });
         this.#roundTrips.set(progress, median);
       }
       median.offer(progress.answeredMs, nowMs - progress.answeredMs);
@@ -56,25 +57,45 @@ export class DelayMonitor {
     const { timing, preferences } = this.#state;
     const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = timing;
     const lateMs = this.#lateness.read(nowMs);
+    const followers = this.#followerDelays(nowMs);
     return {
       setting: { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, leaseMs: preferences.leaseMs },
       coveredMs: Math.min(nowMs - this.#startedMs, KEPT_MINUTES * MINUTE_MS),
-      rttMs: this.#roundTrip.read(nowMs),
+      rttMs: followers.length === 0 ? null : Math.max(...followers.map(({ rttMs }) => rttMs)),
+      followers,
       syncMs: this.#sync.read(nowMs),
       // The pause may have begun a whole period before the timer was due.
       pauseMs: lateMs === null ? null : lateMs + eventLoopPeriodMs(heartbeatMs),
     };
+  }
+
+  #noteRoundTrip(follower: NodeId, nowMs: number, ms: number): void {
+    let maximum = this.#byFollower.get(follower);
+    if (maximum === undefined) {
+      // Members come and go, so each new one makes the monitor forget those without a recent sample.
+      for (const [id, earlier] of this.#byFollower) if (earlier.read(nowMs) === null) this.#byFollower.delete(id);
+      maximum = new HourlyMaximum();
+      this.#byFollower.set(follower, maximum);
+    }
+    maximum.note(nowMs, ms);
+  }
+
+  #followerDelays(nowMs: number): FollowerDelay[] {
+    return [...this.#byFollower].flatMap(([node, maximum]) => {
+      const rttMs = maximum.read(nowMs);
+      return rttMs === null ? [] : { node, rttMs };
+    });
   }
 }
 
 /** Passes the median of the latest samples on, once there are enough. */
 class MovingMedian {
   readonly #gapMs: number;
-  readonly #maximum: HourlyMaximum;
+  readonly #maximum: Pick<HourlyMaximum, "note">;
   readonly #samples: number[] = [];
   #nextAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(gapMs: number, maximum: HourlyMaximum) {
+  constructor(gapMs: number, maximum: Pick<HourlyMaximum, "note">) {
     this.#gapMs = gapMs;
     this.#maximum = maximum;
   }

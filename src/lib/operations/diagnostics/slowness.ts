@@ -6,18 +6,13 @@ import type { Lease } from "../../raft/core/effect.ts";
 import { heartbeatIntervalMs } from "../../raft/core/extensions/lease.ts";
 import { HUNG_SYNC_MS, ownSyncMs, pendingSyncMs, SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
 import { configurationIn, type ServerState } from "../../raft/core/state.ts";
-import { heldLeaseMs, holderMarginMs } from "../../raft/core/types.ts";
+import { heldLeaseMs, holderMarginMs, type Term } from "../../raft/core/types.ts";
 import type { Logger } from "../../raft/ports/log.ts";
-import type { Alarm } from "../operator/node-status.ts";
+import type { Alarm, EndedAlarm } from "../operator/node-status.ts";
+import { AlarmCondition } from "./alarm-condition.ts";
+import type { CpuWaits, SyncCause } from "./cpu-waits.ts";
 
 const SAMPLE_EVERY_MS = 100;
-
-/**
- * An alarm is raised when RAISING_SAMPLES of the latest KEPT_SAMPLES are bad, and ends when none
- * is. A spike raises none.
- */
-const KEPT_SAMPLES = 30;
-const RAISING_SAMPLES = 10;
 
 const COMMAND_WAIT_MS_MAX = 2_000;
 /** A read is refused soon after this, so a longer wait is seldom seen. */
@@ -26,6 +21,7 @@ const READ_WAIT_MS_MAX = 400;
 export interface SlownessDeps {
   readonly state: ServerState;
   readonly log: Logger;
+  readonly cpuWaits: CpuWaits;
   /** Returns how long the oldest command has waited for its turn. */
   readonly commandWaitMs: () => number;
   readonly readWaitMs: () => number;
@@ -33,26 +29,40 @@ export interface SlownessDeps {
 
 export class SlownessMonitor {
   readonly #deps: SlownessDeps;
-  readonly #disk: Condition;
-  readonly #lease: Condition;
-  readonly #queue: Condition;
-  readonly #reads: Condition;
+  readonly #disk: AlarmCondition;
+  readonly #lease: AlarmCondition;
+  readonly #queue: AlarmCondition;
+  readonly #reads: AlarmCondition;
   #sampleAtMs = Number.NEGATIVE_INFINITY;
   #lastLease: Lease | null = null;
   /** How long a majority took to answer the heartbeat that last renewed the lease, or 0 without a lease. */
   #roundTripMs = 0;
 
   constructor(deps: SlownessDeps) {
-    const { state, log } = deps;
+    const { state, log, cpuWaits } = deps;
     this.#deps = deps;
-    this.#disk = new Condition(log, (ms) => diskAlarm(state, ms));
-    this.#lease = new Condition(log, (ms) => leaseAlarm(state, ms));
-    this.#queue = new Condition(log, (ms) => queueAlarm(state, ms));
-    this.#reads = new Condition(log, (ms) => readsAlarm(state, ms));
+    this.#disk = new AlarmCondition(state, log, (ms, time) => diskAlarm(state, ms, cpuWaits.causeOf(ms, time)));
+    this.#lease = new AlarmCondition(state, log, (ms) => leaseAlarm(state, ms));
+    this.#queue = new AlarmCondition(state, log, (ms) => queueAlarm(state, ms));
+    this.#reads = new AlarmCondition(state, log, (ms) => readsAlarm(state, ms));
   }
 
   get alarms(): Alarm[] {
-    return [this.#disk, this.#lease, this.#queue, this.#reads].flatMap(({ alarm }) => alarm ?? []);
+    return this.#conditions.flatMap(({ alarm }) => alarm ?? []);
+  }
+
+  /** Whether a sync has recently been slow, so that its cause may have to be named. */
+  get hasSlowSync(): boolean {
+    return this.#disk.hasBadSample;
+  }
+
+  get #conditions(): AlarmCondition[] {
+    return [this.#disk, this.#lease, this.#queue, this.#reads];
+  }
+
+  /** Returns the alarms that lasted while the leader of `term` was elected, and have ended since. */
+  endedAlarmsAt(term: Term, nowMs: number): EndedAlarm[] {
+    return this.#conditions.flatMap((condition) => condition.endedAlarmAt(term, nowMs) ?? []);
   }
 
   /** Call this after each batch of steps. Heartbeats cause enough of those, so the monitor needs no timer. */
@@ -63,10 +73,10 @@ export class SlownessMonitor {
     this.#sampleAtMs = nowMs + SAMPLE_EVERY_MS;
     // A full disk confirms no write either, but it has its own alarm.
     const isSyncing = !isDiskFull && pendingSyncMs(state, nowMs) > 0;
-    this.#disk.sample(isSyncing ? ownSyncMs(state, nowMs) : 0, SLOW_SYNC_MS);
-    this.#lease.sample(this.#roundTripMs, roundTripMsMax(state));
-    this.#queue.sample(commandWaitMs(), COMMAND_WAIT_MS_MAX);
-    this.#reads.sample(readWaitMs(), READ_WAIT_MS_MAX);
+    this.#disk.sample(nowMs, isSyncing ? ownSyncMs(state, nowMs) : 0, SLOW_SYNC_MS);
+    this.#lease.sample(nowMs, this.#roundTripMs, roundTripMsMax(state));
+    this.#queue.sample(nowMs, commandWaitMs(), COMMAND_WAIT_MS_MAX);
+    this.#reads.sample(nowMs, readWaitMs(), READ_WAIT_MS_MAX);
   }
 
   #leaseChanged(nowMs: number): void {
@@ -78,33 +88,6 @@ export class SlownessMonitor {
   }
 }
 
-/** One measurement that may exceed its limit, and the alarm that it raises. */
-class Condition {
-  alarm: Alarm | null = null;
-  readonly #log: Logger;
-  readonly #describe: (ms: number) => Alarm;
-  /** The latest samples, with 0 in place of each good one. */
-  readonly #samples: number[] = [];
-
-  constructor(log: Logger, describe: (ms: number) => Alarm) {
-    this.#log = log;
-    this.#describe = describe;
-  }
-
-  sample(ms: number, limitMs: number): void {
-    if (this.#samples.push(ms > limitMs ? ms : 0) > KEPT_SAMPLES) this.#samples.shift();
-    if (ms <= limitMs && this.alarm === null) return;
-    const before = this.alarm;
-    const bad = this.#samples.filter((sample) => sample > 0);
-    const isRaised = bad.length >= (before === null ? RAISING_SAMPLES : 1);
-    const alarm = isRaised ? this.#describe(Math.round(Math.max(...bad))) : null;
-    this.alarm = alarm;
-    if (alarm?.type === before?.type) return;
-    if (alarm === null) this.#log.info({ alarm: before?.type }, `the alarm ${before?.type} has ended`);
-    else this.#log.warn({ alarm: alarm.type, ...alarm.values }, alarm.message);
-  }
-}
-
 /** With a longer round trip, a lease ends before the next heartbeat has renewed it. */
 function roundTripMsMax(state: ServerState): number {
   const leaseMs = heldLeaseMs(configurationIn(state));
@@ -112,13 +95,18 @@ function roundTripMsMax(state: ServerState): number {
 }
 
 /** A sync is timed on the Raft thread, so its time includes each wait of the process for a core. */
-function diskAlarm({ self: { id } }: ServerState, syncMs: number): Alarm {
-  const about = { node: id, values: { syncMs } };
-  if (syncMs > HUNG_SYNC_MS)
-    return { type: "diskHung", ...about, message: `the disk of ${id} hangs: a sync has not ended within ${syncMs} ms` };
-  const finding = `the disk of ${id} is slow, or the node is short of CPU: a sync has taken ${syncMs} ms`;
-  const advice = "If graft_event_loop_delay_seconds is high too, check its CPU, and otherwise its volume";
-  return { type: "diskSlow", ...about, message: `${finding}. ${advice}` };
+function diskAlarm({ self: { id } }: ServerState, syncMs: number, why: SyncCause): Alarm {
+  if (syncMs > HUNG_SYNC_MS) {
+    const message = `the disk of ${id} hangs: a sync has not ended within ${syncMs} ms`;
+    return { type: "diskHung", node: id, values: { syncMs }, message };
+  }
+  const sync = `a sync has taken ${syncMs} ms`;
+  const messages = {
+    disk: `the disk of ${id} is slow: ${sync}, while its event loop was on time. Check its volume`,
+    cpu: `${id} is short of CPU: ${sync}, and its event loop was held up for ${why.waitedPercent}% of the time`,
+    unknown: `the disk of ${id} is slow, or the node is short of CPU: ${sync}. If graft_event_loop_delay_seconds is high too, check its CPU, and otherwise its volume`,
+  };
+  return { type: "diskSlow", node: id, values: { syncMs, ...why }, message: messages[why.cause ?? "unknown"] };
 }
 
 /**

@@ -1,4 +1,5 @@
 /** What a node reports about the schedules and shards in its store. The dashboard's page imports these types too. */
+import type { FutureRun, ScheduleFindings } from "../application/findings.ts";
 
 /** The schedules and shards of all namespaces. */
 export interface JobTotals {
@@ -29,6 +30,8 @@ export interface ScheduleReport extends JobName {
   /** Absent if a record is damaged. */
   readonly failures?: number | undefined;
   readonly failedMs?: number | undefined;
+  /** Present if the last run was for a tick that has not come yet. */
+  readonly futureRun?: Omit<FutureRun, keyof JobName>;
 }
 
 export interface RunReport {
@@ -77,9 +80,11 @@ export interface JobsReport<Schedule = ScheduleReport> {
   readonly totals: JobTotals;
   readonly schedules: readonly Schedule[];
   readonly groups: readonly GroupReport[];
+  /** Nodes of the previous release do not send this. */
+  readonly findings?: ScheduleFindings;
 }
 
-export interface DetailedSchedule extends ScheduleReport {
+export interface DetailedSchedule extends Omit<ScheduleReport, "futureRun"> {
   /** The times and the runs of the schedule, or null if a record is damaged. */
   readonly detail: ScheduleDetail | null;
 }

@@ -14,6 +14,7 @@ import {
 } from "../../client/jobs/schedules/state.ts";
 import type { Namespace } from "../../store/namespaces.ts";
 import type { StoreState } from "../../store/state.ts";
+import { NAME_LENGTH_MAX } from "../application/findings.ts";
 import { holderOf, type Reading, readText, shortText } from "./reading.ts";
 import type { ScheduleDetail, ScheduleReport } from "./report.ts";
 
@@ -50,7 +51,14 @@ export function* readSchedule(
     lastSuccessMs,
     failures: failures ?? 0,
     failedMs: failedMs ?? undefined,
+    ...futureRunOf(state, nowMs),
   };
+}
+
+function futureRunOf({ lastRun }: ScheduleState, nowMs: number): Pick<ScheduleReport, "futureRun"> {
+  if (lastRun === null || !runOf(lastRun, nowMs).isInFuture) return {};
+  const { runner, dueMs } = lastRun;
+  return { futureRun: { runner: shortText(runner, NAME_LENGTH_MAX), dueMs, aheadMs: dueMs - nowMs } };
 }
 
 /**

@@ -5,6 +5,13 @@
 import { SCHEDULES_PREFIX } from "../../client/jobs/schedules/state.ts";
 import { groupPrefixOf, SHARDS_PREFIX } from "../../client/jobs/shards/state.ts";
 import type { Namespace, Namespaces } from "../../store/namespaces.ts";
+import {
+  FindingCollector,
+  type FutureRun,
+  NAME_LENGTH_MAX,
+  type PausedSchedule,
+  type ScheduleFindings,
+} from "../application/findings.ts";
 import { readGroup } from "./groups.ts";
 import { keysUnder, LOOKUP_COST, type Reading, shortText } from "./reading.ts";
 import {
@@ -49,6 +56,14 @@ class Survey {
   readonly totals = { schedules: 0, failed: 0, overdue: 0, paused: 0, shards: 0, unserved: 0, failing: 0 };
   readonly schedules = new Ranking<ScheduleReport>();
   readonly groups = new Ranking<GroupReport>();
+  readonly #paused = new FindingCollector<PausedSchedule>();
+  readonly #futureRuns = new FindingCollector<FutureRun>();
+
+  get findings(): ScheduleFindings {
+    const pausedSchedules = this.#paused.list;
+    const futureRuns = this.#futureRuns.list;
+    return { ...(pausedSchedules && { pausedSchedules }), ...(futureRuns && { futureRuns }) };
+  }
 
   *addSchedules(namespace: Namespace, filter: string, atMs: number): Reading<void> {
     for (const key of keysUnder(namespace.state, SCHEDULES_PREFIX)) {
@@ -61,12 +76,19 @@ class Survey {
       this.totals.failed += Number(schedule.hasFailed);
       this.totals.overdue += Number(isOverdue);
       this.totals.paused += Number(schedule.isPaused);
+      this.#addFindings(schedule);
       const hasFailedLately = atMs - (schedule.failedMs ?? 0) < LATELY_MS;
       this.schedules.add(
         schedule,
         [schedule.hasFailed, isOverdue, hasFailedLately, schedule.isPaused, true].indexOf(true),
       );
     }
+  }
+
+  #addFindings({ namespace, name, isPaused, futureRun }: ScheduleReport): void {
+    const named = (): PausedSchedule => ({ namespace, name: shortText(name, NAME_LENGTH_MAX) });
+    if (isPaused) this.#paused.add(0, named);
+    if (futureRun) this.#futureRuns.add(futureRun.aheadMs, () => ({ ...named(), ...futureRun }));
   }
 
   *addGroups(namespace: Namespace, filter: string): Reading<void> {
@@ -98,14 +120,15 @@ export function* surveyJobs(namespaces: Namespaces, atMs: number, filter = ""): 
     yield* survey.addSchedules(namespace, part, atMs);
     yield* survey.addGroups(namespace, part);
   }
-  return { atMs, totals: survey.totals, schedules: survey.schedules.first(), groups: survey.groups.first() };
+  const { totals, findings } = survey;
+  return { atMs, totals, schedules: survey.schedules.first(), groups: survey.groups.first(), findings };
 }
 
 /** Works like `surveyJobs`, but lists fewer jobs, and adds the details and the runs of each schedule. */
 export function* viewJobs(namespaces: Namespaces, atMs: number, filter: string): Reading<JobsView> {
   const report = yield* surveyJobs(namespaces, atMs, filter);
   const schedules: DetailedSchedule[] = [];
-  for (const schedule of report.schedules.slice(0, VIEWED_SCHEDULES_MAX)) {
+  for (const { futureRun: _inFindings, ...schedule } of report.schedules.slice(0, VIEWED_SCHEDULES_MAX)) {
     const store = namespaces.get(schedule.namespace)?.state;
     if (store === undefined) continue;
     const detail = yield* readScheduleDetail(store, schedule.name, atMs);

@@ -78,7 +78,7 @@ export class OperatorChannel {
       },
       onPublicationRefused: (refused, reason) => {
         for (const { subject, handlers } of this.#open)
-          if (subject === refused) handlers.onError(natsRefused(link.servers, "a request", reason));
+          if (subject === refused) handlers.onError(natsRefused(link, "a request", reason));
       },
     });
   }
@@ -105,7 +105,7 @@ export class OperatorChannel {
       (frame) => {
         if (this.#open.has(request)) handlers.onReply(frame);
       },
-      (reason) => handlers.onError(natsRefused(link.servers, "an inbox", reason)),
+      (reason) => handlers.onError(natsRefused(link, "an inbox", reason)),
     );
     this.#open.add(request);
     if (!link.publish(subject, bytes, inbox)) queueMicrotask(() => handlers.onError(natsUnreachable(link.servers)));

@@ -8,6 +8,7 @@ import { isQuorum } from "../../raft/core/quorum.ts";
 import { type Member, type NodeId, sameMember, type Term } from "../../raft/core/types.ts";
 import type { NodeReport } from "../../raft/driver/report.ts";
 import type { MembersReport } from "../../raft/ports/members.ts";
+import type { ApplicationFindings } from "../application/findings.ts";
 import type { Why } from "../diagnostics/leader-change/explain.ts";
 import type { JobTotals } from "../jobs/report.ts";
 import { type MissingQuorum, missingQuorum } from "./missing-quorum.ts";
@@ -61,6 +62,8 @@ export interface ClusterStatus {
   readonly lastLeaderChange: Why | null;
   /** Null if no node has reported them. They have no part in `state`. */
   readonly jobs?: JobTotals | null;
+  /** Present if the nodes know of trouble in the applications. It has no part in `state`. */
+  readonly application?: ApplicationFindings;
 }
 
 export interface Answers {
@@ -128,7 +131,9 @@ export const answersIn = ({ nodes }: ClusterStatus): NodeStatus[] => nodes.flatM
 export function judgeAlone(status: ClusterStatus, clusterId: string | null): ClusterStatus {
   const statuses = answersIn(status).filter(({ report }) => (report?.clusterId ?? null) === clusterId);
   const alone = judgeCluster(status.cluster, { statuses, members: null, hasSubscribers: true });
-  return clusterId === status.clusterId && status.jobs !== undefined ? { ...alone, jobs: status.jobs } : alone;
+  if (clusterId !== status.clusterId) return alone;
+  const { jobs, application } = status;
+  return { ...alone, ...(jobs !== undefined && { jobs }), ...(application && { application }) };
 }
 
 /** Whether the node runs, and is no member of the cluster that the status describes. */

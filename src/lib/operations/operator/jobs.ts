@@ -7,6 +7,7 @@ import { GraftError } from "../../errors.ts";
 import { isCount } from "../../wire/counts.ts";
 import { objectIn } from "../../wire/json.ts";
 import { isFlag, isNumber, isText, listOf, oneOf, optional, orNull, shaped } from "../../wire/json-checks.ts";
+import { isScheduleFindings } from "../application/finding-checks.ts";
 import type {
   DetailedSchedule,
   GroupReport,
@@ -86,6 +87,7 @@ const isView = shaped<JobsView>({
   }),
   schedules: listOf(isSchedule),
   groups: listOf(isGroup),
+  findings: optional(isScheduleFindings),
 });
 
 function viewFrom(bytes: Uint8Array): JobsView | null {

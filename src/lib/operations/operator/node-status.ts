@@ -44,7 +44,7 @@ export interface Alarm {
    * refuses to grow. `permissions`: namespaces exist, but NATS does not let the leader `node` serve them.
    * `diskSlow` and `diskHung`: a sync on `node` takes `values.syncMs`. `leaseTooShort`: the round trip of the
    * leader `node` is too long for its lease. `commandsQueued`: commands wait `values.waitMs` for their turn.
-   * `readsQueued`: reads wait that long.
+   * `readsQueued`: reads wait that long. For `diskSlow`, `values.cause` is "disk" or "cpu" if the figures decide it.
    */
   readonly type: (typeof ALARM_TYPES)[number];
   /**
@@ -54,6 +54,17 @@ export interface Alarm {
   /** A description in English. */
   readonly message: string;
   readonly values: ErrorValues;
+}
+
+/** An alarm that has ended, with the worst values that it had. */
+export interface EndedAlarm extends Alarm {
+  readonly endedAgoMs: number;
+}
+
+/** For `waitedPercent` of the last `windowMs`, the node's event loop was late or its thread waited for a core. */
+export interface CpuShortage {
+  readonly waitedPercent: number;
+  readonly windowMs: number;
 }
 
 /** Keeps one alarm for each type, node and namespace. Of those that name an index, it keeps the one with the lowest. */
@@ -138,6 +149,10 @@ export interface NodeStatus {
   readonly alarms: readonly Alarm[];
   /** The latest leader change that the node has seen since its start. */
   readonly lastLeaderChange: Why | null;
+  /** Present if the node was slow during that leader change, and the alarms about it have ended since. */
+  readonly endedAlarms?: readonly EndedAlarm[];
+  /** Present if the node is short of CPU. That is no alarm. */
+  readonly cpuShortage?: CpuShortage;
 }
 
 export const encodeStatus = (status: NodeStatus): Uint8Array =>
@@ -159,6 +174,8 @@ const USAGE = {
   waiters: isCount,
 };
 
+const ALARM = { type: isKnownOrLater, node: orNull(isName), message: isText, values: isValues };
+
 const isStatus = shaped<NodeStatus>({
   id: isName,
   incarnation: isText,
@@ -176,8 +193,10 @@ const isStatus = shaped<NodeStatus>({
   }),
   memory: optional(isMemoryUsage),
   machine: optional(shaped<MachineStatus>({ logs: isKnownOrLater, bytes: orNull(isNumber) })),
-  alarms: listOf(shaped<Alarm>({ type: isKnownOrLater, node: orNull(isName), message: isText, values: isValues })),
+  alarms: listOf(shaped<Alarm>(ALARM)),
   lastLeaderChange: orNull(isWhy),
+  endedAlarms: optional(listOf(shaped<EndedAlarm>({ ...ALARM, endedAgoMs: isNumber }))),
+  cpuShortage: optional(shaped<CpuShortage>({ waitedPercent: isNumber, windowMs: isNumber })),
 });
 
 /** Returns null for any other message. */

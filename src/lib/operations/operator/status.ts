@@ -14,6 +14,7 @@ import { hostNowMs } from "../../platform/timers.ts";
 import type { MembersReport } from "../../raft/ports/members.ts";
 import { answerFrom } from "../../wire/members-messages.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "./channel.ts";
+import { requestClientFindings } from "./client-findings.ts";
 import { type Answers, type ClusterStatus, isComplete, judgeCluster } from "./cluster-status.ts";
 import { requestJobs } from "./jobs.ts";
 import { type NodeStatus, statusFrom } from "./node-status.ts";
@@ -56,18 +57,18 @@ export async function requestStatusWithJobs(
   const expectedId = channel.pin.id;
   if (expectedId !== null && status.clusterId !== null && status.clusterId !== expectedId)
     throw wrongCluster(channel.cluster, expectedId, status.clusterId);
-  const view = await requestJobs(
-    channel,
-    status,
-    { filter: "", totalsOnly: true },
-    Math.min(timeoutMs, TIMEOUT_MS_MAX),
-  );
-  return { ...status, jobs: view?.totals ?? null };
+  const waitMs = Math.min(timeoutMs, TIMEOUT_MS_MAX);
+  const [view, ofClients] = await Promise.all([
+    requestJobs(channel, status, { filter: "", totalsOnly: true }, waitMs),
+    requestClientFindings(channel, status, waitMs),
+  ]);
+  const application = { ...ofClients, ...view?.findings };
+  return { ...status, jobs: view?.totals ?? null, ...(Object.keys(application).length > 0 && { application }) };
 }
 
 /**
- * Leaves out the jobs, which take a second request. The result describes the cluster `expectedId` if any of its nodes
- * answers in time.
+ * Leaves out the jobs and the applications' trouble, which take further requests. The result describes the cluster
+ * `expectedId` if any of its nodes answers in time.
  */
 export async function requestStatus(
   channel: OperatorChannel,

@@ -6,6 +6,7 @@
  */
 
 import type { Namespace } from "../../store/namespaces.ts";
+import type { StoreState } from "../../store/state.ts";
 
 /** The limits on a count that all clients of a namespace share, so that one client's leak gets the others refused. */
 export const COUNTED_LIMITS = ["leases", "holders", "waiters", "watchers"] as const;
@@ -18,19 +19,21 @@ export interface LimitUse {
   readonly allowed: Counts;
 }
 
+export const countsOf = ({ leases, queues }: StoreState, watchers: number): Counts => ({
+  leases: leases.size,
+  holders: queues.holderCount,
+  waiters: queues.waiterCount,
+  watchers,
+});
+
 /** Returns the use of each namespace, with those that are nearest to any of their counted limits first. */
 export function limitUseOf(
   namespaces: readonly Namespace[],
   watcherCountIn: (namespace: Namespace) => number,
 ): LimitUse[] {
   const ranked = namespaces.map((namespace) => {
-    const { leases, queues, limits: allowed } = namespace.state;
-    const used: Counts = {
-      leases: leases.size,
-      holders: queues.holderCount,
-      waiters: queues.waiterCount,
-      watchers: watcherCountIn(namespace),
-    };
+    const allowed = namespace.state.limits;
+    const used = countsOf(namespace.state, watcherCountIn(namespace));
     const share = Math.max(...COUNTED_LIMITS.map((limit) => used[limit] / allowed[limit]));
     return { share, use: { namespace: namespace.name, used, allowed } };
   });

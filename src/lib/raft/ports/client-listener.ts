@@ -36,6 +36,14 @@ export interface Pipelining {
   readonly lifetimeRule?: LifetimeRule;
 }
 
+/** The client that has sent a read, as the listener knows it. It serves only to name the client to the operator. */
+export interface ReadSender {
+  /** The prefix of the client's reply subjects. */
+  readonly id: string;
+  /** The lease that the client has renewed most recently, or null. */
+  readonly leaseId: string | null;
+}
+
 export type ClientRequest = RequestBody & {
   /**
    * The namespace that the request's subject names. It is absent for `default`, and is never taken from the message.
@@ -71,6 +79,8 @@ type RequestBody =
        * A larger result is refused with OVERLOADED and its `resultBytes`, because the client has no room for it now.
        */
       readonly resultBytesMax?: number;
+      /** The listener adds this to a read that may be held. It is never taken from the message. */
+      readonly sender?: ReadSender;
     };
 
 export type ClientErrorCode =

@@ -2,7 +2,13 @@
  * The ports of the built-in store: its replicated state, and the coordinator that does the leader's work for it. The
  * driver passes commands and queries on as bytes (proto/store.proto).
  */
-import { type ClientResponse, type Enqueue, failureResponse, type Respond } from "./client-listener.ts";
+import {
+  type ClientResponse,
+  type Enqueue,
+  failureResponse,
+  type ReadSender,
+  type Respond,
+} from "./client-listener.ts";
 import type { LifetimeRule } from "./lifetime-rule.ts";
 import type { StateMachine } from "./state-machine.ts";
 
@@ -77,6 +83,7 @@ export interface StoreReadOptions {
   readonly isLinearizable: boolean;
   /** A query that was held is answered through this. */
   readonly enqueue: Enqueue;
+  readonly sender?: ReadSender | undefined;
 }
 
 export interface StoreRead {

@@ -110,7 +110,7 @@ test.each([[[]], [["--watch"]]])(
   async (args) => {
     const { fake, exitCode } = start(
       { args: [...args, "--json"] },
-      natsRefused(["nats://a"], "an inbox", "Permissions Violation"),
+      natsRefused({ servers: ["nats://a"] }, "an inbox", "Permissions Violation"),
     );
     expect(await exitCode).toBe(1);
     expect(jsonLines(fake.stdout.text)).toMatchObject([{ type: "error", code: "NATS_REFUSED" }]);

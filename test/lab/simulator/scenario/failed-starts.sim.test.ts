@@ -30,7 +30,9 @@ test.each([
 );
 
 test("a formation that NATS refuses is a violation", async () => {
-  vi.spyOn(FormationDriver.prototype, "run").mockRejectedValueOnce(natsRefused([], "a subscription", "not allowed"));
+  vi.spyOn(FormationDriver.prototype, "run").mockRejectedValueOnce(
+    natsRefused({ servers: [] }, "a subscription", "not allowed"),
+  );
   expect(await failureOf("crash n2 for 1s")).toMatchObject({
     checker: "start",
     what: expect.stringMatching(/does not start: .* refused a subscription/),

@@ -33,6 +33,12 @@ test.for([
 test("the delay monitor reports a measured round trip and event-loop pause for an hour, and then forgets them", () => {
   const monitor = monitorAfter(times(9, 5));
   monitor.noteEventLoopDelay(10_000, 600);
-  expect(monitor.read(3_600_000)).toMatchObject({ rttMs: 5, pauseMs: 725 });
-  expect(monitor.read(3_700_000)).toMatchObject({ rttMs: null, syncMs: null, pauseMs: null, coveredMs: 3_600_000 });
+  expect(monitor.read(3_600_000)).toMatchObject({ rttMs: 5, followers: [{ node: "n2", rttMs: 5 }], pauseMs: 725 });
+  expect(monitor.read(3_700_000)).toMatchObject({
+    rttMs: null,
+    followers: [],
+    syncMs: null,
+    pauseMs: null,
+    coveredMs: 3_600_000,
+  });
 });

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { whyNotReady } from "../../../../src/lib/node/inspector.ts";
+import { CpuWaits } from "../../../../src/lib/operations/diagnostics/cpu-waits.ts";
 import { SlownessMonitor } from "../../../../src/lib/operations/diagnostics/slowness.ts";
 import { configurationOfVoters, FEATURE_LEVEL_MAX } from "../../../../src/lib/raft/core/types.ts";
 import { a, b, c, heartbeatAck, leader, on, persisted, receiveFrom } from "../../raft/core/unit.ts";
@@ -14,22 +15,24 @@ function monitored(leaseMs = 300, readWaitMs = () => 0) {
   const keep = (level) => (_values, message) => logged.push(`${level}: ${message}`);
   let commandWaitMs = 0;
   const log = { info: keep("info"), warn: keep("warn") };
-  const monitor = new SlownessMonitor({ state, log, readWaitMs, commandWaitMs: () => commandWaitMs });
-  const run = (forMs, { syncMs = 10, roundTripMs = 10, waitMs = 0, isFull = false } = {}) => {
+  const cpuWaits = new CpuWaits();
+  const monitor = new SlownessMonitor({ state, log, cpuWaits, readWaitMs, commandWaitMs: () => commandWaitMs });
+  const run = (forMs, { syncMs = 10, roundTripMs = 10, waitMs = 0, isFull = false, lateMs = null } = {}) => {
     commandWaitMs = waitMs;
     for (const endMs = nowMs + forMs; nowMs < endMs; nowMs += 10) {
       if (nowMs - state.diskBusySinceMs >= syncMs) {
         persisted(state, nowMs);
         on(state, { type: "propose", proposals: [{ requestId: 1, command: new Uint8Array(1) }] }, nowMs);
       }
-      const answered = state.role.rounds.findLast(({ sentAtMs }) => nowMs - sentAtMs >= roundTripMs);
+      const answered = state.role.rounds?.findLast(({ sentAtMs }) => nowMs - sentAtMs >= roundTripMs);
       if (answered) receiveFrom(state, b, 1, heartbeatAck(answered.round), nowMs);
       on(state, { type: "wake" }, nowMs);
+      if (lateMs !== null && nowMs % 100 < 10) cpuWaits.note(nowMs, lateMs, 0);
       monitor.poll(nowMs, isFull);
     }
     return monitor.alarms;
   };
-  return { state, run, logged };
+  return { state, run, logged, monitor, endedAlarmsAt: (term) => monitor.endedAlarmsAt(term, nowMs) };
 }
 
 test("a slow disk raises a diskSlow alarm, which is logged once and ends when the disk is fast again", () => {
@@ -40,6 +43,44 @@ test("a slow disk raises a diskSlow alarm, which is logged once and ends when th
     expect.stringMatching(/^warn: the disk of a is slow, or the node is short of CPU: a sync has taken 430 ms/),
     "info: the alarm diskSlow has ended",
   ]);
+});
+
+test.each([
+  ["disk", 0, /^warn: the disk of a is slow: a sync has taken/],
+  ["cpu", 70, /^warn: a is short of CPU: a sync has taken/],
+])("a slow sync is put down to the %s by the event loop's delay, until its alarm ends", (cause, lateMs, line) => {
+  const { run, logged, monitor } = monitored();
+  run(1_000, { lateMs });
+  expect(monitor.hasSlowSync).toBe(false);
+  const [{ values }] = run(10_000, { syncMs: 430, lateMs });
+  expect(values).toEqual({ syncMs: 430, cause, waitedPercent: expect.closeTo(lateMs, -1) });
+  expect(logged).toEqual([expect.stringMatching(line)]);
+  expect(monitor.hasSlowSync).toBe(true);
+  expect(run(2_800, { lateMs: 0 })).toMatchObject([{ values: { cause } }]);
+});
+
+test("an ended alarm is kept with its worst value for the elections that it has lasted through, and for no other", () => {
+  const { run, state, endedAlarmsAt } = monitored();
+  const { term } = state;
+  run(2_000, { waitMs: 9_000 });
+  run(4_000);
+  expect(endedAlarmsAt(term + 1)).toEqual([]);
+  run(2_000, { waitMs: 5_000 });
+  run(4_000, { waitMs: 3_000 });
+  state.term += 1;
+  expect(endedAlarmsAt(term + 1)).toEqual([]);
+  run(13_000);
+  const ended = { type: "commandsQueued", node: "a", values: { waitMs: 5_000 }, endedAgoMs: 10_100 };
+  expect([term, term + 1, term + 2].map(endedAlarmsAt)).toMatchObject([[], [ended], []]);
+});
+
+test("the ended alarm of a leader that has stepped down belongs to the next term, even before it has heard of that term", () => {
+  const { run, state, endedAlarmsAt } = monitored();
+  const { term } = state;
+  run(3_000, { roundTripMs: 200 });
+  run(8_000, { roundTripMs: Infinity });
+  expect(state.term).toBe(term);
+  expect(endedAlarmsAt(term + 1)).toMatchObject([{ type: "leaseTooShort", values: { roundTripMs: 200 } }]);
 });
 
 test("a single spike in disk latency, round-trip time and queueing time raises no alarm", () => {

@@ -107,3 +107,21 @@ test("a damaged field in one job's record does not hide other jobs from the repo
     }),
   );
 });
+
+test("the paused schedules are named, and so is a run for a future tick, with its replica", async () => {
+  const { monitor, put } = rig();
+  const ranFor = (dueMs: number, fields = {}) => storedState(dueMs + HOUR_MS, { lastRun: storedRun(dueMs, fields) });
+  put("schedules/skewed", ranFor(NOW_MS + 900));
+  put("schedules/triggered", ranFor(NOW_MS + HOUR_MS, { trigger: "t" }));
+  expect((await monitor.view("")).findings).toEqual({});
+  put("schedules/early", ranFor(NOW_MS + 2 * HOUR_MS, { runner: "web-7" }));
+  for (const name of "abcdefg") {
+    put(`schedules/${name}`, storedState(NOW_MS));
+    put(`schedules-control/${name}`, { ...NO_CONTROL, paused: true });
+  }
+  const early = { name: "early", runner: "web-7", dueMs: NOW_MS + 2 * HOUR_MS, aheadMs: 2 * HOUR_MS };
+  expect((await monitor.view("")).findings).toEqual({
+    pausedSchedules: { count: 7, items: [..."abcde"].map((name) => ({ namespace: "default", name })) },
+    futureRuns: { count: 1, items: [{ namespace: "default", ...early }] },
+  });
+});

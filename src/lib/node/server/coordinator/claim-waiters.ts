@@ -3,6 +3,7 @@
  * clients that it concerns.
  */
 
+import type { HeldWatch } from "../../../operations/application/survey.ts";
 import { leadingClaim, statusOf } from "../../../store/claims.ts";
 import { textOf } from "../../../store/keys/bytes.ts";
 import type { Claim } from "../../../store/lock.ts";
@@ -41,6 +42,11 @@ export class ClaimWaiters {
 
   get wakeAtMs(): number {
     return Math.min(this.#claims.wakeAtMs, this.#observers.wakeAtMs);
+  }
+
+  *heldObservers(): Generator<HeldWatch> {
+    for (const { reply, topics } of this.#observers.all())
+      yield { sender: reply.sender, count: 1, watched: topics[0] ?? "" };
   }
 
   awaitClaim(leaseId: string, id: number, reply: StoreReply): void {

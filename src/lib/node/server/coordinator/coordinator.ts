@@ -4,6 +4,9 @@
  * only while this node leads.
  */
 import { reasonOf } from "../../../errors.ts";
+import { ExpiredLeases } from "../../../operations/application/expired-leases.ts";
+import type { ExpiredLease, FindingList } from "../../../operations/application/findings.ts";
+import type { HeldWatch } from "../../../operations/application/survey.ts";
 import { type ClientResponse, failureResponse, NOT_LEADER, type Respond } from "../../../raft/ports/client-listener.ts";
 import type { Logger } from "../../../raft/ports/log.ts";
 import {
@@ -42,6 +45,7 @@ export class StoreCoordinator implements Coordinator {
   readonly #deps: CoordinatorDeps;
   readonly #log: StoreLog | null;
   readonly #ages: EntryAges;
+  readonly #expired = new ExpiredLeases();
   readonly #nowMs = (): number => this.#deps.clock.nowMs();
   readonly #encode = createResultEncoder();
   readonly #deferredReads = new DeferredReads(this.#nowMs);
@@ -56,6 +60,10 @@ export class StoreCoordinator implements Coordinator {
     this.#ages = new EntryAges(storedIndex, clock.nowMs());
     this.#namespaces = store.namespaces;
     store.onEvent = (event, index) => this.#log?.add(event, index);
+    store.onLeasesExpiring = (namespace, leaseIds, index) => {
+      // A node that replays old entries cannot tell when those leases expired.
+      if (index > storedIndex && host.isCaughtUp()) this.#expired.note(namespace, leaseIds, clock.nowMs());
+    };
   }
 
   /** The watches and election observers that wait for a change, in all namespaces. */
@@ -74,6 +82,14 @@ export class StoreCoordinator implements Coordinator {
 
   watcherCountIn(namespace: Namespace): number {
     return this.#begunDuties(namespace)?.watcherCount ?? 0;
+  }
+
+  heldWatchesIn(namespace: Namespace): Iterable<HeldWatch> {
+    return this.#begunDuties(namespace)?.heldWatches() ?? [];
+  }
+
+  expiredLeases(): FindingList<ExpiredLease> | null {
+    return this.#expired.recent(this.#nowMs());
   }
 
   /** Returns when this leader will end `lease` unless it is renewed, or null if that is not known here. */
@@ -148,6 +164,7 @@ export class StoreCoordinator implements Coordinator {
       untilMs,
       creditBytes: options.creditBytes ?? 0,
       respond,
+      sender: options.sender,
       nowMs: this.#nowMs,
       appliedIndex: () => host.appliedIndex(),
       encode: this.#encode,

@@ -38,6 +38,10 @@ export class HeldQueries<Query extends HeldQuery> {
     return this.#scanAtMs;
   }
 
+  all(): Iterable<Query> {
+    return this.#all;
+  }
+
   hold(query: Query): void {
     this.#all.add(query);
     for (const topic of query.topics) {

@@ -10,6 +10,7 @@ import {
   type ClientResponse,
   type Enqueue,
   isLastResponse,
+  type ReadSender,
   type Respond,
 } from "../../../raft/ports/client-listener.ts";
 import type { StoreResult } from "../../../wire/store-codec.ts";
@@ -24,6 +25,7 @@ export interface StoreReplyDeps {
   readonly untilMs: number;
   readonly creditBytes: number;
   readonly respond: Respond;
+  readonly sender?: ReadSender | undefined;
   readonly nowMs: () => number;
   readonly appliedIndex: () => number;
   readonly encode: (result: StoreResult) => Uint8Array;
@@ -45,6 +47,10 @@ export class StoreReply {
     this.untilMs = deps.untilMs;
     this.#deps = deps;
     this.#creditBytes = deps.creditBytes;
+  }
+
+  get sender(): ReadSender | undefined {
+    return this.#deps.sender;
   }
 
   /**

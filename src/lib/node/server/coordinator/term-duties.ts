@@ -8,6 +8,7 @@
 
 import type { NatsLink } from "../../../nats/link.ts";
 import { mayReplyTo } from "../../../nats/subjects.ts";
+import type { HeldWatch } from "../../../operations/application/survey.ts";
 import type { Clock } from "../../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE, type LeaderCommand } from "../../../raft/ports/store.ts";
 import type { StoredLease } from "../../../store/leases.ts";
@@ -107,6 +108,11 @@ export class TermDuties {
   get wakeAtMs(): number {
     const waits = [this.#deadlines, this.#probes, this.#watchers, this.#waiters, this.#grants];
     return waits.reduce((earliestMs, { wakeAtMs }) => Math.min(earliestMs, wakeAtMs), this.#commandAtMs);
+  }
+
+  *heldWatches(): Generator<HeldWatch> {
+    yield* this.#watchers.held();
+    yield* this.#waiters.heldObservers();
   }
 
   /** Returns false if the lease has ended, if its end is decided, or if its client is evicted. */

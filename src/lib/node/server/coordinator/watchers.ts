@@ -8,7 +8,9 @@
  * A long history is searched over several polls. Clients take a result without changes to mean that they are up to
  * date, so a search that has found nothing yet is never sent.
  */
+import type { HeldWatch } from "../../../operations/application/survey.ts";
 import type { History } from "../../../store/history.ts";
+import { textOf } from "../../../store/keys/bytes.ts";
 import { WATCH_MANY_PREFIXES_MAX } from "../../../store/limits.ts";
 import { PrefixSet } from "../../../store/prefix-set.ts";
 import { PrefixTree } from "../../../store/prefix-tree.ts";
@@ -58,6 +60,8 @@ const idTopic = (id: string): string => `\u0100${id}`;
 /** The topic of the watchers of one key. It cannot be taken for a prefix either. */
 const keyTopic = (key: string): string => `\u0101${key}`;
 
+const watchedBy = (topic: string): string => textOf(topic.replace(keyTopic(""), ""));
+
 const topicsOf = ({ sorted, keys }: PrefixSet): string[] => [...sorted, ...Array.from(keys, keyTopic)];
 
 export class Watchers {
@@ -93,6 +97,11 @@ export class Watchers {
 
   get #hasUnscanned(): boolean {
     return this.#held.size > 0 && this.#scanned < (this.#state.history?.position ?? 0);
+  }
+
+  *held(): Generator<HeldWatch> {
+    for (const { reply, count, topics } of this.#held.all())
+      yield { sender: reply.sender, count, watched: watchedBy(topics[0] ?? "") };
   }
 
   serve(query: Decoded<Watch>, reply: StoreReply, nowMs: number): void {

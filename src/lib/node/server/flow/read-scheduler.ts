@@ -175,7 +175,7 @@ export class ReadScheduler {
       stopCounting();
       respond(fitted(response, read));
     };
-    admit(read, answer, enqueue);
+    admit(read.store?.waitMs ? { ...read, sender: client } : read, answer, enqueue);
   }
 
   /**

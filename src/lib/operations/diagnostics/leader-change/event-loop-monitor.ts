@@ -16,12 +16,19 @@ export interface EventLoopStall {
   readonly forMs: number;
 }
 
+/**
+ * Receives the lateness of every sample, however small. `waitedMs` is how long the thread has waited for a core since
+ * the previous sample, or 0 if the operating system does not say.
+ */
+export type OnEventLoopDelay = (ms: number, waitedMs: number) => void;
+
 const STALLS_MAX = 32;
 /** Shorter delays do not count as stalls. */
 const STALL_MIN_MS = 20;
 const KEPT_MS = 60_000;
 const PERIOD_MIN_MS = 5;
 const PERIOD_MAX_MS = 125;
+const DETAILED_PERIOD_MS = 25;
 /** The period in heartbeat intervals. It is above 1, so that even a slightly late heartbeat comes before the timer. */
 const PERIOD_HEARTBEATS = 1.25;
 
@@ -31,19 +38,29 @@ export const eventLoopPeriodMs = (heartbeatMs: number): number =>
 export class EventLoopMonitor {
   readonly #clock: Clock;
   readonly #meter: ThreadMeter;
-  readonly #periodMs: number;
-  readonly #onDelay: ((ms: number) => void) | undefined;
+  readonly #usualPeriodMs: number;
+  readonly #needsDetail: (() => boolean) | undefined;
+  #periodMs: number;
+  readonly #onDelay: OnEventLoopDelay | undefined;
   #stalls: EventLoopStall[] = [];
   #timer: Timer | null = null;
   #lastMs: number;
   #lastUse: ThreadUse | null;
 
-  /** `onDelay` receives the lateness of every sample, however small. */
-  constructor(clock: Clock, meter: ThreadMeter, heartbeatMs: number, onDelay?: (ms: number) => void) {
+  /** While `needsDetail` returns true, the period is short, so that the samples also show short stalls. */
+  constructor(
+    clock: Clock,
+    meter: ThreadMeter,
+    heartbeatMs: number,
+    onDelay?: OnEventLoopDelay,
+    needsDetail?: () => boolean,
+  ) {
+    this.#needsDetail = needsDetail;
     this.#onDelay = onDelay;
     this.#clock = clock;
     this.#meter = meter;
-    this.#periodMs = eventLoopPeriodMs(heartbeatMs);
+    this.#usualPeriodMs = eventLoopPeriodMs(heartbeatMs);
+    this.#periodMs = this.#usualPeriodMs;
     this.#lastMs = clock.nowMs();
     this.#lastUse = meter.read();
     this.#arm();
@@ -70,6 +87,7 @@ export class EventLoopMonitor {
   }
 
   #arm(): void {
+    this.#periodMs = this.#needsDetail?.() ? Math.min(DETAILED_PERIOD_MS, this.#usualPeriodMs) : this.#usualPeriodMs;
     this.#timer = this.#clock.at(this.#lastMs + this.#periodMs, () => {
       this.#sample();
       this.#arm();
@@ -86,7 +104,7 @@ export class EventLoopMonitor {
     const before = this.#lastUse;
     this.#lastMs += forMs + this.#periodMs;
     this.#lastUse = use;
-    this.#onDelay?.(Math.max(0, forMs));
+    this.#onDelay?.(Math.max(0, forMs), use === null || before === null ? 0 : use.waitedMs - before.waitedMs);
     if (forMs < STALL_MIN_MS) return;
     this.#stalls = this.#stalls.filter(({ untilMs }) => untilMs >= this.#lastMs - KEPT_MS);
     this.#stalls.push({ kind: kindOf(forMs, before, use), untilMs: this.#lastMs, forMs });

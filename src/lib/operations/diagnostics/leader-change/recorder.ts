@@ -23,7 +23,7 @@ import type { LeaderChangeObserver, NodeConditions, TransferBy } from "../../../
 import type { Collection } from "../../../raft/ports/memory.ts";
 import type { EventBus } from "../event-bus.ts";
 import { BusyTime } from "./busy-time.ts";
-import { EventLoopMonitor } from "./event-loop-monitor.ts";
+import { EventLoopMonitor, type OnEventLoopDelay } from "./event-loop-monitor.ts";
 import type { LeaderTerm } from "./explain.ts";
 import { WhyHistory, type WhyUpdate } from "./history.ts";
 import {
@@ -59,7 +59,9 @@ export interface LeaderChangeDeps {
   /** Called with each of this node's own observations. */
   readonly onObservation: (observation: Observation) => void;
   readonly onWhy: (update: WhyUpdate) => void;
-  readonly onEventLoopDelay?: (ms: number) => void;
+  readonly onEventLoopDelay?: OnEventLoopDelay;
+  /** Whether the event loop should be sampled more often for now. */
+  readonly needsDetail?: () => boolean;
 }
 
 /** A campaign, from the first vote request until a leader is known. */
@@ -108,7 +110,13 @@ export class LeaderChangeRecorder implements LeaderChangeObserver {
     this.#conditions = conditions;
     this.#wallAheadMs = clock.wallMs() - clock.nowMs();
     this.#history = new WhyHistory(deps.onWhy);
-    this.#monitor = new EventLoopMonitor(clock, deps.meter, state.timing.heartbeatMs, deps.onEventLoopDelay);
+    this.#monitor = new EventLoopMonitor(
+      clock,
+      deps.meter,
+      state.timing.heartbeatMs,
+      deps.onEventLoopDelay,
+      deps.needsDetail,
+    );
   }
 
   start(): void {

@@ -263,10 +263,10 @@ export class Admission {
   }
 
   #openRead(request: ReadRequest, respond: Respond, enqueue: Enqueue): StoreRead {
-    const { consistency, query, store, namespace = DEFAULT_NAMESPACE } = request;
+    const { consistency, query, store, sender, namespace = DEFAULT_NAMESPACE } = request;
     const { host, coordinator } = this.#deps;
     const { waitMs = 0, creditBytes = 0 } = store ?? {};
-    const options = { namespace, waitMs, creditBytes, isLinearizable: consistency !== "stale", enqueue };
+    const options = { namespace, waitMs, creditBytes, isLinearizable: consistency !== "stale", enqueue, sender };
     if (store !== undefined) return coordinator.open(query, options, respond);
     // The coordinator answers queries in the compact format too, and lets them wait for a backlog.
     const serve = (): void =>

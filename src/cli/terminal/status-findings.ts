@@ -1,0 +1,155 @@
+/** The warnings of `graft status` that change no state: the applications' trouble, a lack of CPU, and ended alarms. */
+import { findingsTranslator } from "../../i18n/findings-messages.ts";
+import { formatSpan, formatTime } from "../../i18n/format.ts";
+import type { Language } from "../../i18n/language.ts";
+import type {
+  ExpiredLease,
+  FindingList,
+  FutureRun,
+  LongWait,
+  PausedSchedule,
+  ReachedLimit,
+} from "../../lib/operations/application/findings.ts";
+import { type ClusterStatus, isNonMember } from "../../lib/operations/operator/cluster-status.ts";
+import type { EndedAlarm, NodeStatus } from "../../lib/operations/operator/node-status.ts";
+import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
+import type { EntryAge } from "../../lib/store/listings.ts";
+
+type Translate = ReturnType<typeof findingsTranslator>;
+
+const answersOfMembers = ({ nodes }: ClusterStatus): NodeStatus[] =>
+  nodes.flatMap((node) => (isNonMember(node) ? [] : (node.detail ?? [])));
+
+export function findingLines(status: ClusterStatus, language: Language): string[] {
+  const translate = findingsTranslator(language);
+  const { limits, longWaits, expiredLeases, futureRuns, pausedSchedules, areClientsUnknown } = status.application ?? {};
+  const linesOf = <Item extends { readonly namespace: string }>(
+    kind: "limits" | "longWaits" | "expiredLeases" | "futureRuns",
+    list: FindingList<Item> | undefined,
+    describe: (item: Item, translate: Translate) => string,
+  ): string[] => {
+    if (list === undefined) return [];
+    const lines = list.items.map((item) => {
+      const { namespace } = item;
+      const text = describe(item, translate);
+      return namespace === DEFAULT_NAMESPACE
+        ? translate("warning", { text })
+        : translate("warningIn", { namespace, text });
+    });
+    const count = list.count - list.items.length;
+    return count > 0 ? [...lines, translate(`more.${kind}`, { count })] : lines;
+  };
+  return [
+    ...(pausedSchedules ? [pausedText(pausedSchedules, translate)] : []),
+    ...(areClientsUnknown ? [translate("clientsUnknown")] : []),
+    ...linesOf("limits", limits, limitText),
+    ...linesOf("longWaits", longWaits, waitText),
+    ...linesOf("expiredLeases", expiredLeases, expiryText),
+    ...linesOf("futureRuns", futureRuns, futureText),
+    ...answersOfMembers(status).flatMap(({ id: node, cpuShortage }) => {
+      if (cpuShortage === undefined) return [];
+      const values = { node, percent: cpuShortage.waitedPercent, time: formatSpan(cpuShortage.windowMs) };
+      return [translate("warning", { text: translate("cpu", values) })];
+    }),
+  ];
+}
+
+/** What `--watch` compares to learn whether the findings have changed. It leaves out their ages and amounts. */
+export function essenceOfFindings(status: ClusterStatus): unknown {
+  const { limits, longWaits, expiredLeases, futureRuns, pausedSchedules, areClientsUnknown } = status.application ?? {};
+  return [
+    limits?.items.map(({ namespace, limit }) => `${namespace} ${limit}`).sort(),
+    longWaits?.items.map(({ namespace, name }) => `${namespace} ${name}`).sort(),
+    expiredLeases?.items.map(({ namespace, client }) => [namespace, client]),
+    futureRuns?.items.map(({ namespace, name }) => `${namespace} ${name}`).sort(),
+    pausedSchedules,
+    areClientsUnknown,
+    status.nodes.map(({ detail }) => detail?.cpuShortage !== undefined),
+    status.alarms.map(({ values }) => values.cause),
+  ];
+}
+
+/** Names the alarms that the previous leader or a blamed node had during the last leader change, and has no more. */
+export function endedAlarmLines(status: ClusterStatus, language: Language): string[] {
+  const translate = findingsTranslator(language);
+  const why = status.lastLeaderChange;
+  if (why === null) return [];
+  return answersOfMembers(status)
+    .filter(
+      ({ id, lastLeaderChange }) => lastLeaderChange?.term === why.term && [why.previous, ...why.blamed].includes(id),
+    )
+    .flatMap(({ endedAlarms = [] }) => endedAlarms)
+    .map((alarm) => translate("ended", { text: endedText(alarm, translate), time: formatSpan(alarm.endedAgoMs) }));
+}
+
+function endedText({ type, node, values, message }: EndedAlarm, translate: Translate): string {
+  const { cause, syncMs, waitMs, roundTripMs } = values;
+  const about = { node: node ?? "", time: formatSpan(Number(syncMs ?? waitMs ?? roundTripMs)) };
+  if (type === "diskSlow" && (cause === "disk" || cause === "cpu")) return translate(`ended.${cause}`, about);
+  switch (type) {
+    case "diskSlow":
+    case "diskHung":
+    case "leaseTooShort":
+    case "commandsQueued":
+    case "readsQueued":
+      return translate(`ended.${type}`, about);
+    default:
+      // A node of a later version may report other alarms.
+      return message;
+  }
+}
+
+/** Quotes a name that a client has chosen, which may be empty or contain spaces and commas. */
+const quoted = (name: string): string => JSON.stringify(name);
+
+function ageText({ ageMs, mayBeOlder }: EntryAge, translate: Translate): string {
+  const time = formatSpan(ageMs);
+  return mayBeOlder ? translate("atLeast", { time }) : time;
+}
+
+function limitText(reached: ReachedLimit, translate: Translate): string {
+  const { namespace, limit, used, allowed, usedByClient, watched } = reached;
+  const values = { namespace, limit, used, allowed, usedByClient, client: quoted(reached.client) };
+  const state = translate(used >= allowed ? "limit.reached" : "limit.near", values);
+  const user =
+    watched === undefined
+      ? translate("limit.client", values)
+      : translate("limit.watcher", { ...values, watched: quoted(watched) });
+  return translate("limit", { ...values, state, user });
+}
+
+function waitText({ name, kind, waiters, wait, holders, holder }: LongWait, translate: Translate): string {
+  const values = { name: quoted(name), count: waiters, time: ageText(wait, translate) };
+  const waiting = translate(kind === "once" ? "wait.once" : "wait.lock", values);
+  if (holder === null) return translate("wait.restored", { waiting });
+  const about = { waiting, holders, client: quoted(holder.client), time: ageText(holder, translate) };
+  return translate(holders === 1 ? "wait.holder" : "wait.holders", about);
+}
+
+function expiryText({ client, ttlMs, agoMs, held, names, ephemeralKeys }: ExpiredLease, translate: Translate): string {
+  const claims = listText(names.map(quoted), held, translate);
+  const keys = translate("expired.keys", { count: ephemeralKeys });
+  const parts = [...(held > 0 ? [claims] : []), ...(ephemeralKeys > 0 ? [keys] : [])];
+  const lost = parts.join(translate("separator"));
+  return translate("expired", { client: quoted(client), ttl: formatSpan(ttlMs), time: formatSpan(agoMs), lost });
+}
+
+const futureText = ({ name, runner, dueMs, aheadMs }: FutureRun, translate: Translate): string =>
+  translate("future", {
+    name: quoted(name),
+    runner: quoted(runner),
+    due: formatTime(dueMs),
+    time: formatSpan(aheadMs),
+  });
+
+function pausedText({ count, items }: FindingList<PausedSchedule>, translate: Translate): string {
+  const names = items.map(({ namespace, name }) =>
+    namespace === DEFAULT_NAMESPACE ? quoted(name) : translate("nameIn", { name: quoted(name), namespace }),
+  );
+  return translate("paused", { names: listText(names, count, translate) });
+}
+
+function listText(shown: readonly string[], total: number, translate: Translate): string {
+  const names = shown.join(translate("separator"));
+  return total > shown.length ? translate("andMore", { names, count: total - shown.length }) : names;
+}

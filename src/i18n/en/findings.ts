@@ -1,0 +1,46 @@
+/** English messages of `graft status` about the applications' trouble, a lack of CPU, and ended alarms. */
+export const FINDINGS_EN = {
+  warning: "WARNING: {text}",
+  warningIn: "WARNING: in the namespace {namespace}, {text}",
+  nameIn: "{name} (namespace {namespace})",
+  separator: ", ",
+  andMore: "{names} and {count} more",
+  atLeast: "at least {time}",
+  clientsUnknown: "Locks, leases and limits: unknown. The node that was asked did not answer in time.",
+
+  limit: "{state} {user} Look for a leak, or run: graft limits set --namespace {namespace} {limit}=VALUE",
+  "limit.reached": "the limit {limit} is reached: {used} of {allowed}.",
+  "limit.near": "the limit {limit} is nearly reached: {used} of {allowed}.",
+  "limit.client": "The client {client} uses most: {usedByClient}.",
+  "limit.watcher": "The client {client} uses most: {usedByClient}, for example to watch {watched}.",
+  "more.limits": "{count} more {count|limit is|limits are} reached or nearly reached. graft namespaces shows the use.",
+
+  "wait.lock": "{count} {count|request waits|requests wait} for the lock {name}, the oldest for {time}.",
+  "wait.once": "{count} {count|call waits|calls wait} for the once {name}, the oldest for {time}.",
+  "wait.holder": "{waiting} The client {client} has held it for {time}.",
+  "wait.holders":
+    "{waiting} It has {holders} {holders|holder|holders}, and the client {client} has held it longest, for {time}.",
+  "wait.restored": "{waiting} The cluster was restored, and grants nothing until the old leases have run out.",
+  "more.longWaits": "{count} more {count|lock has|locks have} long waits. graft locks shows them.",
+
+  expired: "the lease of the client {client} expired {time} ago (TTL {ttl}). The client lost {lost}.",
+  "expired.keys": "{count} ephemeral {count|key|keys}",
+  "more.expiredLeases": "At least {count} more such {count|lease has|leases have} expired in the last ten minutes.",
+
+  paused: "Paused schedules: {names}",
+  future:
+    'the last run of the schedule {name} was for {due}, which is {time} in the future, and no tick runs until then. Compare the clock of its replica {runner} with those of the nodes, and see "A job did not run" in docs/troubleshooting.md.',
+  "more.futureRuns":
+    "The last run of {count} more {count|schedule|schedules} lies in the future. graft schedules shows them.",
+
+  cpu: "{node} is short of CPU: its event loop was held up for {percent}% of the last {time}. Give it more CPU. If it has CPU to spare, look for a slow state machine.",
+
+  ended: "  At that time, {text}. That alarm ended {time} ago.",
+  "ended.disk": "the disk of {node} was slow: a sync took {time}",
+  "ended.cpu": "{node} was short of CPU: a sync took {time}",
+  "ended.diskSlow": "the disk of {node} was slow, or the node was short of CPU: a sync took {time}",
+  "ended.diskHung": "the disk of {node} hung: a sync took {time}",
+  "ended.leaseTooShort": "the lease of {node} kept lapsing: a majority took {time} to answer",
+  "ended.commandsQueued": "commands waited {time} for their turn on {node}",
+  "ended.readsQueued": "reads waited {time} for their turn on {node}",
+} as const;

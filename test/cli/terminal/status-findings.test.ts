@@ -1,0 +1,154 @@
+/** The warnings of `graft status` show the figures that the nodes have sent, in both languages. */
+import { expect, test } from "vitest";
+import { essenceOfFindings } from "../../../src/cli/terminal/status-findings.ts";
+import { statusLines } from "../../../src/cli/terminal/status-lines.ts";
+import { formatTime } from "../../../src/i18n/format.ts";
+import { alarmText } from "../../../src/i18n/status-messages.ts";
+import type { ApplicationFindings, LongWait } from "../../../src/lib/operations/application/findings.ts";
+import type { ClusterStatus } from "../../../src/lib/operations/operator/cluster-status.ts";
+import { encodeStatus, type NodeStatus, statusFrom } from "../../../src/lib/operations/operator/node-status.ts";
+import { judged, statusOf } from "../../lib/operations/operator/statuses.ts";
+
+const HEALTHY = judged(["n1", "n2", "n3"].map((id) => statusOf(id)));
+const withFindings = (application: ApplicationFindings): ClusterStatus => ({ ...HEALTHY, application });
+const one = <Item>(item: Item) => ({ count: 1, items: [item] });
+
+const addedLines = (status: ClusterStatus, language: "en" | "zh" = "en"): string[] =>
+  statusLines(status, language).slice(statusLines(HEALTHY, language).length);
+
+const WAIT: LongWait = {
+  namespace: "default",
+  name: "orders",
+  kind: "lock",
+  waiters: 3,
+  wait: { ageMs: 12_000, mayBeOlder: false },
+  holders: 1,
+  holder: { client: "web-1", ageMs: 65_000, mayBeOlder: false },
+};
+const LIMIT = {
+  namespace: "shop",
+  limit: "holders",
+  used: 100,
+  allowed: 100,
+  client: "hog",
+  usedByClient: 97,
+} as const;
+const EXPIRY = { namespace: "default", client: "web-2", ttlMs: 5000, agoMs: 42_000 };
+
+test.each<[string, ApplicationFindings, string, RegExp]>([
+  [
+    "a reached limit",
+    { limits: one(LIMIT) },
+    'WARNING: in the namespace shop, the limit holders is reached: 100 of 100. The client "hog" uses most: 97. Look for a leak, or run: graft limits set --namespace shop holders=VALUE',
+    /shop.*holders 已用满：已用 100，上限 100.*"hog".*97/,
+  ],
+  [
+    "a limit on watches",
+    { limits: one({ ...LIMIT, limit: "watchers", used: 98, watched: "config/" }) },
+    'the limit watchers is nearly reached: 98 of 100. The client "hog" uses most: 97, for example to watch "config/".',
+    /即将用满：已用 98，上限 100.*97.*"config\/"/,
+  ],
+  [
+    "a long wait",
+    { longWaits: { count: 3, items: [WAIT] } },
+    'WARNING: 3 requests wait for the lock "orders", the oldest for 12.0 s. The client "web-1" has held it for 1 m 05 s.\n2 more locks have long waits.',
+    /3 个请求.*"orders".*12\.0 s.*"web-1".*1 m 05 s.*\n另有 2 个锁/,
+  ],
+  [
+    "a long wait for a semaphore, whose age is a lower bound",
+    { longWaits: one({ ...WAIT, holders: 4, wait: { ageMs: 12_000, mayBeOlder: true } }) },
+    'the oldest for at least 12.0 s. It has 4 holders, and the client "web-1" has held it longest, for 1 m 05 s.',
+    /12\.0 s 以上.*4 个持有者/,
+  ],
+  [
+    "a long wait after a restore",
+    { longWaits: one({ ...WAIT, kind: "once", waiters: 1, holders: 0, holder: null }) },
+    '1 call waits for the once "orders", the oldest for 12.0 s. The cluster was restored',
+    /1 个调用.*恢复/,
+  ],
+  [
+    "an expired lease",
+    { expiredLeases: one({ ...EXPIRY, held: 5, names: ["a", "b", "c"], ephemeralKeys: 2 }) },
+    'WARNING: the lease of the client "web-2" expired 42.0 s ago (TTL 5.0 s). The client lost "a", "b", "c" and 2 more, 2 ephemeral keys.',
+    /"web-2".*42\.0 s 前过期.*5\.0 s.*"a"、"b"、"c"，另有 2 个、2 个临时键/,
+  ],
+  [
+    "the paused schedules",
+    {
+      pausedSchedules: {
+        count: 7,
+        items: [
+          { namespace: "default", name: "report" },
+          { namespace: "shop", name: "sync" },
+        ],
+      },
+    },
+    'Paused schedules: "report", "sync" (namespace shop) and 5 more',
+    /已暂停的定时任务："report"、"sync"（命名空间 shop），另有 5 个/,
+  ],
+  [
+    "a run in the future",
+    { futureRuns: one({ namespace: "default", name: "report", runner: "web-3", dueMs: 1e12, aheadMs: 7_200_000 }) },
+    `the last run of the schedule "report" was for ${formatTime(1e12)}, which is 2 h 00 m in the future, and no tick runs until then. Compare the clock of its replica "web-3"`,
+    /"report".*2 h 00 m.*"web-3"/,
+  ],
+  ["an unanswered request", { areClientsUnknown: true }, "Locks, leases and limits: unknown.", /未知/],
+])("status names %s", (_, application, english, chinese) => {
+  expect(addedLines(withFindings(application)).join("\n")).toContain(english);
+  expect(addedLines(withFindings(application), "zh").join("\n")).toMatch(chinese);
+  expect(essenceOfFindings(withFindings(application))).not.toEqual(essenceOfFindings(HEALTHY));
+});
+
+test("a name that a client has chosen cannot move the cursor or begin a line", () => {
+  const [line, ...more] = addedLines(withFindings({ longWaits: one({ ...WAIT, name: "\x1b[2J\n\x9bALARM" }) }));
+  expect(line).not.toMatch(/\p{Cc}/u);
+  expect(more).toEqual([]);
+});
+
+test("status --watch does not print again when only the age of a wait has changed", () => {
+  const later = { ...WAIT, waiters: 4, wait: { ageMs: 13_000, mayBeOlder: false } };
+  const [before, after] = [WAIT, later].map((wait) => essenceOfFindings(withFindings({ longWaits: one(wait) })));
+  expect(after).toEqual(before);
+});
+
+const asReceived = (status: NodeStatus): NodeStatus => statusFrom(encodeStatus(status)) ?? expect.unreachable();
+
+test("a node that is short of CPU is named, and the cluster stays healthy", () => {
+  const short = asReceived(statusOf("n2", {}, { cpuShortage: { waitedPercent: 61, windowMs: 10_000 } }));
+  const status = judged([statusOf("n1"), short, statusOf("n3")]);
+  expect(status.state).toBe("healthy");
+  expect(addedLines(status)).toEqual([
+    expect.stringMatching(/^WARNING: n2 is short of CPU: .* 61% of the last 10\.0 s/),
+  ]);
+  expect(addedLines(status, "zh")).toEqual([expect.stringMatching(/n2 的 CPU 不足.*10\.0 s.*61%/)]);
+});
+
+test.each([
+  ["disk", /^n1 has a slow disk: a sync has taken 800 ms(?!.*CPU)/, /^n1 的磁盘很慢：.*800 ms(?!.*CPU)/],
+  ["cpu", /^n1 is short of CPU: a sync has taken 800 ms.* 70%(?!.*disk)/, /^n1 的 CPU 不足.*800 ms.*70%(?!.*磁盘)/],
+])("the alarm diskSlow with the cause %s names only that cause", (cause, english, chinese) => {
+  const alarm = {
+    type: "diskSlow",
+    node: "n1",
+    message: "",
+    values: { syncMs: 800, cause, waitedPercent: 70 },
+  } as const;
+  expect(alarmText(alarm, "en")).toMatch(english);
+  expect(alarmText(alarm, "zh")).toMatch(chinese);
+});
+
+test("the ended alarm of the previous leader follows the leader change, and that of a bystander does not", () => {
+  const evidence = { silenceMs: null, hint: null };
+  const why = { leader: "n1", term: 2, atMs: 0, previous: "n2", blamed: [], cause: "unknown", final: true, evidence };
+  const slow = (node: string) => {
+    const alarm = { type: "diskSlow", node, message: "", values: { syncMs: 800, cause: "disk" }, endedAgoMs: 12_000 };
+    return { ...asReceived(statusOf(node, {}, { endedAlarms: [alarm] })), lastLeaderChange: why };
+  };
+  const status = judged([statusOf("n1"), slow("n2"), slow("n3")]);
+  expect(status.state).toBe("healthy");
+  expect(addedLines(status)).toEqual([
+    expect.stringMatching(/^Last leader change/),
+    "  At that time, the disk of n2 was slow: a sync took 800 ms. That alarm ended 12.0 s ago.",
+  ]);
+  expect(addedLines(status, "zh")[1]).toMatch(/当时，n2 的磁盘很慢.*800 ms.*12\.0 s/);
+});
