@@ -7,7 +7,7 @@
  *
  * A `once` may still begin, because the running work may wait for it. When the work from before the close has returned,
  * the phase *winds down*: it waits for those late calls, which would otherwise be cut short and run twice, and lets no
- * further one begin. Their `drainMs` counts from the start of the phase, so the phase lasts no longer than without them.
+ * further one begin. Their `drainMs` counts from the start of the phase, so they do not raise its limit.
  *
  * Invariant: the second phase aborts all work that is left, and no tick or `once` that returns in it is complete.
  *
