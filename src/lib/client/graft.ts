@@ -40,7 +40,7 @@ import { type PingOptions, ping, untilReachable } from "./ping.ts";
 import { SessionActivity } from "./session/activity.ts";
 import { type ClientDeps, commandsOver } from "./session/connect.ts";
 import { newInboxIn } from "./session/namespace.ts";
-import type { ProposalClient } from "./session/session-client.ts";
+import type { CommandClient, ProposalClient } from "./session/session-client.ts";
 
 export interface GraftDeps extends LeaseSettings, MonitorDeps {
   readonly client: ProposalClient;
@@ -180,7 +180,12 @@ export class Graft {
    * await stock.commands.take({ item: "tea", n: 2 });
    */
   machine<Definition extends MachineDefinition>(): MachineClient<Definition> {
-    return machineClient(this.#client, this.#context.tracer, this.#deps.onRejection);
+    const { writeOrder, tracer } = this.#context;
+    const client: CommandClient = {
+      execute: (command, options) => writeOrder.inOrder(options?.signal, () => this.#client.execute(command, options)),
+      query: (query, consistency, options) => this.#client.query(query, consistency, options),
+    };
+    return machineClient(client, tracer, this.#deps.onRejection);
   }
 
   /**
@@ -264,6 +269,7 @@ export class Graft {
     if (drainMs !== null) {
       this.#runner.limitAllDrains(drainMs);
       this.#finishingPhase.restartLimit();
+      this.#context.writeOrder.limitHoldUp(drainMs);
     }
     this.beginDrain();
     await this.#closing;

@@ -1,9 +1,10 @@
 /**
  * Copies an error for a log or a trace. Loggers print all the fields of an error, and those of an HTTP library's error
  * hold the request with its credentials. So the copy has only the name, the message, the code and the stack, and such
- * copies of the `cause` and of the `errors` of an AggregateError. Nothing here throws.
+ * copies of the `cause` and of the `errors` of an AggregateError. The copy of a GraftError is one too, so it has its
+ * `values`, but they are not enumerable. Nothing here throws.
  */
-import { aggregatedErrorsOf, type GraftError, propertyOf, textPropertyOf } from "../errors.ts";
+import { aggregatedErrorsOf, type GraftError, isGraftError, propertyOf, textPropertyOf } from "../errors.ts";
 import { causeText, errorCodeOf, isObjectOrFunction, thrownText } from "./thrown-text.ts";
 
 /** The most causes and aggregated errors that one copy holds, at all depths together. */
@@ -15,7 +16,7 @@ export const errorCopy = (thrown: unknown): Error | string =>
 
 /** For a node's own error, whose `values` name a file, a node or an index. Its cause may be the application's. */
 export const nodeErrorCopy = (error: GraftError): Error =>
-  Object.assign(copyOf(error, error.message, new Set()), { values: error.values });
+  Object.defineProperty(copyOf(error, error.message, new Set()), "values", { value: error.values, enumerable: true });
 
 /** Returns the messages that a log shows for a thrown value: its own, and those of all its causes. */
 export const loggedMessages = (thrown: unknown): string[] => messagesOf(errorCopy(thrown));
@@ -46,5 +47,6 @@ function copyOf(error: object, message: string, seen: Set<unknown>): Error {
   const type = propertyOf(error, "constructor");
   if (typeof type === "function") hide("constructor", type);
   if (errors.length > 0) hide("errors", errors);
-  return code === undefined ? copy : Object.assign(copy, { code });
+  if (code !== undefined) Object.assign(copy, { code });
+  return isGraftError(copy) ? hide("values", propertyOf(error, "values") ?? {}) : copy;
 }

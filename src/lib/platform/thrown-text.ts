@@ -10,8 +10,9 @@ import { isInstanceOf, propertyOf, reasonOf, textPropertyOf } from "../errors.ts
 const PARTS_MAX = 20;
 
 /**
- * Returns the `message` of a thrown value. Some libraries throw a plain object without one, which then shows its `code`
- * and the names of its other fields, as in `{ code: 401, token }`.
+ * Returns the `message` of a thrown value. Some libraries throw a plain object without one, which then shows its
+ * `code`, its HTTP status, the message of its `error`, and the names of its other fields, as in
+ * `{ status: 401, token }`.
  */
 export const thrownText = (thrown: unknown): string => textOf(thrown, errorCodeOf(thrown));
 
@@ -45,12 +46,20 @@ function itemText(item: unknown, code: string | number | undefined): string {
   if (ArrayBuffer.isView(item)) return "a byte array";
   const fields = listed(Object.keys(item), (name) => {
     if (name === "code" && code !== undefined) return `code: ${code}`;
-    const value = propertyOf(item, name);
-    return isInstanceOf(value, Error) ? `${name}: ${textPropertyOf(value, "message")}` : name;
+    const shown = safeText(name, propertyOf(item, name));
+    return shown === undefined ? name : `${name}: ${shown}`;
   });
   const type = textPropertyOf(propertyOf(item, "constructor"), "name") || "Object";
   const braces = fields === "" ? "{}" : `{ ${fields} }`;
   return type === "Object" ? braces : `${type} ${braces}`;
+}
+
+/** The `message` of any other plain object may be data, such as a message between users. */
+function safeText(name: string, value: unknown): string | undefined {
+  if (name === "error" && typeof value === "string") return value;
+  if (name === "error" || isInstanceOf(value, Error)) return textPropertyOf(value, "message");
+  const isStatus = (name === "status" || name === "statusCode") && typeof value === "number";
+  return isStatus ? String(value) : undefined;
 }
 
 function listed<T>(parts: readonly T[], show: (part: T) => string): string {

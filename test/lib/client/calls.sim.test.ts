@@ -212,3 +212,15 @@ test(
     expect((await get("a"))?.string()).toBe("1");
   }),
 );
+
+test(
+  "the copy of a GraftError that a subscriber gets has its values, which a logger does not print",
+  simulated(async (sim) => {
+    const ended = subscribe();
+    const { kv } = sim.client();
+    const error = await kv.put("", "x").catch((thrown) => thrown);
+    const copy = Object(ended[0]?.error);
+    expect(copy).not.toBe(error);
+    expect([copy.values.option, Object.keys(copy)]).toEqual(["key", ["name", "code"]]);
+  }, "cluster of 1"),
+);

@@ -4,44 +4,67 @@
  *
  * Invariant: no write overtakes an earlier one. A check that holds up another write for too long fails instead, because
  * it may hang, or may itself be waiting for that write.
+ *
+ * The writes that a check makes, such as the release of a lock that it has taken, are part of the check. They have an
+ * order of their own, because they would otherwise wait for the check that waits for them.
  */
-import { GraftError } from "../../errors.ts";
-import { LinkedSet } from "../../platform/linked-set.ts";
-import { onAbort } from "../../platform/signals.ts";
-import type { Clock, Timer } from "../../raft/ports/clock.ts";
+import { AsyncLocalStorage } from "node:async_hooks";
+import type { Clock } from "../../raft/ports/clock.ts";
+import { HOLD_UP_MS_MAX, WriteQueue } from "./write-queue.ts";
 
-export const HOLD_UP_MS_MAX = 5000;
-
-interface Place {
-  /** The key whose value is being checked. */
-  readonly key: string;
-  /** Null while the check runs. */
-  send: (() => void) | null;
-  readyAtMs: number;
-  readonly fail: (error: unknown) => void;
+interface Check {
+  isRunning: boolean;
+  writes: WriteQueue | null;
 }
 
 export class WriteOrder {
   readonly #clock: Clock;
-  /** In the order of the calls. The first is being checked. */
-  readonly #places = new LinkedSet<Place>();
-  /** The places that wait only for earlier ones, the longest wait first. */
-  readonly #ready = new LinkedSet<Place>();
-  #timer: Timer | null = null;
-  #isSending = false;
+  readonly #writes: WriteQueue;
+  /** It is enabled only while a check runs, because it slows down each `await` of the process. */
+  readonly #currentCheck = new AsyncLocalStorage<Check>();
+  #runningChecks = 0;
 
   constructor(clock: Clock) {
     this.#clock = clock;
+    this.#writes = new WriteQueue(clock);
   }
 
   /** Calls `send` once all earlier writes have been sent, which is usually at once. */
   inOrder<T>(signal: AbortSignal | undefined, send: () => Promise<T>): Promise<T> {
-    return this.#places.size === 0 || this.#isSending ? send() : this.#enqueue("", null, signal, send);
+    return this.#queue.inOrder(signal, send);
   }
 
   /** Resolves when the writes that wait now have been sent, or have failed. */
   allSent(): Promise<void> {
-    return this.inOrder(undefined, () => Promise.resolve());
+    return this.#writes.inOrder(undefined, () => Promise.resolve());
+  }
+
+  /** From now on, a check may hold up a write for at most `ms`, if that is less than the usual limit. */
+  limitHoldUp(ms: number): void {
+    this.#writes.limitHoldUp(Math.min(ms, HOLD_UP_MS_MAX));
+  }
+
+  /**
+   * Calls `validate`, and passes its result to `write` at once. The writes that `validate` makes are part of the check,
+   * until its result has settled or `write` has given up on it.
+   */
+  withCheck<Checked, T>(validate: () => Checked, write: (checking: Checked) => Promise<T>): Promise<T> {
+    const check: Check = { isRunning: true, writes: null };
+    const end = (): void => {
+      if (check.isRunning && --this.#runningChecks === 0) this.#currentCheck.disable();
+      check.isRunning = false;
+    };
+    this.#runningChecks += 1;
+    let checking: Checked | undefined;
+    try {
+      checking = this.#currentCheck.run(check, validate);
+    } finally {
+      if (checking instanceof Promise) checking.then(end, end);
+      else end();
+    }
+    const written = write(checking);
+    if (check.isRunning) written.catch(end);
+    return written;
   }
 
   /** Takes a place now, and calls `send` when `check` has succeeded and all earlier writes have been sent. */
@@ -55,75 +78,15 @@ export class WriteOrder {
     const noted = check.then((result) => {
       checked = result;
     });
-    return this.#enqueue(key, noted, signal, () => send(checked));
+    return this.#queue.enqueue(key, noted, signal, () => send(checked));
   }
 
-  #enqueue<T>(
-    key: string,
-    check: Promise<void> | null,
-    signal: AbortSignal | undefined,
-    send: () => Promise<T>,
-  ): Promise<T> {
-    return new Promise((resolve, reject) => {
-      let stopListening = (): void => {};
-      let hasFailed = false;
-      const fail = (error: unknown): void => {
-        hasFailed = true;
-        stopListening();
-        reject(error);
-        this.#remove(place);
-        this.#sendReady();
-      };
-      const becomeReady = (): void => {
-        if (hasFailed) return;
-        place.readyAtMs = this.#clock.nowMs();
-        place.send = () => {
-          stopListening();
-          resolve(new Promise((sent) => sent(send())));
-        };
-        this.#ready.add(place);
-        this.#sendReady();
-      };
-      const place: Place = { key, send: null, readyAtMs: 0, fail };
-      this.#places.add(place);
-      stopListening = onAbort(signal, fail);
-      if (check === null) becomeReady();
-      else check.then(becomeReady, fail);
-    });
+  get #queue(): WriteQueue {
+    // A write that has waited is sent in the asynchronous context of whatever has ended its wait.
+    if (this.#writes.isSending) return this.#writes;
+    const check = this.#runningChecks === 0 ? undefined : this.#currentCheck.getStore();
+    if (!check?.isRunning) return this.#writes;
+    check.writes ??= new WriteQueue(this.#clock);
+    return check.writes;
   }
-
-  #remove(place: Place): void {
-    this.#places.delete(place);
-    this.#ready.delete(place);
-  }
-
-  #sendReady(): void {
-    if (this.#isSending) return;
-    this.#isSending = true;
-    for (let place = this.#places.first; place?.send; place = this.#places.first) {
-      this.#remove(place);
-      place.send();
-    }
-    this.#isSending = false;
-    const longest = this.#ready.first;
-    if (longest !== undefined) this.#timer ??= this.#clock.at(longest.readyAtMs + HOLD_UP_MS_MAX, this.#failSlowChecks);
-    else {
-      this.#timer?.cancel();
-      this.#timer = null;
-    }
-  }
-
-  readonly #failSlowChecks = (): void => {
-    const isOverdue = (): boolean =>
-      this.#clock.nowMs() >= (this.#ready.first?.readyAtMs ?? Number.POSITIVE_INFINITY) + HOLD_UP_MS_MAX;
-    for (let place = this.#places.first; place && isOverdue(); place = this.#places.first)
-      place.fail(checkTooSlow(place.key));
-    this.#timer = null;
-    this.#sendReady();
-  };
-}
-
-function checkTooSlow(key: string): GraftError {
-  const reason = `the schema's check of the value for ${key} has held up a later write for ${HOLD_UP_MS_MAX} ms`;
-  return new GraftError("TIMED_OUT", `${reason}, so the value was not written`, { key, reason });
 }

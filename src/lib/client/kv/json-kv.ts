@@ -10,7 +10,14 @@ import type { ClientContext } from "../context.ts";
 import { type CallOptions, type QueryOptions, signalIn } from "../session/arguments.ts";
 import type { DeleteOptions, ListOptions, ListPage } from "../session/kv-client.ts";
 import { checkedKvOptions, checkFunction } from "../values/arguments.ts";
-import { checkedInput, type InvalidEntry, type JsonEntry, parsedEntry, schemaOutput } from "../values/json-value.ts";
+import {
+  type CheckedJson,
+  checkedInput,
+  type InvalidEntry,
+  type JsonEntry,
+  parsedEntry,
+  schemaOutput,
+} from "../values/json-value.ts";
 import { checkedText } from "../values/kv-arguments.ts";
 import type { StoredEntry } from "../values/kv-entry.ts";
 import { type Mirror, type MirrorBatch, type MirrorOptions, openMirror } from "../watch/mirror.ts";
@@ -79,13 +86,12 @@ export class JsonKv<Input, Output = Input> {
   put(key: string, value: Input, options?: PutOptions & CallOptions): Promise<number> {
     return this.#context.tracer.call("kv.json.put", key, async () => {
       const fullKey = this.#full("key", key);
-      const checking = checkedInput(this.#schema, fullKey, value);
-      if (!("then" in checking)) return this.#writer.put(fullKey, checking.text, options);
-      return this.#writer.putAfterCheck(
-        fullKey,
-        checking.then(({ text }) => text),
-        options,
-      );
+      const write = (checking: CheckedJson<Output> | Promise<CheckedJson<Output>>): Promise<number> => {
+        if (!("then" in checking)) return this.#writer.put(fullKey, checking.text, options);
+        const text = checking.then((checked) => checked.text);
+        return this.#writer.putAfterCheck(fullKey, text, options);
+      };
+      return this.#context.writeOrder.withCheck(() => checkedInput(this.#schema, fullKey, value), write);
     });
   }
 

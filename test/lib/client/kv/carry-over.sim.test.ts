@@ -53,6 +53,9 @@ const A = { n: 1, _: "a" };
 const B = { n: 2, _: "b" };
 const TEA = { name: "tea", n: 1, _: "a gift" };
 const MILK = { name: "milk", n: 2, _: "cold" };
+const SALT = { name: "salt", n: 3 };
+const numbered = (items: Doc[]): Doc[] => items.map((item, at) => ({ ...item, id: at + 1 }));
+const event = (at: number): Doc => ({ level: "info", at, from: { host: "a", _: at } });
 const raised = (item: Doc): Doc => ({ ...item, n: item.n + 1 });
 const renamed = ({ old, ...rest }: Doc): Doc => ({ ...strip(rest), n: old ?? rest.n });
 const camelCased = z
@@ -144,6 +147,151 @@ describe("when a schema strips fields from a stored value, update()", () => {
       compute: ({ open }) => ({ open: [], done: open.map(raised) }),
     },
     {
+      what: "refuses a copy in another array whose text has changed",
+      stored: { open: [TEA], done: [] },
+      compute: ({ open }) => ({ open: [], done: [{ ...open[0], name: "tea (done)" }] }),
+    },
+    {
+      what: "refuses a changed copy of the item that has left a shifted list",
+      stored: { open: [TEA, MILK], done: [] },
+      compute: ({ open }) => ({ open: [open[1], SALT], done: [{ ...open[0], name: "tea (done)" }] }),
+    },
+    {
+      what: "refuses copies whose ids it has renumbered",
+      stored: numbered([TEA, MILK, SALT]),
+      compute: (items) => numbered(items.slice(1)),
+    },
+    {
+      what: "refuses renumbered copies of which another text has changed too",
+      stored: numbered([TEA, MILK].map((item) => ({ ...item, state: "open" }))),
+      compute: (items) => numbered([{ ...items[1], state: "first" }]),
+    },
+    {
+      what: "refuses renumbered copies that have no texts",
+      stored: numbered([A, B]),
+      compute: (items) => numbered(items.reverse()),
+    },
+    {
+      what: "refuses renumbered copies behind a new item",
+      stored: numbered([A, B]),
+      compute: (items) => numbered([{ n: 9 }, ...items]),
+    },
+    {
+      what: "keeps the fields of items that it renumbers in place",
+      stored: numbered([TEA, MILK]),
+      compute: (items) => [Object.assign(items[1], { id: 1 })],
+      written: numbered([MILK]),
+    },
+    {
+      what: "trusts the ids if a count becomes that of another item",
+      stored: numbered([A, B]),
+      compute: (items) => items.map(raised),
+      written: numbered([A, B]).map(raised),
+    },
+    {
+      what: "trusts the ids if two items exchange a state",
+      stored: numbered([
+        { ...TEA, state: "open" },
+        { ...MILK, state: "done" },
+      ]),
+      compute: (items) => items.map((item: Doc) => ({ ...item, state: item.state === "open" ? "done" : "open" })),
+      written: numbered([
+        { ...TEA, state: "done" },
+        { ...MILK, state: "open" },
+      ]),
+    },
+    {
+      what: "gives an object with another id nothing of the one that it replaces",
+      stored: { owner: { id: "ann", _: "admin", rights: A } },
+      compute: () => ({ owner: { id: "bob", rights: { n: 2 } } }),
+      written: { owner: { id: "bob", rights: { n: 2 } } },
+    },
+    {
+      what: "refuses an object with another id that may be a copy",
+      stored: { owner: { id: "ann", ...TEA } },
+      compute: ({ owner }) => ({ owner: { ...owner, id: "bob" } }),
+    },
+    {
+      what: "keeps the fields of an object whose text it changes",
+      stored: { first: TEA, second: MILK },
+      compute: (value) => ({ ...value, first: { ...value.first, name: "salt" } }),
+      written: { first: { ...TEA, name: "salt" }, second: MILK },
+    },
+    {
+      what: "gives a new object nothing of the one that has moved from its place",
+      stored: { current: TEA },
+      compute: ({ current }) => ({ current: SALT, previous: current }),
+      written: { current: SALT, previous: TEA },
+    },
+    {
+      what: "refuses an object that may be a copy of the one that has moved from its place",
+      stored: { current: A },
+      compute: ({ current }) => ({ current: raised(current), previous: current }),
+    },
+    {
+      what: "follows swapped copies by their ids",
+      stored: { first: { id: 1, ...A }, second: { id: 2, ...B } },
+      compute: ({ first, second }) => structuredClone({ first: second, second: first }),
+      written: { first: { id: 2, ...B }, second: { id: 1, ...A } },
+    },
+    {
+      what: "refuses swapped copies without ids",
+      stored: { first: TEA, second: MILK },
+      compute: ({ first, second }) => structuredClone({ first: second, second: first }),
+    },
+    {
+      what: "refuses a changed copy with its id in another place",
+      stored: { open: numbered([TEA]), done: [] },
+      compute: ({ open }) => ({ open: [], done: [{ ...open[0], name: "tea (done)" }] }),
+    },
+    {
+      what: "removes one entry of a dictionary and adds another",
+      stored: { a: TEA, b: MILK },
+      compute: ({ b }) => ({ b, c: SALT }),
+      written: { b: MILK, c: SALT },
+    },
+    { what: "refuses a copy under another key", stored: { a: TEA }, compute: ({ a }) => ({ b: raised(a) }) },
+    {
+      what: "removes an item and adds an object of another kind",
+      stored: { items: [TEA], log: [] },
+      compute: () => ({ items: [], log: [{ action: "removed", name: "tea" }] }),
+      written: { items: [], log: [{ action: "removed", name: "tea" }] },
+    },
+    ...Object.entries<Row<object>["compute"]>({
+      "in a new array": (items) => [...items, SALT].slice(-2),
+      "in place": (items) => {
+        items.shift();
+        items.push(SALT);
+        return items;
+      },
+      "in a copy": (items) => [...structuredClone(items), SALT].slice(-2),
+    }).map(([how, compute]) => ({
+      what: `shifts a list ${how}`,
+      stored: [TEA, MILK],
+      compute,
+      written: [MILK, SALT],
+    })),
+    {
+      what: "shifts two lists, whose items share a text and hold objects",
+      stored: { a: [event(1), event(2)], b: [event(3), event(4)] },
+      compute: ({ a, b }) => ({ a: [a[1], strip(event(5))], b: [strip(event(6)), b[0]] }),
+      written: { a: [event(2), strip(event(5))], b: [strip(event(6)), event(3)] },
+    },
+    {
+      what: "shifts a list whose items differ only in their ids",
+      stored: numbered([TEA, TEA]),
+      compute: (items) => [items[1], { id: 3, ...strip(TEA) }],
+      written: [
+        { id: 2, ...TEA },
+        { id: 3, ...strip(TEA) },
+      ],
+    },
+    {
+      what: "refuses to guess whether the item that has left a shifted list has come back",
+      stored: [TEA, MILK],
+      compute: (items) => [items[1], { name: "tea", n: 7 }],
+    },
+    {
       what: "keeps the fields of items that the schema sorts",
       stored: [B, A],
       schema: schemaOf((value) => strip(value).sort((a: Doc, b: Doc) => a.n - b.n)),
@@ -210,6 +358,27 @@ describe("when a schema strips fields from a stored value, update()", () => {
   ])("$what", (row) =>
     updated(JSON.stringify(row.stored), row, (text) => expect(JSON.parse(text ?? "null")).toEqual(row.written ?? null)),
   );
+});
+
+describe("when update() removes half of 2,000 entries, it calls the schema a few times", () => {
+  const entries = Array.from({ length: 2000 }, (_, n) => [`session-${n}`, { n, _: n }] as const);
+  test.each<[string, (entries: [string, Doc][]) => Doc, (output: Doc) => [string, Doc][]]>([
+    ["a Map", (all) => new Map(all), (map) => [...map]],
+    ["a list", (all) => all, (all) => all],
+    ["a Map in an object", (all) => ({ map: new Map(all) }), ({ map }) => [...map]],
+  ])("if that turns them into %s", (what, convert, entriesOf) => {
+    let calls = 0;
+    const schema = schemaOf((value) => {
+      calls += 1;
+      return convert(Object.entries(strip(value)));
+    });
+    const stored = Object.fromEntries(entries);
+    const compute = (output: Doc): Doc => Object.fromEntries(entriesOf(output).slice(1000));
+    return updated(JSON.stringify(stored), { what, stored, schema, compute }, (text) => {
+      expect(text).toBe(JSON.stringify(Object.fromEntries(entries.slice(1000))));
+      expect(calls).toBeLessThan(8);
+    });
+  });
 });
 
 /** JavaScript reads both as the same number. */

@@ -26,6 +26,9 @@ test.each<[string, string, InputSchema, RegExp]>([
     /sword/i,
   ],
   ["is short, and quoted by its schema", '{"pass":"q z"}', failing((value) => `was ${value}`), /q z/],
+  ["is quoted inside a word", '{"pass":"剑鱼密码"}', failing((value) => `收到了${value}`), /剑鱼/],
+  ["has a secret key", '{"Swordfish":{"n":"x"}}', z.record(z.string(), z.object({ n: z.number() })), /sword/i],
+  ["has a key that its schema quotes", '{"Swordfish":1}', z.strictObject({}), /sword/i],
   ["makes its schema throw", STORED, failing((value) => JSON.parse(value)), /sword/i],
   ["is in the cause of its schema's error", STORED, throwing((cause) => new Error("no", { cause })), /sword/i],
   ["is in one of its schema's errors", STORED, throwing((value) => new AggregateError([new Error(value)])), /sword/i],
@@ -56,6 +59,19 @@ test(
       .catch((thrown) => thrown);
     expect(error.message).toContain("value.pass: Invalid input: expected number");
     expect(error.cause.issues).toMatchObject([{ path: ["pass"] }]);
+  }, "cluster of 1"),
+);
+
+test(
+  "a schema's message is shown although the value shares letters, words or a small number with it",
+  simulated(async (sim) => {
+    const schema = z.record(z.string(), z.object({ ports: z.array(z.number()), name: z.string().min(1) }));
+    const value = { shop: { title: "Spring sale", label: "Phone number", count: 1, ports: ["x"], name: "" } };
+    const { kv } = sim.client();
+    await kv.put("db", JSON.stringify(value));
+    await expect(kv.json("", schema).get("db")).rejects.toThrow(
+      "value.*.ports.0: Invalid input: expected number, received string; value.*.name: Too small",
+    );
   }, "cluster of 1"),
 );
 

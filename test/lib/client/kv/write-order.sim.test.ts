@@ -1,6 +1,7 @@
 /** A put whose schema is asynchronous keeps its place among the client's writes. */
 import { expect, test } from "vitest";
-import { HOLD_UP_MS_MAX } from "../../../../src/lib/client/calls/write-order.ts";
+import { HOLD_UP_MS_MAX } from "../../../../src/lib/client/calls/write-queue.ts";
+import type { Graft } from "../../../../src/lib/client/graft.ts";
 import type { Kv } from "../../../../src/lib/client/kv/kv.ts";
 import type { InputSchema } from "../../../../src/lib/store/machine/definition.ts";
 import { type Simulation, simulated, TTL_MS } from "../simulated.ts";
@@ -99,5 +100,66 @@ test(
     puts.push(client.kv.json("", slow(sim)).put("last", 100));
     await Promise.all([...puts, client.close()]);
     expect(await sim.client().kv.count()).toBe(2);
+  }, "cluster of 1"),
+);
+
+const passing = (check: () => Promise<unknown>): InputSchema<number> => ({
+  "~standard": { validate: (value) => check().then(() => ({ value: Number(value) })) },
+});
+
+test.each<[string, (client: Graft, sim: Simulation) => Promise<unknown>]>([
+  ["writes a key", ({ kv }) => kv.put("cache", "")],
+  ["writes a key with an asynchronous schema", ({ kv }, sim) => kv.json("", slow(sim)).put("cache", 10)],
+  ["takes a lock", ({ locks }) => locks.request("names", ({ kv }) => kv.put("cache", ""))],
+])("a check that %s does not wait for itself, and later writes still wait for it", (_, use) =>
+  simulated(async (sim) => {
+    const client = sim.client();
+    const typed = client.kv.json(
+      "",
+      passing(() => sim.sleep(10).then(() => use(client, sim))),
+    );
+    await Promise.all([typed.put("a", 1), typed.put("b", 2), client.kv.delete("a")]);
+    expect((await client.kv.list()).items.map(({ key }) => key)).toEqual(["b", "cache"]);
+  }, "cluster of 1")(),
+);
+
+test(
+  "a write that a check has left behind waits like any other once that check has ended",
+  simulated(async (sim) => {
+    const { kv } = sim.client();
+    let deleted: Promise<unknown> | undefined;
+    const leaving = passing(async () => {
+      deleted = sim.sleep(500).then(() => kv.delete("k"));
+    });
+    await Promise.all([kv.json("", leaving).put("a", 1), kv.json("", slow(sim)).put("k", 1000)]);
+    await deleted;
+    expect(await kv.get("k")).toBeNull();
+  }, "cluster of 1"),
+);
+
+test(
+  "a command of the state machine does not overtake a put that is being checked",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const startMs = sim.now;
+    const put = client.kv.json("", slow(sim)).put("k", 3000);
+    // This cluster has no state machine, so it refuses the command as soon as it gets it.
+    await Reflect.get(client.machine().commands, "any")().catch(() => undefined);
+    expect(sim.now - startMs).toBeGreaterThanOrEqual(3000);
+    await put;
+  }, "cluster of 1"),
+);
+
+test(
+  "close waits for a check for at most its drainMs, and sends the writes behind it",
+  simulated(async (sim) => {
+    const client = sim.client();
+    await client.ping();
+    const typed = client.kv.json("", slow(sim));
+    const writes = [typed.put("slow", 60_000).catch((error) => error.code), client.kv.put("plain", "")];
+    const startMs = sim.now;
+    await client.close({ drainMs: 0 });
+    expect(sim.now - startMs).toBeLessThan(500);
+    expect(await Promise.all(writes)).toEqual(["TIMED_OUT", expect.any(Number)]);
   }, "cluster of 1"),
 );

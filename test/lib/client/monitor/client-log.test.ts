@@ -30,11 +30,13 @@ test.each([
 });
 
 test.each([
-  ["an object without a message", { status: 503, body: "busy" }, "{ status, body }"],
+  ["an object without a message", { status: 503, body: "busy" }, "{ status: 503, body }"],
+  ["an object whose status is a text", { status: "s3cret" }, "{ status }"],
+  ["an object whose error is a plain object", { error: { message: "boom", token: "s3cret" } }, "{ error: boom }"],
   ["an object with a code", { code: 401, token: "s3cret" }, "{ code: 401, token }"],
   ["an object with many fields", { ...Array(30).fill("x") }, `{ ${[...Array(20).keys()].join(", ")}, ... }`],
   ["a list of objects", ["disk full", { field: "name" }], "disk full, { field }"],
-  ["an object that holds an error", { status: 503, error: new Error("down") }, "{ status, error: down }"],
+  ["an object that holds an error", { status: 503, error: new Error("down") }, "{ status: 503, error: down }"],
   ["an error whose cause is a list", new Error("bad", { cause: ["full", { path: "y" }] }), "bad: full, { path }"],
   ["an error whose cause is a login", new Error("down", { cause: { user: "u", pass: "p" } }), "down: { user, pass }"],
   ["an instance of a class", new URL("https://example.org"), "URL {}"],

@@ -204,7 +204,8 @@ describe.each(Object.entries({ sync, async }))("kv.json with a schema that is %s
         values: { key: "p/a", reason: expect.stringContaining(reason) },
       });
       for (const [value, reason] of [
-        [{ n: 7 }, "value.n: expected text"],
+        // The asynchronous schema only calls the other one, so nothing shows that `n` is not a key of a dictionary.
+        [{ n: 7 }, `value.${schema === sync ? "n" : "*"}: expected text`],
         [{ n: "7", at: new Date() }, "value.at is a Date"],
         [undefined, "value is undefined"],
         [null, "null"],

@@ -19,8 +19,12 @@ import { type StoredField, Successor } from "./successor.ts";
 /** Returns what the schema makes of a JSON text, and rejects if the text fails the schema. */
 export type OutputOf = (text: string) => Promise<unknown>;
 
-/** The most JSON that one attempt passes to the schema to tell unknown fields from renamed ones. */
-const TRIED_CHARACTERS_MAX = 16 * 1024 * 1024;
+/**
+ * An attempt passes variants of the value to the schema to tell unknown fields from renamed ones. It gives up when it
+ * has exceeded both of these limits, so its cost is linear in the size of the value.
+ */
+const TRIES_MAX = 32;
+const TRIED_CHARACTERS_MAX = 512 * 1024;
 
 const ADVICE = "or use a schema that keeps unknown fields";
 
@@ -29,6 +33,7 @@ export class CarryOver {
   readonly #outputOf: OutputOf;
   readonly #origins: Origins;
   readonly #root: Origin;
+  #tries = 0;
   #triedCharacters = 0;
 
   /** Returns null if nothing can be lost. Call it before the function, which may change `output`. */
@@ -59,29 +64,42 @@ export class CarryOver {
           "leave that number in its place, or store it as a string",
       );
     await this.#refuseIfUnknown(successor.fieldsInDoubt());
-    const whole = successor.textWith(successor.kinds);
-    if (successor.kinds.size === 0 || isDeepStrictEqual(await this.#tried(whole), { output: expected })) return whole;
+    const whole = successor.textWith(new Set(successor.kinds.keys()));
+    if (successor.kinds.size === 0) return whole;
+    const withAll = await this.#tried(whole);
+    if (isDeepStrictEqual(withAll, { output: expected })) return whole;
     const bare = successor.textWith(new Set());
-    const unknown = new Set<string>();
-    for (const kind of successor.kinds)
-      if (!(await this.#hasSameOutput(bare, expected, successor.textWith(unknown.add(kind))))) unknown.delete(kind);
+    let unknown = new Set<string>();
+    const keepUnknown = async (kinds: readonly string[]): Promise<void> => {
+      const more = new Set([...unknown, ...kinds]);
+      if (kinds.length === 0 || (await this.#hasSameOutput(bare, expected, successor.textWith(more)))) unknown = more;
+      else if (kinds.length > 1) {
+        await keepUnknown(kinds.slice(0, kinds.length >> 1));
+        await keepUnknown(kinds.slice(kinds.length >> 1));
+      }
+    };
+    const shown = namesPassedOn([...successor.kinds.values()], expected, withAll?.output);
+    await keepUnknown([...successor.kinds].flatMap(([kind, name]) => (shown.has(name) ? [] : kind)));
     return successor.textWith(unknown);
   }
 
-  async #refuseIfUnknown(fields: readonly StoredField[]): Promise<void> {
-    if (fields.length === 0) return;
+  async #refuseIfUnknown(doubted: readonly StoredField[]): Promise<void> {
+    if (doubted.length === 0) return;
     const { stored, source } = this.#root;
-    const expected = await this.#outputOf(source.text);
-    for (const { holder, name } of new Map(fields.map((field) => [field.name, field])).values()) {
-      const without = JSON.stringify(stored, function (this: unknown, each, value) {
-        return this === holder && each === name ? undefined : value;
+    const holders = new Map(doubted.map(({ name, holder }) => [name, holder]));
+    const without = (names: ReadonlySet<string>): string =>
+      JSON.stringify(stored, function (this: unknown, name, value) {
+        return names.has(name) && this === holders.get(name) ? undefined : value;
       });
-      if (await this.#hasSameOutput(source.text, expected, without))
+    const expected = await this.#outputOf(source.text);
+    const withNone = await this.#tried(without(new Set(holders.keys())));
+    const shown = namesPassedOn([...holders.keys()], withNone?.output ?? expected, expected);
+    for (const name of holders.keys())
+      if (!shown.has(name) && (await this.#hasSameOutput(source.text, expected, without(new Set([name])))))
         this.#refuse(
-          `the update might drop the stored field ${JSON.stringify(name)}, which the schema does not know, because ` +
-            `it replaces an object with one that may be its copy; change the object in place, give it an "id", ${ADVICE}`,
+          `the update might drop or misplace the stored field ${JSON.stringify(name)}, which the schema does not ` +
+            `know; change objects instead of copying them, remove and add in two updates, ${ADVICE}`,
         );
-    }
   }
 
   /** Whether the schema makes the same of `variant` as of `text`, whose output was `expected`. */
@@ -94,7 +112,7 @@ export class CarryOver {
   /** Returns null if `text` fails the schema. */
   async #tried(text: string): Promise<{ readonly output: unknown } | null> {
     this.#triedCharacters += text.length;
-    if (this.#triedCharacters > TRIED_CHARACTERS_MAX)
+    if (++this.#tries > TRIES_MAX && this.#triedCharacters > TRIED_CHARACTERS_MAX)
       this.#refuse(`the schema hides too many stored fields to tell which of them it knows; use put, ${ADVICE}`);
     return await this.#outputOf(text).then(
       (output) => ({ output }),
@@ -105,6 +123,31 @@ export class CarryOver {
   #refuse(reason: string): never {
     throw invalidValue(this.#key, reason);
   }
+}
+
+/**
+ * Returns those of `names` that the schema passes on in some form, as it does with the keys of a dictionary. The
+ * outputs are those for a value without and with one field for each of the names, so one try decides all.
+ */
+function namesPassedOn(names: readonly string[], without: unknown, withAll: unknown): Set<string> {
+  const missing = new Map<string, number>();
+  const count = (name: string, by: number): void => void missing.set(name, (missing.get(name) ?? 0) + by);
+  for (const name of [...names, ...wordsIn(without)]) count(name, 1);
+  for (const name of wordsIn(withAll)) count(name, -1);
+  return new Set(names.filter((name) => (missing.get(name) ?? 0) <= 0));
+}
+
+/** Returns the keys, strings and numbers of an output, which may hold maps, sets and cycles. */
+function wordsIn(output: unknown): string[] {
+  const words: string[] = [];
+  const objects = new Set<object>([[output]]);
+  for (const object of objects) {
+    const isList = Array.isArray(object) || object instanceof Set || object instanceof Map;
+    for (const part of isList ? object : Object.entries(object))
+      if (typeof part === "object" && part !== null) objects.add(part);
+      else if (typeof part === "string" || typeof part === "number") words.push(String(part));
+  }
+  return words;
 }
 
 /** Finds each number that `JSON.stringify` may write in another way, and some strings that look like one. */

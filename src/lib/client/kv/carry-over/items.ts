@@ -2,31 +2,33 @@
  * Recognises the items of an array in what an update's function has made of it. A position says nothing, because items
  * move. So a copy is recognised by its `id`, or else by its texts, or else by being unchanged.
  */
-import { isRecord } from "../../../errors.ts";
-import type { Item, Origin } from "./origins.ts";
+import { allTextsOf, contentOf, hasOtherId, idFieldOf, isContainer } from "./likeness.ts";
+import type { Origin } from "./origins.ts";
+
+type Matches = readonly (Origin | undefined)[];
 
 export interface ItemMatching {
   /** The origin of each item of the successor, if it has one. */
-  readonly origins: readonly (Origin | undefined)[];
+  readonly origins: Matches;
   /** The stored items whose stripped fields may be lost, or may go to the wrong item. */
   readonly doubtful: readonly Origin[];
+  /** True if items have left at one end and others have come at the other, as in a list of limited length. */
+  readonly isShifted: boolean;
 }
 
 interface Group {
-  readonly items: Item[];
+  readonly items: Origin[];
   /** Positions in the successor. */
   readonly positions: number[];
 }
 
-const ID_NAME = /^id$|_id$|[a-z]I[dD]$/;
-
-/** `sameObjects` has the origins of the items that the function has returned as it received them. */
-export function matchItems(
-  items: readonly Item[],
-  next: readonly unknown[],
-  sameObjects: readonly (Origin | undefined)[],
-): ItemMatching {
-  const origins = [...sameObjects];
+/** `known` has the origins of the items that need no recognition. */
+export function matchItems(items: readonly Origin[], next: readonly unknown[], known: Matches): ItemMatching {
+  const origins = [...known];
+  const unmatched = (): Origin[] => {
+    const taken = new Set(origins.map((origin) => origin?.source));
+    return items.filter(({ source }) => !taken.has(source));
+  };
   const groupsBy = (keyOf: (value: unknown) => string | undefined): Group[] => {
     const groups = new Map<string | undefined, Group>();
     const groupOf = (value: unknown): Group => {
@@ -35,73 +37,49 @@ export function matchItems(
       if (key !== undefined) groups.set(key, group);
       return group;
     };
-    const taken = new Set(origins.map((origin) => origin?.stored).filter(isObject));
-    for (const item of items) if (!taken.has(item.origin.stored as object)) groupOf(item.seen).items.push(item);
+    for (const item of unmatched()) groupOf(item.seen).items.push(item);
     for (const [at, value] of next.entries()) if (origins[at] === undefined) groupOf(value).positions.push(at);
     return [...groups.values()];
   };
   const pair = (group: Group): Origin[] =>
     group.positions.slice(0, group.items.length).flatMap((at, nth) => {
-      origins[at] = group.items[nth]?.origin;
+      origins[at] = group.items[nth];
       return origins[at] ?? [];
     });
 
-  for (const group of groupsBy(identityOf)) if (group.items.length === 1 && group.positions.length === 1) pair(group);
+  for (const group of groupsBy(idFieldOf).filter(isOneToOne)) pair(group);
+  const certain = [...origins];
+  const textsWithoutId = (value: unknown): string | undefined =>
+    idFieldOf(value) === undefined ? allTextsOf(value) : undefined;
+  for (const group of groupsBy(textsWithoutId).filter(isOneToOne)) pair(group);
+  // The new item of a shifted list may have the texts of the one that has left, so only the others are matched.
+  const stayed = certain.some(isContainer)
+    ? certain
+    : origins.map((origin, at) => (contentOf(origin?.seen) === contentOf(next[at]) ? origin : undefined));
+  if (isShift(items, stayed)) return { origins: stayed, doubtful: [], isShifted: true };
+
   const equalGroups = groupsBy(contentOf);
   const unchanged = equalGroups.filter((group) => !isAmbiguous(group)).flatMap(pair);
-  const taken = new Set(origins.map((origin) => origin?.source));
-  const added = next.filter((value, at) => origins[at] === undefined && isObject(value));
-  const changed = items.filter(
-    ({ origin, seen }) => !taken.has(origin.source) && added.some((value) => mayBeCopy(value, seen)),
-  );
+  const added = next.filter((value, at) => origins[at] === undefined && isContainer(value));
+  const addedById = new Map(added.map((value) => [idFieldOf(value), value]));
+  const mayHaveCopy = (item: Origin): boolean =>
+    addedById.has(undefined) || addedById.has(idFieldOf(item.seen)) || !hasOtherId(added[0], item);
+  const changed = added.length === 0 ? [] : unmatched().filter(mayHaveCopy);
   // Where items have changed, one of them may have come to look like another.
-  return { origins, doubtful: changed.length === 0 ? [] : [...changed.map(({ origin }) => origin), ...unchanged] };
+  return { origins, doubtful: changed.length === 0 ? [] : [...changed, ...unchanged], isShifted: false };
 }
 
-/** Whether `value`, which is in another place, looks like a copy of the stored object `stored`. */
-export function resembles(value: Readonly<Record<string, unknown>>, { stored, fields, stripped }: Origin): boolean {
-  if (idOf(value) !== undefined && idOf(stored) !== undefined) return idOf(value) === idOf(stored);
-  const shown = [...fields].filter(([name]) => !stripped.includes(name));
-  const texts = shown.filter(([name, field]) => isIdentifying(name, field.stored));
-  const isEqual = ([name, field]: [string, Origin]): boolean => isObject(field.stored) || value[name] === field.stored;
-  if (shown.length === 0 || !shown.every(([name]) => Object.hasOwn(value, name))) return false;
-  return texts.length > 0 ? texts.some(isEqual) : shown.every(isEqual);
-}
+const isOneToOne = ({ items, positions }: Group): boolean => items.length === 1 && positions.length === 1;
 
 /** Some of several items that look alike are gone, and they differ in what the function could not see. */
 const isAmbiguous = ({ items, positions }: Group): boolean =>
-  positions.length < items.length && items.some(({ origin }) => origin.source.text !== items[0]?.origin.source.text);
+  positions.length < items.length && items.some(({ source }) => source.text !== items[0]?.source.text);
 
-/** An item with another `id` is another item, unless nothing else has changed. */
-function mayBeCopy(value: unknown, seen: unknown): boolean {
-  if (idOf(value) === undefined || idOf(seen) === undefined || idOf(value) === idOf(seen)) return true;
-  const others = Object.keys(Object(seen)).filter((name) => name !== "id");
-  return others.length > 0 && others.every((name) => contentOf(Object(value)[name]) === contentOf(Object(seen)[name]));
-}
-
-const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
-
-const idOf = (value: unknown): unknown => {
-  const id = isObject(value) ? Reflect.get(value, "id") : undefined;
-  return typeof id === "string" || typeof id === "number" ? id : undefined;
-};
-
-const isIdentifying = (name: string, value: unknown): boolean =>
-  typeof value === "string" || (typeof value === "number" && ID_NAME.test(name));
-
-const withSortedFields = (value: unknown): unknown =>
-  isRecord(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
-
-const contentOf = (value: unknown): string | undefined => JSON.stringify(value, (_, part) => withSortedFields(part));
-
-function identityOf(value: unknown): string | undefined {
-  if (!isObject(value)) return undefined;
-  if (idOf(value) !== undefined) return JSON.stringify(idOf(value));
-  let hasText = false;
-  const identity = JSON.stringify(value, (name, part) => {
-    if (!isIdentifying(name, part)) return isObject(part) ? withSortedFields(part) : undefined;
-    hasText = true;
-    return part;
-  });
-  return hasText ? identity : undefined;
+/** Whether the items that have stayed were at one end of the list and are at the other, with a new item beside them. */
+function isShift(items: readonly Origin[], stayed: Matches): boolean {
+  const count = stayed.filter(isContainer).length;
+  if (count === 0 || count >= items.length || count === stayed.length) return false;
+  const areSame = (before: Matches, after: Matches): boolean =>
+    before.every((item, at) => item?.source === after[at]?.source);
+  return areSame(items.slice(-count), stayed) || areSame(items.slice(0, count), stayed.slice(-count));
 }

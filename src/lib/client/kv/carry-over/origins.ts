@@ -9,23 +9,19 @@ import { type JsonSource, partOf } from "./source.ts";
 export interface Origin {
   readonly stored: unknown;
   readonly source: JsonSource;
+  /** A copy of the part as the function received it, without what is not JSON. */
+  readonly seen: unknown;
   /** True for an object or an array that the schema has stripped, or converted to another type. */
   readonly isHidden: boolean;
   /** All stored fields of an object. */
   readonly fields: ReadonlyMap<string, Origin>;
   readonly stripped: readonly string[];
   /** The items of an array, in the order of the output. */
-  readonly items: readonly Item[];
+  readonly items: readonly Origin[];
   /** The stored items of an array that the schema has changed beyond recognition. */
   readonly untraced: readonly Origin[];
   /** Whether writing the output back could change this part in a way that the function has not asked for. */
   readonly needsCare: boolean;
-}
-
-export interface Item {
-  readonly origin: Origin;
-  /** A copy of the item as the function received it, or undefined if that is not JSON. */
-  readonly seen: unknown;
 }
 
 /** Finding the items that a schema has sorted takes quadratic time, so it ends after this many comparisons. */
@@ -36,20 +32,23 @@ const NO_PARTS = { isHidden: false, fields: new Map(), stripped: [], items: [], 
 export class Origins {
   /** By the objects and arrays of the output. */
   readonly byOutput = new Map<unknown, Origin>();
-  /** The objects from which the schema has stripped fields, by the stored object. */
-  readonly incomplete = new Map<unknown, Origin>();
+  /** By the stored objects and arrays. A part that is traced again replaces its earlier origin. */
+  readonly byStored = new Map<unknown, Origin>();
 
   /** `output` is read now, because the function may change it. */
   trace(stored: unknown, source: JsonSource, output: unknown, depth = 0): Origin {
     if (typeof stored !== "object" || stored === null || depth > DEPTH_MAX) {
       const needsCare = typeof stored === "number" && source.text !== String(stored);
-      return { ...NO_PARTS, stored, source, needsCare };
+      return { ...NO_PARTS, stored, source, seen: copyOf(output), needsCare };
     }
     let origin: Origin;
     if (Array.isArray(stored) && Array.isArray(output)) origin = this.#traceArray(stored, source, output, depth);
     else if (isRecord(stored) && isRecord(output)) origin = this.#traceObject(stored, source, output, depth);
-    else return { ...NO_PARTS, stored, source, isHidden: true, needsCare: true };
+    else if (isRecord(stored) && output instanceof Map)
+      origin = this.#traceObject(stored, source, Object.fromEntries(output), depth);
+    else return { ...NO_PARTS, stored, source, seen: copyOf(output), isHidden: true, needsCare: true };
     this.byOutput.set(output, origin);
+    this.byStored.set(stored, origin);
     return origin;
   }
 
@@ -75,26 +74,27 @@ export class Origins {
       fields.set(name, this.trace(value, partOf(source, name), isShown ? output[name] : undefined, depth + 1));
     }
     const needsCare = stripped.length > 0 || [...fields.values()].some((field) => field.needsCare);
-    const origin = { ...NO_PARTS, stored, source, fields, stripped, needsCare };
-    if (stripped.length > 0) this.incomplete.set(stored, origin);
-    else this.incomplete.delete(stored);
-    return origin;
+    const seen = Object.fromEntries(
+      Object.entries(output).map(([name, value]) => [name, fields.get(name)?.seen ?? copyOf(value)]),
+    );
+    return { ...NO_PARTS, stored, source, seen, fields, stripped, needsCare };
   }
 
   #traceArray(stored: readonly unknown[], source: JsonSource, output: readonly unknown[], depth: number): Origin {
     const positions = storedPositions(stored, output);
-    const pairs = positions.flatMap((from, at) =>
-      from === undefined ? [] : { at, origin: this.trace(stored[from], partOf(source, from), output[at], depth + 1) },
+    const origins = positions.map((from, at) =>
+      from === undefined ? undefined : this.trace(stored[from], partOf(source, from), output[at], depth + 1),
     );
+    const items = origins.filter((origin) => origin !== undefined);
     // Any of the remaining items may have become the unrecognised one. No object of the output gets their fields.
     const model = positions.indexOf(undefined);
     const traced = new Set(positions);
     const untraced = stored.flatMap((item, from) =>
       model < 0 || traced.has(from) ? [] : new Origins().trace(item, partOf(source, from), output[model], depth + 1),
     );
-    const needsCare = pairs.some(({ origin }) => origin.needsCare) || untraced.some((origin) => origin.needsCare);
-    const items = needsCare ? pairs.map(({ at, origin }) => ({ origin, seen: copyOf(output[at]) })) : [];
-    return { ...NO_PARTS, stored, source, items, untraced, needsCare };
+    const needsCare = [...items, ...untraced].some((origin) => origin.needsCare);
+    const seen = origins.map((origin, at) => origin?.seen ?? copyOf(output[at]));
+    return { ...NO_PARTS, stored, source, seen, items, untraced, needsCare };
   }
 }
 
@@ -104,6 +104,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export function showsAll(stored: unknown, output: unknown, depth = 0): boolean {
   if (typeof stored !== "object" || stored === null || depth > DEPTH_MAX) return true;
   if (typeof output !== "object" || output === null) return false;
+  if (output instanceof Map) return !Array.isArray(stored) && showsAll(stored, Object.fromEntries(output), depth);
   return Object.keys(stored).every(
     (name) => Object.hasOwn(output, name) && showsAll(Reflect.get(stored, name), Reflect.get(output, name), depth + 1),
   );
@@ -140,6 +141,7 @@ function isSameItem(stored: unknown, output: unknown, depth = 0): boolean {
 }
 
 function copyOf(output: unknown): unknown {
+  if (output === undefined || typeof output === "string" || typeof output === "number") return output;
   try {
     return JSON.parse(JSON.stringify(output));
   } catch {
