@@ -18,8 +18,8 @@ export interface OutcomeId {
 
 /** What a command did, before it is logged. */
 export interface CommandOutcome {
-  /** The outcome that produced the state on which the command ran. */
-  readonly base: OutcomeId;
+  /** Names the state on which the command ran, by an outcome that has left this state. */
+  readonly stateId: OutcomeId;
   readonly result: Uint8Array;
   readonly change: Uint8Array;
   readonly stateBytes: number;

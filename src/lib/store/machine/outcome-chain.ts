@@ -33,6 +33,7 @@ export class OutcomeChain {
   /** Before the first outcome, this is the state that the logged commands have left. */
   state: Json;
   #head = NO_OUTCOME;
+  #stateId = NO_OUTCOME;
   #stateBytes = 0;
   #commandsEndIndex: Index = 0;
   #unfinished: Unfinished | null = null;
@@ -41,6 +42,7 @@ export class OutcomeChain {
     this.state = state;
     if (stored === null) return;
     this.#head = stored.head;
+    this.#stateId = stored.head;
     this.#stateBytes = stored.stateBytes;
     this.#commandsEndIndex = stored.commandsEndIndex;
     const { partsOf: id, parts } = stored;
@@ -49,6 +51,11 @@ export class OutcomeChain {
 
   get head(): OutcomeId {
     return this.#head;
+  }
+
+  /** An outcome after which the state has not changed. It is not replicated, so nodes may name different ones. */
+  get stateId(): OutcomeId {
+    return this.#stateId;
   }
 
   get hasBegun(): boolean {
@@ -87,6 +94,7 @@ export class OutcomeChain {
   apply(bytes: Uint8Array, commandsEndIndex: Index): Uint8Array {
     const { id, stateBytes, result, change } = decodeOutcome(bytes);
     const unfinished = this.#unfinishedOf(id);
+    const before = this.state;
     if (this.hasBegun) {
       this.state = changedState(this.state, unfinished ? Buffer.concat([...unfinished.parts, change]) : change);
     } else {
@@ -95,6 +103,7 @@ export class OutcomeChain {
       this.state = reader.finish().state;
       this.#commandsEndIndex = commandsEndIndex;
     }
+    if (this.state !== before) this.#stateId = id;
     this.#head = id;
     this.#stateBytes = stateBytes;
     this.#unfinished = null;

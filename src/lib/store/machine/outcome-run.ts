@@ -23,15 +23,21 @@ export class ChainRun implements OutcomeRun {
   readonly #runCommand: RunCommand;
   readonly #nextId: (term: Term) => OutcomeId;
   #head: OutcomeId;
+  #stateId: OutcomeId;
   #state: Json;
   #stateBytes: number;
   /** The last outcome of `run` with the state that it leaves. */
   #last: { readonly outcome: CommandOutcome; readonly state: Json } | null = null;
 
-  constructor({ head, state, stateBytes }: OutcomeChain, runCommand: RunCommand, nextId: (term: Term) => OutcomeId) {
+  constructor(
+    { head, stateId, state, stateBytes }: OutcomeChain,
+    runCommand: RunCommand,
+    nextId: (term: Term) => OutcomeId,
+  ) {
     this.#runCommand = runCommand;
     this.#nextId = nextId;
     this.#head = head;
+    this.#stateId = stateId;
     this.#state = state;
     this.#stateBytes = stateBytes;
   }
@@ -44,7 +50,7 @@ export class ChainRun implements OutcomeRun {
     const change = growthBytes > CHANGE_BYTES_MAX ? null : encodedDelta(delta);
     if (change === null)
       return this.#unchanged(rejected("tooLarge", `its change of the state exceeds ${CHANGE_BYTES_MAX} bytes`));
-    const outcome = { base: this.#head, result: next.result, change, stateBytes: this.#stateBytes + growthBytes };
+    const outcome = { stateId: this.#stateId, result: next.result, change, stateBytes: this.#stateBytes + growthBytes };
     this.#last = { outcome, state: next.state };
     return outcome;
   }
@@ -53,14 +59,16 @@ export class ChainRun implements OutcomeRun {
     return this.#unchanged(rejected("tooSlow", reason));
   }
 
-  fits({ base }: CommandOutcome): boolean {
-    return isSameId(base, this.#head);
+  fits({ stateId }: CommandOutcome): boolean {
+    return isSameId(stateId, this.#stateId);
   }
 
   append(outcome: CommandOutcome, term: Term): OutcomeEntries {
-    const { base, result, change, stateBytes } = outcome;
+    const { result, change, stateBytes } = outcome;
+    const base = this.#head;
     this.#state = outcome === this.#last?.outcome ? this.#last.state : changedState(this.#state, change);
     this.#head = this.#nextId(term);
+    if (change.length > 0) this.#stateId = this.#head;
     this.#stateBytes = stateBytes;
     this.#last = null;
     const id = this.#head;
@@ -71,7 +79,7 @@ export class ChainRun implements OutcomeRun {
   }
 
   #unchanged(result: Uint8Array): CommandOutcome {
-    return { base: this.#head, result, change: NOTHING, stateBytes: this.#stateBytes };
+    return { stateId: this.#stateId, result, change: NOTHING, stateBytes: this.#stateBytes };
   }
 }
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { z } from "zod";
 import type { Kv } from "../../../../src/lib/client/kv/kv.ts";
 import type { UpdateOptions } from "../../../../src/lib/client/kv/update-options.ts";
-import { featureLevelOf } from "../../../../src/lib/raft/core/types.ts";
+import { DEFAULT_TIMING, featureLevelOf } from "../../../../src/lib/raft/core/types.ts";
 import { present, Simulation, simulated, TTL_MS } from "../simulated.ts";
 
 const BOTH = { ttlMs: 600_000, ephemeral: true };
@@ -148,17 +148,31 @@ describe("at feature level 3", () => {
     atLevel3(async (sim) => {
       const { kv } = sim.client();
       await kv.put("k", "0");
-      // The leader cannot raise the level before it has heard from this node, and waits an election timeout for that.
+      // The leader cannot raise the level before it has heard from this node, and waits a moment for that.
       const late = present(sim.nodes[0]);
       const heal = sim.isolate(late.id);
       restartForLevel4(sim);
       const incremented = kv.increment("k", 1, { ttlMs: 60_000 });
       await sim.leader();
-      await sim.sleep(100);
+      await sim.sleep(20);
       expect((await sim.client().kv.get("k"))?.string()).toBe("0");
       heal();
       await incremented;
       expect(await lifetimeOf(kv)).toBe("1 min");
+    }),
+  );
+
+  test(
+    "a member that stays silent delays such a call by much less than an election timeout",
+    atLevel3(async (sim) => {
+      const { kv } = sim.client();
+      await kv.put("k", "0");
+      sim.isolate(present(sim.nodes[0]).id);
+      restartForLevel4(sim);
+      await sim.leader();
+      const startMs = sim.now;
+      await kv.increment("k", 1, { ttlMs: 60_000 });
+      expect(sim.now - startMs).toBeLessThan(DEFAULT_TIMING.electionTimeoutMinMs);
     }),
   );
 });

@@ -48,24 +48,20 @@ export function raiseFeatureLevel(state: ServerState, leader: Leader): Configura
 export const enabledFeatureLevel = (state: ServerState): number =>
   Math.min(featureLevelOf(configurationAt(state.log, state.commitIndex)), featureLevelOf(configurationIn(state)));
 
-/**
- * A new leader waits one election timeout for members that have not responded. Until then it
- * does not know their levels.
- */
-export const awaitsFirstResponses = ({ timing }: ServerState, leader: Leader, nowMs: number): boolean =>
-  nowMs - leader.electedAtMs < timing.electionTimeoutMaxMs &&
-  [...leader.progress.values()].some(({ answeredRound }) => answeredRound === 0);
+/** A new leader waits up to `waitMs` for members that have not responded. Until then it does not know their levels. */
+export const awaitsFirstResponses = (leader: Leader, nowMs: number, waitMs: number): boolean =>
+  nowMs - leader.electedAtMs < waitMs && [...leader.progress.values()].some(({ answeredRound }) => answeredRound === 0);
 
 /**
  * Returns true if `level` will probably be enabled in a moment: the raise is in the log, or no
  * member is known to object.
  */
-export function isFeatureLevelImminent(state: ServerState, level: number, nowMs: number): boolean {
+export function isFeatureLevelImminent(state: ServerState, level: number, nowMs: number, waitMs: number): boolean {
   const { role, preferences } = state;
   if (featureLevelOf(configurationIn(state)) >= level) return true;
   if (preferences.featureLevel < level) return false;
   if (role.name !== "leader") return true;
-  const isWaiting = awaitsFirstResponses(state, role, nowMs);
+  const isWaiting = awaitsFirstResponses(role, nowMs, waitMs);
   return [...role.progress.values()].every(
     (progress) => agreedLevelOf(progress) >= level || (isWaiting && progress.answeredRound === 0),
   );

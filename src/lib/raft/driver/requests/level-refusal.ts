@@ -20,6 +20,9 @@ const LEVEL_UNSETTLED = failureResponse(
   null,
 );
 
+/** The client's later writes wait too, and the silent member is usually the one that is being upgraded. */
+const RULE_WAIT_HEARTBEATS = 2;
+
 /**
  * Returns the request without its lifetime rule, if the cluster stays below the level for that. If the level is about
  * to be enabled, the rule remains and `levelRefusal` lets the client try again. That also covers a new leader that does
@@ -27,7 +30,8 @@ const LEVEL_UNSETTLED = failureResponse(
  */
 export function withUsableRule(state: ServerState, request: ClientRequest, nowMs: number): ClientRequest {
   if (request.type !== "propose" || request.pipelining?.lifetimeRule === undefined) return request;
-  if (isFeatureLevelImminent(state, LIFETIME_RULE_LEVEL, nowMs)) return request;
+  const waitMs = RULE_WAIT_HEARTBEATS * state.timing.heartbeatMs;
+  if (isFeatureLevelImminent(state, LIFETIME_RULE_LEVEL, nowMs, waitMs)) return request;
   const { floor, target } = request.pipelining;
   return { ...request, pipelining: { floor, target } };
 }
@@ -38,7 +42,9 @@ export function levelRefusal(state: ServerState, level: number, nowMs: number): 
   const { role, self, preferences } = state;
   if (role.name !== "leader") return refused("notLeader", null);
   // The refusal tells the operator which nodes to upgrade, so a new leader first hears from all of them.
-  if (isFeatureLevelImminent(state, level, nowMs) || awaitsFirstResponses(state, role, nowMs)) return LEVEL_UNSETTLED;
+  const waitMs = state.timing.electionTimeoutMaxMs;
+  if (isFeatureLevelImminent(state, level, nowMs, waitMs) || awaitsFirstResponses(role, nowMs, waitMs))
+    return LEVEL_UNSETTLED;
   const behind = [...role.progress.values()].filter((progress) => agreedLevelOf(progress) < level);
   const ids = behind.map(({ member }) => member.id);
   if (preferences.featureLevel < level) ids.push(self.id);

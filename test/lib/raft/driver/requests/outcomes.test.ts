@@ -229,12 +229,26 @@ describe("a slow command whose outcome is lost with its leader", () => {
     expect([retry(), runs, machine.state]).toMatchObject([{ ok: true, value: 1 }, ["add to 0"], { n: 1 }]);
   });
 
-  test("is rejected once the state has changed, with the handler and the election timeout", async () => {
-    const { machine, call, retry } = await afterLoss(SLOW_MS);
-    call("add");
-    const reason = expect.stringMatching(`handler add took ${SLOW_MS} ms.*election timeout of 100 ms`);
-    expect([retry(), machine.state]).toMatchObject([{ ok: false, cause: "tooSlow", reason }, { n: 1 }]);
-  });
+  test.each([true, false])(
+    "is executed after a command that has changed nothing (committed: %s)",
+    async (isCommitted) => {
+      const { machine, call, commit, retry } = await afterLoss(SLOW_MS);
+      call("fill", 0);
+      if (isCommitted) commit();
+      expect([retry(), machine.state]).toMatchObject([{ ok: true, value: 1 }, { n: 1 }]);
+    },
+  );
+
+  test.each([true, false])(
+    "is rejected once the state has changed, with the handler and the election timeout (committed: %s)",
+    async (isCommitted) => {
+      const { machine, call, commit, retry } = await afterLoss(SLOW_MS);
+      call("add");
+      if (isCommitted) commit();
+      const reason = expect.stringMatching(`handler add took ${SLOW_MS} ms.*election timeout of 100 ms`);
+      expect([retry(), machine.state]).toMatchObject([{ ok: false, cause: "tooSlow", reason }, { n: 1 }]);
+    },
+  );
 
   test("runs again on a changed state if it took less than the election timeout", async () => {
     const { call, retry } = await afterLoss(TIMING.heartbeatMs + 1);
