@@ -49,7 +49,7 @@ export class SharedRead implements WatchTotals {
   readonly #rounds = new WatchRounds<WatchSubscription>();
   #prefixesLength = 0;
   /** The request that is under way. */
-  #request: { readonly stop: AbortController; readonly isHeld: boolean } | null = null;
+  #request: { readonly stop: AbortController; readonly isHeld: boolean; readonly count: number } | null = null;
   #isRunning = false;
   /** The leader goes on holding a request that the client has given up. */
   #mayBeHeld = false;
@@ -77,6 +77,11 @@ export class SharedRead implements WatchTotals {
   /** False if the read will soon send its keys anyway, or waits for places that new watches must not take first. */
   get isSettled(): boolean {
     return this.#request?.isHeld === true && !this.#request.stop.signal.aborted && !this.#wasRefused;
+  }
+
+  /** The places that the request under way still takes for watches that have ended. */
+  get unusedPlaces(): number {
+    return Math.max(0, (this.#request?.count ?? 0) - this.count);
   }
 
   /** Resolves when the leader has been asked to end the request that `handOver` has given up. */
@@ -130,7 +135,7 @@ export class SharedRead implements WatchTotals {
       const inRound = this.#rounds.next(this.#subscriptions);
       isHeld &&= inRound === null;
       if (isHeld && this.#subscriptions.size > 0) this.#deps.beforeHold(this);
-      this.#request = { stop, isHeld };
+      this.#request = { stop, isHeld, count: this.count };
       await this.#read(inRound ?? [...this.#subscriptions], isHeld, stop.signal);
       this.#request = null;
       mayGrow = stop.signal.aborted;

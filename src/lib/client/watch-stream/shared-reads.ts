@@ -12,6 +12,9 @@ import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.
 /** A request up to this size is sent again for each new watch. */
 const SMALL_REQUEST_BYTES = 1024;
 
+/** A read is also sent again once this share of its places is unused, because other clients may need them. */
+const UNUSED_SHARE_MAX = 0.05;
+
 type Deps = Pick<SharedReadDeps, "store" | "clock" | "randomId" | "closing">;
 
 export class SharedReads {
@@ -46,7 +49,8 @@ export class SharedReads {
 
   #isCheapToJoin(read: SharedRead): boolean {
     const laterBytes = this.#after(read).reduce((sum, { requestBytes }) => sum + requestBytes, 0);
-    return !read.isSettled || read.requestBytes <= Math.max(SMALL_REQUEST_BYTES, laterBytes);
+    if (!read.isSettled || read.unusedPlaces > UNUSED_SHARE_MAX * read.count) return true;
+    return read.requestBytes <= Math.max(SMALL_REQUEST_BYTES, laterBytes);
   }
 
   #addRead(): SharedRead {

@@ -78,6 +78,24 @@ test(
 );
 
 test(
+  "watches that a client has replaced leave their places to other clients",
+  simulated(async (sim) => {
+    const [client, other] = [sim.client(), sim.client()];
+    await other.limits.set({ watchers: 100 });
+    const watches = followSessions(client, 60);
+    await sim.sleep(500);
+    for (const [at, watch] of watches.slice(0, 25).entries()) {
+      watch.stop();
+      follow(client, `successor/${at}`);
+      await sim.sleep(20);
+    }
+    followSessions(other, 35);
+    await sim.sleep(200);
+    expect(other.stats().watches).toBe(35);
+  }, "cluster of 1"),
+);
+
+test(
   "watches that move to an older read are not counted twice against the limit on watchers",
   simulated(async (sim) => {
     const writer = sim.client();
