@@ -175,6 +175,7 @@ describe("the English and Chinese message catalogs", () => {
       "error.leak",
       "error.tooManyNamespaces",
       "error.namespaceUnserved",
+      "error.unconfirmedCluster",
       "error.owner",
       "error.threadFailed",
       "error.preloads",
