@@ -9,7 +9,7 @@ import { randomBytes } from "node:crypto";
 import { createInterface } from "node:readline";
 import { realClock } from "../../src/lib/platform/real-clock.ts";
 import { initialState } from "../../src/lib/raft/core/state.ts";
-import { configurationOfVoters } from "../../src/lib/raft/core/types.ts";
+import { configurationOfVoters, FEATURE_LEVEL_MAX } from "../../src/lib/raft/core/types.ts";
 import { Sessions } from "../../src/lib/raft/driver/apply/sessions.ts";
 import { Driver } from "../../src/lib/raft/driver/driver.ts";
 import { latestChunks } from "../../src/lib/raft/driver/snapshots/snapshot-manager.ts";
@@ -55,7 +55,7 @@ if (snapshot !== null) await stateMachine.restore(latestChunks(storage.snapshots
 const driver = new Driver({
   state: initialState({
     self,
-    configuration: configurationOfVoters([self]),
+    configuration: configurationOfVoters([self], 0, FEATURE_LEVEL_MAX),
     hardState,
     timing,
     seed: 1,

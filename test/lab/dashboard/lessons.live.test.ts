@@ -483,8 +483,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         page
           .locator(selector)
           .evaluateAll((arcs) => arcs.map((arc) => Number.parseFloat(arc.getAttribute("stroke-dasharray"))));
-      // About 0.5 s are left of the lease of 1 s, and 1.5 s to 1.6 s of the longest timeout of 2.1 s.
-      await expect.poll(() => percents("circle.lease-arc")).toEqual([expect.closeTo(47, -1)]);
+      // The leader counts on 90% of the lease of 1 s, so 0.4 s are left. Of the longest timeout of 2.1 s, 1.5 s are.
+      await expect.poll(() => percents("circle.lease-arc")).toEqual([expect.closeTo(39, -1)]);
       expect(await percents("circle.timer-arc")).toEqual(Array(2).fill(expect.closeTo(73, -1)));
     });
 
