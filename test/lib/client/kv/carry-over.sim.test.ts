@@ -49,6 +49,13 @@ const updated = (
     check(refusal === null ? entry.string() : null);
   }, "cluster of 1")();
 
+/** `test.each` would shorten the titles, by which the mutants find their tests. */
+const testRows =
+  <Value>(rows: readonly Row<Value>[]) =>
+  (run: (row: Row<Value>) => Promise<void>): void => {
+    for (const row of rows) test(row.what, () => run(row));
+  };
+
 const A = { n: 1, _: "a" };
 const B = { n: 2, _: "b" };
 const TEA = { name: "tea", n: 1, _: "a gift" };
@@ -64,7 +71,7 @@ const camelCased = z
 let draws = 0;
 
 describe("when a schema strips fields from a stored value, update()", () => {
-  test.each<Row<object>>([
+  testRows<object>([
     {
       what: "keeps unknown fields at each level",
       stored: { ...A, inner: B },
@@ -355,7 +362,7 @@ describe("when a schema strips fields from a stored value, update()", () => {
       compute: () => ({}),
       written: JSON.parse('{"__proto__":{"n":1}}'),
     },
-  ])("$what", (row) =>
+  ])((row) =>
     updated(JSON.stringify(row.stored), row, (text) => expect(JSON.parse(text ?? "null")).toEqual(row.written ?? null)),
   );
 });
@@ -386,7 +393,7 @@ const ID = "812345678901234567";
 const NEXT_ID = "812345678901234568";
 
 describe("when a stored number does not survive JSON.parse, update()", () => {
-  test.each<Row<string>>([
+  testRows<string>([
     {
       what: "keeps the text of an unknown field",
       stored: `{"on":false,"_":{"id": ${ID}, "a\\"]": [1e400]}}`,
@@ -441,5 +448,5 @@ describe("when a stored number does not survive JSON.parse, update()", () => {
       schema: z.object({ id: z.coerce.string() }),
       compute: (value) => value,
     },
-  ])("$what", (row) => updated(row.stored, row, (text) => expect(text).toBe(row.written ?? null)));
+  ])((row) => updated(row.stored, row, (text) => expect(text).toBe(row.written ?? null)));
 });
