@@ -62,16 +62,17 @@ describe("a program that comes from etcd3", () => {
   );
 
   test(
-    "keeps the value and raises the revision with the replacement of touch, which throws for an absent key",
+    "keeps the value and the TTL, and raises the revision with the replacement of touch, which throws for an absent key",
     simulated(async (sim) => {
       const graft = sim.client();
       const code = replacementFor("touch()");
       const revision = await graft.kv.put("key", Uint8Array.of(0xff, 0), { ttlMs: 1000 });
       await evaluate(code, { graft, key: "key" });
-      await sim.sleep(5000);
       const entry = await graft.kv.get("key");
       expect([...(entry?.value ?? [])]).toEqual([0xff, 0]);
       expect(entry?.revision).toBeGreaterThan(revision);
+      await sim.sleep(5000);
+      expect(await graft.kv.get("key")).toBeNull();
       await expect(evaluate(code, { graft, key: "absent" })).rejects.toThrow(TypeError);
     }, "cluster of 1"),
   );
