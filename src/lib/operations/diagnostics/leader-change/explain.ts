@@ -22,7 +22,7 @@ import type { NodeId, Term } from "../../../raft/core/types.ts";
 import type { TransferBy } from "../../../raft/ports/leader-change.ts";
 import { MEMORY_WARNING_PERCENT } from "../../../raft/ports/memory.ts";
 import type { Ended, Hint, Leads, Lost, Missed, NodeHealth, Observation, Stall, ThreadLoad } from "./observation.ts";
-import { missedInChange, timeMissed } from "./relevance.ts";
+import { hasLostContact, missedInChange, timeMissed } from "./relevance.ts";
 import { clipped, middleOf, SLACK_MS, stallsAround, type TimeSpan, worstStall } from "./stalls.ts";
 
 /** All causes of a leader change. */
@@ -79,7 +79,10 @@ export interface WhyEvidence {
   /** How long NATS took to answer the old leader. */
   readonly natsEchoMs: number | null;
   readonly errorCode: string | null;
-  /** The nodes that reported losing the old leader during the change, except those that were stopping. */
+  /**
+   * The nodes that lost contact with the old leader during the change. The list leaves out nodes that were stopping,
+   * that followed a transfer, or that were on the old leader's side of a partition.
+   */
   readonly missedBy: readonly NodeId[];
   /** What the old leader's thread was busy with. Absent unless the old leader has reported it. */
   readonly load?: ThreadLoad;
@@ -464,7 +467,7 @@ function stallsInChange({ leads, missed }: Facts, lost: Lost, cause: WhyCause): 
 
 function evidenceOf(known: Facts, cause: WhyCause): WhyEvidence {
   const { leads, lost, ended, missed } = known;
-  const running = missed.filter(({ role }) => role !== "stopped");
+  const withoutContact = missed.filter((report) => hasLostContact(leads, lost, report));
   const health: NodeHealth | null = lost?.health ?? null;
   return {
     silenceMs: leads.silenceMs,
@@ -479,7 +482,7 @@ function evidenceOf(known: Facts, cause: WhyCause): WhyEvidence {
     reconnects: health?.reconnects ?? null,
     natsEchoMs: lost?.natsEchoMs ?? null,
     errorCode: lost?.errorCode ?? ended?.code ?? null,
-    missedBy: [...new Set(running.map(({ node }) => node))].sort(),
+    missedBy: [...new Set(withoutContact.map(({ node }) => node))].sort(),
     ...(lost?.load && { load: lost.load }),
   };
 }

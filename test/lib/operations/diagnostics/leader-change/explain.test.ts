@@ -705,6 +705,24 @@ describe("the evidence of a leader change", () => {
     expect(why.evidence.missedBy).toEqual(["n3"]);
   });
 
+  test("of a transfer names only a node that had given up on the old leader by itself", () => {
+    const won = leads({ campaign: "timeoutNow", silenceMs: 2 });
+    const successor = missedAt("n2", T - 10, { cause: "timeoutNow", silenceMs: 2 });
+    const voter = missedAt("n3", T - 5, { cause: "heardHigherTerm", silenceMs: 40 });
+    expect(whyOf(won, successor, voter).evidence.missedBy).toEqual([]);
+    const cutOff = missedAt("n4", T - 50, { cause: "electionTimeout" });
+    expect(whyOf(won, successor, voter, cutOff).evidence.missedBy).toEqual(["n4"]);
+  });
+
+  test.each([
+    ["has stepped down before the election", [lost({ cause: "lostQuorum", atMs: T - 450, quorumSilenceMs: 400 })], 470],
+    ["has not reported yet", [], 30],
+  ])("of a partition leaves out the node on the side of an old leader that %s", (_, reports, contactAgoMs) => {
+    const otherSide = ["n2", "n3"].map((node) => missedAt(node, T - 10, { silenceMs: 800 }));
+    const ownSide = missedAt("n5", T + 500, { cause: "electionTimeout", silenceMs: 500 + contactAgoMs });
+    expect(whyOf(leads(), ...reports, ...otherSide, ownSide).evidence.missedBy).toEqual(["n2", "n3"]);
+  });
+
   test("does not take an earlier hint as a sign that the old leader's connection has ended", () =>
     expect(whyOf(leads(), missedAt("n3", T - 12_000, { hint: "noResponders" })).cause).toBe("unknown"));
 
