@@ -18,6 +18,7 @@ const DESKTOP = { viewport: { width: 1280, height: 720 }, locale: "en-US" };
 /** The viewport that a browser's toolbars leave on a screen of 390 x 844. */
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 const WHOLE_SCREEN = { ...PHONE, viewport: { width: 390, height: 844 } };
+const SIDEWAYS = { ...PHONE, viewport: { width: 844, height: 390 } };
 /** A screen of 1280 x 720 at 150%. */
 const PROJECTOR = { viewport: { width: 853, height: 480 } };
 /** The viewport that a browser's toolbars leave on a screen of 1920 x 1080 at 150%. */
@@ -184,7 +185,14 @@ function fitsScreen(): boolean {
   const isInCard = logs.bottom <= box("#logs-card").bottom;
   const isInside = Math.max(logs.bottom, card.bottom) <= innerHeight + 1;
   const isNarrow = document.documentElement.scrollWidth <= innerWidth;
-  return isUncovered && isInCard && isInside && isNarrow && texts.scrollHeight <= texts.clientHeight + 1;
+  const hasRing = box("#ring").top >= 0;
+  return hasRing && isUncovered && isInCard && isInside && isNarrow && texts.scrollHeight <= texts.clientHeight + 1;
+}
+
+/** Runs in the page. Returns the size on the screen of the smallest font in which the ring shows a node's term. */
+function smallestTermPx(): number {
+  const sizeOf = (term: SVGTextElement) => Number.parseFloat(getComputedStyle(term).fontSize) * term.getScreenCTM().a;
+  return Math.min(...[...document.querySelectorAll<SVGTextElement>("#ring .term")].map(sizeOf));
 }
 
 /** Runs in the page. Returns the second line of each entry that reaches below the inside of its cell. */
@@ -249,29 +257,40 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         ["in Chinese on a laptop at 150%", "zh", { ...LAPTOP, locale: "zh-CN" }, pressRight],
         ["in English on a phone, by button", "en", { ...PHONE, locale: "en-US" }, tapNext],
         ["in Chinese on a phone, by button", "zh", { ...PHONE, locale: "zh-CN" }, tapNext],
+        ["in English on a phone on its side", "en", { ...SIDEWAYS, locale: "en-US" }, tapNext],
+        ["in Chinese on a phone on its side", "zh", { ...SIDEWAYS, locale: "zh-CN" }, tapNext],
         ["in Chinese on a phone's whole screen", "zh", { ...WHOLE_SCREEN, locale: "zh-CN" }, tapNext],
-      ])("shows each caption beside its picture %s", async (_, language, device, next) => {
-        const page = await open(LESSONS_FILE, `#${name}`, { ...device, ...STILL });
-        const seen: string[] = [];
-        for (const [at, { text }] of captions.entries()) {
-          if (at > 0) await next(page);
-          await shows(page, "#step-caption").toBe(text[language]);
-          await expect.poll(() => page.evaluate(fitsScreen)).toBe(true);
-          seen.push(await page.evaluate(describePicture));
-          expect(await page.evaluate(coveredTexts)).toEqual([]);
-          expect(await page.evaluate(linesBelowTheirCells)).toEqual([]);
-          expect(await page.locator(".flights text[visibility=hidden]").allTextContents()).toEqual([]);
-        }
-        expect(seen).toEqual(pictures);
-        expect(await page.locator("#step-ending").isHidden()).toBe(true);
-      });
+      ])(
+        "shows each caption beside its picture, with legible terms and with Previous in one place, %s",
+        async (_, language, device, next) => {
+          const page = await open(LESSONS_FILE, `#${name}`, { ...device, ...STILL });
+          const seen: string[] = [];
+          const placesOfPrevious = new Set<string>();
+          for (const [at, { text }] of captions.entries()) {
+            if (at > 0) await next(page);
+            await shows(page, "#step-caption").toBe(text[language]);
+            await expect.poll(() => page.evaluate(fitsScreen)).toBe(true);
+            await expect.poll(() => page.evaluate(smallestTermPx)).toBeGreaterThanOrEqual(9);
+            seen.push(await page.evaluate(describePicture));
+            const { x, y } = await page.locator("#previous").boundingBox();
+            placesOfPrevious.add(`${Math.round(x)} ${Math.round(y)}`);
+            expect(await page.evaluate(coveredTexts)).toEqual([]);
+            expect(await page.evaluate(linesBelowTheirCells)).toEqual([]);
+            expect(await page.locator(".flights text[visibility=hidden]").allTextContents()).toEqual([]);
+          }
+          expect(seen).toEqual(pictures);
+          expect([...placesOfPrevious]).toHaveLength(1);
+          expect(await page.locator("#step-ending").isHidden()).toBe(true);
+        },
+      );
     });
 
     test.each([
       ["a projector of 1024 x 768 at 150%", "beside", { viewport: { width: 683, height: 512 } }],
       ["a projector that is a touch screen", "beside", { ...PROJECTOR, hasTouch: true }],
       ["a window on a projector, which is as low as a phone", "beside", { viewport: { width: 853, height: 400 } }],
-      ["a phone on its side", "below", { ...PHONE, viewport: { width: 932, height: 430 } }],
+      ["a large phone on its side", "beside", { ...PHONE, viewport: { width: 932, height: 430 } }],
+      ["a small phone on its side", "beside", { ...PHONE, viewport: { width: 667, height: 375 } }],
       ["an upright tablet", "below", { ...PHONE, viewport: { width: 768, height: 950 } }],
     ])("on %s, the logs stand %s the ring", async (_, place, device) => {
       const page = await open(LESSONS_FILE, "#figure-8/8", { ...device, ...STILL, locale: "zh-CN" });
@@ -369,6 +388,36 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await expectAccessible(page);
       await page.locator("#language").click();
       await shows(page, "#step-position").toBe("第 8 步，共 12 步");
+    });
+
+    test("a link to a step opens in the chosen language in another browser, until its reader chooses one", async () => {
+      const page = await open(LESSONS_FILE, "#figure-8/3", { ...DESKTOP, ...STILL });
+      await page.locator("#language").click();
+      await pressRight(page);
+      await expect.poll(() => new URL(page.url()).hash).toBe("#figure-8/4?lang=zh");
+      expect(await page.locator("#lessons a").first().getAttribute("href")).toBe("#election?lang=zh");
+
+      const other = await open(LESSONS_FILE, "#figure-8/4?lang=zh", { ...DESKTOP, ...STILL });
+      await shows(other, "#step-position").toBe("第 4 步，共 12 步");
+      await other.locator("#language").click();
+      await other.evaluate('location.hash = "#write/2?lang=zh"');
+      await shows(other, "#step-position").toBe("Step 2 of 7");
+    });
+
+    test("Previous leads from a lesson's first step to the lesson before, and PageDown and PageUp turn the steps", async () => {
+      const page = await open(LESSONS_FILE, "#write", { ...PROJECTOR, ...STILL, locale: "en-US" });
+      const place = () => expect.poll(() => new URL(page.url()).hash);
+      await page.getByRole("button", { name: "Previous" }).click();
+      await place().toBe("#election/7");
+      await page.keyboard.press("PageUp");
+      await place().toBe("#election/6");
+      for (const _ of [1, 2]) await page.keyboard.press("PageDown");
+      await place().toBe("#write");
+      await page.keyboard.press("PageUp");
+      await page.keyboard.press("Home");
+      await page.keyboard.press("PageUp");
+      await place().toBe("#election");
+      expect(await page.locator("#previous").getAttribute("aria-disabled")).toBe("true");
     });
 
     test("on a phone, a menu lists all lessons, and shows the current one as the reader moves forward and back", async () => {
@@ -483,7 +532,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         page
           .locator(selector)
           .evaluateAll((arcs) => arcs.map((arc) => Number.parseFloat(arc.getAttribute("stroke-dasharray"))));
-      // The leader counts on 90% of the lease of 1 s, so 0.4 s are left. Of the longest timeout of 2.1 s, 1.5 s are.
+      // The leader uses 0.9 s of its lease of 1 s, so about 0.4 s are left. The followers have 1.5 s to 1.6 s left of
+      // the longest timeout of 2.1 s.
       await expect.poll(() => percents("circle.lease-arc")).toEqual([expect.closeTo(39, -1)]);
       expect(await percents("circle.timer-arc")).toEqual(Array(2).fill(expect.closeTo(73, -1)));
     });

@@ -52,6 +52,19 @@ describe.each(LESSONS)("the lesson %s", (name) => {
     expect(captions.filter((caption, at) => !isChecked(caption, at))).toEqual([]);
   });
 
+  test("shows a repeated vote request only in a step whose caption explains it", async () => {
+    const { replay, schedules } = await record(text);
+    const requests = replay.transits.map(({ message: { kind, from, to, term } }) =>
+      kind === "voteRequest" ? `${from} ${to} ${term}` : null,
+    );
+    const isRepeated = (id: number) => requests[id] !== null && requests.indexOf(requests[id]) < id;
+    for (const [at, { caption }] of replay.steps.entries()) {
+      if (!schedules[at].messageIds.some(isRepeated)) continue;
+      expect(caption.en).toContain("repeat");
+      expect(caption.zh).toContain("重发");
+    }
+  });
+
   test("ends by naming a section of the Raft paper, and a function that exists in the Raft core", () => {
     const { en, zh } = captions.at(-1).text;
     const [, section, functionName, path] =

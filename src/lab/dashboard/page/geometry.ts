@@ -50,6 +50,10 @@ export function layoutOf(ids: readonly string[], aspect: number): Layout {
   };
 }
 
+/** Returns how many pixels one unit of the layout takes in a space of this size. */
+export const unitPxOf = ({ corner }: Layout, { width, height }: Pick<Box, "width" | "height">): number =>
+  Math.min(height / (-2 * corner.y), width / (-2 * corner.x));
+
 export const distance = (from: Point, to: Point): number => Math.hypot(to.x - from.x, to.y - from.y);
 
 /** Returns the point at `share` of the way between the rims of two nodes, moved `aside` to the right of the way. */

@@ -22,14 +22,21 @@ function useLanguage(next: Language): void {
   translateAgain();
 }
 
-/** The user's earlier choice comes first. Otherwise the page is in Chinese if the command or the browser is. */
-export function chooseLanguage(commandLanguage: string): void {
-  const wanted = remembered("language") ?? (commandLanguage === "zh" ? "zh" : navigator.language);
-  useLanguage(parseLanguageTag(wanted) ?? "en");
+/** The language that somebody has chosen with the switch, in this browser or before sharing a link. */
+export let chosenLanguage: Language | null = null;
+
+/**
+ * The user's earlier choice comes first, and then the language of the link. Otherwise the page is in Chinese if the
+ * command or the browser is.
+ */
+export function chooseLanguage(commandLanguage: string, linkLanguage = ""): void {
+  chosenLanguage = parseLanguageTag(remembered("language") ?? linkLanguage) ?? chosenLanguage;
+  useLanguage(chosenLanguage ?? parseLanguageTag(commandLanguage === "zh" ? "zh" : navigator.language) ?? "en");
 }
 
 function switchLanguage(): void {
   useLanguage(language === "en" ? "zh" : "en");
+  chosenLanguage = language;
   remembered("language", language);
 }
 

@@ -133,6 +133,7 @@ function receive(message: PageMessage): void {
 function setConnection(state: ConnectionState): void {
   if (state !== connection) updateSoon();
   connection = state;
+  model.isReceiving = state === "open";
 }
 
 for (const type of ["click", "input", "change", "keydown", "resize"]) addEventListener(type, () => updateSoon());

@@ -34,6 +34,8 @@ export type LinkState = "ok" | "faulty" | "cut";
 
 export class Model {
   readonly history = new DashboardHistory();
+  /** False before the server's stream has opened, and while it is silent or has ended. */
+  isReceiving = false;
   about: About | null = null;
   store: StoreMessage | null = null;
   story: StoryMessage | null = null;
@@ -74,9 +76,9 @@ export class Model {
     return Math.max(0, this.#serverMs + sinceMs - LIVE_DELAY_MS);
   }
 
-  /** Whether the server observes the cluster at present. */
+  /** Whether the page knows the present: the server observes the cluster, and its messages arrive. */
   get isObserving(): boolean {
-    return this.gaps.at(-1)?.untilMs !== null;
+    return this.isReceiving && this.gaps.at(-1)?.untilMs !== null;
   }
 
   get isBusy(): boolean {

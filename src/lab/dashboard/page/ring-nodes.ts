@@ -10,6 +10,10 @@ import { t } from "./text.ts";
 /** An id of this many characters fits the disc at the normal font size. */
 const ID_LENGTH_FITTING = 5;
 const ID_LENGTH_MAX = 11;
+/** If a unit of a node has fewer pixels than this, "term 3" would be under 10 px high. It becomes a larger "t3". */
+const COMPACT_BELOW_PX = 0.625;
+/** A higher term does not fit the disc in the larger font. */
+const COMPACT_TERM_MAX = 99;
 
 export function roleName({ isDown, isStarting, isRemoved, view }: NodeAt, isAttached: boolean): string {
   if (isRemoved) return t("role.removed");
@@ -43,16 +47,18 @@ function detailOf(node: NodeAt, { nodes, atMs }: Moment): string {
   const { view, isDown, isRemoved } = node;
   if (view === null || isDown || isRemoved) return "";
   const voters = nodes.filter((one) => !one.isRemoved && one.view?.isVoter !== false);
-  const votes = { count: view.votes.length, size: voters.length };
+  const size = voters.length;
   if (view.role === "leader")
     return view.fullLeaseMs > 0 ? t(timeLeftMs(node, atMs) ? "ring.lease" : "ring.noLease") : "";
-  if (view.role === "candidate") return t("ring.votes", votes);
-  if (view.role === "preCandidate") return t("ring.preVotes", votes);
+  // A candidate has voted for itself, although it lists that vote only once the vote is on disk.
+  if (view.role === "candidate") return t("ring.votes", { count: new Set([node.id, ...view.votes]).size, size });
+  if (view.role === "preCandidate") return t("ring.preVotes", { count: view.votes.length, size });
   return view.votedFor === null ? "" : t("ring.votedFor", { node: view.votedFor });
 }
 
-/** A large term is written as in the logs, because the disc has no room for it beside the word. */
-function termLabel(term: number): Child[] {
+/** A term is written as in the logs if the disc has no room for it beside the word. */
+function termLabel(term: number, isCompact: boolean): Child[] {
+  if (isCompact) return [`t${term}`];
   const whole = t("ring.term", { term });
   return isLargeTerm(term) ? [svg("title", {}, whole), `t${shortTerm(term)}`] : [whole];
 }
@@ -81,6 +87,8 @@ interface NodeOptions {
   /** The node that the current message or event concerns. */
   readonly active: string | null;
   readonly isAttached: boolean;
+  /** The size on the screen of one unit of the ring. */
+  readonly unitPx: number;
 }
 
 export function ringNodes() {
@@ -89,7 +97,7 @@ export function ringNodes() {
   let measurers: (() => Box)[] = [];
   let boxes: readonly Box[] | null = null;
 
-  function show(moment: Moment, { places, scale }: Layout, { active, isAttached }: NodeOptions): void {
+  function show(moment: Moment, { places, scale }: Layout, { active, isAttached, unitPx }: NodeOptions): void {
     measurers = [];
     boxes = null;
     children.update(
@@ -100,13 +108,14 @@ export function ringNodes() {
         const role = roleName(node, isAttached);
         const fault = faultName(node, moment.faults);
         const detail = fault ?? detailOf(node, moment);
+        const isCompact = unitPx * scale < COMPACT_BELOW_PX && (view?.term ?? 0) <= COMPACT_TERM_MAX;
         const states = [stateClass(node), termClass(view?.term ?? 0), fault && "faulty", id === active && "active"];
         set(drawn.element, {
-          class: ["node", ...states].filter(Boolean).join(" "),
+          class: ["node", ...states, isCompact && "compact"].filter(Boolean).join(" "),
           transform: `${translate(place)} scale(${scale})`,
         });
         const isAbove = place.y < 0;
-        rebuild(drawn.term, view?.term, () => (view === null ? [] : termLabel(view.term)));
+        rebuild(drawn.term, [view?.term, isCompact], () => (view === null ? [] : termLabel(view.term, isCompact)));
         setText(set(drawn.role, { y: isAbove ? (detail === "" ? -64 : -85) : 77 }), role);
         setText(set(drawn.detail, { class: "detail", y: isAbove ? -64 : 98 }), detail);
         for (const text of drawn.element.querySelectorAll("text"))

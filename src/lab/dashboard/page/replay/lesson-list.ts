@@ -1,12 +1,8 @@
 /** Lists the replays of a file: as links on a wide screen, and as a menu where they would not fit side by side. */
-import type { ScenarioReplay } from "../../replay/format.ts";
 import { html, named, rebuild, set } from "../dom.ts";
 import { language } from "../text.ts";
+import { fragmentOf } from "./address.ts";
 import type { Stepper } from "./stepper.ts";
-
-/** Returns the part of the page's address that selects a step, as in `#figure-8/3`. */
-export const fragmentOf = ({ name }: ScenarioReplay, index = 0): string =>
-  `#${encodeURIComponent(name)}${index === 0 ? "" : `/${index + 1}`}`;
 
 export function lessonListView(stepper: Stepper): { readonly element: Element; show(): void } {
   const { replays } = stepper;

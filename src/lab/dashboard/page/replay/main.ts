@@ -1,6 +1,6 @@
 /**
  * The page of a replay file. It shows the ring, the logs and the caption of one step of a simulated scenario, and makes
- * no request. The fragment of its address names the replay and the step, as in `#figure-8/3`.
+ * no request.
  */
 import { REPLAYS_ELEMENT } from "../../replay/format.ts";
 import { html, icon, set, setText } from "../dom.ts";
@@ -8,14 +8,16 @@ import { chooseLanguage, switchesView } from "../header.ts";
 import { logsView, type StatePlace } from "../logs.ts";
 import { quorumText } from "../members-text.ts";
 import { language } from "../text.ts";
+import { fragmentOf, parseFragment } from "./address.ts";
 import { captionView } from "./caption.ts";
 import { choicesView } from "./choices.ts";
 import { inspectorView } from "./inspector.ts";
-import { fragmentOf, lessonListView } from "./lesson-list.ts";
+import { lessonListView } from "./lesson-list.ts";
 import { replayRingView } from "./ring.ts";
 import { Stepper } from "./stepper.ts";
 import { stepTimelineView } from "./timeline.ts";
 
+const commandLanguage = document.documentElement.lang;
 const stepper = new Stepper(JSON.parse(document.getElementById(REPLAYS_ELEMENT)?.textContent ?? ""));
 const title = html("span");
 const list = lessonListView(stepper);
@@ -43,9 +45,9 @@ function statePlace(): StatePlace {
 }
 
 function followAddress(): void {
-  const [fragment, step] = location.hash.split("/");
-  const replay = stepper.replays.find((one) => fragmentOf(one) === fragment);
-  stepper.goTo(Number.parseInt(step ?? "", 10) - 1 || 0, replay ?? stepper.replays[0]);
+  const address = parseFragment(location.hash, stepper.replays);
+  chooseLanguage(commandLanguage, address.language);
+  stepper.goTo(address.index, address.replay ?? stepper.replays[0]);
 }
 
 function showHeader(): void {
@@ -84,6 +86,9 @@ function update(): void {
 const KEYS: Readonly<Record<string, () => void>> = {
   ArrowRight: () => stepper.next(),
   ArrowLeft: () => stepper.previous(),
+  // A presenter's clicker sends these two keys.
+  PageDown: () => stepper.next(),
+  PageUp: () => stepper.previous(),
   Home: () => stepper.goTo(0),
   End: () => stepper.goTo(Number.POSITIVE_INFINITY),
 };
@@ -101,7 +106,6 @@ addEventListener("hashchange", () => {
 });
 for (const type of ["click", "change"]) addEventListener(type, update);
 
-chooseLanguage(document.documentElement.lang);
 const logsCard = html(
   "section",
   { id: "logs-card", class: "card" },

@@ -54,6 +54,10 @@ export class Stepper {
     return this.replays[this.replays.indexOf(this.#run.replay) + 1];
   }
 
+  get previousReplay(): ScenarioReplay | undefined {
+    return this.replays[this.replays.indexOf(this.#run.replay) - 1];
+  }
+
   /** Plays a step from its beginning. An index beyond the steps selects the nearest one. */
   goTo(index: number, replay = this.#run.replay): void {
     if (replay !== this.#run.replay) this.#run = new RecordedRun(replay);
@@ -67,8 +71,10 @@ export class Stepper {
     else if (this.nextReplay !== undefined) this.goTo(0, this.nextReplay);
   }
 
+  /** Before the first step, this goes to the last step of the previous replay. */
   previous(): void {
     if (this.#index > 0) this.goTo(this.#index - 1);
+    else if (this.previousReplay !== undefined) this.goTo(Number.POSITIVE_INFINITY, this.previousReplay);
   }
 
   /** Plays the current step again with other messages. */
