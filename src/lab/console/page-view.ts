@@ -16,13 +16,14 @@ import { type Span, type Style, span } from "../cluster/text/span.ts";
 import type { CancellableTimers } from "../dashboard/cancellable-timers.ts";
 import { inBothLanguages } from "../dashboard/feed.ts";
 import { LabSession } from "../dashboard/lab-session.ts";
-import type { EventLine } from "../dashboard/protocol.ts";
+import type { EventLine, PageAction } from "../dashboard/protocol.ts";
 import type { Dashboard, DashboardOptions } from "../dashboard/server.ts";
 import { type ChaosNote, chaosLines } from "./chaos-text.ts";
 import { FaultWatch, faultsLine } from "./fault-watch.ts";
 import { clusterSummary, currentLeader, headings, type NodeRow, nodeCells } from "./node-table.ts";
 import { NodeWatch, POLL_PERIOD_MS } from "./node-watch.ts";
 import { ChaosControl } from "./prompt-chaos.ts";
+import type { PromptCommand } from "./prompt-command.ts";
 import { PromptExecutor } from "./prompt-executor.ts";
 import { parsePromptLine } from "./prompt-grammar.ts";
 import { columnOf, problemLines } from "./prompt-text.ts";
@@ -80,7 +81,7 @@ export async function openPageView(
     onCommand: (line, answerIn = language) => void view.enter(line, answerIn),
     onTraced: (isTraced) => view.session.setWatched(isTraced),
     greeting: () => view.session.greeting(),
-    onAction: (action) => view.session.perform(action),
+    onAction: (action) => (action.type === "put" ? void view.put(action) : view.session.perform(action)),
   });
   const view = new PageView(environment, page, options);
   return { view, url: page.url };
@@ -180,7 +181,7 @@ class PageView implements ConsoleView {
     const { cluster, executors } = this.#running;
     const parsed = parsePromptLine(line, cluster.nodeIds);
     if (parsed.type === "nothing") return;
-    this.#print([momentSpan(this.#environment.nowMs()), span(`${PROMPT_SIGN}${printable(line)}`, "bold")]);
+    this.#echo(line);
     if (parsed.type === "problem") {
       const { problem } = parsed;
       this.#answer([`${" ".repeat(PROMPT_SIGN.length)}${markAt(line, columnOf(problem))}`], "red");
@@ -188,7 +189,23 @@ class PageView implements ConsoleView {
       this.#page.trace({ type: "answer", ok: false, text: lines[0] ?? "" });
       return this.#answer(lines, "plain");
     }
-    const { ok, lines } = await executors[language].execute(parsed.command);
+    await this.#execute(parsed.command, executors[language]);
+  }
+
+  /** Writes a key of the Store form. The text bypasses the prompt's grammar, which cannot quote every key and value. */
+  async put({ key, value, language }: Extract<PageAction, { type: "put" }>): Promise<void> {
+    if (this.#running === null || !this.#options.takesCommands) return;
+    this.#echo(`put ${key} ${value}`);
+    await this.#execute({ type: "put", key, value }, this.#running.executors[language]);
+  }
+
+  #echo(line: string): void {
+    this.#print([momentSpan(this.#environment.nowMs()), span(`${PROMPT_SIGN}${printable(line)}`, "bold")]);
+  }
+
+  async #execute(command: PromptCommand, executor: PromptExecutor): Promise<void> {
+    if (command.type === "put" || command.type === "delete") this.session.keyChanges(command.key);
+    const { ok, lines } = await executor.execute(command);
     this.#page.trace({ type: "answer", ok, text: lines[0] ?? "" });
     this.#answer(lines, ok ? "plain" : "red");
   }

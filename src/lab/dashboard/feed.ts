@@ -8,6 +8,7 @@ import { whyCause } from "../../i18n/why-sentence.ts";
 import type { Why } from "../../lib/operations/diagnostics/leader-change/explain.ts";
 import type { Measurements } from "../../lib/operations/diagnostics/trace/sampling.ts";
 import type { EntryView, TraceRecord } from "../../lib/raft/ports/trace.ts";
+import { FirstCommits } from "./first-commits.ts";
 import { GapFinder, touchesGap } from "./gaps.ts";
 import { DashboardHistory, electionIntervals } from "./history.ts";
 import {
@@ -51,6 +52,7 @@ export class Feed {
   readonly #samples = new Map<number, Sample>();
   readonly #entries = new Map<string, EntryView>();
   readonly #latest = new Map<string, PageMessage>();
+  readonly #firstCommits = new FirstCommits();
   readonly #gapFinder = new GapFinder();
   readonly #sampleBuilder = new SampleBuilder();
   #unsent: { records: TraceRecord[]; entries: EntryView[] } = { records: [], entries: [] };
@@ -98,6 +100,12 @@ export class Feed {
   record(records: readonly TraceRecord[], entries: readonly EntryView[] = []): void {
     this.history.add(records);
     this.#unsent.records.push(...records);
+    for (const record of records) this.#firstCommits.add(record);
+    for (const leadership of this.#leaderships.values()) {
+      const firstCommit = this.#firstCommits.of(leadership.term);
+      if (firstCommit !== null && firstCommit !== leadership.firstCommit)
+        this.#setLeadership({ ...leadership, firstCommit });
+    }
     for (const entry of entries) {
       const key = `${entry.term}.${entry.index}`;
       if (!this.#entries.has(key)) this.#unsent.entries.push(entry);
@@ -160,6 +168,7 @@ export class Feed {
       fromMs: atMs,
       untilMs,
       outageFromMs,
+      firstCommit: this.#firstCommits.of(term),
       ...unexplained,
     });
   }

@@ -28,8 +28,8 @@ export interface NodeAt {
 
 /** An election is replayed from at most this long before its end. */
 const ELECTION_MS_MAX = 3000;
-/** A new leader commits its first entry well within this time. */
-const FIRST_COMMIT_MS = 1000;
+/** A leader's own record of its win lies within this time after the report of its election. */
+const WIN_RECORDED_MS = 1000;
 const ELECTIONS_KEPT = 8;
 const MARGIN_MS = 300;
 /** The times of records are rounded to this. */
@@ -94,22 +94,21 @@ export class DashboardHistory {
    * Returns the moments of an election, or null if its messages were not recorded. It begins with the failure of the
    * old leader, and ends when the new leader has committed its first entry.
    */
-  election({ leader, term, fromMs, outageFromMs }: Leadership): ElectionMoments | null {
+  election({ leader, term, fromMs, outageFromMs, firstCommit }: Leadership): ElectionMoments | null {
     const startMs = Math.max(outageFromMs, fromMs - ELECTION_MS_MAX);
-    const own = this.between(startMs - MARGIN_MS, fromMs + FIRST_COMMIT_MS).filter(({ node }) => node === leader);
+    const own = this.between(startMs - MARGIN_MS, fromMs + WIN_RECORDED_MS).filter(({ node }) => node === leader);
     const first = (role: string, inTerm: number): TraceRecord | undefined =>
       own.find(({ view }) => view?.role === role && view.term === inTerm);
     const candidate = first("candidate", term);
     const won = first("leader", term);
     if (candidate === undefined || won === undefined) return null;
     const preVoteMs = (first("preCandidate", term - 1) ?? candidate).atMs;
-    const committed = own.find(({ view }) => view?.term === term && view.commit >= (won.view?.last ?? 0));
     return {
       startMs: Math.min(startMs, preVoteMs) - 1,
       preVoteMs,
       candidateMs: candidate.atMs,
       wonMs: won.atMs,
-      endMs: Math.max(won.atMs, committed?.atMs ?? 0),
+      endMs: firstCommit?.isDone ? firstCommit.atMs : won.atMs,
     };
   }
 
@@ -160,7 +159,7 @@ export interface ElectionMoments {
 export const electionIntervals = (all: readonly Leadership[]): TimeRange[] =>
   all
     .filter((_, at) => at === 0 || at >= all.length - ELECTIONS_KEPT)
-    .map(({ fromMs, outageFromMs }) => [
+    .map(({ fromMs, outageFromMs, firstCommit }) => [
       Math.max(outageFromMs, fromMs - ELECTION_MS_MAX) - MARGIN_MS,
-      fromMs + MARGIN_MS,
+      (firstCommit?.isDone ? firstCommit.atMs : fromMs) + MARGIN_MS,
     ]);

@@ -10,6 +10,7 @@ import { Feed } from "./feed.ts";
 import { LabObserver, type ObserverEnvironment } from "./lab-observer.ts";
 import type { About, PageAction, PageMessage } from "./protocol.ts";
 import { StatusPoller } from "./status-poller.ts";
+import { STORY_KEYS_PREFIX } from "./stories.ts";
 import { StoryRunner } from "./story-runner.ts";
 
 const WRITE_PERIOD_MS = 250;
@@ -62,6 +63,12 @@ export class LabSession {
 
   event(event: ClusterEvent, atMs: number): void {
     this.#observer.event(event, atMs);
+    this.#running?.stories.event(event);
+  }
+
+  /** Notes that the user writes or deletes a key. */
+  keyChanges(key: string): void {
+    if (key.startsWith(STORY_KEYS_PREFIX)) this.#running?.stories.interrupt();
   }
 
   greeting(): PageMessage[] {
@@ -86,6 +93,7 @@ export class LabSession {
     if (this.#running === null || !this.#takesCommands) return;
     const { stories } = this.#running;
     if (action.type === "writes") this.#setWriting(action.isOn);
+    if (action.type === "writes" && action.isOn) stories.interrupt();
     if (action.type === "next") stories.next();
     if (action.type === "endStory") stories.end();
     if (action.type !== "story") return;

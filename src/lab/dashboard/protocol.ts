@@ -31,6 +31,12 @@ export interface TraceUpdate {
 
 export type InBothLanguages<Value = string> = Readonly<Record<Language, Value>>;
 
+/** A leader's first commit. Unless `isDone`, the leader was last seen at `atMs`, still waiting for that commit. */
+export interface FirstCommit {
+  readonly atMs: number;
+  readonly isDone: boolean;
+}
+
 /** One leader's time in office. A later message for the same term replaces an earlier one. */
 export interface Leadership {
   readonly type: "leadership";
@@ -39,8 +45,10 @@ export interface Leadership {
   readonly fromMs: number;
   /** Null while the node leads. */
   readonly untilMs: number | null;
-  /** When the previous leader was last known to work. Outside the gaps, no write could commit until `fromMs`. */
+  /** When the previous leader was last known to work. No write could commit from then until `firstCommit`. */
   readonly outageFromMs: number;
+  /** Null if the election was not recorded. */
+  readonly firstCommit: FirstCommit | null;
   readonly why: Why | null;
   readonly cause: InBothLanguages | null;
   /** Why the previous leader stepped down, if it has reported that. */
@@ -172,6 +180,8 @@ export const PREFIX_LENGTH_MAX = 256;
 export type PageAction =
   | { readonly type: "story"; readonly name: StoryName }
   | { readonly type: "next" | "endStory" }
+  /** `language` is that of the answer. */
+  | { readonly type: "put"; readonly key: string; readonly value: string; readonly language: Language }
   | { readonly type: "writes"; readonly isOn: boolean }
   | { readonly type: "namespace"; readonly name: string }
   | { readonly type: "jobs"; readonly filter: string }

@@ -12,6 +12,9 @@ import { StoryFailure, type StoryTools } from "./story-tools.ts";
 
 type Story = (tools: StoryTools) => AsyncGenerator<Scene, void>;
 
+/** The keys that the stories write begin with this. */
+export const STORY_KEYS_PREFIX = "demo/";
+
 /** One of these nodes can fail without stopping the cluster. */
 const NODES_MIN = 3;
 
@@ -50,11 +53,11 @@ async function* crash(tools: StoryTools): AsyncGenerator<Scene, void> {
     yield replay(values, startMs, candidateMs);
     yield replay(values, candidateMs, wonMs);
     yield replay(values, wonMs, endMs);
-    await tools.cluster.heal();
+    await tools.endFault();
     await tools.caughtUp(old);
     yield live(values);
   } finally {
-    await tools.cluster.heal();
+    await tools.endFault();
   }
 }
 
@@ -84,13 +87,13 @@ async function* partition(tools: StoryTools): AsyncGenerator<Scene, void> {
     for (const key of ["demo/x", "demo/y"]) await kv.put(key, "kept");
     yield live(values);
     const healedMs = tools.nowMs();
-    await tools.cluster.heal();
+    await tools.endFault();
     const { commit } = await tools.until(() => tools.view(leader));
     const repaired = await firstRecord(tools, old, healedMs, ({ view }) => (view?.commit ?? 0) >= commit);
     yield { ...replay(values, healedMs, repaired.atMs), panel: "logs" };
     yield live(values, "store");
   } finally {
-    await tools.cluster.heal();
+    await tools.endFault();
   }
 }
 
@@ -119,12 +122,12 @@ async function* snapshot(tools: StoryTools): AsyncGenerator<Scene, void> {
     await tools.until(() => others.every((id) => (tools.view(id)?.base ?? 0) > missedFrom));
     yield live({ node, base: tools.view(leader)?.base ?? 0 });
     const healedMs = tools.nowMs();
-    await cluster.heal();
+    await tools.endFault();
     const started = await firstRecord(tools, node, healedMs, ({ view }) => view?.connected === true);
     const installed = await firstRecord(tools, node, healedMs, ({ view }) => (view?.applied ?? 0) > missedFrom);
     yield replay({ node, leader: await cluster.waitForLeader() }, started.atMs, installed.atMs);
   } finally {
-    await cluster.heal();
+    await tools.endFault();
   }
 }
 

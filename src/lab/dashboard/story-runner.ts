@@ -3,9 +3,12 @@
  *
  * Invariant: however a story ends, the faults that it injected are healed and its clients are closed before the next
  * story begins.
+ *
+ * A story's sentences hold only for the cluster that it has set up, so it stops if anybody else changes that cluster.
  */
 import { failureMessage } from "../../i18n/error-message.ts";
 import { pageTranslatorFor } from "../../i18n/page-messages.ts";
+import type { ClusterEvent } from "../cluster/events.ts";
 import { inBothLanguages } from "./feed.ts";
 import type { Scene, StoryMessage, StoryName } from "./protocol.ts";
 import { STORIES } from "./stories.ts";
@@ -13,6 +16,7 @@ import { type StoryDeps, StoryFailure, StoryTools } from "./story-tools.ts";
 
 interface Run {
   readonly name: StoryName;
+  readonly tools: StoryTools;
   readonly steps: AsyncGenerator<Scene, void>;
   readonly ending: AbortController;
 }
@@ -33,7 +37,8 @@ export class StoryRunner {
   begin(name: StoryName): void {
     this.end();
     const ending = new AbortController();
-    this.#run = { name, ending, steps: STORIES[name](new StoryTools(this.#deps, ending.signal)) };
+    const tools = new StoryTools(this.#deps, ending.signal);
+    this.#run = { name, ending, tools, steps: STORIES[name](tools) };
     this.#show({ ...NO_STORY, name });
     this.next();
   }
@@ -48,6 +53,15 @@ export class StoryRunner {
     this.#show(NO_STORY);
   }
 
+  event(event: ClusterEvent): void {
+    if (this.#run?.tools.isUnplanned(event)) this.interrupt();
+  }
+
+  /** Stops the running story, because the cluster has been changed. */
+  interrupt(): void {
+    if (this.#run !== null) this.#fail(new StoryFailure("story.failed.changed"));
+  }
+
   async #advance(run: Run): Promise<void> {
     this.#show({ ...this.#shown, isBusy: true });
     try {
@@ -57,13 +71,16 @@ export class StoryRunner {
       if (next.done) this.end();
       else this.#show({ ...this.#shown, step: this.#shown.step + 1, scene: next.value, isBusy: false });
     } catch (error) {
-      if (run !== this.#run) return;
-      this.#cleanUp();
-      const failure = inBothLanguages((language) =>
-        error instanceof StoryFailure ? pageTranslatorFor(language)(error.key) : failureMessage(language, error),
-      );
-      this.#show({ ...this.#shown, scene: null, isBusy: false, failure });
+      if (run === this.#run) this.#fail(error);
     }
+  }
+
+  #fail(error: unknown): void {
+    this.#cleanUp();
+    const failure = inBothLanguages((language) =>
+      error instanceof StoryFailure ? pageTranslatorFor(language)(error.key) : failureMessage(language, error),
+    );
+    this.#show({ ...this.#shown, scene: null, isBusy: false, failure });
   }
 
   /** Ending the generator runs its `finally` blocks, after the step that is under way. */
@@ -71,7 +88,8 @@ export class StoryRunner {
     const run = this.#run;
     this.#run = null;
     run?.ending.abort();
-    this.#idle = Promise.allSettled([this.#idle, run?.steps.return()]);
+    // An event may arrive while another caller injects a fault, so the story's fault ends only after that call.
+    this.#idle = this.#idle.then(() => run?.steps.return()).catch(() => undefined);
   }
 
   #show(message: StoryMessage): void {

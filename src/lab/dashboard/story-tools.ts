@@ -3,7 +3,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Graft } from "../../lib/client/graft.ts";
 import type { NodeView } from "../../lib/raft/ports/trace.ts";
 import type { Cluster } from "../cluster/cluster.ts";
+import type { ClusterEvent } from "../cluster/events.ts";
+import type { ActiveFault } from "../faults/active-fault.ts";
 import type { Fault } from "../faults/fault.ts";
+import { nodesOf } from "../faults/kinds-of-fault.ts";
+import { faultText } from "../faults/write-fault.ts";
 import type { Feed } from "./feed.ts";
 import type { ElectionMoments } from "./history.ts";
 import type { Leadership } from "./protocol.ts";
@@ -17,7 +21,7 @@ export interface StoryDeps {
   readonly client: () => Promise<Graft>;
 }
 
-type FailureKey = `story.failed.${"tooSmall" | "timedOut" | "notRecorded"}`;
+type FailureKey = `story.failed.${"tooSmall" | "changed" | "timedOut" | "notRecorded"}`;
 
 /** A story cannot continue. `key` names the explanation in the page's catalog. */
 export class StoryFailure extends Error {
@@ -39,6 +43,10 @@ export class StoryTools {
   readonly client: () => Promise<Graft>;
   readonly signal: AbortSignal;
   readonly #collect: () => Promise<void>;
+  readonly #members: readonly string[];
+  /** The fault that the story has injected and not yet ended. */
+  #fault: Fault<string> | null = null;
+  #isHealing = false;
 
   constructor({ cluster, feed, nowMs, client, collect }: StoryDeps, signal: AbortSignal) {
     this.cluster = cluster;
@@ -47,6 +55,28 @@ export class StoryTools {
     this.client = client;
     this.signal = signal;
     this.#collect = collect;
+    this.#members = [...cluster.nodeIds];
+  }
+
+  /** Returns whether an event shows a change of the cluster that the story has not made. */
+  isUnplanned(event: ClusterEvent): boolean {
+    if (this.#isHealing) return false;
+    switch (event.type) {
+      case "faultBegan":
+        return !this.#isOwn(event.active);
+      case "faultEnded":
+        return this.#isOwn(event.active);
+      case "nodeStopped":
+        return this.#fault === null || !nodesOf(this.#fault).includes(event.node);
+      case "nodeStarted":
+        return !this.#members.includes(event.node);
+      case "nodeRemoved":
+        return true;
+      case "stateChange":
+        return event.cause === "timeoutNow";
+      default:
+        return false;
+    }
   }
 
   /** Returns the first result of `check` that is neither null, undefined nor false. */
@@ -72,7 +102,9 @@ export class StoryTools {
   /** Ends all faults, and returns the leadership once every node follows it. */
   async healthy(nodesMin: number): Promise<Leadership> {
     if (this.cluster.nodeIds.length < nodesMin) throw new StoryFailure("story.failed.tooSmall");
+    this.#isHealing = true;
     await this.cluster.heal();
+    this.#isHealing = false;
     return this.until(() => {
       const current = this.feed.leaderships.at(-1);
       const follows = (id: string) =>
@@ -83,7 +115,16 @@ export class StoryTools {
 
   /** The fault lasts for as long as the reader takes. */
   inject(fault: Fault<string>): Promise<void> {
+    this.signal.throwIfAborted();
+    this.#fault = fault;
     return this.cluster.inject(fault, { forMs: null });
+  }
+
+  /** Ends the story's own fault. The faults that the user has injected go on. */
+  async endFault(): Promise<void> {
+    const own = this.cluster.faults.filter((active) => this.#isOwn(active));
+    this.#fault = null;
+    for (const active of own) await this.cluster.endFault(active);
   }
 
   /** Waits until a leader of a term after `term` has been explained and has committed its first entry. */
@@ -103,5 +144,9 @@ export class StoryTools {
       const view = this.view(node);
       return view !== null && view.term >= term && view.applied >= commit && view;
     });
+  }
+
+  #isOwn({ fault }: ActiveFault): boolean {
+    return this.#fault !== null && faultText(fault) === faultText(this.#fault);
   }
 }

@@ -118,6 +118,13 @@ test.each(["en", "zh"] as const)(
   },
 );
 
+test("the Store form writes nothing while the dashboard is read only", async () => {
+  const { fake, page, lines } = await run("--chaos", "gentle");
+  page.onAction({ type: "put", key: "forbidden", value: "1", language: "en" });
+  await fake.settle();
+  expect(lines().join("\n")).not.toContain("forbidden");
+});
+
 test("the page cannot start chaos while chaos that was started elsewhere is running", async () => {
   const { fake, page, lines } = await run();
   let begun = 0;

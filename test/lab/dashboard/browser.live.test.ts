@@ -21,6 +21,13 @@ import { serveGreeting } from "./scripted-page.ts";
 
 const MARKUP = '<img src=x onerror="document.title=1">';
 
+/** Runs in the page. Returns whether the story's card is wholly on the screen once the page has scrolled to a step. */
+async function isStoryInView(): Promise<boolean> {
+  for (const _ of [1, 2]) await new Promise(requestAnimationFrame);
+  const { top, bottom } = document.querySelector("#story").getBoundingClientRect();
+  return top > -1 && bottom <= innerHeight;
+}
+
 describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
   "the page (needs chromium)",
   { timeout: 120_000 },
@@ -87,7 +94,9 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
               node.querySelector(".role"),
               document.querySelector(`#logs [data-node=${id}] small`),
             ];
-            return [id, ...parts.map((part) => part?.textContent?.toLowerCase())].join(" ");
+            const text = [id, ...parts.map((part) => part?.textContent?.toLowerCase())].join(" ");
+            // A small ring abbreviates the term.
+            return text.replace(/ t(?=\d)/, " term ");
           }),
         );
         return state === "healthy" && String(reported) === String(shown) ? null : { state, reported, shown };
@@ -100,7 +109,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await agreesWithApi();
     }
 
-    /** Plays a guided demo to its end, and calls `check` at each step. */
+    /** Plays a guided demo to its end, and calls `check` at each step. Its card must stay in view. */
     async function story(name: string, check: (step: number) => Promise<unknown>): Promise<void> {
       await click(name);
       for (let step = 1, isLast = false; !isLast; step += 1) {
@@ -108,6 +117,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
         await shows("#story-next").toMatch(/Next|Finish/);
         await shows("#story-text").toMatch(/^[^{}]{40,}$/);
         await check(step);
+        await expect.poll(() => page.evaluate(isStoryInView)).toBe(true);
         isLast = (await page.locator("#story-next").textContent()) === "Finish";
         await page.locator("#story-next").click();
       }
@@ -123,6 +133,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows("#why-title").toBe(`Why ${leader} won term ${term}`);
       await shows("#why dd").toContain(`${old} died.`);
       await shows("#why dd").toContain("2 of 3 votes");
+      await shows("#why .chips li").toMatch(/No writes for \d/);
       await shows(".ballots .down b").toBe(old);
       await count(".outages i").toBeGreaterThan(0);
       await shows(".faults span").toBe(`crash ${old}`);
@@ -242,6 +253,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await agreesWithApi();
       await choose(onNode, "Make leader");
       await expect.poll(async () => (await status()).leader).toBe(node);
+      await shows("#why dd").toContain(`The old leader told ${node} to take over.`);
+      await shows("#why .chips li").not.toContain("lost contact");
       await click("Add a node");
       await count("#ring .node").toBe(4);
       await shows("#toast").toContain("n4");
@@ -307,6 +320,55 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await count("main img").toBe(0);
     });
 
+    test("the Store form stores keys and values exactly as they are typed", async () => {
+      await tab("Store");
+      for (const text of ['"quoted"', ' a "b" c ', "x # y"]) {
+        await page.getByLabel("Key", { exact: true }).fill(text);
+        await page.getByLabel("Value").fill(text);
+        await click("Write");
+        await expect.poll(() => value(text)).toBe(text);
+      }
+    });
+
+    test("a guided demo stops when the user changes the cluster, keeps the user's fault, and can be started again", async () => {
+      const isAtStep = async (step: number) => {
+        await shows(".progress").toContain(`Step ${step} of`);
+        await shows("#story-text").not.toMatch(/has stopped|Working on/);
+        await shows("#story-next").toBe("Next");
+      };
+      const hasStopped = () => shows("#story-text").toContain("The story has stopped");
+      await click("Partition");
+      await isAtStep(1);
+      await click("Next");
+      await isAtStep(2);
+      await click("Heal all");
+      await hasStopped();
+      await count("#story-next:visible").toBe(0);
+
+      const onFollower = async (name: string) => {
+        await page.locator(`#ring [data-node=${await follower()}]`).press("Enter");
+        await page.locator("#menu").getByRole("button", { name }).press("Enter");
+      };
+      const writeDemoKey = async () => {
+        await tab("Store");
+        await page.getByLabel("Key", { exact: true }).fill("demo/p");
+        await click("Write");
+      };
+      const transfer = async () => {
+        await onFollower("Make leader");
+        await shows("#why dd").toContain("to take over");
+      };
+      for (const change of [writeDemoKey, transfer, () => click("Keep writing"), () => onFollower("Crash")]) {
+        await click("Start again");
+        await isAtStep(1);
+        await change();
+        await hasStopped();
+      }
+      await click("Leave");
+      await page.locator("#story").waitFor({ state: "hidden" });
+      await count("#ring .node.down").toBe(1);
+    });
+
     test('the guided demo "First election" replays the cluster\'s first election', async () => {
       const { node } = cluster.events.find(({ type }: { type: string }) => type === "leaderChange");
       await story("First election", async (step) => {
@@ -337,7 +399,14 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await agreesWithApi();
     });
 
-    test('the guided demo "Partition" shows a divergent log and its repair', async () => {
+    /** Fills the Store tab, and makes the window that of a projector at 150%. */
+    async function useProjector(): Promise<void> {
+      for (let at = 0; at < 8; at += 1) await graft.kv.put(`key-${at}`, "1");
+      await page.setViewportSize({ width: 853, height: 480 });
+    }
+
+    test('the guided demo "Partition" shows a divergent log and its repair on a projector', async () => {
+      await useProjector();
       await story("Partition", async (step) => {
         if (step === 3) await shows("#logs .conflict small").toBe("p|q|r");
         if (step === 3) await expectAccessible(page);
@@ -347,7 +416,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect(await Promise.all(["demo/p", "demo/y"].map(value))).toEqual(["", "kept"]);
     });
 
-    test('the guided demo "Snapshot" makes a follower install a snapshot', async () => {
+    test('the guided demo "Snapshot" makes a follower install a snapshot, on a projector', async () => {
+      await useProjector();
       let node = "";
       await story("Snapshot", async (step) => {
         if (step === 1) node = lastEvent("faultBegan").active.fault.nodes[0];
@@ -357,7 +427,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       expect((await status()).nodes.find(({ id }) => id === node)?.detail?.report?.snapshotIndex).toBeGreaterThan(4096);
     });
 
-    test('the guided demo "Fencing token" shows that the write of a paused lock holder is refused', async () => {
+    test('the guided demo "Fencing token" shows that the write of a paused lock holder is refused, on a projector', async () => {
+      await useProjector();
       await story("Fencing token", async (step) => {
         if (step !== 2 && step !== 4) return;
         const [{ holders = [], waiters = [] } = {}] = await graft.locks.query({ prefix: "demo/" });
@@ -378,8 +449,11 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")(
       await shows("#ring .down .id", other).toBe(old);
       await shows("#why dd", other).toContain("2 of 3 votes");
       await shows("#why-title", other).toContain(`Why ${(await status()).leader} won`);
+      await shows("#live.is-live", other).toBe("Live");
       attached.child.kill("SIGINT");
       await shows("#notices", other).toContain("The command has stopped");
+      await shows("#live:not(.is-live)", other).toBe("Not live");
+      await shows("#summary.unhealthy b", other).toBe("Not observed");
       await click("Heal all");
     });
 

@@ -5,6 +5,7 @@
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { CHROMIUM, launchChromium } from "../../../scripts/chromium.mjs";
+import { expectAccessible } from "./accessibility.ts";
 import { leadership, serveMessages, trace, view } from "./scripted-page.ts";
 
 const sample = (atMs: number, fields: object = {}) => ({
@@ -170,7 +171,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
       missedBy: [],
     };
     const why = { previous: "n1", cause: "diskStalled", final: true, evidence };
-    await open(leadership(2, { outageFromMs: 61_000, fromMs: 63_500, why }));
+    const firstCommit = { atMs: 63_500, isDone: true };
+    await open(leadership(2, { outageFromMs: 61_000, fromMs: 62_000, firstCommit, why }));
     await texts("#why .chips li").toEqual([
       "Election took 12 ms",
       "No writes for 2.5 s",
@@ -180,12 +182,56 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
     ]);
   });
 
+  test.each([
+    ["its first commit was not recorded", null, null, "1.0 s"],
+    ["it has not committed yet", null, { atMs: 63_000, isDone: false }, "2.0 s"],
+    ["the leader before it never committed", { atMs: 60_000, isDone: false }, { atMs: 63_500, isDone: true }, "2.5 s"],
+  ])("the time without writes before a leader is a lower bound if %s", async (_, earlier, firstCommit, time) => {
+    const evidence = { campaign: "electionTimeout", askedMs: 12, silenceMs: 640, stops: [], missedBy: [] };
+    const why = { previous: "n1", cause: "unknown", final: true, evidence };
+    await open(
+      leadership(1, { outageFromMs: 0, fromMs: 59_000, untilMs: 61_000, firstCommit: earlier }),
+      leadership(2, { outageFromMs: 61_000, fromMs: 62_000, firstCommit, why }),
+    );
+    await texts("#why .chips li").toContain(`No writes for at least ${time}`);
+  });
+
+  test("a candidate counts its own vote before that vote is on disk", async () => {
+    const candidate = (node: string, votes: string[]) => ({
+      atMs: 90_000,
+      node,
+      view: view({ role: "candidate", votedFor: node, votes }),
+    });
+    await open(trace([candidate("n1", []), candidate("n2", ["n2"]), candidate("n3", ["n4"])]));
+    await texts("#ring .detail").toEqual(["1 of 3 votes", "1 of 3 votes", "2 of 3 votes"]);
+  });
+
+  test("the Store tab shows the first keys below the locks and leases of 30 shards", async () => {
+    const twenty = [...Array(20).keys()];
+    const holders = [{ client: "web-1", token: 7 }];
+    const lock = { kind: "lock", holders, waiters: [], holderCount: 1, waiterCount: 0 };
+    const store = {
+      keyCount: 2,
+      keys: ["a", "b"].map((key) => ({ key, text: "1", bytes: 1, revision: 19 })),
+      locks: twenty.map((at) => ({ ...lock, name: `_graft/shards/mail/${at}` })),
+      leases: twenty.map((at) => ({ client: `web-${at}`, ttlMs: 5000, leftMs: 2500 })),
+      hasMore: true,
+    };
+    await open(leadership(1, { outageFromMs: 0, fromMs: 50_000 }), { type: "store", node: "n1", prefix: "", store });
+    await tab("Store");
+    const isInTab = (row) =>
+      row.getBoundingClientRect().bottom <= row.closest("[role=tabpanel]").getBoundingClientRect().bottom;
+    await each("#keys tbody tr", isInTab).toEqual([true, true]);
+    await each("#locks .lock", () => true).toHaveLength(20);
+    await expectAccessible(page);
+  });
+
   test("the timeline puts its ticks, terms, outages, faults and the moment shown at their times, in each span", async () => {
     const fault = { type: "fault", id: 1, statement: "pause n1", kind: "pause", nodes: [], links: [] };
     await open(
       { ...trace(), nowMs: 600_000 },
       leadership(1, { outageFromMs: 0, fromMs: 60_000, untilMs: 555_000 }),
-      leadership(2, { outageFromMs: 555_000, fromMs: 561_000 }),
+      leadership(2, { outageFromMs: 555_000, fromMs: 561_000, firstCommit: { atMs: 564_000, isDone: true } }),
       { ...fault, fromMs: 552_000, untilMs: 570_000 },
       sample(585_000),
       sample(588_000, { fromMs: 585_000, isStalled: true }),
@@ -194,7 +240,7 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
     const ticks = () => each(".ticks span", ({ textContent, style }) => `${textContent} at ${style.left}`);
     await slideTo(75);
     await places(".bands button").toEqual(["0% + 25%", "35% + 65%"]);
-    await places(".outages i").toEqual(["25% + 10%", "75% + 5%"]);
+    await places(".outages i").toEqual(["25% + 15%", "75% + 5%"]);
     await places(".faults span").toEqual(["20% + 30%"]);
     await places(".playhead").toEqual(["75% + 0%"]);
     const slider = (input) => [input.value, input.ariaValueText];
@@ -227,10 +273,10 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
     };
     await each("#charts canvas", ends).toEqual([400, 40, 4, 400].map((top) => `1:00 to 1:30, 0 to ${top}`));
     await page.locator("[data-chart=commit] .u-over").hover({ position: { x: 2, y: 10 } });
-    await texts("[data-chart=commit] figcaption span").toEqual(["mean 1.5, max 2.0"]);
+    await texts("[data-chart=commit] figcaption span").toEqual(["mean 1.5, max 2.0 at 1:00"]);
   });
 
-  test("a chart draws single writes as dots and no line across a gap, and shows no old sample as the present", async () => {
+  test("a chart draws single writes as dots and no line across a gap, and shows its last value with the time of that value", async () => {
     const idle = (fromMs: number) => Array.from({ length: 9 }, (_, at) => sample(fromMs + 1000 * at));
     const write = (atMs: number) => sample(atMs, { commit: [2, 2] });
     await open(...idle(30_000), write(39_000), ...idle(40_000), ...idle(70_000), write(79_000), ...idle(80_000));
@@ -244,7 +290,8 @@ describe.skipIf(CHROMIUM === null && process.env.GRAFT_CI !== "1")("the page's f
       return [...columns].filter((column) => !columns.has(column - 1)).length;
     };
     await each("#charts canvas", marks).toEqual([2, 2, 0, 0]);
-    await texts("[data-chart=commits] figcaption span").toEqual(["no data"]);
+    const lastWrite = "mean 2.0, max 2.0 at 1:19";
+    await texts("#charts figcaption span").toEqual(["0 at 1:28", lastWrite, "no data", "no data"]);
   });
 
   const fiveLogs = () =>

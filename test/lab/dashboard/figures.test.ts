@@ -1,5 +1,5 @@
 /** Compares the rates and times that the dashboard shows with the values that the tests give. */
-import { expect, onTestFinished, test, vi } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Feed } from "../../../src/lab/dashboard/feed.ts";
 import { messageLabel } from "../../../src/lab/dashboard/page/ring-messages.ts";
 import { entriesOf } from "../../../src/lab/dashboard/page/steps.ts";
@@ -58,6 +58,33 @@ test.each([
     50,
   );
   expect(feed.leaderships[1]).toMatchObject({ fromMs: 9000, outageFromMs });
+});
+
+describe("the first commit of a leader that wins at 9000 ms with entry 5", () => {
+  const campaign = [8990, "candidate", 4, 4] as const;
+  const win = [9000, "leader", 5, 4] as const;
+
+  test.each([
+    ["is that of its own entry", [campaign, win, [9100, "leader", 7, 4], [9326, "leader", 8, 5]], [9326, true]],
+    ["is not moved by later commits", [campaign, win, [9326, "leader", 8, 5], [9400, "leader", 8, 8]], [9326, true]],
+    ["is open while the leader waits", [campaign, win, [9100, "leader", 7, 4]], [9100, false]],
+    ["stays open after a break in the records", [campaign, win, [60_000, "leader", 8, 8]], [9000, false]],
+    ["is unknown if the election was not recorded", [[60_000, "leader", 9, 8]], null],
+  ] as const)("%s", (_, states, expected) => {
+    const records = states.map(([atMs, role, last, commit]) => ({
+      atMs,
+      node: "n2",
+      view: { role, term: 2, last, commit } as never,
+    }));
+    // The report of the election may arrive before or after the records.
+    for (const before of [0, records.length]) {
+      const feed = new Feed(() => {});
+      feed.record(records.slice(0, before));
+      feed.leaderElected("n2", 2, 9000);
+      feed.record(records.slice(before));
+      expect(feed.leaderships[0]?.firstCommit).toEqual(expected && { atMs: expected[0], isDone: expected[1] });
+    }
+  });
 });
 
 test("the page shows a moment in seconds, and on an axis in minutes and hours", () => {

@@ -42,15 +42,23 @@ export const leadership = (term: number, fields: object) => ({
   term,
   leader: `n${term}`,
   untilMs: null,
+  firstCommit: null,
   why: null,
   cause: null,
   steppedDown: null,
   ...fields,
 });
 
-/** Returns the address of a server that sends the description of a cluster, and then the messages. */
-export const serveMessages = async (messages: readonly object[]): Promise<string> =>
-  (await serveGreeting(() => [ABOUT, trace(), ...messages] as PageMessage[])).url;
+/**
+ * Returns the address of a server that sends the description of a cluster, and then the messages. It keeps repeating
+ * the description, so that the page does not take it for hung on a slow host.
+ */
+export async function serveMessages(messages: readonly object[]): Promise<string> {
+  const server = await serveGreeting(() => [ABOUT, trace(), ...messages] as PageMessage[]);
+  const repeating = setInterval(() => server.trace(ABOUT as PageMessage), 1000);
+  onTestFinished(() => clearInterval(repeating));
+  return server.url;
+}
 
 /** Returns a server that runs until the test ends. */
 export async function serveGreeting(greeting: () => PageMessage[]) {

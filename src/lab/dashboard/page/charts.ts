@@ -10,7 +10,7 @@ const NAMES = ["commits", "commit", "sync", "heartbeatGap"] as const;
 type Name = (typeof NAMES)[number];
 
 const SPAN_MIN_S = 30;
-/** The latest sample stands for the present for this long. */
+/** The latest sample stands for the present for this long. Any other value is shown with its time. */
 const CURRENT_MS = 3000;
 
 function valuesOf(name: Name, sample: Sample | null): readonly [mean: number | null, max: number | null] {
@@ -68,12 +68,15 @@ function chart(name: Name) {
   let plot: uPlot | null = null;
   let drawn: readonly Sample[] = [];
   let points: readonly ChartPoint[] = [];
-  let current: Sample | null = null;
+  let current: Sample | undefined;
   let colour = "";
 
   function summarize(): void {
     const hovered = points[plot?.cursor.idx ?? -1];
-    setText(summary, summaryOf(name, hovered === undefined ? current : hovered.sample));
+    const point = hovered ?? points.findLast(({ sample }) => valuesOf(name, sample)[0] !== null);
+    const values = summaryOf(name, point?.sample ?? null);
+    const needsTime = point !== undefined && point.sample !== current;
+    setText(summary, needsTime ? t("charts.valuesAt", { values, time: clockTime(point.atMs) }) : values);
   }
 
   function show(samples: readonly Sample[], nowMs: number): void {
@@ -87,7 +90,7 @@ function chart(name: Name) {
       plot.setData([points.map(({ atMs }) => atMs / 1000), series(0), series(1)]);
     }
     drawn = samples;
-    current = samples.findLast(({ atMs }) => nowMs - atMs < CURRENT_MS) ?? null;
+    current = samples.findLast(({ atMs }) => nowMs - atMs < CURRENT_MS);
     colour = color;
     summarize();
   }
@@ -101,7 +104,8 @@ export function chartsView({ model }: Context): View {
   return {
     element: html("div", { id: "charts" }, grid, html("p", { class: "note" }, label("charts.note"))),
     show() {
-      for (const { show } of charts) show(model.samples, model.latestMs);
+      const nowMs = model.isObserving ? model.latestMs : Number.POSITIVE_INFINITY;
+      for (const { show } of charts) show(model.samples, nowMs);
     },
   };
 }

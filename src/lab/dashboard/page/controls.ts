@@ -53,8 +53,9 @@ export function actionsView({ model, player, choice, command, act }: Context): V
 }
 
 const SPEEDS = [0.5, 1, 2, 4];
+const LIVE_CLASSES = { live: "is-live", notLive: null, toLive: "primary" } as const;
 
-export function playerView({ player, choice, toast }: Context): View {
+export function playerView({ model, player, choice, toast }: Context): View {
   const step = (hasMoved: boolean) => hasMoved || toast(t("player.noStep"), true);
   const toggle = button({ id: "play" }, () => (player.mode === "paused" ? player.play() : player.seek(player.atMs)));
   const live = button({ id: "live" }, () => {
@@ -96,8 +97,10 @@ export function playerView({ player, choice, toast }: Context): View {
     show({ isLive }) {
       const action = player.mode === "paused" ? "play" : "pause";
       rebuild(toggle, action, () => [icon(action), t(`player.${action}`)]);
-      rebuild(live, isLive, () => [html("i", { class: "dot" }), t(isLive ? "player.live" : "player.toLive")]);
-      set(live, { class: isLive ? "is-live" : "primary" });
+      const present = model.isObserving ? "live" : "notLive";
+      const state = isLive ? present : "toLive";
+      rebuild(live, state, () => [html("i", { class: "dot" }), t(`player.${state}`)]);
+      set(live, { class: LIVE_CLASSES[state] });
     },
   };
 }

@@ -7,7 +7,7 @@ import type { KeyView, LeaseView, LockView, NamespaceView } from "../../../lib/r
 import { PREFIX_LENGTH_MAX } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
 import { type Child, html, label, named, rebuild, set, setText } from "./dom.ts";
-import { t } from "./text.ts";
+import { language, t } from "./text.ts";
 
 const note = (text: string): HTMLElement => html("p", { class: "note" }, text);
 
@@ -59,9 +59,9 @@ const useOf = ({ bytes, quotaBytes }: NamespaceView): string =>
     quota: `${formatBytes(quotaBytes)}B`,
   });
 
-export function storeView({ model, command, act }: Context): View {
-  const locks = html("div", { id: "locks" });
-  const leases = html("div", { id: "leases" });
+export function storeView({ model, act }: Context): View {
+  const locks = named(html("div", { id: "locks", role: "group", tabindex: 0 }), "store.locks");
+  const leases = named(html("div", { id: "leases", role: "group", tabindex: 0 }), "store.leases");
   const keys = html("div", { id: "keys" });
   const count = html("small");
   const source = note("");
@@ -76,13 +76,12 @@ export function storeView({ model, command, act }: Context): View {
     html("h3", {}, label("store.namespace"), " ", use),
     choice,
   );
-  const key = named(html("input", { required: true, maxlength: 256, pattern: '[^"]+' }), "store.key", "placeholder");
+  const key = named(html("input", { required: true, maxlength: 256 }), "store.key", "placeholder");
   const value = named(html("input", { maxlength: 1000 }), "store.value", "placeholder");
   const form = html("form", {}, key, value, html("button", {}, label("store.put")));
   form.addEventListener("submit", (event) => {
     event.preventDefault();
-    // The prompt takes the rest of the line as the value, and removes quotes only from a value without any inside.
-    command(`put "${key.value}" ${value.value.includes('"') ? value.value : `"${value.value}"`}`);
+    act({ type: "put", key: key.value, value: value.value, language });
   });
   const element = html(
     "div",

@@ -1,7 +1,7 @@
 /** The list of guided stories, and the card that shows the current step of one. The server runs the story. */
 import { PAGE_CATALOGS, type PageKey } from "../../../i18n/page-messages.ts";
 import { fill } from "../../../i18n/translator.ts";
-import { STORY_STEPS, type StoryMessage, type StoryName } from "../protocol.ts";
+import { type Scene, STORY_STEPS, type StoryMessage, type StoryName } from "../protocol.ts";
 import type { Context, View } from "./context.ts";
 import { button, html, label, named, rebuild, set, setText } from "./dom.ts";
 import { language, t } from "./text.ts";
@@ -26,6 +26,12 @@ function sentenceOf({ name, step, scene, failure }: StoryMessage): string {
   return fill(PAGE_CATALOGS[language][`story.${name}.${step}` as PageKey], scene.values) ?? "";
 }
 
+/** A small window cannot show the ring and the panels together. A panel is shown from its top, with the story's card. */
+function scrollToSubject({ panel }: Scene): void {
+  const subject = document.querySelector(panel === undefined ? ".ring" : "#side");
+  subject?.scrollIntoView({ block: subject.getBoundingClientRect().top < 0 ? "start" : "nearest" });
+}
+
 export function storyView({ model, player, choice, act }: Context): View {
   let stagedStep = "";
   /** Brings the ring and the panel to the step. */
@@ -35,14 +41,16 @@ export function storyView({ model, player, choice, act }: Context): View {
     if (scene) choice.panel = scene.panel ?? "logs";
     if (scene?.replay === undefined) player.goLive();
     else player.play(...scene.replay);
-    // On a phone, the ring and the panels do not fit on the screen together.
-    const subject = document.querySelector(scene?.panel === undefined ? ".ring" : "#panels");
-    if (scene) requestAnimationFrame(() => subject?.scrollIntoView({ block: "nearest" }));
+    if (scene) requestAnimationFrame(() => scrollToSubject(scene));
   }
   const title = html("h2", { id: "story-title" });
   const progress = html("span", { class: "progress" });
   const sentence = html("p", { id: "story-text", "aria-live": "polite" });
   const next = button({ id: "story-next", class: "primary" }, () => act({ type: "next" }));
+  function startAgain(): void {
+    if (model.story?.name) act({ type: "story", name: model.story.name });
+  }
+  const restart = button({ id: "story-restart", class: "primary" }, startAgain, label("story.restart"));
   const again = button({}, stage, label("story.again"));
   const element = html(
     "section",
@@ -55,6 +63,7 @@ export function storyView({ model, player, choice, act }: Context): View {
       button({}, () => act({ type: "endStory" }), label("story.leave")),
       again,
       next,
+      restart,
     ),
   );
 
@@ -62,7 +71,7 @@ export function storyView({ model, player, choice, act }: Context): View {
     element,
     show() {
       const { story } = model;
-      const key = story?.name ? `${story.name} ${story.step}` : "";
+      const key = story?.name ? `${story.name} ${story.step} ${story.failure === null}` : "";
       const isNew = key !== stagedStep;
       if (isNew) stage();
       stagedStep = key;
@@ -79,6 +88,7 @@ export function storyView({ model, player, choice, act }: Context): View {
       setText(next, t(isBusy ? "story.busy" : step === count ? "story.finish" : "story.next"));
       set(next, { "aria-disabled": String(isBusy), hidden: failure !== null });
       set(again, { hidden: scene?.replay === undefined || scene.replay[0] === scene.replay[1] });
+      set(restart, { hidden: failure === null });
       if (isNew && step <= 1) next.focus({ preventScroll: true });
     },
   };

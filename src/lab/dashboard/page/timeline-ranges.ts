@@ -19,11 +19,14 @@ export const bandsOf = ({ leaderships, gaps, latestMs }: Model): Band[] =>
     return ranges.map((range) => ({ term, leader, fromMs: range[0], untilMs: range[1] }));
   });
 
-/** Returns the intervals in which no write could commit: between two leaders, or under a leader that is stuck. */
+/** Returns the time up to which a new leader is known to have committed nothing. */
+export const outageUntilMs = ({ fromMs, firstCommit }: Leadership): number => firstCommit?.atMs ?? fromMs;
+
+/** Returns the intervals in which no write could commit: until a new leader's first commit, or under a stuck leader. */
 export function outagesOf({ leaderships, samples, gaps, latestMs }: Model): TimeRange[] {
   const endedMs = leaderships.at(-1)?.untilMs ?? null;
   const outages: TimeRange[] = [
-    ...leaderships.slice(1).map(({ outageFromMs, fromMs }): TimeRange => [outageFromMs, fromMs]),
+    ...leaderships.slice(1).map((one): TimeRange => [one.outageFromMs, outageUntilMs(one)]),
     ...samples.filter(({ isStalled }) => isStalled).map(({ fromMs, atMs }): TimeRange => [fromMs, atMs]),
     ...(endedMs === null ? [] : [[endedMs, latestMs] as const]),
   ];

@@ -2,12 +2,14 @@
 import { formatSpan } from "../../../i18n/format.ts";
 import type { PlainPageKey } from "../../../i18n/page-messages.ts";
 import { touchesGap } from "../gaps.ts";
-import type { Leadership, ObservationGap } from "../protocol.ts";
+import type { Leadership } from "../protocol.ts";
 import { ballotsOf, type ShownBallot } from "./ballots.ts";
 import type { Context, View } from "./context.ts";
 import { button, type Child, html, icon, label, named, rebuild, set, setText } from "./dom.ts";
+import type { Model } from "./model.ts";
 import { shortIndexInText, shortTerm, tooltipFor } from "./short-numbers.ts";
 import { language, t } from "./text.ts";
+import { outageUntilMs } from "./timeline-ranges.ts";
 
 function causeOf({ why, cause, fromMs }: Leadership): string {
   if (why === null || cause === null) return t(fromMs === 0 ? "why.before" : "why.unexplained");
@@ -25,21 +27,26 @@ function campaignOf({ why, leader }: Leadership): string | null {
   return t(`why.campaign.${isNamed ? campaign : "other"}`, { leader });
 }
 
-/** Returns how long no write could commit, or null if neither the dashboard nor the new leader has measured that. */
-function outageMsOf({ why, fromMs, outageFromMs }: Leadership, gaps: readonly ObservationGap[]): number | null {
+/** Says how long no write could commit. Returns null if neither the dashboard nor the new leader has measured that. */
+function outageOf(leadership: Leadership, { leaderships, gaps }: Model): string | null {
+  const { why, term, fromMs, outageFromMs, firstCommit } = leadership;
   if (why === null || why.previous === null) return null;
-  const isMeasured = why.evidence.silenceMs !== null || !touchesGap(gaps, [outageFromMs, fromMs]);
-  return isMeasured ? fromMs - outageFromMs : null;
+  if (why.evidence.silenceMs === null && touchesGap(gaps, [outageFromMs, fromMs])) return null;
+  // If the previous leader has never committed, the outage may have begun before its term.
+  const previous = leaderships.findLast((one) => one.term < term);
+  const isWhole = firstCommit?.isDone === true && previous?.firstCommit?.isDone !== false;
+  const time = formatSpan(outageUntilMs(leadership) - outageFromMs);
+  return t(isWhole ? "why.outage" : "why.outageAtLeast", { time });
 }
 
-function evidenceOf({ why, steppedDown }: Leadership, outageMs: number | null): string[] {
+function evidenceOf({ why, steppedDown }: Leadership, outage: string | null): string[] {
   if (why === null) return [];
   const { askedMs, silenceMs, stops, diskOwesMs, missedBy } = why.evidence;
-  const timed = (key: `why.${"asked" | "outage" | "silence" | "stall" | "disk"}`, ms: number | null) =>
+  const timed = (key: `why.${"asked" | "silence" | "stall" | "disk"}`, ms: number | null) =>
     ms === null ? [] : [t(key, { time: formatSpan(ms) })];
   return [
     ...timed("why.asked", askedMs),
-    ...timed("why.outage", outageMs),
+    ...(outage === null ? [] : [outage]),
     ...timed("why.silence", silenceMs),
     ...(steppedDown === null ? [] : [t("why.steppedDown", { cause: steppedDown[language] })]),
     ...timed("why.stall", stops.length === 0 ? null : Math.max(...stops.map((stall) => stall.forMs))),
@@ -127,11 +134,11 @@ export function whyView({ model, player, choice }: Context): View {
         leadership === undefined ? t("why.none") : t("why.title", { leader: leadership.leader, term: leadership.term }),
       );
       const ballots = leadership && moments && ballotsOf(model.history, leadership, moments);
-      const outageMs = leadership === undefined ? null : outageMsOf(leadership, model.gaps);
-      rebuild(body, [leadership, ballots, outageMs], () => {
+      const outage = leadership === undefined ? null : outageOf(leadership, model);
+      rebuild(body, [leadership, ballots, outage], () => {
         if (leadership === undefined) return [];
         const campaign = campaignOf(leadership);
-        const evidence = evidenceOf(leadership, outageMs).map((text) => html("li", {}, text));
+        const evidence = evidenceOf(leadership, outage).map((text) => html("li", {}, text));
         return [
           ...row("why.cause", causeOf(leadership)),
           ...(campaign === null ? [] : row("why.campaign", campaign)),
