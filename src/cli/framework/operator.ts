@@ -6,7 +6,7 @@ import { connect } from "../../lib/client/connect.ts";
 import type { Graft } from "../../lib/client/graft.ts";
 import { isChannelUnusable } from "../../lib/operations/manage/leader-requests.ts";
 import { connectOperator, type Operator } from "../../lib/operations/manage/operator.ts";
-import type { EntryAge } from "../../lib/store/listings.ts";
+import type { EntryAge } from "../../lib/store/entry-age.ts";
 import { type ClusterTarget, connectionOptions, type StoreTarget, storeOptions } from "../args/client-flags.ts";
 
 export async function asOperator<T>(target: ClusterTarget, use: (operator: Operator) => Promise<T>): Promise<T> {

@@ -13,7 +13,7 @@ import type {
 import { type ClusterStatus, isNonMember } from "../../lib/operations/operator/cluster-status.ts";
 import type { EndedAlarm, NodeStatus } from "../../lib/operations/operator/node-status.ts";
 import { DEFAULT_NAMESPACE } from "../../lib/raft/ports/store.ts";
-import type { EntryAge } from "../../lib/store/listings.ts";
+import type { EntryAge } from "../../lib/store/entry-age.ts";
 
 type Translate = ReturnType<typeof findingsTranslator>;
 

@@ -1,5 +1,6 @@
 /** Lists namespaces, clients and locks for the operator, in pages of a bounded size. */
 import type { LockKind } from "../wire/store-codec.ts";
+import type { EntryAge } from "./entry-age.ts";
 import { byteStringOf, textOf } from "./keys/bytes.ts";
 import { leaseOrderKey } from "./leases.ts";
 import type { NamespaceLimits } from "./limits.ts";
@@ -20,14 +21,6 @@ export interface ListingPage<Item> {
   readonly items: readonly Item[];
   /** The `after` of the next page, or null if this page is the last. */
   readonly next: string | null;
-}
-
-/** How long ago a lease or a claim began. */
-export interface EntryAge {
-  /** A lower bound for the time since the entry was committed. */
-  readonly ageMs: number;
-  /** The node learned of the entry from its disk or from a snapshot, so the real age may be much greater. */
-  readonly mayBeOlder: boolean;
 }
 
 /** Returns the age of the entry at `revision`. Pass 0 if the entry is not known. */

@@ -1,5 +1,5 @@
 /** What the nodes know about the trouble of the applications that use a cluster. Only the operator can ask for it. */
-import type { EntryAge } from "../../store/listings.ts";
+import type { EntryAge } from "../../store/entry-age.ts";
 
 /** The most findings of one kind that are listed. */
 export const LISTED_FINDINGS_MAX = 5;

@@ -18,13 +18,14 @@ import { type GraftError, invalidOption, isRecord, reasonError, reasonOf } from 
 import { SharedCall } from "../../platform/shared-call.ts";
 import { abortable } from "../../platform/signals.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
+import type { EntryAge } from "../../store/entry-age.ts";
 import {
   CLIENT_NAME_BYTES_MAX,
   NAME_BYTES_MAX,
   NAMESPACE_LIMIT_RANGES,
   type NamespaceLimits,
 } from "../../store/limits.ts";
-import type { EntryAge, ListedClaim, ListedLock, ListedNamespace } from "../../store/listings.ts";
+import type { ListedClaim, ListedLock, ListedNamespace } from "../../store/listings.ts";
 import type { Check } from "../../wire/json-checks.ts";
 import { type OperatorChannel, type OperatorOptions, openOperatorChannel } from "../operator/channel.ts";
 import type { ClusterStatus } from "../operator/cluster-status.ts";

@@ -19,8 +19,8 @@ import {
   type StoreReadOptions,
   unknownNamespace,
 } from "../../../raft/ports/store.ts";
+import type { EntryAge } from "../../../store/entry-age.ts";
 import type { StoredLease } from "../../../store/leases.ts";
-import type { EntryAge } from "../../../store/listings.ts";
 import type { Namespace, Namespaces } from "../../../store/namespaces.ts";
 import { invalid, Refused } from "../../../store/refusal.ts";
 import type { Store } from "../../../store/store.ts";

@@ -4,7 +4,7 @@
  *
  * Invariant: an age is never greater than the time since the entry was committed.
  */
-import type { EntryAge } from "../../../store/listings.ts";
+import type { EntryAge } from "../../../store/entry-age.ts";
 
 /** Entries that are applied within this time share a mark. */
 const MARK_GAP_MS = 100;
