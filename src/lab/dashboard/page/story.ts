@@ -26,7 +26,7 @@ function sentenceOf({ name, step, scene, failure }: StoryMessage): string {
   return fill(PAGE_CATALOGS[language][`story.${name}.${step}` as PageKey], scene.values) ?? "";
 }
 
-/** A small window cannot show the ring and the panels together. A panel is shown from its top, with the story's card. */
+/** A small window cannot show the ring and the panels together. A panel is shown from its top. */
 function scrollToSubject({ panel }: Scene): void {
   const subject = document.querySelector(panel === undefined ? ".ring" : "#side");
   subject?.scrollIntoView({ block: subject.getBoundingClientRect().top < 0 ? "start" : "nearest" });

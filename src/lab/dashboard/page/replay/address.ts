@@ -2,7 +2,7 @@
 import type { ScenarioReplay } from "../../replay/format.ts";
 import { chosenLanguage } from "../header.ts";
 
-export interface Address {
+interface FragmentParts {
   /** Undefined if no replay has the name. */
   readonly replay: ScenarioReplay | undefined;
   readonly index: number;
@@ -18,7 +18,7 @@ export function fragmentOf(replay: ScenarioReplay, index = 0): string {
   return pathOf(replay) + step + query;
 }
 
-export function parseFragment(fragment: string, replays: readonly ScenarioReplay[]): Address {
+export function parseFragment(fragment: string, replays: readonly ScenarioReplay[]): FragmentParts {
   const [place = "", query] = fragment.split("?");
   const [path, step = ""] = place.split("/");
   return {
