@@ -80,7 +80,8 @@ test(
 test(
   "watches that a client has replaced leave their places to other clients",
   simulated(async (sim) => {
-    const [client, other] = [sim.client(), sim.client()];
+    const client = sim.client();
+    const other = sim.client();
     await other.limits.set({ watchers: 100 });
     const watches = followSessions(client, 60);
     await sim.sleep(500);
