@@ -11,6 +11,7 @@ import { FENCED_PREFIX, fenceOf } from "../../../workload/claim-activities.ts";
 import type { Checkers } from "../../environment/checkers.ts";
 import type { EventLoop } from "../../environment/event-loop.ts";
 import type { Trace } from "../../environment/trace.ts";
+import { LIFETIME_PREFIX } from "./lifetime-activity.ts";
 import { MEMBER_PREFIX } from "./member-activity.ts";
 import { type RecordedClaim, StoreRecorder } from "./store-record.ts";
 
@@ -53,10 +54,15 @@ export class Evidence {
     for (const event of [...events, ...this.#fatesOfClaims(events)]) checkers.record(event);
     for (const { checker, what } of checkers.violations()) this.#checkers.report(checker, what);
     // The client puts the value of such a key again under each new lease.
-    const isPutAgain = ({ key }: { readonly key: string }): boolean => key.startsWith(MEMBER_PREFIX);
+    const isMember = ({ key }: { readonly key: string }): boolean => key.startsWith(MEMBER_PREFIX);
+    const keptValues = new Set(
+      this.#events.flatMap((event) =>
+        event.type === "put" && event.key.startsWith(LIFETIME_PREFIX) ? event.value : [],
+      ),
+    );
     new ClientOutcomes((what) => this.#checkers.report("told truth", what)).finish(
-      this.puts.operations().filter((put) => !isPutAgain(put)),
-      this.#writes.filter((write) => !isPutAgain(write)),
+      this.puts.operations().filter((put) => !isMember(put)),
+      this.#writes.filter((write) => !isMember(write) && !keptValues.has(write.value)),
     );
   }
 

@@ -3,6 +3,8 @@ import { LIFETIME_RULE_LEVEL } from "../../../../lib/raft/ports/lifetime-rule.ts
 import type { CreateActivity } from "../../../workload/activity.ts";
 import type { SimulatedActivityDeps } from "./process.ts";
 
+export const LIFETIME_PREFIX = "lifetime/";
+
 /**
  * Puts a key of its own with or without a TTL and a lease, and changes it once. Below feature level 4 it only makes the
  * calls, so that they meet the raise of the level.
@@ -12,7 +14,7 @@ export const changingLifetimes: CreateActivity<SimulatedActivityDeps> = (deps) =
     const { process, report } = deps;
     const { rng } = process;
     const { kv } = process.graft;
-    const key = `lifetime/${process.name}`;
+    const key = LIFETIME_PREFIX + process.name;
     const ttlMs = Math.ceil(deps.ttlMs * rng.scaled(0.2, 1.5));
     const given = { ephemeral: rng.chance(0.4), ...(rng.chance(0.6) && { ttlMs }) };
     const isIncrement = rng.chance(0.4);
@@ -20,6 +22,9 @@ export const changingLifetimes: CreateActivity<SimulatedActivityDeps> = (deps) =
     const first = 1 + rng.below(2 ** 30);
     const added = 1 + rng.below(2 ** 30);
     const levelBefore = deps.featureLevel();
+    // The client may write such a key again after its lease has ended, and the checkers must know that.
+    if (given.ephemeral && given.ttlMs === undefined)
+      deps.record({ type: "put", atMs: deps.nowMs(), key, value: String(first), isEphemeral: true });
     await kv.put(key, String(first), given);
     if (isIncrement) await kv.increment(key, added, { ttlMs });
     else await kv.update(key, (entry) => String((entry?.json<number>() ?? 0) + added));
