@@ -433,7 +433,6 @@ export const PUBLIC_API = {
     close: [],
   },
   CommandClient: COMMAND_CLIENT,
-  "CommandClient (concurrent)": COMMAND_CLIENT,
   MembersClient: { list: [], remove: [nodeId], lead: [absent(nodeId)] },
   Operator: {
     namespaces: [],

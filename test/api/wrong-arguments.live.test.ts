@@ -151,11 +151,12 @@ async function problemWith(owner: Owner, name: string, { args, expected }: Call)
 }
 
 test("PUBLIC_API, the list of methods that are tested with wrong arguments, covers every class that the package exports", () => {
-  const index = SOURCES.find(({ path }) => path === "src/index.ts")?.text ?? "";
-  const exported = [...index.matchAll(/\{([^}]*)\} from "\.\/(.*?)"/g)].flatMap(([, names = "", file]) => {
-    const text = SOURCES.find(({ path }) => path === `src/${file}`)?.text ?? "";
-    return (names.match(/\w+/g) ?? []).filter((name) => declaresClass(text, name));
-  });
+  const textOf = (file: string): string => SOURCES.find(({ path }) => path === file)?.text ?? "";
+  const exported = ["src", "src/lab"].flatMap((folder) =>
+    [...textOf(`${folder}/index.ts`).matchAll(/\{([^}]*)\} from "\.\/(.*?)"/g)].flatMap(([, names = "", file]) =>
+      (names.match(/\w+/g) ?? []).filter((name) => declaresClass(textOf(`${folder}/${file}`), name)),
+    ),
+  );
   // A NodeHandle is only ever handed out as a ClusterNode, and a GraftError has no methods.
   const covered = [...Object.keys(PUBLIC_API).map(withoutNote), "NodeHandle", "GraftError"];
   expect(exported).toContain("Cluster");

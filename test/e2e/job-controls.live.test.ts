@@ -98,7 +98,7 @@ test("graft shards shows each shard's owner and failures, and lists the shards a
     .run(({ shard, signal }) => (shard === "eu" ? once(signal, "abort") : Promise.reject(new Error("no\nroute"))), {
       onError: () => undefined,
     });
-  await allNodesShow('graft_shard_group_failing{ns="default",group="mail/in",shard_group="mail/in"}', 1);
+  await allNodesShow('graft_shard_group_failing{ns="default",shard_group="mail/in"}', 1);
   await expect
     .poll(async () => (await cluster.run("shards", "mail/")).stdout)
     .toMatch(/^group mail\/in, 2 shards.*\n +web-3 +eu, us\n +failing +us on web-3, \d+ times?: no\\x0aroute\n$/);

@@ -194,7 +194,8 @@ describe("connecting", () => {
     const address = await listening(refusing({ auth_required: true }, "-ERR 'Authorization Violation'\r\n"));
     const error = await errorOf(connectNats({ servers: [`nats://me:secret@${address}`], name: "n1" }));
     expect(error.code).toBe("NATS_REFUSED");
-    expect(error.values).toEqual({ servers: `nats://${address}`, reason: "'Authorization Violation'", login: "user" });
+    const server = `nats://${address}`;
+    expect(error.values).toEqual({ servers: server, server, reason: "'Authorization Violation'", login: "user" });
     expect(`${error.message} ${JSON.stringify(error.values)} ${String(error.cause)}`).not.toContain("secret");
   });
 
