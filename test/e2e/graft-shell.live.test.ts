@@ -119,8 +119,8 @@ describe.skipIf(missing !== null).concurrent(`in a shell${skipNoteFor(missing)}`
   });
 
   test.for([
-    ["lock gbk -- echo", 5],
-    ["kv put gbk", 4],
+    ["lock gbk -- echo", 4],
+    ["kv put gbk", 3],
   ] as const)("`graft %s` refuses an argument that is not valid UTF-8", async ([args, position]) => {
     expect(await bash(String.raw`$graft ${args} $'\xd6\xd0'`).ended).toMatchObject({
       code: 2,
