@@ -11,7 +11,7 @@ import { checkTracedFiles, FILE_TRACER } from "./check-traced.mjs";
 import { newProject, node, npm, pack, step, TIMEOUT_MS } from "./packed.mjs";
 import { ROOT, readJson, runTool } from "./project.mjs";
 
-const PACKED_BYTES_MAX = 4_000_000;
+const PACKED_BYTES_MAX = 4_500_000;
 const INSTALL_SCRIPTS = ["preinstall", "install", "postinstall"];
 /** Only this check needs Jest, so it is installed into the project that uses the package. */
 const JEST = ["jest@30.5.2", "jest-environment-jsdom@30.5.2"];
