@@ -14,7 +14,7 @@ export interface SlowNode {
 /** Scheduling alone causes smaller differences. */
 const DIFFERENCE_MS_MIN = 20;
 const FACTOR_MIN = 4;
-/** Of two nodes, neither can be singled out. */
+/** Two nodes share their only link, so a long round trip does not show which of them is slow. */
 const NODES_MIN = 3;
 
 const isMuchLonger = (ms: number, thanMs: number): boolean =>
