@@ -105,6 +105,30 @@ test("commands that were logged at level 3 never run again after the raise, not 
   await expect.poll(read).toEqual(orders);
 });
 
+test("a leader that has diverged at level 3 does not impose its state at the raise", async () => {
+  const { module, start, connect, expectStatus } = await site(3);
+  const right = { stateMachine: module(ORDER) };
+  const wrong = { stateMachine: module("order: (state, price) => state.orders.push(-price)"), priority: 9 };
+  const [a, b] = await Promise.all([start("a", wrong), start("b", right), start("c", { ...right, featureLevel: 3 })]);
+  const shop = (await connect()).machine();
+  await eventually(() => shop.commands.order(5));
+  await eventually(async () => expect(await shop.queries.all()).toMatchObject({ orders: [-5] }));
+  const causes: string[] = [];
+  for (const node of [a, b]) node.on("why", ({ why }) => causes.push(why.cause));
+
+  await start("c", right);
+  await expectStatus(/^(?![\s\S]*logs commands)[\s\S]*State machine: /);
+  await eventually(() => expect(a.isLeader()).toBe(true));
+  expect(await shop.queries.all()).toMatchObject({ orders: [5] });
+  expect(causes).toContain("diverged");
+});
+
+test("a state machine without commands starts", async () => {
+  const { module, start, expectStatus } = await site(1);
+  await start("a", { stateMachine: module("") });
+  await expectStatus(/State machine: \d+ ?B/);
+});
+
 test.each([
   [4, "MACHINE_REJECTED"],
   [3, "INVALID_REQUEST"],

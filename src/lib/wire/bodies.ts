@@ -72,6 +72,7 @@ export function putBody(wire: WireEnvelope, body: Body): void {
         commands: body.status?.commands ?? "",
         memoryPercent: checkedCount(body.status?.memoryPercent ?? 0, "memoryPercent"),
         syncMs: checkedCount(body.status?.syncMs ?? 0, "syncMs"),
+        stateDigest: body.status?.stateDigest ?? "",
       };
       return;
     case "timeoutNow":
@@ -206,7 +207,7 @@ function heartbeat({ round, commitIndex, successor, connection }: Fields<"heartb
 function heartbeatAck(fields: Fields<"heartbeatAck">): HeartbeatAck {
   const { round, verifiedIndex, matchIndex, priority } = fields;
   const ack: HeartbeatAck = { type: "heartbeatAck", round, verifiedIndex, matchIndex, priority };
-  const { featureLevel, leaseMs, appliedIndex, syncMs, commands, memoryPercent } = fields;
+  const { featureLevel, leaseMs, appliedIndex, syncMs, commands, memoryPercent, stateDigest } = fields;
   if (featureLevel === 0) return ack;
   const status = {
     featureLevel,
@@ -216,6 +217,7 @@ function heartbeatAck(fields: Fields<"heartbeatAck">): HeartbeatAck {
     ...(syncMs > 0 && { syncMs }),
     ...(commands !== "" && { commands }),
     ...(memoryPercent > 0 && { memoryPercent }),
+    ...(stateDigest !== "" && { stateDigest }),
   };
   return { ...ack, status };
 }

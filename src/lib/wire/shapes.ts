@@ -11,6 +11,8 @@ export const TEXT_BYTES_MAX = 1024;
 /** The limit of the command names in a heartbeat acknowledgement. */
 export const COMMANDS_BYTES_MAX = 2048;
 
+const STATE_DIGEST_BYTES_MAX = 16;
+
 /** The indexes of the list counters. The member counters restart in each entry. */
 export const ENTRIES = 0;
 const BODIES = 1;
@@ -82,7 +84,7 @@ export const ENVELOPE: Shape = shapeOf({
   19: PLAIN,
   20: PLAIN,
   21: message(shapeOf({ 3: NAME, 4: text(CONNECTION_BYTES_MAX) })),
-  22: message(shapeOf({ 9: text(COMMANDS_BYTES_MAX) })),
+  22: message(shapeOf({ 9: text(COMMANDS_BYTES_MAX), 12: text(STATE_DIGEST_BYTES_MAX) })),
   23: PLAIN,
   32: message(shapeOf({ 4: repeated(ENTRY, ENTRIES, ENTRIES_MAX) })),
   33: PLAIN,

@@ -5,15 +5,18 @@
  * must never be applied.
  *
  * Each start of a node brings another version of the handler, and no two runs for an outcome give the same state. A
- * cluster that begins below the level of outcomes is held there for a while, and logs commands meanwhile.
+ * cluster that begins below the level of outcomes is held there for a while, and logs commands meanwhile. One of its
+ * nodes may then report a state of its own, which must not become the first outcome if the others outvote it.
  */
 import type { Graft } from "../../../lib/client/graft.ts";
 import { codeOf, isGraftError } from "../../../lib/errors.ts";
-import { FEATURE_LEVEL_MAX, type Index } from "../../../lib/raft/core/types.ts";
-import { OUTCOME_LEVEL, type OutcomeRun } from "../../../lib/raft/ports/outcomes.ts";
+import { configurationIn } from "../../../lib/raft/core/state.ts";
+import { FEATURE_LEVEL_MAX, type Index, type Term } from "../../../lib/raft/core/types.ts";
+import { OUTCOME_LEVEL, type OutcomeEntries, type OutcomeRun } from "../../../lib/raft/ports/outcomes.ts";
 import { defineMachine } from "../../../lib/store/machine/definition.ts";
 import { TypedMachine } from "../../../lib/store/machine/typed-machine.ts";
 import { times } from "../../workload/greedy/load-client.ts";
+import type { SimulatedNode } from "../environment/node.ts";
 import { Loops, type Workload, type WorkloadDeps } from "./workload.ts";
 
 /** A fragile command overflows the stack if the count is a multiple of this. */
@@ -23,6 +26,8 @@ const RECENT_MAX = 5;
 const WRONG_FORECAST_CHANCE = 0.1;
 /** The term of such an outcome. With a term that has had a leader, its id could equal that of a logged outcome. */
 const UNREACHED_TERM = Number.MAX_SAFE_INTEGER;
+
+const DIVERGED_CHANCE = 0.5;
 
 const pages = (items: number, size: number): number => (items <= 0 ? 0 : 1 + pages(items - size, size));
 
@@ -135,6 +140,25 @@ class ObservedCounter extends TypedMachine {
   }
 }
 
+/** Reports a digest that no other node has. Its real state is the common one, so the other checks still hold. */
+class DivergedCounter extends ObservedCounter {
+  readonly #onImposed: () => void;
+
+  constructor(version: number, observer: Observer, onImposed: () => void) {
+    super(version, observer);
+    this.#onImposed = onImposed;
+  }
+
+  override get stateDigest(): string {
+    return "diverged";
+  }
+
+  override firstOutcome(term: Term): OutcomeEntries {
+    if (this.hasCommands) this.#onImposed();
+    return super.firstOutcome(term);
+  }
+}
+
 /**
  * Whether a pipeline can have had these results, where null is a refusal, while the count went
  * from `before` to `after`.
@@ -173,8 +197,14 @@ export class MachineWorkload extends Loops implements Workload {
       isForecastWrong: () => forecastRng.chance(WRONG_FORECAST_CHANCE),
     };
     let version = 0;
-    for (const node of deps.environment.cluster.nodes)
-      node.createStateMachine = () => new ObservedCounter(++version, observer);
+    const { nodes } = deps.environment.cluster;
+    const divergedRng = deps.rng.fork("diverged");
+    const diverged = divergedRng.chance(DIVERGED_CHANCE) ? divergedRng.pick(nodes) : null;
+    for (const node of nodes)
+      node.createStateMachine = () =>
+        node === diverged
+          ? new DivergedCounter(++version, observer, () => this.#checkImposed(node))
+          : new ObservedCounter(++version, observer);
     if (deps.setup.featureLevel < OUTCOME_LEVEL) this.#agreeTo(OUTCOME_LEVEL - 1);
   }
 
@@ -184,6 +214,11 @@ export class MachineWorkload extends Loops implements Workload {
     for (const graft of [environment.connect("m1"), environment.connect("m2")])
       void this.repeat("a pipeline of commands", () => this.#pipeline(graft), pauseMs);
     environment.loop.after(setup.faultMs * rng.between(0.2, 0.9), () => this.#agreeTo(FEATURE_LEVEL_MAX));
+  }
+
+  #checkImposed({ id, state }: SimulatedNode): void {
+    const voters = state === null ? 0 : configurationIn(state).voters.length;
+    if (voters > 2) this.#report(`${id} has logged its state, although the other voters of ${voters} share another`);
   }
 
   #agreeTo(featureLevel: number): void {

@@ -96,6 +96,8 @@ export interface FollowerStatus extends Preferences {
   readonly isReplaying: boolean;
   /** How much of its memory budget the follower uses. The driver adds it, and the core only keeps it. */
   readonly memoryPercent?: number;
+  /** Stands for the follower's typed state before the first outcome. The driver adds it, and the core only keeps it. */
+  readonly stateDigest?: string;
   /** How long a sync takes on the follower, in whole ms (`extensions/sync-time.ts`). Absent means 0. */
   readonly syncMs?: number;
 }

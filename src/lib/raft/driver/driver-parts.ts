@@ -5,6 +5,7 @@ import type { Event } from "../core/event.ts";
 import { termAt } from "../core/log.ts";
 import type { Message } from "../core/message.ts";
 import type { NodeId } from "../core/types.ts";
+import type { CommandNames } from "../ports/command-names.ts";
 import type { LeaderChangeObserver } from "../ports/leader-change.ts";
 import type { Coordinator } from "../ports/store.ts";
 import { AppliedBlocks } from "./apply/applied-blocks.ts";
@@ -21,6 +22,7 @@ import { ClientIds } from "./requests/client-ids.ts";
 import { CommandGate } from "./requests/command-gate.ts";
 import { CommandTrials } from "./requests/command-trials.ts";
 import { PendingProposals } from "./requests/pending-proposals.ts";
+import { StateComparison } from "./requests/state-comparison.ts";
 import { SlowCalls } from "./slow-calls.ts";
 import { SlowVotes } from "./slow-votes.ts";
 import { SnapshotManager } from "./snapshots/snapshot-manager.ts";
@@ -34,6 +36,8 @@ const damagedSnapshot = ({ values }: GraftError): string =>
 
 const LEADERSHIP_NOT_TAKEN = "the disk is full, and the node that was offered leadership did not take over";
 
+const STATE_HOLDER_NOT_LEADING = "the node that has the state of most voters did not take over leadership";
+
 /** The calls that the parts make to the driver. */
 export interface DriverHooks {
   /** Queues an event for the core. */
@@ -43,7 +47,7 @@ export interface DriverHooks {
   fail(error: GraftError): void;
   requestDrain(): void;
   announcedLeader(): NodeId | null;
-  transferLeadership(to: NodeId, by: "diskFull"): Promise<void>;
+  transferLeadership(to: NodeId, by: "diskFull" | "diverged"): Promise<void>;
 }
 
 interface DiskParts {
@@ -54,6 +58,12 @@ interface DiskParts {
   readonly slowVotes: SlowVotes;
 }
 
+interface TypedParts {
+  readonly names: CommandNames;
+  readonly gate: CommandGate;
+  readonly comparison: StateComparison;
+}
+
 export interface DriverParts extends DiskParts {
   readonly admission: Admission;
   readonly requests: PendingProposals;
@@ -61,6 +71,8 @@ export interface DriverParts extends DiskParts {
   readonly coordinator: Coordinator;
   readonly handovers: Handovers;
   readonly memory: MemoryGuard | null;
+  /** Null unless the user's state machine is a typed one. */
+  readonly comparison: StateComparison | null;
   readonly leaderChanges: LeaderChangeObserver | null;
   nextRequestId(): number;
 }
@@ -106,14 +118,14 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
     requestPoll: hooks.requestDrain,
   });
   const parts = { requests, host, coordinator, snapshots, diskSpace, memory };
-  const gate = names === undefined ? null : new CommandGate(state, names, deps.announcedByAll);
   const trialDeps = { state, clock, requests, host, sessions, slowCalls, isDiskFull: () => diskSpace.full };
+  const typed = names === undefined ? null : createTypedParts(deps, hooks, host, names);
   const admission = new Admission({
     ...parts,
     state,
     clock,
-    gate,
-    trials: names === undefined || gate === null ? null : new CommandTrials({ ...trialDeps, names, gate }),
+    gate: typed?.gate ?? null,
+    trials: typed && new CommandTrials({ ...trialDeps, ...typed }),
     hasOwnMachine: sessions.hasOwnMachine,
     clientIds: new ClientIds(deps.identity.clusterId, deps.randomHex),
     leader: hooks.announcedLeader,
@@ -126,7 +138,32 @@ export function createDriverParts(deps: DriverDeps, hooks: DriverHooks): DriverP
       reconnects: deps.transport.counters.reconnects,
       memoryPercent: memory?.usage.budgetPercent ?? 0,
     })) ?? null;
-  return { ...parts, admission, persister, snapshotRepair, slowVotes, handovers, leaderChanges, nextRequestId };
+  return {
+    ...parts,
+    admission,
+    comparison: typed?.comparison ?? null,
+    persister,
+    snapshotRepair,
+    slowVotes,
+    handovers,
+    leaderChanges,
+    nextRequestId,
+  };
+}
+
+function createTypedParts(
+  deps: DriverDeps,
+  hooks: DriverHooks,
+  host: StateMachineHost,
+  names: CommandNames,
+): TypedParts {
+  const { state, clock, log } = deps;
+  const offerLeadership = (to: NodeId): void => {
+    hooks.transferLeadership(to, "diverged").catch((err: unknown) => log.info({ err, to }, STATE_HOLDER_NOT_LEADING));
+  };
+  const { requestDrain } = hooks;
+  const comparison = new StateComparison({ state, clock, log, names, host, requestDrain, offerLeadership });
+  return { names, gate: new CommandGate(state, names, deps.announcedByAll), comparison };
 }
 
 function createDiskParts(deps: DriverDeps, hooks: DriverHooks, host: StateMachineHost): DiskParts {

@@ -232,8 +232,10 @@ export class Driver {
     if (message.body.type === "timeoutNow") this.#updateListener();
     if (message.body.type === "heartbeat") this.#counters.heartbeats += 1;
     this.#deps.tracer?.sent(message);
+    const { handovers, memory, comparison } = this.#parts;
     const marked = withFeatureLevel(this.#deps.state, message);
-    this.#deps.transport.send(this.#parts.handovers.withSafeWaiver(this.#parts.memory?.withReport(marked) ?? marked));
+    const withMemory = memory?.withReport(marked) ?? marked;
+    this.#deps.transport.send(handovers.withSafeWaiver(comparison?.withReport(withMemory) ?? withMemory));
   }
 
   #apply(entries: readonly Entry[]): void {

@@ -1,5 +1,6 @@
 /**
- * Makes a leader whose disk is full offer leadership to other voters. Otherwise one full disk would block all writes.
+ * Makes a leader that cannot do its work offer leadership to other voters. Otherwise one full disk, for example, would
+ * block all writes.
  *
  * The first offer waits for one election timeout, because a snapshot may free space sooner. Offers then go to each
  * caught-up voter in turn. The leader does not know which voters have space, but a voter without space ignores the
@@ -18,7 +19,7 @@ const PAUSE_MAX = 64;
 export class LeadershipOffers {
   readonly #state: ServerState;
   readonly #offer: (to: NodeId) => void;
-  /** The time of the next offer, or null if this node is not the leader or its disk has space. */
+  /** The time of the next offer, or null if this node is not the leader or has no reason for one. */
   #dueMs: number | null = null;
   #made = 0;
 
@@ -27,8 +28,8 @@ export class LeadershipOffers {
     this.#offer = offer;
   }
 
-  /** Called periodically while the disk is full. Makes an offer if one is due. */
-  poll(nowMs: number): void {
+  /** Called periodically while the reason lasts. Makes an offer if one is due. */
+  poll(nowMs: number, isSuitable = (_voter: NodeId): boolean => true): void {
     const { role, timing } = this.#state;
     if (role.name !== "leader") {
       this.#dueMs = null;
@@ -36,7 +37,7 @@ export class LeadershipOffers {
     }
     this.#dueMs ??= nowMs + timing.electionTimeoutMaxMs;
     if (nowMs < this.#dueMs) return;
-    const successors = caughtUpVoters(this.#state, role, nowMs);
+    const successors = caughtUpVoters(this.#state, role, nowMs).filter(isSuitable);
     const successor = successors[this.#made % successors.length];
     if (successor === undefined) return;
     const timeoutMs = timing.electionTimeoutMaxMs;

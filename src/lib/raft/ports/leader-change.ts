@@ -9,7 +9,7 @@ import type { Collection } from "./memory.ts";
 type Announcement = Extract<Effect, { type: "announce" }>;
 
 /** The reason for a leadership transfer. */
-export type TransferBy = "request" | "priority" | "shutdown" | "diskFull";
+export type TransferBy = "request" | "priority" | "shutdown" | "diskFull" | "diverged";
 
 /** The facts about a node that the driver knows and the core does not. */
 export interface NodeConditions {

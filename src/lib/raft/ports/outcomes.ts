@@ -52,6 +52,9 @@ export interface OutcomeMachine {
   readonly commandsEndIndex: Index;
   /** About the size of the state as JSON. It is known from the first outcome on. */
   readonly stateBytes: number;
+  /** The digest of the applied state, or null until `hashNextChunk` has gone through all of that state. */
+  readonly stateDigest: string | null;
+  hashNextChunk(): void;
   /** Returns the entries of the first outcome, which holds the whole applied state. */
   firstOutcome(term: Term): OutcomeEntries;
   /** Begins a run at the applied state. Call this only after the first outcome. */

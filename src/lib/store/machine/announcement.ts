@@ -11,4 +11,6 @@ const HASH_CHARACTERS = 6;
 export const hashOfName = (name: string): string =>
   createHash("sha256").update(name).digest("base64url").slice(0, HASH_CHARACTERS);
 
-export const announcementOf = (names: readonly string[]): string => names.map(hashOfName).sort().join(",");
+/** An empty announcement means no typed state machine, so one without commands announces the empty name. */
+export const announcementOf = (names: readonly string[]): string =>
+  (names.length === 0 ? [""] : names).map(hashOfName).sort().join(",");

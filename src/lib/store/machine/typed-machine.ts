@@ -22,6 +22,7 @@ import { OutcomeChain } from "./outcome-chain.ts";
 import { ChainRun, firstOutcome } from "./outcome-run.ts";
 import { PLACEHOLDER } from "./placeholder.ts";
 import { readSnapshot, writeSnapshot } from "./snapshot.ts";
+import { StateDigest } from "./state-digest.ts";
 
 /**
  * Unused arguments that fill 128 KiB of the stack while the leader tries a command before logging it. A command that
@@ -47,6 +48,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   readonly #hashes: ReadonlyMap<string, string>;
   #chain: OutcomeChain;
   #lastSerial = 0;
+  #digest: StateDigest | null = null;
   /**
    * The command names that are *in use*: the log has shown that all members knew them. They are replicated state, and
    * may include names that this version of the definition no longer has. The first outcome empties the set.
@@ -99,6 +101,15 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
     return this.#chain.stateBytes;
   }
 
+  get stateDigest(): string | null {
+    return this.#digest?.state === this.state ? this.#digest.value : null;
+  }
+
+  hashNextChunk(): void {
+    if (this.#digest?.state !== this.state) this.#digest = new StateDigest(this.state);
+    this.#digest.hashNextChunk();
+  }
+
   apply(command: Uint8Array): Uint8Array {
     if (this.hasOutcomes) return rejected("malformed", AFTER_OUTCOMES);
     const call = decodeCall("command", command);
@@ -149,6 +160,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   applyOutcome(outcome: Uint8Array, index: Index): Uint8Array {
     const result = this.#chain.apply(outcome, this.hasCommands ? index : 0);
     if (this.hasCommands) this.#setInUse([]);
+    this.#digest = null;
     return result;
   }
 
@@ -167,6 +179,7 @@ export class TypedMachine implements NamedStateMachine, CommandNames {
   async restore(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): Promise<void> {
     const { state, inUse, chain } = await readSnapshot(chunks);
     this.#chain = new OutcomeChain(state, chain);
+    this.#digest = null;
     this.#setInUse(inUse);
   }
 

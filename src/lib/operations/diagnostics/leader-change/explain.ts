@@ -45,6 +45,7 @@ export const WHY_CAUSES = [
   "unknown",
   "overloaded",
   "lowMemory",
+  "diverged",
 ] as const;
 
 /**
@@ -272,6 +273,7 @@ const BY: Readonly<Record<TransferBy, WhyCause>> = {
   priority: "priority",
   shutdown: "shutdown",
   diskFull: "diskFull",
+  diverged: "diverged",
 };
 
 /**

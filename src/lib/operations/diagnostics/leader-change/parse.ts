@@ -68,7 +68,7 @@ const isObservation = tagged<Exclude<Observation, { type: "ended" }>>({
     errorCode: orNull(isName),
     quorumSilenceMs: orNull(isNumber),
     answering: optional(listOf(isName, VOTERS_MAX)),
-    transfer: orNull(shaped({ to: isName, by: oneOf("request", "priority", "shutdown", "diskFull") })),
+    transfer: orNull(shaped({ to: isName, by: oneOf("request", "priority", "shutdown", "diskFull", "diverged") })),
     natsEchoMs: orNull(isNumber),
     load: optional(isThreadLoad),
     health,

@@ -34,6 +34,7 @@ import { LargeOutcome, type OutcomeRequest } from "./large-outcome.ts";
 import { commandIn, isForStateMachine, LogForecast, type ProposeRequest } from "./log-forecast.ts";
 import type { PendingProposals } from "./pending-proposals.ts";
 import { SlowOutcomes } from "./slow-outcomes.ts";
+import type { StateComparison } from "./state-comparison.ts";
 import { TrialOrder } from "./trial-order.ts";
 
 /** Trials run for about this long in one turn of the event loop. */
@@ -57,6 +58,7 @@ interface TrialDeps {
   readonly sessions: Sessions;
   readonly slowCalls: SlowCalls | null;
   readonly gate: CommandGate;
+  readonly comparison: StateComparison;
   readonly isDiskFull: () => boolean;
 }
 
@@ -117,6 +119,7 @@ export class CommandTrials {
     this.#typedIndex = Math.min(this.#typedIndex, lastPosition(log).index);
     if (role.name !== "leader" || this.#isCaughtUp) this.#forecast = null;
     this.#dropLostOutcome();
+    this.#deps.comparison.poll(this.#typedIndex);
     this.#slowOutcomes.forget(({ clientId, sequence }) => this.#deps.sessions.outcomeOf(clientId, sequence) !== null);
   }
 
@@ -187,11 +190,10 @@ export class CommandTrials {
     return !this.#deps.names.hasOutcomes && this.#deps.gate.needsOutcomes;
   }
 
-  /** The first outcome holds the applied state, so every logged command must have been applied. */
   get #isFirstOutcomeDue(): boolean {
-    const { state, host, gate } = this.#deps;
+    const { state, gate, comparison } = this.#deps;
     if (state.role.name !== "leader" || !this.#lacksFirstOutcome) return false;
-    return host.appliedIndex >= state.role.firstIndex && this.#isCaughtUp && gate.allHaveMachine(state.role);
+    return gate.allHaveMachine(state.role) && comparison.mayLogState(state.role, this.#typedIndex);
   }
 
   /** Whether the core would accept one more entry after those that have passed. */

@@ -49,9 +49,9 @@ async function leaderWith({ featureLevel = 4, start = readyLeader } = {}) {
     for (let round = 0; round < 100 && append() > rig.state.commitIndex; round += 1)
       rig.acknowledge("n2", rig.state.term, append());
   };
-  const announce = (id: string, commands = machine.announcement, level = 4): void => {
+  const announce = (id: string, commands = machine.announcement, level = 4, more = {}): void => {
     const round = rig.sentOf("heartbeat").at(-1)?.body.round ?? 1;
-    const status = statusOf({ featureLevel: level, ...(commands !== "" && { commands }) });
+    const status = statusOf({ featureLevel: level, ...(commands !== "" && { commands }), ...more });
     rig.receive(id, rig.state.term, { ...heartbeatAck(round), status });
   };
   const register = (): number => {
@@ -120,8 +120,11 @@ describe("the first outcome", () => {
     const commandIndex = append();
     expect(logged(raiseIndex)).toEqual(["propose"]);
     rig.acknowledge("n2", 1, raiseIndex);
+    announce("n2", machine.announcement, 4, { appliedIndex: raiseIndex, stateDigest: machine.stateDigest });
     const late = call("add");
     expect(append()).toBe(commandIndex);
+    commit();
+    announce("n2", machine.announcement, 4, { appliedIndex: commandIndex, stateDigest: machine.stateDigest });
     commit();
     expect([resultOf(early), resultOf(late), machine.state]).toMatchObject([{ value: 1 }, { value: 2 }, { n: 2 }]);
     await expect.poll(() => append() && logged()).toEqual(["outcome"]);
