@@ -98,8 +98,13 @@ export class SharedRead implements WatchTotals {
   add(subscription: WatchSubscription): void {
     this.#subscriptions.add(subscription);
     this.#prefixesLength += subscription.prefix.length;
-    if (this.#request?.isHeld) this.#request.stop.abort();
+    this.sendAgain();
     if (!this.#isRunning) void this.#run();
+  }
+
+  /** Replaces a held request. Any other ends soon by itself. */
+  sendAgain(): void {
+    if (this.#request?.isHeld) this.#request.stop.abort();
   }
 
   remove(subscription: WatchSubscription): void {

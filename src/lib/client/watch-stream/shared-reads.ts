@@ -5,6 +5,8 @@
  * holds, but a later, small one. A read takes over the later ones when it sends its keys anyway, which is after
  * `HOLD_MS` at the latest, or when they have grown to its own size. A watch therefore causes only a few keys to be
  * sent, a client has only a few reads, and at rest it has one unless it has very many watches.
+ *
+ * The leader counts an ended watch until its read is sent again, so a new watch first frees such places.
  */
 import { SharedRead, type SharedReadDeps } from "./shared-read.ts";
 import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.ts";
@@ -12,14 +14,14 @@ import { type SubscriptionStart, WatchSubscription } from "./watch-subscription.
 /** A request up to this size is sent again for each new watch. */
 const SMALL_REQUEST_BYTES = 1024;
 
-/** A read is also sent again once this share of its places is unused, because other clients may need them. */
+/** A read is also sent again once this share of its places is unused, because other watches may need them. */
 const UNUSED_SHARE_MAX = 0.05;
 
 type Deps = Pick<SharedReadDeps, "store" | "clock" | "randomId" | "closing">;
 
 export class SharedReads {
   readonly #deps: SharedReadDeps;
-  readonly #reads: SharedRead[] = [];
+  #reads: SharedRead[] = [];
 
   constructor(deps: Deps) {
     this.#deps = {
@@ -34,6 +36,7 @@ export class SharedReads {
     const subscription = new WatchSubscription(start, this.#deps.clock, () => {
       for (const read of this.#reads) read.remove(subscription);
     });
+    this.#reclaim();
     const added = { count: 1, prefixesLength: start.prefix.length };
     const read =
       this.#reads.find((each) => this.#isCheapToJoin(each) && each.hasRoomFor([...this.#after(each), added])) ??
@@ -43,14 +46,19 @@ export class SharedReads {
     return subscription;
   }
 
+  /** An empty read goes to the end, because it is reused only if it has room for all watches behind it. */
+  #reclaim(): void {
+    this.#reads = [...this.#reads.filter(({ count }) => count > 0), ...this.#reads.filter(({ count }) => count === 0)];
+    for (const read of this.#reads) if (read.unusedPlaces > UNUSED_SHARE_MAX * read.count) read.sendAgain();
+  }
+
   #after(read: SharedRead): SharedRead[] {
     return this.#reads.slice(this.#reads.indexOf(read) + 1);
   }
 
   #isCheapToJoin(read: SharedRead): boolean {
     const laterBytes = this.#after(read).reduce((sum, { requestBytes }) => sum + requestBytes, 0);
-    if (!read.isSettled || read.unusedPlaces > UNUSED_SHARE_MAX * read.count) return true;
-    return read.requestBytes <= Math.max(SMALL_REQUEST_BYTES, laterBytes);
+    return !read.isSettled || read.requestBytes <= Math.max(SMALL_REQUEST_BYTES, laterBytes);
   }
 
   #addRead(): SharedRead {

@@ -96,6 +96,25 @@ test(
   }, "cluster of 1"),
 );
 
+test.each([
+  ["all", 0],
+  ["most", 10],
+])("waves of watches that fill several reads stay within the limit on watchers if %s of each wave end", (_, lasting) =>
+  simulated(async (sim) => {
+    const client = sim.client();
+    await client.limits.set({ watchers: 400 });
+    // One read has room for 80 such keys.
+    const keyOf = (wave: number, at: number): string => `${wave}/${at}/`.padEnd(400, "-");
+    const waves: ReturnType<typeof follow>[][] = [];
+    for (let wave = 0; wave < 12; wave++) {
+      waves.push(times(100, (at) => follow(client, keyOf(wave, at))));
+      await sim.sleep(100);
+      expect(client.stats().watches).toBe(wave === 0 ? 100 : 200 + (wave - 1) * lasting);
+      for (const [at, watch] of (waves.at(-2) ?? []).entries()) if (at % 10 > 0 || lasting === 0) watch.stop();
+    }
+  }, "cluster of 1")(),
+);
+
 test(
   "watches that move to an older read are not counted twice against the limit on watchers",
   simulated(async (sim) => {
