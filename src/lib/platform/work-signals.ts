@@ -21,9 +21,3 @@ export function asWorkSignal(signal: AbortSignal, end: WorkEnd): AbortSignal {
 
 /** Returns undefined unless work was given this signal. */
 export const endOfWork = (signal: AbortSignal): WorkEnd | undefined => ends.get(signal);
-
-/** Returns `derived`, which now belongs to the same work as `signal`. */
-export function derivedSignal(signal: AbortSignal, derived: AbortSignal): AbortSignal {
-  const end = endOfWork(signal);
-  return end === undefined ? derived : asWorkSignal(derived, end);
-}

@@ -108,6 +108,24 @@ test.each<[string, (client: Client, work: Work) => Promise<unknown>]>([
 );
 
 test(
+  "the mirrors of a shard's work end with each of its calls",
+  simulated(async (sim) => {
+    const client = sim.client();
+    const mirrors: Mirror<unknown>[] = [];
+    const sizes: number[] = [];
+    void client.shards("s", 1).run(async ({ signal, lost }) => {
+      const opened = await Promise.all([signal, lost].map((each) => client.kv.mirror({ prefix: "a/", signal: each })));
+      sizes.push(...opened.map(({ size }) => size));
+      mirrors.push(...opened);
+    });
+    await sim.until(() => mirrors.length === 6, 30_000);
+    await sim.sleep(100);
+    expect(sizes).toEqual([0, 0, 0, 0, 0, 0]);
+    for (const mirror of mirrors) expect(() => mirror.size).toThrow(/has ended/);
+  }, "cluster of 1"),
+);
+
+test(
   "a leader can read a mirror that has its lost signal while it drains",
   simulated(async (sim) => {
     const client = sim.client();

@@ -3,9 +3,10 @@
  * loss. Under the claim it calls the work repeatedly, and reports the work's failures.
  */
 
+import { LazyAbort } from "../../../platform/lazy-abort.ts";
 import { workFailure } from "../../../platform/running-jobs.ts";
 import { abortablePause, linkSignals, onAbort, sharedController } from "../../../platform/signals.ts";
-import { derivedSignal } from "../../../platform/work-signals.ts";
+import { asWorkSignal, workEnded } from "../../../platform/work-signals.ts";
 import type { ClientClaim } from "../../claims/claim.ts";
 import { type Grant, withSignal } from "../../claims/work.ts";
 import { errorText } from "../../monitor/log-text.ts";
@@ -101,7 +102,9 @@ export class ShardWorker<Shard> {
     let calls = sharedController();
     onAbort(ofClaim.signal, (reason) => calls.abort(reason));
     for (let failures = 0; !over.aborted; ) {
-      const grant = withSignal(ofClaim, derivedSignal(ofClaim.signal, calls.signal));
+      const ended = new LazyAbort();
+      const lost = asWorkSignal(ofClaim.lost, ended);
+      const grant = Object.assign(withSignal(ofClaim, asWorkSignal(calls.signal, ended)), { lost });
       const startedMs = clock.nowMs();
       const recovery = failures === 0 ? null : clock.at(startedMs + RECOVERED_MS, () => this.#clearFailure());
       try {
@@ -116,6 +119,7 @@ export class ShardWorker<Shard> {
         calls.abort(workFailure(`the shard "${ofClaim.shard}" of "${ofClaim.name}"`, error));
         calls = sharedController();
       }
+      ended.abort(workEnded);
       recovery?.cancel();
       await abortablePause(clock, pauseMsAfter(failures), over);
     }
