@@ -11,10 +11,7 @@
  * If the listener is unknown or in doubt, the requester *discovers* it: it asks on the namespace's `who` subject, and
  * holds requests briefly. Without an answer, requests go to the queue group.
  *
- * Other clusters: another cluster of the same name shares the queue group, and even the direct subject if it uses the
- * same node ids. It refuses a message that names this client's cluster (`cluster-pin.ts`), which is then sent again at
- * once. That changes the order of messages, so for a while the commands of a turn share one message
- * (`orderedBytesMax`). The announcements of such a cluster are left to the pin.
+ * Other clusters of the same name may answer too, which `other-clusters.ts` deals with.
  *
  * Timeouts: on a slow connection, a request or its reply may still be in transit when its timeout ends, and a second
  * copy would only lengthen the queue. So if the request's deadline allows it, the requester first pings the NATS
@@ -35,17 +32,15 @@ import { realClock } from "../../platform/real-clock.ts";
 import type { Clock, Timer } from "../../raft/ports/clock.ts";
 import { DEFAULT_NAMESPACE } from "../../raft/ports/store.ts";
 import { answersFrom, encodeBatch } from "../../wire/client-batches.ts";
-import { CLUSTER_FIELD_BYTES_MAX, type Responder } from "../../wire/cluster-ids.ts";
 import { announcerIn, LEADER_PING, listenerIn, numberIn } from "../../wire/listener-events.ts";
 import { copyOf } from "../../wire/protobuf.ts";
-import type { ClusterPin, RollCaller } from "./cluster-pin.ts";
+import type { ClusterPin } from "./cluster-pin.ts";
 import type { ClusterTiming } from "./cluster-timing.ts";
 import { namespaceImported, newInboxIn } from "./namespace.ts";
-import { clusterIdsInStatus } from "./operator-roll-call.ts";
+import { type ClusterRefusal, OtherClusters } from "./other-clusters.ts";
 import { PermissionRefusals } from "./permission-refusals.ts";
 import { ReplyRoute } from "./reply-route.ts";
 import { RequestBatch } from "./request-batch.ts";
-import { isRollCallUnanswered } from "./roll-call.ts";
 import type { RequestOptions, RequestOutcome } from "./transport.ts";
 
 export type { RequestOutcome };
@@ -100,15 +95,6 @@ const LEADER_PING_TIMEOUT_MS = 5000;
 const PROMPT_PING_MS = 100;
 const AFTER_QUEUE_MS = 500;
 
-/**
- * How often a message is sent again at once after another cluster has refused it. NATS chooses between two leaders at
- * random, so the right one misses all copies once in 130,000 times. The caller then tries again after its backoff.
- */
-const RESENDS_MAX = 16;
-
-/** Another cluster counts as sharing the subject until this many replies in a row have been no refusal. */
-const SHARED_REPLIES = 256;
-
 /** The most bytes of commands in one message while the subject is shared. Each such message costs a round trip. */
 const ORDERED_BYTES_MAX = 512 * 1024;
 
@@ -137,7 +123,6 @@ export interface RequesterOptions {
 
 export class Requester {
   readonly #link: NatsLink;
-  readonly #clusterName: string;
   readonly #namespace: string;
   readonly #readSubject: string;
   readonly #discoverySubject: string;
@@ -146,7 +131,7 @@ export class Requester {
   readonly #timing: ClusterTiming | undefined;
   readonly #inbox: string;
   readonly #route: ReplyRoute;
-  readonly #pin: ClusterPin | undefined;
+  readonly #others: OtherClusters;
   #answers: LinkSubscription;
   readonly #events: LinkSubscription;
   readonly #leaderWaiters = new Set<() => void>();
@@ -163,10 +148,6 @@ export class Requester {
   #listener: string | null = null;
   /** False once the server has refused, on this connection, a publication to a single node's subject. */
   #mayRequestDirectly = true;
-  /** True from a message that only another cluster has answered, until the client's own cluster is heard again. */
-  #isOwnClusterSilent = false;
-  /** Above 0 while another cluster receives a share of the messages. */
-  #sharedRepliesLeft = 0;
   #tokens = 0;
   #timer: Timer | null = null;
   #timerAtMs = Number.POSITIVE_INFINITY;
@@ -190,7 +171,6 @@ export class Requester {
     timing,
   }: RequesterOptions) {
     this.#link = link;
-    this.#clusterName = clusterName;
     this.#namespace = namespace;
     this.#readSubject = reads(clusterName, namespace);
     this.#discoverySubject = whoListens(clusterName, namespace);
@@ -200,7 +180,18 @@ export class Requester {
     this.#refusals = new PermissionRefusals(clock);
     this.#inbox = `${inbox}.`;
     this.#route = route;
-    this.#pin = pin;
+    this.#others = new OtherClusters({
+      link,
+      clock,
+      clusterName,
+      pin,
+      ask: (bytes, timeoutMs) =>
+        new Promise((settle) => (this.#isClosed ? settle(CLOSED) : this.#askWhoListens(bytes, timeoutMs, settle))),
+      onResumed: () => {
+        if (this.#listener === null) this.#discoverListener();
+        this.#notifyLeaderWaiters();
+      },
+    });
     this.#answers = this.#listen();
     // If the server forbids this subscription, requests rely on their timeouts to notice a new leader.
     this.#events = link.subscribe(
@@ -235,7 +226,7 @@ export class Requester {
   }
 
   get #bytesMax(): number {
-    return this.#link.payloadBytesMax - (this.#pin === undefined ? 0 : CLUSTER_FIELD_BYTES_MAX);
+    return this.#link.payloadBytesMax - this.#others.addressBytesMax;
   }
 
   #listen(): LinkSubscription {
@@ -258,7 +249,7 @@ export class Requester {
 
   /** Implements `ClientTransport.orderedBytesMax`. */
   get orderedBytesMax(): number | undefined {
-    if (this.#sharedRepliesLeft === 0) return undefined;
+    if (!this.#others.isSubjectShared) return undefined;
     return this.#route.carriesMany ? Math.min(ORDERED_BYTES_MAX, this.#bytesMax) : 0;
   }
 
@@ -292,7 +283,7 @@ export class Requester {
     const deadlineMs = this.#clock.nowMs() + timeoutMs;
     const { deadlineMs: finalDeadlineMs = deadlineMs, postponedToMs, takePush } = options ?? {};
     const request = { bytes, deadlineMs, finalDeadlineMs, postponedToMs, takePush, pingsLeft: 2, settle };
-    const isAlone = this.#waiting === 0 && this.#sharedRepliesLeft === 0;
+    const isAlone = this.#waiting === 0 && !this.#others.isSubjectShared;
     this.#waiting += 1;
     this.#wakeAt(request.deadlineMs);
     if (isAlone || options?.isUrgent) this.#send(subject, [request]);
@@ -363,7 +354,7 @@ export class Requester {
     this.#held = [];
     this.#askWhoListens(NOTHING, DISCOVERY_TIMEOUT_MS, (outcome) => {
       if (outcome.kind !== "reply") return this.#onListener(null);
-      this.#pin?.discovered(outcome.bytes);
+      this.#others.discovered(outcome.bytes);
       const isImported = this.#route.discovered(outcome.bytes);
       if (isImported && this.#namespace !== DEFAULT_NAMESPACE) {
         this.#endedBy = namespaceImported(this.#namespace);
@@ -406,7 +397,7 @@ export class Requester {
       return;
     }
     const message = all.length === 1 ? first.bytes : encodeBatch(all.map((request) => request.bytes));
-    const bytes = subject === this.#discoverySubject ? message : (this.#pin?.addressed(message) ?? message);
+    const bytes = subject === this.#discoverySubject ? message : this.#others.addressed(message);
     this.#tokens += 1;
     const token = this.#tokens.toString(36);
     const sent = { subject, to, all: [...all], left: all.length, refusals };
@@ -419,7 +410,7 @@ export class Requester {
 
   /** Returns why a message to `node` may be executed by the wrong cluster, and then asks again who listens. */
   #objectionTo(node: string | null): GraftError | null {
-    const objection = this.#pin?.objectionTo(node) ?? null;
+    const objection = this.#others.objectionTo(node);
     if (objection !== null) this.#forgetListener(node);
     return objection;
   }
@@ -442,13 +433,13 @@ export class Requester {
     const answers = sent.all.length === 1 ? null : answersFrom(bytes);
     if (answers === null && !this.#isAnswerTo(sent, bytes)) return;
     if (sent.subject !== this.#discoverySubject) {
-      const refuser = this.#pin?.refuserIn(bytes) ?? null;
-      if (refuser !== null) return this.#onRefusedByCluster(token, sent, refuser);
+      const refusal = this.#others.refusalIn(bytes, sent.refusals);
+      if (refusal !== null) return this.#onRefusedByCluster(token, sent, refusal);
       // The objection has arisen since the message was sent, so the answer may come from either cluster.
       if (this.#objectionTo(sent.to) !== null) return this.#settleMessage(token, sent, { kind: "leaderChanged" });
-      if (this.#sharedRepliesLeft > 0) this.#sharedRepliesLeft -= 1;
       this.#route.answered();
-      if (this.#isOwnClusterSilent) this.#findOwnCluster();
+      const wasSilent = this.#others.noteAnswer();
+      if (wasSilent && this.#listener === null) this.#discoverListener();
     }
     // An answer that is not a batch applies to all requests of the message.
     if (answers === null) return this.#settleMessage(token, sent, { kind: "reply", bytes });
@@ -460,12 +451,8 @@ export class Requester {
     return subject === this.#discoverySubject ? this.#isFromOwnCluster(bytes) : this.#isAnswer(bytes);
   }
 
-  /** Whether `bytes` are an announcement of the client's cluster, or its answer to a roll call. */
   #isFromOwnCluster(bytes: Uint8Array): boolean {
-    const isOwn = this.#pin?.hears(bytes, this.#rollCaller) ?? listenerIn(bytes) !== null;
-    if (isOwn) this.#isOwnClusterSilent = false;
-    else if (this.#listener !== null && listenerIn(bytes) === this.#listener) this.#sharedRepliesLeft = SHARED_REPLIES;
-    return isOwn;
+    return this.#others.isFromOwnCluster(bytes, this.#listener);
   }
 
   #receiveLate(bytes: Uint8Array): void {
@@ -473,42 +460,14 @@ export class Requester {
   }
 
   /** The message was not executed, so it is safe to send it again. */
-  #onRefusedByCluster(token: string, sent: SentMessage, refuser: Responder): void {
-    const pin = this.#pin;
-    if (pin === undefined) return;
-    this.#sharedRepliesLeft = SHARED_REPLIES;
-    if (pin.id !== null && !this.#isOwnClusterSilent && sent.refusals < RESENDS_MAX) {
+  #onRefusedByCluster(token: string, sent: SentMessage, refusal: ClusterRefusal): void {
+    if (refusal.mayResend) {
       this.#sent.delete(token);
       return this.#sendTo(this.#listener, sent.subject, unsettled(sent.all), sent.refusals + 1);
     }
-    this.#isOwnClusterSilent = true;
     if (sent.to === this.#listener) this.#listener = null;
-    this.#settleMessage(token, sent, { kind: "otherCluster", error: pin.refusedBy(refuser, this.#rollCaller) });
+    this.#settleMessage(token, sent, { kind: "otherCluster", error: refusal.error });
   }
-
-  #findOwnCluster(): void {
-    this.#isOwnClusterSilent = false;
-    if (this.#listener === null) this.#discoverListener();
-  }
-
-  readonly #rollCaller: RollCaller = {
-    callRoll: (clusterId) => {
-      const ask = (bytes: Uint8Array, timeoutMs: number): Promise<RequestOutcome> =>
-        new Promise((settle) => (this.#isClosed ? settle(CLOSED) : this.#askWhoListens(bytes, timeoutMs, settle)));
-      return isRollCallUnanswered({ link: this.#link, clock: this.#clock, ask }, clusterId);
-    },
-    askClusterIds: () =>
-      clusterIdsInStatus(
-        this.#link,
-        this.#clusterName,
-        (ms) => new Promise((resolve) => this.#clock.at(this.#clock.nowMs() + ms, resolve)),
-      ),
-    resume: () => {
-      this.#sharedRepliesLeft = 0;
-      this.#findOwnCluster();
-      this.#notifyLeaderWaiters();
-    },
-  };
 
   #settleMessage(token: string, sent: SentMessage, outcome: RequestOutcome): void {
     for (let position = 0; position < sent.all.length; position += 1) this.#settleOne(token, sent, position, outcome);
@@ -619,7 +578,7 @@ export class Requester {
     for (const [position, request] of all.entries()) {
       if (request === null || request.deadlineMs > untilMs) continue;
       all[position] = null;
-      const error = this.#pin?.objectionTo(null) ?? null;
+      const error = this.#others.objectionTo(null);
       this.#settle(request, error === null ? { kind: "timedOut" } : { kind: "otherCluster", error });
     }
   }
