@@ -219,6 +219,16 @@ describe("when a schema strips fields from a stored value, update()", () => {
       compute: ({ owner }) => ({ owner: { ...owner, id: "bob" } }),
     },
     {
+      what: "refuses an object with another id that has kept one of its other fields",
+      stored: { id: 1, ...TEA },
+      compute: (value) => ({ ...raised(value), id: 2 }),
+    },
+    {
+      what: "refuses an object with another id that has no other field",
+      stored: { last: { id: 1, _: "a" } },
+      compute: ({ last }) => ({ last: { ...last, id: 2 } }),
+    },
+    {
       what: "keeps the fields of an object whose text it changes",
       stored: { first: TEA, second: MILK },
       compute: (value) => ({ ...value, first: { ...value.first, name: "salt" } }),

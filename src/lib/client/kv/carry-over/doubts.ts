@@ -40,6 +40,8 @@ export interface Changes {
 type Owners = ReadonlyMap<string, Origin | null>;
 
 export function objectsInDoubt(changes: Changes): Origin[] {
+  // A single copy has no other object to be mistaken for.
+  if (changes.removed.length === 0 && changes.copies.length < 2) return [];
   const owners = new Map<string, Origin | null>();
   for (const origin of changes.stored)
     for (const field of textFieldsOf(origin.seen)) owners.set(field, owners.has(field) ? null : origin);

@@ -24,6 +24,11 @@ interface Group {
 
 /** `known` has the origins of the items that need no recognition. */
 export function matchItems(items: readonly Origin[], next: readonly unknown[], known: Matches): ItemMatching {
+  const isUnchanged = (item: Origin, at: number): boolean =>
+    isContainer(next[at]) ? known[at] === item : next[at] === item.seen;
+  // Most lists of a large value are as they were, and the search below is costly.
+  if (items.length === next.length && items.every(isUnchanged))
+    return { origins: items, doubtful: [], isShifted: false };
   const origins = [...known];
   const unmatched = (): Origin[] => {
     const taken = new Set(origins.map((origin) => origin?.source));

@@ -14,7 +14,9 @@ export function knownObjects(origins: Origins, next: unknown): Map<unknown, Orig
     for (const inner of Object.values(part)) if (isContainer(inner)) parts.push(inner);
   }
   const returned = new Set(known.values());
-  const originals = byUniqueContent([...origins.byOutput.values()], ({ seen }) => seen);
+  const ids = new Set(others.map(idFieldOf));
+  const candidates = [...origins.byOutput.values()].filter(({ seen }) => ids.has(idFieldOf(seen)));
+  const originals = byUniqueContent(candidates, ({ seen }) => seen);
   for (const [content, copy] of byUniqueContent(others, (value) => value)) {
     const origin = originals.get(content);
     if (copy && origin && !returned.has(origin)) known.set(copy, origin);

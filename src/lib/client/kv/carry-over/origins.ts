@@ -27,7 +27,17 @@ export interface Origin {
 /** Finding the items that a schema has sorted takes quadratic time, so it ends after this many comparisons. */
 const COMPARISONS_MAX = 1_000_000;
 
-const NO_PARTS = { isHidden: false, fields: new Map(), stripped: [], items: [], untraced: [] } as const;
+const NO_FIELDS = new Map<string, Origin>();
+const NONE = [] as const;
+
+type Parts = Partial<Omit<Origin, "stored" | "source" | "seen">>;
+
+/** A value may have 100,000 origins. Spreading defaults into each is several times slower on Node.js 20. */
+function originOf(stored: unknown, source: JsonSource, seen: unknown, parts: Parts): Origin {
+  const { isHidden = false, needsCare = false, fields = NO_FIELDS, stripped = NONE } = parts;
+  const { items = NONE, untraced = NONE } = parts;
+  return { stored, source, seen, isHidden, fields, stripped, items, untraced, needsCare };
+}
 
 export class Origins {
   /** By the objects and arrays of the output. */
@@ -39,14 +49,14 @@ export class Origins {
   trace(stored: unknown, source: JsonSource, output: unknown, depth = 0): Origin {
     if (typeof stored !== "object" || stored === null || depth > DEPTH_MAX) {
       const needsCare = typeof stored === "number" && source.text !== String(stored);
-      return { ...NO_PARTS, stored, source, seen: copyOf(output), needsCare };
+      return originOf(stored, source, copyOf(output), { needsCare });
     }
     let origin: Origin;
     if (Array.isArray(stored) && Array.isArray(output)) origin = this.#traceArray(stored, source, output, depth);
     else if (isRecord(stored) && isRecord(output)) origin = this.#traceObject(stored, source, output, depth);
     else if (isRecord(stored) && output instanceof Map)
       origin = this.#traceObject(stored, source, Object.fromEntries(output), depth);
-    else return { ...NO_PARTS, stored, source, seen: copyOf(output), isHidden: true, needsCare: true };
+    else return originOf(stored, source, copyOf(output), { isHidden: true, needsCare: true });
     this.byOutput.set(output, origin);
     this.byStored.set(stored, origin);
     return origin;
@@ -77,7 +87,7 @@ export class Origins {
     const seen = Object.fromEntries(
       Object.entries(output).map(([name, value]) => [name, fields.get(name)?.seen ?? copyOf(value)]),
     );
-    return { ...NO_PARTS, stored, source, seen, fields, stripped, needsCare };
+    return originOf(stored, source, seen, { fields, stripped, needsCare });
   }
 
   #traceArray(stored: readonly unknown[], source: JsonSource, output: readonly unknown[], depth: number): Origin {
@@ -94,7 +104,7 @@ export class Origins {
     );
     const needsCare = [...items, ...untraced].some((origin) => origin.needsCare);
     const seen = origins.map((origin, at) => origin?.seen ?? copyOf(output[at]));
-    return { ...NO_PARTS, stored, source, seen, items, untraced, needsCare };
+    return originOf(stored, source, seen, { items, untraced, needsCare });
   }
 }
 

@@ -7,7 +7,7 @@ import { isRecord } from "../../../errors.ts";
 import { objectsInDoubt, type PresumedCopy, type Removed, type Unmatched } from "./doubts.ts";
 import { matchItems } from "./items.ts";
 import { knownObjects } from "./known-objects.ts";
-import { hasOtherId, idFieldOf, lookOf, textFieldsOf } from "./likeness.ts";
+import { hasOtherId, idFieldOf, keepsAField, lookOf, textFieldsOf } from "./likeness.ts";
 import { StoredNumbers } from "./numbers.ts";
 import type { Origin, Origins } from "./origins.ts";
 
@@ -113,6 +113,8 @@ export class Successor {
       this.#copies.push({ value: next, origin });
       return this.#draftObject(next, origin, OUTERMOST);
     }
+    if (origin !== undefined && hasOtherId(next, origin) && keepsAField(next, origin.seen))
+      this.#doubtful.push([origin]);
     const object = unmatched(next, place);
     this.#added.push(object);
     return this.#draftObject(next, undefined, inside(object));
