@@ -7,7 +7,8 @@
  *
  * A `once` may still begin, because the running work may wait for it. When the work from before the close has returned,
  * the phase *winds down*: it waits for those late calls, which would otherwise be cut short and run twice, and lets no
- * further one begin. Their `drainMs` counts from the start of the phase, so they do not raise its limit.
+ * further one begin unless they may depend on it. Their `drainMs` counts from the start of the phase, so they do not
+ * raise its limit.
  *
  * Invariant: the second phase aborts all work that is left, and no tick or `once` that returns in it is complete.
  *
@@ -16,6 +17,7 @@
  */
 import { awaitersAmong } from "../../platform/call-chain.ts";
 import type { Timer } from "../../raft/ports/clock.ts";
+import { LockKind } from "../../wire/store-messages.ts";
 import type { RunningWork, WorkRunner } from "./work.ts";
 
 export class FinishingPhase {
@@ -26,6 +28,8 @@ export class FinishingPhase {
   /** The work that holds the phase, with the timer of its `drainMs`. */
   readonly #awaited = new Map<RunningWork<unknown>, Timer>();
   readonly #overdue: RunningWork<unknown>[] = [];
+  /** The work that held the phase when it began to wind down. */
+  #late: readonly RunningWork<unknown>[] = [];
   /** The time from which each `drainMs` counts. */
   #startMs = 0;
 
@@ -46,9 +50,21 @@ export class FinishingPhase {
     for (const work of this.#awaited.keys()) this.#limit(work);
   }
 
-  /** Whether the phase waits for work that awaits the caller. If that is missed, the work is interrupted in the end. */
-  async isWaitingForCaller(): Promise<boolean> {
-    return (await awaitersAmong(this.#awaited.keys())).length > 0;
+  /**
+   * Whether the phase may depend on the caller: its work awaits the caller, or the caller runs under a lock that late
+   * work may need. If a dependence is missed, the work is interrupted in the end.
+   */
+  async mayDependOnCaller(): Promise<boolean> {
+    const awaiters = await awaitersAmong(this.#runner.running);
+    const isAwaited = (work: RunningWork<unknown>): boolean => this.#awaited.has(work);
+    if (awaiters.some(isAwaited)) return true;
+    return awaiters.some(({ claim }) => claim.kind === LockKind.LOCK) && this.#late.some(isAwaited);
+  }
+
+  /** Lets work finish that has begun while the phase winds down. */
+  include(work: RunningWork<unknown>): void {
+    this.#limit(work);
+    void work.drained.then(() => this.#stopAwaiting(work));
   }
 
   /** Begins the second phase. Overdue work has had its time, so that phase does not wait for it again. */
@@ -60,11 +76,8 @@ export class FinishingPhase {
   }
 
   #awaitRunning(): void {
-    for (const work of this.#runner.running) {
-      if (!work.isLeftToFinish || this.#overdue.includes(work)) continue;
-      this.#limit(work);
-      void work.drained.then(() => this.#stopAwaiting(work));
-    }
+    for (const work of this.#runner.running)
+      if (work.isLeftToFinish && !this.#overdue.includes(work)) this.include(work);
     if (this.#awaited.size === 0) this.end();
   }
 
@@ -86,5 +99,6 @@ export class FinishingPhase {
     if (this.isWindingDown) return this.end();
     this.isWindingDown = true;
     this.#awaitRunning();
+    this.#late = [...this.#awaited.keys()];
   }
 }

@@ -43,7 +43,7 @@ export async function once(
   const signal = checkedSignal(given.signal);
   const claim = await acquire(context, request, closing, signal);
   if (claim === null) return { ran: false };
-  if (finishingPhase.isWindingDown && (!(await finishingPhase.isWaitingForCaller()) || closing.aborted)) {
+  if (finishingPhase.isWindingDown && (!(await finishingPhase.mayDependOnCaller()) || closing.aborted)) {
     await claim.release();
     // The refusal waits for the second phase, because work that could still complete might catch it.
     await abortable(untilAborted(closing), signal);
@@ -52,6 +52,7 @@ export async function once(
   const complete = (): Promise<void> => claim.complete(keepMs);
   const perform: GrantedWork<void> = async (grant) => checkNotLazy(await work(grant));
   const running = runner.start(claim, perform, { stop: closing, drainMs, interruptedBy: closing, complete });
+  if (finishingPhase.isWindingDown) finishingPhase.include(running);
   let thrown: ErrorOptions | undefined;
   try {
     await running.result;

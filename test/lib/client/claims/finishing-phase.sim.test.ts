@@ -313,6 +313,32 @@ describe("while a once finishes at a close", () => {
   );
 
   test(
+    "a once under a lock does not keep that lock from a late once, and loops of such calls still end",
+    onOneNode(async (sim) => {
+      const client = sim.client();
+      const { closed } = await finishing(sim, client);
+      const work = () => sim.sleep(5000).then(() => client.locks.request("a", ignore));
+      const late = client.once("late", work);
+      const tasks = { begun: 0, complete: 0 };
+      const loops = ["a", "b", "c"].map(async (lock, at) => {
+        const task = (): Promise<void> => {
+          tasks.begun += 1;
+          return sim.sleep(300 + at * 70);
+        };
+        for (let id = 0; ; id++) {
+          await client.locks.request(lock, async () => await client.once(`${lock}/${id}`, task));
+          tasks.complete += 1;
+        }
+      });
+      const ended = Promise.allSettled(loops);
+      const startMs = sim.now;
+      await Promise.all([closed, ended]);
+      expect(sim.now - startMs).toBeLessThan(6500);
+      expect([await late, tasks.complete]).toEqual([{ ran: true }, tasks.begun]);
+    }),
+  );
+
+  test(
     "a late once that catches the refusal of a further one, which it awaits unseen, is not complete",
     onOneNode(async (sim) => {
       const client = sim.client();
