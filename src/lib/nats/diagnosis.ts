@@ -69,3 +69,7 @@ export function endpointOf(server: string): { readonly host: string; readonly po
   const { port } = new URL(server);
   return { host: hostname.replace(/^\[|\]$/g, ""), port: port === "" ? 4222 : Number(port) };
 }
+
+/** Writes an endpoint as it appears in a URL, where an IPv6 address has brackets. */
+export const endpointText = (host: string, port: number): string =>
+  `${host.includes(":") ? `[${host}]` : host}:${port}`;

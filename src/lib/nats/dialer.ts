@@ -6,7 +6,7 @@
 import { isIP } from "node:net";
 import { type Backoff, backoffMs } from "../raft/ports/backoff.ts";
 import type { Clock } from "../raft/ports/clock.ts";
-import { endpointOf, LoginRefused } from "./diagnosis.ts";
+import { endpointOf, endpointText, LoginRefused } from "./diagnosis.ts";
 import type { ServerAddress } from "./socket.ts";
 import { staggeredRace, withTimeout } from "./staggered-race.ts";
 
@@ -190,7 +190,7 @@ export class Dialer<Connection extends Dialed> {
       logIn({ ip, host, port, tlsName }, attemptSignal).catch((error: unknown) => {
         if (!(error instanceof LoginRefused) || attemptSignal.aborted) throw error;
         isRefused = true;
-        error.server = `${host}:${port}`;
+        error.server = endpointText(host, port);
         onRefused(error);
         throw error;
       });

@@ -9,7 +9,7 @@ import { WAIT_MS_MAX } from "../raft/core/types.ts";
 import { connectOver, unwrittenBytesOf } from "./adapter.ts";
 import type { NatsClientConnection } from "./client-connection.ts";
 import { readSecrets } from "./credentials.ts";
-import { isTlsCode, LoginRefused, serverErrorIn, tlsReason } from "./diagnosis.ts";
+import { endpointText, isTlsCode, LoginRefused, serverErrorIn, tlsReason } from "./diagnosis.ts";
 import type { Dialed } from "./dialer.ts";
 import { isSeed } from "./nkeys.ts";
 import type { NatsAddress, NatsOptions } from "./options.ts";
@@ -78,7 +78,7 @@ export function prepareLogin(
       });
       return {
         client,
-        server: `${address.host}:${address.port}`,
+        server: endpointText(address.host, address.port),
         isShuttingDown: client.info?.ldm === true,
         bytesReceived: () => greeted.socket.bytesRead,
         isDrained: () => greeted.socket.writableLength === 0 && unwrittenBytesOf(client) === 0,

@@ -110,6 +110,17 @@ test("when one server refuses the login and another is silent, the dialer report
   expect(await run(dialer.connect(), 2510)).toBeInstanceOf(LoginRefused);
 });
 
+test("a refusal names an IPv6 server as its URL does", async () => {
+  const dialer = new Dialer({
+    servers: ["nats://[::1]:4223"],
+    timeoutMs: 2500,
+    clock: new VirtualClock(),
+    resolve: async (host) => [host],
+    logIn: () => Promise.reject(new LoginRefused("'Authorization Violation'")),
+  });
+  await expect(dialer.connect()).rejects.toMatchObject({ server: "[::1]:4223" });
+});
+
 test("the dialer retries a server that refuses the login at growing intervals, and resets the interval after a successful login", async () => {
   const hosts: Record<string, Behaviour> = { a: "refuses" };
   const { dialer, attempts, run } = network(hosts);
