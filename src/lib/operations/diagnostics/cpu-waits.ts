@@ -4,6 +4,7 @@
  * Each sample of the event loop counts with its lateness, or with the thread's wait for a core if that is longer. A CPU
  * limit stops a process for less than the period of the samples, so lateness alone can miss it.
  */
+import { SLOW_SYNC_MS } from "../../raft/core/extensions/sync-time.ts";
 import type { CpuShortage } from "../operator/node-status.ts";
 import type { TimeSpan } from "./leader-change/stalls.ts";
 
@@ -17,6 +18,8 @@ const SHORTAGE_SHARE = 1 / 3;
 /** Slow syncs are put down to the disk below the first share of their time, and to the CPU from the second. */
 const DISK_BELOW_SHARE = 0.1;
 const CPU_FROM_SHARE = 0.25;
+/** The samples miss a part of each stall, so from this share they understate what the waits explain. */
+const STARVED_FROM_SHARE = 0.75;
 /** A shorter time holds too few samples of the event loop. */
 const JUDGED_MS_MIN = 1000;
 /** A sync passes between threads a few times. If it takes longer than this many waits, the disk may be slow too. */
@@ -61,7 +64,10 @@ export class CpuWaits {
     const waits = this.#within({ fromMs: untilMs - spanMs, untilMs });
     const waitedPercent = waits.percent;
     if (waits.share < DISK_BELOW_SHARE) return { cause: "disk", waitedPercent };
-    const isCpu = waits.repeatedShare >= CPU_FROM_SHARE && syncMs <= WAITS_PER_SYNC_MAX * waits.longestMs;
+    // A busy host may have a slow disk too. More CPU ends the alarm only if the sync is fast without the waits.
+    const isExplained = waits.share >= STARVED_FROM_SHARE || syncMs * (1 - waits.share) <= SLOW_SYNC_MS;
+    const isCpu =
+      isExplained && waits.repeatedShare >= CPU_FROM_SHARE && syncMs <= WAITS_PER_SYNC_MAX * waits.longestMs;
     return isCpu ? { cause: "cpu", waitedPercent } : { waitedPercent };
   }
 

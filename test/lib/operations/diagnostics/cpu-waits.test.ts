@@ -15,10 +15,12 @@ const LAST_SECONDS = { fromMs: 7000, untilMs: 10_000 };
 
 test.each([
   ["the event loop is on time", sampled(1), 400, { cause: "disk", waitedPercent: 0 }],
-  ["the event loop is often late", sampled(60), 400, { cause: "cpu", waitedPercent: 60 }],
+  ["the event loop is often late", sampled(60), 200, { cause: "cpu", waitedPercent: 60 }],
+  ["the host is busy, but the sync is slow even without the waits", sampled(33), 200, { waitedPercent: 33 }],
   ["the timers are on time, but the thread waits for a core", sampled(0, 80), 400, { cause: "cpu", waitedPercent: 80 }],
+  ["the process hardly runs", sampled(85), 800, { cause: "cpu", waitedPercent: 85 }],
   ["the event loop is a little late", sampled(15), 120, { waitedPercent: 15 }],
-  ["the sync is far longer than the waits", sampled(60), 5000, { waitedPercent: 60 }],
+  ["the sync is far longer than the waits", sampled(99), 5000, { waitedPercent: 99 }],
   ["nothing is measured", new CpuWaits(), 400, {}],
 ])("a slow sync gets a cause only if the figures decide it: %s", (_, waits, syncMs, expected) => {
   expect(waits.causeOf(syncMs, LAST_SECONDS)).toEqual(expected);

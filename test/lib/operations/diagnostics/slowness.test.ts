@@ -47,7 +47,7 @@ test("a slow disk raises a diskSlow alarm, which is logged once and ends when th
 
 test.each([
   ["disk", 0, /^warn: the disk of a is slow: a sync has taken/],
-  ["cpu", 70, /^warn: a is short of CPU: a sync has taken/],
+  ["cpu", 90, /^warn: a is short of CPU: a sync has taken/],
 ])("a slow sync is put down to the %s by the event loop's delay, until its alarm ends", (cause, lateMs, line) => {
   const { run, logged, monitor } = monitored();
   run(1_000, { lateMs });
